@@ -62,6 +62,10 @@ export interface ProveOptions<Name extends string, Views> extends Partial<Search
   readonly within?: (nodes: Views) => boolean;
   /** Returns the part of a state that matters, by group. States that differ only in other parts are searched once. */
   readonly relevant?: { readonly [Group in Name]?: (state: any) => unknown };
+  /** Groups of interchangeable nodes. States that differ only in the order of these nodes are searched once. */
+  readonly symmetric?: readonly NoInfer<Name>[];
+  /** Accepts programs that depend on clocks, and searches only runs in which no time passes. Default: false. */
+  readonly stopClocks?: boolean;
 }
 
 const DEFAULT_DURATION: Micros = 10 * SECOND;
@@ -117,7 +121,10 @@ function createScenario(options: ScenarioOptions<Groups, any>): Scenario {
     },
     simplifications: clusterSimplifications(clusterFor, faults.leastServers),
     ...(!hasProcesses && {
-      smallScope: () => smallScope(options.prove ?? {}, drawSettings(new SeededStreams('')), clusterFor, faults),
+      smallScope: () => ({
+        ...smallScope(options.prove ?? {}, drawSettings(new SeededStreams('')), clusterFor, faults),
+        losesMessages: faults.losesMessages || (network?.lossPpm ?? 0) > 0,
+      }),
     }),
     earliestEndMicros: ({ settings: { faultsEndMicros: endMicros } }) => endMicros + quietMicros,
     build(plan, bug) {
@@ -156,11 +163,11 @@ function programsWithBug(
 }
 
 function smallScope(
-  { nodes, within, relevant, ...bounds }: ProveOptions<string, any>,
+  { nodes, within, relevant, symmetric = [], stopClocks = false, ...bounds }: ProveOptions<string, any>,
   settings: ClusterSettings,
   clusterFor: (settings: ClusterSettings) => Cluster,
   faults: FaultPlan,
-): SmallScope {
+): Omit<SmallScope, 'losesMessages'> {
   const whole = clusterFor(settings);
   const counts = {
     ...whole.countsOfAtMost(2, 'clients'),
@@ -173,7 +180,12 @@ function smallScope(
     plan: { settings: { ...settings, counts }, faults: [] },
     bounds: { crashes: faults.allows('crash') ? 1 : 0, ...bounds },
     servers,
-    losesMessages: faults.losesMessages,
+    symmetric: [...new Set(symmetric)].map((group) => {
+      const { groups } = cluster.roster;
+      if (Object.hasOwn(groups, group)) return groups[group]!;
+      throw new ContractError(`unknown group '${group}' in \`prove.symmetric\`: expected one of ${Object.keys(groups).join(', ')}`);
+    }),
+    stopsClocks: stopClocks,
     ...(within !== undefined && { isWithin: (view) => within(cluster.view(view)) }),
     ...(relevant !== undefined && {
       relevantState: (node, state) => relevant[cluster.groupOf(node)]?.(state) ?? state,

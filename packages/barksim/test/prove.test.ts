@@ -19,7 +19,7 @@ it('does not call a search complete that has stopped at its limit', async () => 
 });
 
 it.each([
-  [['prove', 'raft/steady'], 3, 'cannot search all runs of raft/steady: expected a scenario from defineScenario'],
+  [['prove', 'raft/steady'], 2, 'raft/steady has no small cluster: expected a scenario from defineScenario'],
   [['prove', 'raft/small', '--timers', 'many'], 2, 'invalid --timers "many"'],
 ])('%j is refused', async (args, status, message) => {
   const ended = await inThisProcess(args);

@@ -1,78 +1,109 @@
 /**
- * `node packages/benchmarks/dist/search.js [--write] [--states N]`: searches all runs of Raft and Paxos, and looks for the
- * known bugs of Raft. `--write` also updates the tables in docs/internals/exhaustive-search.md.
+ * `node packages/benchmarks/dist/search.js [--bugs | --stateright PROGRAM] [--write]`: searches all runs of Raft. `--bugs`
+ * looks for its known bugs instead, and `--stateright` compares the speed with Stateright's example `paxos`. `--write`
+ * also updates the table in docs/internals/exhaustive-search.md.
  */
+import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { searchRuns, type ConfirmedResult, type SearchOptions } from '@barksim/explorer';
+import { searchRuns, type ConfirmedResult } from '@barksim/explorer';
 import { findScenario } from '@barksim/scenarios';
-import type { Scenario } from '@barksim/sim-core';
-import { paxosRegister } from './paxos-register.ts';
+import { ContractError } from '@barksim/sim-core';
 import { writeSection } from './write-section.ts';
 
 const PAGE = new URL('../../../docs/internals/exhaustive-search.md', import.meta.url);
 
 /** Bugs that need anything else cannot occur in three nodes that only elect leaders. */
-const POSSIBLE_NEEDS = ['loss', 'reordering', 'delay', 'partition', 'one-way-partition', 'crash'];
+const POSSIBLE_NEEDS = ['loss', 'reordering', 'delay', 'partition', 'one-way-partition', 'crash', 'disk'];
+/** Bugs of elections, replication and disks. The others need clients, snapshots or changes of membership. */
+const POSSIBLE_IDS = /^[ERF]/;
+const MAX_STATES_PER_BUG = 1_000_000;
+const TURNS = 3;
 
 const { values: options } = parseArgs({
-  options: { write: { type: 'boolean' }, states: { type: 'string', default: '2000000' } },
+  options: { write: { type: 'boolean' }, bugs: { type: 'boolean' }, stateright: { type: 'string' } },
 });
-
 const raft = findScenario('raft/small')!;
-const table = [
-  '| search | states | longest run | result | seconds | states per second |',
-  '|---|---:|---:|---|---:|---:|',
-  ...[
-    ['Paxos, 2 clients', paxosRegister(2)],
-    ['Paxos, 3 clients', paxosRegister(3)],
-    ['Raft, two elections, one crash', raft],
-  ].map(([name, scenario]) => describeSearch(name as string, measure(scenario as Scenario))),
-].join('\n');
-publish('searches', table);
 
-const found: string[] = [];
-const notFound: string[] = [];
-for (const { id, summary, needs } of findScenario('raft/swarm')!.bugs) {
-  if (!needs.every((need) => POSSIBLE_NEEDS.includes(need))) continue;
-  const { result } = measure(raft, { bug: id, maxStates: Number(options.states) });
-  const { violation, report, states } = result;
-  process.stderr.write(`${id}: ${result.end} after ${states} states\n`);
-  if (violation === undefined) notFound.push(id);
-  else {
-    const { path, property } = violation;
-    found.push(
-      `| ${id} | ${summary} | ${path.length} | ${states} | ${property}${report === undefined ? ' (possible)' : ''} |`,
-    );
-  }
+if (options.bugs === true) publish('bugs', searchBugs());
+else if (options.stateright === undefined) publish('searches', searchRaft());
+else publish('stateright', compareWith(options.stateright));
+
+function searchRaft(): string[] {
+  const rows = [false, true].map((symmetry) => {
+    const before = process.cpuUsage();
+    const { states, depth, end } = searchRuns(raft, { symmetry });
+    const { user, system } = process.cpuUsage(before);
+    return row(symmetry ? 'yes' : 'no', states, depth, end, ((user + system) / 1e6).toFixed(1));
+  });
+  return ['| symmetry | states | longest run | result | seconds |', '|---|---:|---:|---|---:|', ...rows];
 }
-publish(
-  'bugs',
-  [
+
+function searchBugs(): string[] {
+  const rows: string[] = [];
+  const others: Record<string, string[]> = {};
+  const reasons = { complete: 'All states hold', limit: 'Stopped at a million states', refused: 'The search is refused' };
+  for (const { id, summary, needs } of findScenario('raft/swarm')!.bugs) {
+    if (!POSSIBLE_IDS.test(id) || !needs.every((need) => POSSIBLE_NEEDS.includes(need))) continue;
+    const result = searchBug(id, true) ?? searchBug(id, false);
+    const end = result?.end ?? 'refused';
+    process.stderr.write(`${id}: ${end}\n`);
+    if (end !== 'violation') (others[reasons[end]] ??= []).push(id);
+    if (result?.violation === undefined) continue;
+    const { path, property } = result.violation;
+    rows.push(row(id, summary, path.length, result.states, result.report ? property : `${property} (possible)`));
+  }
+  return [
     '| bug | what is wrong | events | states | violates |',
     '|---|---|---:|---:|---|',
-    ...found,
-    '',
-    `Not found within ${Number(options.states).toLocaleString('en-US')} states: ${notFound.join(', ')}.`,
-  ].join('\n'),
-);
-
-interface Measured {
-  readonly result: ConfirmedResult;
-  readonly seconds: number;
+    ...rows,
+    ...Object.entries(others).flatMap(([reason, ids]) => ['', `${reason}: ${ids.join(', ')}.`]),
+  ];
 }
 
-function measure(scenario: Scenario, search: SearchOptions = {}): Measured {
-  const { user } = process.cpuUsage();
-  const result = searchRuns(scenario, search);
-  return { result, seconds: (process.cpuUsage().user - user) / 1e6 };
+/** Returns undefined if the search is refused. A bug can make the nodes depend on their ids or clocks. */
+function searchBug(bug: string, symmetry: boolean): ConfirmedResult | undefined {
+  try {
+    return searchRuns(raft, { bug, symmetry, maxStates: MAX_STATES_PER_BUG });
+  } catch (error) {
+    if (!(error instanceof ContractError)) throw error;
+    process.stderr.write(`${bug}: ${error.message}\n`);
+    return undefined;
+  }
 }
 
-function describeSearch(name: string, { result: { end, states, depth }, seconds }: Measured): string {
-  const rate = Math.round(states / seconds / 1_000) * 1_000;
-  return `| ${[name, states, depth, end, seconds.toFixed(1), rate].join(' | ')} |`;
+function compareWith(stateright: string): string[] {
+  const script = `
+    import { searchRuns } from '${import.meta.resolve('@barksim/explorer')}';
+    import { paxosRegister } from '${import.meta.resolve('./paxos-register.js')}';
+    console.log('unique=' + searchRuns(paxosRegister(3)).states);`;
+  const turns = Array.from({ length: TURNS }, () => ({
+    barksim: timeSearch([process.execPath, '--input-type=module', '-e', script]),
+    Stateright: timeSearch([stateright, 'check', '3']),
+  }));
+  const rows = (['barksim', 'Stateright'] as const).map((name) => {
+    const sorted = turns.map((turn) => turn[name]).sort((left, right) => left.seconds - right.seconds);
+    const { states, seconds } = sorted[TURNS >> 1]!;
+    const times = sorted.map((turn) => turn.seconds.toFixed(1)).join(', ');
+    return row(name, states, times, Math.round(states / seconds / 1_000) * 1_000);
+  });
+  return ['| | states | seconds | states per second, median |', '|---|---:|---:|---:|', ...rows];
 }
 
-function publish(section: string, text: string): void {
+/** Runs a command on one core, and returns the processor time of its whole process. Needs Linux. */
+function timeSearch(command: readonly string[]): { states: number; seconds: number } {
+  const timed = 'TIMEFORMAT="%U %S"; time taskset -c 0 "$@"';
+  const { status, stdout, stderr } = spawnSync('bash', ['-c', timed, 'bash', ...command], { encoding: 'utf8' });
+  if (status !== 0) throw new Error(`${command[0]} failed: ${stderr}`);
+  const [user, system] = stderr.trim().split(/\s/).slice(-2);
+  return { states: Number([...stdout.matchAll(/unique=(\d+)/g)].at(-1)![1]), seconds: Number(user) + Number(system) };
+}
+
+function row(...cells: readonly (string | number)[]): string {
+  return `| ${cells.map((cell) => cell.toLocaleString('en-US')).join(' | ')} |`;
+}
+
+function publish(section: string, lines: readonly string[]): void {
+  const text = lines.join('\n');
   process.stdout.write(`${text}\n\n`);
   if (options.write === true) writeSection(PAGE, section, text);
 }

@@ -5,14 +5,12 @@
  */
 import type { RandomStream } from '@barksim/sim-core';
 
-/** A handler with more combinations of random numbers is not searched completely. */
-const MAX_COMBINATIONS = 256;
-
 export class Choices implements RandomStream {
   #taken: number[] = [];
   #counts: number[] = [];
   #drawn = 0;
-  #combinations = 1;
+  /** Number of combinations so far, with the current one. */
+  combinations = 1;
 
   next(): number {
     return 0;
@@ -27,11 +25,12 @@ export class Choices implements RandomStream {
   /** Prepares the next combination. Returns false if all were tried. */
   advance(): boolean {
     this.#drawn = 0;
+    this.combinations += 1;
     for (let last = this.#taken.length - 1; last >= 0; last -= 1) {
       this.#taken.length = last + 1;
       this.#counts.length = last + 1;
       this.#taken[last]! += 1;
-      if (this.#taken[last]! < this.#counts[last]!) return (this.#combinations += 1) <= MAX_COMBINATIONS;
+      if (this.#taken[last]! < this.#counts[last]!) return true;
     }
     return false;
   }

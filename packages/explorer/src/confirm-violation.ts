@@ -8,6 +8,7 @@ import {
   type Plan,
   type RunReport,
   type Scenario,
+  type SmallScope,
 } from '@barksim/sim-core';
 import { timerEvent, type Effect } from './node-states.ts';
 import type { FoundViolation } from './search.ts';
@@ -17,22 +18,24 @@ const STEP_MICROS: Micros = 10 * MILLISECOND;
 const CRASH_MICROS: Micros = MILLISECOND;
 /** Programs may draw random numbers, so not every seed follows the path. */
 const MAX_SEEDS = 20_000;
+/** The run of a stuck state has its full duration. */
+const MAX_STUCK_SEEDS = 300;
 
 /** Returns an ordinary run that violates the same property, or undefined if there is none. */
 export function confirmViolation(
   scenario: Scenario,
-  plan: Plan,
+  { plan, losesMessages }: SmallScope,
   violation: FoundViolation,
   bug?: string,
 ): RunReport | undefined {
   const nodeNames = scenario.build(plan, bug).nodes.map(({ name }) => name);
   const options = {
-    plan: new PathSchedule(violation, nodeNames).apply(plan),
+    plan: new PathSchedule(violation, nodeNames).apply(plan, losesMessages),
     lastEvents: 60,
     ...(bug !== undefined && { bug }),
     ...(!violation.isStuck && { untilMicros: timeOf(violation.path.length) }),
   };
-  for (let seed = 0; seed < MAX_SEEDS; seed += 1) {
+  for (let seed = 0; seed < (violation.isStuck ? MAX_STUCK_SEEDS : MAX_SEEDS); seed += 1) {
     const report = runSeed(scenario, String(seed), options);
     if (report.violations[0]?.property === violation.property) return report;
   }
@@ -65,8 +68,8 @@ class PathSchedule {
     this.#nodeNames = nodeNames;
   }
 
-  apply(plan: Plan): Plan {
-    const { path, isStuck, inFlight } = this.#violation;
+  apply(plan: Plan, losesMessages: boolean): Plan {
+    const { path, isStuck } = this.#violation;
     for (const [step, { node, event, outcome, isDuplicated }] of path.entries()) {
       const handled = this.#pending.find(({ key }) => key === keyOf(node, event));
       if (handled !== undefined) {
@@ -82,11 +85,10 @@ class PathSchedule {
       }
       for (const effect of effects.slice(effectsBeforeCrash)) this.#add(node, effect);
     }
-    const left = [...inFlight];
-    for (const { on, key, isTimer } of this.#pending) {
-      // Of a stuck run, the rest follows after the path. Other runs end with it.
-      const isLeft = isTimer ? isStuck : takeFrom(left, Number(key.split(' ')[1]));
-      if (isLeft) this.#interventions.push({ on, action: 'at', atMicros: timeOf(path.length) });
+    for (const [place, { on, isTimer }] of this.#pending.entries()) {
+      // Of a stuck run, the rest follows after the path. Other runs end before the rest.
+      const isLeft = isTimer ? isStuck : !losesMessages;
+      if (isLeft) this.#interventions.push({ on, action: 'at', atMicros: timeOf(path.length) + 1 + place });
       else this.#interventions.push({ on, action: isTimer ? 'never' : 'drop' });
     }
     return { ...plan, faults: this.#faults, interventions: this.#interventions };
@@ -122,11 +124,4 @@ class PathSchedule {
 
 function keyOf(node: number, event: number): string {
   return `${node} ${event}`;
-}
-
-/** Removes an item once. Returns whether it was there. */
-function takeFrom(items: number[], item: number): boolean {
-  const place = items.indexOf(item);
-  if (place >= 0) items.splice(place, 1);
-  return place >= 0;
 }

@@ -2,6 +2,7 @@
 import {
   ContractError,
   type Host,
+  type Micros,
   type NodeClock,
   type NodeId,
   type NodeSpec,
@@ -18,8 +19,8 @@ import { SearchDisk, type DiskData } from './search-disk.ts';
 export interface NodeSnapshot {
   readonly state: unknown;
   readonly disk: DiskData;
-  /** Undefined if all writes are durable. */
-  readonly durable: DiskData | undefined;
+  /** Absent if all writes are durable. */
+  readonly durable?: DiskData;
   readonly timers: readonly (readonly [TimerId, Typed])[];
   readonly invokedCount: number;
 }
@@ -60,6 +61,8 @@ export class NodeRun implements Host {
   readonly effects: NodeEffect[] = [];
   readonly recorded: RecordedStep[] = [];
   finding: Finding | undefined;
+  nowMicros: Micros = 0;
+  hasReadClock = false;
   /** Messages to the node itself, which arrive at once. */
   readonly #own: Typed[] = [];
   readonly #awaitingSync: (() => void)[] = [];
@@ -83,7 +86,7 @@ export class NodeRun implements Host {
     const { data, durable, isClean } = this.disk;
     const timers = [...this.#timers].sort(([left], [right]) => left - right);
     const invokedCount = this.#invokedCount;
-    return { state: this.#state, disk: data, durable: isClean ? undefined : durable, timers, invokedCount };
+    return { state: this.#state, disk: data, timers, invokedCount, ...(!isClean && { durable }) };
   }
 
   boot(): void {
@@ -178,7 +181,12 @@ export class NodeRun implements Host {
     throw new ContractError(`${this.#spec.name} exits with status ${code}: an exhaustive search does not support this`);
   }
 
-  readonly clock: NodeClock = { wall: () => 0, monotonic: () => 0 };
+  readonly clock: NodeClock = { wall: () => this.#readClock(), monotonic: () => this.#readClock() };
+
+  #readClock(): Micros {
+    this.hasReadClock = true;
+    return this.nowMicros;
+  }
 
   readonly probe: Probe = {
     always: (condition, property, _expected, seen) => {

@@ -2,7 +2,7 @@
  * The states of single nodes, and what each event does to them. A small cluster reaches few of them, in millions of
  * combinations. So each handler runs once per state of its node, and the search only handles the numbers of states.
  */
-import type { NodeId, NodeSpec, TimerId, Typed } from '@barksim/sim-core';
+import { ContractError, SECOND, type Micros, type NodeId, type NodeSpec, type SmallScope, type TimerId, type Typed } from '@barksim/sim-core';
 import { Choices } from './choices.ts';
 import { NodeRun, type Finding, type NodeSnapshot, type RecordedStep } from './node-run.ts';
 import { decode, encode } from './plain-data.ts';
@@ -50,14 +50,34 @@ export interface KnownMessage {
   readonly text: string;
 }
 
-export interface NodeStatesOptions {
-  readonly nodes: readonly NodeSpec[];
-  relevantState?(node: NodeId, state: unknown): unknown;
+/** An event that a node handles in one of its states. */
+export interface NodeEvent {
+  readonly node: NodeId;
+  readonly state: number;
+  readonly event: number;
 }
+
+/** Gets each event once, after its handler ran. */
+type OnHandled = (handled: NodeEvent, outcomes: readonly Outcome[]) => void;
+
+/** A handler that reads a clock also runs at this time. It is not a round number, in case a program takes remainders. */
+const LATER_MICROS: Micros = 100_003 * SECOND + 7_919;
+/** A handler with more combinations of random choices is refused. */
+const MAX_COMBINATIONS = 4_096;
+
+/** Limits the memory for states and outcomes, by rough estimates of their sizes. */
+const MAX_BYTES = 1e9;
+const BYTES_PER_OBJECT = 500;
+const BYTES_PER_CHARACTER = 4;
+
+/** Outcomes share their empty lists, which saves memory and cache misses. */
+const NONE: readonly never[] = [];
 
 export class NodeStates {
   readonly #nodes: readonly NodeSpec[];
-  readonly #relevantState: ((node: NodeId, state: unknown) => unknown) | undefined;
+  readonly #scope: SmallScope;
+  readonly #onHandled: OnHandled;
+  #bytes = 0;
   /** By number of the state. */
   readonly #texts: string[] = [''];
   readonly #timers: (readonly TimerId[])[] = [[]];
@@ -69,9 +89,14 @@ export class NodeStates {
   /** Number of handlers that ran. */
   handlerCount = 0;
 
-  constructor({ nodes, relevantState }: NodeStatesOptions) {
+  constructor(nodes: readonly NodeSpec[], scope: SmallScope, onHandled: OnHandled) {
     this.#nodes = nodes;
-    this.#relevantState = relevantState;
+    this.#scope = scope;
+    this.#onHandled = onHandled;
+  }
+
+  get isFull(): boolean {
+    return this.#bytes > MAX_BYTES;
   }
 
   get count(): number {
@@ -92,24 +117,41 @@ export class NodeStates {
     const known = this.#outcomes[state]!;
     const key = state === UNBOOTED ? node : event;
     let outcomes = known.get(key);
-    if (outcomes === undefined) known.set(key, (outcomes = this.#findOutcomes(node, state, event)));
+    if (outcomes !== undefined) return outcomes;
+    outcomes = this.#findOutcomes({ node, state, event });
+    known.set(key, outcomes);
+    this.#bytes += outcomes.length * BYTES_PER_OBJECT;
+    this.#onHandled({ node, state, event }, outcomes);
     return outcomes;
   }
 
-  #findOutcomes(node: NodeId, state: number, event: number): Outcome[] {
+  /** Such as `server1 handles vote from server2`. */
+  describe({ node, state, event }: NodeEvent): string {
+    const { name } = this.#nodes[node]!;
+    if (event === BOOT || event === CRASH) return `${name} starts`;
+    if (event < 0) return `${name} handles ${new Map(this.snapshotOf(state).timers).get(timerOf(event))!.type}`;
+    const { type, from } = this.messages[event]!;
+    return `${name} handles ${type} from ${this.#nodes[from]!.name}`;
+  }
+
+  #findOutcomes(handled: NodeEvent): Outcome[] {
     const outcomes = new Map<string, Outcome>();
     const choices = new Choices();
     const add = (run: NodeRun, hasCrashed: boolean, effectsBeforeCrash: number): void => {
-      const outcome = this.#describe(run, hasCrashed, effectsBeforeCrash);
-      const { next, sent, recorded } = outcome;
-      const key = encode([next, sent, recorded, hasCrashed]);
+      const outcome = this.#outcomeOf(run, hasCrashed, effectsBeforeCrash);
+      const { next, sent, recorded, finding } = outcome;
+      const key = encode([next, sent, recorded, hasCrashed, finding?.property ?? '']);
       if (!outcomes.has(key)) outcomes.set(key, outcome);
     };
     do {
-      const run = this.#execute(node, state, event, choices);
+      if (choices.combinations > MAX_COMBINATIONS)
+        throw new ContractError(
+          `when ${this.describe(handled)}, it has too many random choices: expected at most ${MAX_COMBINATIONS} combinations`,
+        );
+      const run = this.#execute(handled, choices);
       // The first sync ends, or the node crashes before.
       if (run.settle() && !run.disk.isClean) {
-        const crashed = this.#execute(node, state, event, choices.repeat());
+        const crashed = this.#execute(handled, choices.repeat());
         crashed.settle();
         const before = crashed.effects.length;
         crashed.crash();
@@ -117,15 +159,31 @@ export class NodeStates {
         add(crashed, true, before);
       }
       endAllSyncs(run);
-      add(run, event === CRASH, 0);
+      if (run.hasReadClock) this.#refuseTime(handled, run, choices);
+      add(run, handled.event === CRASH, 0);
     } while (choices.advance());
     return [...outcomes.values()];
   }
 
-  #execute(node: NodeId, state: number, event: number, choices: Choices): NodeRun {
+  /** Throws ContractError if a handler does something else at a later time. Nodes may note the time at which they start. */
+  #refuseTime(handled: NodeEvent, run: NodeRun, choices: Choices): void {
+    if (this.#scope.stopsClocks === true || handled.event === BOOT || handled.event === CRASH) return;
+    const later = this.#execute(handled, choices.repeat(), LATER_MICROS);
+    endAllSyncs(later);
+    const resultOf = ({ id, snapshot, effects, recorded, finding }: NodeRun): string =>
+      encode([this.#relevantPart(id, snapshot), effects, recorded, finding?.property]);
+    if (resultOf(later) === resultOf(run)) return;
+    throw new ContractError(
+      `when ${this.describe(handled)}, the result depends on its clock, so that states never repeat: expected timers ` +
+        'instead of clocks; leave times out with `prove.relevant`, or set `prove.stopClocks` to search only runs in which no time passes',
+    );
+  }
+
+  #execute({ node, state, event }: NodeEvent, choices: Choices, nowMicros: Micros = 0): NodeRun {
     this.handlerCount += 1;
     const snapshot = state === UNBOOTED ? undefined : (decode(this.#texts[state]!) as NodeSnapshot);
     const run = new NodeRun(node, this.#nodes[node]!, this.#nodes.length, choices, snapshot);
+    run.nowMicros = nowMicros;
     if (event === BOOT) {
       run.boot();
     } else if (event === CRASH) {
@@ -139,7 +197,7 @@ export class NodeStates {
     return run;
   }
 
-  #describe(run: NodeRun, hasCrashed: boolean, effectsBeforeCrash: number): Outcome {
+  #outcomeOf(run: NodeRun, hasCrashed: boolean, effectsBeforeCrash: number): Outcome {
     const { id, effects, recorded, finding } = run;
     const numbered = effects.map((effect): Effect =>
       'to' in effect
@@ -148,19 +206,23 @@ export class NodeStates {
     );
     const sent = numbered.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
     const next = this.#add(id, run.snapshot);
-    return { next, sent, recorded, finding, hasCrashed, effects: numbered, effectsBeforeCrash };
+    return { next, sent: sent.length > 0 ? sent : NONE, recorded: recorded.length > 0 ? recorded : NONE, finding, hasCrashed, effects: numbered, effectsBeforeCrash };
+  }
+
+  #relevantPart(node: NodeId, snapshot: NodeSnapshot): NodeSnapshot {
+    const { relevantState } = this.#scope;
+    if (relevantState === undefined) return snapshot;
+    return { ...snapshot, state: relevantState(node, structuredClone(snapshot.state)) };
   }
 
   #add(node: NodeId, snapshot: NodeSnapshot): number {
-    const relevant =
-      this.#relevantState === undefined
-        ? snapshot
-        : { ...snapshot, state: this.#relevantState(node, structuredClone(snapshot.state)) };
+    const relevant = this.#relevantPart(node, snapshot);
     const key = `${node} ${encode(relevant)}`;
     const known = this.#numbers.get(key);
     if (known !== undefined) return known;
     const number = this.#texts.push(relevant === snapshot ? key.slice(key.indexOf(' ') + 1) : encode(snapshot)) - 1;
     this.#numbers.set(key, number);
+    this.#bytes += BYTES_PER_OBJECT + this.#texts[number]!.length * BYTES_PER_CHARACTER;
     this.#timers.push(snapshot.timers.map(([timer]) => timer));
     this.#snapshots.push(undefined);
     this.#outcomes.push(new Map());

@@ -2,22 +2,28 @@
 
 /** Marks values that JSON does not have. */
 const TAG = '\u0001';
+const TAG_IN_JSON = JSON.stringify(TAG);
 
 export function encode(value: unknown): string {
-  return JSON.stringify(toJson(value));
+  return JSON.stringify(isJson(value) ? value : toJson(value));
 }
 
 /** Returns a new copy of the data. */
 export function decode(text: string): any {
-  return fromJson(JSON.parse(text));
+  return text.includes(TAG_IN_JSON) ? fromJson(JSON.parse(text)) : JSON.parse(text);
+}
+
+/** Whether the value needs no tags. Most do not, and this is faster than a copy. */
+function isJson(value: unknown): boolean {
+  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
+  if (typeof value !== 'object' || value === null) return value !== undefined;
+  if (Array.isArray(value)) return value.every(isJson);
+  return !(value instanceof Map || value instanceof Set) && Object.values(value).every(isJson);
 }
 
 function toJson(value: unknown): unknown {
   if (value === undefined) return { [TAG]: 'undefined' };
-  if (typeof value === 'number') {
-    const isJson = Number.isFinite(value) && !Object.is(value, -0);
-    return isJson ? value : { [TAG]: 'number', text: Object.is(value, -0) ? '-0' : String(value) };
-  }
+  if (typeof value === 'number' && !isJson(value)) return { [TAG]: 'number', text: Object.is(value, -0) ? '-0' : String(value) };
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(toJson);
   if (value instanceof Map) return { [TAG]: 'map', entries: [...value].map((entry) => entry.map(toJson)) };

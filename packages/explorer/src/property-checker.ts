@@ -10,39 +10,53 @@ import {
   type NodeSpec,
   type Observer,
   type OperationRecord,
-  type WorldSpec,
+  type SmallScope,
   type WorldView,
 } from '@barksim/sim-core';
 import type { Histories } from './histories.ts';
 import type { Finding } from './node-run.ts';
-import { UNBOOTED, type NodeStates } from './node-states.ts';
+import type { NodeStates } from './node-states.ts';
 import { encode } from './plain-data.ts';
 import { durableView, SearchDisk } from './search-disk.ts';
+import type { StateSpaceOptions } from './state-space.ts';
 import { StateTable } from './state-table.ts';
+import { notSymmetric, type Permutation } from './symmetry.ts';
 
-/** A check that remembers earlier states does so within this many states. */
-const WATCHED_STATES = 1_000;
-
+/** Gets only states in which all nodes have booted. */
 export class PropertyChecker {
-  readonly view: SearchView;
+  readonly #view: SearchView;
+  readonly #scope: SmallScope;
+  readonly #permutations: readonly Permutation[];
   readonly #observer: Observer | undefined;
   readonly #deadlines: readonly Deadline[];
   readonly #checked: StateTable;
   readonly #key: Int32Array;
   readonly #checkedHistories = new Set<number>([0]);
+  readonly #firstMemory: string;
   #finding: Finding | undefined;
 
-  constructor({ nodes, observer, deadlines = [] }: WorldSpec, states: NodeStates, histories: Histories, end: Micros) {
-    this.view = new SearchView(nodes, states, histories, end);
-    this.#observer = observer?.(this.view, {
+  constructor({ spec, scope, nodes, histories }: StateSpaceOptions, permutations: readonly Permutation[], end: Micros) {
+    this.#view = new SearchView(spec.nodes, nodes, histories, end);
+    this.#scope = scope;
+    this.#permutations = permutations;
+    this.#observer = spec.observer?.(this.#view, {
       violation: (property, _expected, seen) => void (this.#finding ??= { property, seen }),
       sometimes() {},
       inconclusive() {},
     });
-    this.#deadlines = deadlines;
+    this.#firstMemory = encode(this.#observer?.save());
+    this.#deadlines = spec.deadlines ?? [];
     // The states of the nodes, the history, and the node that handled the event.
-    this.#checked = new StateTable(nodes.length + 2);
-    this.#key = new Int32Array(nodes.length + 2);
+    this.#checked = new StateTable(spec.nodes.length + 2);
+    this.#key = new Int32Array(spec.nodes.length + 2);
+  }
+
+  /** Throws ContractError if a check has remembered anything. It would mix up states of different runs. */
+  refuseMemory(): void {
+    if (encode(this.#observer?.save()) === this.#firstMemory) return;
+    throw new ContractError(
+      'a property remembers earlier states: expected checks that look only at the current state of the nodes, and at the history',
+    );
   }
 
   /** Returns a violation in this state. `node` handled the last event. */
@@ -50,20 +64,17 @@ export class PropertyChecker {
     const observer = this.#observer;
     if (observer === undefined) return undefined;
     const key = this.#key;
-    const history = key.length - 2;
-    for (let at = 0; at <= history; at += 1) key[at] = state[at]!;
-    key[history + 1] = node;
+    const historyAt = this.#view.nodeCount;
+    for (let at = 0; at <= historyAt; at += 1) key[at] = state[at]!;
+    key[historyAt + 1] = node;
     if (!this.#checked.add(key)) return undefined;
-    this.view.show(state);
-    if (state.subarray(0, history).includes(UNBOOTED)) return undefined;
-    const before = this.#checked.count <= WATCHED_STATES ? encode(observer.save()) : undefined;
+    return this.#checkWithImages(state, (nodes) => this.#observe(observer, nodes?.[node] ?? node, state[historyAt]!));
+  }
+
+  #observe(observer: Observer, node: NodeId, history: number): Finding | undefined {
     observer.afterEvent(node);
-    if (before !== undefined && this.#finding === undefined && encode(observer.save()) !== before)
-      throw new ContractError(
-        'a property remembers earlier states: expected checks that look only at the current state of the nodes, and at the history',
-      );
-    if (!this.#checkedHistories.has(state[history]!)) {
-      this.#checkedHistories.add(state[history]!);
+    if (!this.#checkedHistories.has(history)) {
+      this.#checkedHistories.add(history);
       if (this.#finding === undefined) observer.atEnd?.();
     }
     const finding = this.#finding;
@@ -73,17 +84,47 @@ export class PropertyChecker {
 
   /** Returns a property that must hold at the end of a run, and does not hold in this state. */
   checkEnd(state: Int32Array): Finding | undefined {
-    this.view.show(state);
-    for (const { property, check } of this.#deadlines) {
-      const seen = check(this.view);
-      if (seen !== undefined) return { property, seen };
+    return this.#checkWithImages(state, () => {
+      for (const { property, check } of this.#deadlines) {
+        const seen = check(this.#view);
+        if (seen !== undefined) return { property, seen };
+      }
+      return undefined;
+    });
+  }
+
+  /** Whether the scenario lets the search continue from this state, or from one of its mirror images. */
+  isWithin(state: Int32Array): boolean {
+    const { isWithin } = this.#scope;
+    if (isWithin === undefined) return true;
+    return (
+      isWithin(this.#view.show(state)) ||
+      this.#permutations.some((permutation) => isWithin(this.#showImage(state, permutation)))
+    );
+  }
+
+  /** Checks a state. If it passes, its mirror images must pass too, because the search leaves them out. */
+  #checkWithImages(state: Int32Array, check: (nodes?: readonly NodeId[]) => Finding | undefined): Finding | undefined {
+    this.#view.show(state);
+    const finding = check();
+    if (finding !== undefined) return finding;
+    for (const permutation of this.#permutations) {
+      this.#showImage(state, permutation);
+      const property = check(permutation.nodes)?.property;
+      if (property !== undefined) throw notSymmetric(`'${property}' depends on the ids of nodes`);
     }
     return undefined;
+  }
+
+  #showImage(state: Int32Array, { nodes, states }: Permutation): WorldView {
+    const image = state.slice(0, nodes.length + 1);
+    for (const [node, place] of nodes.entries()) image[place] = states[state[node]!]!;
+    return this.#view.show(image);
   }
 }
 
 /** Shows a state of the search as if it were a run. */
-export class SearchView implements WorldView {
+class SearchView implements WorldView {
   readonly nodeCount: number;
   readonly nowMicros: Micros;
   readonly handled = undefined;
@@ -102,8 +143,9 @@ export class SearchView implements WorldView {
     this.history = new SearchHistory(() => histories.operationsOf(this.#shown[this.nodeCount] ?? 0));
   }
 
-  show(state: Int32Array): void {
+  show(state: Int32Array): this {
     this.#shown = state;
+    return this;
   }
 
   nameOf = (node: NodeId): string => this.#nodes[node]!.name;

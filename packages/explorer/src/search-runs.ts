@@ -1,19 +1,25 @@
 /** Searches all runs of a scenario within its bounds, and confirms a violation with an ordinary run. */
 import { ContractError, type RunReport, type Scenario, type SearchBounds } from '@barksim/sim-core';
 import { confirmViolation } from './confirm-violation.ts';
-import { DEFAULT_BOUNDS, Search, type SearchProgress, type SearchResult } from './search.ts';
+import { DEFAULT_BOUNDS, Search, type FoundViolation, type SearchProgress, type SearchResult } from './search.ts';
 
 export interface SearchOptions {
   /** Id of a known bug to plant. */
   readonly bug?: string;
   /** Default: the bounds of the scenario. */
   readonly bounds?: Partial<SearchBounds>;
+  /** False: ignores `prove.symmetric` of the scenario. Default: true. */
+  readonly symmetry?: boolean;
   /** Ends the search after this many states. Default: 10 million, which take about 1 GB of memory. */
   readonly maxStates?: number;
 }
 
 export interface ConfirmedResult extends SearchResult {
   readonly bounds: SearchBounds;
+  /** Whether states count once if they differ only in the order of interchangeable nodes. */
+  readonly isSymmetric: boolean;
+  /** Whether handlers were allowed to depend on clocks, which stand still. */
+  readonly stopsClocks: boolean;
   /**
    * An ordinary run with the violation. Undefined if there is none, or if the violation depends on what a search leaves
    * out, such as clocks that stand still.
@@ -34,15 +40,18 @@ export function searchRuns(scenario: Scenario, options: SearchOptions = {}): Con
 /** Like `searchRuns`, but pauses now and then. */
 export function* searchInSteps(
   scenario: Scenario,
-  { bug, bounds: given, maxStates = DEFAULT_MAX_STATES }: SearchOptions = {},
+  { bug, bounds: given, symmetry = true, maxStates = DEFAULT_MAX_STATES }: SearchOptions = {},
 ): Generator<SearchProgress, ConfirmedResult> {
   const scope = scenario.smallScope?.();
   if (scope === undefined)
     throw new ContractError(
-      `cannot search all runs of ${scenario.name}: expected a scenario from defineScenario, with state machines as nodes`,
+      `${scenario.name} has no small cluster: expected a scenario from defineScenario, with state machines as nodes`,
     );
   const bounds = { ...DEFAULT_BOUNDS, ...scope.bounds, ...given };
-  const result = yield* new Search(scenario, scope, bounds, bug).run(maxStates);
-  const report = result.violation && confirmViolation(scenario, scope.plan, result.violation, bug);
-  return { ...result, bounds, report };
+  const symmetric = symmetry ? (scope.symmetric ?? []) : [];
+  const confirm = (violation: FoundViolation) => confirmViolation(scenario, scope, violation, bug);
+  const search = new Search(scenario, { ...scope, symmetric }, bounds, bug);
+  const result = yield* search.run(maxStates, (suspected) => confirm(suspected) !== undefined);
+  const report = result.violation && confirm(result.violation);
+  return { ...result, bounds, isSymmetric: symmetric.length > 0, stopsClocks: scope.stopsClocks === true, report };
 }

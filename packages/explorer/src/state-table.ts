@@ -1,6 +1,6 @@
 /**
  * The states that a search has found, each as a row of integers. Rows are compared completely, so that no two states are
- * ever confused.
+ * ever confused. After its first -1, a row has only -1.
  */
 const FIRST_ROWS = 1 << 12;
 
@@ -8,8 +8,11 @@ export class StateTable {
   readonly width: number;
   count = 0;
   #rows: Int32Array;
-  /** A hash table with open addressing: positions in `#rows` plus 1, or 0. */
-  #slots = new Int32Array(FIRST_ROWS * 2);
+  /**
+   * A hash table with open addressing. A slot is two integers: the number of a state plus 1, or 0, and its hash. The hash
+   * saves most reads of other rows, which are cache misses.
+   */
+  #slots = new Int32Array(FIRST_ROWS * 4);
 
   constructor(width: number) {
     this.width = width;
@@ -18,19 +21,21 @@ export class StateTable {
 
   /** Returns the number of the state, or -1 if it is not in the table. */
   find(state: Int32Array): number {
-    return this.#slots[this.#slotOf(state)]! - 1;
+    return this.#slots[this.#slotOf(state, hashOf(state))]! - 1;
   }
 
   /** Adds a state. Returns false if it was there before. */
   add(state: Int32Array): boolean {
-    const slot = this.#slotOf(state);
+    const hash = hashOf(state);
+    const slot = this.#slotOf(state, hash);
     if (this.#slots[slot] !== 0) return false;
     const { width } = this;
     if ((this.count + 1) * width > this.#rows.length) this.#rows = grown(this.#rows);
     this.#rows.set(state, this.count * width);
     this.count += 1;
     this.#slots[slot] = this.count;
-    if (this.count * 2 > this.#slots.length) this.#rebuildSlots();
+    this.#slots[slot + 1] = hash;
+    if (this.count * 4 > this.#slots.length) this.#rebuildSlots();
     return true;
   }
 
@@ -41,39 +46,43 @@ export class StateTable {
   }
 
   /** Returns the slot with the state, or the free slot where it belongs. */
-  #slotOf(state: Int32Array): number {
-    const mask = this.#slots.length - 1;
-    let slot = hash(state, 0, this.width) & mask;
-    for (;;) {
-      const found = this.#slots[slot]!;
-      if (found === 0 || this.#isEqual(state, found - 1)) return slot;
-      slot = (slot + 1) & mask;
+  #slotOf(state: Int32Array, hash: number): number {
+    const slots = this.#slots;
+    const mask = slots.length - 2;
+    for (let slot = hash & mask; ; slot = (slot + 2) & mask) {
+      const found = slots[slot]!;
+      if (found === 0 || (slots[slot + 1] === hash && this.#isEqual(state, found - 1))) return slot;
     }
   }
 
   #isEqual(state: Int32Array, number: number): boolean {
     const first = number * this.width;
-    for (let at = 0; at < this.width; at += 1) if (this.#rows[first + at] !== state[at]) return false;
+    for (let at = 0; at < this.width; at += 1) {
+      if (this.#rows[first + at] !== state[at]) return false;
+      if (state[at] === -1) break;
+    }
     return true;
   }
 
   #rebuildSlots(): void {
-    const slots = new Int32Array(this.#slots.length * 2);
-    const mask = slots.length - 1;
-    for (let number = 0; number < this.count; number += 1) {
-      let slot = hash(this.#rows, number * this.width, this.width) & mask;
-      while (slots[slot] !== 0) slot = (slot + 1) & mask;
-      slots[slot] = number + 1;
+    const old = this.#slots;
+    const slots = new Int32Array(old.length * 2);
+    const mask = slots.length - 2;
+    for (let from = 0; from < old.length; from += 2) {
+      if (old[from] === 0) continue;
+      let slot = old[from + 1]! & mask;
+      while (slots[slot] !== 0) slot = (slot + 2) & mask;
+      slots[slot] = old[from]!;
+      slots[slot + 1] = old[from + 1]!;
     }
     this.#slots = slots;
   }
 }
 
-function hash(values: Int32Array, first: number, length: number): number {
-  let mixed = 0x9e3779b9;
-  // The rest of a row is -1 from the first -1 on.
-  for (let at = first; at < first + length && values[at] !== -1; at += 1) {
-    mixed = Math.imul(mixed ^ values[at]!, 0x85ebca6b);
+function hashOf(state: Int32Array): number {
+  let mixed = 0x1e3779b9;
+  for (let at = 0; at < state.length && state[at] !== -1; at += 1) {
+    mixed = Math.imul(mixed ^ state[at]!, 0x85ebca6b);
     mixed = (mixed << 13) | (mixed >>> 19);
   }
   mixed = Math.imul(mixed ^ (mixed >>> 16), 0xc2b2ae35);

@@ -1,6 +1,6 @@
 import { defineScenario, program, type Node } from '@barksim/authoring';
 import type { NodeId } from '@barksim/sim-core';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { searchRuns } from '../src/index.ts';
 
 type Vote = { readonly type: 'vote' } | { readonly type: 'grant'; readonly to: NodeId };
@@ -29,7 +29,7 @@ const voter = (send: 'send' | 'sendWhenDurable') =>
     },
   });
 
-const election = defineScenario({
+const electionWith = (symmetric: 'voter'[]) => defineScenario({
   name: 'election',
   nodes: { voter: [3, voter('sendWhenDurable')] },
   faults: ['crash', 'loss'],
@@ -38,8 +38,9 @@ const election = defineScenario({
     'there is one leader': ({ voter }) => voter.filter(({ state }) => state.isLeader).length > 1 && 'there are two',
   },
   bugs: { 'votes-before-saving': { voter: voter('send') } },
-  prove: { timers: 2, crashes: 1 },
+  prove: { timers: 2, crashes: 1, symmetric },
 });
+const election = electionWith([]);
 
 it('searches all runs of a correct protocol, and always finds the same number of states', () => {
   const { end, states, violation } = searchRuns(election);
@@ -62,18 +63,22 @@ it('says when it has stopped at the limit', () => {
   expect(searchRuns(election, { maxStates: 100 })).toMatchObject({ end: 'limit', violation: undefined });
 });
 
-it('finds a state from which the end can never be reached', () => {
-  const asker = (repeats: boolean) =>
+describe('liveness', () => {
+  const asker = (repeats: boolean, counts = false) =>
     program({
       start(node: Node<{ type: 'ask' | 'answer' }>) {
         node.after('10ms', 'ask');
-        return { isDone: false };
+        return { isDone: false, ticks: 0 };
       },
       timers: {
         ask(state, node) {
           if (state.isDone) return;
           node.sendToPeers({ type: 'ask' });
-          if (repeats) node.after('10ms', 'ask');
+          node.after('10ms', repeats ? 'ask' : 'tick');
+        },
+        tick(state, node) {
+          if (counts) state.ticks += 1;
+          node.after('10ms', 'tick');
         },
       },
       on: {
@@ -84,19 +89,117 @@ it('finds a state from which the end can never be reached', () => {
   const scenario = defineScenario({
     name: 'asking',
     nodes: { asker: [2, asker(true)] },
-    faults: ['loss'],
+    faults: ['loss', 'crash'],
     duration: '1s',
     atTheEnd: { 'all are done': ({ asker }) => asker.some(({ state }) => !state.isDone) && 'somebody waits' },
-    bugs: { 'asks-once': { asker: asker(false) } },
-    prove: { messages: 1, timers: 4 },
+    bugs: { 'asks-once': { asker: asker(false) }, 'asks-once-and-counts': { asker: asker(false, true) } },
   });
-  expect(searchRuns(scenario).violation).toBeUndefined();
-  const { violation, report } = searchRuns(scenario, { bug: 'asks-once' });
-  expect(violation).toMatchObject({ property: 'all are done', seen: 'somebody waits', isStuck: true });
-  expect(report?.violations).toMatchObject([{ property: 'all are done' }]);
+
+  it('holds if each state can reach the end, with more timers than the bounds allow', () => {
+    expect(searchRuns(scenario, { bounds: { timers: 1 } })).toMatchObject({ end: 'complete', undecidedStates: 0 });
+  });
+
+  it.each(['asks-once', 'asks-once-and-counts'])('%s is stuck after a loss, although its timers go on', (bug) => {
+    const { violation, report } = searchRuns(scenario, { bug });
+    expect(violation).toMatchObject({ property: 'all are done', seen: 'somebody waits', isStuck: true });
+    // Two nodes boot, and one asks.
+    expect(violation!.path).toHaveLength(3);
+    expect(report?.violations).toMatchObject([{ property: 'all are done' }]);
+  });
+
+  it('is undecided if the way to the end needs more messages than the bounds allow', () => {
+    const { end, undecidedStates } = searchRuns(scenario, { bounds: { messages: 0, timers: 0, crashes: 0 } });
+    expect({ end, undecidedStates }).toEqual({ end: 'complete', undecidedStates: 1 });
+  });
+
+  it('is violated if a node ignores a message that arrives too early', () => {
+    const sleeper = program({
+      start(node: Node<{ type: 'hello' }>) {
+        node.sendToPeers({ type: 'hello' });
+        node.after(0, 'wake');
+        return { isAwake: false, hasHeard: false };
+      },
+      timers: { wake: (state) => void (state.isAwake = true) },
+      on: { hello: (state) => void (state.hasHeard = state.isAwake) },
+    });
+    const sleeping = defineScenario({
+      name: 'sleeping',
+      nodes: { sleeper: [2, sleeper] },
+      atTheEnd: { 'all hear': ({ sleeper }) => sleeper.some(({ state }) => !state.hasHeard) && 'one has not' },
+    });
+    expect(searchRuns(sleeping).report?.violations).toMatchObject([{ property: 'all hear' }]);
+  });
 });
 
-it('keeps the order of messages on a link only if the network does', () => {
+describe('symmetry', () => {
+  const symmetric = electionWith(['voter']);
+
+  it('leaves about one of six states of three nodes', () => {
+    const ratio = searchRuns(symmetric, { symmetry: false }).states / searchRuns(symmetric).states;
+    expect(ratio).toBeGreaterThan(5);
+    expect(ratio).toBeLessThanOrEqual(6);
+  });
+
+  it('finds a bug with as few events, and an ordinary run confirms it', () => {
+    const { violation, report } = searchRuns(symmetric, { bug: 'votes-before-saving' });
+    expect(violation!.path).toHaveLength(10);
+    expect(report?.violations).toMatchObject([{ property: 'there is one leader' }]);
+  });
+
+  const greeting = (replies: (from: NodeId, node: Node) => boolean, forbidden?: NodeId) => {
+    const greeter = program({
+      start(node: Node<{ type: 'hello' | 'reply' }>) {
+        node.send(node.random.pick(node.peers), { type: 'hello' });
+        return { friend: -1 };
+      },
+      on: {
+        hello: (_state, _message, from, node) => void (replies(from, node) && node.send(from, { type: 'reply' })),
+        reply: (state, _message, from) => void (state.friend = from),
+      },
+    });
+    return defineScenario({
+      name: 'greeting',
+      nodes: { node: [3, greeter] },
+      always: { 'friends are allowed': ({ node }) => node.some(({ state }) => state.friend === forbidden) && 'no' },
+      prove: { symmetric: ['node'] },
+    });
+  };
+
+  it('accepts ids in states, and messages to a random node', () => {
+    expect(searchRuns(greeting(() => true)).end).toBe('complete');
+  });
+
+  it('refuses a handler that compares ids', () => {
+    expect(() => searchRuns(greeting((from, node) => from < node.id))).toThrow(
+      /when node\d handles hello from node\d, the result depends on the ids of nodes/,
+    );
+  });
+
+  it('refuses a property that tells the nodes apart', () => {
+    expect(() => searchRuns(greeting(() => true, 2))).toThrow("'friends are allowed' depends on the ids of nodes");
+  });
+});
+
+it('refuses a handler that depends on its clock, unless the scenario allows it', () => {
+  const watch = program({
+    start(node: Node) {
+      node.after('1ms', 'look');
+      return { lookedAtMicros: 0 };
+    },
+    timers: { look: (state, node) => void (state.lookedAtMicros = node.clock.monotonic()) },
+  });
+  const search = (prove: object) => searchRuns(defineScenario({ name: 'watch', nodes: { watch }, prove }));
+  expect(() => search({})).toThrow('when watch handles look, the result depends on its clock');
+  expect(search({ relevant: { watch: () => ({}) } })).toMatchObject({ end: 'complete', stopsClocks: false });
+  expect(search({ stopClocks: true })).toMatchObject({ end: 'complete', stopsClocks: true });
+});
+
+it('refuses a handler with more random choices than it can try', () => {
+  const gambler = program({ start: ({ random }) => Array.from({ length: 13 }, () => random.chance(1)).length });
+  expect(() => searchRuns(defineScenario({ name: 'coins', nodes: { gambler } }))).toThrow('too many random choices');
+});
+
+it('keeps the order of messages on a link only if the network does, and loses none', () => {
   const node = program({
     start(node: Node<{ type: 'number'; value: number }>) {
       if (node.name === 'node1') for (const value of [1, 2]) node.sendToPeers({ type: 'number', value });
@@ -104,15 +207,16 @@ it('keeps the order of messages on a link only if the network does', () => {
     },
     on: { number: ({ values }, { value }) => void values.push(value) },
   });
-  const scenario = (fifo: boolean) =>
+  const scenario = (fifo: boolean, lossPpm = 0) =>
     defineScenario({
       name: 'numbers',
       nodes: { node: [2, node] },
-      network: { fifo },
+      network: { fifo, lossPpm },
       always: { 'numbers arrive in order': ({ node }) => node[1]!.state.values[0] === 2 && '2 came first' },
     });
   expect(searchRuns(scenario(true)).end).toBe('complete');
   expect(searchRuns(scenario(false)).violation?.seen).toBe('2 came first');
+  expect(searchRuns(scenario(true, 1)).report?.violations).toMatchObject([{ seen: '2 came first' }]);
 });
 
 it('refuses a property that remembers earlier states', () => {

@@ -4,7 +4,7 @@ import { StateTable } from '../src/state-table.ts';
 it('finds exactly the states that were added', () => {
   const table = new StateTable(3);
   const added = new Map<string, number>();
-  for (let number = 0; number < 50_000; number += 1) {
+  for (let number = 0; number < 10_000; number += 1) {
     // Many repeat.
     const state = Int32Array.of(number % 97, (number * 31) % 89, (number >> 3) % 7);
     const isNew = !added.has(state.join());

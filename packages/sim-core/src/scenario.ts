@@ -166,6 +166,10 @@ export interface SmallScope {
   readonly servers: readonly NodeId[];
   /** Whether messages may be lost. If not, the search does not continue where more messages are in flight than allowed. */
   readonly losesMessages: boolean;
+  /** Groups of interchangeable nodes. Default: none. */
+  readonly symmetric?: readonly (readonly NodeId[])[];
+  /** Whether handlers may depend on clocks, which stand still. Default: the search refuses such handlers. */
+  readonly stopsClocks?: boolean;
   /** The search does not continue from a state for which this returns false. Default: from all states. */
   isWithin?(view: WorldView): boolean;
   /** Returns the part of a node's state that matters. States that differ only in other parts are searched once. */

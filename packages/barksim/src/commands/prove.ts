@@ -2,7 +2,7 @@
 import { performance } from 'node:perf_hooks';
 import { describeFailure, failureOf, storyInLines, withStory, type Failure } from '@barksim/fuzzer';
 import { searchInSteps, type ConfirmedResult, type SearchOptions } from '@barksim/explorer';
-import type { Scenario, SearchBounds } from '@barksim/sim-core';
+import { ContractError, type Scenario, type SearchBounds } from '@barksim/sim-core';
 import { findBug, findScenario } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseInteger } from '../input/option-values.ts';
@@ -11,6 +11,7 @@ import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
 import { createSearchProgress } from '../output/progress.ts';
 import { describeSearch, describeUnconfirmed } from '../output/search-text.ts';
 import { print, printHarnessError, type Terminal } from '../output/terminal.ts';
+import { UsageError } from '../usage-error.ts';
 import {
   argument,
   flagOption,
@@ -76,6 +77,7 @@ async function prove({ catalog, terminal }: CommandContext, typed: TypedOptions)
   try {
     ended = await untilInterrupted((signal) => search(terminal, scenario, options, signal));
   } catch (error) {
+    if (error instanceof ContractError) throw new UsageError(`cannot prove ${scenario.name}: ${error.message}`);
     printHarnessError(terminal, `cannot prove ${scenario.name}`, error);
     return EXIT.harness;
   }
@@ -93,7 +95,7 @@ async function prove({ catalog, terminal }: CommandContext, typed: TypedOptions)
     print(terminal, describeSearch(terminal, scenario, options.bug, result, wallMillis));
   }
   if (result.violation !== undefined) return EXIT.violation;
-  return result.end === 'complete' ? EXIT.pass : EXIT.inconclusive;
+  return result.end === 'complete' && (result.undecidedStates ?? 0) === 0 ? EXIT.pass : EXIT.inconclusive;
 }
 
 function typedBounds(typed: TypedOptions): Partial<SearchBounds> {

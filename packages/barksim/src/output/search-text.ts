@@ -12,19 +12,31 @@ export function describeSearch(
   result: ConfirmedResult,
   wallMillis: number,
 ): string {
-  const { end, states, depth } = result;
+  const { end, states, depth, undecidedStates = 0 } = result;
   const of = `${name}${bug === undefined ? '' : ` with bug ${bug} planted`}`;
   const verdict = {
-    complete: `${of}: all ${counted(states, 'state')} hold`,
-    limit: `${of}: no violation in ${counted(states, 'state')}, but there are more`,
+    complete: `${of}: all ${counted(states, 'state')} ${undecidedStates > 0 ? 'are safe, but liveness is undecided' : 'hold'}`,
+    limit: `${of}: stopped at the limit: no violation in ${counted(states, 'state')}, but there are more`,
     violation: style.bad(`${of}: a violation, and no run with fewer events has one`),
   }[end];
   const perSecond = rate((1_000 * states) / wallMillis);
   return [
     verdict,
     wrapped(`within ${describeBounds(result)}`, width, '  '),
+    ...(end === 'violation' ? [] : describeMethod(result).map((line) => wrapped(line, width, '  '))),
     `  ${grouped(states)} states, up to ${counted(depth, 'event')}, in ${span(wallMillis * MILLISECOND)}: ${perSecond} states/s`,
   ].join('\n');
+}
+
+/** Returns what a reader must know to trust a result without a violation. */
+function describeMethod({ undecidedStates, isSymmetric, stopsClocks }: ConfirmedResult): string[] {
+  const lines: string[] = [];
+  if (undecidedStates === 0) lines.push('the properties of the end can be reached from each state');
+  else if (undecidedStates !== undefined)
+    lines.push(`from ${counted(undecidedStates, 'state')}, no run to the properties of the end was found, but there are more runs`);
+  if (stopsClocks) lines.push('clocks stand still: runs in which time passes were not searched');
+  if (isSymmetric) lines.push('states count once if only interchangeable nodes have changed places');
+  return [...lines, 'chance of a hash collision: 0, because states are compared completely'];
 }
 
 function describeBounds({ bounds, hasOperations, reachesBounds, end }: ConfirmedResult): string {

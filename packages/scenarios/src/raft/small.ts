@@ -3,7 +3,7 @@
  * properties look at states only, because an exhaustive search has no past.
  */
 import { defineScenario, group, type NodeView } from '@barksim/authoring';
-import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, type RaftOptions, type RaftState } from '@barksim/barkfs-nodes';
+import { DEFAULT_RAFT_OPTIONS, ENTRIES_LOG, makeRaftProgram, type LogEntry, type RaftOptions, type RaftState } from '@barksim/barkfs-nodes';
 import { raftNarrator } from './narrator/raft-narrator.ts';
 import { raftZoo } from './zoo/index.ts';
 
@@ -30,6 +30,19 @@ function isLeader({ state }: Server): boolean {
 
 function termAt({ state: { log, baseIndex } }: Server, index: number): number | undefined {
   return log[index - baseIndex - 1]?.term;
+}
+
+function findUnsafeCommit(servers: readonly Server[]): string | undefined {
+  for (const server of servers) {
+    const last = server.state.commitIndex;
+    if (last === 0) continue;
+    const holders = servers.filter(
+      ({ disk }) => (disk.getRecord(ENTRIES_LOG, last) as LogEntry | undefined)?.term === termAt(server, last),
+    );
+    if (holders.length * 2 <= servers.length)
+      return `${server.name} has committed entry ${last}, which is durable on ${holders.length} of ${servers.length} nodes`;
+  }
+  return undefined;
 }
 
 export const raftSmall = defineScenario({
@@ -61,6 +74,7 @@ export const raftSmall = defineScenario({
           ? `${leader.name} leads term ${leader.state.currentTerm} without entry ${last}, which ${other.name} has committed`
           : undefined;
       }),
+    'a committed entry is durable on a majority': ({ server }) => findUnsafeCommit(server),
   },
   bugs: Object.fromEntries(
     raftZoo.map(({ id, rules, wrap }) => {
@@ -72,5 +86,8 @@ export const raftSmall = defineScenario({
     timers: 2,
     messages: 8,
     crashes: 1,
+    symmetric: ['server'],
+    // A leader notes this time, but reads it only with CheckQuorum.
+    relevant: { server: (state: RaftState) => ({ ...state, quorumCheckAtMicros: 0 }) },
   },
 });

@@ -1,0 +1,216 @@
+/**
+ * The states of a cluster, and the events that lead from one to the next. A state is a row of integers: the state of each
+ * node, the history, the counts of events, and the messages in flight. The rest of the row is -1.
+ */
+import type { NodeId, SearchBounds, SmallScope, WorldSpec } from '@barksim/sim-core';
+import type { Histories } from './histories.ts';
+import { BOOT, CRASH, timerEvent, UNBOOTED, type NodeStates, type Outcome } from './node-states.ts';
+import type { Permutation } from './symmetry.ts';
+
+/** Number of timers, crashes and duplicates so far, in one integer. */
+const ONE_CRASH = 1;
+const ONE_DUPLICATE = 1 << 8;
+const ONE_TIMER = 1 << 16;
+const MAX_COUNT = 0xff;
+
+/** Gets an event. The state after it is in `next`. */
+export type Visit = (event: number, node: NodeId, outcome: Outcome, isDuplicated: boolean) => void;
+
+export interface StateSpaceOptions {
+  readonly spec: WorldSpec;
+  readonly scope: SmallScope;
+  /** Timers are not counted if their bound is Infinity. */
+  readonly bounds: SearchBounds;
+  readonly nodes: NodeStates;
+  readonly histories: Histories;
+}
+
+export class StateSpace {
+  readonly width: number;
+  /** The state that `expand` continues. */
+  readonly current: Int32Array;
+  readonly next: Int32Array;
+  /** Number of times that an event was left out, or a message was lost, because of the bounds. */
+  cutCount = 0;
+  readonly #scope: SmallScope;
+  readonly #bounds: SearchBounds;
+  readonly #nodes: NodeStates;
+  readonly #histories: Histories;
+  readonly #nodeCount: number;
+  readonly #countsAt: number;
+  readonly #messagesAt: number;
+  readonly #isFifo: boolean;
+  /** Whether a message that its node would ignore stays in flight. Without losses, that could hide a stuck state. */
+  readonly #keepsIgnored: boolean;
+  /** Reused, because every event needs such a list. Only its start is valid. */
+  readonly #inFlight: number[] = [];
+  /** The messages from the first position until before the second leave the network in the current event. */
+  #takenFrom = 0;
+  #takenUntil = 0;
+  /** `next` is -1 from this position on. */
+  #nextEnd = 0;
+
+  constructor({ spec, scope, bounds, nodes, histories }: StateSpaceOptions) {
+    this.#scope = scope;
+    this.#bounds = bounds;
+    this.#nodes = nodes;
+    this.#histories = histories;
+    this.#nodeCount = spec.nodes.length;
+    this.#countsAt = this.#nodeCount + 1;
+    this.#messagesAt = this.#nodeCount + 2;
+    this.#isFifo = spec.network.defaults.fifo;
+    this.#keepsIgnored = !this.#isFifo && (scope.losesMessages || (spec.deadlines ?? []).length === 0);
+    this.width = this.#messagesAt + bounds.messages;
+    this.current = this.createStart();
+    this.next = this.createStart();
+  }
+
+  /** Returns the state before the first node boots. */
+  createStart(): Int32Array {
+    return new Int32Array(this.width).fill(-1, this.#messagesAt);
+  }
+
+  hasBooted(state: Int32Array): boolean {
+    return state[this.#nodeCount - 1] !== UNBOOTED;
+  }
+
+  clearCounts(state: Int32Array): void {
+    state[this.#countsAt] = 0;
+  }
+
+  clearMessages(state: Int32Array): void {
+    state.fill(-1, this.#messagesAt);
+  }
+
+  /** Writes the state in which the nodes have changed places. */
+  permute(state: Int32Array, { nodes, states, messages }: Permutation, into: Int32Array): void {
+    for (let node = 0; node < this.#nodeCount; node += 1) into[nodes[node]!] = states[state[node]!]!;
+    for (let at = this.#nodeCount; at < this.width; at += 1) into[at] = state[at]!;
+    for (let at = this.#messagesAt; at < this.width && state[at]! >= 0; at += 1)
+      this.#insert(into, this.#messagesAt, at, messages[state[at]!]!);
+  }
+
+  /** Visits the events that can follow `current`: first messages, then timers, then crashes. */
+  expand(visit: Visit): void {
+    const { current } = this;
+    if (!this.hasBooted(current)) return this.#handle(current.indexOf(UNBOOTED), BOOT, 0, visit);
+    this.#deliverMessages(visit);
+    const { timers, crashes } = this.#bounds;
+    const counts = current[this.#countsAt]!;
+    const added = timers === Infinity ? 0 : ONE_TIMER;
+    for (let node = 0; node < this.#nodeCount; node += 1) {
+      const pending = this.#nodes.timersOf(current[node]!);
+      if (pending.length === 0) continue;
+      if (counts >> 16 >= timers) this.cutCount += 1;
+      else for (const timer of pending) this.#handle(node, timerEvent(timer), added, visit);
+    }
+    if ((counts & MAX_COUNT) < crashes) for (const node of this.#scope.servers) this.#handle(node, CRASH, 0, visit);
+  }
+
+  #deliverMessages(visit: Visit): void {
+    const { current } = this;
+    const mayDuplicate = ((current[this.#countsAt]! >> 8) & MAX_COUNT) < this.#bounds.duplicates;
+    for (let at = this.#messagesAt; at < this.width && current[at]! >= 0; at += 1) {
+      const message = current[at]!;
+      const before = at > this.#messagesAt ? current[at - 1]! : -1;
+      if (message === before) continue;
+      // On a FIFO link, a message arrives next only if those before it are lost.
+      const isBehind = this.#isFifo && before >= 0 && this.#linkOf(message) === this.#linkOf(before);
+      if (!isBehind) this.#takenFrom = at;
+      else if (!this.#scope.losesMessages) continue;
+      const { to } = this.#nodes.messages[message]!;
+      this.#takenUntil = at + 1;
+      this.#handle(to, message, 0, visit);
+      this.#takenUntil = at;
+      if (mayDuplicate) this.#handle(to, message, ONE_DUPLICATE, visit);
+    }
+    this.#takenUntil = 0;
+  }
+
+  #linkOf(message: number): number {
+    const { from, to } = this.#nodes.messages[message]!;
+    return from * this.#nodeCount + to;
+  }
+
+  /** `added` is what the event adds to the counts. */
+  #handle(node: NodeId, event: number, added: number, visit: Visit): void {
+    const { current, next } = this;
+    const { crashes, operations, messages } = this.#bounds;
+    const nodeCount = this.#nodeCount;
+    for (const outcome of this.#nodes.outcomesOf(node, current[node]!, event)) {
+      if (event >= 0 && this.#keepsIgnored && hasNoEffect(outcome, current[node]!)) continue;
+      const counts = current[this.#countsAt]! + added + (outcome.hasCrashed ? ONE_CRASH : 0);
+      if (outcome.hasCrashed && ((counts & MAX_COUNT) > crashes || !this.#scope.servers.includes(node))) continue;
+      let history = current[nodeCount]!;
+      if (outcome.recorded.length > 0) {
+        history = this.#histories.continue(history, node, outcome.recorded);
+        if (this.#histories.operationsOf(history).length > operations) {
+          this.cutCount += 1;
+          continue;
+        }
+      }
+      for (let at = 0; at < nodeCount; at += 1) next[at] = current[at]!;
+      next[node] = outcome.next;
+      next[nodeCount] = history;
+      next[this.#countsAt] = counts;
+      const count = this.#collectInFlight(outcome.sent);
+      if (count <= messages) {
+        this.#write(this.#inFlight, count);
+        visit(event, node, outcome, added === ONE_DUPLICATE);
+        continue;
+      }
+      this.cutCount += 1;
+      if (!this.#scope.losesMessages) continue;
+      for (const left of withLosses(this.#inFlight.slice(0, count), messages)) {
+        this.#write(left, messages);
+        visit(event, node, outcome, added === ONE_DUPLICATE);
+      }
+    }
+  }
+
+  /** Fills `#inFlight` with the messages after the current event, and returns their number. */
+  #collectInFlight(sent: readonly number[]): number {
+    const { current } = this;
+    const inFlight = this.#inFlight;
+    let count = 0;
+    for (let at = this.#messagesAt; at < this.width && current[at]! >= 0; at += 1)
+      if (at < this.#takenFrom || at >= this.#takenUntil) inFlight[count++] = current[at]!;
+    for (const message of sent) this.#insert(inFlight, 0, count++, message);
+    return count;
+  }
+
+  #write(inFlight: readonly number[], count: number): void {
+    const { next } = this;
+    const end = this.#messagesAt + count;
+    for (let at = 0; at < count; at += 1) next[this.#messagesAt + at] = inFlight[at]!;
+    for (let at = end; at < this.#nextEnd; at += 1) next[at] = -1;
+    this.#nextEnd = end;
+  }
+
+  /** Keeps a list sorted, so that equal sets of messages are equal states. With FIFO links, keeps the order of a link. */
+  #insert(list: number[] | Int32Array, start: number, end: number, message: number): void {
+    let at = end;
+    for (; at > start && this.#isAfter(list[at - 1]!, message); at -= 1) list[at] = list[at - 1]!;
+    list[at] = message;
+  }
+
+  #isAfter(left: number, right: number): boolean {
+    return this.#isFifo ? this.#linkOf(left) > this.#linkOf(right) : left > right;
+  }
+}
+
+/** The node would ignore the message later too, or handle it then. So the message may as well stay in flight. */
+function hasNoEffect({ next, sent, recorded, finding }: Outcome, state: number): boolean {
+  return next === state && sent.length === 0 && recorded.length === 0 && finding === undefined;
+}
+
+/**
+ * Loses messages until there are few enough, in every possible way. Other losses need no events: a lost message has the
+ * same effect as one that never arrives.
+ */
+function* withLosses(inFlight: readonly number[], most: number, firstLost = 0): Generator<readonly number[]> {
+  if (inFlight.length <= most) yield inFlight;
+  else
+    for (let lost = firstLost; lost < inFlight.length; lost += 1)
+      yield* withLosses(inFlight.toSpliced(lost, 1), most, lost);
+}
