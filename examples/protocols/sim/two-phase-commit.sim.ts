@@ -1,7 +1,4 @@
-/**
- * Two-phase commit: all participants commit a transaction, or none does (Gray, 1978). A participant that has voted to
- * commit must wait for the decision. It repeats its vote to ask for it.
- */
+/** Two-phase commit: all participants commit a transaction, or none does (Gray, 1978). */
 import { defineScenario, program, type Node, type NodeId } from 'barksim';
 
 type Status = 'prepared' | 'commit' | 'abort';
@@ -43,7 +40,7 @@ const coordinator = (announce: 'sendWhenDurable' | 'send' = 'sendWhenDurable') =
   });
 };
 
-/** `inDoubt` is the status of a transaction whose decision does not arrive. */
+/** After a vote to commit, repeats the vote until the decision arrives. `inDoubt` is the status in the meantime. */
 const participant = (inDoubt: Status = 'prepared') =>
   program({
     start(node: Node<Message>) {

@@ -44,7 +44,7 @@ export async function findScenario(catalog: Catalog, wanted: string): Promise<Fo
     const { scenarios } = await loadScenarioFile(file, project.directory);
     return { scenario: onlyScenario(scenarios, wanted), catalogUrl: catalogUrlOf(file), failures };
   }
-  const files = await loadScenarioFiles(project);
+  const files = await loadScenarioFiles(project, wanted);
   for (const { file, scenarios } of files) {
     const scenario = scenarios.find(({ name }) => name === wanted);
     if (scenario !== undefined) return { scenario, catalogUrl: catalogUrlOf(file), failures };

@@ -45,6 +45,21 @@ it.each(['counter', 'protocols'])('%s survives all faults, and its bugs are foun
   expect(runVitest(`${name}.test.ts`)).toMatchObject({ status: 0 });
 });
 
+it.each([
+  ['paxos', 'ignores-votes', 13],
+  ['lamport-mutex', 'ignores-ties', 13],
+  ['two-phase-commit', 'answers-before-saving', 12],
+])('an exhaustive search of %s finds %s after %i events', async (name, bug, events) => {
+  copyExample('protocols');
+  const result = parsed(await barksim(['prove', `sim/${name}.sim.ts`, '--bug', bug, '--json']));
+  expect(result).toMatchObject({ violation: { events, isConfirmed: true } });
+});
+
+it('an exhaustive search of two-phase commit ends', async () => {
+  copyExample('protocols');
+  expect(await barksim(['prove', 'sim/two-phase-commit.sim.ts'])).toMatchObject({ status: 0 });
+});
+
 it('counter gives the same run with fuzz, run, replay and vitest', async () => {
   copyExample('counter');
   const options = ['--bug', 'ignores-votes', '--strict', '--json'];

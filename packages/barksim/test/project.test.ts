@@ -160,6 +160,12 @@ describe('a scenario file is refused', () => {
     expect(stderr.slice('barksim: '.length, -1)).toMatch(expected);
   });
 
+  it('but not if another file has the scenario', async () => {
+    writeProject({ 'sim/a.sim.ts': "import './missing';", 'sim/b.sim.ts': `export default ${scenarioText('b')};` });
+    expect(await barksim(['run', 'b'])).toMatchObject({ status: 0 });
+    expect(await barksim(['list'])).toMatchObject({ status: 2, stderr: expect.stringContaining('sim/a.sim.ts') });
+  });
+
   it('if a path does not name one scenario', async () => {
     writeProject({ 'sim/a.sim.ts': `export const a = ${scenarioText('a')}, b = ${scenarioText('b')};` });
     expect((await barksim(['run', 'sim/b.sim.ts'])).stderr).toBe('barksim: cannot load sim/b.sim.ts: no such file\n');

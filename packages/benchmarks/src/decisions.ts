@@ -12,7 +12,7 @@ import { writeSection } from './write-section.ts';
 const KNOWN_SEEDS = new URL('../../scenarios/test/golden/known-bugs.json', import.meta.url);
 const PAGE = new URL('../../../docs/reference/explain.md', import.meta.url);
 /** Ten failures of different kinds. */
-const BUGS = ['E9', 'R17', 'X16', 'F5', 'N9', 'Q7', 'B25', 'B39', 'B43', 'C2'];
+const BUGS = ['E9', 'R17', 'X16', 'F5', 'N9', 'Q7', 'R1', 'E3', 'M1', 'F1'];
 
 const seeds: Readonly<Record<string, { readonly scenario: string; readonly seed: number }>> = JSON.parse(
   readFileSync(KNOWN_SEEDS, 'utf8'),
@@ -50,7 +50,7 @@ async function explain(bug: string): Promise<string> {
   const cells = [
     `${bug}: ${summary}`,
     summarizeDecision(decision),
-    tellDecision(timeline, decision)[0]!.text,
+    decision.event === 0 ? '' : tellDecision(timeline, decision)[0]!.text,
     ((user + system) / 1e6).toFixed(1),
   ];
   return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import vm from 'node:vm';
+import { TraceModel } from '@paulirish/trace_engine';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { failureOf } from '@barksim/fuzzer';
@@ -111,6 +112,19 @@ interface TraceEvent {
 }
 
 describe('a trace for Perfetto', () => {
+  it.each(MODES)("of $what has its nodes, events and arrows in Chromium's trace engine", async ({ isComplete }) => {
+    const { traceEvents } = JSON.parse(exportAs('perfetto', isComplete));
+    const count = (phase: string): number => traceEvents.filter(({ ph }: TraceEvent) => ph === phase).length;
+    const model = TraceModel.Model.createWithAllHandlers();
+    await model.parse(traceEvents);
+    const { Renderer, Flows } = model.parsedTrace()!.data;
+    const threads = [...Renderer.processes.values()].flatMap((process) => [...process.threads.values()]);
+    expect(threads.map(({ name }) => name)).toEqual(expect.arrayContaining(['n1', 'n2', 'n3']));
+    expect(threads.flatMap(({ entries }) => entries).filter(({ ph }) => ph === 'X')).toHaveLength(count('X'));
+    expect(count('s')).toBeGreaterThan(0);
+    expect(Flows.flows.filter((ends) => ends.length === 2)).toHaveLength(count('s'));
+  });
+
   it.each(MODES)('of $what keeps the rules of the trace event format', ({ isComplete }) => {
     const { traceEvents } = JSON.parse(exportAs('perfetto', isComplete)) as { traceEvents: TraceEvent[] };
     const ofPhase = (...phases: string[]): TraceEvent[] => traceEvents.filter(({ ph }) => phases.includes(ph));

@@ -26,6 +26,7 @@ describe('the screen', () => {
     await record();
     await record('up', 'up');
     await record('space');
+    await record('w');
     await record('left');
     await record('right');
     await record(':', 'state n2 ru', 'tab');

@@ -20,6 +20,7 @@ import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseDuration, parseSeeds, parseShard } from '../input/option-values.ts';
 import { failuresByProperty, type CampaignReport, type RecordedFailure } from '../output/campaign-report.ts';
 import { checkOutDirectory, describeFileError, saveFailure } from '../output/out-directory.ts';
+import { SHOWN_PER_PROPERTY } from '../output/campaign-text.ts';
 import { writeFailurePage } from '../output/failure-page.ts';
 import { createProgress } from '../output/progress.ts';
 import { printError, printHarnessError, type Terminal } from '../output/terminal.ts';
@@ -216,7 +217,7 @@ async function shrinkFirstFailures(
   return { failures, smallFiles };
 }
 
-/** Writes a page for the first failure of each property. */
+/** Writes a page for each failure that the report names. Pages for hundreds of similar ones would only take space. */
 async function writePages(
   terminal: Terminal,
   plan: FuzzPlan,
@@ -224,7 +225,8 @@ async function writePages(
   files: ReadonlyMap<string, string>,
   smallFiles: ReadonlyMap<string, string>,
 ): Promise<void> {
-  for (const [{ seed }] of failuresByProperty(result).values()) {
+  const named = [...failuresByProperty(result).values()].flatMap((failures) => failures.slice(0, SHOWN_PER_PROPERTY));
+  for (const { seed } of named) {
     const file = files.get(seed);
     if (file === undefined) continue;
     try {

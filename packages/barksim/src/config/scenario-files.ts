@@ -14,13 +14,18 @@ export interface ScenarioFile {
   readonly scenarios: readonly Scenario[];
 }
 
-/** Loads all scenario files of the project. Throws UsageError if two scenarios have the same name. */
-export async function loadScenarioFiles({ directory, scenarios }: Project): Promise<ScenarioFile[]> {
+/**
+ * Loads all scenario files of the project. Throws UsageError if two scenarios have the same name, or if a file is broken.
+ * Skips broken files if another one has the scenario `wanted`.
+ */
+export async function loadScenarioFiles({ directory, scenarios }: Project, wanted?: string): Promise<ScenarioFile[]> {
   const files = await glob(scenarios, { cwd: directory, absolute: true, ignore: ['**/node_modules/**'] });
   const loaded: ScenarioFile[] = [];
   const fileOf = new Map<string, string>();
+  const errors: unknown[] = [];
   for (const file of files.sort()) {
-    const next = await loadScenarioFile(path.normalize(file), directory);
+    const next = await loadScenarioFile(path.normalize(file), directory).catch((error) => void errors.push(error));
+    if (next === undefined) continue;
     for (const { name } of next.scenarios) {
       const other = fileOf.get(name);
       if (other !== undefined) {
@@ -33,6 +38,7 @@ export async function loadScenarioFiles({ directory, scenarios }: Project): Prom
     }
     loaded.push(next);
   }
+  if (errors.length > 0 && (wanted === undefined || !fileOf.has(wanted))) throw errors[0];
   return loaded;
 }
 

@@ -8,7 +8,7 @@ import { alignedRows, coverageTable } from './tables.ts';
 import type { Terminal } from './terminal.ts';
 import { describeUnexpected } from './unexpected-text.ts';
 
-const SHOWN_PER_PROPERTY = 3;
+export const SHOWN_PER_PROPERTY = 3;
 
 export const textReporter: CampaignReporter = {
   isDocument: false,

@@ -1,5 +1,5 @@
 /** Writes the page of a failure beside its file. */
-import { adaptFailure, readFailureFile, writeAtomically } from '@barksim/fuzzer';
+import { adaptFailure, readFailureFile, withStory, writeAtomically } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { recordFailure, renderPage, type FailureRun } from '@barksim/view';
 import type { FoundScenario } from '../catalog.ts';
@@ -18,10 +18,12 @@ export async function writeFailurePage(
   const simulator = await findSimulator({ scenario, catalogUrl }, failures[0]!);
   const runs: FailureRun[] = [];
   for (const [position, failure] of failures.entries()) {
+    const needsStory = position === 0 && failure.story === undefined;
+    const told = needsStory ? await callFromEventLoop(() => withStory(scenario, failure)) : failure;
     runs.push({
       title: failure.foundIn === undefined ? 'Run as found' : 'Smallest run',
       // The page shows all events.
-      failure: { ...failure, lastEvents: [] },
+      failure: { ...told, lastEvents: [] },
       command: replayLine(terminal, files[position]!),
       ...(simulator === undefined && {
         recording: await callFromEventLoop(() => recordFailure(scenario, failure)),

@@ -2,16 +2,21 @@
  * A position in the timeline of a run. At position i, event i has just been executed. At position 0, all nodes have
  * booted. The cursor prints nothing, so that other front ends than the terminal can use it.
  */
-import type { ProcessInspector, Timeline, TimelineEvent, World } from '@barksim/sim-core/internal';
+import type { ProcessInspector, Timeline, TimelineEvent, TraceLine, World } from '@barksim/sim-core/internal';
 import { matches, vocabularyOf, type EventCriterion, type EventVocabulary } from './event-criterion.ts';
 
 export type DebugNode = World['nodes'][number];
+
+/** Number of headers that are found at once, and that are kept. */
+const HEADERS_AT_ONCE = 128;
+const HEADERS_KEPT = 10_000;
 
 export class DebugCursor {
   readonly timeline: Timeline;
   readonly vocabulary: EventVocabulary;
   /** By the name of the node. Only Node.js processes have one. */
   readonly inspectors: ReadonlyMap<string, ProcessInspector>;
+  readonly #headers = new Map<number, TraceLine>();
   #position = 0;
   /** The world at the position of the last access to `world`. */
   #world: World;
@@ -51,6 +56,16 @@ export class DebugCursor {
       this.#world = this.timeline.worldAt(this.#position);
     }
     return this.#world;
+  }
+
+  /** Returns the trace line of any event. The start of the run has none. */
+  headerAt(event: number): TraceLine | undefined {
+    if (!this.#headers.has(event)) {
+      if (this.#headers.size >= HEADERS_KEPT) this.#headers.clear();
+      const first = event - (event % HEADERS_AT_ONCE);
+      for (const { header } of this.timeline.headers(first, first + HEADERS_AT_ONCE - 1)) this.#headers.set(header.i, header);
+    }
+    return this.#headers.get(event);
   }
 
   nameOf(node: number): string {

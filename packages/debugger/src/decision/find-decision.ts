@@ -22,6 +22,8 @@ export interface Decision {
 const ALMOST_ALL = 0.9;
 /** Forks for the decision and the event before it. */
 const FORKS_OF_DECISION = 100;
+/** With this number of measured events, the search stays in one part of the run, so that it ends soon. */
+const MANY_POINTS = 40;
 
 /**
  * Returns undefined if the run has no violation. The same run always gives the same result.
@@ -51,7 +53,9 @@ export function* findDecisionInSteps(timeline: Timeline): Generator<DecisionProg
   while (right - left > 1) {
     const middle = (left + right) >> 1;
     yield* meter.estimate(middle);
-    [left, right] = steepestRise(meter.points.filter(({ event }) => event >= left && event <= right));
+    // The rise may turn out to be gradual here, so that another part of the run is now the steepest.
+    const { points } = meter;
+    [left, right] = steepestRise(points.filter(({ event }) => points.length < MANY_POINTS || (event >= left && event <= right)));
   }
   yield* meter.measure(left, FORKS_OF_DECISION);
   yield* meter.measure(right, FORKS_OF_DECISION);

@@ -10,6 +10,8 @@ import type { ExportedRun } from './exported-run.ts';
 const BAR_SHARE = 0.002;
 /** Events of a node at the same time get bars of this length, one after the other. */
 const NANOSECOND = 0.001;
+/** Chrome's DevTools show an arrow only if it has the same category as the events at both ends. */
+const EVENT_CATEGORY = 'event';
 
 type TraceEvent = Readonly<Record<string, unknown>>;
 
@@ -37,11 +39,11 @@ export function toPerfetto({ failure, steps, allSteps }: ExportedRun): string {
     const bar = bars.get(index) as Bar;
     const { tid, ts } = bar;
     const name = arrival?.name ?? type ?? kind;
-    const args = { event: index, text: sentences.map(({ text }) => text).join('; '), data: toPlainJson(data) };
-    traceEvents.push({ ph: 'X', cat: kind, name, ...bar, args });
+    const args = { event: index, kind, text: sentences.map(({ text }) => text).join('; '), data: toPlainJson(data) };
+    traceEvents.push({ ph: 'X', cat: EVENT_CATEGORY, name, ...bar, args });
     const start = bars.get(arrival?.sentAt ?? -1);
     if (start !== undefined) {
-      const flow = { cat: 'flow', name, id: index };
+      const flow = { cat: EVENT_CATEGORY, name, id: index };
       traceEvents.push({ ph: 's', ...flow, tid: start.tid, ts: start.ts }, { ph: 'f', bp: 'e', ...flow, tid, ts });
     }
     if (kind === 'fault') {

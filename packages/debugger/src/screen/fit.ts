@@ -1,5 +1,5 @@
 /** Fits text with color codes into columns of the terminal. */
-import wrapAnsi from 'wrap-ansi';
+import { wrapAnsi } from 'fast-wrap-ansi';
 
 /** Returns one line. `…` marks a cut. */
 export function cut(text: string, width: number): string {

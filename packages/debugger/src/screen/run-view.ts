@@ -31,6 +31,8 @@ const HEADER_HEIGHT = 3;
 /** The line between events and details, and the line of keys or the command. */
 const OTHER_HEIGHT = 2;
 const MIN_DETAILS_HEIGHT = 4;
+/** `why` executes earlier events again. After this event, that is too slow for every key, so it waits for `w`. */
+const LAST_EVENT_WITH_WHY = 1_000;
 
 const KEYS = [
   'up, down     go to the previous or next event',
@@ -38,6 +40,7 @@ const KEYS = [
   'home, end    go to the first or last event',
   'tab          switch between the story and all events',
   'v            go to the violation',
+  'w            show why this event happened',
   'space, b     scroll the lines below the events',
   'r            switch between the smallest run and the run as found',
   ':            type a command, such as state n2',
@@ -119,6 +122,9 @@ export class RunView {
         break;
       case 'v':
         this.#goTo(this.#cursor.timeline.violation?.eventIndex);
+        break;
+      case 'w':
+        this.#show(this.#session.execute('why').lines);
         break;
       case 'tab':
         this.#rows = this.#rows === this.#all ? (this.#story ?? this.#all) : this.#all;
@@ -247,11 +253,15 @@ export class RunView {
     const { header, sentences, losses } = this.#rows.at(this.#rows.rowOf(position));
     const { violation } = timeline;
     const commands = timeline.hasProcesses ? ['why', 'message', 'state'] : ['changed', 'why', 'state'];
+    const answerTo = (command: string): readonly string[] =>
+      command === 'why' && position > LAST_EVENT_WITH_WHY && !timeline.hasProcesses
+        ? [this.#palette.quiet('w: why this event happened')]
+        : this.#session.execute(command).lines;
     const lines = [
       ...sentences.map(({ text }) => this.#palette.heading(text)),
       ...losses.map(({ name, to }) => `lost: ${name} to ${to}`),
       ...(violation?.eventIndex === position ? [`expected: ${violation.expected}`, `seen: ${violation.seen}`] : []),
-      ...(header.node === undefined ? [] : commands.flatMap((command) => this.#session.execute(command).lines)),
+      ...(header.node === undefined ? [] : commands.flatMap(answerTo)),
     ];
     this.#details = { event: position, lines };
     return lines;

@@ -8,7 +8,7 @@ import {
   type Sentence,
   type TraceLine,
 } from '@barksim/sim-core';
-import { changesBetween, describeOperation, describeValue, type Change } from './values.ts';
+import { changesBetween, describeOperand, describeOperation, describeValue, type Change } from './values.ts';
 
 const MAX_CHANGES = 3;
 /** Ids of timers change all the time, and mean nothing to a reader. */
@@ -34,7 +34,7 @@ export class PlainNarrator implements Narrator {
   constructor(tellsState: boolean, { operation, result }: Narrator) {
     this.#tellsState = tellsState;
     this.#describe = operation ?? describeOperation;
-    this.#describeResult = result ?? describeValue;
+    this.#describeResult = result ?? describeOperand;
   }
 
   event(event: NarratedEvent): PlainSentence[] {

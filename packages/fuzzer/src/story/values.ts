@@ -4,9 +4,13 @@ import { inspect } from 'node:util';
 const MAX_LENGTH = 60;
 
 export function describeValue(value: unknown): string {
-  if (value === undefined || value === null) return 'nil';
   if (typeof value === 'string') return shortened(JSON.stringify(value));
   return shortened(inspect(value, { depth: 4, breakLength: Infinity, compact: true, maxArrayLength: 8 }));
+}
+
+/** Checkers do not tell null from undefined, and call both `nil`. */
+export function describeOperand(value: unknown): string {
+  return value === undefined || value === null ? 'nil' : describeValue(value);
 }
 
 function shortened(text: string): string {
@@ -15,13 +19,13 @@ function shortened(text: string): string {
 
 /** Such as `put key "x" 3` or `read path "/a" offset 0`. */
 export function describeOperation(operation: unknown): string {
-  if (typeof operation !== 'object' || operation === null) return describeValue(operation);
+  if (typeof operation !== 'object' || operation === null) return describeOperand(operation);
   const { f, value, ...details } = operation as Record<string, unknown>;
-  const words = Object.entries(details).map(([name, detail]) => `${name} ${describeValue(detail)}`);
+  const words = Object.entries(details).map(([name, detail]) => `${name} ${describeOperand(detail)}`);
   return [
     f === undefined ? 'operation' : String(f),
     ...words,
-    ...(value === undefined ? [] : [describeValue(value)]),
+    ...(value === undefined ? [] : [describeOperand(value)]),
   ].join(' ');
 }
 
@@ -32,6 +36,8 @@ export interface Change {
 }
 
 const MAX_DEPTH = 3;
+/** A key that a program writes as a number. */
+const INDEX = /^(0|[1-9]\d{0,14})$/;
 
 /** Returns the values that differ, such as `leader`, `values["x"]` or `replicas[1].version`. */
 export function changesBetween(before: unknown, after: unknown, path = '', depth = 0): Change[] {
@@ -47,5 +53,5 @@ export function changesBetween(before: unknown, after: unknown, path = '', depth
 function entriesOf(value: unknown): ReadonlyMap<unknown, unknown> | undefined {
   if (value instanceof Map) return value;
   if (typeof value !== 'object' || value === null || value instanceof Set) return undefined;
-  return new Map(Object.entries(value));
+  return new Map(Object.entries(value).map(([key, item]) => [INDEX.test(key) ? Number(key) : key, item]));
 }

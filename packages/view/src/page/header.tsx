@@ -36,7 +36,8 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
       <p class="meta">
         {property !== expected && `${property} · `}
         {failure.scenario}, seed {failure.seed}
-        {bug !== null && `, bug ${bug} planted`} · <code>{command}</code>
+        {bug !== null && `, bug ${bug} planted`}
+<span class="command"> · <code>{command}</code></span>
       </p>
       <p class="branch" role="status">
         {state.problem.value || sentence}

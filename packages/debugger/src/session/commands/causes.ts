@@ -63,7 +63,8 @@ function describeWrite(context: CommandContext, { index, paths }: StateWrite): s
 }
 
 function describeAt({ cursor, style }: CommandContext, event: number): string {
-  for (const { header } of cursor.timeline.headers(event, event)) return describeEvent(header, style);
+  const header = cursor.headerAt(event);
+  if (header !== undefined) return describeEvent(header, style);
   return `${style.palette.heading('#0')}  start: all nodes have booted`;
 }
 
