@@ -22,8 +22,8 @@ export interface Decision {
 const ALMOST_ALL = 0.9;
 /** Forks for the decision and the event before it. */
 const FORKS_OF_DECISION = 100;
-/** With this number of measured events, the search stays in one part of the run, so that it ends soon. */
-const MANY_POINTS = 40;
+/** Maximum number of parts of the run that are bisected. */
+const MAX_ATTEMPTS = 3;
 
 /**
  * Returns undefined if the run has no violation. The same run always gives the same result.
@@ -49,17 +49,28 @@ export function* findDecisionInSteps(timeline: Timeline): Generator<DecisionProg
   const fromStart = meter.riskAt(0);
   if (fromStart > ALMOST_ALL) return { event: 0, before: 0, after: fromStart, curve: meter.points };
   yield* measureBackwards(meter, violation.eventIndex);
+  let best: number | undefined;
+  const riseAt = (event: number): number => meter.riskAt(event) - meter.riskAt(event - 1);
+  // A rise may turn out to be gradual, or to be chance. Then another part of the run is the steepest.
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
+    const event = yield* narrowSteepestRise(meter);
+    if (event === best) break;
+    if (best === undefined || riseAt(event) > riseAt(best)) best = event;
+  }
+  const event = best!;
+  return { event, before: meter.riskAt(event - 1), after: meter.riskAt(event), curve: meter.points };
+}
+
+/** Bisects the part of the run where the risk rises most, and returns the event that is left. */
+function* narrowSteepestRise(meter: RiskMeter): Generator<DecisionProgress, number> {
   let [left, right] = steepestRise(meter.points);
   while (right - left > 1) {
-    const middle = (left + right) >> 1;
-    yield* meter.estimate(middle);
-    // The rise may turn out to be gradual here, so that another part of the run is now the steepest.
-    const { points } = meter;
-    [left, right] = steepestRise(points.filter(({ event }) => points.length < MANY_POINTS || (event >= left && event <= right)));
+    yield* meter.estimate((left + right) >> 1);
+    [left, right] = steepestRise(meter.points.filter(({ event }) => event >= left && event <= right));
   }
   yield* meter.measure(left, FORKS_OF_DECISION);
   yield* meter.measure(right, FORKS_OF_DECISION);
-  return { event: right, before: meter.riskAt(left), after: meter.riskAt(right), curve: meter.points };
+  return right;
 }
 
 /**
