@@ -19,11 +19,33 @@ export function payloadText(payload: Payload): string {
 
 /** Returns one payload with the bytes of all parts. */
 export function joinPayloads(parts: readonly Payload[]): Payload {
-  return parts.every((part) => typeof part === 'string') ? parts.join('') : Buffer.concat(parts.map(payloadBytes));
+  if (parts.every((part) => typeof part === 'string')) return parts.join('');
+  const filled = parts.filter((part) => part.length > 0);
+  return filled.length === 1 ? filled[0]! : Buffer.concat(filled.map(payloadBytes));
 }
 
 /** Whether two payloads have the same bytes. */
 export function payloadsAreEqual(left: Payload, right: Payload): boolean {
   if (typeof left === 'string' && typeof right === 'string') return left === right;
   return Buffer.compare(payloadBytes(left), payloadBytes(right)) === 0;
+}
+
+const CRC_POLYNOMIAL = 0xedb88320;
+
+const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
+  let remainder = byte;
+  for (let bit = 0; bit < 8; bit += 1) remainder = (remainder >>> 1) ^ ((remainder & 1) * CRC_POLYNOMIAL);
+  return remainder;
+});
+
+/** Returns the CRC-32 of the bytes that `checksum` covers, followed by `payload[from..to)`. Pass 0 to start. */
+export function extendChecksum(checksum: number, payload: Payload, from = 0, to = payload.length): number {
+  if (from >= to) return checksum;
+  // Not an import, because the simulator also runs in browsers. It only has text there.
+  if (typeof payload !== 'string')
+    return process.getBuiltinModule('node:zlib').crc32(payload.subarray(from, to), checksum);
+  let remainder = ~checksum;
+  for (let i = from; i < to; i += 1)
+    remainder = CRC_TABLE[(remainder ^ payload.charCodeAt(i)) & 0xff]! ^ (remainder >>> 8);
+  return ~remainder >>> 0;
 }

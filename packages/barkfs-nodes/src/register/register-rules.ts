@@ -1,10 +1,9 @@
 /** Decisions of the register store. A known bug replaces one of them. */
-import { payloadBytes } from '@barksim/sim-core';
-import { extendChecksum } from '../barkfs/checksum.ts';
+import { extendChecksum } from '@barksim/sim-core';
 import type { StoredRegister } from './messages.ts';
 
 export function checksumOf({ key, stamp, text }: Omit<StoredRegister, 'checksum'>): number {
-  return extendChecksum(0, payloadBytes(`${key} ${stamp.count} ${stamp.nonce} ${text}`));
+  return extendChecksum(0, `${key} ${stamp.count} ${stamp.nonce} ${text}`);
 }
 
 /** Whether the value was written for this register. Detects corrupt and misdirected writes. */

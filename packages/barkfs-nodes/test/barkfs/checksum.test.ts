@@ -1,8 +1,8 @@
-import { payloadBytes } from '@barksim/sim-core';
+import { extendChecksum, payloadBytes } from '@barksim/sim-core';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { overlayBytes } from '../../src/barkfs/bytes.ts';
-import { blockChecksums, blocksAreIntact, extendChecksum, extendedChecksums } from '../../src/barkfs/checksum.ts';
+import { blockChecksums, blocksAreIntact, extendedChecksums } from '../../src/barkfs/checksum.ts';
 
 const BLOCK = 8;
 const bytes = (maxLength: number) =>
@@ -11,6 +11,7 @@ const bytes = (maxLength: number) =>
 describe('checksums (§5.2)', () => {
   it('are standard CRC-32', () => {
     expect(extendChecksum(0, payloadBytes('123456789'))).toBe(0xcbf43926);
+    expect(extendChecksum(0, '123456789')).toBe(0xcbf43926);
   });
 
   it('can be extended by appended bytes without reading the old ones', () => {

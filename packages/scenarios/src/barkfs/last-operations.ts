@@ -4,7 +4,7 @@
  */
 import type { BarkfsOptions, FileOperation, ReadResult } from '@barksim/barkfs-nodes';
 import { makeRecord, zeroBytes } from '@barksim/barkfs-nodes';
-import type { OperationRecord, WorldView } from '@barksim/sim-core';
+import { payloadText, type OperationRecord, type WorldView } from '@barksim/sim-core';
 import type { Workload } from './workload/workload.ts';
 
 /** `client` starts at 0. */
@@ -53,7 +53,7 @@ function describeFailure(
   if (outcome !== 'ok') return `ended with: ${result}`;
   if (operation.f !== 'read') return undefined;
   const written = operations.find((other) => other.f === 'write');
-  const expected = written === undefined ? '' : zeroBytes(written.offset) + written.data;
+  const expected = written === undefined ? '' : zeroBytes(written.offset) + payloadText(written.data);
   const { data } = result as ReadResult;
   return data === expected
     ? undefined

@@ -5,7 +5,7 @@
 import type { FileOperation, ReadResult } from '@barksim/barkfs-nodes';
 import { findRecords, makeRecord, REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes';
 import type { Deadline, Plan, Scenario, WorldSpec, WorldView } from '@barksim/sim-core';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, payloadText, SECOND } from '@barksim/sim-core';
 import { buildBarkfsWorld } from './cluster.ts';
 import { FILE_WHOLE } from './properties/property-names.ts';
 import type { BarkfsSettings } from './settings.ts';
@@ -77,7 +77,7 @@ const PLAN: Plan = {
 /** Returns how the file differs from what was written, or undefined. */
 function findFileDifference(view: WorldView): string | undefined {
   const reads = view.history.operations.filter((record) => record.operation.f === 'read' && record.outcome === 'ok');
-  const contents = reads.map((record) => (record.result as ReadResult).data);
+  const contents = reads.map((record) => payloadText((record.result as ReadResult).data));
   const [before, after] = [contents[0], contents[1]];
   if (before === undefined || after === undefined) return `${contents.length} of 2 reads succeeded`;
   if (!after.startsWith(before)) return `the first ${before.length} bytes have changed since the first read`;

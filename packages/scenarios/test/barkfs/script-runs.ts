@@ -1,5 +1,5 @@
 /** Runs scripted clients with chosen faults, and returns their operations. */
-import type { FileOperation, ReadResult } from '@barksim/barkfs-nodes';
+import type { FileOperation } from '@barksim/barkfs-nodes';
 import type { Fault, Micros, OperationRecord, RunReport, Scenario, WorldView } from '@barksim/sim-core';
 import { SECOND, runSeed } from '@barksim/sim-core';
 import { buildBarkfsWorld } from '../../src/barkfs/cluster.ts';
@@ -77,7 +77,7 @@ export function runScripts(run: ScriptRun, seed = '1'): ScriptOutcome {
 /** Returns the data of the last successful read. */
 export function lastRead(records: readonly OperationRecord[] | undefined): string | undefined {
   const reads = (records ?? []).filter((record) => record.operation.f === 'read' && record.outcome === 'ok');
-  return (reads[reads.length - 1]?.result as ReadResult | undefined)?.data;
+  return reads.at(-1)?.result.data;
 }
 
 export function results(records: readonly OperationRecord[] | undefined): unknown[] {

@@ -1,13 +1,12 @@
 /** File operations and their results. The history contains them too. */
-import type { Micros, NodeId } from '@barksim/sim-core';
-import type { Bytes } from '../bytes.ts';
+import type { Micros, NodeId, Payload } from '@barksim/sim-core';
 import type { ChunkHandle, Errno, NamespaceRequest } from '../metadata/operations.ts';
 import { NAMESPACE_CHANGES } from '../metadata/operations.ts';
 
 export type DataOperation =
   | { readonly f: 'read'; readonly path: string; readonly offset: number; readonly length: number }
-  | { readonly f: 'write'; readonly path: string; readonly offset: number; readonly data: Bytes }
-  | { readonly f: 'append'; readonly path: string; readonly record: Bytes };
+  | { readonly f: 'write'; readonly path: string; readonly offset: number; readonly data: Payload }
+  | { readonly f: 'append'; readonly path: string; readonly record: Payload };
 
 export type FileOperation =
   | NamespaceRequest
@@ -31,7 +30,7 @@ export interface ReadPiece {
 }
 
 export interface ReadResult {
-  readonly data: Bytes;
+  readonly data: Payload;
   readonly pieces: readonly ReadPiece[];
 }
 

@@ -1,7 +1,6 @@
 /** State of a file client. It caches locations, but no data. Nothing survives a restart. */
-import type { Host, Micros, NodeId, TimerId } from '@barksim/sim-core';
+import type { Host, Micros, NodeId, Payload, TimerId } from '@barksim/sim-core';
 import type { Caller, CallTimer } from '../../rpc/calls.ts';
-import type { Bytes } from '../bytes.ts';
 import type { BarkfsMessage } from '../messages.ts';
 import type { ChunkHandle, Errno, FileId, NamespaceResult } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';
@@ -63,7 +62,7 @@ export interface ActiveOperation {
   /** For `stat`: the file as the master knows it, or null, and its size. */
   file: FileStatus | null;
   size: number;
-  readData: Bytes;
+  readData: Payload;
   readPieces: ReadPiece[];
   mutationPieces: MutationPiece[];
 }
@@ -75,7 +74,7 @@ export interface PlannedPiece {
   readonly index: number;
   readonly offset: number;
   readonly length: number;
-  readonly data: Bytes;
+  readonly data: Payload;
   /** For an append that found a chunk full: the handle of that chunk. Otherwise 0. */
   readonly after: ChunkHandle;
 }

@@ -1,5 +1,5 @@
 /** Handles the replies of the masters and of chunk servers, and calls that got none. */
-import { payloadText, type NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/sim-core';
 import { endCall, onOtherLeader, postponeCall, type Call } from '../../rpc/calls.ts';
 import type { BarkfsMessage, ChunkReply, MasterReply } from '../messages.ts';
 import { serverTitle } from '../options.ts';
@@ -192,7 +192,7 @@ function onReadReply(
     );
   }
   active.size = piece.index * state.options.chunkBytes + message.chunkLength;
-  addReadData(active, payloadText(message.data), piece.index >= location.chunkCount - 1);
+  addReadData(active, message.data, piece.index >= location.chunkCount - 1);
 }
 
 function onMutationReply(

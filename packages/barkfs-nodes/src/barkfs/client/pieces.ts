@@ -1,5 +1,5 @@
 /** Steps through the pieces of an operation, and assembles the data of a read. */
-import type { Bytes } from '../bytes.ts';
+import { joinPayloads, type Payload } from '@barksim/sim-core';
 import { overlayBytes, zeroBytes } from '../bytes.ts';
 import type { FileId } from '../metadata/operations.ts';
 import type { ActiveOperation } from './file-client-state.ts';
@@ -15,11 +15,11 @@ export function nextPiece(active: ActiveOperation): void {
  * Adds the data of one chunk to the result. If the replica is shorter than the chunk, fills the rest with zeros, except
  * at the end of the file.
  */
-export function addReadData(active: ActiveOperation, data: Bytes, isLastChunk: boolean): void {
+export function addReadData(active: ActiveOperation, data: Payload, isLastChunk: boolean): void {
   const lengths = active.pieces.map((piece) => piece.length);
   const start = lengths.slice(0, active.position).reduce((sum, length) => sum + length, 0);
   const padding = isLastChunk ? '' : zeroBytes(lengths[active.position]! - data.length);
-  active.readData = overlayBytes(active.readData, start, data + padding);
+  active.readData = overlayBytes(active.readData, start, joinPayloads([data, padding]));
   nextPiece(active);
 }
 

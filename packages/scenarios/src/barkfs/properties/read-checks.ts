@@ -6,7 +6,7 @@
  * versions only count if they were acknowledged before the client could have cached the location.
  */
 import type { FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes';
-import type { Micros, OperationRecord, ViolationEvents } from '@barksim/sim-core';
+import { payloadText, type Micros, type OperationRecord, type ViolationEvents } from '@barksim/sim-core';
 import { READ_CONTENTS } from './property-names.ts';
 import type { LedgerMutation } from './chunk-ledger.ts';
 import { evidenceOf, findStaleByte, mutationOrder } from './chunk-ledger.ts';
@@ -25,7 +25,7 @@ export function checkReadContents(context: ObserverContext, record: OperationRec
   for (let from = offset; from < end;) {
     const index = Math.floor(from / chunkBytes);
     const to = Math.min(end, (index + 1) * chunkBytes);
-    const data = result.data.slice(from - offset, to - offset);
+    const data = payloadText(result.data).slice(from - offset, to - offset);
     const piece = result.pieces.find((other) => other.index === index);
     const handle = piece === undefined ? onlyChunkAt(context, files, index) : piece.handle;
     const ledger = handle === undefined ? undefined : context.state.ledgers.get(handle);
