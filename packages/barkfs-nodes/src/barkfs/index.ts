@@ -6,6 +6,7 @@ export * from './messages.ts';
 export * from './metadata/operations.ts';
 export * from './metadata/master-metadata.ts';
 export * from './metadata/apply-operation.ts';
+export { readableChunk } from './metadata/chunks.ts';
 export * from './metadata/checkpoint.ts';
 export { queryNamespace } from './metadata/namespace.ts';
 export { hiddenPath } from './metadata/path.ts';

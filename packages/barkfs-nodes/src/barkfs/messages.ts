@@ -1,11 +1,10 @@
 /**
  * All messages of BarkFS, grouped by sender and receiver. Messages between the master and a chunk server carry a
  * session (docs/reference/barkfs.md, Sessions).
- *
- * Requests contain their data. In GFS, clients push the data ahead of the request, along a chain of servers (§3.2).
  */
 import type { Micros, NodeId, Payload } from '@barksim/sim-core';
 import type { OnceHeader } from '../rpc/reply-table.ts';
+import type { ChunkOrigin } from './metadata/master-metadata.ts';
 import type { ChunkHandle, Errno, FileId, NamespaceRequest, NamespaceResult } from './metadata/operations.ts';
 
 /** Index of the last chunk of a file, for appends. */
@@ -35,6 +34,7 @@ export type MasterRequest =
   /** Opens a session. Changes need one (docs/reference/barkfs.md, Retries). */
   | { readonly type: 'open-session'; readonly request: number }
   | (OnceHeader & { readonly type: 'change-namespace'; readonly change: NamespaceRequest })
+  | (OnceHeader & { readonly type: 'drain'; readonly server: NodeId; readonly isDraining: boolean })
   | {
       readonly type: 'query-namespace';
       readonly request: number;
@@ -42,8 +42,17 @@ export type MasterRequest =
       readonly path: string;
     }
   /** Asks for replicas to read from. */
-  | { readonly type: 'find-locations'; readonly request: number; readonly path: string; readonly index: number }
-  /** Asks for the primary (GFS §3.1, step 1). Creates the chunk if `index` is the next one in the file. */
+  | {
+      readonly type: 'find-locations';
+      readonly request: number;
+      readonly path: string;
+      readonly index: number;
+      /** Number of following chunks that the client is going to read. */
+      readonly following: number;
+      /** The version at which strict reads failed, or 0. Requests a fence. */
+      readonly failedVersion: number;
+    }
+  /** Asks for the primary (GFS §3.1, step 1). Creates the chunk if it is the next one, and copies it if it is shared. */
   | {
       readonly type: 'find-primary';
       readonly request: number;
@@ -58,35 +67,44 @@ export type MasterRequest =
       readonly failedVersion: number;
     };
 
+export type RequestOf<Type extends MasterRequest['type']> = Extract<MasterRequest, { type: Type }>;
+
+export interface ChunkLocation {
+  readonly index: number;
+  /** The file that the path names now. */
+  readonly fileId: FileId;
+  readonly handle: ChunkHandle;
+  /** Version of all listed replicas. 0 in a reply to `find-locations` if nothing was written to the chunk. */
+  readonly version: number;
+  /** `NO_SERVER` in a reply to `find-locations`, unless a strict read has to use the primary. */
+  readonly primary: NodeId;
+  /** The replicas to use. Empty if none is reachable. */
+  readonly replicas: readonly NodeId[];
+  /** Number of chunks in the file, without trailing chunks that were never written. */
+  readonly chunkCount: number;
+}
+
 /** Master to client. */
 export type MasterReply =
   | { readonly type: 'session-opened'; readonly request: number; readonly session: number }
   /** The master does not know whether it has executed the request before. */
   | { readonly type: 'session-closed'; readonly request: number; readonly session: number }
   | { readonly type: 'namespace-result'; readonly request: number; readonly result: NamespaceResult }
-  | {
+  /** `replicasLeft`: current replicas on the server, or null if it is not registered. */
+  | { readonly type: 'drain-result'; readonly request: number; readonly replicasLeft: number | null }
+  /** `following`: locations of the next chunks, which save the client further requests (GFS §2.4). */
+  | (ChunkLocation & {
       readonly type: 'chunk-found';
       readonly request: number;
-      readonly index: number;
-      /** The file that the path names now. */
-      readonly fileId: FileId;
-      readonly handle: ChunkHandle;
-      /** Version of all listed replicas. 0 in a reply to `find-locations` if nothing was written to the chunk. */
-      readonly version: number;
-      /** `NO_SERVER` in a reply to `find-locations`. */
-      readonly primary: NodeId;
-      /** All current replicas, including the primary. Empty if none is reachable. */
-      readonly replicas: readonly NodeId[];
-      /** Number of chunks in the file, without trailing chunks that were never written. */
-      readonly chunkCount: number;
-    }
+      readonly following: readonly ChunkLocation[];
+    })
   | { readonly type: 'chunk-not-found'; readonly request: number; readonly errno: Errno }
   /** The file has no such chunk. */
   | { readonly type: 'chunk-not-found'; readonly request: number; readonly errno: 'EOF'; readonly fileId: FileId }
   | Overloaded
   | OtherMaster;
 
-/** Master or chunk server to client: the request was ignored, because too many others are in progress. */
+/** Master or chunk server to client: the request cannot be served at the moment. The client repeats it later. */
 export interface Overloaded {
   readonly type: 'overloaded';
   readonly request: number;
@@ -102,8 +120,29 @@ export interface OtherMaster {
   readonly leader: NodeId;
 }
 
+/** Names data that a client has pushed to the replicas (docs/reference/barkfs.md, Data flow). */
+export interface PushId {
+  readonly client: NodeId;
+  readonly request: number;
+}
+
+/** The data of a mutation. `data` is empty if it was pushed. */
+export interface MutationData {
+  readonly data: Payload;
+  readonly pushed?: PushId;
+}
+
 /** Client to chunk server. `version` is the version in the client's cached location. */
 export type ChunkRequest =
+  /** A piece of pushed data. Each server forwards it to the first one in `chain`. The last one replies to the client. */
+  | (PushId & {
+      readonly type: 'push-data';
+      readonly offset: number;
+      readonly data: Payload;
+      /** Length of all pieces. */
+      readonly length: number;
+      readonly chain: readonly NodeId[];
+    })
   | {
       readonly type: 'read';
       readonly request: number;
@@ -111,27 +150,33 @@ export type ChunkRequest =
       readonly version: number;
       readonly offset: number;
       readonly length: number;
+      /** For a strict read: whether the version has a lease. Only the primary may then serve the read. */
+      readonly isLeased: boolean;
     }
-  | (OnceHeader & {
-      readonly type: 'write';
-      readonly handle: ChunkHandle;
-      readonly version: number;
-      readonly offset: number;
-      readonly data: Payload;
-    })
-  | (OnceHeader & {
-      readonly type: 'append';
-      readonly handle: ChunkHandle;
-      readonly version: number;
-      readonly data: Payload;
-    });
+  | (OnceHeader &
+      MutationData & {
+        readonly type: 'write';
+        readonly handle: ChunkHandle;
+        readonly version: number;
+        readonly offset: number;
+      })
+  | (OnceHeader &
+      MutationData & {
+        readonly type: 'append';
+        readonly handle: ChunkHandle;
+        readonly version: number;
+      });
 
 /** `no-space`: the disk of the primary or of a secondary is full. `serial` is 0 if it is the primary's. */
 export type MutationOutcome = 'ok' | 'chunk-full' | 'failed' | 'no-lease' | 'no-space';
 
+/** `unsettled`: the server does not know that all replicas have its data, which a strict read requires. */
+export type ReadRefusal = 'missing' | 'stale' | 'corrupt' | 'unsettled';
+
 /** Chunk server to client. */
 export type ChunkReply =
   | Overloaded
+  | { readonly type: 'data-pushed'; readonly request: number }
   | {
       readonly type: 'read-reply';
       readonly request: number;
@@ -144,7 +189,7 @@ export type ChunkReply =
       /** Shorter than requested if the replica ends earlier. */
       readonly data: Payload;
     }
-  | { readonly type: 'read-refused'; readonly request: number; readonly reason: 'missing' | 'stale' | 'corrupt' }
+  | { readonly type: 'read-refused'; readonly request: number; readonly reason: ReadRefusal }
   | {
       readonly type: 'mutation-reply';
       readonly request: number;
@@ -160,13 +205,12 @@ export type ChunkReply =
 export type MutationKind = 'write' | 'append' | 'pad';
 
 /** A mutation with the order and offset that the primary chose. Secondaries apply it unchanged (GFS §3.1, §3.3). */
-export interface OrderedMutation {
+export interface OrderedMutation extends MutationData {
   readonly handle: ChunkHandle;
   readonly version: number;
   readonly serial: number;
   readonly kind: MutationKind;
   readonly offset: number;
-  readonly data: Payload;
 }
 
 /** Chunk server to chunk server: mutations from the primary, and copies for re-replication. */
@@ -223,6 +267,8 @@ export type ServerReport =
       readonly sentAt: Micros;
       readonly handle: ChunkHandle;
       readonly version: number;
+      /** A checksum of the whole replica. */
+      readonly digest: number;
     }
   | { readonly type: 'lease-held'; readonly session: Micros; readonly handle: ChunkHandle; readonly version: number }
   | {
@@ -240,26 +286,28 @@ export type ServerReport =
       readonly handle: ChunkHandle;
     };
 
-/** Master to chunk server. */
-export type ServerOrder =
+/** Master to chunk server. Servers ignore orders of other sessions, and of leaders that have been replaced. */
+export type ServerOrder = OrderBody & { readonly session: Micros; readonly term: number };
+
+export type OrderBody =
   /** `session` is the `sentAt` of the registration. */
-  | { readonly type: 'registered'; readonly session: Micros }
+  | { readonly type: 'registered' }
   /** The master does not know the session. The server registers again. */
-  | { readonly type: 'unknown-session'; readonly session: Micros }
+  | { readonly type: 'unknown-session' }
   | {
       readonly type: 'heartbeat-reply';
-      readonly session: Micros;
       /** `sentAt` of the heartbeat. Lease extensions count from here (docs/reference/barkfs.md, Clocks). */
       readonly sentAt: Micros;
       readonly extended: readonly ChunkVersion[];
     }
-  /** Asks for an ack once the version is durable. `create`: create an empty replica if there is none. */
+  /** Asks for an ack once the version is durable. `create`: create a replica if there is none. */
   | {
       readonly type: 'adopt-version';
-      readonly session: Micros;
       readonly handle: ChunkHandle;
       readonly version: number;
       readonly create: boolean;
+      /** The first data of a new replica, which is otherwise empty. The source must have at least this version. */
+      readonly origin?: ChunkOrigin & { readonly version: number };
     }
   /**
    * Makes the server the primary. The lease counts from when the server adopted the version (docs/reference/barkfs.md,
@@ -267,14 +315,12 @@ export type ServerOrder =
    */
   | {
       readonly type: 'grant-lease';
-      readonly session: Micros;
       readonly handle: ChunkHandle;
       readonly version: number;
       readonly secondaries: readonly NodeId[];
     }
   | {
       readonly type: 'clone-chunk';
-      readonly session: Micros;
       readonly handle: ChunkHandle;
       readonly version: number;
       readonly source: NodeId;
@@ -285,7 +331,6 @@ export type ServerOrder =
    */
   | {
       readonly type: 'delete-replica';
-      readonly session: Micros;
       readonly handle: ChunkHandle;
       readonly version: number;
       readonly corrupt: boolean;
@@ -337,4 +382,8 @@ export const BARKFS_MESSAGE_TYPES: readonly BarkfsMessage['type'][] = [
   'session-closed',
   'overloaded',
   'replica-deleted',
+  'drain',
+  'drain-result',
+  'push-data',
+  'data-pushed',
 ];

@@ -1,11 +1,18 @@
 /** Options of a BarkFS cluster. All nodes get the same options. */
 import type { Micros, NodeId } from '@barksim/sim-core';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { isInside } from './metadata/path.ts';
 
 export interface BarkfsOptions {
   readonly masters: readonly NodeId[];
   /** Notes number chunk servers by their position here, starting at 1. */
   readonly chunkServers: readonly NodeId[];
+  /** The rack of each chunk server, in the same order. Servers without an entry are in rack 0. */
+  readonly racks: readonly number[];
+  /** `paper`: reads can be stale, as in GFS. `strict`: reads are linearizable (docs/reference/barkfs.md, Strict reads). */
+  readonly consistency: 'paper' | 'strict';
+  /** Exceptions for the files below a directory (GFS §4.4). The first matching policy applies. */
+  readonly policies: readonly DirectoryPolicy[];
   /** Chunks are small, so that files have many. GFS uses 64 MB. */
   readonly chunkBytes: number;
   /** Maximum size of an appended record: a quarter of a chunk (GFS §3.3). */
@@ -34,16 +41,28 @@ export interface BarkfsOptions {
   readonly scrubBytes: number;
   /** Size of the pieces in which chunk servers copy replicas. */
   readonly copyBytes: number;
+  /** Maximum bandwidth of one clone (GFS §4.3). */
+  readonly cloneBytesPerSecond: number;
+  /** Clients push larger data along a chain of replicas, in pieces of this size. Smaller data is part of the request. */
+  readonly pushBytes: number;
+  /** Maximum size of the pushed data that a chunk server keeps. The oldest data is dropped first. */
+  readonly pushBufferBytes: number;
   /** A chunk server shortens its log once it has this many records. */
   readonly checkpointRecords: number;
   /** How long a primary waits for its secondaries before it reports an error. */
   readonly mutationTimeoutMicros: Micros;
   /** How long the master waits for replicas to adopt a version before it continues without them. */
   readonly roundTimeoutMicros: Micros;
-  /** How long the master waits for a clone before it tries another one. */
+  /** How long the master waits for a clone, in addition to the time that its bandwidth requires. */
   readonly cloneTimeoutMicros: Micros;
   /** Maximum number of clones in progress. */
   readonly maxClones: number;
+  /** Maximum number of clones in progress that have the same server as source or target. */
+  readonly maxClonesPerServer: number;
+  /** How often the master looks for replicas to move (docs/reference/barkfs.md, Moves). */
+  readonly rebalanceMicros: Micros;
+  /** A replica moves to a server that has at least this many fewer replicas. At least 2. */
+  readonly rebalanceDifference: number;
   /** How long a deleted file can be restored. GFS keeps it for three days. */
   readonly deletedFileRetentionMicros: Micros;
   /** Maximum number of mutations that a chunk server has in progress as primary. It refuses others for a moment. */
@@ -60,7 +79,17 @@ export interface BarkfsOptions {
   readonly narrate: boolean;
 }
 
+export interface DirectoryPolicy {
+  readonly directory: string;
+  /** Applies to the chunks that are created there. */
+  readonly replicationGoal?: number;
+  readonly deletedFileRetentionMicros?: Micros;
+}
+
 const DEFAULTS: Omit<BarkfsOptions, 'masters' | 'chunkServers'> = {
+  racks: [],
+  consistency: 'paper',
+  policies: [],
   chunkBytes: 1024,
   appendMaxBytes: 256,
   checksumBlockBytes: 64,
@@ -74,11 +103,17 @@ const DEFAULTS: Omit<BarkfsOptions, 'masters' | 'chunkServers'> = {
   scrubMicros: 500 * MILLISECOND,
   scrubBytes: 1024,
   copyBytes: 512,
+  cloneBytesPerSecond: 64 * 1024 * 1024,
+  pushBytes: 256 * 1024,
+  pushBufferBytes: 64 * 1024 * 1024,
   checkpointRecords: 64,
   mutationTimeoutMicros: 300 * MILLISECOND,
   roundTimeoutMicros: 400 * MILLISECOND,
   cloneTimeoutMicros: 1 * SECOND,
   maxClones: 2,
+  maxClonesPerServer: 2,
+  rebalanceMicros: 1 * SECOND,
+  rebalanceDifference: 4,
   deletedFileRetentionMicros: 2 * SECOND,
   maxMutationsInProgress: 64,
   maxSessions: 1_000,
@@ -101,6 +136,23 @@ export function makeBarkfsOptions(
  */
 export function clockMarginMicros(options: BarkfsOptions): Micros {
   return Math.ceil((2 * options.leaseMicros * options.maxDriftPpm) / 1_000_000);
+}
+
+/** Returns the minimum time in which a clone copies this many bytes. */
+export function cloneMicros(options: BarkfsOptions, bytes: number): Micros {
+  return Math.ceil((bytes * SECOND) / options.cloneBytesPerSecond);
+}
+
+export function policyOf(options: BarkfsOptions, path: string): Required<Omit<DirectoryPolicy, 'directory'>> {
+  const policy = options.policies.find(({ directory }) => isInside(path, directory));
+  return {
+    replicationGoal: policy?.replicationGoal ?? options.replicationGoal,
+    deletedFileRetentionMicros: policy?.deletedFileRetentionMicros ?? options.deletedFileRetentionMicros,
+  };
+}
+
+export function rackOf(options: BarkfsOptions, server: NodeId): number {
+  return options.racks[options.chunkServers.indexOf(server)] ?? 0;
 }
 
 export function serverTitle(options: BarkfsOptions, server: NodeId): string {

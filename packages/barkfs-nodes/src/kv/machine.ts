@@ -1,4 +1,5 @@
-/** The key-value store as a state machine. */
+/** The key-value store as a service on Raft. It is only a state machine. */
+import type { RaftService } from '../raft/service.ts';
 import type { StateMachine } from '../raft/state-machine.ts';
 import type { KeyValueCommand, KeyValueResult } from './operation.ts';
 
@@ -14,6 +15,8 @@ export const keyValueMachine: StateMachine<KeyValueState, KeyValueCommand> = {
   snapshot: (machine) => ({ values: machine.values.slice() }),
   restore: (snapshot: KeyValueState) => ({ values: snapshot.values.slice() }),
 };
+
+export const keyValueService: RaftService = { machine: keyValueMachine };
 
 function apply(machine: KeyValueState, command: KeyValueCommand): KeyValueResult {
   const values = machine.values;

@@ -7,7 +7,7 @@
  * overview.
  */
 import type { NodeId, NodeProgram } from '@barksim/sim-core';
-import { keyValueMachine } from '../kv/machine.ts';
+import { keyValueService } from '../kv/machine.ts';
 import { onAppendEntries } from './append-entries.ts';
 import { onReadIndexReply } from './follower-reads.ts';
 import { onClientRequest } from './client-requests.ts';
@@ -33,21 +33,16 @@ import { awaitDurability, onInstallSnapshot, onSnapshotDurable } from './snapsho
 import { onChunkReply, onInstallSnapshotChunk } from './snapshot-transfer.ts';
 import { NOT_A_MEMBER, type RaftState } from './state.ts';
 import { onTransferLeadership } from './transfer.ts';
-import { ServiceRunner, type LeaderProgram } from './service.ts';
-import type { StateMachine } from './state-machine.ts';
+import { ServiceRunner, type RaftService } from './service.ts';
 import type { HardState, RaftHost } from './storage.ts';
 import { cutLog, FIRST_BOOT, readHardState, readLog, readSnapshot } from './storage.ts';
 
 export type RaftProgram = NodeProgram<RaftState, RaftMessage, RaftTimer, RaftOptions>;
 
-/**
- * Returns the program of a Raft node that uses `rules` and replicates `machine`. `leaderProgram` runs on the leader, and
- * receives all messages that are not of Raft.
- */
+/** Returns the program of a Raft node that uses `rules` and replicates a service. */
 export function makeRaftProgram(
   rules: RaftRules = correctRaftRules,
-  machine: StateMachine = keyValueMachine,
-  leaderProgram?: LeaderProgram,
+  { machine, leaderProgram }: RaftService = keyValueService,
 ): RaftProgram {
   const core: { -readonly [Part in keyof RaftCore]: RaftCore[Part] } = { rules, machine, service: null };
   if (leaderProgram !== undefined) core.service = new ServiceRunner(core, leaderProgram);

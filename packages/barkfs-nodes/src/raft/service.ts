@@ -1,6 +1,6 @@
 /**
- * Services on Raft. A service is a state machine on every node, and a program that runs only on the leader. The program
- * has no disk: it changes the state machine through the log, and a new leader builds its state again.
+ * Services on Raft. A service is a state machine on every node. It may have a program that runs only on the leader. The
+ * program has no disk: it changes the state machine through the log, and a new leader builds its state again.
  */
 import type { Host, Micros, NodeId, Typed } from '@barksim/sim-core';
 import type { RaftCore } from './core.ts';
@@ -10,8 +10,15 @@ import type { RaftOptions } from './options.ts';
 import { admitRead } from './read-rounds.ts';
 import { appendOwn, broadcastEntries } from './replication.ts';
 import { timestampForEntry } from './sessions.ts';
+import type { StateMachine } from './state-machine.ts';
 import type { RaftState } from './state.ts';
 import type { RaftHost } from './storage.ts';
+
+export interface RaftService {
+  readonly machine: StateMachine;
+  /** Receives all messages that are not of Raft. Without it, clients send their commands in Raft's own sessions. */
+  readonly leaderProgram?: LeaderProgram;
+}
 
 /** The program of a service on its leader. `Leader` is its state, which is lost when the node steps down. */
 export interface LeaderProgram<
@@ -52,6 +59,7 @@ export interface LeaderProgram<
 /** The part of a Raft node that the leader's program sees. It must not change `machine`. */
 export interface LeadingNode<Machine, Leader, Options> {
   readonly options: Options;
+  readonly currentTerm: number;
   readonly machine: Machine;
   readonly leading: Leader;
 }
@@ -86,7 +94,7 @@ export class LeaderHost<Command = unknown, Message extends Typed = Typed, Timer 
 
   /** The timer does not fire if the node steps down first. */
   setTimer(timer: Timer, delay: Micros): void {
-    this.#host.setTimer({ ...timer, term: this.#state.currentTerm } as Timer, delay);
+    this.#host.setTimer({ term: this.#state.currentTerm, ...timer } as Timer, delay);
   }
 
   /**

@@ -8,9 +8,9 @@ import {
   updateNeed,
 } from '../../src/barkfs/master/chunk-directory.ts';
 import { correctMasterRules as rules } from '../../src/barkfs/master/master-rules.ts';
-import { newLeadingState, type ChunkCoordination, type MasterNode } from '../../src/barkfs/master/master-state.ts';
-import { emptyMetadata } from '../../src/barkfs/metadata/master-metadata.ts';
+import type { ChunkCoordination, MasterNode } from '../../src/barkfs/master/master-state.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
+import { addServer, makeMaster } from './leading-master.ts';
 
 const SERVERS = [1, 2, 3, 4, 5];
 const CHUNKS = [1, 2, 3];
@@ -54,25 +54,11 @@ const changes = fc.array(
   { maxLength: 80 },
 );
 
-function addServer({ leading }: MasterNode, id: number): void {
-  leading.servers.set(id, { session: 0, heardAt: 0, newestSentAt: 0, diskIsFull: false, chunks: new Set() });
-}
-
-function makeMaster(): MasterNode {
-  const machine = emptyMetadata();
-  for (const of of CHUNKS) machine.chunks.set(of, { handle: of, fileId: 1, version: 1, proposedVersion: 1 });
-  return {
-    options: { barkfs: BARKFS } as MasterNode['options'],
-    machine,
-    leading: newLeadingState(machine, BARKFS, 0),
-  };
-}
-
 describe('the chunk directory', () => {
   it('has the same indexes as a scan of all replicas, after any changes', () => {
     fc.assert(
       fc.property(changes, (list) => {
-        const master = makeMaster();
+        const master = makeMaster(BARKFS, CHUNKS);
         for (const [now, change] of list.entries()) {
           change(master, now);
           expect(indexesOf(master)).toEqual(scan(master));
@@ -90,7 +76,11 @@ interface Indexes {
 
 function indexesOf({ leading }: MasterNode): Indexes {
   const byServer = new Map(Array.from(leading.servers, ([id, { chunks }]) => [id, chunks]));
-  return { byServer, underReplicated: leading.underReplicated, surplus: leading.surplus };
+  const underReplicated = Array.from(
+    { length: GOAL + 1 },
+    (_, missing) => leading.underReplicated[missing] ?? new Set<number>(),
+  );
+  return { byServer, underReplicated, surplus: leading.surplus };
 }
 
 function scan({ leading, machine }: MasterNode): Indexes {

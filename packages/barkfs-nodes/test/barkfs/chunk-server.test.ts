@@ -25,7 +25,7 @@ describe('a chunk server', () => {
     session = host.monotonicMicros;
     settle(program, state, host);
     host.takeSent();
-    deliver({ type: 'registered', session }, MASTER);
+    deliver({ type: 'registered', term: 1, session }, MASTER);
   }
 
   /** Returns what the server sends until all its reads and syncs have ended. */
@@ -36,12 +36,12 @@ describe('a chunk server', () => {
   }
 
   function adopt(version: number, create = false): SentMessage[] {
-    return deliver({ type: 'adopt-version', session, handle: 7, version, create }, MASTER);
+    return deliver({ type: 'adopt-version', term: 1, session, handle: 7, version, create }, MASTER);
   }
 
   function becomePrimary(version: number, secondaries: readonly number[]): SentMessage[] {
     adopt(version, true);
-    return deliver({ type: 'grant-lease', session, handle: 7, version, secondaries }, MASTER);
+    return deliver({ type: 'grant-lease', term: 1, session, handle: 7, version, secondaries }, MASTER);
   }
 
   function receiveMutation(mutation: Partial<OrderedMutation>): SentMessage[] {
@@ -163,7 +163,7 @@ describe('a chunk server', () => {
       adopt(1, true);
       const adoptedAt = host.monotonicMicros;
       host.monotonicMicros += 50_000;
-      deliver({ type: 'grant-lease', session, handle: 7, version: 1, secondaries: [] }, MASTER);
+      deliver({ type: 'grant-lease', term: 1, session, handle: 7, version: 1, secondaries: [] }, MASTER);
       const end = adoptedAt + OPTIONS.leaseMicros - clockMarginMicros(OPTIONS);
       host.monotonicMicros = end - 1;
       expect(append(1, 'abc')).toMatchObject([{ message: { outcome: 'ok' } }]);
@@ -175,7 +175,9 @@ describe('a chunk server', () => {
     it('ignores a lease that has expired before it arrives', () => {
       adopt(1, true);
       host.monotonicMicros += OPTIONS.leaseMicros;
-      expect(deliver({ type: 'grant-lease', session, handle: 7, version: 1, secondaries: [] }, MASTER)).toEqual([]);
+      expect(
+        deliver({ type: 'grant-lease', term: 1, session, handle: 7, version: 1, secondaries: [] }, MASTER),
+      ).toEqual([]);
       expect(append(1, 'abc')).toMatchObject([{ message: { outcome: 'no-lease' } }]);
     });
 
@@ -188,7 +190,7 @@ describe('a chunk server', () => {
       expect(host.takeSent()).toMatchObject([{ message: { type: 'heartbeat', extend: [{ handle: 7, version: 1 }] } }]);
       host.monotonicMicros += 1_000_000;
       const extended = [{ handle: 7, version: 1 }];
-      deliver({ type: 'heartbeat-reply', session, sentAt: asked, extended }, MASTER);
+      deliver({ type: 'heartbeat-reply', term: 1, session, sentAt: asked, extended }, MASTER);
       host.monotonicMicros = asked + OPTIONS.leaseMicros - clockMarginMicros(OPTIONS) - 1;
       expect(append(2, 'b')).toMatchObject([{ message: { outcome: 'ok' } }]);
       host.monotonicMicros += 1;
@@ -241,6 +243,7 @@ describe('a chunk server', () => {
 
     const read = (offset: number, length: number): BarkfsMessage => ({
       type: 'read',
+      isLeased: false,
       request: 1,
       handle: 7,
       version: 1,
@@ -282,13 +285,18 @@ describe('a chunk server', () => {
       }
     });
 
+    it('ignores orders of a leader that was replaced', () => {
+      deliver({ type: 'registered', term: 2, session }, MASTER);
+      expect(adopt(1, true)).toEqual([]);
+    });
+
     it('ignores messages of an earlier session', () => {
       const earlier = session;
       host.monotonicMicros += 1_000;
       boot();
-      deliver({ type: 'adopt-version', session: earlier, handle: 7, version: 1, create: true }, MASTER);
+      deliver({ type: 'adopt-version', term: 1, session: earlier, handle: 7, version: 1, create: true }, MASTER);
       expect(stored()).toBeUndefined();
-      deliver({ type: 'registered', session: earlier }, MASTER);
+      deliver({ type: 'registered', term: 1, session: earlier }, MASTER);
       expect(state.session).toBe(session);
     });
 
@@ -304,7 +312,12 @@ describe('a chunk server', () => {
         const [heartbeat] = host.takeSent();
         return heartbeat?.message.type === 'heartbeat' ? heartbeat.message.changed : undefined;
       };
-      program.onMessage(state, { type: 'adopt-version', session, handle: 7, version: 3, create: true }, MASTER, host);
+      program.onMessage(
+        state,
+        { type: 'adopt-version', term: 1, session, handle: 7, version: 3, create: true },
+        MASTER,
+        host,
+      );
       host.takeSent();
       expect(reported()).toEqual([]);
       settle(program, state, host);
@@ -318,16 +331,16 @@ describe('a chunk server', () => {
 
     it('ignores a late order to delete a replica that is good by now', () => {
       adopt(2, true);
-      deliver({ type: 'delete-replica', session, handle: 7, version: 1, corrupt: false }, MASTER);
-      deliver({ type: 'delete-replica', session, handle: 7, version: 2, corrupt: true }, MASTER);
+      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 1, corrupt: false }, MASTER);
+      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 2, corrupt: true }, MASTER);
       expect(stored()?.version).toBe(2);
-      deliver({ type: 'delete-replica', session, handle: 7, version: 2, corrupt: false }, MASTER);
+      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 2, corrupt: false }, MASTER);
       expect(stored()).toBeUndefined();
     });
 
     it('ignores a late order to create a replica that was deleted', () => {
       adopt(1, true);
-      deliver({ type: 'delete-replica', session, handle: 7, version: 1, corrupt: false }, MASTER);
+      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 1, corrupt: false }, MASTER);
       expect(adopt(1, true)).toEqual([]);
       expect(stored()).toBeUndefined();
     });
@@ -336,9 +349,9 @@ describe('a chunk server', () => {
       const copy: BarkfsMessage = { type: 'chunk-copy', handle: 7, version: 4, offset: 0, data: 'copied', length: 6 };
       adopt(3, true);
       expect(deliver(copy, PEER)).toEqual([]);
-      expect(deliver({ type: 'clone-chunk', session, handle: 7, version: 4, source: PEER }, MASTER)).toMatchObject([
-        { to: PEER, message: { type: 'pull-chunk', version: 4, offset: 0 } },
-      ]);
+      expect(
+        deliver({ type: 'clone-chunk', term: 1, session, handle: 7, version: 4, source: PEER }, MASTER),
+      ).toMatchObject([{ to: PEER, message: { type: 'pull-chunk', version: 4, offset: 0 } }]);
       expect(deliver(copy, PEER)).toMatchObject([{ to: MASTER, whenDurable: true, message: { type: 'chunk-cloned' } }]);
       expect(stored()).toMatchObject({ version: 4, data: 'copied' });
     });
@@ -346,12 +359,48 @@ describe('a chunk server', () => {
     it('does not replace a higher version with a late copy, even if it is corrupt', () => {
       adopt(5, true);
       receiveMutation({ version: 5, data: 'newer' });
-      deliver({ type: 'clone-chunk', session, handle: 7, version: 4, source: PEER }, MASTER);
+      deliver({ type: 'clone-chunk', term: 1, session, handle: 7, version: 4, source: PEER }, MASTER);
       corruptByte(0);
-      deliver({ type: 'read', request: 1, handle: 7, version: 5, offset: 0, length: 5 }, CLIENT);
+      deliver({ type: 'read', isLeased: false, request: 1, handle: 7, version: 5, offset: 0, length: 5 }, CLIENT);
       const copy: BarkfsMessage = { type: 'chunk-copy', handle: 7, version: 4, offset: 0, data: 'older', length: 5 };
       expect(deliver(copy, PEER)).toEqual([]);
       expect(stored()?.version).toBe(5);
     });
+  });
+
+  it('does not take a copy for complete because an earlier one has become durable', () => {
+    const order = { type: 'clone-chunk', term: 1, session, handle: 7, version: 4 } as const;
+    deliver({ ...order, source: PEER }, MASTER);
+    program.onMessage(
+      state,
+      { type: 'chunk-copy', handle: 7, version: 4, offset: 0, data: 'woof', length: 4 },
+      PEER,
+      host,
+    );
+    deliver({ ...order, source: OTHER_PEER }, MASTER);
+    expect(stored()).toBeUndefined();
+  });
+
+  it('forwards each pushed piece at once, and joins the pieces for the mutation', () => {
+    adopt(1, true);
+    const pushed = { client: CLIENT, request: 5 };
+    const push = (offset: number, data: string): SentMessage[] =>
+      deliver({ type: 'push-data', ...pushed, offset, data, length: 4, chain: [OTHER_PEER] }, CLIENT);
+    expect(push(2, 'of')).toMatchObject([{ to: OTHER_PEER, message: { data: 'of', chain: [] } }]);
+    push(0, 'wo');
+    receiveMutation({ pushed });
+    expect(stored()?.data).toBe('woof');
+  });
+
+  it.each([
+    [true, { type: 'read-reply', data: 'woof' }],
+    [false, { type: 'read-refused', reason: 'unsettled' }],
+  ])('lets a strict read wait for the secondary, whose ack says %s', (applied, message) => {
+    becomePrimary(1, [PEER]);
+    append(1, 'woof');
+    const chunk = { handle: 7, version: 1 };
+    expect(deliver({ type: 'read', isLeased: true, request: 2, ...chunk, offset: 0, length: 4 }, CLIENT)).toEqual([]);
+    const sent = deliver({ type: 'mutation-ack', ...chunk, serial: 1, applied, diskIsFull: false }, PEER);
+    expect(sent.at(-1)).toMatchObject({ to: CLIENT, message });
   });
 });

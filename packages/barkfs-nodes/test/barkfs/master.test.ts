@@ -67,7 +67,10 @@ describe('a master', () => {
 
   function adopted(server: number, version: number): SentMessage[] {
     const session = sessionOf(server);
-    return deliver({ type: 'version-adopted', session, sentAt: host.monotonicMicros, handle: 1, version }, server);
+    return deliver(
+      { type: 'version-adopted', digest: 0, session, sentAt: host.monotonicMicros, handle: 1, version },
+      server,
+    );
   }
 
   function createFile(): SentMessage[] {
@@ -159,7 +162,10 @@ describe('a master', () => {
       3,
     );
     expect(
-      deliver({ type: 'version-adopted', session, sentAt: host.monotonicMicros - 1, handle: 1, version: 1 }, 3),
+      deliver(
+        { type: 'version-adopted', digest: 0, session, sentAt: host.monotonicMicros - 1, handle: 1, version: 1 },
+        3,
+      ),
     ).toEqual([]);
     tick();
     const asked = settle();
@@ -214,7 +220,10 @@ describe('a master', () => {
     register(3, { sentAt: host.monotonicMicros + 1, replicas });
     const deletions = tick().filter(({ message }) => message.type === 'delete-replica');
     expect(deletions).toMatchObject([{ to: 3, message: { handle: 8 } }]);
-    const found = deliver({ type: 'find-locations', request: 5, path: '/a', index: 0 }, CLIENT);
+    const found = deliver(
+      { type: 'find-locations', request: 5, path: '/a', index: 0, following: 0, failedVersion: 0 },
+      CLIENT,
+    );
     expect(found).toMatchObject([{ message: { replicas: [1, 2], version: 1 } }]);
   });
 

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { MasterMetadata } from '../../src/barkfs/metadata/master-metadata.ts';
 import { emptyMetadata } from '../../src/barkfs/metadata/master-metadata.ts';
 import { changeNamespace, expireFile, queryNamespace, resolveFile } from '../../src/barkfs/metadata/namespace.ts';
-import type { NamespaceRequest, NamespaceResult } from '../../src/barkfs/metadata/operations.ts';
+import type { NamespaceRequest } from '../../src/barkfs/metadata/operations.ts';
 
 const DONE = { done: true };
 
@@ -10,8 +10,8 @@ describe('namespace (§4.1)', () => {
   let metadata: MasterMetadata;
   let removed: number[];
 
-  function change(request: NamespaceRequest): NamespaceResult {
-    return changeNamespace(metadata, request, 500, removed);
+  function change(request: NamespaceRequest): unknown {
+    return changeNamespace(metadata, request, { keepUntilWall: 500, chunkBytes: 8, replicationGoal: 3 }, removed);
   }
 
   beforeEach(() => {
@@ -45,6 +45,9 @@ describe('namespace (§4.1)', () => {
     [{ f: 'rename', path: '/d', to: '/g/d' }, 'ENOTDIR'],
     [{ f: 'rename', path: '/g', to: '/d' }, 'EISDIR'],
     [{ f: 'rename', path: '/d', to: '/g' }, 'ENOTDIR'],
+    [{ f: 'snapshot', path: '/d', to: '/d/e' }, 'EINVAL'],
+    [{ f: 'snapshot', path: '/d/f', to: '/g' }, 'EEXIST'],
+    [{ f: 'truncate', path: '/g', length: 9 }, 'EINVAL'],
     [{ f: 'truncate', path: '/x' }, 'ENOENT'],
     [{ f: 'truncate', path: '/d' }, 'EISDIR'],
     [{ f: 'truncate', path: '/.deleted/1' }, 'EINVAL'],

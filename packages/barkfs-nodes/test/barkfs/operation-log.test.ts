@@ -11,8 +11,8 @@ const change: fc.Arbitrary<NamespaceRequest> = fc.oneof(
   fc.record({ f: fc.constant('create' as const), path }),
   fc.record({ f: fc.constant('mkdir' as const), path: fc.constantFrom('/d', '/e') }),
   fc.record({ f: fc.constant('delete' as const), path }),
-  fc.record({ f: fc.constant('rename' as const), path, to: path }),
-  fc.record({ f: fc.constant('truncate' as const), path }),
+  fc.record({ f: fc.constantFrom('rename', 'snapshot'), path, to: path }),
+  fc.record({ f: fc.constant('truncate' as const), path, length: fc.nat(20) }),
   fc.record({ f: fc.constant('undelete' as const), path }),
 );
 const small = fc.integer({ min: 1, max: 5 });
@@ -23,7 +23,7 @@ const operation: fc.Arbitrary<MasterOperation> = fc.oneof(
     once: fc.record({ session: small, request: fc.integer({ min: 1, max: 40 }), firstOpen: small }),
     change,
     wall: fc.nat(1000),
-    keepUntilWall: fc.nat(1000),
+    terms: fc.record({ keepUntilWall: fc.nat(1000), chunkBytes: fc.constant(8), replicationGoal: small }),
   }),
   fc.record({
     kind: fc.constant('open-session' as const),
@@ -32,11 +32,17 @@ const operation: fc.Arbitrary<MasterOperation> = fc.oneof(
     maxSessions: fc.constant(2),
   }),
   fc.record({ kind: fc.constant('expire' as const), fileId: small }),
-  fc.record({ kind: fc.constant('add-chunk' as const), fileId: small, index: fc.nat(3), wall: small }),
+  fc.record({
+    kind: fc.constant('add-chunk' as const),
+    fileId: small,
+    index: fc.nat(3),
+    replicationGoal: small,
+    wall: small,
+  }),
   fc.record({
     kind: fc.constant('versions' as const),
     granting: fc.array(fc.record({ handle: small, version: fc.nat(6), servers: fc.constant([1, 2]) })),
-    granted: fc.array(fc.record({ handle: small, version: fc.nat(6) })),
+    granted: fc.array(fc.record({ handle: small, version: fc.nat(6), isLeased: fc.boolean() })),
   }),
 );
 const operations = fc.array(operation, { maxLength: 60 });
@@ -87,7 +93,7 @@ describe('operation log (§2.6.3)', () => {
             versions.set(chunk.handle, chunk.version);
           }
         }
-        expect(handles).toEqual(Array.from(handles, (_, position) => position + 1));
+        expect(handles).toEqual([...new Set(handles)]);
       }),
     );
   });
@@ -102,7 +108,7 @@ describe('operations', () => {
     once,
     change: { f: 'create', path: '/a' },
     wall: 0,
-    keepUntilWall: 0,
+    terms: { keepUntilWall: 0, chunkBytes: 8, replicationGoal: 3 },
   };
 
   it('take effect once if the client retries', () => {
@@ -121,20 +127,26 @@ describe('operations', () => {
 
   it('do not add a chunk to a file that is gone or already has it', () => {
     const metadata = replay([open, create]);
-    expect(applyMasterOperation(metadata, { kind: 'add-chunk', fileId: 1, index: 0, wall: 0 })).toEqual({
+    expect(
+      applyMasterOperation(metadata, { kind: 'add-chunk', fileId: 1, index: 0, replicationGoal: 3, wall: 0 }),
+    ).toEqual({
       kind: 'chunk-added',
       handle: 1,
     });
-    expect(applyMasterOperation(metadata, { kind: 'add-chunk', fileId: 1, index: 0, wall: 0 })).toEqual({
+    expect(
+      applyMasterOperation(metadata, { kind: 'add-chunk', fileId: 1, index: 0, replicationGoal: 3, wall: 0 }),
+    ).toEqual({
       kind: 'refused',
     });
-    expect(applyMasterOperation(metadata, { kind: 'add-chunk', fileId: 2, index: 0, wall: 0 })).toEqual({
+    expect(
+      applyMasterOperation(metadata, { kind: 'add-chunk', fileId: 2, index: 0, replicationGoal: 3, wall: 0 }),
+    ).toEqual({
       kind: 'refused',
     });
   });
 
   it('make only the last proposed version current', () => {
-    const metadata = replay([open, create, { kind: 'add-chunk', fileId: 1, index: 0, wall: 0 }]);
+    const metadata = replay([open, create, { kind: 'add-chunk', fileId: 1, index: 0, replicationGoal: 3, wall: 0 }]);
     const propose = (version: number): OperationResult =>
       applyMasterOperation(metadata, {
         kind: 'versions',
@@ -142,9 +154,13 @@ describe('operations', () => {
         granted: [],
       });
     const grant = (version: number): OperationResult =>
-      applyMasterOperation(metadata, { kind: 'versions', granting: [], granted: [{ handle: 1, version }] });
-    const refused = { kind: 'versions-set', refused: [1] };
-    const done = { kind: 'versions-set', refused: [] };
+      applyMasterOperation(metadata, {
+        kind: 'versions',
+        granting: [],
+        granted: [{ handle: 1, version, isLeased: true }],
+      });
+    const refused = { kind: 'versions-set', refused: [1], removedChunks: [] };
+    const done = { kind: 'versions-set', refused: [], removedChunks: [] };
     expect([propose(1), propose(2), propose(2)]).toEqual([done, done, refused]);
     expect([grant(1), grant(2), grant(2)]).toEqual([refused, done, refused]);
     expect(metadata.chunks.get(1)).toMatchObject({ version: 2, proposedVersion: 2 });

@@ -48,7 +48,7 @@ class Server {
   boot(): void {
     this.host.monotonicMicros += 1_000_000;
     this.state = program.boot(this.host, OPTIONS);
-    this.deliver({ type: 'registered', session: this.host.monotonicMicros }, MASTER);
+    this.deliver({ type: 'registered', term: 1, session: this.host.monotonicMicros }, MASTER);
   }
 
   /** Does not wait for the disk. */
@@ -65,7 +65,7 @@ class Server {
   }
 
   order(order: { type: 'adopt-version' | 'clone-chunk' | 'delete-replica'; [field: string]: unknown }): void {
-    this.deliver({ session: this.state.session, ...order } as BarkfsMessage, MASTER);
+    this.deliver({ session: this.state.session, term: 1, ...order } as BarkfsMessage, MASTER);
   }
 
   mutate(handle: number, version: number, serial: number, kind: MutationKind, offset: number, data: string): void {
@@ -75,7 +75,10 @@ class Server {
   /** Returns the data of a replica, or why it cannot be read. */
   read(handle: number): string {
     this.host.sent = [];
-    this.deliver({ type: 'read', request: 1, handle, version: 0, offset: 0, length: OPTIONS.chunkBytes }, CLIENT);
+    this.deliver(
+      { type: 'read', isLeased: false, request: 1, handle, version: 0, offset: 0, length: OPTIONS.chunkBytes },
+      CLIENT,
+    );
     this.settle();
     const reply = this.host.sent.find(({ to }) => to === CLIENT)?.message;
     return reply?.type === 'read-reply' ? payloadText(reply.data) : (reply as { reason: string }).reason;

@@ -23,7 +23,7 @@ function boot(): SentMessage[] {
   state = program.boot(host, OPTIONS);
   settle(program, state, host);
   const sent = host.takeSent();
-  deliver({ type: 'registered', session: host.monotonicMicros }, MASTER);
+  deliver({ type: 'registered', term: 1, session: host.monotonicMicros }, MASTER);
   return sent;
 }
 
@@ -43,6 +43,7 @@ function tick(micros = 0): SentMessage[] {
 
 const create = (): BarkfsMessage => ({
   type: 'adopt-version',
+  term: 1,
   session: state.session,
   handle: 7,
   version: 1,
@@ -55,7 +56,10 @@ function mutation(offset: number, data: string): BarkfsMessage {
 }
 
 function read(): string | undefined {
-  const [reply] = deliver({ type: 'read', request: 1, handle: 7, version: 1, offset: 0, length: 64 }, CLIENT);
+  const [reply] = deliver(
+    { type: 'read', isLeased: false, request: 1, handle: 7, version: 1, offset: 0, length: 64 },
+    CLIENT,
+  );
   return reply?.message.type === 'read-reply' ? payloadText(reply.message.data) : undefined;
 }
 
@@ -148,6 +152,7 @@ describe('a full disk', () => {
 describe('a copy', () => {
   const order = (): BarkfsMessage => ({
     type: 'clone-chunk',
+    term: 1,
     session: state.session,
     handle: 7,
     version: 4,

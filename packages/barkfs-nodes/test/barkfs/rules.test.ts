@@ -1,11 +1,15 @@
+import { payloadsAreEqual, payloadText } from '@barksim/sim-core';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { correctChunkServerRules } from '../../src/barkfs/chunk-server/chunk-server-rules.ts';
 import { correctFileClientRules } from '../../src/barkfs/client/file-client-rules.ts';
-import { findRecords, makeRecord } from '../../src/barkfs/client/record.ts';
+import { encodeRecord, readRecords } from '../../src/barkfs/client/record.ts';
 import { correctMasterRules } from '../../src/barkfs/master/master-rules.ts';
 import { newCoordination } from '../../src/barkfs/master/master-state.ts';
+import { chooseServers } from '../../src/barkfs/master/placement.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
+import { chunkAt } from './leading-master.ts';
+import { RecordingHost } from './recording-host.ts';
 
 const OPTIONS = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
 
@@ -24,7 +28,7 @@ describe('leases (§3.1)', () => {
   });
 
   it('end when they expire, or when a known primary adopts a higher version', () => {
-    const lease = { primary: 2, version: 1, replicas: [1, 2], expiresAt: 100, confirmed: true };
+    const lease = { primary: 2, version: 1, replicas: [1, 2], grantedAt: 0, expiresAt: 100, confirmed: true };
     const { leaseIsOver } = correctMasterRules;
     expect(leaseIsOver(lease, [1, 3], 100)).toBe(false);
     expect(leaseIsOver(lease, [1, 3], 101)).toBe(true);
@@ -33,9 +37,9 @@ describe('leases (§3.1)', () => {
   });
 
   it('are extended only for the primary, and only at the current version', () => {
-    const chunk = { handle: 7, fileId: 1, version: 4, proposedVersion: 4 };
+    const chunk = chunkAt(7, 4);
     const coordination = newCoordination(7);
-    coordination.lease = { primary: 2, version: 4, replicas: [2], expiresAt: 100, confirmed: true };
+    coordination.lease = { primary: 2, version: 4, replicas: [2], grantedAt: 0, expiresAt: 100, confirmed: true };
     const { mayExtend } = correctMasterRules;
     expect(mayExtend(coordination, chunk, 2, 4, 100)).toBe(true);
     expect(mayExtend(coordination, chunk, 1, 4, 100)).toBe(false);
@@ -46,19 +50,21 @@ describe('leases (§3.1)', () => {
 });
 
 describe('new replicas (§4.2)', () => {
-  it('are placed on the servers with the fewest replicas', () => {
-    const loads = [
-      { server: 1, replicas: 4 },
-      { server: 2, replicas: 0 },
-      { server: 3, replicas: 2 },
-    ];
-    const random = {
-      next: () => 0,
-      int: (low: number) => low,
-      chance: () => false,
-      pick: <T>(items: readonly T[]) => items[0] as T,
-    };
-    expect(correctMasterRules.chooseServers(loads, 2, random)).toEqual([2, 3]);
+  const { random } = new RecordingHost(0);
+
+  it.each([
+    ['the servers with the fewest replicas', {}, [2, 3]],
+    ['a second rack, even if it is fuller', { 1: { rack: 1 } }, [2, 1]],
+    ['a draining server only if there is no other', { 2: { isDraining: true }, 3: { isDraining: true } }, [1, 2]],
+  ])('are placed on %s', (_what, changes: Record<number, object>, chosen) => {
+    const loads = [4, 0, 2].map((replicas, i) => ({
+      server: i + 1,
+      rack: 0,
+      isDraining: false,
+      replicas,
+      ...changes[i + 1],
+    }));
+    expect(chooseServers(correctMasterRules, loads, 2, random)).toEqual(chosen);
   });
 });
 
@@ -66,7 +72,7 @@ describe('clients (§2.4, §3.1)', () => {
   it('split a write into one piece per chunk', () => {
     fc.assert(
       fc.property(fc.nat(3000), fc.integer({ min: 1, max: 2500 }), (offset, length) => {
-        const data = makeRecord(1, 1, length).slice(0, length);
+        const data = 'barksim'.repeat(length).slice(0, length);
         const pieces = correctFileClientRules.planPieces({ f: 'write', path: '/a', offset, data }, OPTIONS);
         expect(pieces.map((piece) => piece.data).join('')).toBe(data);
         let position = offset;
@@ -87,12 +93,20 @@ describe('clients (§2.4, §3.1)', () => {
   });
 
   it('find records among padding, fragments and duplicates', () => {
-    const [one, two] = [makeRecord(4, 1, 40), makeRecord(4, 2, 12)];
-    const data = `${one}\0\0\0${two.slice(0, 5)}${two}${one}`;
-    expect(findRecords(data).map((found) => [found.number, found.offset])).toEqual([
-      [1, 0],
-      [2, 48],
-      [1, 60],
+    const one = payloadText(encodeRecord('one', 'woof'));
+    const two = payloadText(encodeRecord('two', one.replace('woof', 'bark')));
+    const seen = new Set<string>();
+    const found = readRecords(`${one}\0\0\0${two.slice(0, 20)}${two}${one}`, seen);
+    expect(found).toMatchObject([
+      { id: 'one', offset: 0, data: 'woof' },
+      { id: 'two', offset: one.length + 23 },
     ]);
+    expect(readRecords(two, seen)).toEqual([]);
+  });
+
+  it('find records with any bytes', () => {
+    fc.assert(
+      fc.property(fc.uint8Array(), (data) => payloadsAreEqual(readRecords(encodeRecord('a', data))[0]!.data, data)),
+    );
   });
 });

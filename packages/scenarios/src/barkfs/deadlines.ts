@@ -2,10 +2,13 @@
 import type { BarkfsOptions, ChunkMetadata, ChunkServerState } from '@barksim/barkfs-nodes';
 import type { Deadline, Micros, NodeId, WorldView } from '@barksim/sim-core';
 import { formatMicros } from '@barksim/sim-core';
+import { activeServers, countRacks } from './properties/placement-checks.ts';
 import { findReplica, readIntactReplica } from './properties/replica-view.ts';
 import { findFailedOperation } from './last-operations.ts';
 import { findLeadingMaster, newestMetadata, type LeadingMaster } from './masters.ts';
 import {
+  DRAINED,
+  PLACEMENT,
   REPLICATION_RESTORED,
   SERVERS_REGISTERED,
   SUCCESS_AFTER_FAULTS,
@@ -30,6 +33,28 @@ export function barkfsDeadlines(settings: BarkfsSettings, options: BarkfsOptions
       expected: `every chunk with an intact current replica has the intended number of replicas within ${formatMicros(replicationBoundMicros)} after the last fault, or after corruption was detected`,
       check: (view) => findUnderReplicated(view, options, replicationBoundMicros),
     },
+    {
+      property: PLACEMENT,
+      atMicros: quietFromMicros + replicationBoundMicros,
+      expected: `every chunk is in two racks within ${formatMicros(replicationBoundMicros)} after the last fault`,
+      check: (view) =>
+        findMisplaced(
+          view,
+          options,
+          (holders, active) => countRacks(options, holders) < Math.min(2, holders.length, countRacks(options, active)),
+        ),
+    },
+    {
+      property: DRAINED,
+      atMicros: quietFromMicros + replicationBoundMicros,
+      expected: `draining servers have no current replicas within ${formatMicros(replicationBoundMicros)} after the last fault, if there are enough other servers`,
+      check: (view) =>
+        findMisplaced(
+          view,
+          options,
+          (holders, active) => active.length >= holders.length && holders.some((server) => !active.includes(server)),
+        ),
+    },
   ];
   if (lastOperationsBoundMicros !== undefined) {
     deadlines.push({
@@ -37,13 +62,16 @@ export function barkfsDeadlines(settings: BarkfsSettings, options: BarkfsOptions
       atMicros: quietFromMicros + lastOperationsBoundMicros,
       expected: `every client has created a file, written to it and read the data back within ${formatMicros(lastOperationsBoundMicros)} after the last fault`,
       check: (view) =>
-        hasUnavailableChunk(view, options) ? undefined : findFailedOperation(view, settings.workloads, options),
+        findUnavailableChunk(view, options) !== undefined
+          ? undefined
+          : findFailedOperation(view, settings.workloads, options),
     });
     deadlines.push({
       property: SUCCESS_AFTER_FAULTS,
       atMicros: quietFromMicros + lastOperationsBoundMicros,
       expected: 'every operation that started after the last fault has succeeded, or was refused because of its paths',
-      check: (view) => findUnsuccessfulOperation(view, quietFromMicros, hasUnavailableChunk(view, options)),
+      check: (view) =>
+        findUnsuccessfulOperation(view, quietFromMicros, findUnavailableChunk(view, options) !== undefined),
     });
   }
   return deadlines;
@@ -85,11 +113,12 @@ function isWanted(master: LeadingMaster, handle: number, version: number): boole
 function findUnderReplicated(view: WorldView, options: BarkfsOptions, boundMicros: Micros): string | undefined {
   const metadata = newestMetadata(view, options);
   const up = options.chunkServers.filter((server) => view.isUp(server));
-  const wanted = Math.min(options.replicationGoal, up.length);
   for (const chunk of metadata.chunks.values()) {
+    const wanted = Math.min(chunk.replicationGoal, up.length);
     const holders = up.filter((server) => holdsCurrentReplica(view, server, chunk, boundMicros));
+    if (holders.length >= wanted) continue;
     const canBeCopied = holders.some((server) => readIntactReplica(view, server, chunk.handle, options) !== undefined);
-    if (chunk.version > 0 && canBeCopied && holders.length < wanted) {
+    if (chunk.version > 0 && canBeCopied) {
       const names = holders.map((server) => view.nameOf(server)).join(', ');
       return `chunk ${chunk.handle} at version ${chunk.version} has ${holders.length} of ${wanted} replicas, on ${names}`;
     }
@@ -97,8 +126,26 @@ function findUnderReplicated(view: WorldView, options: BarkfsOptions, boundMicro
   return undefined;
 }
 
-/** Whether a chunk has no usable replica on any running server. Operations on it cannot succeed. */
-function hasUnavailableChunk(view: WorldView, options: BarkfsOptions): boolean {
+/** Returns a chunk with the intended number of intact replicas that is on the wrong servers, or undefined. */
+function findMisplaced(
+  view: WorldView,
+  options: BarkfsOptions,
+  isMisplaced: (holders: readonly NodeId[], active: readonly NodeId[]) => boolean,
+): string | undefined {
+  const metadata = newestMetadata(view, options);
+  const active = activeServers(view, options, metadata);
+  for (const chunk of metadata.chunks.values()) {
+    const holders = options.chunkServers.filter(
+      (server) => view.isUp(server) && holdsCurrentReplica(view, server, chunk, 0),
+    );
+    if (chunk.version === 0 || holders.length !== chunk.replicationGoal || !isMisplaced(holders, active)) continue;
+    return `chunk ${chunk.handle} is on ${holders.map((server) => view.nameOf(server)).join(', ')}`;
+  }
+  return undefined;
+}
+
+/** Names a chunk without a usable replica on any running server, if there is one. Operations on it cannot succeed. */
+export function findUnavailableChunk(view: WorldView, options: BarkfsOptions): string | undefined {
   const metadata = newestMetadata(view, options);
   const up = options.chunkServers.filter((server) => view.isUp(server));
   const isGood = (server: NodeId, { handle, version }: ChunkMetadata): boolean => {
@@ -106,9 +153,10 @@ function hasUnavailableChunk(view: WorldView, options: BarkfsOptions): boolean {
     const isUsed = (view.stateOf(server) as ChunkServerState).replicas.get(handle)?.corrupt === false;
     return isUsed && (readIntactReplica(view, server, handle, options)?.version ?? 0) >= version;
   };
-  return Array.from(metadata.chunks.values()).some(
+  const lost = Array.from(metadata.chunks.values()).find(
     (chunk) => chunk.version > 0 && !up.some((server) => isGood(server, chunk)),
   );
+  return lost && `chunk ${lost.handle} has no usable replica`;
 }
 
 /**
@@ -116,10 +164,9 @@ function hasUnavailableChunk(view: WorldView, options: BarkfsOptions): boolean {
  * detected, because it cannot be repaired earlier.
  */
 function holdsCurrentReplica(view: WorldView, server: NodeId, chunk: ChunkMetadata, boundMicros: Micros): boolean {
-  const stored = findReplica(view, server, chunk.handle);
   const replica = (view.stateOf(server) as ChunkServerState).replicas.get(chunk.handle);
-  if (stored === undefined || replica === undefined) return false;
+  if (replica === undefined) return false;
   return replica.corrupt
     ? view.monotonicClockOf(server) - replica.corruptSince < boundMicros
-    : stored.version >= chunk.version;
+    : (findReplica(view, server, chunk.handle)?.version ?? -1) >= chunk.version;
 }

@@ -1,9 +1,26 @@
 import type { Scenario } from '@barksim/sim-core';
-import { barkfsPrimaryPaused } from './primary-paused.ts';
+import { barkfsBitRot, barkfsDiskFull, barkfsOldDisk } from './named/disks.ts';
+import { barkfsEveryRpc } from './named/every-rpc.ts';
+import { barkfsClockDrift, barkfsLeaderLost, barkfsPrimaryPaused, barkfsSnapshots } from './named/leases.ts';
+import { barkfsDecommission, barkfsNewServer, barkfsRackLost } from './named/servers.ts';
 import { barkfsSwarm } from './swarm.ts';
 import { barkfsTour } from './tour.ts';
 
 export { makeLargeCluster, type LargeClusterSize } from './large-cluster.ts';
 
 /** In the order of `barksim list`. */
-export const barkfsScenarios: readonly Scenario[] = [barkfsTour, barkfsPrimaryPaused, barkfsSwarm];
+export const barkfsScenarios: readonly Scenario[] = [
+  barkfsTour,
+  barkfsLeaderLost,
+  barkfsPrimaryPaused,
+  barkfsClockDrift,
+  barkfsSnapshots,
+  barkfsOldDisk,
+  barkfsBitRot,
+  barkfsDiskFull,
+  barkfsRackLost,
+  barkfsDecommission,
+  barkfsNewServer,
+  barkfsEveryRpc,
+  barkfsSwarm,
+];

@@ -47,6 +47,7 @@ export function makeLargeCluster(size: LargeClusterSize): Scenario {
       leaseMicros: 10 * SECOND,
       scrubMicros: 10 * SECOND,
       maxClones: 100,
+      racks: Array.from({ length: chunkServerCount }, (_, position) => Math.floor(position / lostServerCount)),
     },
     raft: { readMode: 'lease', checkQuorum: true, snapshotAfterEntries: 10_000 },
     network: QUIET_NETWORK,
@@ -143,7 +144,7 @@ function makeFilledPrograms(
         for (const handle of chunksOf.get(host.id)!) {
           chunkServer.onMessage(
             state,
-            { type: 'adopt-version', session, handle, version: 1, create: true },
+            { type: 'adopt-version', session, term: 0, handle, version: 1, create: true },
             master,
             host,
           );
@@ -162,16 +163,24 @@ function addFiles(metadata: MasterMetadata, chunkCount: number, serversOf: (hand
   for (let handle = 1; handle <= chunkCount; handle += 1) {
     const fileId = Math.ceil(handle / CHUNKS_PER_FILE);
     const index = (handle - 1) % CHUNKS_PER_FILE;
+    const replicationGoal = serversOf(handle).length;
     if (index === 0) {
       const change = { f: 'create', path: `/file-${fileId}` } as const;
       const once = { session: 1, request: fileId, firstOpen: fileId };
-      apply({ kind: 'namespace', client: FORMATTER, once, change, wall: 0, keepUntilWall: 0 });
+      apply({
+        kind: 'namespace',
+        client: FORMATTER,
+        once,
+        change,
+        wall: 0,
+        terms: { keepUntilWall: 0, chunkBytes: 0, replicationGoal },
+      });
     }
-    apply({ kind: 'add-chunk', fileId, index, wall: 0 });
+    apply({ kind: 'add-chunk', fileId, index, replicationGoal, wall: 0 });
     apply({
       kind: 'versions',
       granting: [{ handle, version: 1, servers: serversOf(handle) }],
-      granted: [{ handle, version: 1 }],
+      granted: [{ handle, version: 1, isLeased: true }],
     });
   }
 }

@@ -3,8 +3,9 @@
  * file, writes across a chunk boundary, and reads the data back.
  */
 import type { BarkfsOptions, FileOperation, ReadResult } from '@barksim/barkfs-nodes';
-import { makeRecord, zeroBytes } from '@barksim/barkfs-nodes';
+import { zeroBytes } from '@barksim/barkfs-nodes';
 import { payloadText, type OperationRecord, type WorldView } from '@barksim/sim-core';
+import { makeRecord } from './workload/records.ts';
 import type { Workload } from './workload/workload.ts';
 
 /** `client` starts at 0. */

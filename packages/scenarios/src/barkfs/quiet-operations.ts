@@ -3,7 +3,7 @@ import type { FileOperation } from '@barksim/barkfs-nodes';
 import type { Micros, OperationRecord, WorldView } from '@barksim/sim-core';
 import { isNamespaceError } from './properties/namespace-model.ts';
 
-const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append'];
+const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append', 'stat', 'snapshot', 'truncate'];
 
 /**
  * Returns the first such operation that ended otherwise, or undefined. `lacksChunk`: data may be lost, so that reads and

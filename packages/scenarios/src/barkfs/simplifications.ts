@@ -7,22 +7,12 @@ import { EARLIEST_PHASE_MICROS } from './liveness.ts';
 import type { BarkfsSettings } from './settings.ts';
 import { DAMAGES_LOGS } from './swarm/draw-faults.ts';
 import { SWARM_RUN_MICROS } from './swarm/draw-settings.ts';
-import type { RandomWorkload } from './workload/workload.ts';
+import { OPERATION_KINDS, type RandomWorkload } from './workload/workload.ts';
 
 type Change = SettingsChange<BarkfsSettings>;
 
-const OPERATIONS = [
-  'rename',
-  'truncate',
-  'undelete',
-  'delete',
-  'list',
-  'stat',
-  'mkdir',
-  'write',
-  'append',
-  'read',
-] as const;
+/** Without `create`, there would be no files. */
+const OPERATIONS = OPERATION_KINDS.filter((kind) => kind !== 'create');
 
 const SIMPLIFICATIONS: readonly Simplification[] = [
   ...[1, 0.5, 0.25].map(startFaultsEarlier),
@@ -35,7 +25,10 @@ const SIMPLIFICATIONS: readonly Simplification[] = [
     ({ network, ...settings }) => ({ ...settings, network: { defaults: { ...network.defaults, lossPpm: 0 } } }),
     (settings) => ({ ...settings, clocks: [] }),
     (settings) => ({ ...settings, disk: { syncMinMicros: MILLISECOND, syncMaxMicros: MILLISECOND } }),
-    (settings) => ({ ...settings, options: { ...settings.options, scrubMicros: 5_000 * MILLISECOND } }),
+    withOptions({ scrubMicros: 5_000 * MILLISECOND }),
+    withOptions({ racks: [], policies: [], rebalanceDifference: 1_000 }),
+    withOptions({ pushBytes: 1_024 }),
+    withOptions({ consistency: 'paper' }),
     (settings) => ({ ...settings, raft: { ...settings.raft, snapshotAfterEntries: 10_000 } }),
     ...OPERATIONS.map((operation) => eachWorkload(({ weights }) => ({ weights: { ...weights, [operation]: 0 } }))),
     eachWorkload(() => ({ pauseMinMicros: 300 * MILLISECOND, pauseMaxMicros: 300 * MILLISECOND })),
@@ -46,6 +39,10 @@ const SIMPLIFICATIONS: readonly Simplification[] = [
   ]),
   startPhaseAt(EARLIEST_PHASE_MICROS),
 ];
+
+function withOptions(changes: BarkfsSettings['options']): Change {
+  return (settings) => ({ ...settings, options: { ...settings.options, ...changes } });
+}
 
 function eachWorkload(change: (workload: RandomWorkload) => Partial<RandomWorkload>): Change {
   return (settings) => ({

@@ -50,6 +50,14 @@ export const barkfsSwarm: Scenario = {
     'barkfs/lease-taken-over',
     'barkfs/no-replica-reachable',
     'barkfs/disk-full',
+    'barkfs/leases-revoked',
+    'barkfs/copied-on-write',
+    'barkfs/replica-moved',
+    'barkfs/data-pushed',
+    'barkfs/pushed-data-dropped',
+    'barkfs/read-from-primary',
+    'barkfs/unsettled-read-refused',
+    'barkfs/unequal-replicas',
   ],
   draw(streams) {
     const settings = drawSettings(streams.stream('plan'));

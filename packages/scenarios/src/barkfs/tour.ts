@@ -3,14 +3,15 @@
  * becomes corrupt. The client reads the file back unchanged. The notes in the trace explain each step.
  */
 import type { FileOperation, ReadResult } from '@barksim/barkfs-nodes';
-import { findRecords, makeRecord, REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes';
+import { readRecords, REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes';
 import type { Deadline, Plan, Scenario, WorldSpec, WorldView } from '@barksim/sim-core';
 import { MILLISECOND, payloadText, SECOND } from '@barksim/sim-core';
 import { buildBarkfsWorld } from './cluster.ts';
 import { FILE_WHOLE } from './properties/property-names.ts';
 import type { BarkfsSettings } from './settings.ts';
 import { QUICK_DISK, QUIET_NETWORK } from './settings.ts';
-import type { ScriptStep } from './workload/workload.ts';
+import { makeRecord } from './workload/records.ts';
+import { perform, type ScriptStep } from './workload/workload.ts';
 
 const PATH = '/kennel/walks';
 const SERVER_CRASH_MICROS = 1_500 * MILLISECOND;
@@ -21,10 +22,6 @@ const RUN_MICROS = 12 * SECOND;
 const WRITTEN = makeRecord(6, 0, 1536);
 const RECORDS: readonly string[] = [1, 2, 3, 4, 5].map((number) => makeRecord(6, number, 200));
 const LAST_RECORD = makeRecord(6, 6, 200);
-
-function perform(operation: FileOperation): ScriptStep {
-  return { do: 'operation', operation };
-}
 
 function say(text: string): ScriptStep {
   return { do: 'say', text };
@@ -82,8 +79,8 @@ function findFileDifference(view: WorldView): string | undefined {
   if (before === undefined || after === undefined) return `${contents.length} of 2 reads succeeded`;
   if (!after.startsWith(before)) return `the first ${before.length} bytes have changed since the first read`;
   if (!after.startsWith(WRITTEN)) return 'a file that does not start with the written data';
-  const found = findRecords(after.slice(WRITTEN.length)).map((record) => record.record);
-  const expected = [...RECORDS, LAST_RECORD];
+  const found = readRecords(after.slice(WRITTEN.length)).map(({ id }) => id);
+  const expected = readRecords(RECORDS.join('') + LAST_RECORD).map(({ id }) => id);
   return found.join() === expected.join()
     ? undefined
     : `${found.length} of ${expected.length} records, or in the wrong order`;

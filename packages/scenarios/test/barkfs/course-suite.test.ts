@@ -2,8 +2,9 @@
  * The tests of a public GFS course (ppca-gfs), under their original names. All BarkFS properties are checked as well.
  */
 import type { MasterState, MutationResult } from '@barksim/barkfs-nodes';
+import { makeRecord } from '../../src/barkfs/workload/records.ts';
 import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
-import { findRecords, makeRecord } from '@barksim/barkfs-nodes';
+import { readRecords } from '@barksim/barkfs-nodes';
 import type { OperationRecord } from '@barksim/sim-core';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -86,7 +87,7 @@ describe('GFS course suite', () => {
     expect(read).toHaveLength(18);
     const contents = new Set(read.map((record) => record.result.data as string));
     expect(contents.size).toBe(1);
-    expect(findRecords([...contents].join()).length).toBe(1);
+    expect(readRecords([...contents].join()).length).toBe(1);
   });
 
   it('AppendChunk: concurrent appends store each record at the returned offset', () => {

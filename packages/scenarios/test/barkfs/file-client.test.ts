@@ -31,6 +31,10 @@ function answers(records: readonly OperationRecord[] | undefined): unknown[] {
   return (records ?? []).map(({ outcome, result }) => (outcome === 'ok' ? 'ok' : `${outcome}: ${result}`));
 }
 
+function dataOfReads(records: readonly OperationRecord[] = []): unknown[] {
+  return records.filter(({ operation }) => operation.f === 'read').map(({ result }) => result.data);
+}
+
 describe('a file client', () => {
   it('reads each byte at its offset if the file has grown since the location was cached', () => {
     const { operations } = run([
@@ -101,8 +105,61 @@ describe('a file client', () => {
       ],
     ]);
     expect(new Set(answers(operations[0]))).toEqual(new Set(['ok']));
-    const reads = operations[0]!.filter(({ operation }) => operation.f === 'read');
-    expect(reads.map(({ result }) => result.data)).toEqual(['new', '', '', 'new']);
+    expect(dataOfReads(operations[0])).toEqual(['new', '', '', 'new']);
+  });
+
+  it('keeps a snapshot and its source apart, whichever is written', () => {
+    const read = (path: string): FileOperation => ({ ...readAll, path });
+    const { operations } = run([
+      [
+        ...startingAt(1000, create, write('first'), { f: 'snapshot', path: '/a', to: '/b' }),
+        ...startingAt(0, write('A'), read('/a'), read('/b')),
+        ...startingAt(0, { f: 'append', path: '/b', record: '!' }, read('/a'), read('/b')),
+      ],
+    ]);
+    expect(dataOfReads(operations[0])).toEqual(['Airst', 'first', 'Airst', 'first!']);
+  });
+
+  it('reads the snapshot of a directory after the source has expired', () => {
+    const { operations } = run([
+      [
+        ...startingAt(1000, create, write('kept'), { f: 'mkdir', path: '/d' }, { f: 'rename', path: '/a', to: '/d/a' }),
+        ...startingAt(0, { f: 'snapshot', path: '/d', to: '/e' }, { f: 'delete', path: '/d/a' }),
+        ...startingAt(5000, { ...readAll, path: '/e/a' }),
+      ],
+    ]);
+    expect(lastRead(operations[0])).toBe('kept');
+  });
+
+  it('cuts a file, and extends it with zeros instead of its old bytes', () => {
+    const truncate = (length: number): FileOperation => ({ f: 'truncate', path: '/a', length });
+    const { operations } = run([
+      startingAt(
+        1000,
+        create,
+        write('x'.repeat(2 * CHUNK_BYTES)),
+        truncate(CHUNK_BYTES + 1),
+        readAll,
+        truncate(2),
+        truncate(4),
+        readAll,
+        truncate(-1),
+      ),
+    ]);
+    expect(dataOfReads(operations[0])).toEqual(['x'.repeat(CHUNK_BYTES + 1), 'xx\0\0']);
+    expect(answers(operations[0]).at(-1)).toBe('failed: EINVAL');
+  });
+
+  it.each([
+    ['paper', 'old'],
+    ['strict', 'new'],
+  ] as const)('with the consistency %s, reads the %s data of a file that was just replaced', (consistency, data) => {
+    const read: FileOperation = { ...readAll, length: 3 };
+    const scripts = [
+      [...startingAt(1000, create, write('old')), ...startingAt(600, { f: 'truncate', path: '/a' }, write('new'))],
+      [...startingAt(1500, read), ...startingAt(500, read)],
+    ];
+    expect(lastRead(runScripts({ scripts, settings: { options: { consistency } } }).operations[1])).toBe(data);
   });
 
   it('gets the size of a file, and the time of its last change', () => {

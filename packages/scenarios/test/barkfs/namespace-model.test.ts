@@ -35,6 +35,7 @@ const FUNCTIONS = [
   'delete',
   'rename',
   'rename',
+  'snapshot',
   'truncate',
   'undelete',
   'list',
@@ -64,7 +65,7 @@ describe('the namespace model', () => {
           once: { session: 1, request, firstOpen: request },
           change: value as never,
           wall: 0,
-          keepUntilWall: 0,
+          terms: { keepUntilWall: 0, chunkBytes: 8, replicationGoal: 3 },
         });
         result = (applied as { result: NamespaceResult }).result;
       }

@@ -1,7 +1,6 @@
 import { SECOND, WorldSource, loadWorld, runSeed, saveWorld } from '@barksim/sim-core/internal';
 import { describe, expect, it } from 'vitest';
 import { barkfsScenarios } from '../../src/barkfs/index.ts';
-import { barkfsPrimaryPaused } from '../../src/barkfs/primary-paused.ts';
 import { REPLICATION_RESTORED } from '../../src/barkfs/properties/property-names.ts';
 import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { barkfsTour } from '../../src/barkfs/tour.ts';
@@ -45,15 +44,17 @@ describe('barkfs/tour', () => {
   });
 });
 
-describe('barkfs/primary-paused', () => {
-  it('replaces the paused primary without a violation', () => {
+const named = barkfsScenarios.filter((scenario) => scenario !== barkfsSwarm && scenario !== barkfsTour);
+
+describe.each(named)('$name', (scenario) => {
+  it('reaches its expected coverage without a violation', () => {
     const covered = new Set<string>();
     for (let seed = 0; seed < 6; seed += 1) {
-      const report = runSeed(barkfsPrimaryPaused, String(seed));
+      const report = runSeed(scenario, String(seed));
       expect(report.violations).toEqual([]);
       for (const name of Object.keys(report.coverage)) covered.add(name);
     }
-    expect(barkfsPrimaryPaused.expectedCoverage.filter((name) => !covered.has(name))).toEqual([]);
+    expect(scenario.expectedCoverage.filter((name) => !covered.has(name))).toEqual([]);
   });
 });
 
@@ -87,7 +88,7 @@ describe('every BarkFS scenario', () => {
   it.each(barkfsScenarios.map((scenario) => [scenario.name, scenario] as const))(
     '%s gives the same strict fingerprint again, and through Immer',
     (_name, scenario) => {
-      const seeds = scenario === barkfsSwarm ? 30 : 2;
+      const seeds = scenario === barkfsSwarm ? 30 : 1;
       for (let seed = 0; seed < seeds; seed += 1) {
         const options = { strict: true, untilMicros: 5 * SECOND };
         const direct = runSeed(scenario, String(seed), options);

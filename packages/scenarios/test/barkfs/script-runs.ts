@@ -1,5 +1,4 @@
 /** Runs scripted clients with chosen faults, and returns their operations. */
-import type { FileOperation } from '@barksim/barkfs-nodes';
 import type { Fault, Micros, OperationRecord, RunReport, Scenario, WorldView } from '@barksim/sim-core';
 import { SECOND, runSeed } from '@barksim/sim-core';
 import { buildBarkfsWorld } from '../../src/barkfs/cluster.ts';
@@ -25,9 +24,7 @@ export interface ScriptOutcome {
   readonly operations: readonly (readonly OperationRecord[])[];
 }
 
-export function perform(operation: FileOperation): ScriptStep {
-  return { do: 'operation', operation };
-}
+export { perform } from '../../src/barkfs/workload/workload.ts';
 
 export function wait(micros: Micros): ScriptStep {
   return { do: 'wait', micros };

@@ -13,7 +13,7 @@ import type { ChunkServerRules } from './chunk-server-rules.ts';
 import { correctChunkServerRules } from './chunk-server-rules.ts';
 import type { ChunkServerHost, ChunkServerState, ChunkServerTimer } from './chunk-server-state.ts';
 import { CHUNK_SERVER_TIMER_TYPES } from './chunk-server-state.ts';
-import { continueClones, finishClone, onChunkCopy, onPullChunk, sendPiece } from './copies.ts';
+import { continueClones, finishClone, onChunkCopy, onPieceDue, onPullChunk, sendPiece } from './copies.ts';
 import { findOtherMaster, onOrder, onOtherMaster, register, sendHeartbeat } from './master-orders.ts';
 import {
   failTimedOutMutations,
@@ -22,6 +22,7 @@ import {
   onMutationRequest,
   onOwnMutationsDurable,
 } from './mutations.ts';
+import { onPushData } from './push-buffer.ts';
 import { onRead, serveRead } from './reads.ts';
 import { onVersionDurable, updateFiles } from './replica-store.ts';
 import { scrub, startScrub } from './scrubber.ts';
@@ -54,6 +55,7 @@ function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: 
     master: followFirst(options.masters),
     masterHeardAt: now,
     session: NO_SESSION,
+    term: 0,
     registrationsSent: 0,
     replicas: new Map(),
     fileChanges: [],
@@ -63,6 +65,8 @@ function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: 
     dropped: new Set(),
     inFlight: [],
     clones: [],
+    cloneCount: 0,
+    pushed: [],
     inUse: new Set(),
     unreported: new Map(),
     scrub: { handle: 0, offset: 0, hasFailed: false },
@@ -88,6 +92,9 @@ function handleMessage(
   switch (message.type) {
     case 'read':
       onRead(state, message, from, host);
+      break;
+    case 'push-data':
+      onPushData(state, message, host);
       break;
     case 'write':
     case 'append':
@@ -156,7 +163,10 @@ function handleTimer(
       scrub(rules, state, host);
       break;
     case 'copy-durable':
-      finishClone(state, timer.file, host);
+      finishClone(state, timer.clone, host);
+      break;
+    case 'piece-due':
+      onPieceDue(state, timer.clone, host);
       break;
   }
 }

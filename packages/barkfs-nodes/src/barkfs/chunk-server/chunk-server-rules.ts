@@ -38,8 +38,8 @@ export interface ChunkServerRules {
   recordFits(replica: Replica, record: Payload, options: BarkfsOptions): boolean;
   /** Whether all secondaries have applied the mutation. */
   isComplete(mutation: MutationInFlight): boolean;
-  /** Whether the replica is as new as the client expects. */
-  mayServe(replica: Replica, version: number): boolean;
+  /** Whether the replica is as new as the client expects. A strict read must not see the writes of a later lease. */
+  mayServe(replica: Replica, version: number, options: BarkfsOptions): boolean;
   /**
    * Verifies data before a client or another server gets it (GFS §5.2). The data starts at the beginning of a block.
    */
@@ -95,8 +95,8 @@ export const correctChunkServerRules: ChunkServerRules = {
     return mutation.waitingFor.length === 0;
   },
 
-  mayServe(replica, version) {
-    return replica.version >= version;
+  mayServe(replica, version, options) {
+    return options.consistency === 'strict' ? replica.version === version : replica.version >= version;
   },
 
   blocksAreIntact,

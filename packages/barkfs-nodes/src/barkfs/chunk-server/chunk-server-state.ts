@@ -5,7 +5,15 @@
 import type { Host, Micros, NodeId, Payload } from '@barksim/sim-core';
 import type { FollowedLeader } from '../../rpc/followed-leader.ts';
 import type { RepliesOf } from '../../rpc/reply-table.ts';
-import type { BarkfsMessage, ChunkRequest, MutationKind, MutationOutcome, PeerMessage } from '../messages.ts';
+import type {
+  BarkfsMessage,
+  ChunkReply,
+  ChunkRequest,
+  MutationKind,
+  MutationOutcome,
+  PeerMessage,
+  PushId,
+} from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';
 import type { StoredReplica } from './replica-log.ts';
@@ -21,6 +29,8 @@ export interface ChunkServerState {
   masterHeardAt: Micros;
   /** The current session, or `NO_SESSION` (docs/reference/barkfs.md, Sessions). */
   session: Micros;
+  /** The highest term of a master that has sent an order. */
+  term: number;
   /** Number of registrations since the last reply. */
   registrationsSent: number;
   /** In order of creation. */
@@ -37,6 +47,9 @@ export interface ChunkServerState {
   /** Mutations that wait for acks of secondaries. */
   inFlight: MutationInFlight[];
   clones: CloneInProgress[];
+  cloneCount: number;
+  /** Data that waits for its mutation, least recently used first. */
+  pushed: PushedData[];
   /** Chunks with a mutation as primary since the last heartbeat. Their leases are extended. */
   inUse: Set<ChunkHandle>;
   /** Replicas that have changed since the last heartbeat with a reply, and when they changed. */
@@ -91,6 +104,16 @@ export interface HeldLease {
   expiresAt: Micros;
   /** By client session. A reply is null while the mutation is in progress. */
   requests: Map<number, RepliesOf<RecentReply | null>>;
+  /** Whether a mutation has failed, so that the replicas may differ. */
+  hasFailed: boolean;
+  /** Replies to strict reads. Each waits until the mutations up to `serial` are complete. */
+  reads: { readonly client: NodeId; readonly serial: number; readonly reply: ReadReply }[];
+}
+
+export interface PushedData extends PushId {
+  readonly length: number;
+  readonly pieces: { readonly offset: number; readonly data: Payload }[];
+  receivedBytes: number;
 }
 
 export interface RecentReply {
@@ -116,14 +139,19 @@ export interface MutationInFlight {
 }
 
 export interface CloneInProgress {
+  /** Distinguishes copies of the same chunk. */
+  readonly number: number;
+  /** Whether all pieces are in the file. */
+  isComplete: boolean;
   readonly handle: ChunkHandle;
-  readonly version: number;
+  version: number;
+  /** This server, if it copies one of its own replicas. */
   readonly source: NodeId;
   readonly file: string;
   /** Number of bytes that are in the file. */
   length: number;
   checksums: readonly number[];
-  /** When the next piece was last requested. */
+  /** When the next piece was last requested, or is going to be. */
   askedAt: Micros;
   /** When the last piece arrived, or the master last asked for the copy. */
   progressAt: Micros;
@@ -163,9 +191,12 @@ export type ChunkServerTimer =
   | { readonly type: 'piece-loaded'; readonly target: NodeId; readonly request: PullRequest }
   | { readonly type: 'scrub-loaded' }
   /** All pieces of a copy are durable. */
-  | { readonly type: 'copy-durable'; readonly file: string };
+  | { readonly type: 'copy-durable'; readonly clone: number }
+  /** The bandwidth of a clone allows its next piece. */
+  | { readonly type: 'piece-due'; readonly clone: number };
 
 export type ChunkReadRequest = Extract<ChunkRequest, { type: 'read' }>;
+export type ReadReply = Extract<ChunkReply, { type: 'read-reply' }>;
 export type PullRequest = Extract<PeerMessage, { type: 'pull-chunk' }>;
 
 export const CHUNK_SERVER_TIMER_TYPES: readonly ChunkServerTimer['type'][] = [
@@ -178,6 +209,7 @@ export const CHUNK_SERVER_TIMER_TYPES: readonly ChunkServerTimer['type'][] = [
   'piece-loaded',
   'scrub-loaded',
   'copy-durable',
+  'piece-due',
 ];
 
 export type ChunkServerHost = Host<BarkfsMessage, ChunkServerTimer>;

@@ -1,11 +1,13 @@
 /**
- * Copies replicas between chunk servers, for re-replication. The target asks for one piece at a time, and stores the
- * pieces in a new file. The copy becomes a replica once this file is durable.
+ * Copies replicas: from another server for re-replication, or on this server before a shared chunk is written. The pieces
+ * go to a new file. The copy becomes a replica once this file is durable.
  */
-import { payloadBytes, type NodeId } from '@barksim/sim-core';
-import { extendedChecksums } from '../checksum.ts';
+import { payloadBytes, type NodeId, type Payload } from '@barksim/sim-core';
+import { overlayBytes } from '../bytes.ts';
+import { blockChecksums } from '../checksum.ts';
 import { failsWith } from '../disk-failures.ts';
 import type { PeerMessage, ServerOrder } from '../messages.ts';
+import { cloneMicros } from '../options.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';
 import type {
   ChunkServerHost,
@@ -15,7 +17,7 @@ import type {
   PullRequest,
   Replica,
 } from './chunk-server-state.ts';
-import { endClone, installReplica, newFileName, noteFullDisk, readVerified } from './replica-store.ts';
+import { confirmVersion, endClone, installReplica, newFileName, noteFullDisk, readVerified } from './replica-store.ts';
 
 /** Starts to copy a chunk from the server that the master names. Continues if the order is repeated. */
 export function onCloneChunk(
@@ -23,19 +25,70 @@ export function onCloneChunk(
   { handle, version, source }: Extract<ServerOrder, { type: 'clone-chunk' }>,
   host: ChunkServerHost,
 ): void {
+  const clone = state.clones.find((other) => other.handle === handle);
+  if (clone?.version === version && clone.source === source) clone.progressAt = host.clock.monotonic();
+  else askForPiece(startCopy(state, { handle, version, source }, host), host);
+}
+
+function startCopy(
+  state: ChunkServerState,
+  what: Pick<CloneInProgress, 'handle' | 'version' | 'source'>,
+  host: ChunkServerHost,
+): CloneInProgress {
+  endClone(state, what.handle, host);
   const now = host.clock.monotonic();
-  let clone = state.clones.find((other) => other.handle === handle);
-  if (clone?.version !== version || clone.source !== source) {
-    endClone(state, handle, host);
-    const file = newFileName(handle, host);
-    clone = { handle, version, source, file, length: 0, checksums: [], askedAt: now, progressAt: now };
-    state.clones.push(clone);
+  state.cloneCount += 1;
+  const file = newFileName(what.handle, host);
+  const clone = {
+    ...what,
+    number: state.cloneCount,
+    isComplete: false,
+    file,
+    length: 0,
+    checksums: [],
+    askedAt: now,
+    progressAt: now,
+  };
+  state.clones.push(clone);
+  return clone;
+}
+
+/** Creates a replica from this server's replica of a shared chunk (GFS §3.4). Does nothing if that one is unusable. */
+export function copyLocally(
+  rules: ChunkServerRules,
+  state: ChunkServerState,
+  order: Extract<ServerOrder, { type: 'adopt-version' }>,
+  host: ChunkServerHost,
+): void {
+  const { handle, version } = order;
+  const origin = order.origin!;
+  const earlier = state.clones.find((other) => other.handle === handle);
+  if (earlier !== undefined) {
+    // A copy can take longer than a round. It then serves the next one.
+    if (earlier.source === host.id) earlier.version = Math.max(earlier.version, version);
+    return;
   }
-  clone.progressAt = now;
-  askForPiece(clone, host);
+  const source = state.replicas.get(origin.source);
+  if (origin.source !== 0 && (source === undefined || source.corrupt || source.version < origin.version)) return;
+  const copiedBytes = Math.min(source?.length ?? 0, origin.copiedBytes);
+  const length = Math.max(copiedBytes, origin.minLength);
+  const clone = startCopy(state, { handle, version, source: host.id }, host);
+  while (!clone.isComplete) {
+    const [from, to] = [clone.length, Math.min(clone.length + state.options.copyBytes, length)];
+    const data = from < copiedBytes ? readVerified(rules, state, source!, from, Math.min(to, copiedBytes), host) : '';
+    if (data === undefined) return endClone(state, handle, host);
+    if (!storePiece(state, clone, overlayBytes(data, to - from, ''), length, host)) return;
+  }
+  host.probe.sometimes('barkfs/copied-on-write');
+}
+
+export function onPieceDue(state: ChunkServerState, number: number, host: ChunkServerHost): void {
+  const clone = state.clones.find((other) => other.number === number);
+  if (clone !== undefined) askForPiece(clone, host);
 }
 
 function askForPiece(clone: CloneInProgress, host: ChunkServerHost): void {
+  if (clone.isComplete) return;
   const { handle, version, source, length } = clone;
   clone.askedAt = host.clock.monotonic();
   host.send(source, { type: 'pull-chunk', handle, version, offset: length });
@@ -80,7 +133,7 @@ export function sendPiece(
   host.send(target, { type: 'chunk-copy', handle, version, offset, data, length: replica.length });
 }
 
-/** Stores a piece, and asks for the next one. */
+/** Stores a piece, and asks for the next one when the bandwidth allows it. */
 export function onChunkCopy(
   state: ChunkServerState,
   { handle, version, offset, data, length }: Extract<PeerMessage, { type: 'chunk-copy' }>,
@@ -89,30 +142,46 @@ export function onChunkCopy(
 ): void {
   const clone = state.clones.find((other) => other.handle === handle);
   if (clone?.version !== version || clone.source !== source || clone.length !== offset) return;
-  if (failsWith('ENOSPC', () => host.disk.file(clone.file).write(offset, payloadBytes(data)))) {
+  if (clone.isComplete || !storePiece(state, clone, data, length, host) || clone.length === length) return;
+  const now = host.clock.monotonic();
+  clone.askedAt = Math.max(now, clone.askedAt + cloneMicros(state.options, data.length));
+  if (clone.askedAt > now) host.setTimer({ type: 'piece-due', clone: clone.number }, clone.askedAt - now);
+  else askForPiece(clone, host);
+}
+
+/** Appends a piece to a copy of `length` bytes. Gives the copy up, and returns false, if the disk is full. */
+function storePiece(
+  state: ChunkServerState,
+  clone: CloneInProgress,
+  data: Payload,
+  length: number,
+  host: ChunkServerHost,
+): boolean {
+  if (failsWith('ENOSPC', () => host.disk.file(clone.file).write(clone.length, payloadBytes(data)))) {
     noteFullDisk(state, host);
-    endClone(state, handle, host);
-    return;
+    endClone(state, clone.handle, host);
+    return false;
   }
-  const { checksumBlockBytes } = state.options;
   // Pieces start at the beginning of a block.
-  clone.checksums = [...clone.checksums, ...extendedChecksums(0, offset, data, checksumBlockBytes)];
+  clone.checksums = [...clone.checksums, ...blockChecksums(data, state.options.checksumBlockBytes)];
   clone.length += data.length;
   clone.progressAt = host.clock.monotonic();
-  if (clone.length < length) askForPiece(clone, host);
-  else host.notifyWhenDurable({ type: 'copy-durable', file: clone.file });
+  clone.isComplete = clone.length >= length;
+  if (clone.isComplete) host.notifyWhenDurable({ type: 'copy-durable', clone: clone.number });
+  return true;
 }
 
 /** Replaces the old replica by the copy, and tells the master. */
-export function finishClone(state: ChunkServerState, file: string, host: ChunkServerHost): void {
-  const clone = state.clones.find((other) => other.file === file);
+export function finishClone(state: ChunkServerState, number: number, host: ChunkServerHost): void {
+  const clone = state.clones.find((other) => other.number === number);
   if (clone === undefined || !isReplaceable(state.replicas.get(clone.handle), clone.version)) return;
-  const { handle, version, length, checksums } = clone;
+  const { handle, version, file, length, checksums } = clone;
   state.clones = state.clones.filter((other) => other !== clone);
   if (!installReplica(state, { handle, version, file, length, checksums }, host)) {
     host.disk.file(file).remove();
     return;
   }
+  if (clone.source === host.id) return confirmVersion(state, handle, host);
   host.sendWhenDurable(state.master.node, {
     type: 'chunk-cloned',
     session: state.session,

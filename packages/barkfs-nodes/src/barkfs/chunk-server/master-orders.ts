@@ -12,8 +12,8 @@ import type {
 import { NO_SESSION } from '../messages.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';
 import type { ChunkServerHost, ChunkServerState, Replica } from './chunk-server-state.ts';
-import { onCloneChunk } from './copies.ts';
-import { deleteReplica, installReplica, newFileName, raiseVersion } from './replica-store.ts';
+import { copyLocally, onCloneChunk } from './copies.ts';
+import { confirmVersion, deleteReplica, installReplica, newFileName, raiseVersion } from './replica-store.ts';
 
 type OrderOf<Type extends ServerOrder['type']> = Extract<ServerOrder, { type: Type }>;
 
@@ -121,13 +121,15 @@ function reportOf(replica: Replica): ReplicaReport {
   return { handle: replica.handle, version: replica.version, corrupt: replica.corrupt };
 }
 
-/** Handles messages of the master. Ignores orders of earlier sessions. */
+/** Handles messages of the master. Ignores orders of earlier sessions and terms. */
 export function onOrder(
   rules: ChunkServerRules,
   state: ChunkServerState,
   message: ServerOrder,
   host: ChunkServerHost,
 ): void {
+  if (message.term < state.term) return;
+  state.term = message.term;
   state.masterHeardAt = host.clock.monotonic();
   if (message.type === 'registered') return onRegistered(state, message);
   if (message.session !== state.session) return;
@@ -176,22 +178,19 @@ function adoptVersion(
   message: OrderOf<'adopt-version'>,
   host: ChunkServerHost,
 ): void {
-  const replica = state.replicas.get(message.handle);
-  if (replica === undefined) {
-    if (!message.create || !rules.mayCreate(state, message.handle)) return;
-    const { handle, version } = message;
+  const { handle, version, create, origin } = message;
+  const replica = state.replicas.get(handle);
+  // A replica of an abandoned first round has no writes, so it can be created again.
+  if (replica === undefined || (create && replica.corrupt && replica.version < version)) {
+    if (!create || !rules.mayCreate(state, handle)) return;
+    if (origin !== undefined) return copyLocally(rules, state, message, host);
     const file = newFileName(handle, host);
     if (!installReplica(state, { handle, version, file, length: 0, checksums: [] }, host)) return;
-  } else if (!rules.mayAdopt(replica, message.version)) {
-    return;
-  } else if (message.version !== replica.version && !raiseVersion(state, replica, message.version, host)) return;
-  host.sendWhenDurable(state.master.node, {
-    type: 'version-adopted',
-    session: state.session,
-    sentAt: host.clock.monotonic(),
-    handle: message.handle,
-    version: message.version,
-  });
+  } else {
+    if (!rules.mayAdopt(replica, version)) return;
+    if (version !== replica.version && !raiseVersion(state, replica, version, host)) return;
+  }
+  confirmVersion(state, handle, host);
 }
 
 /**
@@ -214,6 +213,9 @@ function acceptLease(
       secondaries: message.secondaries.slice(),
       expiresAt,
       requests: new Map(),
+      // After a restart, the server does not know the outcome of its earlier mutations.
+      hasFailed: replica.serial > 0,
+      reads: [],
     };
     state.changeCount += 1;
   }

@@ -17,6 +17,8 @@ import type {
   RecentReply,
   Replica,
 } from './chunk-server-state.ts';
+import { takeData } from './push-buffer.ts';
+import { releaseReads } from './reads.ts';
 import { checksumsAfterWrite, writeData } from './replica-store.ts';
 
 export type MutationRequest = Extract<ChunkRequest, { type: 'write' | 'append' }>;
@@ -49,7 +51,10 @@ export function onMutationRequest(
   }
   known.replies.set(message.request, null);
   state.inUse.add(message.handle);
-  const { kind, offset, data } = planMutation(rules, state, replica, message, host);
+  const planned = planMutation(rules, state, replica, message, host);
+  if (planned === undefined)
+    return finishRequest(lease, client, message, { outcome: 'failed', serial: 0, offset: 0 }, host);
+  const { kind, offset, data } = planned;
   const serial = replica.serial + 1;
   const applied = applyMutation(rules, state, replica, { kind, serial, offset, data, asPrimary: true }, host);
   if (applied !== 'applied') {
@@ -57,7 +62,9 @@ export function onMutationRequest(
     finishRequest(lease, client, message, { outcome, serial: 0, offset: 0 }, host);
     return;
   }
-  const mutation: OrderedMutation = { handle: message.handle, version: message.version, serial, kind, offset, data };
+  const { handle, version, pushed } = message;
+  const forwarded = pushed === undefined || kind === 'pad' ? { data } : { data: '', pushed };
+  const mutation: OrderedMutation = { handle, version, serial, kind, offset, ...forwarded };
   for (const secondary of lease.secondaries) {
     host.send(secondary, { type: 'mutation', mutation });
   }
@@ -65,8 +72,8 @@ export function onMutationRequest(
     client,
     session: message.session,
     request: message.request,
-    handle: message.handle,
-    version: message.version,
+    handle,
+    version,
     serial,
     kind,
     offset,
@@ -83,14 +90,16 @@ interface PlannedMutation {
   readonly data: Payload;
 }
 
+/** Returns undefined if the pushed data is missing. */
 function planMutation(
   rules: ChunkServerRules,
   state: ChunkServerState,
   replica: Replica,
   message: MutationRequest,
   host: ChunkServerHost,
-): PlannedMutation {
-  const { data } = message;
+): PlannedMutation | undefined {
+  const data = takeData(state, message);
+  if (data === undefined) return undefined;
   if (message.type === 'write') return { kind: 'write', offset: message.offset, data };
   const offset = replica.length;
   if (rules.recordFits(replica, data, state.options)) return { kind: 'append', offset, data };
@@ -140,27 +149,30 @@ export function onMutation(
   host: ChunkServerHost,
 ): void {
   const replica = state.replicas.get(mutation.handle);
-  const ack = {
+  const { handle, version, kind, serial } = mutation;
+  const ack = (applied: boolean, diskIsFull = false): PeerMessage => ({
     type: 'mutation-ack',
-    handle: mutation.handle,
-    version: mutation.version,
-    serial: mutation.serial,
-  } as const;
-  if (replica === undefined || !rules.acceptsMutation(replica, mutation)) {
+    handle,
+    version,
+    serial,
+    applied,
+    diskIsFull,
+  });
+  const data = takeData(state, mutation);
+  if (replica === undefined || data === undefined || !rules.acceptsMutation(replica, mutation)) {
     if (replica !== undefined && mutation.version < replica.version) {
       host.probe.sometimes('barkfs/fenced-mutation-refused');
     }
-    host.send(primary, { ...ack, applied: false, diskIsFull: false });
+    host.send(primary, ack(false));
     return;
   }
   const offset = rules.secondaryOffset(replica, mutation);
   if (offset > replica.length) host.probe.sometimes('barkfs/secondary-gap-filled');
-  const { kind, serial, data } = mutation;
   const result = applyMutation(rules, state, replica, { kind, serial, offset, data, asPrimary: false }, host);
   if (result === 'applied') {
-    host.sendWhenDurable(primary, { ...ack, applied: true, diskIsFull: false });
+    host.sendWhenDurable(primary, ack(true));
   } else {
-    host.send(primary, { ...ack, applied: false, diskIsFull: result === 'no-space' });
+    host.send(primary, ack(false, result === 'no-space'));
   }
 }
 
@@ -242,6 +254,9 @@ function finishInFlight(
   const { handle, version, client, serial, offset } = inFlight;
   const lease = state.replicas.get(handle)?.lease ?? null;
   finishRequest(lease?.version === version ? lease : null, client, inFlight, { outcome, serial, offset }, host);
+  if (lease?.version !== version) return;
+  if (outcome !== 'ok' && outcome !== 'chunk-full') lease.hasFailed = true;
+  releaseReads(state, handle, lease, host);
 }
 
 interface RequestInfo {

@@ -1,7 +1,16 @@
 /** Reads by clients. All data is verified before it is sent (GFS §5.2). */
 import type { NodeId } from '@barksim/sim-core';
+import type { ReadRefusal } from '../messages.ts';
+import type { ChunkHandle } from '../metadata/operations.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';
-import type { ChunkServerHost, ChunkServerState, ChunkServerTimer, ChunkReadRequest } from './chunk-server-state.ts';
+import type {
+  ChunkReadRequest,
+  ChunkServerHost,
+  ChunkServerState,
+  ChunkServerTimer,
+  HeldLease,
+  ReadReply,
+} from './chunk-server-state.ts';
 import { readVerified } from './replica-store.ts';
 
 /** Loads the data, and then calls `serveRead`. */
@@ -23,20 +32,42 @@ export function onRead(
 export function serveRead(
   rules: ChunkServerRules,
   state: ChunkServerState,
-  { request, handle, version, offset, length }: ChunkReadRequest,
+  { request, handle, version, offset, length, isLeased }: ChunkReadRequest,
   client: NodeId,
   host: ChunkServerHost,
 ): void {
-  const refuse = (reason: 'missing' | 'stale' | 'corrupt'): void =>
-    host.send(client, { type: 'read-refused', request, reason });
+  const refuse = (reason: ReadRefusal): void => host.send(client, { type: 'read-refused', request, reason });
   const replica = state.replicas.get(handle);
   if (replica === undefined) return refuse('missing');
-  if (!replica.corrupt && !rules.mayServe(replica, version)) {
+  if (!replica.corrupt && !rules.mayServe(replica, version, state.options)) {
     host.probe.sometimes('barkfs/stale-read-refused');
     return refuse('stale');
   }
   const data = replica.corrupt ? undefined : readVerified(rules, state, replica, offset, offset + length, host);
   if (data === undefined) return refuse('corrupt');
   const { version: served, length: chunkLength } = replica;
-  host.send(client, { type: 'read-reply', request, handle, version: served, offset, chunkLength, data });
+  const reply: ReadReply = { type: 'read-reply', request, handle, version: served, offset, chunkLength, data };
+  if (!isLeased) return host.send(client, reply);
+  // A primary that has restarted does not know which of its mutations were complete.
+  if (replica.lease === null) return refuse('unsettled');
+  replica.lease.reads.push({ client, serial: replica.serial, reply });
+  releaseReads(state, handle, replica.lease, host);
+}
+
+/** Replies to the strict reads whose data all replicas have (docs/reference/barkfs.md, Strict reads). */
+export function releaseReads(
+  state: ChunkServerState,
+  handle: ChunkHandle,
+  lease: HeldLease,
+  host: ChunkServerHost,
+): void {
+  const oldest = state.inFlight.find((other) => other.handle === handle && other.version === lease.version);
+  while (lease.reads.length > 0 && (lease.hasFailed || lease.reads[0]!.serial < (oldest?.serial ?? Infinity))) {
+    const { client, reply } = lease.reads.shift()!;
+    host.probe.sometimes(lease.hasFailed ? 'barkfs/unsettled-read-refused' : 'barkfs/read-from-primary');
+    host.send(
+      client,
+      lease.hasFailed ? { type: 'read-refused', request: reply.request, reason: 'unsettled' } : { ...reply },
+    );
+  }
 }

@@ -69,13 +69,10 @@ export function isReplicaCell(name: string): boolean {
 export function applyRecord(replica: StoredReplica | undefined, record: ReplicaRecord): StoredReplica | undefined {
   if (record.type === 'installed') return record.replica;
   if (record.type === 'deleted' || replica === undefined) return undefined;
-  if (record.type === 'version-adopted') return { ...replica, version: record.version, serial: 0 };
-  const { serial, length, firstBlock, checksums } = record;
-  const end = firstBlock + checksums.length;
-  return {
-    ...replica,
-    serial,
-    length,
-    checksums: [...replica.checksums.slice(0, firstBlock), ...checksums, ...replica.checksums.slice(end)],
-  };
+  // Names each field, because spreading a replica is several times slower.
+  const { handle, version, file, length, checksums } = replica;
+  if (record.type === 'version-adopted') return { handle, version: record.version, serial: 0, file, length, checksums };
+  const changed = checksums.slice();
+  for (let i = 0; i < record.checksums.length; i += 1) changed[record.firstBlock + i] = record.checksums[i]!;
+  return { handle, version, serial: record.serial, file, length: record.length, checksums: changed };
 }

@@ -2,7 +2,7 @@
  * Changes replicas, and reads their data. Every change is a log record first. The file follows once the record is
  * durable, so that a crash cannot leave a part of a change in the file (docs/reference/barkfs.md, Replicas on disk).
  */
-import { joinPayloads, payloadBytes, type Disk, type Payload } from '@barksim/sim-core';
+import { digest, joinPayloads, payloadBytes, type Disk, type Payload } from '@barksim/sim-core';
 import { overlayBytes, zeroBytes } from '../bytes.ts';
 import { blockChecksums, extendedChecksums } from '../checksum.ts';
 import { failsWith } from '../disk-failures.ts';
@@ -53,9 +53,14 @@ function change(state: ChunkServerState, record: ReplicaRecord, host: ChunkServe
 }
 
 /** Adds what is only in memory. The replica has no lease: a new one needs a higher version. */
-export function newReplica(stored: StoredReplica): Replica {
+export function newReplica({ handle, version, serial, file, length, checksums }: StoredReplica): Replica {
   return {
-    ...stored,
+    handle,
+    version,
+    serial,
+    file,
+    length,
+    checksums,
     versionIsDurable: true,
     changedIndex: 0,
     corrupt: false,
@@ -102,7 +107,7 @@ export function installReplica(
   replica: Omit<StoredReplica, 'serial'>,
   host: ChunkServerHost,
 ): boolean {
-  if (!change(state, { type: 'installed', replica: { ...replica, serial: 0 } }, host)) return false;
+  if (!change(state, { type: 'installed', replica: { serial: 0, ...replica } }, host)) return false;
   finishVersionChange(state, replica.handle, host);
   return true;
 }
@@ -128,6 +133,19 @@ function finishVersionChange(state: ChunkServerState, handle: ChunkHandle, host:
   state.changeCount += 1;
   endClone(state, handle, host);
   host.notifyWhenDurable({ type: 'version-durable', handle, version: replica.version });
+}
+
+/** Tells the master that the replica has adopted its version, once this is durable. */
+export function confirmVersion(state: ChunkServerState, handle: ChunkHandle, host: ChunkServerHost): void {
+  const { version, length, checksums } = state.replicas.get(handle)!;
+  host.sendWhenDurable(state.master.node, {
+    type: 'version-adopted',
+    session: state.session,
+    sentAt: host.clock.monotonic(),
+    handle,
+    version,
+    digest: digest([length, checksums]),
+  });
 }
 
 export function onVersionDurable(

@@ -1,7 +1,7 @@
 /** File operations and their results. The history contains them too. */
 import type { Micros, NodeId, Payload } from '@barksim/sim-core';
 import type { ChunkHandle, Errno, NamespaceRequest } from '../metadata/operations.ts';
-import { NAMESPACE_CHANGES } from '../metadata/operations.ts';
+import { NAMESPACE_CHANGES, type FileId } from '../metadata/operations.ts';
 
 export type DataOperation =
   | { readonly f: 'read'; readonly path: string; readonly offset: number; readonly length: number }
@@ -13,6 +13,19 @@ export type FileOperation =
   | { readonly f: 'list'; readonly path: string }
   | { readonly f: 'stat'; readonly path: string }
   | DataOperation;
+
+/** Starts or stops to move all replicas away from a chunk server. Repeat `drain` to see the progress. */
+export interface DrainOperation {
+  readonly f: 'drain' | 'undrain';
+  readonly server: NodeId;
+}
+
+export type ClientOperation = FileOperation | DrainOperation;
+
+export interface DrainResult {
+  /** At 0, the server can be switched off. Null while it is not registered. */
+  readonly replicasLeft: number | null;
+}
 
 /** The part of a read in one chunk. */
 export interface ReadPiece {
@@ -30,6 +43,8 @@ export interface ReadPiece {
 }
 
 export interface ReadResult {
+  /** The file that the path named. 0 if the read asked for no bytes. */
+  readonly fileId: FileId;
   readonly data: Payload;
   readonly pieces: readonly ReadPiece[];
 }
@@ -51,6 +66,7 @@ export interface MutationResult {
 export type StatResult =
   | {
       readonly kind: 'file';
+      readonly fileId: FileId;
       readonly size: number;
       /** Wall-clock time of the masters when the file was created or got its last chunk. */
       readonly changedAtWall: Micros;
@@ -59,7 +75,7 @@ export type StatResult =
     }
   | { readonly kind: 'directory' };
 
-/** Result of `list`: sorted names, without those that start with a dot. */
+/** Result of `list`: sorted names, without the hidden directory. */
 export interface ListResult {
   readonly names: readonly string[];
 }
@@ -69,7 +85,7 @@ export interface DoneResult {
   readonly done: true;
 }
 
-export type FileResult = DoneResult | ListResult | StatResult | ReadResult | MutationResult;
+export type FileResult = DoneResult | ListResult | StatResult | ReadResult | MutationResult | DrainResult;
 
 export type FileOutcome =
   | { readonly outcome: 'ok'; readonly result: FileResult }
@@ -83,6 +99,6 @@ export type EndedOperation = FileOutcome & {
   readonly id: number;
 };
 
-export function changesNamespace(operation: FileOperation): operation is NamespaceRequest {
+export function changesNamespace(operation: ClientOperation): operation is NamespaceRequest {
   return NAMESPACE_CHANGES.includes(operation.f);
 }

@@ -5,16 +5,18 @@
 import type { Micros } from '@barksim/sim-core';
 import { LAST_CHUNK } from '../messages.ts';
 import type { BarkfsOptions } from '../options.ts';
-import type { FileOperation } from './client-operations.ts';
+import type { ClientOperation } from './client-operations.ts';
 import type { ActiveOperation, CachedChunk, PlannedPiece } from './file-client-state.ts';
 
 export interface FileClientRules {
   /** Whether a cached location has not expired. */
   cacheIsFresh(cached: CachedChunk, now: Micros, options: BarkfsOptions): boolean;
+  /** Whether an operation may use a location. In strict mode, it must not be from before the operation. */
+  mayUseLocation(cached: CachedChunk, operation: ActiveOperation, options: BarkfsOptions): boolean;
   /** Splits an operation into one piece per chunk (GFS §3.1). */
-  planPieces(operation: FileOperation, options: BarkfsOptions): PlannedPiece[];
+  planPieces(operation: ClientOperation, options: BarkfsOptions): PlannedPiece[];
   /** Whether an appended record exceeds the limit (GFS §3.3). */
-  recordIsTooLong(operation: FileOperation, options: BarkfsOptions): boolean;
+  recordIsTooLong(operation: ClientOperation, options: BarkfsOptions): boolean;
   /** Whether to ask for a lease with a higher version, because a replica of the current one may have failed. */
   needsNewLease(operation: ActiveOperation): boolean;
 }
@@ -25,6 +27,10 @@ const FAILURES_PER_LEASE = 2;
 export const correctFileClientRules: FileClientRules = {
   cacheIsFresh(cached, now, options) {
     return now - cached.askedAt < options.cacheTimeoutMicros;
+  },
+
+  mayUseLocation(cached, operation, options) {
+    return options.consistency === 'paper' || cached.call >= operation.firstCall;
   },
 
   planPieces(operation, options) {

@@ -1,17 +1,17 @@
 /** State of a file client. It caches locations, but no data. Nothing survives a restart. */
-import type { Host, Micros, NodeId, Payload, TimerId } from '@barksim/sim-core';
+import type { Host, Micros, Payload, TimerId } from '@barksim/sim-core';
 import type { Caller, CallTimer } from '../../rpc/calls.ts';
-import type { BarkfsMessage } from '../messages.ts';
+import type { BarkfsMessage, ChunkLocation } from '../messages.ts';
 import type { ChunkHandle, Errno, FileId, NamespaceResult } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';
-import type { EndedOperation, FileOperation, MutationPiece, ReadPiece } from './client-operations.ts';
+import type { ClientOperation, EndedOperation, MutationPiece, ReadPiece } from './client-operations.ts';
 
 export interface FileClientState {
   readonly options: BarkfsOptions;
   caller: Caller<BarkfsMessage>;
   /** The session with the masters, or 0 (docs/reference/barkfs.md, Retries). */
   session: number;
-  /** Locations by path and chunk index. */
+  /** Locations by path and chunk index, oldest first. */
   cache: Map<string, CachedChunk>;
   nextOperation: number;
   /** By id. */
@@ -20,15 +20,9 @@ export interface FileClientState {
   ended: EndedOperation[];
 }
 
-export interface CachedChunk {
-  readonly index: number;
-  readonly fileId: FileId;
-  readonly handle: ChunkHandle;
-  readonly version: number;
-  /** `NO_SERVER` if the location was requested for a read. */
-  readonly primary: NodeId;
-  readonly replicas: readonly NodeId[];
-  readonly chunkCount: number;
+export interface CachedChunk extends ChunkLocation {
+  /** Number of the call that requested the location. */
+  readonly call: number;
   /** When the client requested the location, on its monotonic clock. */
   readonly askedAt: Micros;
 }
@@ -36,7 +30,11 @@ export interface CachedChunk {
 /** An operation in progress. It has one open call at a time, or waits for a retry. */
 export interface ActiveOperation {
   readonly id: number;
-  readonly operation: FileOperation;
+  readonly operation: ClientOperation;
+  /** Empty if the operation has none. */
+  readonly path: string;
+  /** Calls from this number on have started after the operation. */
+  readonly firstCall: number;
   /** When the client gives up, on its monotonic clock. */
   readonly deadline: Micros;
   /** Number of the open call, or 0. */
@@ -53,7 +51,7 @@ export interface ActiveOperation {
   lastError: Errno;
   /** Position of the replica that the next read uses. */
   replicaCursor: number;
-  /** The highest version at which mutations of this piece failed, or 0. */
+  /** The highest version at which the primary has failed to serve this piece, or 0. */
   failedVersion: number;
   /** Number of changes that may have been applied without a reply. */
   changesInDoubt: number;
@@ -89,5 +87,5 @@ export const FILE_CLIENT_TIMER_TYPES: readonly FileClientTimer['type'][] = ['cal
 
 export type FileClientHost = Pick<
   Host<BarkfsMessage, FileClientTimer>,
-  'send' | 'setTimer' | 'cancelTimer' | 'clock' | 'random' | 'probe'
+  'id' | 'send' | 'setTimer' | 'cancelTimer' | 'clock' | 'random' | 'probe'
 >;

@@ -12,7 +12,7 @@ import type { NodeId } from '@barksim/sim-core';
 import { newCaller } from '../../rpc/calls.ts';
 import type { BarkfsMessage } from '../messages.ts';
 import type { BarkfsOptions } from '../options.ts';
-import type { EndedOperation, FileOperation } from './client-operations.ts';
+import type { EndedOperation, ClientOperation } from './client-operations.ts';
 import { correctFileClientRules, type FileClientRules } from './file-client-rules.ts';
 import type { FileClientHost, FileClientState, FileClientTimer } from './file-client-state.ts';
 import { giveUp } from './operation-ends.ts';
@@ -23,7 +23,7 @@ import { onCallTimer } from '../../rpc/calls.ts';
 export interface FileClient {
   boot(options: BarkfsOptions, host: FileClientHost): FileClientState;
   /** Returns the id of the operation. Its outcome is never reported before this function returns. */
-  start(state: FileClientState, operation: FileOperation, host: FileClientHost): number;
+  start(state: FileClientState, operation: ClientOperation, host: FileClientHost): number;
   /** Ends an operation early. Returns undefined if it has ended. */
   cancel(state: FileClientState, id: number, host: FileClientHost): EndedOperation | undefined;
   /** Returns the operations that have ended. Ignores messages that are not of BarkFS. */

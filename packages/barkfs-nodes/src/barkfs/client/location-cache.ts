@@ -1,7 +1,7 @@
 /** Cached chunk locations, by path and chunk index. */
 import type { Call } from '../../rpc/calls.ts';
-import { LAST_CHUNK, type MasterReply } from '../messages.ts';
-import type { ActiveOperation, CachedChunk, FileClientHost, FileClientState } from './file-client-state.ts';
+import { LAST_CHUNK, type ChunkLocation, type MasterReply } from '../messages.ts';
+import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
 
 export function cacheKey(path: string, index: number): string {
   return `${path}#${index}`;
@@ -13,6 +13,7 @@ export function invalidatePath(state: FileClientState, path: string): void {
   for (const key of keys) state.cache.delete(key);
 }
 
+/** Also removes expired locations. */
 export function cacheLocation(
   state: FileClientState,
   active: ActiveOperation,
@@ -25,16 +26,29 @@ export function cacheLocation(
   // If the path names another file than before, an append continues at the last chunk of that file.
   const index = planned.index === LAST_CHUNK ? LAST_CHUNK : message.index;
   active.pieces[active.position] = { ...planned, index };
-  const cached: CachedChunk = {
-    index: message.index,
-    fileId: message.fileId,
-    handle: message.handle,
-    version: message.version,
-    primary: message.primary,
-    replicas: message.replicas.slice(),
-    chunkCount: message.chunkCount,
-    askedAt: call.startedAtMicros,
-  };
-  state.cache.set(cacheKey(active.operation.path, index), cached);
+  const { cache, options } = state;
+  for (const [key, { askedAt }] of cache) {
+    if (call.startedAtMicros - askedAt < options.cacheTimeoutMicros) break;
+    cache.delete(key);
+  }
+  store(cache, cacheKey(active.path, index), message, call);
+  for (const location of message.following) store(cache, cacheKey(active.path, location.index), location, call);
   if (message.replicas.length === 0) host.probe.sometimes('barkfs/no-replica-reachable');
+}
+
+function store(cache: FileClientState['cache'], key: string, location: ChunkLocation, call: Call): void {
+  const { index, fileId, handle, version, primary, chunkCount } = location;
+  const replicas = location.replicas.slice();
+  cache.delete(key);
+  cache.set(key, {
+    index,
+    fileId,
+    handle,
+    version,
+    primary,
+    replicas,
+    chunkCount,
+    call: call.number,
+    askedAt: call.startedAtMicros,
+  });
 }

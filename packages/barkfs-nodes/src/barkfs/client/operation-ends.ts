@@ -6,8 +6,9 @@ import type { ActiveOperation, FileClientHost, FileClientState } from './file-cl
 
 export function resultOf(active: ActiveOperation): FileResult {
   const { file, size, readData, readPieces, mutationPieces } = active;
-  if (file !== null) return { kind: 'file', size, changedAtWall: file.changedAtWall, pieces: readPieces.slice() };
-  if (active.operation.f === 'read') return { data: readData, pieces: readPieces.slice() };
+  if (file !== null)
+    return { kind: 'file', fileId: file.fileId, size, changedAtWall: file.changedAtWall, pieces: readPieces.slice() };
+  if (active.operation.f === 'read') return { fileId: active.fileId, data: readData, pieces: readPieces.slice() };
   return { pieces: mutationPieces.slice() };
 }
 

@@ -8,7 +8,7 @@ import type { FileClientRules } from './file-client-rules.ts';
 import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
 import { cacheKey, invalidatePath, cacheLocation } from './location-cache.ts';
 import { endFailed, endOk, resultOf } from './operation-ends.ts';
-import { advance, isReading, restartOperation, retry } from './operation-steps.ts';
+import { advance, isReading, readsFromPrimary, restartOperation, retry, sendMutation } from './operation-steps.ts';
 import { isOtherFile, nextPiece, addReadData } from './pieces.ts';
 
 type ReplyOf<Type extends (MasterReply | ChunkReply)['type']> = Extract<MasterReply | ChunkReply, { type: Type }>;
@@ -32,6 +32,8 @@ export function onMessage(
     case 'namespace-result':
     case 'chunk-found':
     case 'chunk-not-found':
+    case 'drain-result':
+    case 'data-pushed':
     case 'read-reply':
     case 'read-refused':
     case 'mutation-reply': {
@@ -67,6 +69,13 @@ function onReply(
       break;
     case 'namespace-result':
       onNamespaceResult(rules, state, active, message, host);
+      break;
+    case 'drain-result':
+      endOk(state, active, { replicasLeft: message.replicasLeft });
+      break;
+    case 'data-pushed':
+      host.probe.sometimes('barkfs/data-pushed');
+      sendMutation(state, active, { data: '', pushed: { client: host.id, request: call.number } }, host);
       break;
     case 'chunk-not-found':
       onChunkNotFound(rules, state, active, message, host);
@@ -108,18 +117,18 @@ function onPieceFailed(
 ): void {
   const { location } = active;
   const failures = active.failures + call.attempts;
-  const reads = isReading(active);
-  if (location !== null && (!reads || failures % location.replicas.length === 0)) forgetLocation(state, active);
+  const usesPrimary = location !== null && (!isReading(active) || readsFromPrimary(state, location));
+  if (location !== null && (usesPrimary || failures % location.replicas.length === 0)) forgetLocation(state, active);
   retry(state, active, host, call.attempts);
-  if (location !== null && !reads && rules.needsNewLease(active)) {
+  if (usesPrimary && rules.needsNewLease(active)) {
     active.failedVersion = Math.max(active.failedVersion, location.version);
   }
 }
 
-function forgetLocation(state: FileClientState, { location, operation, pieces, position }: ActiveOperation): void {
+function forgetLocation(state: FileClientState, { location, path, pieces, position }: ActiveOperation): void {
   const piece = pieces[position];
   if (piece === undefined) return;
-  const key = cacheKey(operation.path, piece.index);
+  const key = cacheKey(path, piece.index);
   // Another operation may have got a newer one.
   if (state.cache.get(key)?.version === location?.version) state.cache.delete(key);
 }
@@ -135,7 +144,7 @@ function onNamespaceResult(
   if (changesNamespace(operation)) {
     active.changesInDoubt = 0;
     invalidatePath(state, operation.path);
-    if (operation.f === 'rename') invalidatePath(state, operation.to);
+    if ('to' in operation) invalidatePath(state, operation.to);
   }
   if ('errno' in result) {
     endFailed(state, active, result.errno);
@@ -187,9 +196,7 @@ function onReadReply(
     servedVersion: message.version,
   });
   if (state.options.narrate) {
-    host.probe.note(
-      `read ${message.data.length} bytes of ${active.operation.path} from ${serverTitle(state.options, server)}`,
-    );
+    host.probe.note(`read ${message.data.length} bytes of ${active.path} from ${serverTitle(state.options, server)}`);
   }
   active.size = piece.index * state.options.chunkBytes + message.chunkLength;
   addReadData(active, message.data, piece.index >= location.chunkCount - 1);
@@ -223,7 +230,7 @@ function onMutationReply(
       // The chunk is padded, and the record goes to the next one. The path may name another file by now, so the master
       // resolves it again.
       forgetLocation(state, active);
-      state.cache.delete(cacheKey(active.operation.path, index + 1));
+      state.cache.delete(cacheKey(active.path, index + 1));
       active.pieces[active.position] = { ...piece, index: index + 1, offset: 0, after: message.handle };
       active.failures = 0;
       active.failedVersion = 0;

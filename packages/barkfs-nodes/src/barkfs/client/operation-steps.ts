@@ -1,8 +1,10 @@
 /** Sends the requests of an operation, one after the other. */
+import type { Payload } from '@barksim/sim-core';
 import { backoffMicros, LEADER, onceHeader, startCall } from '../../rpc/calls.ts';
 import type { BarkfsMessage } from '../messages.ts';
-import { NO_SERVER } from '../messages.ts';
-import type { FileOperation } from './client-operations.ts';
+import { NO_SERVER, type MutationData } from '../messages.ts';
+import { rackOf, type BarkfsOptions } from '../options.ts';
+import type { ClientOperation } from './client-operations.ts';
 import { changesNamespace } from './client-operations.ts';
 import type { FileClientRules } from './file-client-rules.ts';
 import type {
@@ -23,18 +25,21 @@ const ATTEMPTS_PER_MUTATION = 2;
 export function startOperation(
   rules: FileClientRules,
   state: FileClientState,
-  operation: FileOperation,
+  operation: ClientOperation,
   host: FileClientHost,
 ): number {
   const id = state.nextOperation;
   state.nextOperation += 1;
+  const isValid = hasValidNumbers(operation, state.options) && !rules.recordIsTooLong(operation, state.options);
   const active: ActiveOperation = {
     id,
     operation,
+    path: 'path' in operation ? operation.path : '',
+    firstCall: state.caller.nextNumber,
     deadline: host.clock.monotonic() + state.options.operationTimeoutMicros,
     call: 0,
     retryTimer: 0,
-    pieces: rules.planPieces(operation, state.options),
+    pieces: isValid ? rules.planPieces(operation, state.options) : [],
     position: 0,
     location: null,
     failures: 0,
@@ -50,9 +55,15 @@ export function startOperation(
     mutationPieces: [],
   };
   state.operations.set(id, active);
-  if (rules.recordIsTooLong(operation, state.options)) endFailed(state, active, 'EINVAL');
-  else advance(rules, state, active, host);
+  if (isValid) advance(rules, state, active, host);
+  else endFailed(state, active, 'EINVAL');
   return id;
+}
+
+function hasValidNumbers(operation: ClientOperation, { chunkServers }: BarkfsOptions): boolean {
+  if ('server' in operation) return chunkServers.includes(operation.server);
+  const { offset = 0, length = 0 } = operation as { readonly offset?: number; readonly length?: number };
+  return [offset, length].every((number) => Number.isSafeInteger(number) && number >= 0);
 }
 
 /** Sends the next request, or ends the operation. */
@@ -73,6 +84,15 @@ export function advance(
       type: 'change-namespace',
       ...onceHeader(state.caller, state.session, number),
       change,
+    });
+    callMaster(state, active, request, host);
+  } else if ('server' in operation) {
+    active.changesInDoubt += 1;
+    const request = (number: number): BarkfsMessage => ({
+      type: 'drain',
+      ...onceHeader(state.caller, state.session, number),
+      server: operation.server,
+      isDraining: operation.f === 'drain',
     });
     callMaster(state, active, request, host);
   } else if (isQuery) {
@@ -110,24 +130,29 @@ function advancePiece(
     return;
   }
   const reads = isReading(active);
-  const cached = state.cache.get(cacheKey(active.operation.path, piece.index));
-  const isFresh = cached !== undefined && rules.cacheIsFresh(cached, host.clock.monotonic(), state.options);
+  const cached = state.cache.get(cacheKey(active.path, piece.index));
+  const isFresh =
+    cached !== undefined &&
+    rules.cacheIsFresh(cached, host.clock.monotonic(), state.options) &&
+    rules.mayUseLocation(cached, active, state.options);
   if (cached === undefined || !isFresh || (!reads && cached.primary === NO_SERVER)) {
     locateChunk(state, active, piece, host);
   } else if (isOtherFile(active, cached.fileId)) {
     restartOperation(rules, state, active, host);
   } else if (reads && cached.version === 0) {
     // Only later chunks were written. This may change, so the location is not cached.
-    state.cache.delete(cacheKey(active.operation.path, piece.index));
+    state.cache.delete(cacheKey(active.path, piece.index));
     addReadData(active, '', false);
     advance(rules, state, active, host);
   } else if (reads && cached.replicas.length === 0) {
-    state.cache.delete(cacheKey(active.operation.path, piece.index));
+    state.cache.delete(cacheKey(active.path, piece.index));
     retry(state, active, host);
   } else if (reads) {
     sendRead(state, active, piece, cached, host);
   } else {
-    sendMutation(state, active, piece, cached, host);
+    active.location = cached;
+    if (piece.data.length > state.options.pushBytes) pushData(state, active, piece.data, host);
+    else sendMutation(state, active, { data: piece.data }, host);
   }
 }
 
@@ -138,19 +163,19 @@ export function restartOperation(
   active: ActiveOperation,
   host: FileClientHost,
 ): void {
-  invalidatePath(state, active.operation.path);
+  invalidatePath(state, active.path);
   discardPieces(active);
   advance(rules, state, active, host);
 }
 
 /** Asks the master for the replicas or for the primary. */
 function locateChunk(state: FileClientState, active: ActiveOperation, piece: PlannedPiece, host: FileClientHost): void {
-  const { path } = active.operation;
   const { index, after } = piece;
-  const { failedVersion } = active;
+  const { path, failedVersion } = active;
+  const following = active.pieces.length - active.position - 1;
   const request = (number: number): BarkfsMessage =>
     isReading(active)
-      ? { type: 'find-locations', request: number, path, index }
+      ? { type: 'find-locations', request: number, path, index, following, failedVersion }
       : { type: 'find-primary', request: number, path, index, after, failedVersion };
   callMaster(state, active, request, host);
 }
@@ -163,35 +188,65 @@ function sendRead(
   location: CachedChunk,
   host: FileClientHost,
 ): void {
-  const { replicas, handle, version } = location;
+  const { primary, replicas, handle, version } = location;
+  const isLeased = readsFromPrimary(state, location);
   active.location = location;
   const call = {
     owner: active.id,
-    callee: replicas[active.replicaCursor % replicas.length]!,
+    callee: isLeased ? primary : replicas[active.replicaCursor % replicas.length]!,
     deadlineMicros: active.deadline,
     maxAttempts: 1,
-    request: (request: number): BarkfsMessage => ({ type: 'read', request, handle, version, offset, length }),
+    request: (request: number): BarkfsMessage => ({ type: 'read', request, handle, version, offset, length, isLeased }),
   };
   active.call = startCall(state.caller, call, host);
 }
 
-/** Sends a write or append to the primary. */
-function sendMutation(
+export function readsFromPrimary({ options }: FileClientState, { primary }: CachedChunk): boolean {
+  return options.consistency === 'strict' && primary !== NO_SERVER;
+}
+
+/** Sends data to all replicas, in pieces and along a chain that enters each rack once (GFS §3.2). */
+function pushData(state: FileClientState, active: ActiveOperation, data: Payload, host: FileClientHost): void {
+  const { options, caller } = state;
+  const [first, ...chain] = active.location!.replicas.toSorted(
+    (left, right) => rackOf(options, left) - rackOf(options, right),
+  );
+  const pieceAt = (offset: number, request: number): BarkfsMessage => ({
+    type: 'push-data',
+    client: host.id,
+    request,
+    offset,
+    data: data.slice(offset, offset + options.pushBytes),
+    length: data.length,
+    chain,
+  });
+  const request = (number: number): BarkfsMessage => pieceAt(0, number);
+  active.call = startCall(
+    caller,
+    { owner: active.id, callee: first!, deadlineMicros: active.deadline, maxAttempts: 1, request },
+    host,
+  );
+  for (let offset = options.pushBytes; offset < data.length; offset += options.pushBytes) {
+    host.send(first!, pieceAt(offset, active.call));
+  }
+}
+
+/** Sends the current piece of a write or append to the primary. */
+export function sendMutation(
   state: FileClientState,
   active: ActiveOperation,
-  { offset, data }: PlannedPiece,
-  location: CachedChunk,
+  data: MutationData,
   host: FileClientHost,
 ): void {
-  const { primary, handle, version } = location;
-  active.location = location;
+  const { primary, handle, version } = active.location!;
+  const { offset } = active.pieces[active.position]!;
   active.changesInDoubt += 1;
   const isAppend = active.operation.f === 'append';
   const request = (number: number): BarkfsMessage => {
     const once = onceHeader(state.caller, state.session, number);
     return isAppend
-      ? { type: 'append', ...once, handle, version, data }
-      : { type: 'write', ...once, handle, version, offset, data };
+      ? { type: 'append', ...once, handle, version, ...data }
+      : { type: 'write', ...once, handle, version, offset, ...data };
   };
   const call = {
     owner: active.id,

@@ -1,41 +1,48 @@
 /**
- * Records that contain their own id and can be verified. Readers use them to skip padding, fragments and duplicates
- * (GFS §2.7.2). `#7/12/40#mnopqr...` is record 12 of node 7, with 40 bytes.
+ * Records for appended files. Each has an id and a checksum, so that readers can skip padding, fragments and duplicates
+ * (GFS §2.7.2). A record is `#<checksum>/<length>/<id>#`, followed by its data.
  */
-import type { Bytes } from '../bytes.ts';
+import { extendChecksum, joinPayloads, payloadText, type Payload } from '@barksim/sim-core';
 
-const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+const ID = String.raw`[\w.-]{1,64}`;
+const VALID_ID = new RegExp(`^${ID}$`);
+const HEADER = String.raw`#([\da-f]{8})/(\d{1,10})/(${ID})#`;
 
-/**
- * Returns a record of `length` bytes, or longer if its header does not fit. The content depends only on the arguments.
- */
-export function makeRecord(maker: number, number: number, length: number): Bytes {
-  const heading = `#${maker}/${number}/${length}#`;
-  const start = (maker * 7 + number * 11) % LETTERS.length;
-  let body = '';
-  for (let i = 0; heading.length + i < length; i += 1) body += LETTERS[(start + i) % LETTERS.length]!;
-  return heading + body;
+/** Returns the bytes to append. The id must be unique in the file. */
+export function encodeRecord(id: string, data: Payload): Payload {
+  if (!VALID_ID.test(id))
+    throw new RangeError(`the record id is '${id}'; expected 1 to 64 letters, digits, '_', '.' or '-'`);
+  return joinPayloads([`#${checksumOf(id, data)}/${data.length}/${id}#`, data]);
 }
 
 export interface FoundRecord {
-  readonly maker: number;
-  readonly number: number;
+  readonly id: string;
+  /** Position of the header. */
   readonly offset: number;
-  readonly record: Bytes;
+  readonly data: Payload;
 }
 
-/** Returns all complete records in `data`, including duplicates. */
-export function findRecords(data: Bytes): FoundRecord[] {
+/**
+ * Returns the intact records in a part of a file, each once. Records do not span chunks. To read a large file, pass one
+ * chunk after the other, with the same `seen`.
+ */
+export function readRecords(bytes: Payload, seen = new Set<string>()): FoundRecord[] {
   const found: FoundRecord[] = [];
-  const heading = /#(\d+)\/(\d+)\/(\d+)#/g;
-  for (let match = heading.exec(data); match !== null; match = heading.exec(data)) {
-    const maker = Number(match[1]);
-    const number = Number(match[2]);
-    const record = makeRecord(maker, number, Number(match[3]));
-    if (data.startsWith(record, match.index)) {
-      found.push({ maker, number, offset: match.index, record });
-      heading.lastIndex = match.index + record.length;
-    }
+  const text = payloadText(bytes);
+  const header = new RegExp(HEADER, 'g');
+  for (let match = header.exec(text); match !== null; match = header.exec(text)) {
+    const id = match[3]!;
+    const end = header.lastIndex + Number(match[2]);
+    const data = bytes.slice(header.lastIndex, end);
+    const isIntact = checksumOf(id, data) === match[1];
+    header.lastIndex = isIntact ? end : match.index + 1;
+    if (!isIntact || seen.has(id)) continue;
+    seen.add(id);
+    found.push({ id, offset: match.index, data });
   }
   return found;
+}
+
+function checksumOf(id: string, data: Payload): string {
+  return extendChecksum(extendChecksum(0, id), data).toString(16).padStart(8, '0');
 }

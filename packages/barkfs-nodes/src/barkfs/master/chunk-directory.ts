@@ -5,13 +5,15 @@
  * - `LiveServer.chunks` has the chunks with a replica on that server.
  * - `LeadingState.underReplicated` has the chunks that need more replicas, by how many they miss.
  * - `LeadingState.surplus` has the chunks with replicas to delete.
+ * - `LeadingState.inOneRack` has the chunks that the loss of one rack would make unavailable.
  */
 import type { Micros, NodeId } from '@barksim/sim-core';
 import type { ReplicaReport } from '../messages.ts';
+import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
-import { currentReplicas, findReplica } from './master-context.ts';
-import type { MasterRules } from './master-rules.ts';
-import { newCoordination, type ChunkCoordination, type KnownReplica, type MasterNode } from './master-state.ts';
+import { coordinationOf, currentReplicas, findReplica } from './master-context.ts';
+import { isOneRack, type MasterRules } from './master-rules.ts';
+import { newCoordination, type KnownReplica, type MasterNode } from './master-state.ts';
 
 /**
  * Records a report that was true at `sentAt`, on the server's clock. Returns false if the master knows something newer.
@@ -24,13 +26,11 @@ export function recordReplica(
   { handle, version, corrupt }: ReplicaReport,
   sentAt: Micros,
 ): boolean {
-  const { coordination: chunks, servers } = master.leading;
-  const coordination = chunks.get(handle) ?? newCoordination(handle);
+  const coordination = coordinationOf(master, handle);
   const known = findReplica(coordination, server);
   if (known === undefined) {
-    chunks.set(handle, coordination);
     coordination.replicas.push({ server, version, corrupt, knownAt: sentAt });
-    servers.get(server)!.chunks.add(handle);
+    master.leading.servers.get(server)!.chunks.add(handle);
   } else {
     if (sentAt < known.knownAt) return false;
     known.knownAt = sentAt;
@@ -73,8 +73,9 @@ export function removeServer(rules: MasterRules, master: MasterNode, server: Nod
 
 /** Ends everything that the master does for a removed chunk, except that it deletes the replicas. */
 export function onChunkRemoved(rules: MasterRules, master: MasterNode, handle: ChunkHandle): void {
-  const { coordination } = master.leading;
-  const { replicas, missing } = coordination.get(handle)!;
+  const { coordination, moves } = master.leading;
+  moves.delete(handle);
+  const { replicas, missing } = coordinationOf(master, handle);
   coordination.set(handle, { ...newCoordination(handle), replicas, missing });
   updateNeed(rules, master, handle);
 }
@@ -84,32 +85,26 @@ export function updateNeed(rules: MasterRules, master: MasterNode, handle: Chunk
   const { leading } = master;
   const coordination = leading.coordination.get(handle);
   if (coordination === undefined) return;
-  const missing = countMissing(rules, master, coordination);
+  const chunk = master.machine.chunks.get(handle);
+  const current = chunk === undefined ? [] : currentReplicas(rules, coordination, chunk);
+  // Without a current replica, there is nothing to copy.
+  const missing = chunk === undefined || current.length === 0 ? 0 : rules.missingReplicas(current.length, chunk);
   if (missing !== coordination.missing) {
-    leading.underReplicated[coordination.missing]?.delete(handle);
+    while (leading.underReplicated.length <= missing) leading.underReplicated.push(new Set());
+    leading.underReplicated[coordination.missing]!.delete(handle);
     if (missing > 0) leading.underReplicated[missing]!.add(handle);
     coordination.missing = missing;
   }
-  if (hasSurplus(rules, master, coordination)) leading.surplus.add(handle);
+  if (hasSurplus(rules, chunk, coordination.replicas.length, current.length)) leading.surplus.add(handle);
   else leading.surplus.delete(handle);
-  if (coordination.replicas.length === 0 && !master.machine.chunks.has(handle)) leading.coordination.delete(handle);
-}
-
-/** Returns how many replicas to add. Without a current replica, there is nothing to copy. */
-function countMissing(rules: MasterRules, master: MasterNode, coordination: ChunkCoordination): number {
-  const chunk = master.machine.chunks.get(coordination.handle);
-  if (chunk === undefined || chunk.version === 0) return 0;
-  const current = currentReplicas(rules, coordination, chunk).length;
-  return current === 0 ? 0 : rules.missingReplicas(current, master.options.barkfs);
+  if (current.length > 1 && isOneRack(current.map(({ server }) => leading.servers.get(server)!)))
+    leading.inOneRack.add(handle);
+  else leading.inOneRack.delete(handle);
+  if (coordination.replicas.length === 0 && chunk === undefined) leading.coordination.delete(handle);
 }
 
 /** Whether there are more current replicas than intended, or others that are not needed any more. */
-function hasSurplus(rules: MasterRules, master: MasterNode, coordination: ChunkCoordination): boolean {
-  const { replicas, handle } = coordination;
-  const chunk = master.machine.chunks.get(handle);
-  if (chunk === undefined) return replicas.length > 0;
-  if (chunk.version === 0) return false;
-  const current = currentReplicas(rules, coordination, chunk).length;
-  const { barkfs } = master.options;
-  return current > barkfs.replicationGoal || (current < replicas.length && rules.mayDeleteBadReplica(current, barkfs));
+function hasSurplus(rules: MasterRules, chunk: ChunkMetadata | undefined, known: number, current: number): boolean {
+  if (chunk === undefined) return known > 0;
+  return current > chunk.replicationGoal || (current < known && rules.mayDeleteBadReplica(current, chunk));
 }

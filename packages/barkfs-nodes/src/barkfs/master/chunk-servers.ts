@@ -1,15 +1,10 @@
 /** Registration, heartbeats and removal of chunk servers (docs/reference/barkfs.md, Sessions, Garbage collection). */
 import type { Micros, NodeId } from '@barksim/sim-core';
-import {
-  NO_SERVER,
-  type ChunkVersion,
-  type HeldLeaseReport,
-  type ReplicaReport,
-  type ServerReport,
-} from '../messages.ts';
-import { serverTitle } from '../options.ts';
+import type { ReplicaReport, ServerReport } from '../messages.ts';
+import { rackOf, serverTitle } from '../options.ts';
 import { recordReplica, removeReplica, removeServer } from './chunk-directory.ts';
-import { findReplica, narrate } from './master-context.ts';
+import { acceptHeldLease, extendLeases } from './leases.ts';
+import { findReplica, narrate, sendOrder } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
 import type { MasterHost, MasterNode } from './master-state.ts';
 
@@ -29,6 +24,8 @@ export function onRegister(
     removeServer(rules, master, server);
     const now = host.clock.monotonic();
     master.leading.servers.set(server, {
+      rack: rackOf(master.options.barkfs, server),
+      recentCreations: 0,
       session: message.sentAt,
       heardAt: now,
       newestSentAt: message.sentAt,
@@ -37,27 +34,11 @@ export function onRegister(
     });
     const count = message.replicas.length;
     const holdings = count === 0 ? 'no chunks' : count === 1 ? '1 chunk' : `${count} chunks`;
-    narrate(master, host, `${serverTitle(master.options.barkfs, server)} registered with ${holdings}`);
+    narrate(master, host, () => `${serverTitle(master.options.barkfs, server)} registered with ${holdings}`);
   }
   for (const report of message.replicas) applyReport(rules, master, server, message.sentAt, report, host);
   for (const held of message.leases) acceptHeldLease(master, server, held, host);
-  host.send(server, { type: 'registered', session: message.sentAt });
-}
-
-/** Replaces the unknown primary of an earlier leader's lease. Otherwise, nobody could write until the lease expires. */
-function acceptHeldLease(
-  { machine, leading }: MasterNode,
-  server: NodeId,
-  { handle, version, secondaries }: HeldLeaseReport,
-  host: MasterHost,
-): void {
-  const coordination = leading.coordination.get(handle);
-  const lease = coordination?.lease;
-  if (coordination === undefined || lease === null || lease === undefined) return;
-  const isKnown = lease.primary !== NO_SERVER || version !== machine.chunks.get(handle)?.version;
-  if (isKnown || lease.version !== version) return;
-  host.probe.sometimes('barkfs/lease-taken-over');
-  coordination.lease = { ...lease, primary: server, replicas: [server, ...secondaries], confirmed: true };
+  sendOrder(master, server, { type: 'registered' }, host);
 }
 
 export function onHeartbeat(
@@ -69,42 +50,17 @@ export function onHeartbeat(
 ): void {
   const live = master.leading.servers.get(server);
   if (live === undefined || live.session !== message.session) {
-    host.send(server, { type: 'unknown-session', session: message.session });
+    host.send(server, { type: 'unknown-session', session: message.session, term: master.currentTerm });
     return;
   }
   if (message.sentAt <= live.newestSentAt) return;
   live.newestSentAt = message.sentAt;
   live.heardAt = host.clock.monotonic();
   live.diskIsFull = message.diskIsFull;
+  live.recentCreations = 0;
   for (const report of message.changed) applyReport(rules, master, server, message.sentAt, report, host);
   const extended = extendLeases(rules, master, message.extend, server, host);
-  host.send(server, { type: 'heartbeat-reply', session: live.session, sentAt: message.sentAt, extended });
-}
-
-/**
- * Extends the leases that are still valid. The master counts from now, the primary from when it asked
- * (docs/reference/barkfs.md, Clocks).
- */
-function extendLeases(
-  rules: MasterRules,
-  master: MasterNode,
-  requested: readonly ChunkVersion[],
-  server: NodeId,
-  host: MasterHost,
-): ChunkVersion[] {
-  const extended: ChunkVersion[] = [];
-  const now = host.clock.monotonic();
-  for (const { handle, version } of requested) {
-    const chunk = master.machine.chunks.get(handle);
-    const coordination = master.leading.coordination.get(handle);
-    if (chunk === undefined || coordination === undefined || coordination.lease === null) continue;
-    if (rules.mayExtend(coordination, chunk, server, version, now)) {
-      coordination.lease.expiresAt = rules.leaseExpiry(now, master.options.barkfs);
-      extended.push({ handle, version });
-      host.probe.sometimes('barkfs/lease-extended');
-    }
-  }
-  return extended;
+  sendOrder(master, server, { type: 'heartbeat-reply', sentAt: message.sentAt, extended }, host);
 }
 
 function applyReport(
@@ -127,7 +83,7 @@ function applyReport(
   if (coordination.clone?.source === server) coordination.clone = null;
   host.probe.sometimes('barkfs/corrupt-replica-reported');
   const title = serverTitle(master.options.barkfs, server);
-  narrate(master, host, `${title} reported a corrupt replica of chunk ${handle}`);
+  narrate(master, host, () => `${title} reported a corrupt replica of chunk ${handle}`);
 }
 
 /**
@@ -135,14 +91,13 @@ function applyReport(
  * ones. Repeats this until the servers confirm it.
  */
 export function deleteBadReplicas(rules: MasterRules, master: MasterNode, host: MasterHost): void {
-  const { coordination, servers, surplus } = master.leading;
+  const { coordination, surplus } = master.leading;
   for (const handle of surplus) {
     const chunk = master.machine.chunks.get(handle);
     for (const replica of coordination.get(handle)!.replicas) {
       if (chunk !== undefined && rules.replicaIsCurrent(replica, chunk)) continue;
       const { server, version, corrupt } = replica;
-      const { session } = servers.get(server)!;
-      host.send(server, { type: 'delete-replica', session, handle, version, corrupt });
+      sendOrder(master, server, { type: 'delete-replica', handle, version, corrupt }, host);
     }
   }
 }
@@ -172,6 +127,6 @@ export function removeDeadServers(rules: MasterRules, master: MasterNode, host: 
     host.probe.sometimes('barkfs/server-declared-dead');
     const chunks = lost.length === 1 ? '1 chunk has' : `${lost.length} chunks have`;
     const title = serverTitle(master.options.barkfs, server);
-    narrate(master, host, `${title} was silent for too long and counts as dead; ${chunks} lost a replica`);
+    narrate(master, host, () => `${title} was silent for too long and counts as dead; ${chunks} lost a replica`);
   }
 }

@@ -1,8 +1,22 @@
-/** Types and queries that all parts of the master use. */
+/** Queries and orders that all parts of the master use. */
 import type { NodeId } from '@barksim/sim-core';
+import type { OrderBody } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
-import type { MasterRules, ServerLoad } from './master-rules.ts';
-import { isBusy, type ChunkCoordination, type KnownReplica, type MasterHost, type MasterNode } from './master-state.ts';
+import type { ChunkHandle } from '../metadata/operations.ts';
+import type { MasterRules } from './master-rules.ts';
+import {
+  isBusy,
+  newCoordination,
+  type ChunkCoordination,
+  type KnownReplica,
+  type MasterHost,
+  type MasterNode,
+} from './master-state.ts';
+
+export function coordinationOf({ leading }: MasterNode, handle: ChunkHandle): ChunkCoordination {
+  if (!leading.coordination.has(handle)) leading.coordination.set(handle, newCoordination(handle));
+  return leading.coordination.get(handle)!;
+}
 
 /** Returns the replicas that have all acknowledged writes. */
 export function currentReplicas(
@@ -31,20 +45,12 @@ export function sessionOf(master: MasterNode, server: NodeId): number | undefine
   return master.leading.servers.get(server)?.session;
 }
 
-export function narrate(master: MasterNode, host: MasterHost, text: string): void {
-  if (master.options.barkfs.narrate) host.probe.note(text);
+/** Sends an order in the server's session. Does nothing if the server is not registered. */
+export function sendOrder(master: MasterNode, server: NodeId, order: OrderBody, host: MasterHost): void {
+  const session = sessionOf(master, server);
+  if (session !== undefined) host.send(server, { session, term: master.currentTerm, ...order });
 }
 
-/** Returns the live servers that have space for more replicas. Counts replicas that are on their way. */
-export function serverLoads({ leading }: MasterNode): ServerLoad[] {
-  const expected = new Map<NodeId, number>();
-  for (const handle of leading.busy) {
-    const target = leading.coordination.get(handle)?.clone?.target;
-    if (target !== undefined) expected.set(target, (expected.get(target) ?? 0) + 1);
-  }
-  const loads: ServerLoad[] = [];
-  for (const [server, { diskIsFull, chunks }] of leading.servers) {
-    if (!diskIsFull) loads.push({ server, replicas: chunks.size + (expected.get(server) ?? 0) });
-  }
-  return loads;
+export function narrate(master: MasterNode, host: MasterHost, text: () => string): void {
+  if (master.options.barkfs.narrate) host.probe.note(text);
 }

@@ -16,22 +16,25 @@ import { queryNamespace } from '../metadata/namespace.ts';
 import type { MasterOperation, OperationResult } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';
 import { onChunkRemoved } from './chunk-directory.ts';
-import { deleteBadReplicas, onHeartbeat, onRegister, onReplicaDeleted, removeDeadServers } from './chunk-servers.ts';
 import {
-  onChangeNamespace,
   onChunkAdded,
   onFindLocations,
   onFindPrimary,
-  onOpenSession,
-  onQueryNamespace,
-} from './client-requests.ts';
+  onLeaseHeld,
+  replyToWaitingClients,
+  serveWaitingClients,
+} from './chunk-requests.ts';
+import { deleteBadReplicas, onHeartbeat, onRegister, onReplicaDeleted, removeDeadServers } from './chunk-servers.ts';
+import { onChangeApplied, onChangeNamespace, onDrain, onOpenSession, onQueryNamespace } from './client-requests.ts';
+import { checkLease } from './leases.ts';
 import { endChecksIfIdle, sessionOf } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
 import { correctMasterRules } from './master-rules.ts';
 import type { LeadingState, MasterHost, MasterNode, MasterOptions, MasterState, MasterTimer } from './master-state.ts';
-import { newCoordination, newLeadingState } from './master-state.ts';
+import { newLeadingState } from './master-state.ts';
+import { planMoves } from './moves.ts';
 import { onChunkCloned, replicateChunks, checkClone } from './replication.ts';
-import { checkRound, onLeaseHeld, onVersionAdopted, onVersionsApplied, proposeVersions } from './version-rounds.ts';
+import { checkRound, onVersionAdopted, onVersionsApplied, proposeVersions } from './version-rounds.ts';
 
 export type MetadataMachine = StateMachine<MasterMetadata, MasterOperation>;
 export type MasterProgram = NodeProgram<MasterState, any, any, MasterOptions>;
@@ -41,7 +44,7 @@ export function makeMasterProgram(
   raftRules: RaftRules = correctRaftRules,
   machine: MetadataMachine = metadataMachine,
 ): MasterProgram {
-  const program = makeRaftProgram(raftRules, machine, makeLeaderProgram(rules));
+  const program = makeRaftProgram(raftRules, { machine, leaderProgram: makeLeaderProgram(rules) });
   return { ...program, kind: 'master' } as unknown as MasterProgram;
 }
 
@@ -100,8 +103,7 @@ function beginToLead(
   for (const { handle, version } of metadata.chunks.values()) {
     if (version === 0) continue;
     const coordination = leading.coordination.get(handle)!;
-    coordination.leasedVersion = version;
-    coordination.lease = { primary: NO_SERVER, version, replicas: [], expiresAt, confirmed: false };
+    coordination.lease = { primary: NO_SERVER, version, replicas: [], grantedAt: now, expiresAt, confirmed: false };
   }
   return leading;
 }
@@ -120,6 +122,9 @@ function handleMessage(
     case 'change-namespace':
       onChangeNamespace(master, message, from, host);
       break;
+    case 'drain':
+      onDrain(message, from, host);
+      break;
     case 'query-namespace':
       onQueryNamespace(master, message, from, host);
       break;
@@ -136,12 +141,10 @@ function handleMessage(
       onHeartbeat(rules, master, message, from, host);
       break;
     case 'version-adopted':
-      if (message.session === sessionOf(master, from)) onVersionAdopted(rules, master, from, message);
+      if (message.session === sessionOf(master, from)) onVersionAdopted(rules, master, from, message, host);
       break;
     case 'lease-held':
-      if (message.session === sessionOf(master, from)) {
-        onLeaseHeld(master, from, message.handle, message.version, host);
-      }
+      if (message.session === sessionOf(master, from)) onLeaseHeld(rules, master, from, message, host);
       break;
     case 'chunk-cloned':
       if (message.session === sessionOf(master, from)) onChunkCloned(rules, master, from, message, host);
@@ -163,6 +166,7 @@ function onApplied(
   host: MasterHost,
 ): void {
   const { leading } = master;
+  for (const handle of 'removedChunks' in result ? result.removedChunks : []) onChunkRemoved(rules, master, handle);
   switch (operation.kind) {
     case 'open-session':
       if (result.kind === 'session-opened') {
@@ -170,31 +174,22 @@ function onApplied(
       }
       break;
     case 'namespace':
-      if (result.kind === 'namespace') {
-        for (const handle of result.removedChunks) onChunkRemoved(rules, master, handle);
-        const { request } = operation.once;
-        host.send(operation.client, { type: 'namespace-result', request, result: result.result });
-      } else if (result.kind === 'session-closed') {
-        host.probe.sometimes('barkfs/session-closed');
-        const { request, session } = operation.once;
-        host.send(operation.client, { type: 'session-closed', request, session });
-      }
+    case 'drain':
+      onChangeApplied(rules, master, operation, result, host);
       break;
     case 'expire':
       leading.expiring = leading.expiring.filter((fileId) => fileId !== operation.fileId);
-      if (result.kind === 'expired') {
-        for (const handle of result.removedChunks) onChunkRemoved(rules, master, handle);
-        host.probe.sometimes('barkfs/deleted-file-removed');
-      }
+      if (result.kind === 'expired') host.probe.sometimes('barkfs/deleted-file-removed');
       break;
-    case 'add-chunk': {
-      const handle = result.kind === 'chunk-added' ? result.handle : undefined;
-      if (handle !== undefined) leading.coordination.set(handle, newCoordination(handle));
-      onChunkAdded(rules, master, operation.fileId, operation.index, handle, host);
+    case 'add-chunk':
+      onChunkAdded(rules, master, operation, result, host);
       break;
-    }
     case 'versions':
       if (result.kind === 'versions-set') onVersionsApplied(rules, master, operation, result.refused, host);
+      for (const { handle } of operation.granted) {
+        const coordination = leading.coordination.get(handle);
+        if (coordination !== undefined) replyToWaitingClients(rules, master, coordination, host);
+      }
       // Starts the clones now, before a client can request a lease on a version that was fenced for cloning.
       replicateChunks(rules, master, host);
       break;
@@ -211,10 +206,13 @@ function tick(rules: MasterRules, master: MasterNode, host: MasterHost): void {
       continue;
     }
     checkRound(rules, master, chunk, host);
+    checkLease(master, chunk, host);
     checkClone(rules, master, chunk, host);
+    serveWaitingClients(rules, master, chunk, host);
     endChecksIfIdle(master, chunk, host);
   }
   deleteBadReplicas(rules, master, host);
+  planMoves(rules, master, host);
   replicateChunks(rules, master, host);
   expireDeletedFiles(master, host);
 }

@@ -3,9 +3,10 @@
  */
 import type { Micros, NodeId, RandomStream } from '@barksim/sim-core';
 import { NO_SERVER, type BarkfsMessage } from '../messages.ts';
+import { isFenced } from '../metadata/chunks.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { BarkfsOptions } from '../options.ts';
-import { clockMarginMicros } from '../options.ts';
+import { clockMarginMicros, cloneMicros } from '../options.ts';
 import type {
   ActiveClone,
   ChunkCoordination,
@@ -37,7 +38,7 @@ export interface MasterRules {
   /**
    * Whether a chunk with this many replicas may be written. `dfs.namenode.replication.min` is the same limit in HDFS.
    */
-  hasEnoughReplicas(count: number, options: BarkfsOptions): boolean;
+  hasEnoughReplicas(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
   /** Returns when a lease that is granted or extended now expires at the master (docs/reference/barkfs.md, Clocks). */
   leaseExpiry(now: Micros, options: BarkfsOptions): Micros;
   /** Whether the old primary can no longer write: its lease has expired, or it has adopted a higher version. */
@@ -52,29 +53,35 @@ export interface MasterRules {
   ): boolean;
   /** Chooses a primary among current replicas. Prefers the previous one. */
   choosePrimary(replicas: readonly NodeId[], previous: NodeId, random: RandomStream): NodeId;
-  /** Chooses the servers with the fewest replicas, at random if equal (GFS §4.2). */
-  chooseServers(candidates: readonly ServerLoad[], count: number, random: RandomStream): NodeId[];
+  /** Returns the candidates that are not draining and that add a second rack, as far as there are any (GFS §4.2). */
+  suitableServers(candidates: readonly ServerLoad[], holders: readonly ServerLoad[]): readonly ServerLoad[];
+  /** Whether to move a replica for balance. The difference must shrink, or the replica would move back (GFS §4.3). */
+  isWorthMoving(from: ServerLoad, to: ServerLoad, options: BarkfsOptions): boolean;
+  /** Whether the replicas of a round must have the same data (docs/reference/barkfs.md, Strict reads). */
+  needsEqualReplicas(options: BarkfsOptions): boolean;
   /**
    * Whether a primary may be writing at the current version. It must then be fenced before cloning
    * (docs/reference/barkfs.md, Re-replication).
    */
-  mustFenceBeforeClone(coordination: ChunkCoordination, chunk: ChunkMetadata): boolean;
+  mustFenceBeforeClone(chunk: ChunkMetadata): boolean;
   /** Chunks that miss more replicas are cloned first (GFS §4.3). */
-  missingReplicas(current: number, options: BarkfsOptions): number;
+  missingReplicas(current: number, chunk: ChunkMetadata): number;
   /** Whether the master gives up a clone that may have failed. */
   cloneIsLost(clone: ActiveClone, now: Micros, options: BarkfsOptions): boolean;
   /** Whether a chunk has enough good replicas to delete its stale and corrupt ones. */
-  mayDeleteBadReplica(current: number, options: BarkfsOptions): boolean;
+  mayDeleteBadReplica(current: number, chunk: ChunkMetadata): boolean;
 }
 
 export interface ServerLoad {
   readonly server: NodeId;
+  readonly rack: number;
+  readonly isDraining: boolean;
   readonly replicas: number;
 }
 
 export const correctMasterRules: MasterRules = {
   needsConfirmation(message) {
-    return message.type !== 'change-namespace' && message.type !== 'open-session';
+    return message.type !== 'change-namespace' && message.type !== 'open-session' && message.type !== 'drain';
   },
 
   earlierLeaseExpiry(now, options) {
@@ -97,8 +104,8 @@ export const correctMasterRules: MasterRules = {
     return round.adopted.length === round.servers.length;
   },
 
-  hasEnoughReplicas(count, options) {
-    return count >= Math.min(options.minReplicas, options.replicationGoal);
+  hasEnoughReplicas(count, chunk, options) {
+    return count >= Math.min(options.minReplicas, chunk.replicationGoal);
   },
 
   leaseExpiry(now, options) {
@@ -125,32 +132,42 @@ export const correctMasterRules: MasterRules = {
     return replicas.includes(previous) ? previous : random.pick(replicas);
   },
 
-  chooseServers(candidates, count, random) {
-    const chosen: NodeId[] = [];
-    let others = candidates;
-    while (chosen.length < count && others.length > 0) {
-      let fewest = Infinity;
-      for (const { replicas } of others) fewest = Math.min(fewest, replicas);
-      const { server } = random.pick(others.filter(({ replicas }) => replicas === fewest));
-      chosen.push(server);
-      others = others.filter((other) => other.server !== server);
-    }
-    return chosen;
+  suitableServers(candidates, holders) {
+    const staying = holders.filter(({ isDraining }) => !isDraining);
+    const active = prefer(candidates, ({ isDraining }) => !isDraining);
+    return staying.length > 0 && isOneRack(staying) ? prefer(active, ({ rack }) => rack !== staying[0]!.rack) : active;
   },
 
-  mustFenceBeforeClone(coordination, chunk) {
-    return coordination.leasedVersion >= chunk.version || chunk.proposedVersion > chunk.version;
+  isWorthMoving(from, to, options) {
+    return from.replicas - to.replicas >= options.rebalanceDifference;
   },
 
-  missingReplicas(current, options) {
-    return Math.max(0, options.replicationGoal - current);
+  needsEqualReplicas(options) {
+    return options.consistency === 'strict';
+  },
+
+  mustFenceBeforeClone(chunk) {
+    return !isFenced(chunk);
+  },
+
+  missingReplicas(current, chunk) {
+    return Math.max(0, chunk.replicationGoal - current);
   },
 
   cloneIsLost(clone, now, options) {
-    return now - clone.startedAt > options.cloneTimeoutMicros;
+    return now - clone.startedAt > options.cloneTimeoutMicros + cloneMicros(options, options.chunkBytes);
   },
 
-  mayDeleteBadReplica(current, options) {
-    return current >= options.replicationGoal;
+  mayDeleteBadReplica(current, chunk) {
+    return current >= chunk.replicationGoal;
   },
 };
+
+export function isOneRack(servers: readonly { readonly rack: number }[]): boolean {
+  return servers.every(({ rack }) => rack === servers[0]!.rack);
+}
+
+function prefer(candidates: readonly ServerLoad[], isPreferred: (load: ServerLoad) => boolean): readonly ServerLoad[] {
+  const preferred = candidates.filter(isPreferred);
+  return preferred.length > 0 ? preferred : candidates;
+}

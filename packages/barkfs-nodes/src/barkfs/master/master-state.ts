@@ -28,12 +28,19 @@ export type MasterHost = LeaderHost<MasterOperation, BarkfsMessage, MasterTimer>
 export interface LeadingState {
   /** Live chunk servers, in order of registration. */
   servers: Map<NodeId, LiveServer>;
-  /** Exists for every chunk in the metadata, and for removed chunks until their replicas are deleted. */
+  /** Created when a chunk is first needed or reported. Kept for removed chunks until their replicas are deleted. */
   coordination: Map<ChunkHandle, ChunkCoordination>;
-  /** Chunks that miss replicas, by how many they miss. `chunk-directory.ts` updates this and `surplus`. */
+  /** Chunks that miss replicas, by how many they miss. `chunk-directory.ts` updates this and the next two. */
   underReplicated: Set<ChunkHandle>[];
   /** Chunks with replicas to delete. */
   surplus: Set<ChunkHandle>;
+  /** Chunks with several current replicas, all in the same rack. */
+  inOneRack: Set<ChunkHandle>;
+  /** Chunks with a replica to move, and when to look for more. */
+  moves: Set<ChunkHandle>;
+  nextMovesAt: Micros;
+  /** Paths whose leases are being revoked for a snapshot. Writers get no new ones until this time. */
+  revoking: Map<string, Micros>;
   /** Includes all chunks for which `isBusy` is true. Each tick checks only these. */
   busy: Set<ChunkHandle>;
   versions: VersionBatch;
@@ -46,6 +53,9 @@ export interface LeadingState {
 }
 
 export interface LiveServer {
+  readonly rack: number;
+  /** Number of new chunks that were placed here since the last heartbeat. They are about to be written. */
+  recentCreations: number;
   /** See docs/reference/barkfs.md, Sessions. */
   session: Micros;
   /** Time of the last registration or heartbeat, on the master's monotonic clock. */
@@ -74,8 +84,6 @@ export interface ChunkCoordination {
   replicas: KnownReplica[];
   missing: number;
   lease: GrantedLease | null;
-  /** The last version with a lease. It must not be cloned (docs/reference/barkfs.md, Re-replication). */
-  leasedVersion: number;
   round: VersionRound | null;
   clone: ActiveClone | null;
   /** After a failed clone, clients can write to the chunk until this time. */
@@ -97,6 +105,7 @@ export interface GrantedLease {
   readonly version: number;
   /** Includes the primary. */
   readonly replicas: readonly NodeId[];
+  readonly grantedAt: Micros;
   /** On the master's monotonic clock, including the margin. */
   expiresAt: Micros;
   /** Whether the primary has confirmed the lease. Clients get its address only then. */
@@ -109,6 +118,8 @@ export interface VersionRound {
   readonly purpose: 'lease' | 'fence';
   readonly servers: readonly NodeId[];
   adopted: NodeId[];
+  /** The checksum of each of these replicas. */
+  digests: number[];
   /**
    * `logging`: the proposed version is not committed yet. `adopting`: replicas persist it. `committing`: it is not
    * current yet.
@@ -124,10 +135,14 @@ export interface ActiveClone {
   readonly startedAt: Micros;
 }
 
-/** A client that waits for a primary. */
+/** A client that waits for a primary, or for a fence if it reads. */
 export interface WaitingClient {
   readonly client: NodeId;
   readonly request: number;
+  readonly reads: boolean;
+  /** The client does not want the primary of this version again. */
+  readonly failedVersion: number;
+  readonly fileId: FileId;
   readonly index: number;
 }
 
@@ -142,8 +157,12 @@ export function newLeadingState(metadata: MasterMetadata, options: BarkfsOptions
   return {
     servers: new Map(),
     coordination: new Map(Array.from(metadata.chunks.keys(), (handle) => [handle, newCoordination(handle)])),
-    underReplicated: Array.from({ length: options.replicationGoal + 1 }, () => new Set()),
+    underReplicated: [],
     surplus: new Set(),
+    inOneRack: new Set(),
+    moves: new Set(),
+    nextMovesAt: now,
+    revoking: new Map(),
     busy: new Set(),
     versions: { granting: [], granted: [], isCommitting: false },
     additions: [],
@@ -158,7 +177,6 @@ export function newCoordination(handle: ChunkHandle): ChunkCoordination {
     replicas: [],
     missing: 0,
     lease: null,
-    leasedVersion: 0,
     round: null,
     clone: null,
     nextCloneAt: 0,

@@ -1,15 +1,15 @@
-/**
- * Re-replication (docs/reference/barkfs.md, Re-replication). Does not limit the bandwidth of clones, and does not
- * rebalance.
- */
+/** Clones chunks that miss a replica, or that have one to move (docs/reference/barkfs.md, Re-replication). */
 import type { NodeId } from '@barksim/sim-core';
 import type { ServerReport } from '../messages.ts';
 import { serverTitle } from '../options.ts';
 import { recordReplica } from './chunk-directory.ts';
-import { currentServers, endChecksIfIdle, narrate, serverLoads, sessionOf } from './master-context.ts';
-import type { MasterRules } from './master-rules.ts';
+import { serveWaitingClients } from './chunk-requests.ts';
+import { currentServers, endChecksIfIdle, narrate, sendOrder } from './master-context.ts';
+import type { MasterRules, ServerLoad } from './master-rules.ts';
 import type { ChunkCoordination, MasterHost, MasterNode } from './master-state.ts';
-import { requestLease, startFence } from './version-rounds.ts';
+import { moveTargets } from './moves.ts';
+import { emptiestServer, loadOf, serverLoads } from './placement.ts';
+import { startFence } from './version-rounds.ts';
 
 /** Starts clones and fences for chunks with too few or too many replicas, up to `maxClones`. */
 export function replicateChunks(rules: MasterRules, master: MasterNode, host: MasterHost): void {
@@ -17,24 +17,59 @@ export function replicateChunks(rules: MasterRules, master: MasterNode, host: Ma
   if (host.clock.monotonic() < leading.settledAt) return;
   fenceExcessReplicas(rules, master, host);
   let freeSlots = options.barkfs.maxClones - countRepairs(master);
-  // Chunks that miss more replicas are cloned first (GFS §4.3).
-  for (let missing = leading.underReplicated.length - 1; missing > 0; missing -= 1) {
-    for (const handle of leading.underReplicated[missing]!) {
-      if (freeSlots <= 0) return;
-      if (replicateChunk(rules, master, leading.coordination.get(handle)!, host)) freeSlots -= 1;
-    }
+  for (const coordination of chunksByUrgency(master)) {
+    if (freeSlots <= 0) return;
+    if (replicateChunk(rules, master, coordination, host)) freeSlots -= 1;
   }
 }
 
-/** Counts the chunks that are being cloned, or fenced. */
+/**
+ * Yields the chunks that clients wait for, then those that miss the most replicas, then those of deleted files (GFS
+ * §4.3). Moves come last.
+ */
+function* chunksByUrgency({ leading, machine }: MasterNode): Generator<ChunkCoordination> {
+  for (const handle of Array.from(leading.busy)) {
+    const coordination = leading.coordination.get(handle);
+    if (coordination !== undefined && coordination.missing > 0 && coordination.waiting.length > 0) yield coordination;
+  }
+  const ofDeletedFiles: ChunkCoordination[] = [];
+  for (let missing = leading.underReplicated.length - 1; missing > 0; missing -= 1) {
+    for (const handle of leading.underReplicated[missing]!) {
+      const { isShared, fileId } = machine.chunks.get(handle)!;
+      const coordination = leading.coordination.get(handle)!;
+      if (!isShared && machine.deletedFiles.has(fileId)) ofDeletedFiles.push(coordination);
+      else yield coordination;
+    }
+  }
+  yield* ofDeletedFiles;
+  for (const handle of leading.moves) yield leading.coordination.get(handle)!;
+}
+
+/** Counts the chunks that are being cloned, or fenced for a clone. */
 function countRepairs({ leading }: MasterNode): number {
   let repairs = 0;
   for (const handle of leading.busy) {
     const coordination = leading.coordination.get(handle);
-    if (coordination !== undefined && (coordination.clone !== null || coordination.round?.purpose === 'fence'))
-      repairs += 1;
+    if (coordination === undefined) continue;
+    const needsClone = coordination.missing > 0 || leading.moves.has(handle);
+    if (coordination.clone !== null || (needsClone && coordination.round?.purpose === 'fence')) repairs += 1;
   }
   return repairs;
+}
+
+/** Returns the servers that take part in as many clones as they may. */
+function saturatedServers({ leading, options }: MasterNode): Set<NodeId> {
+  const counts = new Map<NodeId, number>();
+  const saturated = new Set<NodeId>();
+  for (const handle of leading.busy) {
+    const clone = leading.coordination.get(handle)?.clone ?? null;
+    for (const server of clone === null ? [] : [clone.source, clone.target]) {
+      const count = (counts.get(server) ?? 0) + 1;
+      counts.set(server, count);
+      if (count >= options.barkfs.maxClonesPerServer) saturated.add(server);
+    }
+  }
+  return saturated;
 }
 
 /**
@@ -46,9 +81,9 @@ function fenceExcessReplicas(rules: MasterRules, master: MasterNode, host: Maste
     const chunk = master.machine.chunks.get(handle);
     const coordination = master.leading.coordination.get(handle)!;
     if (chunk === undefined || coordination.round !== null || coordination.clone !== null) continue;
-    if (currentServers(rules, coordination, chunk).length <= master.options.barkfs.replicationGoal) continue;
+    if (currentServers(rules, coordination, chunk).length <= chunk.replicationGoal) continue;
     host.probe.sometimes('barkfs/excess-replica');
-    startFence(rules, master, coordination, chunk, host);
+    startFence(rules, master, chunk, host);
   }
 }
 
@@ -59,30 +94,51 @@ function replicateChunk(
   coordination: ChunkCoordination,
   host: MasterHost,
 ): boolean {
-  const chunk = master.machine.chunks.get(coordination.handle)!;
+  const { leading, machine, options } = master;
+  const { handle } = coordination;
   const now = host.clock.monotonic();
   if (coordination.round !== null || coordination.clone !== null || now < coordination.nextCloneAt) return false;
+  const chunk = machine.chunks.get(handle)!;
   const current = currentServers(rules, coordination, chunk);
-  // A server with a stale or corrupt replica can be the target. The clone replaces that replica.
-  const candidates = serverLoads(master).filter((load) => !current.includes(load.server));
-  if (candidates.length === 0) return false;
-  if (rules.mustFenceBeforeClone(coordination, chunk)) {
-    startFence(rules, master, coordination, chunk, host);
+  const saturated = saturatedServers(master);
+  const sources = current.filter((server) => !saturated.has(server));
+  if (sources.length === 0) return false;
+  const wanted = cloneTargets(rules, master, coordination, current);
+  if (wanted.length === 0) leading.moves.delete(handle);
+  const targets = wanted.filter(({ server }) => !saturated.has(server));
+  if (targets.length === 0) return false;
+  if (rules.mustFenceBeforeClone(chunk)) {
+    startFence(rules, master, chunk, host);
     return true;
   }
-  const target = rules.chooseServers(candidates, 1, host.random)[0]!;
-  const source = host.random.pick(current);
-  const session = sessionOf(master, target)!;
+  const target = emptiestServer(targets, host.random).server;
+  const source = host.random.pick(sources);
   coordination.clone = { version: chunk.version, source, target, startedAt: now };
-  master.leading.busy.add(chunk.handle);
-  host.send(target, { type: 'clone-chunk', session, handle: chunk.handle, version: chunk.version, source });
-  narrate(
-    master,
-    host,
-    `chunk ${chunk.handle} has ${current.length} of ${master.options.barkfs.replicationGoal} replicas: ` +
-      `${serverTitle(master.options.barkfs, target)} pulls a copy from ${serverTitle(master.options.barkfs, source)}`,
-  );
+  leading.busy.add(handle);
+  leading.moves.delete(handle);
+  sendOrder(master, target, { type: 'clone-chunk', handle, version: chunk.version, source }, host);
+  if (coordination.missing === 0) host.probe.sometimes('barkfs/replica-moved');
+  narrate(master, host, () => {
+    const reason =
+      coordination.missing > 0 ? `has ${current.length} of ${chunk.replicationGoal} replicas` : 'has a replica to move';
+    return `chunk ${handle} ${reason}: ${serverTitle(options.barkfs, target)} pulls a copy from ${serverTitle(options.barkfs, source)}`;
+  });
   return true;
+}
+
+/** A server with a stale or corrupt replica can be the target. The clone replaces that replica. */
+function cloneTargets(
+  rules: MasterRules,
+  master: MasterNode,
+  { handle, missing }: ChunkCoordination,
+  current: readonly NodeId[],
+): readonly ServerLoad[] {
+  const candidates = serverLoads(master).filter(({ server }) => !current.includes(server));
+  if (missing === 0) return moveTargets(rules, master, handle, candidates);
+  return rules.suitableServers(
+    candidates,
+    current.map((server) => loadOf(master, server)),
+  );
 }
 
 /** Adds the new replica, and serves the clients that waited for the clone. */
@@ -100,9 +156,10 @@ export function onChunkCloned(
   coordination.clone = null;
   recordReplica(rules, master, server, { handle, version, corrupt: false }, sentAt);
   host.probe.sometimes('barkfs/re-replicated');
-  narrate(master, host, `chunk ${handle} has a new replica on ${serverTitle(master.options.barkfs, server)}`);
-  if (coordination.waiting.length > 0) requestLease(rules, master, coordination, host);
+  narrate(master, host, () => `chunk ${handle} has a new replica on ${serverTitle(master.options.barkfs, server)}`);
+  serveWaitingClients(rules, master, coordination, host);
   endChecksIfIdle(master, coordination, host);
+  replicateChunks(rules, master, host);
 }
 
 /** Abandons a clone after a timeout. Clients can then write to the chunk before the next attempt. */

@@ -1,113 +1,71 @@
 /**
- * Raises the version of a chunk, and grants leases (docs/reference/barkfs.md, Versions, Leases). The first round of a
- * chunk creates its replicas.
+ * Raises the version of a chunk (docs/reference/barkfs.md, Versions). The first round of a chunk creates its replicas.
  *
  * Invariant: a replica at the current version was part of the round that made the version current, or was cloned while
  * nobody could write at that version.
  */
 import type { NodeId } from '@barksim/sim-core';
 import type { ServerReport } from '../messages.ts';
-import { NO_SERVER } from '../messages.ts';
+import { NO_SERVER, type OrderBody } from '../messages.ts';
+import { isUnwritten } from '../metadata/chunks.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
-import { countWrittenChunks } from '../metadata/namespace.ts';
-import type { ChunkHandle, MasterOperation } from '../metadata/operations.ts';
-import { serverTitle } from '../options.ts';
+import type { ChunkHandle, OperationOf } from '../metadata/operations.ts';
 import { recordReplica, updateNeed } from './chunk-directory.ts';
-import { currentServers, findReplica, narrate, serverLoads, sessionOf } from './master-context.ts';
+import { grantLease } from './leases.ts';
+import { coordinationOf, currentServers, findReplica, sendOrder } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
 import type { ChunkCoordination, MasterHost, MasterNode, VersionRound } from './master-state.ts';
+import { chooseServers, loadOf, serverLoads } from './placement.ts';
 
-/**
- * Starts a round for a new lease, if the old one is over. With too few replicas, clients wait for re-replication, or
- * get an error if there is no space for it.
- */
-export function requestLease(
+/** Returns the current replicas, up to the replication goal. For a chunk without replicas, chooses servers. */
+export function roundCandidates(
   rules: MasterRules,
   master: MasterNode,
-  coordination: ChunkCoordination,
-  host: MasterHost,
-): void {
-  const chunk = master.machine.chunks.get(coordination.handle);
-  master.leading.busy.add(coordination.handle);
-  if (chunk === undefined || coordination.round !== null || coordination.clone !== null) return;
-  const candidates = roundCandidates(rules, master, coordination, chunk, host);
-  if (!rules.hasEnoughReplicas(candidates.length, master.options.barkfs)) {
-    if (lacksSpace(rules, master, candidates)) refuseWaitingClients(coordination, host);
-  } else if (rules.leaseIsOver(coordination.lease, candidates, host.clock.monotonic())) {
-    startRound(rules, master, coordination, chunk, 'lease', candidates, host);
-  }
-}
-
-/** Whether the chunk cannot get enough replicas because disks are full. */
-function lacksSpace(rules: MasterRules, master: MasterNode, servers: readonly NodeId[]): boolean {
-  const others = serverLoads(master).filter((load) => !servers.includes(load.server));
-  const isAnyFull = Array.from(master.leading.servers.values()).some((server) => server.diskIsFull);
-  return isAnyFull && !rules.hasEnoughReplicas(servers.length + others.length, master.options.barkfs);
-}
-
-function refuseWaitingClients(coordination: ChunkCoordination, host: MasterHost): void {
-  const waiting = coordination.waiting;
-  coordination.waiting = [];
-  for (const { client, request } of waiting) {
-    host.send(client, { type: 'chunk-not-found', request, errno: 'ENOSPC' });
-  }
-}
-
-/** Returns the current replicas, up to the replication goal. For a new chunk, chooses servers. */
-function roundCandidates(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
   chunk: ChunkMetadata,
   host: MasterHost,
 ): NodeId[] {
-  const goal = master.options.barkfs.replicationGoal;
-  if (chunk.version > 0) return limitToGoal(currentServers(rules, coordination, chunk), coordination, goal);
-  return rules.chooseServers(serverLoads(master), goal, host.random);
+  // Servers copy their own replica of a shared chunk (GFS §3.4).
+  const model = master.machine.chunks.get(chunk.origin?.source ?? 0) ?? chunk;
+  if (model.version === 0) return chooseServers(rules, serverLoads(master), chunk.replicationGoal, host.random);
+  const current = currentServers(rules, coordinationOf(master, model.handle), model);
+  const usable =
+    model === chunk ? current : current.filter((server) => !master.leading.servers.get(server)!.diskIsFull);
+  if (usable.length <= chunk.replicationGoal) return usable;
+  const holders = usable.map((server) => loadOf(master, server));
+  return chooseServers(rules, holders, chunk.replicationGoal, host.random);
 }
 
-/** If there are too many replicas, keeps the primary and the first ones. */
-function limitToGoal(servers: NodeId[], coordination: ChunkCoordination, goal: number): NodeId[] {
-  const primary = coordination.lease === null ? NO_SERVER : coordination.lease.primary;
-  if (servers.length > goal && servers.includes(primary)) {
-    return [primary, ...servers.filter((server) => server !== primary)].slice(0, goal);
-  }
-  return servers.slice(0, goal);
+/**
+ * Raises the version without granting a lease, so that nobody can write to the chunk. This needs no reply of the primary:
+ * each write needs all secondaries. Does nothing if the chunk is busy, or has no replica.
+ */
+export function startFence(rules: MasterRules, master: MasterNode, chunk: ChunkMetadata, host: MasterHost): void {
+  const { round, clone } = coordinationOf(master, chunk.handle);
+  if (round !== null || clone !== null) return;
+  const servers = roundCandidates(rules, master, chunk, host);
+  if (servers.length > 0) startRound(rules, master, chunk, { purpose: 'fence', servers }, host);
 }
 
-/** Raises the version without granting a lease, so that nobody can write to the chunk. */
-export function startFence(
+export function startRound(
   rules: MasterRules,
   master: MasterNode,
-  coordination: ChunkCoordination,
   chunk: ChunkMetadata,
-  host: MasterHost,
-): void {
-  const servers = limitToGoal(
-    currentServers(rules, coordination, chunk),
-    coordination,
-    master.options.barkfs.replicationGoal,
-  );
-  startRound(rules, master, coordination, chunk, 'fence', servers, host);
-}
-
-function startRound(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  chunk: ChunkMetadata,
-  purpose: VersionRound['purpose'],
-  servers: readonly NodeId[],
+  { purpose, servers }: Pick<VersionRound, 'purpose' | 'servers'>,
   host: MasterHost,
 ): void {
   const version = rules.nextVersion(chunk);
   master.leading.versions.granting.push({ handle: chunk.handle, version, servers: servers.slice() });
   master.leading.busy.add(chunk.handle);
-  coordination.round = {
+  for (const server of chunk.version === 0 ? servers : []) {
+    const live = master.leading.servers.get(server);
+    if (live !== undefined) live.recentCreations += 1;
+  }
+  coordinationOf(master, chunk.handle).round = {
     version,
     purpose,
     servers: servers.slice(),
     adopted: [],
+    digests: [],
     phase: 'logging',
     startedAt: host.clock.monotonic(),
   };
@@ -125,7 +83,7 @@ export function proposeVersions(master: MasterNode, host: MasterHost): void {
 export function onVersionsApplied(
   rules: MasterRules,
   master: MasterNode,
-  { granting, granted }: Extract<MasterOperation, { kind: 'versions' }>,
+  { granting, granted }: OperationOf<'versions'>,
   refused: readonly ChunkHandle[],
   host: MasterHost,
 ): void {
@@ -164,17 +122,12 @@ function sendAdoptVersion(
   round: VersionRound,
   host: MasterHost,
 ): void {
-  const chunk = master.machine.chunks.get(coordination.handle);
+  const { chunks } = master.machine;
+  const { handle, version, origin } = chunks.get(coordination.handle)!;
+  const copy = origin && { origin: { ...origin, version: chunks.get(origin.source)?.version ?? 0 } };
+  const order: OrderBody = { type: 'adopt-version', handle, version: round.version, create: version === 0, ...copy };
   for (const server of round.servers) {
-    const session = sessionOf(master, server);
-    if (session === undefined || chunk === undefined || round.adopted.includes(server)) continue;
-    host.send(server, {
-      type: 'adopt-version',
-      session,
-      handle: coordination.handle,
-      version: round.version,
-      create: chunk.version === 0,
-    });
+    if (!round.adopted.includes(server)) sendOrder(master, server, order, host);
   }
 }
 
@@ -184,8 +137,9 @@ export function onVersionAdopted(
   master: MasterNode,
   server: NodeId,
   message: Extract<ServerReport, { type: 'version-adopted' }>,
+  host: MasterHost,
 ): void {
-  const { handle, version, sentAt } = message;
+  const { handle, version, sentAt, digest } = message;
   const coordination = master.leading.coordination.get(handle);
   if (coordination === undefined) return;
   const round = coordination.round;
@@ -198,10 +152,23 @@ export function onVersionAdopted(
   const isNews = recordReplica(rules, master, server, { handle, version, corrupt: false }, sentAt);
   // The replica became corrupt after it sent the ack.
   if (!isNews && findReplica(coordination, server)?.corrupt === true) return;
-  if (!round.adopted.includes(server)) round.adopted.push(server);
+  if (round.adopted.includes(server)) return;
+  round.adopted.push(server);
+  round.digests.push(digest);
   if (!rules.roundIsComplete(round)) return;
-  master.leading.versions.granted.push({ handle, version });
+  if (rules.needsEqualReplicas(master.options.barkfs) && round.digests.some((other) => other !== digest)) {
+    host.probe.sometimes('barkfs/unequal-replicas');
+    shrinkRound(rules, master, coordination, largestEqualGroup(round), host);
+    return;
+  }
+  master.leading.versions.granted.push({ handle, version, isLeased: round.purpose === 'lease' });
   round.phase = 'committing';
+}
+
+/** Any group would be safe: replicas only differ by writes that no client has seen succeed. */
+function largestEqualGroup({ adopted, digests }: VersionRound): NodeId[] {
+  const groups = digests.map((digest) => adopted.filter((_, position) => digests[position] === digest));
+  return groups.reduce((largest, group) => (group.length > largest.length ? group : largest));
 }
 
 /** Grants the lease, once the version is current. */
@@ -230,101 +197,6 @@ function onVersionGranted(
   host.probe.sometimes(round.purpose === 'lease' ? 'barkfs/version-raised' : 'barkfs/fenced');
 }
 
-function grantLease(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  round: VersionRound,
-  previous: NodeId,
-  host: MasterHost,
-): void {
-  const primary = rules.choosePrimary(round.adopted, previous, host.random);
-  coordination.lease = {
-    primary,
-    version: round.version,
-    replicas: round.adopted.slice(),
-    expiresAt: rules.leaseExpiry(host.clock.monotonic(), master.options.barkfs),
-    confirmed: false,
-  };
-  coordination.leasedVersion = round.version;
-  host.probe.sometimes('barkfs/lease-granted');
-  if (previous !== NO_SERVER && previous !== primary) host.probe.sometimes('barkfs/primary-changed');
-  const others = round.adopted
-    .filter((server) => server !== primary)
-    .map((server) => serverTitle(master.options.barkfs, server));
-  narrate(
-    master,
-    host,
-    `chunk ${coordination.handle} is now at version ${round.version}: ${serverTitle(master.options.barkfs, primary)} is its primary` +
-      (others.length > 0 ? `, with ${others.join(' and ')} as secondaries` : ', alone'),
-  );
-  sendLease(master, coordination, host);
-}
-
-function sendLease(master: MasterNode, coordination: ChunkCoordination, host: MasterHost): void {
-  const lease = coordination.lease;
-  const session = lease === null ? undefined : sessionOf(master, lease.primary);
-  if (lease === null || session === undefined) return;
-  host.send(lease.primary, {
-    type: 'grant-lease',
-    session,
-    handle: coordination.handle,
-    version: lease.version,
-    secondaries: lease.replicas.filter((server) => server !== lease.primary),
-  });
-}
-
-/** Replies to the clients that waited for the primary. */
-export function onLeaseHeld(
-  master: MasterNode,
-  server: NodeId,
-  handle: ChunkHandle,
-  version: number,
-  host: MasterHost,
-): void {
-  const coordination = master.leading.coordination.get(handle);
-  const lease = coordination === undefined ? null : coordination.lease;
-  if (coordination === undefined || lease === null || lease.primary !== server || lease.version !== version) return;
-  lease.confirmed = true;
-  // If another round has started or ended, this lease is about to be replaced. The clients wait for the next one.
-  if (coordination.round === null && master.machine.chunks.get(handle)?.version === version) {
-    replyToWaitingClients(master, coordination, host);
-  }
-}
-
-export function replyToWaitingClients(master: MasterNode, coordination: ChunkCoordination, host: MasterHost): void {
-  const waiting = coordination.waiting;
-  coordination.waiting = [];
-  for (const client of waiting) {
-    replyWithPrimary(master, coordination, client.client, client.request, client.index, host);
-  }
-}
-
-export function replyWithPrimary(
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  client: NodeId,
-  request: number,
-  index: number,
-  host: MasterHost,
-): void {
-  const lease = coordination.lease;
-  const chunk = master.machine.chunks.get(coordination.handle);
-  const file = chunk === undefined ? undefined : master.machine.files.get(chunk.fileId);
-  if (lease === null || file === undefined) return;
-  host.send(client, {
-    type: 'chunk-found',
-    request,
-    index,
-    fileId: file.fileId,
-    handle: coordination.handle,
-    version: lease.version,
-    primary: lease.primary,
-    replicas: lease.replicas.slice(),
-    chunkCount: countWrittenChunks(master.machine, file),
-  });
-}
-
 /** Resends requests that may be lost. Continues without replicas that are corrupt or do not reply in time. */
 export function checkRound(
   rules: MasterRules,
@@ -334,16 +206,7 @@ export function checkRound(
 ): void {
   const round = coordination.round;
   const now = host.clock.monotonic();
-  const chunk = master.machine.chunks.get(coordination.handle);
-  if (round === null) {
-    const lease = coordination.lease;
-    if (lease !== null && !lease.confirmed && lease.version === chunk?.version && now <= lease.expiresAt) {
-      sendLease(master, coordination, host);
-    }
-    if (coordination.waiting.length > 0) requestLease(rules, master, coordination, host);
-    return;
-  }
-  if (round.phase !== 'adopting' || chunk === undefined) return;
+  if (round?.phase !== 'adopting') return;
   const usable = round.servers.filter((server) => mayStillAdopt(master, coordination, server));
   const areAllUsable = usable.length === round.servers.length;
   if (areAllUsable && now - round.startedAt <= master.options.barkfs.roundTimeoutMicros) {
@@ -351,13 +214,25 @@ export function checkRound(
     return;
   }
   // A corrupt replica must not count, even if its ack is still in flight.
-  const remaining = areAllUsable ? round.adopted : usable;
+  shrinkRound(rules, master, coordination, areAllUsable ? round.adopted : usable, host);
+}
+
+/** Abandons the round, and starts another one with some of its servers. */
+function shrinkRound(
+  rules: MasterRules,
+  master: MasterNode,
+  coordination: ChunkCoordination,
+  servers: readonly NodeId[],
+  host: MasterHost,
+): void {
+  const chunk = master.machine.chunks.get(coordination.handle)!;
+  const { purpose } = coordination.round!;
   coordination.round = null;
-  const isEnough = rules.hasEnoughReplicas(remaining.length, master.options.barkfs);
-  if (remaining.length === 0 || (!isEnough && chunk.version === 0)) return;
+  const isEnough = rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs);
+  if (servers.length === 0 || (!isEnough && isUnwritten(chunk))) return;
   host.probe.sometimes('barkfs/round-shrunk');
   // With too few replicas for a lease, a fence allows to clone them.
-  startRound(rules, master, coordination, chunk, isEnough ? round.purpose : 'fence', remaining, host);
+  startRound(rules, master, chunk, { purpose: isEnough ? purpose : 'fence', servers }, host);
 }
 
 /**

@@ -3,7 +3,15 @@
  * metadata. The metadata may have changed since the operation was proposed, so every operation is checked again here.
  */
 import { admitRequest, openSession, useSession } from '../../rpc/reply-table.ts';
-import type { ChunkHandle, GrantedVersion, MasterOperation, OperationResult, ProposedVersion } from './operations.ts';
+import { createChunk, exactOrigin, releaseChunk, releaseOrigin } from './chunks.ts';
+import type {
+  ChunkHandle,
+  GrantedVersion,
+  MasterOperation,
+  OperationOf,
+  OperationResult,
+  ProposedVersion,
+} from './operations.ts';
 import type { MasterMetadata } from './master-metadata.ts';
 import { changeNamespace, expireFile } from './namespace.ts';
 
@@ -19,28 +27,28 @@ export function applyMasterOperation(metadata: MasterMetadata, operation: Master
     }
     case 'namespace':
       return applyNamespaceChange(metadata, operation);
+    case 'drain':
+      return applyDrain(metadata, operation);
     case 'expire': {
       const removedChunks: ChunkHandle[] = [];
       return expireFile(metadata, operation.fileId, removedChunks) ? { kind: 'expired', removedChunks } : REFUSED;
     }
     case 'add-chunk':
-      return addChunk(metadata, operation.fileId, operation.index);
+      return addChunk(metadata, operation);
     case 'versions': {
+      const removedChunks: ChunkHandle[] = [];
       const refused = [
         ...operation.granting.filter((proposed) => !proposeVersion(metadata, proposed)),
-        ...operation.granted.filter((granted) => !grantVersion(metadata, granted)),
+        ...operation.granted.filter((granted) => !grantVersion(metadata, granted, removedChunks)),
       ];
-      return { kind: 'versions-set', refused: refused.map(({ handle }) => handle) };
+      return { kind: 'versions-set', refused: refused.map(({ handle }) => handle), removedChunks };
     }
   }
 }
 
 /** Applies a change once, even if the client retries it (docs/reference/barkfs.md, Retries). */
-function applyNamespaceChange(
-  metadata: MasterMetadata,
-  operation: Extract<MasterOperation, { kind: 'namespace' }>,
-): OperationResult {
-  const { once, change, keepUntilWall } = operation;
+function applyNamespaceChange(metadata: MasterMetadata, operation: OperationOf<'namespace'>): OperationResult {
+  const { once, change, terms } = operation;
   const session = useSession(metadata.replies, once);
   if (session === undefined) return { kind: 'session-closed' };
   const admission = admitRequest(session, once);
@@ -49,19 +57,41 @@ function applyNamespaceChange(
     return { kind: 'namespace', result: session.replies.get(once.request)!, removedChunks: [] };
   }
   const removedChunks: ChunkHandle[] = [];
-  const result = changeNamespace(metadata, change, keepUntilWall, removedChunks);
+  const result = changeNamespace(metadata, change, terms, removedChunks);
+  if ('leased' in result) return { kind: 'leases-held', leased: result.leased };
   session.replies.set(once.request, result);
   return { kind: 'namespace', result, removedChunks };
 }
 
-function addChunk(metadata: MasterMetadata, fileId: number, index: number): OperationResult {
+function applyDrain(metadata: MasterMetadata, { once, server, isDraining }: OperationOf<'drain'>): OperationResult {
+  const session = useSession(metadata.replies, once);
+  if (session === undefined) return { kind: 'session-closed' };
+  if (admitRequest(session, once) === 'new') {
+    session.replies.set(once.request, { done: true });
+    if (isDraining) metadata.draining.add(server);
+    else metadata.draining.delete(server);
+  }
+  return { kind: 'drain-set' };
+}
+
+function addChunk(
+  metadata: MasterMetadata,
+  { fileId, index, replicationGoal }: OperationOf<'add-chunk'>,
+): OperationResult {
   const file = metadata.files.get(fileId);
-  if (file === undefined || file.chunks.length !== index) return REFUSED;
-  const handle = metadata.nextHandle++;
-  file.chunks.push(handle);
+  if (file === undefined) return REFUSED;
+  const old = metadata.chunks.get(file.chunks[index] ?? 0);
+  if (index === file.chunks.length) {
+    file.chunks.push(createChunk(metadata, fileId, replicationGoal, null));
+  } else if (old?.isShared) {
+    file.chunks[index] = createChunk(metadata, fileId, old.replicationGoal, exactOrigin(old.handle));
+    // The copy has a reference, so nothing is removed.
+    releaseChunk(metadata, old.handle, []);
+  } else {
+    return REFUSED;
+  }
   file.changedAtWall = metadata.logTimeWall;
-  metadata.chunks.set(handle, { handle, fileId, version: 0, proposedVersion: 0 });
-  return { kind: 'chunk-added', handle };
+  return { kind: 'chunk-added', handle: file.chunks[index]! };
 }
 
 function proposeVersion(metadata: MasterMetadata, { handle, version }: ProposedVersion): boolean {
@@ -72,9 +102,17 @@ function proposeVersion(metadata: MasterMetadata, { handle, version }: ProposedV
 }
 
 /** Only the newest proposal can complete. Older ones were abandoned, and may have had other replicas. */
-function grantVersion(metadata: MasterMetadata, { handle, version }: GrantedVersion): boolean {
+function grantVersion(
+  metadata: MasterMetadata,
+  { handle, version, isLeased }: GrantedVersion,
+  removedChunks: ChunkHandle[],
+): boolean {
   const chunk = metadata.chunks.get(handle);
   if (chunk === undefined || version !== chunk.proposedVersion || version <= chunk.version) return false;
+  // A snapshot was taken during the round.
+  if (isLeased && chunk.isShared) return false;
   chunk.version = version;
+  chunk.isLeased = isLeased;
+  releaseOrigin(metadata, chunk, removedChunks);
   return true;
 }

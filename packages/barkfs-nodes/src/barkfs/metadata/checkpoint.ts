@@ -1,14 +1,17 @@
 /** Checkpoints of the metadata (GFS §2.6.3): deep copies as plain data. They are part of Raft's snapshots. */
-import type { Micros } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/sim-core';
 import { loadReplyTable, saveReplyTable, type SavedReplyTable } from '../../rpc/reply-table.ts';
+import { setEntry } from './entries.ts';
 import type { ChunkMetadata, FileMetadata, MasterMetadata, NamespaceEntry } from './master-metadata.ts';
-import type { NamespaceResult } from './operations.ts';
+import type { FileId, NamespaceResult } from './operations.ts';
 
 export interface MetadataCheckpoint {
   readonly logTimeWall: Micros;
   readonly namespace: readonly (readonly [string, NamespaceEntry])[];
   readonly files: readonly FileMetadata[];
   readonly chunks: readonly ChunkMetadata[];
+  readonly deletedFiles: readonly FileId[];
+  readonly draining: readonly NodeId[];
   readonly replies: SavedReplyTable<NamespaceResult>;
   readonly nextFileId: number;
   readonly nextHandle: number;
@@ -19,7 +22,9 @@ export function takeCheckpoint(metadata: MasterMetadata): MetadataCheckpoint {
     logTimeWall: metadata.logTimeWall,
     namespace: Array.from(metadata.namespace, ([path, entry]) => [path, { ...entry }] as const),
     files: Array.from(metadata.files.values(), copyFile),
-    chunks: Array.from(metadata.chunks.values(), (chunk) => ({ ...chunk })),
+    chunks: Array.from(metadata.chunks.values(), copyChunk),
+    deletedFiles: Array.from(metadata.deletedFiles),
+    draining: Array.from(metadata.draining),
     replies: saveReplyTable(metadata.replies),
     nextFileId: metadata.nextFileId,
     nextHandle: metadata.nextHandle,
@@ -27,19 +32,26 @@ export function takeCheckpoint(metadata: MasterMetadata): MetadataCheckpoint {
 }
 
 export function restoreCheckpoint(checkpoint: MetadataCheckpoint): MasterMetadata {
-  const deleted = checkpoint.files.filter(({ keepUntilWall }) => keepUntilWall !== null);
-  return {
+  const metadata: MasterMetadata = {
     logTimeWall: checkpoint.logTimeWall,
-    namespace: new Map(checkpoint.namespace.map(([path, entry]) => [path, { ...entry }])),
+    namespace: new Map(),
+    children: new Map(),
     files: new Map(checkpoint.files.map((file) => [file.fileId, copyFile(file)])),
-    deletedFiles: new Set(deleted.map(({ fileId }) => fileId)),
-    chunks: new Map(checkpoint.chunks.map((chunk) => [chunk.handle, { ...chunk }])),
+    deletedFiles: new Set(checkpoint.deletedFiles),
+    draining: new Set(checkpoint.draining),
+    chunks: new Map(checkpoint.chunks.map((chunk) => [chunk.handle, copyChunk(chunk)])),
     replies: loadReplyTable(checkpoint.replies),
     nextFileId: checkpoint.nextFileId,
     nextHandle: checkpoint.nextHandle,
   };
+  for (const [path, entry] of checkpoint.namespace) setEntry(metadata, path, { ...entry });
+  return metadata;
 }
 
 function copyFile(file: FileMetadata): FileMetadata {
   return { ...file, chunks: file.chunks.slice() };
+}
+
+function copyChunk(chunk: ChunkMetadata): ChunkMetadata {
+  return { ...chunk, origin: chunk.origin && { ...chunk.origin } };
 }

@@ -2,7 +2,7 @@
  * The persistent metadata of the master: the namespace, the chunks of each file, and the version of each chunk. It does
  * not contain the locations of replicas, which chunk servers report (GFS §2.6.2).
  */
-import type { Micros } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/sim-core';
 import type { ReplyTable } from '../../rpc/reply-table.ts';
 import type { ChunkHandle, FileId, NamespaceResult } from './operations.ts';
 
@@ -21,24 +21,47 @@ export interface FileMetadata {
 
 export interface ChunkMetadata {
   readonly handle: ChunkHandle;
+  /** The file that the chunk was created for. Only this file can write to it. */
   readonly fileId: FileId;
+  readonly replicationGoal: number;
   /**
    * The current version. Replicas with a lower one are stale. 0 until the first lease, while the chunk has no replicas.
    */
   version: number;
   /** The highest version that was proposed to replicas (docs/reference/barkfs.md, Versions). */
   proposedVersion: number;
+  /** Whether a primary may write at the current version. False after a fence. */
+  isLeased: boolean;
+  /** Number of files that have the chunk, and of chunks that have it as their origin. */
+  references: number;
+  /** A chunk that was ever shared never changes again (docs/reference/barkfs.md, Snapshots). */
+  isShared: boolean;
+  /** The first data of a copy. Null once it has replicas. */
+  origin: ChunkOrigin | null;
+}
+
+/** A copy has at most `copiedBytes` of its source, followed by zeros up to `minLength`. */
+export interface ChunkOrigin {
+  /** 0 if the copy only has zeros. */
+  readonly source: ChunkHandle;
+  readonly copiedBytes: number;
+  /** 0 unless the file was truncated in this chunk. */
+  readonly minLength: number;
 }
 
 export interface MasterMetadata {
   /** The latest wall-clock time of a leader in the log. It never goes back. */
   logTimeWall: Micros;
-  /** Entries by full path. Directories have no list of their entries (GFS §4.1). */
+  /** Entries by full path (GFS §4.1). `entries.ts` changes this and `children`. */
   namespace: Map<string, NamespaceEntry>;
+  /** The paths in each directory that has entries, oldest first. */
+  children: Map<string, Set<string>>;
   files: Map<FileId, FileMetadata>;
-  /** Files in the hidden directory. They expire at their `keepUntilWall`. */
+  /** Files in the hidden directory, in order of deletion. They expire at their `keepUntilWall`. */
   deletedFiles: Set<FileId>;
   chunks: Map<ChunkHandle, ChunkMetadata>;
+  /** Chunk servers whose replicas move to others. */
+  draining: Set<NodeId>;
   /** Results of recent namespace changes (docs/reference/barkfs.md, Retries). */
   replies: ReplyTable<NamespaceResult>;
   nextFileId: FileId;
@@ -56,9 +79,11 @@ export function emptyMetadata(): MasterMetadata {
       [ROOT, { kind: 'directory' }],
       [HIDDEN_DIRECTORY, { kind: 'directory' }],
     ]),
+    children: new Map(),
     files: new Map(),
     deletedFiles: new Set(),
     chunks: new Map(),
+    draining: new Set(),
     replies: { nextSession: 1, sessions: new Map() },
     nextFileId: 1,
     nextHandle: 1,

@@ -3,20 +3,28 @@
  * §4.1), because changes are applied one by one.
  */
 import type { Micros } from '@barksim/sim-core';
-import type { ChunkHandle, Errno, FileId, NamespaceRequest, NamespaceResult } from './operations.ts';
-import type { FileMetadata, MasterMetadata, NamespaceEntry } from './master-metadata.ts';
+import { countWrittenChunks, createChunk, releaseChunk, resizedOrigin, shareChunk } from './chunks.ts';
+import { listTree, removeEntry, setEntry } from './entries.ts';
+import type { ChangeTerms, ChunkHandle, Errno, FileId, NamespaceRequest, NamespaceResult } from './operations.ts';
+import type { FileMetadata, MasterMetadata } from './master-metadata.ts';
 import { HIDDEN_DIRECTORY, ROOT } from './master-metadata.ts';
 import { hiddenPath, isHiddenPath, isInside, isWellFormedPath, parentOf } from './path.ts';
 
 const DONE: NamespaceResult = { done: true };
 
+/** The change would share these chunks, but primaries may still write to them. Nothing was changed. */
+export interface LeasedChunks {
+  readonly leased: readonly ChunkHandle[];
+}
+
 /** Adds the chunks of removed files to `removedChunks`. */
 export function changeNamespace(
   metadata: MasterMetadata,
   request: NamespaceRequest,
-  keepUntilWall: Micros,
+  terms: ChangeTerms,
   removedChunks: ChunkHandle[],
-): NamespaceResult {
+): NamespaceResult | LeasedChunks {
+  const { keepUntilWall } = terms;
   switch (request.f) {
     case 'create':
       return createEntry(metadata, request.path, 'file');
@@ -27,7 +35,9 @@ export function changeNamespace(
     case 'rename':
       return renameEntry(metadata, request.path, request.to, keepUntilWall);
     case 'truncate':
-      return truncateFile(metadata, request.path, keepUntilWall);
+      return truncateFile(metadata, request.path, request.length ?? 0, terms);
+    case 'snapshot':
+      return copyTree(metadata, request.path, request.to);
     case 'undelete':
       return restoreFile(metadata, request.path);
   }
@@ -36,16 +46,18 @@ export function changeNamespace(
 function createEntry(metadata: MasterMetadata, path: string, kind: 'file' | 'directory'): NamespaceResult {
   const errno = refuseNewName(metadata, path);
   if (errno !== undefined) return { errno };
-  if (kind === 'directory') metadata.namespace.set(path, { kind: 'directory' });
+  if (kind === 'directory') setEntry(metadata, path, { kind: 'directory' });
   else addFile(metadata, path);
   return DONE;
 }
 
-function addFile(metadata: MasterMetadata, path: string): void {
+function addFile(metadata: MasterMetadata, path: string): FileMetadata {
   const fileId = metadata.nextFileId++;
   const changedAtWall = metadata.logTimeWall;
-  metadata.files.set(fileId, { fileId, chunks: [], changedAtWall, keepUntilWall: null, deletedFrom: '' });
-  metadata.namespace.set(path, { kind: 'file', fileId });
+  const file: FileMetadata = { fileId, chunks: [], changedAtWall, keepUntilWall: null, deletedFrom: '' };
+  metadata.files.set(fileId, file);
+  setEntry(metadata, path, { kind: 'file', fileId });
+  return file;
 }
 
 function refuseNewName(metadata: MasterMetadata, path: string): Errno | undefined {
@@ -54,7 +66,7 @@ function refuseNewName(metadata: MasterMetadata, path: string): Errno | undefine
 
 /** Returns why there can be no entry with this path. */
 function refusePlace(metadata: MasterMetadata, path: string): Errno | undefined {
-  if (!isWellFormedPath(path) || path === ROOT || isHiddenPath(path)) return 'EINVAL';
+  if (!isVisiblePath(path)) return 'EINVAL';
   const parent = metadata.namespace.get(parentOf(path));
   if (parent === undefined) return 'ENOENT';
   return parent.kind === 'file' ? 'ENOTDIR' : undefined;
@@ -71,8 +83,8 @@ function deleteEntry(
   const entry = metadata.namespace.get(path);
   if (entry === undefined) return { errno: 'ENOENT' };
   if (entry.kind === 'directory') {
-    if (hasEntries(metadata, path)) return { errno: 'ENOTEMPTY' };
-    metadata.namespace.delete(path);
+    if (metadata.children.has(path)) return { errno: 'ENOTEMPTY' };
+    removeEntry(metadata, path);
     return DONE;
   }
   if (isHiddenPath(path)) {
@@ -85,8 +97,8 @@ function deleteEntry(
 
 /** Moves a file to its hidden name, where it stays until it expires. */
 function hideFile(metadata: MasterMetadata, path: string, fileId: FileId, keepUntilWall: Micros): void {
-  metadata.namespace.delete(path);
-  metadata.namespace.set(hiddenPath(fileId), { kind: 'file', fileId });
+  removeEntry(metadata, path);
+  setEntry(metadata, hiddenPath(fileId), { kind: 'file', fileId });
   metadata.files.get(fileId)!.deletedFrom = path;
   keepUntil(metadata, fileId, keepUntilWall);
 }
@@ -96,25 +108,62 @@ function restoreFile(metadata: MasterMetadata, path: string): NamespaceResult {
   if (errno !== undefined) return { errno };
   let latest: FileId | undefined;
   // In order of deletion.
-  for (const [hidden, entry] of metadata.namespace) {
-    if (entry.kind === 'directory' || !isHiddenPath(hidden)) continue;
-    if (metadata.files.get(entry.fileId)!.deletedFrom === path) latest = entry.fileId;
+  for (const fileId of metadata.deletedFiles) {
+    if (metadata.files.get(fileId)!.deletedFrom === path) latest = fileId;
   }
   if (latest === undefined) return { errno: 'ENOENT' };
-  metadata.namespace.delete(hiddenPath(latest));
-  metadata.namespace.set(path, { kind: 'file', fileId: latest });
+  removeEntry(metadata, hiddenPath(latest));
+  setEntry(metadata, path, { kind: 'file', fileId: latest });
   metadata.files.get(latest)!.deletedFrom = '';
   keepUntil(metadata, latest, null);
   return DONE;
 }
 
-/** Puts a new file in the place of the old one, so that clients notice the change. */
-function truncateFile(metadata: MasterMetadata, path: string, keepUntilWall: Micros): NamespaceResult {
-  const file = isHiddenPath(path) ? 'EINVAL' : resolveFile(metadata, path);
-  if (typeof file === 'string') return { errno: file };
-  hideFile(metadata, path, file.fileId, keepUntilWall);
-  addFile(metadata, path);
+/** Puts a new file in the place of the old one, so that clients notice the change. The two share their first chunks. */
+function truncateFile(
+  metadata: MasterMetadata,
+  path: string,
+  length: number,
+  terms: ChangeTerms,
+): NamespaceResult | LeasedChunks {
+  const old = isHiddenPath(path) ? 'EINVAL' : resolveFile(metadata, path);
+  if (typeof old === 'string') return { errno: old };
+  const last = Math.ceil(length / terms.chunkBytes) - 1;
+  if (last > old.chunks.length) return { errno: 'EINVAL' };
+  const leased = leasedChunks(metadata, old.chunks.slice(0, last + 1));
+  if (leased.length > 0) return { leased };
+  hideFile(metadata, path, old.fileId, terms.keepUntilWall);
+  const file = addFile(metadata, path);
+  if (length === 0) return DONE;
+  file.chunks = old.chunks.slice(0, last).map((handle) => shareChunk(metadata, handle, file.fileId));
+  const cut = metadata.chunks.get(old.chunks[last] ?? 0);
+  const origin = resizedOrigin(cut, length - last * terms.chunkBytes);
+  file.chunks.push(createChunk(metadata, file.fileId, (cut ?? terms).replicationGoal, origin));
   return DONE;
+}
+
+/** Takes a snapshot of an entry and everything below it. The new files share their chunks with the old ones (GFS §3.4). */
+function copyTree(metadata: MasterMetadata, from: string, to: string): NamespaceResult | LeasedChunks {
+  const errno = refuseSource(metadata, from, to) ?? refuseNewName(metadata, to);
+  if (errno !== undefined) return { errno };
+  const tree = listTree(metadata, from);
+  const handles = tree.flatMap(([, entry]) => (entry.kind === 'file' ? metadata.files.get(entry.fileId)!.chunks : []));
+  const leased = leasedChunks(metadata, handles);
+  if (leased.length > 0) return { leased };
+  for (const [path, entry] of tree) {
+    const newPath = to + path.slice(from.length);
+    if (entry.kind === 'directory') {
+      setEntry(metadata, newPath, { kind: 'directory' });
+    } else {
+      const copy = addFile(metadata, newPath);
+      copy.chunks = metadata.files.get(entry.fileId)!.chunks.map((handle) => shareChunk(metadata, handle, copy.fileId));
+    }
+  }
+  return DONE;
+}
+
+function leasedChunks({ chunks }: MasterMetadata, handles: readonly ChunkHandle[]): ChunkHandle[] {
+  return handles.filter((handle) => chunks.get(handle)!.isLeased);
 }
 
 /** Lets a file expire at this time, or never if it is null. */
@@ -124,23 +173,13 @@ function keepUntil(metadata: MasterMetadata, fileId: number, wallMicros: Micros 
   else metadata.deletedFiles.add(fileId);
 }
 
-function hasEntries(metadata: MasterMetadata, directory: string): boolean {
-  for (const path of metadata.namespace.keys()) {
-    if (isInside(path, directory)) return true;
-  }
-  return false;
-}
-
-/** Removes a file and its chunks. The master deletes the replicas when chunk servers report them. */
+/** Removes a file, and the chunks that only it has. The master deletes the replicas when chunk servers report them. */
 function removeFile(metadata: MasterMetadata, path: string, fileId: number, removedChunks: ChunkHandle[]): void {
   const file = metadata.files.get(fileId)!;
-  for (const handle of file.chunks) {
-    metadata.chunks.delete(handle);
-    removedChunks.push(handle);
-  }
+  for (const handle of file.chunks) releaseChunk(metadata, handle, removedChunks);
   metadata.files.delete(fileId);
   metadata.deletedFiles.delete(fileId);
-  metadata.namespace.delete(path);
+  removeEntry(metadata, path);
 }
 
 /** Removes a deleted file. Returns false if it was restored or removed before. */
@@ -153,39 +192,37 @@ export function expireFile(metadata: MasterMetadata, fileId: number, removedChun
 
 /** Renames an entry and everything below it. Replaces the entry that has the new path. */
 function renameEntry(metadata: MasterMetadata, from: string, to: string, keepUntilWall: Micros): NamespaceResult {
-  const isInvalid = !isWellFormedPath(from) || from === ROOT || isHiddenPath(from) || isInside(to, from);
-  if (isInvalid) return { errno: 'EINVAL' };
-  const entry = metadata.namespace.get(from);
-  if (entry === undefined) {
-    return { errno: isWellFormedPath(to) && to !== ROOT && !isHiddenPath(to) ? 'ENOENT' : 'EINVAL' };
-  }
-  const replaced = metadata.namespace.get(to);
-  const errno = refusePlace(metadata, to) ?? refuseReplacement(metadata, entry, to, replaced);
+  const errno = refuseSource(metadata, from, to) ?? refusePlace(metadata, to) ?? refuseReplacement(metadata, from, to);
   if (errno !== undefined) return { errno };
   if (from === to) return DONE;
+  const replaced = metadata.namespace.get(to);
   if (replaced?.kind === 'file') hideFile(metadata, to, replaced.fileId, keepUntilWall);
-  const moved: [string, NamespaceEntry][] = [];
-  for (const [path, below] of metadata.namespace) {
-    if (path === from || isInside(path, from)) moved.push([path, below]);
-  }
-  for (const [path, below] of moved) {
-    metadata.namespace.delete(path);
-    metadata.namespace.set(to + path.slice(from.length), below);
+  for (const [path, below] of listTree(metadata, from)) {
+    removeEntry(metadata, path);
+    setEntry(metadata, to + path.slice(from.length), below);
   }
   return DONE;
 }
 
-/** Returns why the entry cannot replace the one at `to`. */
-function refuseReplacement(
-  metadata: MasterMetadata,
-  entry: NamespaceEntry,
-  to: string,
-  replaced: NamespaceEntry | undefined,
-): Errno | undefined {
-  if (replaced === undefined) return undefined;
+/** Returns why the entry at `from` cannot be renamed or copied. */
+function refuseSource(metadata: MasterMetadata, from: string, to: string): Errno | undefined {
+  if (!isVisiblePath(from) || !isVisiblePath(to) || isInside(to, from)) return 'EINVAL';
+  return metadata.namespace.has(from) ? undefined : 'ENOENT';
+}
+
+/** Whether clients may create an entry with this path. */
+function isVisiblePath(path: string): boolean {
+  return isWellFormedPath(path) && path !== ROOT && !isHiddenPath(path);
+}
+
+/** Returns why the entry at `from` cannot replace the one at `to`. */
+function refuseReplacement(metadata: MasterMetadata, from: string, to: string): Errno | undefined {
+  const entry = metadata.namespace.get(from)!;
+  const replaced = metadata.namespace.get(to);
+  if (replaced === undefined || from === to) return undefined;
   if (entry.kind === 'file') return replaced.kind === 'directory' ? 'EISDIR' : undefined;
   if (replaced.kind === 'file') return 'ENOTDIR';
-  return replaced !== entry && hasEntries(metadata, to) ? 'ENOTEMPTY' : undefined;
+  return metadata.children.has(to) ? 'ENOTEMPTY' : undefined;
 }
 
 export function queryNamespace(metadata: MasterMetadata, query: 'list' | 'stat', path: string): NamespaceResult {
@@ -199,19 +236,8 @@ export function queryNamespace(metadata: MasterMetadata, query: 'list' | 'stat',
     return { kind: 'file', fileId, chunkCount: countWrittenChunks(metadata, file), changedAtWall };
   }
   if (entry.kind === 'file') return { errno: 'ENOTDIR' };
-  const names: string[] = [];
-  for (const other of metadata.namespace.keys()) {
-    if (other !== ROOT && parentOf(other) === path) {
-      const name = other.slice(other.lastIndexOf('/') + 1);
-      if (!name.startsWith('.')) names.push(name);
-    }
-  }
+  const names = Array.from(metadata.children.get(path) ?? [], (child) => child.slice(child.lastIndexOf('/') + 1));
   return { names: names.sort() };
-}
-
-/** Returns the number of chunks up to the last one that has replicas. Later chunks were never written. */
-export function countWrittenChunks(metadata: MasterMetadata, file: FileMetadata): number {
-  return file.chunks.findLastIndex((handle) => (metadata.chunks.get(handle)?.version ?? 0) > 0) + 1;
 }
 
 /** Returns the file at a path, or the error. */

@@ -15,18 +15,18 @@ export type FileId = number;
  *
  * | errno | operation | reason |
  * |---|---|---|
- * | EINVAL | all | the path is malformed |
+ * | EINVAL | all | the path is malformed, or an offset or length is negative or not an integer |
  * | EINVAL | create, mkdir | the path is the root or hidden |
  * | EINVAL | delete | the path is the root or the hidden directory |
- * | EINVAL | rename | either path is the root or hidden, or the new path is inside the old one |
+ * | EINVAL | rename, snapshot | either path is the root or hidden, or the new path is inside the old one |
  * | EINVAL | truncate, undelete | the path is hidden, or the root for undelete |
- * | EINVAL | write | the offset is beyond the chunk after the last one |
+ * | EINVAL | write, truncate | the offset or length is beyond the chunk after the last one |
  * | ENOENT | all but create, mkdir | the path does not exist; for undelete, no file was deleted there recently |
- * | ENOENT | create, mkdir, rename, undelete | the parent of the new path does not exist |
- * | ENOTDIR | create, mkdir, rename, undelete | the parent of the new path is a file |
+ * | ENOENT | create, mkdir, rename, snapshot, undelete | the parent of the new path does not exist |
+ * | ENOTDIR | create, mkdir, rename, snapshot, undelete | the parent of the new path is a file |
  * | ENOTDIR | list | the path is a file |
  * | ENOTDIR | rename | a directory would replace a file |
- * | EEXIST | create, mkdir, undelete | the path exists |
+ * | EEXIST | create, mkdir, snapshot, undelete | the new path exists |
  * | EISDIR | read, write, append, truncate | the path is a directory |
  * | EISDIR | rename | a file would replace a directory |
  * | ENOTEMPTY | delete, rename | the directory to remove has entries |
@@ -53,9 +53,11 @@ export type NamespaceRequest =
   | { readonly f: 'delete'; readonly path: string }
   /** Replaces a file, or an empty directory, that has the new path. */
   | { readonly f: 'rename'; readonly path: string; readonly to: string }
-  /** Empties a file. */
-  | { readonly f: 'truncate'; readonly path: string }
-  /** Restores the last file that was deleted, replaced or emptied at this path, until it expires. */
+  /** Copies a file or a directory as of one instant. Data is only copied when it is written. */
+  | { readonly f: 'snapshot'; readonly path: string; readonly to: string }
+  /** Cuts a file, or extends it with zeros. Default length: 0. */
+  | { readonly f: 'truncate'; readonly path: string; readonly length?: number }
+  /** Restores the last file that was deleted, replaced or truncated at this path, until it expires. */
   | { readonly f: 'undelete'; readonly path: string };
 
 export const NAMESPACE_CHANGES: readonly string[] = [
@@ -63,6 +65,7 @@ export const NAMESPACE_CHANGES: readonly string[] = [
   'mkdir',
   'delete',
   'rename',
+  'snapshot',
   'truncate',
   'undelete',
 ] satisfies NamespaceRequest['f'][];
@@ -71,11 +74,20 @@ export const NAMESPACE_CHANGES: readonly string[] = [
 export type NamespaceResult =
   | { readonly errno: Errno }
   | { readonly done: true }
-  /** Reply to `list`: sorted names, without those that start with a dot. */
+  /** Reply to `list`: sorted names, without the hidden directory. */
   | { readonly names: readonly string[] }
   /** Reply to `stat`. The master does not know the size of a file. `chunkCount`: chunks up to the last written one. */
   | { readonly kind: 'file'; readonly fileId: FileId; readonly chunkCount: number; readonly changedAtWall: Micros }
   | { readonly kind: 'directory' };
+
+/** What the leader's clock and options contribute to a change of the namespace. */
+export interface ChangeTerms {
+  /** Wall-clock time at which a file deleted by this change expires. */
+  readonly keepUntilWall: Micros;
+  /** For the last chunk of a truncated file. */
+  readonly chunkBytes: number;
+  readonly replicationGoal: number;
+}
 
 export type MasterOperation =
   /** Opens a session for a client (docs/reference/barkfs.md, Retries). */
@@ -92,19 +104,34 @@ export type MasterOperation =
       readonly change: NamespaceRequest;
       /** The leader's wall clock. */
       readonly wall: Micros;
-      /** Wall-clock time at which a file deleted by this operation expires. */
-      readonly keepUntilWall: Micros;
+      readonly terms: ChangeTerms;
+    }
+  /** Starts or stops to move all replicas away from a chunk server. */
+  | {
+      readonly kind: 'drain';
+      readonly client: NodeId;
+      readonly once: OnceHeader;
+      readonly server: NodeId;
+      readonly isDraining: boolean;
     }
   /** Removes a deleted file that has expired. */
   | { readonly kind: 'expire'; readonly fileId: FileId }
-  /** Adds chunk `index` to the file. Refused if the file is gone or already has the chunk. */
-  | { readonly kind: 'add-chunk'; readonly fileId: FileId; readonly index: number; readonly wall: Micros }
+  /** Gives the file its own chunk at `index`: the next one, or the copy of a shared one. Refused if it has one. */
+  | {
+      readonly kind: 'add-chunk';
+      readonly fileId: FileId;
+      readonly index: number;
+      readonly replicationGoal: number;
+      readonly wall: Micros;
+    }
   /** Changes the versions of several chunks. */
   | {
       readonly kind: 'versions';
       readonly granting: readonly ProposedVersion[];
       readonly granted: readonly GrantedVersion[];
     };
+
+export type OperationOf<Kind extends MasterOperation['kind']> = Extract<MasterOperation, { kind: Kind }>;
 
 /** Proposes a version to the replicas on these servers. The old version stays current until the new one is granted. */
 export interface ProposedVersion {
@@ -117,15 +144,24 @@ export interface ProposedVersion {
 export interface GrantedVersion {
   readonly handle: ChunkHandle;
   readonly version: number;
+  /** False for a fence. */
+  readonly isLeased: boolean;
 }
 
 export type OperationResult =
   | { readonly kind: 'session-opened'; readonly session: number }
   | { readonly kind: 'session-closed' }
   | { readonly kind: 'namespace'; readonly result: NamespaceResult; readonly removedChunks: readonly ChunkHandle[] }
+  /** The change has to wait until these chunks are fenced. */
+  | { readonly kind: 'leases-held'; readonly leased: readonly ChunkHandle[] }
+  | { readonly kind: 'drain-set' }
   | { readonly kind: 'expired'; readonly removedChunks: readonly ChunkHandle[] }
   | { readonly kind: 'chunk-added'; readonly handle: ChunkHandle }
   /** `refused`: chunks that are gone, or whose version has changed since the operation was proposed. */
-  | { readonly kind: 'versions-set'; readonly refused: readonly ChunkHandle[] }
+  | {
+      readonly kind: 'versions-set';
+      readonly refused: readonly ChunkHandle[];
+      readonly removedChunks: readonly ChunkHandle[];
+    }
   /** The file has changed or is gone since the operation was proposed. */
   | { readonly kind: 'refused' };

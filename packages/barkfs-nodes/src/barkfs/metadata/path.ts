@@ -1,13 +1,10 @@
 /** Paths are absolute and separated by `/`, without a trailing slash and without empty, `.` or `..` parts. */
 import { HIDDEN_DIRECTORY, ROOT } from './master-metadata.ts';
 
+const MALFORMED_PART = /\/\.{0,2}(\/|$)/;
+
 export function isWellFormedPath(path: string): boolean {
-  if (path === ROOT) return true;
-  if (!path.startsWith('/')) return false;
-  return path
-    .slice(1)
-    .split('/')
-    .every((part) => part !== '' && part !== '.' && part !== '..');
+  return path === ROOT || (path.startsWith('/') && !MALFORMED_PART.test(path));
 }
 
 export function parentOf(path: string): string {
@@ -16,7 +13,7 @@ export function parentOf(path: string): string {
 }
 
 export function isInside(path: string, directory: string): boolean {
-  return path.startsWith(directory === ROOT ? ROOT : `${directory}/`) && path !== directory;
+  return path.startsWith(directory) && (directory === ROOT ? path !== ROOT : path[directory.length] === '/');
 }
 
 export function hiddenPath(fileId: number): string {

@@ -43,6 +43,8 @@ function describeReplica(before: Replica | undefined, after: Replica | undefined
   const { handle, version, lease, corrupt } = after;
   const chunk = `chunk ${handle} at version ${version}`;
   const clone = event.before.clones.find(({ file }) => file === after.file);
+  if (clone !== undefined && event.nodeNames[clone.source] === event.node)
+    return [`creates ${chunk} as a copy of a shared chunk`];
   if (clone !== undefined && after.file !== before?.file) return [describeCopy(after, clone.source, event)];
   if (before === undefined) return [`creates a replica of ${chunk}`];
   const facts: string[] = [];

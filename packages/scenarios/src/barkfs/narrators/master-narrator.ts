@@ -44,7 +44,7 @@ function describeNamespaceChange({ node, before, after, nodeNames }: NarratedEve
     const { once, change, client } = operation;
     const result = after.machine.replies.sessions.get(once.session)?.replies.get(once.request);
     if (result === undefined || 'errno' in result) return [];
-    const to = change.f === 'rename' ? ` to ${change.to}` : '';
+    const to = 'to' in change ? ` to ${change.to}` : '';
     return [{ text: `${node} ${VERBS[change.f]} ${change.path}${to} for ${nodeNames[client]}`, importance: 3 }];
   });
 }
@@ -54,7 +54,8 @@ const VERBS: Readonly<Record<NamespaceRequest['f'], string>> = {
   mkdir: 'creates the directory',
   delete: 'deletes',
   rename: 'renames',
-  truncate: 'empties',
+  snapshot: 'snapshots',
+  truncate: 'truncates',
   undelete: 'restores',
 };
 

@@ -1,5 +1,5 @@
 /** Names messages, files and nodes in the sentences about BarkFS. */
-import type { BarkfsMessage, FileOperation, FileResult, NamespaceResult } from '@barksim/barkfs-nodes';
+import type { BarkfsMessage, ClientOperation, FileResult, NamespaceResult } from '@barksim/barkfs-nodes';
 import type { Narrator, NodeId } from '@barksim/sim-core';
 import type { WorkloadState } from '../workload/client-program.ts';
 
@@ -59,7 +59,8 @@ export const messageNames: Pick<Narrator<unknown, BarkfsMessage>, 'message' | 'i
 
 export const fileClientNarrator: Narrator = {
   ...messageNames,
-  operation(operation: FileOperation) {
+  operation(operation: ClientOperation) {
+    if ('server' in operation) return `${operation.f} of node ${operation.server}`;
     const { f, path } = operation;
     switch (operation.f) {
       case 'read':
@@ -68,8 +69,11 @@ export const fileClientNarrator: Narrator = {
         return `write of ${operation.data.length} bytes at ${operation.offset} of ${path}`;
       case 'append':
         return `append of ${operation.record.length} bytes to ${path}`;
+      case 'truncate':
+        return `truncation of ${path} to ${operation.length ?? 0} bytes`;
       case 'rename':
-        return `rename of ${path} to ${operation.to}`;
+      case 'snapshot':
+        return `${f} of ${path} to ${operation.to}`;
       default:
         return `${f} ${path}`;
     }

@@ -16,7 +16,7 @@ import {
 import { checkReplicasAgree, checkDurability } from './durability-checks.ts';
 import { checkGarbage } from './garbage-checks.ts';
 import { checkHistory } from './history-checks.ts';
-import { checkMaster } from './master-checks.ts';
+import { checkFinalMetadata, checkMaster } from './master-checks.ts';
 import { checkMessage } from './message-checks.ts';
 import type { ObserverContext, ObserverState } from './observer-context.ts';
 import { newObserverState } from './observer-context.ts';
@@ -37,6 +37,9 @@ const CHECKED_TYPES: ReadonlySet<BarkfsMessage['type']> = new Set<BarkfsMessage[
   'chunk-copy',
   'chunk-cloned',
   'mutation-reply',
+  'registered',
+  'heartbeat-reply',
+  'unknown-session',
 ]);
 
 /** What the properties need to know about the plan of a run. */
@@ -57,6 +60,9 @@ export function barkfsObserver(options: BarkfsOptions, { faults, quietFromMicros
       report,
       options,
       quietFromMicros,
+      hasBoundedDrift: faults.every(
+        (fault) => fault.kind !== 'clock-drift' || Math.abs(fault.driftPpm) <= options.maxDriftPpm,
+      ),
       hasDiskFaults,
       state: newObserverState(),
     };
@@ -89,6 +95,7 @@ export function barkfsObserver(options: BarkfsOptions, { faults, quietFromMicros
           checkDurability(context, handle);
           checkReplicasAgree(context, handle);
         }
+        checkFinalMetadata(context);
         checkGarbage(context);
       },
       save: () => context.state,

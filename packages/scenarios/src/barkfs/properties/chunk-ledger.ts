@@ -5,7 +5,16 @@
  *
  * All mutations are kept, because a stale replica may return any of them.
  */
-import type { AppliedMutation, Bytes, ChunkHandle, FileId, MutationKind } from '@barksim/barkfs-nodes';
+import {
+  overlayBytes,
+  zeroBytes,
+  type AppliedMutation,
+  type Bytes,
+  type ChunkHandle,
+  type ChunkOrigin,
+  type FileId,
+  type MutationKind,
+} from '@barksim/barkfs-nodes';
 import type { Micros, NodeId } from '@barksim/sim-core';
 
 export interface LedgerMutation {
@@ -15,23 +24,22 @@ export interface LedgerMutation {
   readonly data: Bytes;
   /** Index of the event in which the primary applied it. */
   readonly appliedIn: number;
+  /** Whether the primary has acknowledged it, or a strict read has returned it. */
   acknowledged: boolean;
-  /** When the primary first acknowledged it, or 0. */
+  /** When this first happened, or 0. */
   acknowledgedAtMicros: Micros;
 }
 
 export interface ChunkLedger {
   readonly handle: ChunkHandle;
-  /** 0 until a version is current. */
-  fileId: FileId;
+  /** The files that have had the chunk, and when a copy replaced it. Infinity if none has. */
+  files: Map<FileId, Micros>;
   /** Sorted by `order`. */
   mutations: LedgerMutation[];
-  /** For each byte, the order of the last acknowledged mutation that wrote it, or 0. */
-  acknowledgedOrder: number[];
-  /** For each byte, the value that this mutation wrote. */
-  acknowledgedByte: string[];
-  /** Whether a mutation with data was acknowledged. */
-  holdsAcknowledged: boolean;
+  /** The result of the acknowledged mutations. Nearly all data equals it, and needs no other check. */
+  acknowledgedData: Bytes;
+  /** When the current version was granted. */
+  grantedAtMicros: Micros;
   /** The servers whose replicas have the current version, from its round or by cloning. */
   members: NodeId[];
   /** Members whose disk has lost the replica since. */
@@ -41,14 +49,38 @@ export interface ChunkLedger {
 export function newLedger(handle: ChunkHandle): ChunkLedger {
   return {
     handle,
-    fileId: 0,
+    files: new Map(),
     mutations: [],
-    acknowledgedOrder: [],
-    acknowledgedByte: [],
-    holdsAcknowledged: false,
+    acknowledgedData: '',
+    grantedAtMicros: 0,
     members: [],
     damaged: [],
   };
+}
+
+/** Returns the ledger of a copy: zeros up to its minimum length, and the part of each mutation that is copied. */
+export function copyLedger(
+  handle: ChunkHandle,
+  source: ChunkLedger,
+  { copiedBytes, minLength }: ChunkOrigin,
+): ChunkLedger {
+  const data = zeroBytes(minLength);
+  const ledger = newLedger(handle);
+  ledger.mutations.push({
+    order: 0,
+    kind: 'pad',
+    offset: 0,
+    data,
+    appliedIn: 0,
+    acknowledged: true,
+    acknowledgedAtMicros: 0,
+  });
+  for (const mutation of source.mutations) {
+    const kept = copiedBytes - mutation.offset;
+    if (kept > 0) ledger.mutations.push({ ...mutation, data: mutation.data.slice(0, kept) });
+  }
+  ledger.acknowledgedData = overlayBytes(data, 0, source.acknowledgedData.slice(0, copiedBytes));
+  return ledger;
 }
 
 /** Larger than any serial number. */
@@ -60,79 +92,56 @@ export function mutationOrder(version: number, serial: number): number {
 }
 
 export function findMutation(ledger: ChunkLedger, order: number): LedgerMutation | undefined {
-  // Searches from the end, because the mutation is usually a recent one.
-  for (let i = ledger.mutations.length - 1; i >= 0; i -= 1) {
-    const mutation = ledger.mutations[i]!;
-    if (mutation.order === order) return mutation;
-    if (mutation.order < order) return undefined;
-  }
-  return undefined;
+  const mutation = ledger.mutations.findLast((other) => other.order <= order);
+  return mutation?.order === order ? mutation : undefined;
+}
+
+/** Returns the byte that a mutation has written at a position of the chunk, if any. */
+export function byteOf({ data, offset }: LedgerMutation, position: number): string | undefined {
+  return position >= offset && position < offset + data.length ? data[position - offset] : undefined;
 }
 
 /** Names the acknowledged mutation that wrote a byte, as the evidence of a violation. */
 export function evidenceOf(ledger: ChunkLedger, position: number): { readonly evidence?: number } {
-  const mutation = findMutation(ledger, ledger.acknowledgedOrder[position] ?? 0);
-  return mutation === undefined ? {} : { evidence: mutation.appliedIn };
+  const mutation = ledger.mutations.findLast((other) => other.acknowledged && byteOf(other, position) !== undefined);
+  return mutation === undefined || mutation.appliedIn === 0 ? {} : { evidence: mutation.appliedIn };
 }
 
 /** Inserts the mutation in order. It may come from an old primary, and precede others. */
 export function addMutation(
   ledger: ChunkLedger,
-  applied: AppliedMutation,
+  { version, serial, kind, offset }: AppliedMutation,
   data: Bytes,
   appliedIn: number,
-): LedgerMutation {
-  const order = mutationOrder(applied.version, applied.serial);
-  const mutation: LedgerMutation = {
+): void {
+  const order = mutationOrder(version, serial);
+  const position = ledger.mutations.findLastIndex((other) => other.order < order) + 1;
+  ledger.mutations.splice(position, 0, {
     order,
-    kind: applied.kind,
-    offset: applied.offset,
+    kind,
+    offset,
     data,
     appliedIn,
     acknowledged: false,
     acknowledgedAtMicros: 0,
-  };
-  let position = ledger.mutations.length;
-  while (position > 0 && ledger.mutations[position - 1]!.order > order) {
-    position -= 1;
-  }
-  ledger.mutations.splice(position, 0, mutation);
-  return mutation;
+  });
 }
 
 export function acknowledge(ledger: ChunkLedger, mutation: LedgerMutation, nowMicros: Micros): void {
   mutation.acknowledged = true;
   mutation.acknowledgedAtMicros = nowMicros;
-  ledger.holdsAcknowledged ||= mutation.data.length > 0;
-  for (let i = 0; i < mutation.data.length; i += 1) {
-    const position = mutation.offset + i;
-    while (ledger.acknowledgedOrder.length <= position) {
-      ledger.acknowledgedOrder.push(0);
-      ledger.acknowledgedByte.push('');
-    }
-    if (ledger.acknowledgedOrder[position]! < mutation.order) {
-      ledger.acknowledgedOrder[position] = mutation.order;
-      ledger.acknowledgedByte[position] = mutation.data[i]!;
-    }
+  for (const { acknowledged, offset, data } of ledger.mutations.slice(ledger.mutations.lastIndexOf(mutation))) {
+    if (acknowledged) ledger.acknowledgedData = overlayBytes(ledger.acknowledgedData, offset, data);
   }
 }
 
 /** Whether a current replica may have this byte: that of the last acknowledged mutation, or of a later one. */
 export function mayShow(ledger: ChunkLedger, position: number, byte: string | undefined): boolean {
-  const order = ledger.acknowledgedOrder[position] ?? 0;
-  if (order === 0 || ledger.acknowledgedByte[position] === byte) return true;
-  for (let i = ledger.mutations.length - 1; i >= 0; i -= 1) {
-    const mutation = ledger.mutations[i]!;
-    if (mutation.order <= order) return false;
-    if (byte !== undefined && mutation.data[position - mutation.offset] === byte) return true;
-  }
-  return false;
+  return isFreshEnough(ledger, position, byte, isAcknowledged);
 }
 
-/** Whether a client ever wrote this byte here. Zeros are always allowed, as padding. */
-export function wasEverWritten(ledger: ChunkLedger, position: number, byte: string): boolean {
-  if (byte === '\0' || ledger.acknowledgedByte[position] === byte) return true;
-  return ledger.mutations.some((mutation) => mutation.data[position - mutation.offset] === byte);
+function isAcknowledged({ acknowledged }: LedgerMutation): boolean {
+  return acknowledged;
 }
 
 /**
@@ -146,12 +155,10 @@ export function findStaleByte(
   length: number,
   mustBeSeen: (mutation: LedgerMutation) => boolean,
 ): number {
-  for (let position = offset; position < offset + length; position += 1) {
-    const byte = data[position - offset];
-    const isAcknowledged = (ledger.acknowledgedOrder[position] ?? 0) > 0;
-    // Fast path: nearly every byte is from the last acknowledged mutation.
-    const isNewest = isAcknowledged ? ledger.acknowledgedByte[position] === byte : byte === undefined || byte === '\0';
-    if (!isNewest && !isFreshEnough(ledger, position, byte, mustBeSeen)) return position;
+  const newest = ledger.acknowledgedData.slice(offset, offset + length);
+  if (data === newest) return -1;
+  for (let i = 0; i < Math.max(data.length, newest.length); i += 1) {
+    if (data[i] !== newest[i] && !isFreshEnough(ledger, offset + i, data[i], mustBeSeen)) return offset + i;
   }
   return -1;
 }
@@ -164,7 +171,7 @@ function isFreshEnough(
 ): boolean {
   for (let i = ledger.mutations.length - 1; i >= 0; i -= 1) {
     const mutation = ledger.mutations[i]!;
-    const written = mutation.data[position - mutation.offset];
+    const written = byteOf(mutation, position);
     if (written === undefined) continue;
     if (written === byte) return true;
     if (mustBeSeen(mutation)) return false;
@@ -173,9 +180,11 @@ function isFreshEnough(
 }
 
 /** Returns the position of the first byte in `offset..offset + length` that a current replica must not have, or -1. */
-export function findMissingByte(ledger: ChunkLedger, data: Bytes, offset: number, length: number): number {
-  for (let position = offset; position < offset + length; position += 1) {
-    if (!mayShow(ledger, position, data[position])) return position;
-  }
-  return -1;
+export function findMissingByte(
+  ledger: ChunkLedger,
+  data: Bytes,
+  offset = 0,
+  length = ledger.acknowledgedData.length,
+): number {
+  return findStaleByte(ledger, data.slice(offset, offset + length), offset, length, isAcknowledged);
 }

@@ -12,7 +12,7 @@ import type { ChunkLedger, LedgerMutation } from './chunk-ledger.ts';
 import { evidenceOf, findMissingByte, mayShow } from './chunk-ledger.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, serverStateOf } from './observer-context.ts';
-import { isIntact, readDurableReplica, readReplica, type ReplicaWithData } from './replica-view.ts';
+import { findDurableReplica, isIntact, readDurableReplica, readReplica, type ReplicaWithData } from './replica-view.ts';
 
 /**
  * Checks that all current replicas have the mutation when it is acknowledged. Ignores corrupt replicas, which are the
@@ -27,9 +27,9 @@ export function checkAcknowledgedMutation(
   if (chunk === undefined) return;
   for (const server of context.options.chunkServers) {
     const stored = readDurableReplica(context.view, server, ledger.handle);
-    if (stored === undefined || stored.version < chunk.version || !isIntact(stored, context.options)) continue;
+    if (stored === undefined || stored.version < chunk.version) continue;
     const missing = findMissingByte(ledger, stored.data, mutation.offset, mutation.data.length);
-    if (missing < 0) continue;
+    if (missing < 0 || !isIntact(stored, context.options)) continue;
     const { view, report } = context;
     const end = mutation.offset + mutation.data.length;
     report.violation(
@@ -47,13 +47,13 @@ export function checkAcknowledgedMutation(
 export function checkDurability(context: ObserverContext, handle: ChunkHandle): void {
   const ledger = context.state.ledgers.get(handle);
   const chunk = chunkOf(context, handle);
-  if (ledger === undefined || chunk === undefined || !ledger.holdsAcknowledged) return;
+  if (ledger === undefined || chunk === undefined || ledger.acknowledgedData === '') return;
   const current: ReplicaWithData[] = [];
   for (const server of context.options.chunkServers) {
     const stored = readDurableReplica(context.view, server, handle);
     if (stored === undefined || stored.version < chunk.version) continue;
     if (isIntact(stored, context.options)) {
-      if (findMissingByte(ledger, stored.data, 0, ledger.acknowledgedOrder.length) < 0) return;
+      if (findMissingByte(ledger, stored.data) < 0) return;
       current.push(stored);
     }
   }
@@ -81,12 +81,12 @@ export function checkReplicasAgree(context: ObserverContext, handle: ChunkHandle
   for (const server of context.options.chunkServers) {
     const stored = readDurableReplica(context.view, server, handle);
     if (stored?.version !== chunk.version) continue;
-    const different = findMissingByte(ledger, stored.data, 0, ledger.acknowledgedOrder.length);
+    const different = findMissingByte(ledger, stored.data);
     if (different < 0 || !isIntact(stored, context.options)) continue;
     const byte = stored.data[different];
     context.report.violation(
       REPLICAS_EQUAL,
-      `every replica of chunk ${handle} at version ${chunk.version} has ${JSON.stringify(ledger.acknowledgedByte[different])} at byte ${different}`,
+      `every replica of chunk ${handle} at version ${chunk.version} has ${JSON.stringify(ledger.acknowledgedData[different])} at byte ${different}`,
       `${context.view.nameOf(server)} has ${byte === undefined ? 'a shorter replica' : JSON.stringify(byte)}`,
       [server],
       evidenceOf(ledger, different),
@@ -95,12 +95,24 @@ export function checkReplicasAgree(context: ObserverContext, handle: ChunkHandle
   }
 }
 
+/** Checks that a version starts with identical replicas, which strict reads rely on. */
+export function checkIdenticalReplicas(
+  { view, report }: ObserverContext,
+  { handle, members }: ChunkLedger,
+  version: number,
+): void {
+  const replicas = members
+    .map((server) => findDurableReplica(view, server, handle))
+    .filter((stored) => stored?.version === version);
+  if (new Set(replicas.map((stored) => stored!.checksums.join())).size <= 1) return;
+  const expected = `in strict mode, version ${version} of chunk ${handle} starts with identical replicas`;
+  report.violation(REPLICAS_EQUAL, expected, 'their checksums differ', members.slice());
+}
+
 function findLostByte(ledger: ChunkLedger, current: readonly ReplicaWithData[]): number {
-  for (let position = 0; position < ledger.acknowledgedOrder.length; position += 1) {
-    const isAcknowledged = ledger.acknowledgedOrder[position]! > 0;
-    if (isAcknowledged && !current.some((stored) => mayShow(ledger, position, stored.data[position]))) {
-      return position;
-    }
+  for (let position = 0; position < ledger.acknowledgedData.length; position += 1) {
+    const isAcknowledged = !mayShow(ledger, position, undefined);
+    if (isAcknowledged && !current.some((stored) => mayShow(ledger, position, stored.data[position]))) return position;
   }
   return -1;
 }

@@ -27,7 +27,8 @@ export function updateFileNames(names: FileName[], { namespace }: MasterMetadata
 }
 
 /** Maximum age of the locations that clients use. Their clocks may be slow. */
-function maxLocationAgeMicros({ cacheTimeoutMicros, maxDriftPpm }: BarkfsOptions): Micros {
+function maxLocationAgeMicros({ consistency, cacheTimeoutMicros, maxDriftPpm }: BarkfsOptions): Micros {
+  if (consistency === 'strict') return 0;
   return Math.ceil(cacheTimeoutMicros * (1 + (2 * maxDriftPpm) / 1_000_000));
 }
 

@@ -1,10 +1,10 @@
-/** Checks that removed files free their space, once faults have ended. */
-import type { MasterMetadata } from '@barksim/barkfs-nodes';
+/** Checks that removed files and stale replicas free their space, once faults have ended. */
+import type { ChunkHandle, MasterMetadata } from '@barksim/barkfs-nodes';
 import type { Micros, NodeId } from '@barksim/sim-core';
 import { formatMicros, SECOND } from '@barksim/sim-core';
 import { findLeadingMaster } from '../masters.ts';
 import type { ObserverContext } from './observer-context.ts';
-import { serverStateOf } from './observer-context.ts';
+import { chunkOf, ledgerOf, serverStateOf } from './observer-context.ts';
 import { GARBAGE_DELETED } from './property-names.ts';
 
 /** Enough time for chunk servers to register after the last fault, and to delete replicas. */
@@ -16,13 +16,13 @@ export function checkGarbage(context: ObserverContext): void {
   if (quietFromMicros === null || view.nowMicros < quietFromMicros + BOUND_MICROS) return;
   for (const server of options.chunkServers) {
     if (!view.isUp(server)) continue;
-    for (const handle of serverStateOf(context, server).replicas.keys()) {
-      const removedAt = state.removedChunks.get(handle) ?? Infinity;
+    for (const { handle, version } of serverStateOf(context, server).replicas.values()) {
+      const removedAt = state.removedChunks.get(handle) ?? replacedAt(context, handle, version);
       if (view.nowMicros - removedAt < BOUND_MICROS) continue;
       report.violation(
         GARBAGE_DELETED,
-        `the replicas of removed chunks are deleted within ${formatMicros(BOUND_MICROS)}`,
-        `${view.nameOf(server)} still has chunk ${handle}, which was removed at ${formatMicros(removedAt)}`,
+        `stale replicas, and those of removed chunks, are deleted within ${formatMicros(BOUND_MICROS)}`,
+        `${view.nameOf(server)} still has chunk ${handle}, which is garbage since ${formatMicros(removedAt)}`,
         [server],
       );
       return;
@@ -30,6 +30,15 @@ export function checkGarbage(context: ObserverContext): void {
   }
   const leader = findLeadingMaster(view, options);
   if (leader !== undefined) checkExpiredFiles(context, leader.node, leader.metadata);
+}
+
+/** Returns when a full set of good replicas got a higher version than this one, or Infinity. */
+function replacedAt(context: ObserverContext, handle: ChunkHandle, version: number): Micros {
+  const chunk = chunkOf(context, handle);
+  if (chunk === undefined || version >= chunk.version) return Infinity;
+  const { servers } = context.state.proposals.get(handle)!;
+  const isGood = (server: NodeId): boolean => context.view.isUp(server) && !context.hasDiskFaults(server);
+  return servers.filter(isGood).length < chunk.replicationGoal ? Infinity : ledgerOf(context, handle).grantedAtMicros;
 }
 
 /** Files expire by the clock of the leading master. */

@@ -1,11 +1,11 @@
 /** Checks the results that clients record: reads, writes, the order of appends, and the namespace. */
-import type { FileOperation, MutationResult, ReadResult, StatResult } from '@barksim/barkfs-nodes';
+import type { ChunkHandle, FileId, FileOperation, MutationResult, ReadResult, StatResult } from '@barksim/barkfs-nodes';
 import type { OperationRecord } from '@barksim/sim-core';
 import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
 import { possibleFiles, dropExpiredNames } from './file-names.ts';
 import { addNamespaceOperation, checkNamespace } from './namespace-checks.ts';
 import type { ObserverContext, FileAppends } from './observer-context.ts';
-import { chunkOf } from './observer-context.ts';
+import { chunkOf, ledgerOf } from './observer-context.ts';
 import { checkReadContents, checkSize } from './read-checks.ts';
 
 export function checkHistory(context: ObserverContext): void {
@@ -55,7 +55,7 @@ function checkRead(context: ObserverContext, record: OperationRecord, result: Re
 /** Checks that all chunks of an acknowledged write belong to one file that had the path. */
 function checkWrite(context: ObserverContext, record: OperationRecord, result: MutationResult): void {
   const { state, options, report, view } = context;
-  const written = result.pieces.map(({ handle }) => state.ledgers.get(handle)?.fileId);
+  const written = result.pieces.map(({ handle }) => ownerOf(context, handle));
   const files = possibleFiles(state.fileNames, record, options);
   if (files.some(({ fileId }) => written.every((other) => other === fileId))) return;
   report.violation(
@@ -64,6 +64,12 @@ function checkWrite(context: ObserverContext, record: OperationRecord, result: M
     `${view.nameOf(record.client)} wrote to file ${written.join(' and file ')}; the path named file ${files.map(({ fileId }) => fileId).join(', then file ')}`,
     [record.client],
   );
+}
+
+/** Returns the first file that had the chunk. Only this one can have written to it. */
+function ownerOf(context: ObserverContext, handle: ChunkHandle): FileId | undefined {
+  const [first] = ledgerOf(context, handle).files.keys();
+  return first;
 }
 
 /** Larger than any chunk. */

@@ -2,14 +2,30 @@
  * Follows the log of the masters, and checks the operations that they apply. Keeps its own metadata, because each master
  * may lag behind, and may restart.
  */
-import type { GrantedVersion, LogEntry, MasterMetadata, MasterOperation, MasterState } from '@barksim/barkfs-nodes';
-import { applyMasterOperation, SERVICE } from '@barksim/barkfs-nodes';
-import type { NodeId } from '@barksim/sim-core';
+import type { LogEntry, MasterMetadata, MasterOperation, MasterState } from '@barksim/barkfs-nodes';
+import {
+  applyMasterOperation,
+  SERVICE,
+  takeCheckpoint,
+  type ChunkMetadata,
+  type OperationOf,
+  type OperationResult,
+} from '@barksim/barkfs-nodes';
+import { digest, type NodeId } from '@barksim/sim-core';
+import { copyLedger } from './chunk-ledger.ts';
+import { checkChangedFiles, checkNothingToRestore, checkReferences, recordChunksOf } from './file-checks.ts';
+import { parentOf } from './namespace-model.ts';
+import { checkRoundServers } from './placement-checks.ts';
 import { MASTERS_AGREE, VERSION_MONOTONIC } from './property-names.ts';
-import { checkReplicasAgree, checkDurability, recordDamageSinceAdoption } from './durability-checks.ts';
+import {
+  checkDurability,
+  checkIdenticalReplicas,
+  checkReplicasAgree,
+  recordDamageSinceAdoption,
+} from './durability-checks.ts';
 import { updateFileNames } from './file-names.ts';
 import type { ObserverContext } from './observer-context.ts';
-import { ledgerOf } from './observer-context.ts';
+import { chunkOf, ledgerOf } from './observer-context.ts';
 
 export function checkMaster(context: ObserverContext, node: NodeId): void {
   const { state, view } = context;
@@ -21,6 +37,19 @@ export function checkMaster(context: ObserverContext, node: NodeId): void {
   for (let index = Math.max(before, baseIndex) + 1; index <= lastApplied; index += 1)
     checkApplied(context, node, index, log[index - baseIndex - 1]!);
   if (lastApplied === state.terms.length - 1) checkSameMetadata(context, node);
+}
+
+/** Compares the whole metadata of each master that is up to date. Too slow for every entry, so it runs at the end. */
+export function checkFinalMetadata(context: ObserverContext): void {
+  const { state, view, options, report } = context;
+  for (const node of options.masters) {
+    const { lastApplied, machine }: MasterState = view.stateOf(node);
+    if (!view.isUp(node) || lastApplied !== state.terms.length - 1) continue;
+    checkReferences(context, node, machine);
+    if (digest(takeCheckpoint(machine)) === digest(takeCheckpoint(state.metadata))) continue;
+    const expected = `after entry ${lastApplied}, every master has the metadata that results from the log`;
+    report.violation(MASTERS_AGREE, expected, `${view.nameOf(node)} has other metadata`, [node]);
+  }
 }
 
 /** Compares the sizes of a master's metadata with those that result from the log. */
@@ -67,50 +96,76 @@ function checkApplied(context: ObserverContext, node: NodeId, index: number, ent
 }
 
 function onAppliedOperation(context: ObserverContext, operation: MasterOperation): void {
-  const { state, view } = context;
-  const { metadata } = state;
-  const result = applyMasterOperation(metadata, operation);
-  const removed = 'removedChunks' in result ? result.removedChunks : [];
-  for (const handle of removed) state.removedChunks.set(handle, view.nowMicros);
-  if (operation.kind === 'namespace') {
-    updateFileNames(state.fileNames, metadata, view.nowMicros);
-  } else if (operation.kind === 'versions') {
-    for (const { handle, version, servers } of operation.granting) {
-      const proposal = state.proposals.get(handle);
-      if (proposal === undefined || version > proposal.version)
-        state.proposals.set(handle, { version, servers: servers.slice() });
-    }
-    for (const granted of operation.granted) onVersionGranted(context, granted);
+  if (operation.kind === 'namespace') return onNamespaceChange(context, operation);
+  if (operation.kind === 'versions') return onVersions(context, operation);
+  apply(context, operation);
+  if (operation.kind === 'add-chunk') recordChunksOf(context, operation.fileId);
+  if (operation.kind === 'drain') context.state.drainedAtMicros = context.view.nowMicros;
+}
+
+function apply({ state, view }: ObserverContext, operation: MasterOperation): OperationResult {
+  const result = applyMasterOperation(state.metadata, operation);
+  for (const handle of 'removedChunks' in result ? result.removedChunks : [])
+    state.removedChunks.set(handle, view.nowMicros);
+  return result;
+}
+
+function onNamespaceChange(context: ObserverContext, operation: OperationOf<'namespace'>): void {
+  const { metadata, fileNames } = context.state;
+  const { once, change } = operation;
+  const isRepeated = metadata.replies.sessions.get(once.session)?.replies.has(once.request) === true;
+  const firstNewFile = metadata.nextFileId;
+  const applied = apply(context, operation);
+  if (isRepeated || applied.kind !== 'namespace') return;
+  if ('errno' in applied.result) {
+    const foundNothing = change.f === 'undelete' && applied.result.errno === 'ENOENT';
+    if (foundNothing && metadata.namespace.has(parentOf(change.path))) checkNothingToRestore(context, change.path);
+    return;
   }
+  const named = fileNames.filter(({ untilMicros }) => untilMicros === null);
+  checkChangedFiles(context, change, new Map(named.map(({ path, fileId }) => [path, fileId])));
+  for (let fileId = firstNewFile; fileId < metadata.nextFileId; fileId += 1) recordChunksOf(context, fileId);
+  updateFileNames(fileNames, metadata, context.view.nowMicros);
+}
+
+function onVersions(context: ObserverContext, operation: OperationOf<'versions'>): void {
+  const { proposals } = context.state;
+  const chunksBefore = operation.granted
+    .flatMap(({ handle }) => chunkOf(context, handle) ?? [])
+    .map((chunk) => ({ ...chunk }));
+  apply(context, operation);
+  for (const proposed of operation.granting) {
+    const { handle, version, servers } = proposed;
+    checkRoundServers(context, proposed);
+    if (version > (proposals.get(handle)?.version ?? 0)) proposals.set(handle, { version, servers: servers.slice() });
+  }
+  for (const before of chunksBefore) onVersionGranted(context, before);
 }
 
 /** The replicas of the round become the members of the chunk. */
-function onVersionGranted(context: ObserverContext, { handle, version }: GrantedVersion): void {
-  checkVersion(context, handle);
-  const proposal = context.state.proposals.get(handle);
-  const chunk = context.state.metadata.chunks.get(handle);
-  if (proposal?.version !== version || chunk?.version !== version) return;
+function onVersionGranted(context: ObserverContext, before: ChunkMetadata): void {
+  const { state, view, options, report } = context;
+  const { handle, fileId, origin } = before;
+  const version = chunkOf(context, handle)?.version ?? before.version;
+  if (version < before.version) {
+    const seen = `it went from ${before.version} to ${version}`;
+    report.violation(VERSION_MONOTONIC, `the version of chunk ${handle} never decreases`, seen, options.masters);
+  }
+  if (version <= before.version) return;
+  if (origin !== null) {
+    const source = ledgerOf(context, origin.source);
+    if (source.files.has(fileId)) source.files.set(fileId, view.nowMicros);
+    state.ledgers.set(handle, copyLedger(handle, source, origin));
+    recordChunksOf(context, fileId);
+  }
   const ledger = ledgerOf(context, handle);
-  ledger.fileId = chunk.fileId;
-  ledger.members = proposal.servers.slice();
+  ledger.grantedAtMicros = view.nowMicros;
+  ledger.members = state.proposals.get(handle)?.servers.slice() ?? [];
   ledger.damaged = [];
-  for (const server of ledger.members) recordDamageSinceAdoption(context, server, handle);
+  for (const server of ledger.members) {
+    if (context.hasDiskFaults(server)) recordDamageSinceAdoption(context, server, handle);
+  }
   checkDurability(context, handle);
   checkReplicasAgree(context, handle);
-}
-
-function checkVersion(context: ObserverContext, handle: number): void {
-  const { state } = context;
-  const chunk = state.metadata.chunks.get(handle);
-  if (chunk === undefined) return;
-  const before = state.highestVersions.get(handle) ?? 0;
-  state.highestVersions.set(handle, Math.max(before, chunk.version));
-  if (chunk.version < before) {
-    context.report.violation(
-      VERSION_MONOTONIC,
-      `the version of chunk ${handle} never decreases`,
-      `it went from ${before} to ${chunk.version}`,
-      context.options.masters,
-    );
-  }
+  if (options.consistency === 'strict') checkIdenticalReplicas(context, ledger, version);
 }

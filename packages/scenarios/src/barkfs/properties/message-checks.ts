@@ -2,17 +2,20 @@
  * Checks messages when they are sent: the replicas that the master names, the data that chunk servers send, and
  * acknowledgements.
  */
-import type { BarkfsMessage, Bytes, ChunkHandle, MasterState } from '@barksim/barkfs-nodes';
-import { payloadText, type NodeId } from '@barksim/sim-core';
+import type { BarkfsMessage, Bytes, ChunkHandle, MasterState, ServerOrder } from '@barksim/barkfs-nodes';
+import { formatMicros, payloadText, type NodeId } from '@barksim/sim-core';
+import { checkCloneBandwidth, checkCloneOrder } from './placement-checks.ts';
 import {
   APPEND,
   DURABILITY,
   INTEGRITY,
+  NO_FALSE_DEATH,
+  NO_RESURRECTION,
   NO_STALE_PARTICIPATION,
   READ_FRESHNESS,
   VERSION_MONOTONIC,
 } from './property-names.ts';
-import { acknowledge, findMutation, mutationOrder, wasEverWritten } from './chunk-ledger.ts';
+import { acknowledge, findMutation, findStaleByte, mutationOrder } from './chunk-ledger.ts';
 import { checkAcknowledgedMutation, checkReplicasAgree, recordClone } from './durability-checks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, ledgerOf } from './observer-context.ts';
@@ -22,8 +25,15 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
   if (wasReplaced(context, from)) return;
   switch (message.type) {
     case 'chunk-found':
-      checkVersionTold(context, message.handle, message.version);
-      checkParticipants(context, message.handle, message.replicas, 'sent to clients');
+      for (const { handle, version, replicas } of [message, ...message.following]) {
+        checkVersionTold(context, handle, version);
+        checkParticipants(context, handle, replicas, 'sent to clients');
+      }
+      break;
+    case 'registered':
+    case 'heartbeat-reply':
+    case 'unknown-session':
+      checkSession(context, from, to, message);
       break;
     case 'grant-lease':
       checkParticipants(context, message.handle, [to, ...message.secondaries], 'part of a lease');
@@ -32,6 +42,7 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
       break;
     case 'clone-chunk':
       checkParticipants(context, message.handle, [message.source], 'cloned');
+      checkCloneOrder(context, from, to, message);
       break;
     case 'read-reply':
       checkBytes(context, from, message.handle, message.offset, payloadText(message.data));
@@ -40,6 +51,7 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
       checkBytes(context, from, message.handle, message.offset, payloadText(message.data));
       break;
     case 'chunk-cloned':
+      checkCloneBandwidth(context, from, message);
       recordClone(context, from, message.handle, message.version);
       checkReplicasAgree(context, message.handle);
       break;
@@ -58,10 +70,35 @@ function wasReplaced({ view, options, state }: ObserverContext, node: NodeId): b
   return options.masters.includes(node) && (view.stateOf(node) as MasterState).currentTerm < state.terms.at(-1)!;
 }
 
+/** Checks that a leader keeps the session of a server that it has heard from recently. */
+function checkSession(
+  { state, view, options, report }: ObserverContext,
+  master: NodeId,
+  server: NodeId,
+  { type, session, term }: ServerOrder,
+): void {
+  const now = view.monotonicClockOf(master);
+  const known = state.sessions.get(server);
+  const isKnown = known?.session === session && known.term === term;
+  // A duplicate of the registration is no sign of life.
+  if (type === 'heartbeat-reply' || (type === 'registered' && !isKnown))
+    state.sessions.set(server, { session, term, heardAt: now });
+  if (type !== 'unknown-session' || !isKnown || now - known.heardAt >= options.serverTimeoutMicros) return;
+  report.violation(
+    NO_FALSE_DEATH,
+    `a chunk server only counts as dead after ${formatMicros(options.serverTimeoutMicros)} of silence`,
+    `${view.nameOf(master)} has removed ${view.nameOf(server)} after at most ${formatMicros(now - known.heardAt)}`,
+    [master, server],
+  );
+}
+
 /** Checks that clients get the current version. */
 function checkVersionTold(context: ObserverContext, handle: ChunkHandle, version: number): void {
   const chunk = chunkOf(context, handle);
-  if (chunk !== undefined && version !== chunk.version) {
+  if (chunk === undefined) {
+    const seen = `a client got the location of chunk ${handle}`;
+    context.report.violation(NO_RESURRECTION, 'removed chunks stay removed', seen, context.options.masters);
+  } else if (version !== chunk.version) {
     context.report.violation(
       READ_FRESHNESS,
       `clients get the current version of chunk ${handle}, ${chunk.version}`,
@@ -124,8 +161,7 @@ function checkCopies(
   handle: ChunkHandle,
   secondaries: readonly NodeId[],
 ): void {
-  const { minReplicas, replicationGoal } = context.options;
-  const least = Math.min(minReplicas, replicationGoal);
+  const least = Math.min(context.options.minReplicas, chunkOf(context, handle)?.replicationGoal ?? 0);
   const copies = 1 + secondaries.length;
   if (copies >= least) return;
   context.report.violation(
@@ -137,18 +173,14 @@ function checkCopies(
 }
 
 function checkBytes(context: ObserverContext, server: NodeId, handle: ChunkHandle, offset: number, data: Bytes): void {
-  const ledger = ledgerOf(context, handle);
-  for (let i = 0; i < data.length; i += 1) {
-    if (!wasEverWritten(ledger, offset + i, data[i]!)) {
-      context.report.violation(
-        INTEGRITY,
-        `every byte that is sent of chunk ${handle} was written there, or is zero`,
-        `${context.view.nameOf(server)} sent ${JSON.stringify(data[i])} for byte ${offset + i}`,
-        [server],
-      );
-      return;
-    }
-  }
+  const wrong = findStaleByte(ledgerOf(context, handle), data, offset, data.length, () => false);
+  if (wrong < 0) return;
+  context.report.violation(
+    INTEGRITY,
+    `every byte that is sent of chunk ${handle} was written there, or is zero`,
+    `${context.view.nameOf(server)} sent ${JSON.stringify(data[wrong - offset])} for byte ${wrong}`,
+    [server],
+  );
 }
 
 function recordAck(
@@ -170,15 +202,6 @@ function recordAck(
     return;
   }
   if (mutation.acknowledged) return;
-  const end = mutation.offset + mutation.data.length;
-  if (mutation.kind === 'append' && end > context.options.chunkBytes) {
-    context.report.violation(
-      APPEND,
-      `a record fits into one chunk of ${context.options.chunkBytes} bytes`,
-      `the record at ${mutation.offset} to ${end} of chunk ${handle} was acknowledged`,
-      [primary],
-    );
-  }
   acknowledge(ledger, mutation, context.view.nowMicros);
   checkAcknowledgedMutation(context, ledger, mutation);
 }

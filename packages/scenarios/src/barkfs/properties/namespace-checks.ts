@@ -34,16 +34,16 @@ const QUERIES: readonly string[] = ['list', 'stat'];
 export function addNamespaceOperation(history: NamespaceHistory, record: OperationRecord): void {
   const { id, client, outcome, invokedOrder, returnedOrder } = record;
   const value: FileOperation = record.operation;
-  const operation = { id, client, f: value.f, value, invokedOrder, returnedOrder };
+  const { f } = value;
   const isRefused = outcome === 'failed' && isNamespaceError(record.result);
-  const isOfNamespace = NAMESPACE_CHANGES.includes(value.f) || QUERIES.includes(value.f);
+  const isOfNamespace = NAMESPACE_CHANGES.includes(f) || QUERIES.includes(f);
   if (isOfNamespace && (outcome === 'ok' || isRefused)) {
     const result = isRefused ? record.result : answerText(record.result as NamespaceResult);
-    history.operations.push({ ...operation, result });
-  } else if (NAMESPACE_CHANGES.includes(value.f) && outcome !== 'failed') {
-    history.operations.push({ ...operation, returnedOrder: Infinity });
+    history.operations.push({ id, client, f, value, invokedOrder, returnedOrder, result });
+  } else if (NAMESPACE_CHANGES.includes(f) && outcome !== 'failed') {
+    history.operations.push({ id, client, f, value, invokedOrder, returnedOrder: Infinity });
   } else if (isRefused && ['ENOENT', 'EISDIR'].includes(record.result)) {
-    history.operations.push({ ...operation, f: 'resolve', result: record.result });
+    history.operations.push({ id, client, f: 'resolve', value, invokedOrder, returnedOrder, result: record.result });
   }
 }
 

@@ -23,7 +23,7 @@ export const namespaceModel: Specification<VisibleEntries> = {
   functions: [...NAMESPACE_CHANGES, 'list', 'stat', 'resolve', 'compare'],
   initial: {},
   apply(entries, operation) {
-    const { path, to } = (operation.value ?? {}) as { path: string; to: string };
+    const { path, to, length = 0 } = (operation.value ?? {}) as { path: string; to: string; length?: number };
     switch (operation.f) {
       case 'create':
       case 'mkdir':
@@ -36,7 +36,14 @@ export const namespaceModel: Specification<VisibleEntries> = {
         return follow(operation, entries, refuseDelete(entries, path), () => move(entries, path, undefined));
       case 'rename':
         return follow(operation, entries, refuseRename(entries, path, to), () => move(entries, path, to));
+      case 'snapshot':
+        return follow(operation, entries, refuseSource(entries, path, to) ?? refuseNewName(entries, to), () => ({
+          ...entries,
+          ...move(entries, path, to),
+        }));
       case 'truncate':
+        // The model does not know whether the length is too far beyond the end.
+        if (length > 0 && operation.result === 'EINVAL') return entries;
         return follow(operation, entries, isHidden(path) ? 'EINVAL' : resolve(entries, path), () => entries);
       case 'undelete':
         return undelete(operation, entries, path);
@@ -128,10 +135,14 @@ function hasEntries(entries: VisibleEntries, directory: string): boolean {
   return Object.keys(entries).some((other) => other.startsWith(`${directory}/`));
 }
 
-function refuseRename(entries: VisibleEntries, path: string, to: string): Errno | undefined {
+function refuseSource(entries: VisibleEntries, path: string, to: string): Errno | undefined {
   if (!isWellFormed(path) || path === ROOT || isHidden(path) || to.startsWith(`${path}/`)) return 'EINVAL';
   if (!(path in entries)) return isWellFormed(to) && to !== ROOT && !isHidden(to) ? 'ENOENT' : 'EINVAL';
-  const errno = refusePlace(entries, to);
+  return undefined;
+}
+
+function refuseRename(entries: VisibleEntries, path: string, to: string): Errno | undefined {
+  const errno = refuseSource(entries, path, to) ?? refusePlace(entries, to);
   if (errno !== undefined || path === to || !(to in entries)) return errno;
   if (entries[path] !== entries[to]) return entries[path] === 'file' ? 'EISDIR' : 'ENOTDIR';
   return hasEntries(entries, to) ? 'ENOTEMPTY' : undefined;
@@ -154,10 +165,7 @@ function list(entries: VisibleEntries, directory: string): string {
   const names = Object.keys(entries)
     .filter((path) => parentOf(path) === directory)
     .map((path) => path.slice(path.lastIndexOf('/') + 1));
-  return names
-    .filter((name) => !name.startsWith('.'))
-    .sort()
-    .join(' ');
+  return names.sort().join(' ');
 }
 
 /** Returns the error for a path that does not name a file, or undefined. */
@@ -174,7 +182,7 @@ function kindAt(entries: VisibleEntries, path: string): 'file' | 'directory' | u
   return path === ROOT ? 'directory' : entries[path];
 }
 
-function parentOf(path: string): string {
+export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/')) || ROOT;
 }
 

@@ -6,10 +6,10 @@ import type {
   ChunkServerState,
   MasterMetadata,
 } from '@barksim/barkfs-nodes';
-import { emptyMetadata } from '@barksim/barkfs-nodes';
+import { emptyMetadata, type FileId } from '@barksim/barkfs-nodes';
 import type { Micros, NodeId, Reporter, WorldView } from '@barksim/sim-core';
 import type { ChunkLedger } from './chunk-ledger.ts';
-import { newLedger } from './chunk-ledger.ts';
+import { copyLedger, newLedger } from './chunk-ledger.ts';
 import type { FileName } from './file-names.ts';
 import type { NamespaceHistory } from './namespace-checks.ts';
 
@@ -19,6 +19,8 @@ export interface ObserverContext {
   readonly options: BarkfsOptions;
   /** When the last fault ends, or null if some nodes stay faulty. */
   readonly quietFromMicros: Micros | null;
+  /** Whether all clocks stay within the drift bound. Otherwise, leases may overlap. */
+  readonly hasBoundedDrift: boolean;
   /** Whether a fault of the run may have damaged the data of a server. */
   hasDiskFaults(server: NodeId): boolean;
   state: ObserverState;
@@ -43,12 +45,16 @@ export interface FileAppends {
 export interface ObserverState {
   ledgers: Map<ChunkHandle, ChunkLedger>;
   servers: Map<NodeId, WatchedServer>;
-  /** The highest version that was current, by chunk. */
-  highestVersions: Map<ChunkHandle, number>;
   /** The last proposed version, by chunk. */
   proposals: Map<ChunkHandle, { version: number; servers: NodeId[] }>;
   /** The primary and secondaries of each lease, by `handle@version`. */
   grants: Map<string, string>;
+  /** The last session that a leader has confirmed to each chunk server, and when, on the leader's clock. */
+  sessions: Map<NodeId, { readonly session: Micros; readonly term: number; readonly heardAt: Micros }>;
+  /** When each clone was first ordered, by `server:handle@version`. */
+  cloneOrders: Map<string, Micros>;
+  /** The deleted files that can be restored, oldest first. */
+  deletions: { readonly path: string; readonly fileId: FileId }[];
   appends: Map<number, FileAppends>;
   namespace: NamespaceHistory;
   fileNames: FileName[];
@@ -60,6 +66,8 @@ export interface ObserverState {
   terms: number[];
   /** Index of the last applied entry, by master. */
   appliedBy: Map<NodeId, number>;
+  /** When a server last started or stopped draining. */
+  drainedAtMicros: Micros;
   endedSeen: number;
 }
 
@@ -67,7 +75,9 @@ export function newObserverState(): ObserverState {
   return {
     ledgers: new Map(),
     servers: new Map(),
-    highestVersions: new Map(),
+    sessions: new Map(),
+    cloneOrders: new Map(),
+    deletions: [],
     proposals: new Map(),
     grants: new Map(),
     appends: new Map(),
@@ -77,6 +87,7 @@ export function newObserverState(): ObserverState {
     removedChunks: new Map(),
     terms: [0],
     appliedBy: new Map(),
+    drainedAtMicros: 0,
     endedSeen: 0,
   };
 }
@@ -90,9 +101,12 @@ export function chunkOf(context: ObserverContext, handle: ChunkHandle): ChunkMet
   return context.state.metadata.chunks.get(handle);
 }
 
+/** A copy follows its source until it has replicas, because the source may still get late acknowledgements. */
 export function ledgerOf(context: ObserverContext, handle: ChunkHandle): ChunkLedger {
   let ledger = context.state.ledgers.get(handle);
   if (ledger === undefined) {
+    const origin = chunkOf(context, handle)?.origin;
+    if (origin) return copyLedger(handle, ledgerOf(context, origin.source), origin);
     ledger = newLedger(handle);
     context.state.ledgers.set(handle, ledger);
   }

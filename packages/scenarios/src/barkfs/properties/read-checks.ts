@@ -4,15 +4,17 @@
  *
  * These are the writes that were acknowledged before the read began, up to the version of the replica. Writes at later
  * versions only count if they were acknowledged before the client could have cached the location.
+ *
+ * A strict read has to see every write that was acknowledged before it began, or that an earlier read has returned.
  */
-import type { FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes';
+import type { Bytes, FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes';
 import { payloadText, type Micros, type OperationRecord, type ViolationEvents } from '@barksim/sim-core';
 import { READ_CONTENTS } from './property-names.ts';
 import type { LedgerMutation } from './chunk-ledger.ts';
-import { evidenceOf, findStaleByte, mutationOrder } from './chunk-ledger.ts';
+import { acknowledge, byteOf, evidenceOf, findStaleByte, mutationOrder, type ChunkLedger } from './chunk-ledger.ts';
 import type { FileName } from './file-names.ts';
 import { oldestLocationMicros, possibleFiles } from './file-names.ts';
-import type { ObserverContext } from './observer-context.ts';
+import { ledgerOf, type ObserverContext } from './observer-context.ts';
 
 type ReadOperation = Extract<FileOperation, { f: 'read' }>;
 
@@ -28,9 +30,9 @@ export function checkReadContents(context: ObserverContext, record: OperationRec
     const data = payloadText(result.data).slice(from - offset, to - offset);
     const piece = result.pieces.find((other) => other.index === index);
     const handle = piece === undefined ? onlyChunkAt(context, files, index) : piece.handle;
-    const ledger = handle === undefined ? undefined : context.state.ledgers.get(handle);
+    const ledger = handle === undefined ? undefined : ledgerOf(context, handle);
     if (piece !== undefined) {
-      files = files.filter(({ fileId }) => fileId === ledger?.fileId);
+      files = files.filter(({ fileId }) => (ledger?.files.get(fileId) ?? -Infinity) >= cachedSince);
       if (files.length === 0) {
         reportWrong(
           context,
@@ -52,7 +54,21 @@ export function checkReadContents(context: ObserverContext, record: OperationRec
       );
       return;
     }
+    if (ledger !== undefined && context.options.consistency === 'strict')
+      recordSeen(ledger, data, from % chunkBytes, context.view.nowMicros);
     from = to;
+  }
+}
+
+/** Treats a mutation as acknowledged if a read has returned a byte that only it, or a retry of it, has written. */
+function recordSeen(ledger: ChunkLedger, data: Bytes, offset: number, nowMicros: Micros): void {
+  if (ledger.acknowledgedData.startsWith(data, offset)) return;
+  for (let i = 0; i < data.length; i += 1) {
+    if (data[i] === '\0' || data[i] === ledger.acknowledgedData[offset + i]) continue;
+    const [first, ...others] = ledger.mutations.filter((mutation) => byteOf(mutation, offset + i) === data[i]);
+    if (first === undefined || first.acknowledged) continue;
+    if (others.every((other) => other.offset === first.offset && other.data === first.data))
+      acknowledge(ledger, first, nowMicros);
   }
 }
 
@@ -68,10 +84,10 @@ export function checkSize(context: ObserverContext, record: OperationRecord, res
   const cachedSince = oldestLocationMicros(record, options);
   let [least, greatest] = [0, 0];
   for (const [index, handle] of file.chunks.entries()) {
-    const piece = result.pieces.find((other) => other.handle === handle);
+    const piece = result.pieces.find((other) => other.index === index);
     // The last chunk may be empty, because a write to it has failed.
     greatest = Math.max(greatest, index * options.chunkBytes);
-    for (const mutation of state.ledgers.get(handle)?.mutations ?? []) {
+    for (const mutation of ledgerOf(context, piece?.handle ?? handle).mutations) {
       const end = index * options.chunkBytes + mutation.offset + mutation.data.length;
       greatest = Math.max(greatest, end);
       if (mustSee(mutation, record, piece, cachedSince)) least = Math.max(least, end);

@@ -38,6 +38,13 @@ export function readReplica(view: WorldView, server: NodeId, handle: ChunkHandle
   return withData(cacheOf(view.diskOf(server)), handle, firstMissing);
 }
 
+/** Returns the data of the mutation that a server has just logged. */
+export function lastLoggedData(view: WorldView, server: NodeId): Bytes {
+  const log = view.diskOf(server).log<ReplicaRecord>(REPLICA_LOG);
+  const record = log.get(log.lastIndex);
+  return record.type === 'mutated' ? payloadText(record.data) : '';
+}
+
 /** Returns undefined if a checksum does not match. */
 export function readIntactReplica(
   view: WorldView,
@@ -100,11 +107,11 @@ function recover(disk: DiskView, handle: ChunkHandle): Recovered {
 function withData(disk: DiskView, handle: ChunkHandle, firstMissing: number): ReplicaWithData | undefined {
   const { replica, mutations } = recover(disk, handle);
   if (replica === undefined) return undefined;
-  const { file, length } = replica;
+  const { version, serial, file, length, checksums } = replica;
   let data = payloadText(disk.readFile(file, 0, length) ?? '');
   for (const [index, mutation] of mutations) {
     if (mutation.file !== file || index < firstMissing) continue;
     data = overlayBytes(data, mutation.offset, payloadText(mutation.data));
   }
-  return { ...replica, data };
+  return { handle, version, serial, file, length, checksums, data };
 }

@@ -9,6 +9,8 @@ import {
   LIVE_CHUNKS_KEPT,
   REPLICA_ORDER,
   REPLICAS_STAY_INTACT,
+  SIZE_LIMITS,
+  SNAPSHOT_ISOLATION,
   UNIQUE_PRIMARY,
   VERSION_MONOTONIC,
 } from './property-names.ts';
@@ -17,7 +19,7 @@ import { addMutation, findMutation, mutationOrder } from './chunk-ledger.ts';
 import { checkDurability, recordCorruption, recordDamage } from './durability-checks.ts';
 import type { ObserverContext, WatchedServer } from './observer-context.ts';
 import { chunkOf, ledgerOf, serverStateOf, watchedServer } from './observer-context.ts';
-import { readReplica } from './replica-view.ts';
+import { lastLoggedData, readReplica } from './replica-view.ts';
 
 export function checkServer(context: ObserverContext, server: NodeId): void {
   const state = serverStateOf(context, server);
@@ -28,7 +30,7 @@ export function checkServer(context: ObserverContext, server: NodeId): void {
   }
   if (state.changeCount !== watched.changeCount) {
     watched.changeCount = state.changeCount;
-    checkLeases(context, server, state);
+    if (context.hasBoundedDrift) checkLeases(context, server, state);
     checkReplicas(context, server, watched, state);
   }
 }
@@ -73,8 +75,8 @@ function recordMutation(
 ): void {
   const ledger = ledgerOf(context, applied.handle);
   const order = mutationOrder(applied.version, applied.serial);
-  const stored = readReplica(context.view, server, applied.handle);
-  const data = stored === undefined ? '' : stored.data.slice(applied.offset, applied.offset + applied.length);
+  const data = lastLoggedData(context.view, server);
+  checkNotShared(context, server, applied);
   const known = findMutation(ledger, order);
   const name = context.view.nameOf(server);
   const what = `mutation ${applied.serial} of chunk ${applied.handle} at version ${applied.version}`;
@@ -94,6 +96,7 @@ function recordMutation(
       ]);
       return;
     }
+    checkSizeLimits(context, server, applied);
     checkNothingOverwritten(context, server, ledger, applied);
     addMutation(ledger, applied, data, context.view.eventCount);
   } else if (known === undefined) {
@@ -112,6 +115,32 @@ function recordMutation(
       { evidence: known.appliedIn },
     );
   }
+}
+
+/** Checks that no current replica of a shared chunk changes. A replaced primary may still write to its stale one. */
+function checkNotShared(context: ObserverContext, server: NodeId, { handle, version }: AppliedMutation): void {
+  const chunk = chunkOf(context, handle);
+  if (chunk === undefined || version < chunk.version || ledgerOf(context, handle).files.size <= 1) return;
+  const seen = `${context.view.nameOf(server)} wrote to it at the current version, ${version}`;
+  context.report.violation(SNAPSHOT_ISOLATION, `chunk ${handle} does not change, because files have shared it`, seen, [
+    server,
+  ]);
+}
+
+function checkSizeLimits(
+  { options, report, view }: ObserverContext,
+  server: NodeId,
+  { handle, kind, offset, length }: AppliedMutation,
+): void {
+  const { chunkBytes, appendMaxBytes } = options;
+  const fits = kind === 'pad' ? offset + length === chunkBytes : offset + length <= chunkBytes;
+  if (fits && (kind === 'write' || length <= appendMaxBytes)) return;
+  report.violation(
+    SIZE_LIMITS,
+    `chunks have at most ${chunkBytes} bytes, records and padding at most ${appendMaxBytes}, and padding ends a chunk`,
+    `${view.nameOf(server)} applied a ${kind} at ${offset} to ${offset + length} of chunk ${handle}`,
+    [server],
+  );
 }
 
 /** Checks that the primary does not append over an acknowledged record. */

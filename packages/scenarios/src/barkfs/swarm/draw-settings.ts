@@ -36,6 +36,18 @@ export function drawSettings(random: RandomStream): BarkfsSettings {
       scrubMicros: random.pick([100, 500, 5_000]) * MILLISECOND,
       maxClones: random.int(1, 4),
       maxMutationsInProgress: random.pick([1, 64, 64]),
+      consistency: random.pick(['paper', 'strict']),
+      racks: drawRacks(random, chunkServerCount),
+      policies: random.chance(150_000)
+        ? [{ directory: '/d', replicationGoal: random.int(1, 3), deletedFileRetentionMicros: 0 }]
+        : [],
+      pushBytes: random.pick([chunkBytes / 8, chunkBytes, chunkBytes]),
+      pushBufferBytes: random.pick([1, 16]) * chunkBytes,
+      copyBytes: random.pick([chunkBytes / 4, chunkBytes]),
+      cloneBytesPerSecond: random.pick([20, 10_000]) * chunkBytes,
+      maxClonesPerServer: random.int(1, 3),
+      rebalanceMicros: random.pick([200, 500]) * MILLISECOND,
+      rebalanceDifference: random.pick([2, 4, 1_000]),
       // Runs are short, and should have many checkpoints.
       checkpointRecords: 8,
     },
@@ -55,6 +67,11 @@ export function drawSettings(random: RandomStream): BarkfsSettings {
   };
 }
 
+function drawRacks(random: RandomStream, chunkServerCount: number): number[] {
+  const rackCount = random.int(1, 3);
+  return Array.from({ length: chunkServerCount }, () => random.int(0, rackCount - 1));
+}
+
 function drawWorkload(random: RandomStream, client: number, chunkBytes: number): RandomWorkload {
   const weights: OperationWeights = random.chance(300_000)
     ? { ...DEFAULT_WEIGHTS, append: 12 }
@@ -65,8 +82,8 @@ function drawWorkload(random: RandomStream, client: number, chunkBytes: number):
   return {
     kind: 'random',
     concurrency: random.pick([1, 1, 2, 3]),
-    weights,
-    writtenPaths: ['/data-a', '/d/data-b'],
+    weights: { snapshot: random.pick([0, 2, 4]), drain: random.chance(150_000) ? 1 : 0, ...weights },
+    writtenPaths: ['/data-a', '/d/data-b', ...random.pick([[], [], ['/f/data-b']])],
     appendedPaths: ['/log-a', '/d/log-b'],
     directories: ['/d', '/d/e', '/f'],
     writeSpanChunks: random.int(1, 3),

@@ -6,7 +6,7 @@ import type {
   FileClientRules,
   FileClientState,
   FileClientTimer,
-  FileOperation,
+  ClientOperation,
 } from '@barksim/barkfs-nodes';
 import { BARKFS_MESSAGE_TYPES, FILE_CLIENT_TIMER_TYPES, makeFileClient } from '@barksim/barkfs-nodes';
 import type { Host, NodeProgram, OperationId } from '@barksim/sim-core';
@@ -35,7 +35,7 @@ export type FileClientProgram = NodeProgram<WorkloadState, BarkfsMessage, Worklo
 export function makeFileClientProgram(rules?: FileClientRules): FileClientProgram {
   const library = makeFileClient(rules);
 
-  function start(state: WorkloadState, operation: FileOperation, host: WorkloadHost): void {
+  function start(state: WorkloadState, operation: ClientOperation, host: WorkloadHost): void {
     const recorded = host.history.invoke(operation);
     state.recorded.set(library.start(state.files, operation, host), recorded);
   }
@@ -63,6 +63,9 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
         break;
       case 'wait':
         host.setTimer(NEXT, step.micros);
+        break;
+      case 'wait-until':
+        host.setTimer(NEXT, Math.max(0, step.micros - host.clock.monotonic()));
         break;
       case 'say':
         host.probe.note(step.text);

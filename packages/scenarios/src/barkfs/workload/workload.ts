@@ -1,21 +1,28 @@
 /** Workloads of file clients: a script, or random operations on a few shared paths. */
-import type { BarkfsOptions, FileOperation } from '@barksim/barkfs-nodes';
-import { makeRecord } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions, ClientOperation, FileOperation } from '@barksim/barkfs-nodes';
 import type { Micros, RandomStream } from '@barksim/sim-core';
+import { makeRecord } from './records.ts';
 
-export interface OperationWeights {
-  readonly read: number;
-  readonly write: number;
-  readonly append: number;
-  readonly create: number;
-  readonly mkdir: number;
-  readonly delete: number;
-  readonly rename: number;
-  readonly truncate: number;
-  readonly undelete: number;
-  readonly list: number;
-  readonly stat: number;
-}
+export const OPERATION_KINDS = [
+  'drain',
+  'snapshot',
+  'rename',
+  'truncate',
+  'undelete',
+  'delete',
+  'list',
+  'stat',
+  'mkdir',
+  'write',
+  'append',
+  'read',
+  'create',
+] as const;
+
+type OperationKind = (typeof OPERATION_KINDS)[number];
+
+/** Relative frequencies. Default: 0. */
+export type OperationWeights = Readonly<Partial<Record<OperationKind, number>>>;
 
 export const DEFAULT_WEIGHTS: OperationWeights = {
   read: 5,
@@ -29,20 +36,6 @@ export const DEFAULT_WEIGHTS: OperationWeights = {
   undelete: 1,
   list: 1,
   stat: 1,
-};
-
-export const NO_OPERATIONS: OperationWeights = {
-  read: 0,
-  write: 0,
-  append: 0,
-  create: 0,
-  mkdir: 0,
-  delete: 0,
-  rename: 0,
-  truncate: 0,
-  undelete: 0,
-  list: 0,
-  stat: 0,
 };
 
 export interface RandomWorkload {
@@ -66,9 +59,15 @@ export interface RandomWorkload {
 }
 
 export type ScriptStep =
-  | { readonly do: 'operation'; readonly operation: FileOperation }
+  | { readonly do: 'operation'; readonly operation: ClientOperation }
   | { readonly do: 'wait'; readonly micros: Micros }
+  /** Waits until this time on the client's monotonic clock. */
+  | { readonly do: 'wait-until'; readonly micros: Micros }
   | { readonly do: 'say'; readonly text: string };
+
+export function perform(operation: ClientOperation): ScriptStep {
+  return { do: 'operation', operation };
+}
 
 export interface ScriptedWorkload {
   readonly kind: 'script';
@@ -82,22 +81,8 @@ export interface WorkloadProgress {
   records: number;
 }
 
-/** Probability that a rename is of a directory, in parts per million. */
+/** Probability that a rename or snapshot is of a directory, in parts per million. */
 const DIRECTORY_PPM = 200_000;
-
-const KINDS = [
-  'read',
-  'write',
-  'append',
-  'create',
-  'mkdir',
-  'delete',
-  'rename',
-  'truncate',
-  'undelete',
-  'list',
-  'stat',
-] as const;
 
 export function drawOperation(
   workload: RandomWorkload,
@@ -105,46 +90,54 @@ export function drawOperation(
   progress: WorkloadProgress,
   client: number,
   random: RandomStream,
-): FileOperation {
+): ClientOperation {
   const paths = [...workload.writtenPaths, ...workload.appendedPaths];
-  switch (drawKind(workload.weights, random)) {
+  const f = drawKind(workload.weights, random);
+  switch (f) {
     case 'read': {
       const span = drawSpan(workload, options, random);
       const length = random.int(1, Math.floor((options.chunkBytes * 3) / 2));
-      return { f: 'read', path: random.pick(paths), offset: random.int(0, span - 1), length };
+      return { f, path: random.pick(paths), offset: random.int(0, span - 1), length };
     }
     case 'write': {
       const span = drawSpan(workload, options, random);
       const length = random.int(1, random.chance(200_000) ? options.chunkBytes : options.chunkBytes >> 2);
       const data = makeRecord(client, ++progress.records, length).slice(0, length);
-      return { f: 'write', path: random.pick(workload.writtenPaths), offset: random.int(0, span - 1), data };
+      return { f, path: random.pick(workload.writtenPaths), offset: random.int(0, span - 1), data };
     }
     case 'append': {
       const length = random.int(16, options.appendMaxBytes);
       const record = makeRecord(client, ++progress.records, length);
-      return { f: 'append', path: random.pick(workload.appendedPaths), record };
+      return { f, path: random.pick(workload.appendedPaths), record };
     }
     case 'create':
-      return { f: 'create', path: random.pick(paths) };
+      return { f, path: random.pick(paths) };
     case 'mkdir':
-      return { f: 'mkdir', path: random.pick(workload.directories) };
+      return { f, path: random.pick(workload.directories) };
     case 'delete':
-      return { f: 'delete', path: random.pick([...paths, ...workload.directories]) };
+      return { f, path: random.pick([...paths, ...workload.directories]) };
+    case 'drain':
+      return { f: random.pick(['drain', 'drain', 'undrain']), server: options.chunkServers.at(-1)! };
+    case 'snapshot':
     case 'rename': {
       if (random.chance(DIRECTORY_PPM))
-        return { f: 'rename', path: random.pick(workload.directories), to: random.pick(workload.directories) };
+        return { f, path: random.pick(workload.directories), to: random.pick(workload.directories) };
       // Written and appended files keep separate names. Only a restored file can get a name of the other kind.
       const names = random.chance(500_000) ? workload.writtenPaths : workload.appendedPaths;
-      return { f: 'rename', path: random.pick(names), to: random.pick(names) };
+      return { f, path: random.pick(names), to: random.pick(names) };
     }
     case 'truncate':
-      return { f: 'truncate', path: random.pick(paths) };
+      return {
+        f,
+        path: random.pick(paths),
+        length: random.pick([0, random.int(1, drawSpan(workload, options, random))]),
+      };
     case 'undelete':
-      return { f: 'undelete', path: random.pick(paths) };
+      return { f, path: random.pick(paths) };
     case 'list':
-      return { f: 'list', path: random.chance(500_000) ? '/' : random.pick(workload.directories) };
+      return { f, path: random.chance(500_000) ? '/' : random.pick(workload.directories) };
     case 'stat':
-      return { f: 'stat', path: random.pick(paths) };
+      return { f, path: random.pick(paths) };
   }
 }
 
@@ -155,12 +148,12 @@ function drawSpan(workload: RandomWorkload, options: BarkfsOptions, random: Rand
   return random.int(1, workload.writeSpanChunks) * options.chunkBytes;
 }
 
-function drawKind(weights: OperationWeights, random: RandomStream): (typeof KINDS)[number] {
+function drawKind(weights: OperationWeights, random: RandomStream): OperationKind {
   let total = 0;
-  for (const kind of KINDS) total += weights[kind];
+  for (const kind of OPERATION_KINDS) total += weights[kind] ?? 0;
   let remaining = random.int(0, total - 1);
-  for (const kind of KINDS) {
-    remaining -= weights[kind];
+  for (const kind of OPERATION_KINDS) {
+    remaining -= weights[kind] ?? 0;
     if (remaining < 0) return kind;
   }
   return 'read';

@@ -47,4 +47,21 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
       },
     }),
   }),
+  barkfsBug({
+    id: 'B17',
+    summary: 'the order to delete a stale replica names a version that the chunk server rejects',
+    source: 'HDFS-16664',
+    expectedProperties: [GARBAGE_DELETED],
+    needs: ['crash or partition'],
+    wrapMaster: (master) => ({
+      ...master,
+      onTimer(state, timer, host) {
+        const misnaming = changeSends(host, (to, message) => {
+          const isStale = message.type === 'delete-replica' && state.machine.chunks.has(message.handle);
+          host.send(to, isStale ? { ...message, version: 0 } : message);
+        });
+        master.onTimer(state, timer, misnaming);
+      },
+    }),
+  }),
 ];

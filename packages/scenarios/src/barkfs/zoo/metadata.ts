@@ -149,9 +149,9 @@ function applyToDirectoryOnly(
   operation: MasterOperation,
   path: string,
 ): unknown {
-  const inside = [...metadata.namespace].filter(([other]) => other.startsWith(`${path}/`));
-  for (const [other] of inside) metadata.namespace.delete(other);
+  const inside = metadata.children.get(path);
+  metadata.children.delete(path);
   const result = machine.apply(metadata, operation);
-  for (const [other, entry] of inside) metadata.namespace.set(other, entry);
+  if (inside !== undefined) metadata.children.set(path, inside);
   return result;
 }

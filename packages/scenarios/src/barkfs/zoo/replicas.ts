@@ -41,7 +41,7 @@ export const replicaBugs: readonly PlantedBarkfsBug[] = [
           const session = first === undefined ? undefined : state.leading?.servers.get(first.server)?.session;
           if (first === undefined || session === undefined || replicas.length <= goal) continue;
           const { server, version, corrupt } = first;
-          host.send(server, { type: 'delete-replica', session, handle, version, corrupt });
+          host.send(server, { type: 'delete-replica', session, term: state.currentTerm, handle, version, corrupt });
         }
       },
     }),

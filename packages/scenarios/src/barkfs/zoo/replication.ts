@@ -79,10 +79,10 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
       ...master,
       onMessage(state, message, from, host) {
         const confirming = changeSends(host, (to, reply) => {
-          const { type, session } = reply;
+          const { type, session, term } = reply;
           host.send(
             to,
-            type === 'unknown-session' ? { type: 'heartbeat-reply', session, sentAt: 0, extended: [] } : reply,
+            type === 'unknown-session' ? { type: 'heartbeat-reply', session, term, sentAt: 0, extended: [] } : reply,
           );
         });
         master.onMessage(state, message, from, confirming);

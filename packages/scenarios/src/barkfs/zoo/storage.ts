@@ -1,16 +1,18 @@
 /** Known bugs in how chunk servers store replicas, and in how they recover them. */
-import type { ChunkServerHost } from '@barksim/barkfs-nodes';
+import { REPLICA_LOG, type ChunkServerHost } from '@barksim/barkfs-nodes';
 import { override } from '../../override.ts';
 import type { ChunkServerProgram } from '../programs.ts';
 import {
   APPEND,
   DURABILITY,
   INTEGRITY,
+  NO_STALE_PARTICIPATION,
   READ_CONTENTS,
   REPLICA_ORDER,
   REPLICAS_EQUAL,
   REPLICAS_STAY_INTACT,
   REPLICATION_RESTORED,
+  SIZE_LIMITS,
   VERSION_MONOTONIC,
 } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
@@ -79,11 +81,65 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'S6',
-    summary: 'a secondary applies the mutations of a primary whose version has ended',
-    source: 'GFS §4.5',
+    summary: 'a secondary applies mutations in the order in which they arrive',
+    source: 'GFS §3.1',
     expectedProperties: [REPLICA_ORDER, DURABILITY, REPLICAS_EQUAL, APPEND, REPLICATION_RESTORED],
-    needs: ['delay or partition'],
-    chunkServerRules: { acceptsMutation: (replica, mutation) => mutation.serial > replica.serial && !replica.corrupt },
+    needs: ['delay or duplication'],
+    chunkServerRules: {
+      acceptsMutation: (replica, mutation) => mutation.version === replica.version && !replica.corrupt,
+    },
+  }),
+  barkfsBug({
+    id: 'B41',
+    summary: 'an overwrite hides old corruption under a new checksum',
+    source: 'GFS §5.2',
+    expectedProperties: [INTEGRITY, REPLICAS_EQUAL, DURABILITY, READ_CONTENTS],
+    needs: ['bit-rot'],
+    chunkServerRules: { mustVerifyBeforeWrite: () => false },
+  }),
+  barkfsBug({
+    id: 'B29',
+    summary: 'a chunk server creates a missing replica again, empty and with the current version',
+    source: 'HDDS-1843',
+    expectedProperties: [REPLICAS_EQUAL, DURABILITY, READ_CONTENTS, APPEND],
+    needs: ['disk'],
+    wrapChunkServer: (chunkServer) => ({
+      ...chunkServer,
+      onMessage(state, message, from, host) {
+        if (message.type === 'read' && !state.replicas.has(message.handle)) {
+          const { handle, version } = message;
+          const { session, term, master } = state;
+          chunkServer.onMessage(
+            state,
+            { type: 'adopt-version', session, term, handle, version, create: true },
+            master.node,
+            host,
+          );
+        }
+        chunkServer.onMessage(state, message, from, host);
+      },
+    }),
+  }),
+  barkfsBug({
+    id: 'B07',
+    summary: 'a chunk server shortens its log before it writes the checkpoint',
+    source: 'a variant of HDFS-6820',
+    expectedProperties: [DURABILITY, REPLICAS_EQUAL, REPLICAS_STAY_INTACT, APPEND, NO_STALE_PARTICIPATION],
+    needs: ['crash'],
+    wrapChunkServer: withHost((host) => ({
+      notifyWhenDurable(timer) {
+        if (timer.type === 'checkpoint') host.disk.log(REPLICA_LOG).compactTo(timer.index + 1);
+        host.notifyWhenDurable(timer);
+      },
+    })),
+  }),
+  barkfsBug({
+    id: 'S7',
+    summary: 'a record that does not fit is appended beyond the end of the chunk',
+    source: 'a textbook mutation of GFS §3.3',
+    expectedProperties: [SIZE_LIMITS],
+    needs: [],
+    chunkServerRules: { recordFits: (replica, _record, { chunkBytes }) => replica.length < chunkBytes },
   }),
 ];
 

@@ -4,7 +4,10 @@ import {
   CORE_CONVERGES,
   DURABILITY,
   INTEGRITY,
+  LIVE_CHUNKS_KEPT,
+  MASTERS_AGREE,
   NO_STALE_PARTICIPATION,
+  READ_FRESHNESS,
   REPLICA_ORDER,
   REPLICAS_EQUAL,
   REPLICATION_RESTORED,
@@ -63,5 +66,24 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [REPLICA_ORDER, REPLICAS_EQUAL, APPEND, INTEGRITY, DURABILITY],
     needs: ['partition or delay'],
     chunkServerRules: { acceptsMutation: (replica, mutation) => mutation.serial > replica.serial && !replica.corrupt },
+  }),
+  barkfsBug({
+    id: 'B49',
+    summary: 'the master believes a higher version that a chunk server reports, although its round was abandoned',
+    source: 'GFS §4.5',
+    expectedProperties: [READ_FRESHNESS, LIVE_CHUNKS_KEPT, MASTERS_AGREE, NO_STALE_PARTICIPATION],
+    needs: ['crash or partition'],
+    wrapMaster: (master) => ({
+      ...master,
+      onMessage(state, message, from, host) {
+        for (const { handle, version } of message.type === 'register' && state.leading !== null
+          ? message.replicas
+          : []) {
+          const chunk = state.machine.chunks.get(handle);
+          if (chunk !== undefined && chunk.version > 0) chunk.version = Math.max(chunk.version, version);
+        }
+        master.onMessage(state, message, from, host);
+      },
+    }),
   }),
 ];

@@ -1,0 +1,44 @@
+/** Data that clients push along a chain of replicas, ahead of its mutation (docs/reference/barkfs.md, Data flow). */
+import { joinPayloads, type Payload } from '@barksim/sim-core';
+import type { ChunkRequest, MutationData, PushId } from '../messages.ts';
+import type { ChunkServerHost, ChunkServerState, PushedData } from './chunk-server-state.ts';
+
+/** Stores a piece, and forwards it at once. When the last server has all pieces, they have passed every other one. */
+export function onPushData(
+  state: ChunkServerState,
+  message: Extract<ChunkRequest, { type: 'push-data' }>,
+  host: ChunkServerHost,
+): void {
+  const { client, request, offset, data, length } = message;
+  const pushed = removePushed(state, message) ?? { client, request, length, pieces: [], receivedBytes: 0 };
+  if (!pushed.pieces.some((piece) => piece.offset === offset)) {
+    pushed.pieces.push({ offset, data });
+    pushed.receivedBytes += data.length;
+  }
+  makeRoom(state, pushed.receivedBytes, host);
+  state.pushed.push(pushed);
+  const [next, ...chain] = message.chain;
+  if (next !== undefined) host.send(next, { ...message, chain });
+  else if (pushed.receivedBytes === length) host.send(client, { type: 'data-pushed', request });
+}
+
+function makeRoom({ pushed, options }: ChunkServerState, neededBytes: number, host: ChunkServerHost): void {
+  let totalBytes = pushed.reduce((sum, { receivedBytes }) => sum + receivedBytes, neededBytes);
+  while (totalBytes > options.pushBufferBytes && pushed.length > 0) {
+    totalBytes -= pushed.shift()!.receivedBytes;
+    host.probe.sometimes('barkfs/pushed-data-dropped');
+  }
+}
+
+/** Returns the data of a mutation, and removes it from the buffer. Returns undefined if pushed data is missing. */
+export function takeData(state: ChunkServerState, mutation: MutationData): Payload | undefined {
+  if (mutation.pushed === undefined) return mutation.data;
+  const pushed = removePushed(state, mutation.pushed);
+  if (pushed === undefined || pushed.receivedBytes < pushed.length) return undefined;
+  return joinPayloads(pushed.pieces.toSorted((left, right) => left.offset - right.offset).map(({ data }) => data));
+}
+
+function removePushed({ pushed }: ChunkServerState, { client, request }: PushId): PushedData | undefined {
+  const position = pushed.findIndex((other) => other.client === client && other.request === request);
+  return position < 0 ? undefined : pushed.splice(position, 1)[0];
+}

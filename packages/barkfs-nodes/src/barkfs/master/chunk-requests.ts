@@ -1,0 +1,249 @@
+/** Tells clients where to read and write a chunk. A client waits while the chunk is created, leased or fenced for it. */
+import type { Micros, NodeId } from '@barksim/sim-core';
+import { LAST_CHUNK, NO_SERVER, type ChunkLocation, type ChunkVersion, type RequestOf } from '../messages.ts';
+import { countWrittenChunks, isFenced, isUnwritten, readableChunk } from '../metadata/chunks.ts';
+import type { ChunkMetadata, FileMetadata } from '../metadata/master-metadata.ts';
+import { resolveFile } from '../metadata/namespace.ts';
+import type { OperationOf, OperationResult } from '../metadata/operations.ts';
+import { isInside } from '../metadata/path.ts';
+import { policyOf } from '../options.ts';
+import { currentLease } from './leases.ts';
+import { coordinationOf, currentServers } from './master-context.ts';
+import type { MasterRules } from './master-rules.ts';
+import type { ChunkCoordination, MasterHost, MasterNode, WaitingClient } from './master-state.ts';
+import { serverLoads } from './placement.ts';
+import { roundCandidates, startFence, startRound } from './version-rounds.ts';
+
+/** Keeps replies small. */
+const MAX_FOLLOWING_CHUNKS = 16;
+
+export function onFindLocations(
+  rules: MasterRules,
+  master: MasterNode,
+  message: RequestOf<'find-locations'>,
+  client: NodeId,
+  host: MasterHost,
+): void {
+  const { request, path, index, failedVersion } = message;
+  const file = resolveFile(master.machine, path);
+  if (typeof file === 'string') return host.send(client, { type: 'chunk-not-found', request, errno: file });
+  const { fileId } = file;
+  const chunkCount = countWrittenChunks(master.machine, file);
+  if (index >= chunkCount) return host.send(client, { type: 'chunk-not-found', request, errno: 'EOF', fileId });
+  const waiting: WaitingClient = { client, request, reads: true, fileId, index, failedVersion };
+  const location = findLocation(rules, master, file, waiting, host);
+  if (location === undefined) return addWaitingClient(rules, master, chunkFor(master, file, waiting), waiting, host);
+  const count = Math.min(message.following, MAX_FOLLOWING_CHUNKS, chunkCount - index - 1);
+  const following: ChunkLocation[] = [];
+  for (let next = index + 1; next <= index + count; next += 1) {
+    const other = findLocation(rules, master, file, { ...waiting, index: next, failedVersion: 0 }, host);
+    if (other !== undefined) following.push(other);
+  }
+  host.send(client, { type: 'chunk-found', request, following, ...location });
+}
+
+/** GFS §3.1, steps 1 and 2. */
+export function onFindPrimary(
+  rules: MasterRules,
+  master: MasterNode,
+  message: RequestOf<'find-primary'>,
+  client: NodeId,
+  host: MasterHost,
+): void {
+  const { request, path, failedVersion } = message;
+  const file = resolveFile(master.machine, path);
+  if (typeof file === 'string') return host.send(client, { type: 'chunk-not-found', request, errno: file });
+  const { fileId } = file;
+  const index = resolveChunkIndex(message, file);
+  if (index > file.chunks.length) return host.send(client, { type: 'chunk-not-found', request, errno: 'EOF', fileId });
+  if (isRevoking(master, path, host.clock.monotonic())) return host.send(client, { type: 'overloaded', request });
+  const waiting: WaitingClient = { client, request, reads: false, fileId, index, failedVersion };
+  const chunk = master.machine.chunks.get(file.chunks[index] ?? 0);
+  if (chunk === undefined || chunk.isShared) addChunk(master, path, waiting, host);
+  else addWaitingClient(rules, master, chunk, waiting, host);
+}
+
+function resolveChunkIndex(message: RequestOf<'find-primary'>, file: FileMetadata): number {
+  const isOtherFile = message.after !== 0 && file.chunks[message.index - 1] !== message.after;
+  return message.index === LAST_CHUNK || isOtherFile ? Math.max(0, file.chunks.length - 1) : message.index;
+}
+
+/** Whether a snapshot waits until the chunks of this path have no leases. */
+function isRevoking({ leading }: MasterNode, path: string, now: Micros): boolean {
+  for (const [source, until] of leading.revoking) {
+    if (now > until) leading.revoking.delete(source);
+    else if (path === source || isInside(path, source)) return true;
+  }
+  return false;
+}
+
+function chunkFor({ machine }: MasterNode, file: FileMetadata, { reads, index }: WaitingClient): ChunkMetadata {
+  const handle = file.chunks[index]!;
+  return reads ? readableChunk(machine, handle) : machine.chunks.get(handle)!;
+}
+
+/** Returns undefined if the client has to wait. */
+function findLocation(
+  rules: MasterRules,
+  master: MasterNode,
+  file: FileMetadata,
+  waiting: WaitingClient,
+  host: MasterHost,
+): ChunkLocation | undefined {
+  const { reads, fileId, index, failedVersion } = waiting;
+  const chunk = chunkFor(master, file, waiting);
+  const { handle, version } = chunk;
+  const coordination = coordinationOf(master, handle);
+  const chunkCount = countWrittenChunks(master.machine, file);
+  const at = (primary: NodeId, replicas: NodeId[]): ChunkLocation => ({
+    index,
+    fileId,
+    handle,
+    version,
+    primary,
+    replicas,
+    chunkCount,
+  });
+  const mayReadAny = master.options.barkfs.consistency === 'paper' || isFenced(chunk) || isUnwritten(chunk);
+  if (reads && mayReadAny && chunk.origin === null) return at(NO_SERVER, currentServers(rules, coordination, chunk));
+  const lease = currentLease(coordination, chunk);
+  if (lease === null || !lease.confirmed || version <= failedVersion) return undefined;
+  // The primary has the latest data of its version, even after its lease has expired.
+  return reads || host.clock.monotonic() <= lease.expiresAt ? at(lease.primary, lease.replicas.slice()) : undefined;
+}
+
+function addWaitingClient(
+  rules: MasterRules,
+  master: MasterNode,
+  chunk: ChunkMetadata,
+  waiting: WaitingClient,
+  host: MasterHost,
+): void {
+  const coordination = coordinationOf(master, chunk.handle);
+  // The client may have failed at another chunk, which had a higher version.
+  enqueue(coordination.waiting, { ...waiting, failedVersion: Math.min(waiting.failedVersion, chunk.version) });
+  serveWaitingClients(rules, master, coordination, host);
+}
+
+/** Ignores repeated requests. */
+function enqueue(queue: WaitingClient[], waiting: WaitingClient): void {
+  const isKnown = queue.some(({ client, request }) => client === waiting.client && request === waiting.request);
+  if (!isKnown) queue.push(waiting);
+}
+
+/** Replies to the clients that need not wait any longer. Starts the round that the others need. */
+export function serveWaitingClients(
+  rules: MasterRules,
+  master: MasterNode,
+  coordination: ChunkCoordination,
+  host: MasterHost,
+): void {
+  replyToWaitingClients(rules, master, coordination, host);
+  const { handle, waiting, round, clone } = coordination;
+  if (waiting.length === 0) return;
+  master.leading.busy.add(handle);
+  if (round !== null || clone !== null) return;
+  const chunk = master.machine.chunks.get(handle)!;
+  const lease = currentLease(coordination, chunk);
+  const isConfirming =
+    lease?.confirmed === false && host.clock.monotonic() <= lease.grantedAt + master.options.barkfs.roundTimeoutMicros;
+  if (isConfirming) return;
+  if (waiting.some(({ reads }) => !reads)) requestLease(rules, master, coordination, chunk, host);
+  if (waiting.some(({ reads }) => reads)) startFence(rules, master, chunk, host);
+}
+
+export function replyToWaitingClients(
+  rules: MasterRules,
+  master: MasterNode,
+  coordination: ChunkCoordination,
+  host: MasterHost,
+): void {
+  coordination.waiting = coordination.waiting.filter((waiting) => {
+    const { client, request, reads, fileId } = waiting;
+    const file = master.machine.files.get(fileId);
+    const chunk = file && chunkFor(master, file, waiting);
+    if (file === undefined || chunk?.handle !== coordination.handle || (chunk.isShared && !reads)) {
+      // The file is gone, or the client needs another chunk by now.
+      host.send(client, { type: 'overloaded', request });
+      return false;
+    }
+    const location = findLocation(rules, master, file, waiting, host);
+    if (location !== undefined) host.send(client, { type: 'chunk-found', request, following: [], ...location });
+    return location === undefined;
+  });
+}
+
+/**
+ * Starts a round for a new lease, if the old one is over. With too few replicas, writers wait for re-replication, or
+ * get an error if there is no space for it.
+ */
+function requestLease(
+  rules: MasterRules,
+  master: MasterNode,
+  coordination: ChunkCoordination,
+  chunk: ChunkMetadata,
+  host: MasterHost,
+): void {
+  const servers = roundCandidates(rules, master, chunk, host);
+  if (rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs)) {
+    const isFree = rules.leaseIsOver(coordination.lease, servers, host.clock.monotonic());
+    if (isFree) startRound(rules, master, chunk, { purpose: 'lease', servers }, host);
+  } else if (lacksSpace(rules, master, chunk, servers)) {
+    for (const { client, request, reads } of coordination.waiting) {
+      if (!reads) host.send(client, { type: 'chunk-not-found', request, errno: 'ENOSPC' });
+    }
+    coordination.waiting = coordination.waiting.filter(({ reads }) => reads);
+  } else if (chunk.origin !== null) {
+    // Too few servers can copy the source. Others clone their copy.
+    startFence(rules, master, chunk, host);
+  }
+}
+
+/** Whether the chunk cannot get enough replicas because disks are full. */
+function lacksSpace(rules: MasterRules, master: MasterNode, chunk: ChunkMetadata, servers: readonly NodeId[]): boolean {
+  const others = serverLoads(master).filter((load) => !servers.includes(load.server));
+  const isAnyFull = Array.from(master.leading.servers.values()).some((server) => server.diskIsFull);
+  return isAnyFull && !rules.hasEnoughReplicas(servers.length + others.length, chunk, master.options.barkfs);
+}
+
+export function onLeaseHeld(
+  rules: MasterRules,
+  master: MasterNode,
+  server: NodeId,
+  { handle, version }: ChunkVersion,
+  host: MasterHost,
+): void {
+  const coordination = master.leading.coordination.get(handle);
+  if (coordination?.lease?.primary !== server || coordination.lease.version !== version) return;
+  coordination.lease.confirmed = true;
+  replyToWaitingClients(rules, master, coordination, host);
+}
+
+/**
+ * Logs the new chunk before any chunk server hears of it. Otherwise, its replicas could be reported as unknown, and
+ * deleted.
+ */
+function addChunk({ leading, options }: MasterNode, path: string, waiting: WaitingClient, host: MasterHost): void {
+  const { fileId, index } = waiting;
+  const pending = leading.additions.find((addition) => addition.fileId === fileId && addition.index === index);
+  if (pending !== undefined) return enqueue(pending.waiting, waiting);
+  const { replicationGoal } = policyOf(options.barkfs, path);
+  if (host.propose({ kind: 'add-chunk', fileId, index, replicationGoal, wall: host.clock.wall() }))
+    leading.additions.push({ fileId, index, waiting: [waiting] });
+}
+
+/** Requests a lease for the new chunk. If the file is gone, there is no reply, and the clients retry. */
+export function onChunkAdded(
+  rules: MasterRules,
+  master: MasterNode,
+  { fileId, index }: OperationOf<'add-chunk'>,
+  result: OperationResult,
+  host: MasterHost,
+): void {
+  const { leading, machine } = master;
+  const addition = leading.additions.find((other) => other.fileId === fileId && other.index === index);
+  leading.additions = leading.additions.filter((other) => other !== addition);
+  if (result.kind !== 'chunk-added') return;
+  const chunk = machine.chunks.get(result.handle)!;
+  for (const waiting of addition?.waiting ?? []) addWaitingClient(rules, master, chunk, waiting, host);
+}

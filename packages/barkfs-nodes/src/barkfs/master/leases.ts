@@ -1,0 +1,96 @@
+/** Grants and extends leases (docs/reference/barkfs.md, Leases). A fence revokes them (`version-rounds.ts`). */
+import type { NodeId } from '@barksim/sim-core';
+import { NO_SERVER, type ChunkVersion, type HeldLeaseReport } from '../messages.ts';
+import type { ChunkMetadata } from '../metadata/master-metadata.ts';
+import { serverTitle } from '../options.ts';
+import { narrate, sendOrder } from './master-context.ts';
+import type { MasterRules } from './master-rules.ts';
+import type { ChunkCoordination, GrantedLease, MasterHost, MasterNode, VersionRound } from './master-state.ts';
+
+/** Returns the lease of the current version, also if it has expired. Null if its primary is unknown or being replaced. */
+export function currentLease({ lease, round }: ChunkCoordination, chunk: ChunkMetadata): GrantedLease | null {
+  return round === null && lease?.version === chunk.version && lease.primary !== NO_SERVER ? lease : null;
+}
+
+export function grantLease(
+  rules: MasterRules,
+  master: MasterNode,
+  coordination: ChunkCoordination,
+  round: VersionRound,
+  previous: NodeId,
+  host: MasterHost,
+): void {
+  const primary = rules.choosePrimary(round.adopted, previous, host.random);
+  coordination.lease = {
+    primary,
+    version: round.version,
+    replicas: round.adopted.slice(),
+    grantedAt: host.clock.monotonic(),
+    expiresAt: rules.leaseExpiry(host.clock.monotonic(), master.options.barkfs),
+    confirmed: false,
+  };
+  host.probe.sometimes('barkfs/lease-granted');
+  if (previous !== NO_SERVER && previous !== primary) host.probe.sometimes('barkfs/primary-changed');
+  narrate(master, host, () => {
+    const title = (server: NodeId): string => serverTitle(master.options.barkfs, server);
+    const others = round.adopted.filter((server) => server !== primary).map(title);
+    const company = others.length > 0 ? `with ${others.join(' and ')} as secondaries` : 'alone';
+    return `chunk ${coordination.handle} is now at version ${round.version}: ${title(primary)} is its primary, ${company}`;
+  });
+  sendLease(master, coordination, host);
+}
+
+/** Repeats the grant until the primary confirms it. */
+export function checkLease(master: MasterNode, coordination: ChunkCoordination, host: MasterHost): void {
+  const chunk = master.machine.chunks.get(coordination.handle);
+  if (chunk !== undefined && currentLease(coordination, chunk)?.confirmed === false)
+    sendLease(master, coordination, host);
+}
+
+function sendLease(master: MasterNode, { handle, lease }: ChunkCoordination, host: MasterHost): void {
+  const { primary, version, replicas } = lease!;
+  const secondaries = replicas.filter((server) => server !== primary);
+  sendOrder(master, primary, { type: 'grant-lease', handle, version, secondaries }, host);
+}
+
+/** Replaces the unknown primary of an earlier leader's lease. Otherwise, nobody could write until the lease expires. */
+export function acceptHeldLease(
+  { machine, leading }: MasterNode,
+  server: NodeId,
+  { handle, version, secondaries }: HeldLeaseReport,
+  host: MasterHost,
+): void {
+  const coordination = leading.coordination.get(handle);
+  const lease = coordination?.lease;
+  if (coordination === undefined || lease === null || lease === undefined) return;
+  const isKnown = lease.primary !== NO_SERVER || version !== machine.chunks.get(handle)?.version;
+  if (isKnown || lease.version !== version) return;
+  host.probe.sometimes('barkfs/lease-taken-over');
+  coordination.lease = { ...lease, primary: server, replicas: [server, ...secondaries], confirmed: true };
+}
+
+/**
+ * Extends the leases that are still valid. The master counts from now, the primary from when it asked
+ * (docs/reference/barkfs.md, Clocks).
+ */
+export function extendLeases(
+  rules: MasterRules,
+  master: MasterNode,
+  requested: readonly ChunkVersion[],
+  server: NodeId,
+  host: MasterHost,
+): ChunkVersion[] {
+  const extended: ChunkVersion[] = [];
+  const now = host.clock.monotonic();
+  for (const { handle, version } of requested) {
+    const chunk = master.machine.chunks.get(handle);
+    const coordination = master.leading.coordination.get(handle);
+    if (chunk === undefined || coordination === undefined || coordination.lease === null) continue;
+    if (rules.mayExtend(coordination, chunk, server, version, now)) {
+      coordination.lease.expiresAt = rules.leaseExpiry(now, master.options.barkfs);
+      extended.push({ handle, version });
+      host.probe.sometimes('barkfs/lease-extended');
+    }
+  }
+  return extended;
+}

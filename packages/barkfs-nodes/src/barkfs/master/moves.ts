@@ -1,0 +1,83 @@
+/**
+ * Finds replicas to move: away from draining servers, into a second rack, and from full servers to empty ones
+ * (docs/reference/barkfs.md, Moves). A move is a clone. The chunk then has one replica too many, and loses the worst.
+ */
+import type { NodeId } from '@barksim/sim-core';
+import type { ChunkHandle } from '../metadata/operations.ts';
+import { coordinationOf, currentServers } from './master-context.ts';
+import { isOneRack, type MasterRules, type ServerLoad } from './master-rules.ts';
+import type { MasterHost, MasterNode } from './master-state.ts';
+import { loadOf, serverLoads } from './placement.ts';
+
+/** Only one replica moves for balance at a time, so that a new server fills gradually (GFS §4.3). */
+export function planMoves(rules: MasterRules, master: MasterNode, host: MasterHost): void {
+  const { leading, machine, options } = master;
+  const now = host.clock.monotonic();
+  if (now < leading.nextMovesAt) return;
+  leading.nextMovesAt = now + options.barkfs.rebalanceMicros;
+  const active = serverLoads(master).filter(({ isDraining }) => !isDraining);
+  if (active.length === 0) return;
+  for (const server of machine.draining) {
+    for (const handle of leading.servers.get(server)?.chunks ?? []) {
+      if (machine.chunks.has(handle)) leading.moves.add(handle);
+    }
+  }
+  if (!isOneRack(active)) for (const handle of leading.inOneRack) leading.moves.add(handle);
+  const unbalanced = findUnbalancedChunk(rules, master, active);
+  if (unbalanced !== undefined) leading.moves.add(unbalanced);
+}
+
+/** Returns a chunk of the fullest server that has one to give away. */
+function findUnbalancedChunk(
+  rules: MasterRules,
+  master: MasterNode,
+  active: readonly ServerLoad[],
+): ChunkHandle | undefined {
+  const { leading, options } = master;
+  const fullestFirst = Array.from(leading.servers.keys(), (server) => loadOf(master, server));
+  for (const from of fullestFirst.sort((left, right) => right.replicas - left.replicas)) {
+    const emptier = active.filter((to) => rules.isWorthMoving(from, to, options.barkfs));
+    if (emptier.length === 0) break;
+    for (const handle of leading.servers.get(from.server)!.chunks) {
+      if (moveTargets(rules, master, handle, emptier).length > 0) return handle;
+    }
+  }
+  return undefined;
+}
+
+/** Returns the candidates that would be a better place for one of the chunk's replicas. */
+export function moveTargets(
+  rules: MasterRules,
+  master: MasterNode,
+  handle: ChunkHandle,
+  candidates: readonly ServerLoad[],
+): readonly ServerLoad[] {
+  const chunk = master.machine.chunks.get(handle);
+  if (chunk === undefined) return [];
+  const current = currentServers(rules, coordinationOf(master, handle), chunk);
+  if (current.length !== chunk.replicationGoal) return [];
+  const holders = current.map((server) => loadOf(master, server));
+  const others = candidates.filter(({ server, isDraining }) => !isDraining && !current.includes(server));
+  if (holders.some(({ isDraining }) => isDraining)) return rules.suitableServers(others, holders);
+  const wasOneRack = isOneRack(holders);
+  const isBetter = (from: ServerLoad, to: ServerLoad): boolean => {
+    const changesRacks = isOneRack(holders.map((holder) => (holder === from ? to : holder))) !== wasOneRack;
+    return changesRacks ? wasOneRack : rules.isWorthMoving(from, to, master.options.barkfs);
+  };
+  return others.filter((to) => holders.some((from) => isBetter(from, to)));
+}
+
+/** Returns the number of replicas on a server that are current or about to be, or null if it is not registered. */
+export function countReplicasLeft(rules: MasterRules, master: MasterNode, server: NodeId): number | null {
+  const live = master.leading.servers.get(server);
+  if (live === undefined) return null;
+  let count = 0;
+  for (const handle of new Set([...live.chunks, ...master.leading.busy])) {
+    const chunk = master.machine.chunks.get(handle);
+    if (chunk === undefined) continue;
+    const coordination = coordinationOf(master, handle);
+    const isExpected = coordination.clone?.target === server || coordination.round?.servers.includes(server);
+    if (isExpected || currentServers(rules, coordination, chunk).includes(server)) count += 1;
+  }
+  return count;
+}

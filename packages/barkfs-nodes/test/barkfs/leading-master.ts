@@ -1,0 +1,42 @@
+/** A leading master without Raft, for tests of its parts. */
+import { newLeadingState, type MasterNode } from '../../src/barkfs/master/master-state.ts';
+import { emptyMetadata, type ChunkMetadata } from '../../src/barkfs/metadata/master-metadata.ts';
+import type { BarkfsOptions } from '../../src/barkfs/options.ts';
+
+/** Returns a fenced chunk. Its file has the same number. */
+export function chunkAt(handle: number, version: number): ChunkMetadata {
+  return {
+    handle,
+    fileId: handle,
+    replicationGoal: 3,
+    version,
+    proposedVersion: version,
+    isLeased: false,
+    references: 1,
+    isShared: false,
+    origin: null,
+  };
+}
+
+export function makeMaster(barkfs: BarkfsOptions, handles: readonly number[]): MasterNode {
+  const machine = emptyMetadata();
+  for (const handle of handles) machine.chunks.set(handle, chunkAt(handle, 1));
+  return {
+    options: { barkfs } as MasterNode['options'],
+    currentTerm: 1,
+    machine,
+    leading: newLeadingState(machine, barkfs, 0),
+  };
+}
+
+export function addServer({ leading }: MasterNode, id: number): void {
+  leading.servers.set(id, {
+    rack: 0,
+    recentCreations: 0,
+    session: 0,
+    heardAt: 0,
+    newestSentAt: 0,
+    diskIsFull: false,
+    chunks: new Set(),
+  });
+}

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { recordReplica } from '../../src/barkfs/master/chunk-directory.ts';
+import { correctMasterRules as rules } from '../../src/barkfs/master/master-rules.ts';
+import type { MasterHost } from '../../src/barkfs/master/master-state.ts';
+import { replicateChunks } from '../../src/barkfs/master/replication.ts';
+import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
+import { addServer, makeMaster } from './leading-master.ts';
+import { RecordingHost } from './recording-host.ts';
+
+it('the master clones first what a client waits for, then what misses most, and deleted files last (§4.3)', () => {
+  const [deleted, missesOne, missesTwo, awaited] = [1, 2, 3, 4];
+  const options = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] }, { maxClones: 4, maxClonesPerServer: 4 });
+  const master = makeMaster(options, [deleted, missesOne, missesTwo, awaited]);
+  const report = (server: number, handles: readonly number[]): void => {
+    addServer(master, server);
+    for (const handle of handles) recordReplica(rules, master, server, { handle, version: 1, corrupt: false }, 0);
+  };
+  report(1, [deleted, missesOne, missesTwo, awaited]);
+  report(2, [missesOne, awaited]);
+  report(3, []);
+  master.machine.deletedFiles.add(deleted);
+  master.leading.busy.add(awaited);
+  master.leading.coordination
+    .get(awaited)!
+    .waiting.push({ client: 9, request: 1, reads: false, failedVersion: 0, fileId: awaited, index: 0 });
+  const host = new RecordingHost(0);
+  host.monotonicMicros = master.leading.settledAt;
+  replicateChunks(rules, master, host as unknown as MasterHost);
+  expect(host.takeSent()).toMatchObject(
+    [awaited, missesTwo, missesOne, deleted].map((handle) => ({ message: { handle } })),
+  );
+});

@@ -1,0 +1,109 @@
+/** A fault at every message of a write, one after the other. */
+import type { BarkfsMessage } from '@barksim/barkfs-nodes';
+import {
+  MILLISECOND,
+  SECOND,
+  type Deadline,
+  type Fault,
+  type NodeId,
+  type RandomStreams,
+  type Plan,
+  type Scenario,
+} from '@barksim/sim-core';
+import { buildBarkfsWorld } from '../cluster.ts';
+import { FILE_WHOLE } from '../properties/property-names.ts';
+import { QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';
+import { makeRecord } from '../workload/records.ts';
+import { perform, type ScriptStep } from '../workload/workload.ts';
+
+const MASTER = [0];
+const SERVERS = [1, 2, 3];
+const CLIENT = [4];
+
+/** The messages of the first write to a chunk, in order, with their receivers. */
+const MESSAGES: readonly (readonly [BarkfsMessage['type'], readonly NodeId[]])[] = [
+  ['find-primary', MASTER],
+  ['adopt-version', SERVERS],
+  ['version-adopted', MASTER],
+  ['grant-lease', SERVERS],
+  ['lease-held', MASTER],
+  ['chunk-found', CLIENT],
+  ['push-data', SERVERS],
+  ['data-pushed', CLIENT],
+  ['write', SERVERS],
+  ['mutation', SERVERS],
+  ['mutation-ack', SERVERS],
+  ['mutation-reply', CLIENT],
+];
+
+/** The client does not crash, because it would start its script again. */
+const TRIALS = MESSAGES.flatMap(([type, nodes]) =>
+  (nodes === CLIENT ? [false] : [false, true]).map((crashes) => ({ type, nodes, crashes })),
+);
+const TRIAL_MICROS = 3 * SECOND;
+const FAULT_MICROS = 300 * MILLISECOND;
+const RUN_MICROS = (TRIALS.length + 1) * TRIAL_MICROS;
+const DATA = makeRecord(0, 0, 300);
+
+const STEPS = TRIALS.flatMap(({ type, crashes }, trial): ScriptStep[] => {
+  const path = `/${type}-${crashes ? 'crash' : 'loss'}`;
+  return [
+    perform({ f: 'create', path }),
+    { do: 'wait-until', micros: (trial + 1) * TRIAL_MICROS + 1 },
+    perform({ f: 'write', path, offset: 0, data: DATA }),
+    perform({ f: 'read', path, offset: 0, length: DATA.length }),
+  ];
+});
+
+function draw(streams: RandomStreams): Plan {
+  const random = streams.stream('plan');
+  const settings: BarkfsSettings = {
+    masterCount: MASTER.length,
+    chunkServerCount: SERVERS.length,
+    workloads: [{ kind: 'script', steps: STEPS }],
+    options: { pushBytes: 128, leaseMicros: SECOND, consistency: random.pick(['paper', 'strict']) },
+    network: QUIET_NETWORK,
+    disk: { syncMinMicros: MILLISECOND, syncMaxMicros: MILLISECOND },
+    clocks: [],
+    quietFromMicros: null,
+    registrationBoundMicros: 0,
+    replicationBoundMicros: 0,
+  };
+  const faults = TRIALS.map(({ type, nodes, crashes }, trial): Fault => {
+    const at = (trial + 1) * TRIAL_MICROS;
+    const window = { nodes, at, until: at + FAULT_MICROS };
+    if (!crashes) return { kind: 'gray-failure', types: [type], atEnd: 'dropped', ...window };
+    const writes = ['find-primary', 'adopt-version', 'version-adopted', 'write', 'mutation'].includes(type);
+    const point = `${random.pick(['before', 'after'] as const)}-${writes ? 'write' : 'send'}` as const;
+    return { kind: 'crash-at', handling: type, point, ...window };
+  });
+  return { settings, faults };
+}
+
+const ALL_WRITTEN: Deadline = {
+  property: FILE_WHOLE,
+  atMicros: RUN_MICROS,
+  expected: `each of the ${TRIALS.length} files reads back with the data that was written`,
+  check({ history }) {
+    const whole = history.operations.filter(({ operation, result }) => operation.f === 'read' && result?.data === DATA);
+    return whole.length === TRIALS.length ? undefined : `${whole.length} do`;
+  },
+};
+
+export const barkfsEveryRpc: Scenario = {
+  name: 'barkfs/every-rpc',
+  summary: 'a fault at every message of a write, one after the other',
+  description:
+    `A write to a new chunk takes ${MESSAGES.length} kinds of messages. A client writes ${TRIALS.length} files. Each ` +
+    'time, the next kind is lost, or its receivers crash while they handle it. Every write must succeed.',
+  durationMicros: RUN_MICROS,
+  bugs: [],
+  expectedCoverage: [
+    'effect/gray-failure',
+    'effect/crash-at',
+    'barkfs/data-pushed',
+    'barkfs/duplicate-request-recognised',
+  ],
+  draw,
+  build: (plan, bugId) => ({ ...buildBarkfsWorld(plan, bugId), deadlines: [ALL_WRITTEN] }),
+};

@@ -1,0 +1,76 @@
+/** Scenarios in which the holder or the grantor of a lease fails (docs/reference/barkfs.md, Leases, Clocks). */
+import { SECOND, type Fault } from '@barksim/sim-core';
+import { between, underLoad } from './under-load.ts';
+
+export const barkfsLeaderLost = underLoad({
+  name: 'barkfs/leader-lost',
+  summary: 'the leading master crashes while it grants a lease',
+  description:
+    'The leader crashes after replicas have adopted a version, or after the primary has accepted its lease. The next ' +
+    'leader must not take good replicas for stale ones, and must not make a second server primary.',
+  // With a leader lease, the master handles a report in the event in which it arrives.
+  raft: { readMode: 'lease' },
+  expectedCoverage: ['effect/crash-at', 'barkfs/other-master-followed', 'barkfs/lease-taken-over'],
+  faults: (random) =>
+    [1, 5].map((second): Fault => {
+      const at = second * SECOND + between(random, 0, 1_000);
+      const handling = random.pick(['version-adopted', 'lease-held']);
+      const point = random.pick(['before-send', 'after-send'] as const);
+      return { kind: 'crash-at', nodes: ['leader'], handling, point, at, until: at + 3 * SECOND };
+    }),
+});
+
+export const barkfsPrimaryPaused = underLoad({
+  name: 'barkfs/primary-paused',
+  summary: 'the primary is paused for longer than its lease, while clients write',
+  description:
+    'Two clients write and append. The primary is paused for longer than its lease, several times. Another chunk server ' +
+    'must become primary, but there must never be two. Writes of the old primary must be rejected, and no acknowledged ' +
+    'data may be lost.',
+  expectedCoverage: ['fault/pause', 'barkfs/lease-expired', 'barkfs/primary-changed', 'barkfs/no-lease'],
+  faults(random) {
+    const faults: Fault[] = [];
+    for (let at = between(random, 1_000, 1_800); at < 6 * SECOND;) {
+      const until = at + between(random, 2_200, 3_500);
+      faults.push({ kind: 'pause', at, until, nodes: ['primary'] });
+      at = until + between(random, 200, 1_000);
+    }
+    return faults;
+  },
+});
+
+export const barkfsClockDrift = underLoad({
+  name: 'barkfs/clock-drift',
+  summary: "the primary's clock is far slower than leases allow, and there are two primaries",
+  description:
+    'The primary is cut off from the masters, and its clock runs at half speed. It still trusts its lease when another server ' +
+    'has the next one. Secondaries must reject its writes by their version, so that no acknowledged data is lost.',
+  // Clients keep writing to the old primary.
+  options: { cacheTimeoutMicros: 10 * SECOND },
+  expectedCoverage: ['fault/clock-drift', 'barkfs/primary-changed', 'barkfs/fenced-mutation-refused'],
+  faults(random, { masters }) {
+    const window = { at: between(random, 1_500, 3_000), until: 9 * SECOND };
+    return [
+      { kind: 'partition', groups: [['primary'], masters], ...window },
+      { kind: 'clock-drift', nodes: ['primary'], driftPpm: -500_000, ...window },
+    ];
+  },
+});
+
+export const barkfsSnapshots = underLoad({
+  name: 'barkfs/snapshots',
+  summary: 'clients take snapshots of files that others write, while the masters cannot reach the primary',
+  description:
+    'Clients copy, truncate, delete and write files. A snapshot must have every write that was acknowledged before it, ' +
+    'and none that started after it. The master must revoke leases without a reply of the primary.',
+  workload: {
+    weights: { read: 6, write: 8, append: 4, create: 1, mkdir: 1, snapshot: 6, delete: 2, truncate: 1, undelete: 1 },
+    writtenPaths: ['/a/written', '/a/other', '/b/written'],
+    directories: ['/a', '/b'],
+  },
+  expectedCoverage: ['barkfs/leases-revoked', 'barkfs/copied-on-write', 'barkfs/round-shrunk'],
+  faults(random, { masters }) {
+    const at = between(random, 2_000, 6_000);
+    return [{ kind: 'partition', groups: [['primary'], masters], at, until: at + 3 * SECOND }];
+  },
+});

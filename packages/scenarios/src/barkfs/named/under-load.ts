@@ -1,0 +1,100 @@
+/** Builds a scenario in which clients read, write and append while one chosen thing goes wrong. */
+import type { BarkfsOptions, RaftOptions } from '@barksim/barkfs-nodes';
+import {
+  MILLISECOND,
+  SECOND,
+  type Deadline,
+  type Fault,
+  type Micros,
+  type RandomStream,
+  type Scenario,
+} from '@barksim/sim-core';
+import { buildBarkfsWorld, clusterOptions } from '../cluster.ts';
+import { lastOperations } from '../last-operations.ts';
+import { withBarkfsLiveness } from '../liveness.ts';
+import { QUICK_DISK, QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';
+import type { RandomWorkload, ScriptStep, Workload } from '../workload/workload.ts';
+
+export interface UnderLoad extends Pick<Scenario, 'name' | 'summary' | 'description' | 'expectedCoverage'> {
+  /** Default: 5. There are three masters. */
+  readonly chunkServerCount?: number;
+  readonly options?: Partial<BarkfsOptions>;
+  readonly raft?: Partial<RaftOptions>;
+  readonly workload?: Partial<RandomWorkload>;
+  /** The steps of one more client. */
+  readonly script?: (options: BarkfsOptions) => ScriptStep[];
+  /** The faults must end within 10 s. */
+  readonly faults: (random: RandomStream, options: BarkfsOptions) => Fault[];
+  /** One more property, for the end of the run. */
+  readonly atEnd?: (options: BarkfsOptions) => Omit<Deadline, 'atMicros'>;
+}
+
+const RUN_MICROS = 15 * SECOND;
+const CHUNK_BYTES = 1024;
+
+const WORKLOAD: RandomWorkload = {
+  kind: 'random',
+  concurrency: 1,
+  weights: { read: 4, write: 6, append: 4, create: 2 },
+  writtenPaths: ['/written'],
+  appendedPaths: ['/appended'],
+  directories: [],
+  writeSpanChunks: 2,
+  pauseMinMicros: 1 * MILLISECOND,
+  pauseMaxMicros: 60 * MILLISECOND,
+  stopAtMicros: 12 * SECOND,
+};
+
+export function underLoad({
+  chunkServerCount = 5,
+  options,
+  raft = {},
+  workload,
+  script,
+  faults,
+  atEnd,
+  ...texts
+}: UnderLoad): Scenario {
+  return {
+    ...texts,
+    durationMicros: RUN_MICROS,
+    bugs: [],
+    draw(streams) {
+      const consistency = streams.stream('plan').pick<BarkfsOptions['consistency']>(['paper', 'strict']);
+      const workloads: Workload[] = [0, 1].map((client) => ({
+        ...WORKLOAD,
+        ...workload,
+        lastOperations: lastOperations(client, CHUNK_BYTES, '/appended'),
+      }));
+      const settings: BarkfsSettings = {
+        masterCount: 3,
+        chunkServerCount,
+        workloads,
+        options: { chunkBytes: CHUNK_BYTES, consistency, ...options },
+        raft,
+        network: QUIET_NETWORK,
+        disk: QUICK_DISK,
+        clocks: [],
+        quietFromMicros: 10 * SECOND,
+        registrationBoundMicros: 2 * SECOND,
+        replicationBoundMicros: 4 * SECOND,
+        lastOperationsBoundMicros: 4 * SECOND,
+      };
+      const cluster = clusterOptions(settings);
+      if (script !== undefined) workloads.push({ kind: 'script', steps: script(cluster) });
+      return { settings, faults: faults(streams.stream('faults'), cluster) };
+    },
+    withLiveness: withBarkfsLiveness,
+    build(plan, bugId) {
+      const world = buildBarkfsWorld(plan, bugId);
+      if (atEnd === undefined) return world;
+      const last = { atMicros: RUN_MICROS, ...atEnd(clusterOptions(plan.settings)) };
+      return { ...world, deadlines: [...(world.deadlines ?? []), last] };
+    },
+  };
+}
+
+/** Draws a time from a range in milliseconds. */
+export function between(random: RandomStream, minMillis: number, maxMillis: number): Micros {
+  return random.int(minMillis, maxMillis) * MILLISECOND;
+}

@@ -1,0 +1,115 @@
+/**
+ * Checks what changes of the namespace do to the contents of files, and the references of chunks. The contents of a file
+ * are its acknowledged bytes.
+ */
+import {
+  overlayBytes,
+  readableChunk,
+  type Bytes,
+  type ChunkHandle,
+  type FileId,
+  type MasterMetadata,
+  type NamespaceRequest,
+} from '@barksim/barkfs-nodes';
+import type { NodeId } from '@barksim/sim-core';
+import { ledgerOf, type ObserverContext } from './observer-context.ts';
+import { CONTENTS_KEPT, NO_RESURRECTION, REFERENCES_COUNTED, SNAPSHOT_ISOLATION } from './property-names.ts';
+
+/** The files at the visible paths, before a change. */
+export type FilesByPath = ReadonlyMap<string, FileId>;
+
+/** Called after a change has succeeded. Also notes which files it has deleted. */
+export function checkChangedFiles(context: ObserverContext, change: NamespaceRequest, before: FilesByPath): void {
+  const { state } = context;
+  const { path } = change;
+  state.deletions = state.deletions.filter(({ fileId }) => state.metadata.files.has(fileId));
+  if (change.f === 'rename' || change.f === 'snapshot') {
+    for (const [from, fileId] of before) {
+      if (from !== path && !from.startsWith(`${path}/`)) continue;
+      expectContents(context, change, change.to + from.slice(path.length), contentsOf(context, fileId));
+    }
+  } else if (change.f === 'truncate') {
+    const { length = 0 } = change;
+    expectContents(
+      context,
+      change,
+      path,
+      overlayBytes(contentsOf(context, before.get(path)).slice(0, length), length, ''),
+    );
+  } else if (change.f === 'undelete') {
+    const latest = state.deletions.findLast((deletion) => deletion.path === path);
+    state.deletions = state.deletions.filter((deletion) => deletion !== latest);
+    expectContents(context, change, path, contentsOf(context, latest?.fileId));
+  }
+  const replaced = 'to' in change ? change.to : path;
+  const fileId = before.get(replaced);
+  if (fileId !== undefined && fileId !== fileAt(context, replaced)) state.deletions.push({ path: replaced, fileId });
+}
+
+/** Called after `undelete` has found no file, although its directory exists. */
+export function checkNothingToRestore({ state, report, options }: ObserverContext, path: string): void {
+  const kept = state.deletions.find((deletion) => deletion.path === path && state.metadata.files.has(deletion.fileId));
+  if (kept === undefined) return;
+  const expected = `file ${kept.fileId} can be restored at ${path} until it expires`;
+  report.violation(CONTENTS_KEPT, expected, 'undelete failed with ENOENT', options.masters);
+}
+
+function fileAt({ state }: ObserverContext, path: string): FileId | undefined {
+  const entry = state.metadata.namespace.get(path);
+  return entry?.kind === 'file' ? entry.fileId : undefined;
+}
+
+function contentsOf(context: ObserverContext, fileId: FileId = 0): Bytes {
+  let contents = '';
+  for (const [index, handle] of (context.state.metadata.files.get(fileId)?.chunks ?? []).entries()) {
+    const data = ledgerOf(context, handle).acknowledgedData;
+    if (data !== '') contents = overlayBytes(contents, index * context.options.chunkBytes, data);
+  }
+  return contents;
+}
+
+function expectContents(context: ObserverContext, change: NamespaceRequest, path: string, expected: Bytes): void {
+  const contents = contentsOf(context, fileAt(context, path));
+  if (contents === expected) return;
+  context.report.violation(
+    change.f === 'snapshot' ? SNAPSHOT_ISOLATION : CONTENTS_KEPT,
+    `after the ${change.f} of ${change.path}, ${path} has the ${expected.length} bytes that the old file had`,
+    `it has ${contents.length} other bytes`,
+    context.options.masters,
+  );
+}
+
+/** Notes which chunks a new or changed file reads from. Checks that none of them was removed before. */
+export function recordChunksOf(context: ObserverContext, fileId: FileId): void {
+  const { state, report, options } = context;
+  for (const handle of state.metadata.files.get(fileId)?.chunks ?? []) {
+    if (state.removedChunks.has(handle)) {
+      report.violation(
+        NO_RESURRECTION,
+        'removed chunks stay removed',
+        `file ${fileId} has chunk ${handle}`,
+        options.masters,
+      );
+      return;
+    }
+    ledgerOf(context, readableChunk(state.metadata, handle).handle).files.set(fileId, Infinity);
+  }
+}
+
+/** Checks that exactly those chunks exist that files or copies refer to, with the right counts. */
+export function checkReferences(
+  { report, view }: ObserverContext,
+  master: NodeId,
+  { files, chunks }: MasterMetadata,
+): void {
+  const counts = new Map<ChunkHandle, number>();
+  const count = (handle: ChunkHandle): unknown => counts.set(handle, (counts.get(handle) ?? 0) + 1);
+  for (const file of files.values()) file.chunks.forEach(count);
+  for (const { origin } of chunks.values()) if (origin !== null && origin.source !== 0) count(origin.source);
+  const wrong = [...counts.keys(), ...chunks.keys()].find(
+    (handle) => chunks.get(handle)?.references !== counts.get(handle),
+  );
+  if (wrong === undefined) return;
+  const seen = `${view.nameOf(master)} ${chunks.has(wrong) ? `counts ${chunks.get(wrong)!.references}` : 'has removed it'}`;
+  report.violation(REFERENCES_COUNTED, `chunk ${wrong} has ${counts.get(wrong) ?? 0} references`, seen, [master]);
+}

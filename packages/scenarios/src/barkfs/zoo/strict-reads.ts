@@ -1,0 +1,35 @@
+/** Known bugs that make strict reads stale, or let them return data that disappears again. */
+import { APPEND, DURABILITY, READ_CONTENTS, REPLICAS_EQUAL, WRITE_WHOLE } from '../properties/property-names.ts';
+import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
+
+export const strictReadBugs: readonly PlantedBarkfsBug[] = [
+  barkfsBug({
+    id: 'W3',
+    summary: 'a strict read uses the cached location of an earlier operation',
+    source: 'a textbook mutation of GFS §2.7.1',
+    expectedProperties: [READ_CONTENTS, WRITE_WHOLE],
+    needs: [],
+    fileClientRules: { mayUseLocation: () => true },
+  }),
+  barkfsBug({
+    id: 'W4',
+    summary: 'replicas that differ by a failed write all stay current in strict mode',
+    source: 'a textbook mutation of GFS §2.7.1',
+    expectedProperties: [REPLICAS_EQUAL],
+    needs: ['loss'],
+    masterRules: { needsEqualReplicas: () => false },
+  }),
+  barkfsBug({
+    id: 'W5',
+    summary: 'a primary serves a strict read with data that its secondaries do not have',
+    source: 'a textbook mutation of chain replication: a dirty read',
+    expectedProperties: [READ_CONTENTS, REPLICAS_EQUAL, DURABILITY, APPEND],
+    needs: ['loss or crash'],
+    wrapChunkServer: (chunkServer) => ({
+      ...chunkServer,
+      onMessage(state, message, from, host) {
+        chunkServer.onMessage(state, message.type === 'read' ? { ...message, isLeased: false } : message, from, host);
+      },
+    }),
+  }),
+];
