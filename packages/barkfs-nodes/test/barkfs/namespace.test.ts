@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { createChunk } from '../../src/barkfs/metadata/chunks.ts';
 import type { MasterMetadata } from '../../src/barkfs/metadata/master-metadata.ts';
 import { emptyMetadata } from '../../src/barkfs/metadata/master-metadata.ts';
 import { changeNamespace, expireFile, queryNamespace, resolveFile } from '../../src/barkfs/metadata/namespace.ts';
@@ -133,10 +134,10 @@ describe('namespace (§4.1)', () => {
   });
 
   it('removes a deleted file when it expires or is deleted again', () => {
-    (metadata.files.get(2) as { chunks: number[] }).chunks.push(7);
+    metadata.files.get(2)!.chunks.push(createChunk(metadata, 2, 3, null));
     change({ f: 'delete', path: '/g' });
     expect(change({ f: 'delete', path: '/.deleted/2' })).toEqual(DONE);
-    expect(removed).toEqual([7]);
+    expect(removed).toEqual([1]);
     expect(metadata.files.has(2)).toBe(false);
     change({ f: 'delete', path: '/d/f' });
     expect(expireFile(metadata, 1, removed)).toBe(true);

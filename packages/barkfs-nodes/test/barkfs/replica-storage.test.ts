@@ -10,7 +10,14 @@ import { RecordingHost, settle, type SentMessage } from './recording-host.ts';
 const [MASTER, SELF, PEER, CLIENT] = [0, 1, 2, 9];
 const OPTIONS = makeBarkfsOptions(
   { masters: [MASTER], chunkServers: [SELF, PEER] },
-  { chunkBytes: 64, checksumBlockBytes: 8, copyBytes: 16, scrubBytes: 16, checkpointRecords: 10 },
+  {
+    chunkBytes: 64,
+    checksumBlockBytes: 8,
+    copyBytes: 16,
+    cloneBytesPerSecond: Infinity,
+    scrubBytes: 16,
+    checkpointRecords: 10,
+  },
 );
 const program = makeChunkServerProgram();
 
@@ -181,7 +188,8 @@ describe('a copy', () => {
     expect(tick(OPTIONS.mutationTimeoutMicros + 1)).toContainEqual(
       expect.objectContaining({ message: { type: 'pull-chunk', handle: 7, version: 4, offset: 16 } }),
     );
-    expect(deliver(order(), MASTER)).toMatchObject([{ message: { type: 'pull-chunk', offset: 16 } }]);
+    deliver(order(), MASTER);
+    expect(deliver(piece(16, 'bbbb'), PEER)).toMatchObject([{ message: { type: 'chunk-cloned' } }]);
   });
 
   it('is given up if the source does not reply, or the disk is full', () => {

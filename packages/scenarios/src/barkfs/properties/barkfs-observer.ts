@@ -20,6 +20,7 @@ import { checkFinalMetadata, checkMaster } from './master-checks.ts';
 import { checkMessage } from './message-checks.ts';
 import type { ObserverContext, ObserverState } from './observer-context.ts';
 import { newObserverState } from './observer-context.ts';
+import { checkRest } from './rest-checks.ts';
 import { checkServer, onServerAbort, onServerBoot } from './server-checks.ts';
 
 interface SentMessage {
@@ -97,6 +98,7 @@ export function barkfsObserver(options: BarkfsOptions, { faults, quietFromMicros
         }
         checkFinalMetadata(context);
         checkGarbage(context);
+        checkRest(context);
       },
       save: () => context.state,
       load(saved: ObserverState) {

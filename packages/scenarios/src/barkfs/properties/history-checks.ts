@@ -12,6 +12,7 @@ export function checkHistory(context: ObserverContext): void {
   const { view, state, options } = context;
   const { ended } = view.history;
   if (state.endedSeen === ended.length) return;
+  state.workedAtMicros = view.nowMicros;
   while (state.endedSeen < ended.length) {
     const record = ended[state.endedSeen++]!;
     addNamespaceOperation(state.namespace, record);

@@ -8,6 +8,7 @@ import {
   SERVICE,
   takeCheckpoint,
   type ChunkMetadata,
+  type OnceHeader,
   type OperationOf,
   type OperationResult,
 } from '@barksim/barkfs-nodes';
@@ -16,7 +17,7 @@ import { copyLedger } from './chunk-ledger.ts';
 import { checkChangedFiles, checkNothingToRestore, checkReferences, recordChunksOf } from './file-checks.ts';
 import { parentOf } from './namespace-model.ts';
 import { checkRoundServers } from './placement-checks.ts';
-import { MASTERS_AGREE, VERSION_MONOTONIC } from './property-names.ts';
+import { DRAINED, MASTERS_AGREE, VERSION_MONOTONIC } from './property-names.ts';
 import {
   checkDurability,
   checkIdenticalReplicas,
@@ -84,6 +85,7 @@ function checkApplied(context: ObserverContext, node: NodeId, index: number, ent
   const known = terms[index];
   if (known === undefined) {
     terms[index] = entry.term;
+    context.state.workedAtMicros = context.view.nowMicros;
     if (entry.client === SERVICE) onAppliedOperation(context, entry.command as MasterOperation);
   } else if (known !== entry.term) {
     context.report.violation(
@@ -98,9 +100,29 @@ function checkApplied(context: ObserverContext, node: NodeId, index: number, ent
 function onAppliedOperation(context: ObserverContext, operation: MasterOperation): void {
   if (operation.kind === 'namespace') return onNamespaceChange(context, operation);
   if (operation.kind === 'versions') return onVersions(context, operation);
+  if (operation.kind === 'drain') return onDrain(context, operation);
   apply(context, operation);
   if (operation.kind === 'add-chunk') recordChunksOf(context, operation.fileId);
-  if (operation.kind === 'drain') context.state.drainedAtMicros = context.view.nowMicros;
+}
+
+function onDrain(context: ObserverContext, operation: OperationOf<'drain'>): void {
+  const { state, view, report } = context;
+  const { once, server, isDraining } = operation;
+  const mustDrain = isNewRequest(state.metadata, once) ? isDraining : state.metadata.draining.has(server);
+  apply(context, operation);
+  state.drainedAtMicros = view.nowMicros;
+  if (state.metadata.draining.has(server) === mustDrain) return;
+  report.violation(
+    DRAINED,
+    'the latest request decides whether a server drains',
+    `${view.nameOf(server)} ${mustDrain ? 'does not' : 'does'}`,
+    [server],
+  );
+}
+
+function isNewRequest({ replies }: MasterMetadata, { session, request }: OnceHeader): boolean {
+  const known = replies.sessions.get(session);
+  return known !== undefined && request >= known.firstOpen && !known.replies.has(request);
 }
 
 function apply({ state, view }: ObserverContext, operation: MasterOperation): OperationResult {
@@ -113,10 +135,10 @@ function apply({ state, view }: ObserverContext, operation: MasterOperation): Op
 function onNamespaceChange(context: ObserverContext, operation: OperationOf<'namespace'>): void {
   const { metadata, fileNames } = context.state;
   const { once, change } = operation;
-  const isRepeated = metadata.replies.sessions.get(once.session)?.replies.has(once.request) === true;
+  const isNew = isNewRequest(metadata, once);
   const firstNewFile = metadata.nextFileId;
   const applied = apply(context, operation);
-  if (isRepeated || applied.kind !== 'namespace') return;
+  if (!isNew || applied.kind !== 'namespace') return;
   if ('errno' in applied.result) {
     const foundNothing = change.f === 'undelete' && applied.result.errno === 'ENOENT';
     if (foundNothing && metadata.namespace.has(parentOf(change.path))) checkNothingToRestore(context, change.path);

@@ -68,6 +68,8 @@ export interface ObserverState {
   appliedBy: Map<NodeId, number>;
   /** When a server last started or stopped draining. */
   drainedAtMicros: Micros;
+  /** When an operation last ended, an entry was applied, a clone was ordered, or a replica changed. */
+  workedAtMicros: Micros;
   endedSeen: number;
 }
 
@@ -88,6 +90,7 @@ export function newObserverState(): ObserverState {
     terms: [0],
     appliedBy: new Map(),
     drainedAtMicros: 0,
+    workedAtMicros: 0,
     endedSeen: 0,
   };
 }

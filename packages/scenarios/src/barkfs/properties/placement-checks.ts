@@ -53,6 +53,7 @@ export function checkCloneOrder(
   { handle, version }: ChunkVersion,
 ): void {
   const key = `${target}:${handle}@${version}`;
+  state.workedAtMicros = view.nowMicros;
   if (!state.cloneOrders.has(key)) state.cloneOrders.set(key, view.nowMicros);
   const { leading }: MasterState = view.stateOf(master);
   const clones = Array.from(leading?.coordination.values() ?? []).flatMap(({ clone }) => clone ?? []);

@@ -32,3 +32,4 @@ export const CLONE_LIMITS = 'barkfs/clone-limits';
 export const PLACEMENT = 'barkfs/placement';
 export const DRAINED = 'barkfs/drained';
 export const BALANCED = 'barkfs/balanced';
+export const COMES_TO_REST = 'barkfs/comes-to-rest';

@@ -9,6 +9,7 @@
  */
 import type { Bytes, FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes';
 import { payloadText, type Micros, type OperationRecord, type ViolationEvents } from '@barksim/sim-core';
+import { checkAcknowledgedMutation } from './durability-checks.ts';
 import { READ_CONTENTS } from './property-names.ts';
 import type { LedgerMutation } from './chunk-ledger.ts';
 import { acknowledge, byteOf, evidenceOf, findStaleByte, mutationOrder, type ChunkLedger } from './chunk-ledger.ts';
@@ -55,20 +56,21 @@ export function checkReadContents(context: ObserverContext, record: OperationRec
       return;
     }
     if (ledger !== undefined && context.options.consistency === 'strict')
-      recordSeen(ledger, data, from % chunkBytes, context.view.nowMicros);
+      recordSeen(context, ledger, data, from % chunkBytes);
     from = to;
   }
 }
 
 /** Treats a mutation as acknowledged if a read has returned a byte that only it, or a retry of it, has written. */
-function recordSeen(ledger: ChunkLedger, data: Bytes, offset: number, nowMicros: Micros): void {
+function recordSeen(context: ObserverContext, ledger: ChunkLedger, data: Bytes, offset: number): void {
   if (ledger.acknowledgedData.startsWith(data, offset)) return;
   for (let i = 0; i < data.length; i += 1) {
     if (data[i] === '\0' || data[i] === ledger.acknowledgedData[offset + i]) continue;
     const [first, ...others] = ledger.mutations.filter((mutation) => byteOf(mutation, offset + i) === data[i]);
     if (first === undefined || first.acknowledged) continue;
-    if (others.every((other) => other.offset === first.offset && other.data === first.data))
-      acknowledge(ledger, first, nowMicros);
+    if (others.some((other) => other.offset !== first.offset || other.data !== first.data)) continue;
+    acknowledge(ledger, first, context.view.nowMicros);
+    checkAcknowledgedMutation(context, ledger, first);
   }
 }
 

@@ -30,6 +30,7 @@ export function checkServer(context: ObserverContext, server: NodeId): void {
   }
   if (state.changeCount !== watched.changeCount) {
     watched.changeCount = state.changeCount;
+    context.state.workedAtMicros = context.view.nowMicros;
     if (context.hasBoundedDrift) checkLeases(context, server, state);
     checkReplicas(context, server, watched, state);
   }

@@ -1,0 +1,70 @@
+/** Checks a cluster that has had nothing to do for a while: it is silent, balanced, and has cleaned up. */
+import { isReplicaCell, rackOf, REPLICA_LOG } from '@barksim/barkfs-nodes';
+import { formatMicros, SECOND, type NodeId } from '@barksim/sim-core';
+import { findUnavailableChunk } from '../deadlines.ts';
+import { findLeadingMaster } from '../masters.ts';
+import { serverStateOf, type ObserverContext } from './observer-context.ts';
+import { activeServers } from './placement-checks.ts';
+import { BALANCED, COMES_TO_REST } from './property-names.ts';
+
+/** Longer than a clone that fails and is tried again. */
+const REST_MICROS = 2 * SECOND;
+
+/** Called at the end of the run. Does nothing unless faults, operations, log entries and changes of replicas have stopped. */
+export function checkRest(context: ObserverContext): void {
+  const { view, options, state, quietFromMicros, report } = context;
+  if (quietFromMicros === null || view.history.invokedCount !== view.history.endedCount) return;
+  if (view.nowMicros - Math.max(quietFromMicros + REST_MICROS, state.workedAtMicros) < REST_MICROS) return;
+  const leader = findLeadingMaster(view, options);
+  if (leader === undefined || findUnavailableChunk(view, options) !== undefined) return;
+  const expected = `nothing is left to do ${formatMicros(REST_MICROS)} after the last change`;
+  const { busy, surplus, moves, additions } = leader.leading;
+  const [handle] = [...busy, ...surplus, ...moves];
+  if (handle !== undefined || additions.length > 0) {
+    const seen = `${view.nameOf(leader.node)} still works on ${handle === undefined ? 'a new chunk' : `chunk ${handle}`}`;
+    report.violation(COMES_TO_REST, expected, seen, [leader.node]);
+  }
+  for (const server of options.chunkServers) {
+    const leftover = view.isUp(server) ? findLeftover(context, server) : undefined;
+    if (leftover !== undefined)
+      report.violation(COMES_TO_REST, expected, `${view.nameOf(server)} has ${leftover}`, [server]);
+  }
+  checkBalance(context);
+}
+
+function findLeftover(context: ObserverContext, server: NodeId): string | undefined {
+  const { replicas, inFlight, clones, unreported, fileChanges } = serverStateOf(context, server);
+  const disk = context.view.diskOf(server);
+  const used = new Set(Array.from(replicas.values(), ({ file }) => file));
+  const unused = disk.fileNames().find((file) => !used.has(file));
+  if (unused !== undefined) return `the file ${unused}, which belongs to no replica`;
+  if (disk.cellNames().filter(isReplicaCell).length > replicas.size) return 'the description of a deleted replica';
+  const { firstIndex, lastIndex } = disk.log(REPLICA_LOG);
+  if (lastIndex - firstIndex > context.options.checkpointRecords)
+    return `a log of ${lastIndex - firstIndex + 1} records`;
+  if (inFlight.length + fileChanges.length > 0) return 'a mutation in progress';
+  if (clones.length > 0) return 'a copy in progress';
+  return unreported.size > 0 ? 'a change that it still reports' : undefined;
+}
+
+/** Compares servers of the same rack only. A move to another rack could leave a chunk in one. */
+function checkBalance(context: ObserverContext): void {
+  const { view, options, state, report } = context;
+  const active = activeServers(view, options, state.metadata);
+  const count = (server: NodeId): number => serverStateOf(context, server).replicas.size;
+  for (const full of active) {
+    const empty = active.find(
+      (other) =>
+        rackOf(options, other) === rackOf(options, full) && count(full) - count(other) >= options.rebalanceDifference,
+    );
+    if (empty === undefined) continue;
+    const expected = `the numbers of replicas in a rack differ by less than ${options.rebalanceDifference}`;
+    report.violation(
+      BALANCED,
+      expected,
+      `${view.nameOf(full)} has ${count(full)}, and ${view.nameOf(empty)} has ${count(empty)}`,
+      [full, empty],
+    );
+    return;
+  }
+}
