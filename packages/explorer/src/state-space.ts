@@ -13,6 +13,9 @@ const ONE_DUPLICATE = 1 << 8;
 const ONE_TIMER = 1 << 16;
 const MAX_COUNT = 0xff;
 
+/** Small enough for the cache of the processor. */
+const IGNORED_SIZE = 1 << 16;
+
 /** Gets an event. The state after it is in `next`. */
 export type Visit = (event: number, node: NodeId, outcome: Outcome, isDuplicated: boolean) => void;
 
@@ -42,6 +45,8 @@ export class StateSpace {
   readonly #isFifo: boolean;
   /** Whether a message that its node would ignore stays in flight. Without losses, that could hide a stuck state. */
   readonly #keepsIgnored: boolean;
+  /** Pairs of a node's state and a message that it ignores, by their hash. Most messages in flight are outdated. */
+  readonly #ignored = new Int32Array(IGNORED_SIZE);
   /** Reused, because every event needs such a list. Only its start is valid. */
   readonly #inFlight: number[] = [];
   /** The messages from the first position until before the second leave the network in the current event. */
@@ -119,12 +124,23 @@ export class StateSpace {
       if (!isBehind) this.#takenFrom = at;
       else if (!this.#scope.losesMessages) continue;
       const { to } = this.#nodes.messages[message]!;
+      if (this.#keepsIgnored && this.#isIgnored(to, message)) continue;
       this.#takenUntil = at + 1;
       this.#handle(to, message, 0, visit);
       this.#takenUntil = at;
       if (mayDuplicate) this.#handle(to, message, ONE_DUPLICATE, visit);
     }
     this.#takenUntil = 0;
+  }
+
+  #isIgnored(node: NodeId, message: number): boolean {
+    const state = this.current[node]!;
+    const slot = (Math.imul(state, 0x9e3779b2) + 2 * message) & (IGNORED_SIZE - 2);
+    if (this.#ignored[slot] === state && this.#ignored[slot + 1] === message) return true;
+    for (const outcome of this.#nodes.outcomesOf(node, state, message)) if (!hasNoEffect(outcome, state)) return false;
+    this.#ignored[slot] = state;
+    this.#ignored[slot + 1] = message;
+    return true;
   }
 
   #linkOf(message: number): number {
@@ -138,7 +154,6 @@ export class StateSpace {
     const { crashes, operations, messages } = this.#bounds;
     const nodeCount = this.#nodeCount;
     for (const outcome of this.#nodes.outcomesOf(node, current[node]!, event)) {
-      if (event >= 0 && this.#keepsIgnored && hasNoEffect(outcome, current[node]!)) continue;
       const counts = current[this.#countsAt]! + added + (outcome.hasCrashed ? ONE_CRASH : 0);
       if (outcome.hasCrashed && ((counts & MAX_COUNT) > crashes || !this.#scope.servers.includes(node))) continue;
       let history = current[nodeCount]!;
