@@ -183,7 +183,9 @@ function smallScope(
     symmetric: [...new Set(symmetric)].map((group) => {
       const { groups } = cluster.roster;
       if (Object.hasOwn(groups, group)) return groups[group]!;
-      throw new ContractError(`unknown group '${group}' in \`prove.symmetric\`: expected one of ${Object.keys(groups).join(', ')}`);
+      throw new ContractError(
+        `unknown group '${group}' in \`prove.symmetric\`: expected one of ${Object.keys(groups).join(', ')}`,
+      );
     }),
     stopsClocks: stopClocks,
     ...(within !== undefined && { isWithin: (view) => within(cluster.view(view)) }),

@@ -1,5 +1,5 @@
 /**
- * `node packages/benchmarks/dist/search.js [--bugs | --stateright PROGRAM] [--write]`: searches all runs of Raft. `--bugs`
+ * `node packages/benchmarks/dist/search.js [--bugs [BUG ...] | --stateright PROGRAM] [--write]`: searches all runs of Raft. `--bugs`
  * looks for its known bugs instead, and `--stateright` compares the speed with Stateright's example `paxos`. `--write`
  * also updates the table in docs/internals/exhaustive-search.md.
  */
@@ -19,7 +19,8 @@ const POSSIBLE_IDS = /^[ERF]/;
 const MAX_STATES_PER_BUG = 1_000_000;
 const TURNS = 3;
 
-const { values: options } = parseArgs({
+const { values: options, positionals: givenBugs } = parseArgs({
+  allowPositionals: true,
   options: { write: { type: 'boolean' }, bugs: { type: 'boolean' }, stateright: { type: 'string' } },
 });
 const raft = findScenario('raft/small')!;
@@ -41,9 +42,14 @@ function searchRaft(): string[] {
 function searchBugs(): string[] {
   const rows: string[] = [];
   const others: Record<string, string[]> = {};
-  const reasons = { complete: 'All states hold', limit: 'Stopped at a million states', refused: 'The search is refused' };
+  const reasons = {
+    complete: 'All states hold',
+    limit: 'Stopped at a million states',
+    refused: 'The search is refused',
+  };
   for (const { id, summary, needs } of findScenario('raft/swarm')!.bugs) {
     if (!POSSIBLE_IDS.test(id) || !needs.every((need) => POSSIBLE_NEEDS.includes(need))) continue;
+    if (givenBugs.length > 0 && !givenBugs.includes(id)) continue;
     const result = searchBug(id, true) ?? searchBug(id, false);
     const end = result?.end ?? 'refused';
     process.stderr.write(`${id}: ${end}\n`);

@@ -2,7 +2,16 @@
  * The states of single nodes, and what each event does to them. A small cluster reaches few of them, in millions of
  * combinations. So each handler runs once per state of its node, and the search only handles the numbers of states.
  */
-import { ContractError, SECOND, type Micros, type NodeId, type NodeSpec, type SmallScope, type TimerId, type Typed } from '@barksim/sim-core';
+import {
+  ContractError,
+  SECOND,
+  type Micros,
+  type NodeId,
+  type NodeSpec,
+  type SmallScope,
+  type TimerId,
+  type Typed,
+} from '@barksim/sim-core';
 import { Choices } from './choices.ts';
 import { NodeRun, type Finding, type NodeSnapshot, type RecordedStep } from './node-run.ts';
 import { decode, encode } from './plain-data.ts';
@@ -206,7 +215,15 @@ export class NodeStates {
     );
     const sent = numbered.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
     const next = this.#add(id, run.snapshot);
-    return { next, sent: sent.length > 0 ? sent : NONE, recorded: recorded.length > 0 ? recorded : NONE, finding, hasCrashed, effects: numbered, effectsBeforeCrash };
+    return {
+      next,
+      sent: sent.length > 0 ? sent : NONE,
+      recorded: recorded.length > 0 ? recorded : NONE,
+      finding,
+      hasCrashed,
+      effects: numbered,
+      effectsBeforeCrash,
+    };
   }
 
   #relevantPart(node: NodeId, snapshot: NodeSnapshot): NodeSnapshot {

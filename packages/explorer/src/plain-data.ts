@@ -23,7 +23,8 @@ function isJson(value: unknown): boolean {
 
 function toJson(value: unknown): unknown {
   if (value === undefined) return { [TAG]: 'undefined' };
-  if (typeof value === 'number' && !isJson(value)) return { [TAG]: 'number', text: Object.is(value, -0) ? '-0' : String(value) };
+  if (typeof value === 'number' && !isJson(value))
+    return { [TAG]: 'number', text: Object.is(value, -0) ? '-0' : String(value) };
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(toJson);
   if (value instanceof Map) return { [TAG]: 'map', entries: [...value].map((entry) => entry.map(toJson)) };

@@ -29,17 +29,18 @@ const voter = (send: 'send' | 'sendWhenDurable') =>
     },
   });
 
-const electionWith = (symmetric: 'voter'[]) => defineScenario({
-  name: 'election',
-  nodes: { voter: [3, voter('sendWhenDurable')] },
-  faults: ['crash', 'loss'],
-  duration: '1s',
-  always: {
-    'there is one leader': ({ voter }) => voter.filter(({ state }) => state.isLeader).length > 1 && 'there are two',
-  },
-  bugs: { 'votes-before-saving': { voter: voter('send') } },
-  prove: { timers: 2, crashes: 1, symmetric },
-});
+const electionWith = (symmetric: 'voter'[]) =>
+  defineScenario({
+    name: 'election',
+    nodes: { voter: [3, voter('sendWhenDurable')] },
+    faults: ['crash', 'loss'],
+    duration: '1s',
+    always: {
+      'there is one leader': ({ voter }) => voter.filter(({ state }) => state.isLeader).length > 1 && 'there are two',
+    },
+    bugs: { 'votes-before-saving': { voter: voter('send') } },
+    prove: { timers: 2, crashes: 1, symmetric },
+  });
 const election = electionWith([]);
 
 it('searches all runs of a correct protocol, and always finds the same number of states', () => {

@@ -33,7 +33,9 @@ function describeMethod({ undecidedStates, isSymmetric, stopsClocks }: Confirmed
   const lines: string[] = [];
   if (undecidedStates === 0) lines.push('the properties of the end can be reached from each state');
   else if (undecidedStates !== undefined)
-    lines.push(`from ${counted(undecidedStates, 'state')}, no run to the properties of the end was found, but there are more runs`);
+    lines.push(
+      `from ${counted(undecidedStates, 'state')}, no run to the properties of the end was found, but there are more runs`,
+    );
   if (stopsClocks) lines.push('clocks stand still: runs in which time passes were not searched');
   if (isSymmetric) lines.push('states count once if only interchangeable nodes have changed places');
   return [...lines, 'chance of a hash collision: 0, because states are compared completely'];

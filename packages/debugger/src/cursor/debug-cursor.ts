@@ -63,7 +63,8 @@ export class DebugCursor {
     if (!this.#headers.has(event)) {
       if (this.#headers.size >= HEADERS_KEPT) this.#headers.clear();
       const first = event - (event % HEADERS_AT_ONCE);
-      for (const { header } of this.timeline.headers(first, first + HEADERS_AT_ONCE - 1)) this.#headers.set(header.i, header);
+      for (const { header } of this.timeline.headers(first, first + HEADERS_AT_ONCE - 1))
+        this.#headers.set(header.i, header);
     }
     return this.#headers.get(event);
   }

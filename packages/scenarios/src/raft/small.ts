@@ -3,7 +3,14 @@
  * properties look at states only, because an exhaustive search has no past.
  */
 import { defineScenario, group, type NodeView } from '@barksim/authoring';
-import { DEFAULT_RAFT_OPTIONS, ENTRIES_LOG, makeRaftProgram, type LogEntry, type RaftOptions, type RaftState } from '@barksim/barkfs-nodes';
+import {
+  DEFAULT_RAFT_OPTIONS,
+  ENTRIES_LOG,
+  makeRaftProgram,
+  type LogEntry,
+  type RaftOptions,
+  type RaftState,
+} from '@barksim/barkfs-nodes';
 import { raftNarrator } from './narrator/raft-narrator.ts';
 import { raftZoo } from './zoo/index.ts';
 

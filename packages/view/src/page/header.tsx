@@ -37,7 +37,10 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
         {property !== expected && `${property} · `}
         {failure.scenario}, seed {failure.seed}
         {bug !== null && `, bug ${bug} planted`}
-<span class="command"> · <code>{command}</code></span>
+        <span class="command">
+          {' '}
+          · <code>{command}</code>
+        </span>
       </p>
       <p class="branch" role="status">
         {state.problem.value || sentence}

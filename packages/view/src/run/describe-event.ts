@@ -22,6 +22,7 @@ export class EventDescriber {
   readonly #cursor: DebugCursor;
   readonly #session: DebugSession;
   readonly #nodes: readonly NodeSpec[];
+  #origins: readonly number[] | undefined;
 
   constructor(timeline: Timeline) {
     const { scenario, plan, bug } = timeline;
@@ -65,14 +66,24 @@ export class EventDescriber {
 
   /** Returns the requests, timers and other events that led to an event of a process. Skips acknowledgements etc. */
   #findOrigins(index: number): Reason[] {
+    const origins = (this.#origins ??= this.#listOrigins());
+    const reasons: Reason[] = [];
+    for (let at = origins[index]!; at > 0 && reasons.length < MAX_REASONS; at = origins[at]!)
+      reasons.push({ index: at, relation: '' });
+    return reasons;
+  }
+
+  /** Returns the latest origin of each event, or 0. Takes one pass, because going back executes processes from the start. */
+  #listOrigins(): number[] {
     const { timeline, inspectors } = this.#cursor;
-    const origins: Reason[] = [];
-    for (let { cause } = timeline.eventAt(index); cause !== undefined && origins.length < MAX_REASONS;) {
-      const event = timeline.eventAt(cause.index);
-      const { node = '', data } = event.header;
-      const isRoutine = data !== undefined && inspectors.get(node)?.isRoutine(data as Typed) === true;
-      if (!isRoutine && cause.index > 0) origins.push({ index: cause.index, relation: '' });
-      ({ cause } = event);
+    const origins = [0];
+    const isRoutine = [false];
+    for (let index = 1; index <= timeline.totalEvents; index += 1) {
+      const { header, cause } = timeline.eventAt(index);
+      const { node = '', data } = header;
+      const before = cause?.index ?? 0;
+      origins.push(isRoutine[before]! ? origins[before]! : before);
+      isRoutine.push(data !== undefined && inspectors.get(node)?.isRoutine(data as Typed) === true);
     }
     return origins;
   }
