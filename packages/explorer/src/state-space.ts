@@ -154,6 +154,7 @@ export class StateSpace {
     const { crashes, operations, messages } = this.#bounds;
     const nodeCount = this.#nodeCount;
     for (const outcome of this.#nodes.outcomesOf(node, current[node]!, event)) {
+      if (event >= 0 && this.#keepsIgnored && hasNoEffect(outcome, current[node]!)) continue;
       const counts = current[this.#countsAt]! + added + (outcome.hasCrashed ? ONE_CRASH : 0);
       if (outcome.hasCrashed && ((counts & MAX_COUNT) > crashes || !this.#scope.servers.includes(node))) continue;
       let history = current[nodeCount]!;
