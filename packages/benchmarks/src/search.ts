@@ -56,11 +56,11 @@ function searchBugs(): string[] {
     if (end !== 'violation') (others[reasons[end]] ??= []).push(id);
     if (result?.violation === undefined) continue;
     const { path, property } = result.violation;
-    rows.push(row(id, summary, path.length, result.states, result.report ? property : `${property} (possible)`));
+    rows.push(row(id, summary, path.length, result.report ? property : `${property} (possible)`));
   }
   return [
-    '| bug | what is wrong | events | states | violates |',
-    '|---|---|---:|---:|---|',
+    '| bug | what is wrong | events | violates |',
+    '|---|---|---:|---|',
     ...rows,
     ...Object.entries(others).flatMap(([reason, ids]) => ['', `${reason}: ${ids.join(', ')}.`]),
   ];
