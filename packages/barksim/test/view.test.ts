@@ -27,10 +27,8 @@ function findFailure(files: Readonly<Record<string, string>>, command: string): 
   const { status, stderr } = inShell(`cd '${directory}' && $BARKSIM ${command} --bail --out '${out}'`);
   expect(stderr).not.toContain('barksim:');
   expect(status).toBe(1);
-  const [page, file] = ['.html', '.small.json'].map((ending) =>
-    path.join(out, fs.readdirSync(out).find((name) => name.endsWith(ending)) as string),
-  );
-  return { page: page as string, file: file as string };
+  const file = path.join(out, fs.readdirSync(out).find((name) => name.endsWith('.small.json')) as string);
+  return { page: file.replace('.small.json', '.html'), file };
 }
 
 describe('the page of a failure', () => {
