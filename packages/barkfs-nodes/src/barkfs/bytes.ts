@@ -13,6 +13,6 @@ export function zeroBytes(count: number): Bytes {
 export function overlayBytes(base: Bytes, offset: number, bytes: Bytes): Bytes;
 export function overlayBytes(base: Payload, offset: number, bytes: Payload): Payload;
 export function overlayBytes(base: Payload, offset: number, bytes: Payload): Payload {
-  if (offset > base.length) return joinPayloads([base, zeroBytes(offset - base.length), bytes]);
+  if (offset >= base.length) return joinPayloads([base, zeroBytes(offset - base.length), bytes]);
   return joinPayloads([base.slice(0, offset), bytes, base.slice(offset + bytes.length)]);
 }

@@ -97,8 +97,8 @@ interface SavedSession<Reply> extends Omit<CallerSession<Reply>, 'replies'> {
 
 export function saveReplyTable<Reply>({ nextSession, sessions }: ReplyTable<Reply>): SavedReplyTable<Reply> {
   const save = ([number, session]: [number, CallerSession<Reply>]): SavedSession<Reply> => ({
-    ...session,
     number,
+    ...session,
     replies: Array.from(session.replies),
   });
   return { nextSession, sessions: Array.from(sessions, save) };

@@ -1,7 +1,15 @@
+import { payloadText } from '../payload.ts';
+
+const EMPTY = new Uint8Array(0);
+/** Allocating a typed array is slow, whatever its size. */
+const MIN_CAPACITY = 1024;
+
 /** The bytes of one file, in the page cache or on the disk. Bytes that were never written are zero. */
 export class ByteImage {
-  #bytes = new Uint8Array(0);
+  #bytes = EMPTY;
   #length = 0;
+  /** The bytes of a small file as text, from the first `readText` until the next change. */
+  #text: string | undefined;
   /** Whether the file exists. An existing file may be empty. */
   exists = false;
 
@@ -14,8 +22,15 @@ export class ByteImage {
     return this.#bytes.slice(Math.min(offset, this.#length), Math.min(offset + count, this.#length));
   }
 
+  readText(offset: number, count: number): string {
+    if (this.#length > MIN_CAPACITY) return payloadText(this.read(offset, count));
+    this.#text ??= payloadText(this.#bytes.subarray(0, this.#length));
+    return this.#text.slice(offset, offset + count);
+  }
+
   write(offset: number, bytes: Uint8Array): void {
     this.exists = true;
+    this.#text = undefined;
     if (offset + bytes.length > this.#length) this.resize(offset + bytes.length);
     this.#bytes.set(bytes, offset);
   }
@@ -23,8 +38,9 @@ export class ByteImage {
   /** Truncates the file, or extends it with zeros. */
   resize(length: number): void {
     this.exists = true;
+    this.#text = undefined;
     if (length > this.#bytes.length) {
-      const grown = new Uint8Array(Math.max(length, 2 * this.#bytes.length));
+      const grown = new Uint8Array(Math.max(length, MIN_CAPACITY, 2 * this.#bytes.length));
       grown.set(this.#bytes.subarray(0, this.#length));
       this.#bytes = grown;
     } else if (length < this.#length) {
@@ -34,9 +50,10 @@ export class ByteImage {
   }
 
   clear(): void {
-    this.#bytes = new Uint8Array(0);
+    this.#bytes = EMPTY;
     this.#length = 0;
     this.exists = false;
+    this.#text = undefined;
   }
 
   /** Returns a copy of all bytes, or undefined if the file does not exist. */

@@ -1,4 +1,5 @@
 /** The durable data of a disk, for observers. This is what a power loss would leave. */
+import type { Payload } from '../payload.ts';
 import type { DurableView } from '../properties/observer.ts';
 import type { DiskErrorCode } from './disk-error.ts';
 import type { SimCell } from './sim-cell.ts';
@@ -70,5 +71,9 @@ export class DurableImage implements DurableView {
 
   readFile(name: string, offset: number, length: number): Uint8Array | undefined {
     return this.#files.get(name)?.readDurable(offset, length);
+  }
+
+  readPayload(name: string, offset: number, length: number): Payload {
+    return this.#files.get(name)?.readDurablePayload(offset, length) ?? '';
   }
 }

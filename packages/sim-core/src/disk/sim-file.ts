@@ -49,7 +49,9 @@ export class SimFile implements File {
   }
 
   readPayload(offset: number, length: number): Payload {
-    return payloadText(this.read(offset, length));
+    if (this.#disk.conditions !== null || this.#patches !== null) return payloadText(this.read(offset, length));
+    this.#check(offset, length);
+    return this.#cached.readText(offset, length);
   }
 
   prefetch(offset: number, length: number, timer: Typed): void {
@@ -125,6 +127,12 @@ export class SimFile implements File {
     const bytes = this.#durable.read(offset, length);
     if (this.#durablePatches !== null) applyFilePatches(this.#durablePatches, offset, bytes);
     return bytes;
+  }
+
+  readDurablePayload(offset: number, length: number): Payload {
+    return this.#durablePatches === null
+      ? this.#durable.readText(offset, length)
+      : payloadText(this.readDurable(offset, length));
   }
 
   /** Damages durable bytes, and the cached bytes too if both are the same. */

@@ -8,6 +8,7 @@
 import type { DiskErrorCode } from '../disk/disk-error.ts';
 import type { History } from '../history/history.ts';
 import type { Disk, NodeId } from '../node-contract.ts';
+import type { Payload } from '../payload.ts';
 import type { Micros } from '../time.ts';
 
 /** Read-only view of the whole cluster, for observers, deadlines and roles. Do not change the returned objects. */
@@ -64,6 +65,8 @@ export interface DurableView {
   fileLength(name: string): number;
   /** Returns a copy of the bytes, or undefined if the file does not exist. */
   readFile(name: string, offset: number, length: number): Uint8Array | undefined;
+  /** Like `readFile`, but faster. Empty if the file does not exist. */
+  readPayload(name: string, offset: number, length: number): Payload;
 }
 
 /** An event of the run. */

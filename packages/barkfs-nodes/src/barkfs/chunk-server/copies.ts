@@ -32,15 +32,17 @@ export function onCloneChunk(
 
 function startCopy(
   state: ChunkServerState,
-  what: Pick<CloneInProgress, 'handle' | 'version' | 'source'>,
+  { handle, version, source }: Pick<CloneInProgress, 'handle' | 'version' | 'source'>,
   host: ChunkServerHost,
 ): CloneInProgress {
-  endClone(state, what.handle, host);
+  endClone(state, handle, host);
   const now = host.clock.monotonic();
   state.cloneCount += 1;
-  const file = newFileName(what.handle, host);
+  const file = newFileName(handle, host);
   const clone = {
-    ...what,
+    handle,
+    version,
+    source,
     number: state.cloneCount,
     isComplete: false,
     file,

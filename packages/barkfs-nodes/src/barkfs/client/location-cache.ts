@@ -25,7 +25,7 @@ export function cacheLocation(
   if (planned === undefined) return;
   // If the path names another file than before, an append continues at the last chunk of that file.
   const index = planned.index === LAST_CHUNK ? LAST_CHUNK : message.index;
-  active.pieces[active.position] = { ...planned, index };
+  if (index !== planned.index) active.pieces[active.position] = { ...planned, index };
   const { cache, options } = state;
   for (const [key, { askedAt }] of cache) {
     if (call.startedAtMicros - askedAt < options.cacheTimeoutMicros) break;

@@ -48,10 +48,14 @@ export function restoreCheckpoint(checkpoint: MetadataCheckpoint): MasterMetadat
   return metadata;
 }
 
-function copyFile(file: FileMetadata): FileMetadata {
-  return { ...file, chunks: file.chunks.slice() };
+// Both name each field, because spreading is several times slower.
+
+function copyFile({ fileId, chunks, changedAtWall, keepUntilWall, deletedFrom }: FileMetadata): FileMetadata {
+  return { fileId, chunks: chunks.slice(), changedAtWall, keepUntilWall, deletedFrom };
 }
 
 function copyChunk(chunk: ChunkMetadata): ChunkMetadata {
-  return { ...chunk, origin: chunk.origin && { ...chunk.origin } };
+  const { handle, fileId, replicationGoal, version, proposedVersion, isLeased, references, isShared } = chunk;
+  const origin = chunk.origin && { ...chunk.origin };
+  return { handle, fileId, replicationGoal, version, proposedVersion, isLeased, references, isShared, origin };
 }

@@ -154,7 +154,7 @@ function onVersions(context: ObserverContext, operation: OperationOf<'versions'>
   const { proposals } = context.state;
   const chunksBefore = operation.granted
     .flatMap(({ handle }) => chunkOf(context, handle) ?? [])
-    .map((chunk) => ({ ...chunk }));
+    .map(({ handle, fileId, origin, version }) => ({ handle, fileId, origin, version }));
   apply(context, operation);
   for (const proposed of operation.granting) {
     const { handle, version, servers } = proposed;
@@ -165,7 +165,10 @@ function onVersions(context: ObserverContext, operation: OperationOf<'versions'>
 }
 
 /** The replicas of the round become the members of the chunk. */
-function onVersionGranted(context: ObserverContext, before: ChunkMetadata): void {
+function onVersionGranted(
+  context: ObserverContext,
+  before: Pick<ChunkMetadata, 'handle' | 'fileId' | 'origin' | 'version'>,
+): void {
   const { state, view, options, report } = context;
   const { handle, fileId, origin } = before;
   const version = chunkOf(context, handle)?.version ?? before.version;

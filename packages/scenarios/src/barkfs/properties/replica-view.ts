@@ -24,7 +24,7 @@ export interface ReplicaWithData extends StoredReplica {
   readonly data: Bytes;
 }
 
-type DiskView = Pick<DurableView, 'readCell' | 'logFirstIndex' | 'logLastIndex' | 'getRecord' | 'readFile'>;
+type DiskView = Pick<DurableView, 'readCell' | 'logFirstIndex' | 'logLastIndex' | 'getRecord' | 'readPayload'>;
 
 /** Returns the description of a replica. Includes changes that are not durable yet. */
 export function findReplica(view: WorldView, server: NodeId, handle: ChunkHandle): StoredReplica | undefined {
@@ -75,7 +75,7 @@ function cacheOf(disk: Disk): DiskView {
     logFirstIndex: (name) => disk.log(name).firstIndex,
     logLastIndex: (name) => disk.log(name).lastIndex,
     getRecord: (name, index) => disk.log(name).get(index),
-    readFile: (name, offset, length) => disk.file(name).read(offset, length),
+    readPayload: (name, offset, length) => disk.file(name).readPayload(offset, length),
   };
 }
 
@@ -108,10 +108,13 @@ function withData(disk: DiskView, handle: ChunkHandle, firstMissing: number): Re
   const { replica, mutations } = recover(disk, handle);
   if (replica === undefined) return undefined;
   const { version, serial, file, length, checksums } = replica;
-  let data = payloadText(disk.readFile(file, 0, length) ?? '');
+  let data = payloadText(disk.readPayload(file, 0, length));
   for (const [index, mutation] of mutations) {
     if (mutation.file !== file || index < firstMissing) continue;
-    data = overlayBytes(data, mutation.offset, payloadText(mutation.data));
+    const written = payloadText(mutation.data);
+    const isInFile =
+      data.length >= mutation.length && data.slice(mutation.offset, mutation.offset + written.length) === written;
+    if (!isInFile) data = overlayBytes(data, mutation.offset, written);
   }
   return { handle, version, serial, file, length, checksums, data };
 }

@@ -1,5 +1,5 @@
 /** Known bugs in how replicas and files are deleted. */
-import { GARBAGE_DELETED } from '../properties/property-names.ts';
+import { COMES_TO_REST, GARBAGE_DELETED } from '../properties/property-names.ts';
 import { assumeSuccess, changeSends } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
@@ -40,6 +40,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
     wrapMaster: (master) => ({
       ...master,
       onTimer(state, timer, host) {
+        if (timer.type !== 'tick') return master.onTimer(state, timer, host);
         const { deletedFiles } = state.machine;
         state.machine.deletedFiles = new Set();
         master.onTimer(state, timer, host);
@@ -51,7 +52,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
     id: 'B17',
     summary: 'the order to delete a stale replica names a version that the chunk server rejects',
     source: 'HDFS-16664',
-    expectedProperties: [GARBAGE_DELETED],
+    expectedProperties: [GARBAGE_DELETED, COMES_TO_REST],
     needs: ['crash or partition'],
     wrapMaster: (master) => ({
       ...master,

@@ -1,9 +1,12 @@
 /** Known bugs in how the master follows chunk servers, and replaces lost replicas. */
 import type { ReplicaReport } from '@barksim/barkfs-nodes';
 import {
+  COMES_TO_REST,
   CORE_CONVERGES,
+  DRAINED,
   DURABILITY,
   NO_STALE_PARTICIPATION,
+  PLACEMENT,
   REPLICATION_RESTORED,
   SERVERS_REGISTERED,
   USABLE_AGAIN,
@@ -24,7 +27,7 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
     id: 'D2',
     summary: 'the master never removes silent chunk servers, and counts their replicas',
     source: 'HDDS-9353',
-    expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES],
+    expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES, COMES_TO_REST],
     needs: ['crash'],
     masterRules: { serverIsSilent: () => false },
   }),
@@ -32,7 +35,7 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
     id: 'D3',
     summary: 'a clone that fails keeps its slot, until the master starts no clones any more',
     source: 'HDFS-5465, HDFS-5479',
-    expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES],
+    expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES, DRAINED, PLACEMENT, COMES_TO_REST],
     needs: ['crash or loss'],
     masterRules: { cloneIsLost: () => false },
   }),
