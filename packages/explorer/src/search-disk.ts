@@ -152,5 +152,6 @@ export function durableView({ logs, cells }: DiskData): DurableView {
     fileNames: () => [],
     fileLength: () => 0,
     readFile: () => undefined,
+    readPayload: () => '',
   };
 }
