@@ -16,7 +16,7 @@ import { measurePage, pageMarkdown } from './page-figures.ts';
 import { processMarkdown, processText } from './process-report.ts';
 import { markdown, markdownTable, textTable, type Figures } from './report.ts';
 import { measureStartUp } from './start-up.ts';
-import { measureSwarm } from './swarm-cases.ts';
+import { compareSwarms, measureSwarm } from './swarm-cases.ts';
 import { measureTimeline } from './timeline-figures.ts';
 import { measureWorkers } from './worker-cases.ts';
 import { writeSection } from './write-section.ts';
@@ -34,10 +34,16 @@ if (unknown !== undefined) {
 } else if (flags.includes('--large-cluster')) {
   say('BarkFS with 1,000 chunk servers ...');
   const figures = measureLargeCluster();
-  const rows = rowsOf(figures);
+  say('the swarms of BarkFS and Raft, in turns ...');
+  const [barkfs, raft] = compareSwarms(['barkfs/swarm', 'raft/swarm']);
+  const swarmRatio = barkfs! / raft!;
+  const rows = [
+    ...rowsOf(figures),
+    ['events per second of `barkfs/swarm`, relative to `raft/swarm`', swarmRatio.toFixed(2)],
+  ];
   publish(
     'large-cluster',
-    figures,
+    { ...figures, swarmRatio },
     rows.map((row) => row.join(': ')).join('\n'),
     markdown(['figure', 'measured'], rows).join('\n'),
   );

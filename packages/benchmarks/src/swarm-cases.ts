@@ -8,6 +8,7 @@ import { now } from './stopwatch.ts';
 
 const WARM_UP_SEEDS = 1_500;
 const SEEDS = 1_000;
+const SEEDS_PER_TURN = 50;
 
 export interface SwarmFigures {
   readonly runsPerSecond: number;
@@ -23,6 +24,23 @@ export function measureSwarm(warmUpSeeds = WARM_UP_SEEDS, seeds = SEEDS): SwarmF
   for (let seed = warmUpSeeds; seed < warmUpSeeds + seeds; seed += 1) events += eventsOf(scenario, seed);
   const seconds = now() - start;
   return { runsPerSecond: seeds / seconds, eventsPerSecond: events / seconds };
+}
+
+/** Returns the events per second of processor time of each scenario. They take turns. */
+export function compareSwarms(names: readonly string[], warmUpSeeds = 1_000, seeds = 500): number[] {
+  const totals = names.map((name) => ({ scenario: findScenario(name)!, events: 0, micros: 0 }));
+  for (let first = 0; first < warmUpSeeds + seeds; first += SEEDS_PER_TURN) {
+    for (const total of totals) {
+      const before = process.cpuUsage();
+      let events = 0;
+      for (let seed = first; seed < first + SEEDS_PER_TURN; seed += 1) events += eventsOf(total.scenario, seed);
+      if (first < warmUpSeeds) continue;
+      const { user, system } = process.cpuUsage(before);
+      total.events += events;
+      total.micros += user + system;
+    }
+  }
+  return totals.map(({ events, micros }) => (events * 1e6) / micros);
 }
 
 function eventsOf(scenario: Scenario, seed: number): number {

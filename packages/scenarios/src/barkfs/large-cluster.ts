@@ -130,7 +130,7 @@ function makeFilledPrograms(
       ...master,
       boot(host, options) {
         const state = master.boot(host, options);
-        if (state.lastApplied === 0) addFiles(state.machine, chunkCount, serversOf);
+        if (state.lastApplied === 0) addFiles(state.machine, chunkCount, replicationGoal);
         return state;
       },
     }),
@@ -157,13 +157,12 @@ function makeFilledPrograms(
   });
 }
 
-function addFiles(metadata: MasterMetadata, chunkCount: number, serversOf: (handle: ChunkHandle) => NodeId[]): void {
+function addFiles(metadata: MasterMetadata, chunkCount: number, replicationGoal: number): void {
   const apply = (operation: MasterOperation): void => void applyMasterOperation(metadata, operation);
   apply({ kind: 'open-session', client: FORMATTER, request: 0, maxSessions: 1 });
   for (let handle = 1; handle <= chunkCount; handle += 1) {
     const fileId = Math.ceil(handle / CHUNKS_PER_FILE);
     const index = (handle - 1) % CHUNKS_PER_FILE;
-    const replicationGoal = serversOf(handle).length;
     if (index === 0) {
       const change = { f: 'create', path: `/file-${fileId}` } as const;
       const once = { session: 1, request: fileId, firstOpen: fileId };
@@ -179,7 +178,7 @@ function addFiles(metadata: MasterMetadata, chunkCount: number, serversOf: (hand
     apply({ kind: 'add-chunk', fileId, index, replicationGoal, wall: 0 });
     apply({
       kind: 'versions',
-      granting: [{ handle, version: 1, servers: serversOf(handle) }],
+      granting: [{ handle, version: 1, servers: [] }],
       granted: [{ handle, version: 1, isLeased: true }],
     });
   }

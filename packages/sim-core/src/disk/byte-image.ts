@@ -1,7 +1,8 @@
 import { payloadText } from '../payload.ts';
 
 const EMPTY = new Uint8Array(0);
-/** Allocating a typed array is slow, whatever its size. */
+/** V8 allocates typed arrays up to this size quickly. Larger ones are slow, so a file skips a few sizes. */
+const MAX_TINY_BYTES = 64;
 const MIN_CAPACITY = 1024;
 
 /** The bytes of one file, in the page cache or on the disk. Bytes that were never written are zero. */
@@ -40,8 +41,10 @@ export class ByteImage {
     this.exists = true;
     this.#text = undefined;
     if (length > this.#bytes.length) {
-      const grown = new Uint8Array(Math.max(length, MIN_CAPACITY, 2 * this.#bytes.length));
-      grown.set(this.#bytes.subarray(0, this.#length));
+      const grown = new Uint8Array(
+        length <= MAX_TINY_BYTES ? length : Math.max(length, MIN_CAPACITY, 2 * this.#bytes.length),
+      );
+      grown.set(this.#bytes);
       this.#bytes = grown;
     } else if (length < this.#length) {
       this.#bytes.fill(0, length, this.#length);

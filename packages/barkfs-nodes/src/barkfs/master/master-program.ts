@@ -213,7 +213,7 @@ function tick(rules: MasterRules, master: MasterNode, host: MasterHost): void {
   }
   deleteBadReplicas(rules, master, host);
   planMoves(rules, master, host);
-  replicateChunks(rules, master, host);
+  replicateChunks(rules, master, host, Infinity);
   expireDeletedFiles(master, host);
 }
 

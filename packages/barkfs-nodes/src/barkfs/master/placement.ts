@@ -4,23 +4,24 @@ import type { MasterRules, ServerLoad } from './master-rules.ts';
 import type { MasterNode } from './master-state.ts';
 
 /** Only valid for a registered server. */
-export function loadOf({ leading, machine }: MasterNode, server: NodeId, expectedReplicas = 0): ServerLoad {
+export function loadOf({ leading, machine }: MasterNode, server: NodeId): ServerLoad {
   const { rack, chunks } = leading.servers.get(server)!;
-  return { server, rack, isDraining: machine.draining.has(server), replicas: chunks.size + expectedReplicas };
+  return { server, rack, isDraining: machine.draining.has(server), replicas: chunks.size };
 }
 
 /** Returns the live servers that have space for more replicas. Clones in progress count, and new chunks count twice. */
-export function serverLoads(master: MasterNode): ServerLoad[] {
-  const { busy, coordination, servers } = master.leading;
+export function serverLoads({ leading, machine: { draining } }: MasterNode): ServerLoad[] {
+  const { busy, coordination, servers } = leading;
   const clones = new Map<NodeId, number>();
   for (const handle of busy) {
     const target = coordination.get(handle)?.clone?.target;
     if (target !== undefined) clones.set(target, (clones.get(target) ?? 0) + 1);
   }
   const loads: ServerLoad[] = [];
-  for (const [server, { diskIsFull, recentCreations }] of servers) {
-    if (!diskIsFull) loads.push(loadOf(master, server, recentCreations + (clones.get(server) ?? 0)));
-  }
+  servers.forEach(({ rack, chunks, diskIsFull, recentCreations }, server) => {
+    const replicas = chunks.size + recentCreations + (clones.get(server) ?? 0);
+    if (!diskIsFull) loads.push({ server, rack, isDraining: draining.size > 0 && draining.has(server), replicas });
+  });
   return loads;
 }
 

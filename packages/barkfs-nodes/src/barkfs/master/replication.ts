@@ -11,15 +11,31 @@ import { moveTargets } from './moves.ts';
 import { emptiestServer, loadOf, serverLoads } from './placement.ts';
 import { startFence } from './version-rounds.ts';
 
+/** Between ticks, the master stops after this many chunks that have to wait. Otherwise, each clone would cost a scan. */
+const MAX_SKIPPED_CHUNKS = 200;
+
 /** Starts clones and fences for chunks with too few or too many replicas, up to `maxClones`. */
-export function replicateChunks(rules: MasterRules, master: MasterNode, host: MasterHost): void {
+export function replicateChunks(
+  rules: MasterRules,
+  master: MasterNode,
+  host: MasterHost,
+  maxSkipped = MAX_SKIPPED_CHUNKS,
+): void {
   const { leading, options } = master;
   if (host.clock.monotonic() < leading.settledAt) return;
   fenceExcessReplicas(rules, master, host);
   let freeSlots = options.barkfs.maxClones - countRepairs(master);
+  let saturated: Set<NodeId> | undefined;
+  let skipped = 0;
   for (const coordination of chunksByUrgency(master)) {
-    if (freeSlots <= 0) return;
-    if (replicateChunk(rules, master, coordination, host)) freeSlots -= 1;
+    if (freeSlots <= 0 || skipped > maxSkipped) return;
+    saturated ??= saturatedServers(master);
+    if (replicateChunk(rules, master, coordination, saturated, host)) {
+      freeSlots -= 1;
+      saturated = undefined;
+    } else {
+      skipped += 1;
+    }
   }
 }
 
@@ -92,6 +108,7 @@ function replicateChunk(
   rules: MasterRules,
   master: MasterNode,
   coordination: ChunkCoordination,
+  saturated: ReadonlySet<NodeId>,
   host: MasterHost,
 ): boolean {
   const { leading, machine, options } = master;
@@ -100,7 +117,6 @@ function replicateChunk(
   if (coordination.round !== null || coordination.clone !== null || now < coordination.nextCloneAt) return false;
   const chunk = machine.chunks.get(handle)!;
   const current = currentServers(rules, coordination, chunk);
-  const saturated = saturatedServers(master);
   const sources = current.filter((server) => !saturated.has(server));
   if (sources.length === 0) return false;
   const wanted = cloneTargets(rules, master, coordination, current);
