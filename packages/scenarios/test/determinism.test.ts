@@ -17,10 +17,10 @@ const GOLDEN = new URL('./golden/fingerprints.json', import.meta.url);
 
 type Run = readonly [scenario: string, seed: string, untilMicros: number];
 
-/** The runs of a swarm differ most. The MIT tests are many, and their runs are similar. */
+/** The runs of a swarm differ most. The MIT tests and the scenarios of BarkFS are many, and their runs are similar. */
 function seedCount(name: string): number {
   if (name.endsWith('/swarm')) return 150;
-  return name.startsWith('mit/') ? 3 : 22;
+  return name.startsWith('mit/') || name.startsWith('barkfs/') ? 3 : 22;
 }
 
 /** Every tenth run is long enough for faults to start and end. */

@@ -41,9 +41,10 @@ const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
 /** Returns the CRC-32 of the bytes that `checksum` covers, followed by `payload[from..to)`. Pass 0 to start. */
 export function extendChecksum(checksum: number, payload: Payload, from = 0, to = payload.length): number {
   if (from >= to) return checksum;
-  // Not an import, because the simulator also runs in browsers. It only has text there.
-  if (typeof payload !== 'string')
+  if (typeof payload !== 'string') {
+    // oxlint-disable-next-line no-restricted-globals -- An import would fail in browsers, where payloads are text.
     return process.getBuiltinModule('node:zlib').crc32(payload.subarray(from, to), checksum);
+  }
   let remainder = ~checksum;
   for (let i = from; i < to; i += 1)
     remainder = CRC_TABLE[(remainder ^ payload.charCodeAt(i)) & 0xff]! ^ (remainder >>> 8);

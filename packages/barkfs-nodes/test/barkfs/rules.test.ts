@@ -1,4 +1,4 @@
-import { payloadsAreEqual, payloadText } from '@barksim/sim-core';
+import { payloadText } from '@barksim/sim-core';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { correctChunkServerRules } from '../../src/barkfs/chunk-server/chunk-server-rules.ts';
@@ -106,7 +106,9 @@ describe('clients (§2.4, §3.1)', () => {
 
   it('find records with any bytes', () => {
     fc.assert(
-      fc.property(fc.uint8Array(), (data) => payloadsAreEqual(readRecords(encodeRecord('a', data))[0]!.data, data)),
+      fc.property(fc.uint8Array(), (data) => {
+        expect(payloadText(readRecords(encodeRecord('a', data))[0]!.data)).toBe(payloadText(data));
+      }),
     );
   });
 });

@@ -1,9 +1,12 @@
 /** Operations that started after the last fault. They must succeed, or be refused because of their paths. */
 import type { FileOperation } from '@barksim/barkfs-nodes';
-import type { Micros, OperationRecord, WorldView } from '@barksim/sim-core';
+import { MILLISECOND, type Micros, type OperationRecord, type WorldView } from '@barksim/sim-core';
 import { isNamespaceError } from './properties/namespace-model.ts';
 
 const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append', 'stat', 'snapshot', 'truncate'];
+
+/** The master only learns from a heartbeat that a disk has space again. */
+const FULL_DISK_MICROS = 300 * MILLISECOND;
 
 /**
  * Returns the first such operation that ended otherwise, or undefined. `lacksChunk`: data may be lost, so that reads and
@@ -15,7 +18,7 @@ export function findUnsuccessfulOperation(
   lacksChunk: boolean,
 ): string | undefined {
   const isUnsuccessful = ({ invokedAtMicros, outcome, operation, result }: OperationRecord): boolean =>
-    invokedAtMicros >= sinceMicros &&
+    invokedAtMicros >= sinceMicros + (result === 'ENOSPC' ? FULL_DISK_MICROS : 0) &&
     (outcome === 'failed' || outcome === 'unknown') &&
     !isNamespaceError(result) &&
     !(lacksChunk && DATA_OPERATIONS.includes((operation as FileOperation).f));

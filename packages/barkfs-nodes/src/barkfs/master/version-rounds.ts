@@ -158,6 +158,8 @@ export function onVersionAdopted(
   if (!rules.roundIsComplete(round)) return;
   if (rules.needsEqualReplicas(master.options.barkfs) && round.digests.some((other) => other !== digest)) {
     host.probe.sometimes('barkfs/unequal-replicas');
+    // The primary may be left out. It has given up its lease, so writers need not wait until that expires.
+    if (rules.leaseIsOver(coordination.lease, round.adopted, host.clock.monotonic())) coordination.lease = null;
     shrinkRound(rules, master, coordination, largestEqualGroup(round), host);
     return;
   }

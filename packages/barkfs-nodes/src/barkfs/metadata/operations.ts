@@ -80,7 +80,7 @@ export type NamespaceResult =
   | { readonly kind: 'file'; readonly fileId: FileId; readonly chunkCount: number; readonly changedAtWall: Micros }
   | { readonly kind: 'directory' };
 
-/** What the leader's clock and options contribute to a change of the namespace. */
+/** The values of a namespace change that come from the leader's clock and options. */
 export interface ChangeTerms {
   /** Wall-clock time at which a file deleted by this change expires. */
   readonly keepUntilWall: Micros;

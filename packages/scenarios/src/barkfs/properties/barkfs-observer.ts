@@ -43,7 +43,7 @@ const CHECKED_TYPES: ReadonlySet<BarkfsMessage['type']> = new Set<BarkfsMessage[
   'unknown-session',
 ]);
 
-/** What the properties need to know about the plan of a run. */
+/** The part of a plan that the properties need. */
 export interface PlannedFaults {
   readonly faults: readonly Fault[];
   /** When the last fault ends, or null if some nodes stay faulty. */

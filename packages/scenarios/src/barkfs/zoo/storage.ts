@@ -99,7 +99,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B29',
-    summary: 'a chunk server creates a missing replica again, empty and with the current version',
+    summary: 'a chunk server creates a missing replica again when a client asks for it, empty',
     source: 'HDDS-1843',
     expectedProperties: [REPLICAS_EQUAL, DURABILITY, READ_CONTENTS, APPEND],
     needs: ['disk'],
@@ -109,6 +109,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
         if (message.type === 'read' && !state.replicas.has(message.handle)) {
           const { handle, version } = message;
           const { session, term, master } = state;
+          state.dropped.delete(handle);
           chunkServer.onMessage(
             state,
             { type: 'adopt-version', session, term, handle, version, create: true },
