@@ -161,8 +161,8 @@ describe('a scenario file is refused', () => {
   });
 
   it('but not if another file has the scenario', async () => {
-    writeProject({ 'sim/a.sim.ts': "import './missing';", 'sim/b.sim.ts': `export default ${scenarioText('b')};` });
-    expect(await barksim(['run', 'b'])).toMatchObject({ status: 0 });
+    writeProject({ 'sim/a.sim.ts': "import './missing';", ...PAIR_PROJECT });
+    expect(await barksim(['run', 'pair'])).toMatchObject({ status: 0 });
     expect(await barksim(['list'])).toMatchObject({ status: 2, stderr: expect.stringContaining('sim/a.sim.ts') });
   });
 
