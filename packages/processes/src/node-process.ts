@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ContractError, withoutGuards, type Narrator, type NodeProgram } from '@barksim/sim-core/internal';
+import { findReplacements } from './loader/replacements.ts';
 import { processNarrator } from './narrator.ts';
 import { createProcessProgram, type ErrorPolicy, type ProcessState } from './process-program.ts';
 
@@ -45,6 +46,12 @@ export interface ProcessOptions {
    * exactly once.
    */
   readonly replace?: Readonly<Record<string, string>>;
+  /**
+   * Tries a fix in a dependency: replaces texts in files of packages, such as
+   * `{ 'steno/lib/index.js': { 'old text': 'new text' } }`. Each file has each text exactly once. Only this process sees the
+   * change.
+   */
+  readonly patch?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
 /** A process as a group of a scenario. */
@@ -60,7 +67,7 @@ export interface NodeProcess {
  * this. Throws ContractError if it does not exist.
  */
 export function nodeProcess(file: string | URL, options: ProcessOptions = {}): NodeProcess {
-  const { env = {}, args = [], waitFor = [], onError = 'report', replace = {} } = options;
+  const { env = {}, args = [], waitFor = [], onError = 'report', replace = {}, patch = {} } = options;
   const caller = findCaller();
   // A scenario may call this while it builds a run, when real files are forbidden.
   const base = withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());
@@ -68,7 +75,7 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
   if (!withoutGuards(() => fs.existsSync(absolute)))
     throw new ContractError(`unknown program file ${String(file)}: expected a path relative to ${base}`);
   const packageDirectory = withoutGuards(() => packageDirectoryOf(absolute));
-  withoutGuards(() => checkReplacements(absolute, Object.keys(replace)));
+  const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
   return {
     narrator: processNarrator,
     createProgram(group, { names, groups }) {
@@ -84,7 +91,7 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
         args,
         waitFor: typeof waitFor === 'function' ? waitFor(context) : waitFor,
         hostNames: names,
-        replace,
+        replacements,
       };
       return createProcessProgram(group, guestOptions, onError);
     },
@@ -100,17 +107,6 @@ function findCaller(): string | undefined {
   const files = trace.stack.map((name) => (name?.startsWith('file:') === true ? fileURLToPath(name) : (name ?? '')));
   Error.prepareStackTrace = prepareStackTrace;
   return files.find((file) => path.isAbsolute(file));
-}
-
-/** Throws ContractError unless the file has each text exactly once. */
-function checkReplacements(file: string, texts: readonly string[]): void {
-  for (const text of texts) {
-    const count = fs.readFileSync(file, 'utf8').split(text).length - 1;
-    if (count !== 1)
-      throw new ContractError(
-        `cannot replace ${JSON.stringify(text)} in ${file}: expected it once, not ${count} times`,
-      );
-  }
 }
 
 /** Returns the nearest directory with a `package.json`, or undefined if there is none. */

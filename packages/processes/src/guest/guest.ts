@@ -33,8 +33,8 @@ export interface GuestOptions {
   readonly fileCallHook?: FileCallHook;
   /** Modules that the program gets instead of the installed ones, by specifier. */
   readonly substitutes?: Readonly<Record<string, unknown>>;
-  /** Texts to replace in the program file. */
-  readonly replace?: Readonly<Record<string, string>>;
+  /** Texts to replace in files, by absolute path. */
+  readonly replacements?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** Gets what the program file exports. */
   readonly onLoaded?: (exports: unknown, guest: Guest) => unknown;
 }

@@ -196,8 +196,7 @@ export class ModuleLoader {
   }
 
   #compile(file: string, format: ModuleFormat, isRequired = false): CompiledModule {
-    const { file: program, replace } = this.#guest.options;
-    return compileModule(file, format, { isRequired, replace: file === program ? replace : undefined });
+    return compileModule(file, format, { isRequired, replace: this.#guest.options.replacements?.[file] });
   }
 
   /** Returns what ES modules see of a CommonJS module. Reads its exports lazily, since some of them are getters. */

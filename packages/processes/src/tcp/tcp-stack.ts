@@ -130,7 +130,9 @@ export class TcpStack {
     const how = this.#nextBreak;
     if (how === undefined) return undefined;
     this.#nextBreak = undefined;
-    return { length: this.#guest.randomUint32() % segmentBytes, how };
+    const length = this.#guest.randomUint32() % segmentBytes;
+    this.#guest.note(() => `the connection breaks after ${length} of ${segmentBytes} bytes of a packet`);
+    return { length, how };
   }
 
   forget(connection: TcpConnection): void {

@@ -339,6 +339,8 @@ export class Volume {
   /** Returns the number of bytes written, which is smaller if the disk is nearly full. */
   write(inode: number, offset: number, bytes: Uint8Array): number {
     const length = this.#file('write', inode, (file) => writeWhatFits(file, offset, bytes));
+    if (length < bytes.length)
+      this.#guest.note(() => `the disk is full: a write stores only ${length} of ${bytes.length} bytes`);
     this.#noteWrite(inode);
     return length;
   }

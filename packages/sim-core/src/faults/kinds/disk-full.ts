@@ -9,6 +9,8 @@ export interface DiskFullFault extends FaultWindow {
   readonly capacityBytes?: number;
 }
 
+const BLOCK_BYTES = 4096;
+
 export const diskFull: FaultDefinition<DiskFullFault> = {
   kind: 'disk-full',
   family: 'disks',
@@ -19,7 +21,13 @@ export const diskFull: FaultDefinition<DiskFullFault> = {
     NODES_FIELD,
     { name: 'capacityBytes', type: 'count', default: 0, description: 'capacity of the disk; 0: no free space' },
   ],
-  draw: (drawing) => [{ kind: 'disk-full', nodes: drawServers(drawing), ...endBeforeRestarts(drawing) }],
+  draw(drawing) {
+    const { cluster, random } = drawing;
+    const fault: DiskFullFault = { kind: 'disk-full', nodes: drawServers(drawing), ...endBeforeRestarts(drawing) };
+    if (cluster.hasProcesses !== true || random.chance(500_000)) return [fault];
+    // If a little space is left, a write of a process stores only a part of its bytes.
+    return [{ ...fault, capacityBytes: BLOCK_BYTES * random.int(1, random.pick([8, 64])) }];
+  },
   impairs: ({ nodes }) => nodes,
   applyToDisk({ capacityBytes = 0 }, disk) {
     const conditions = disk.addConditions();
