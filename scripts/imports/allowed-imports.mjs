@@ -25,6 +25,7 @@ export const ALLOWED_IMPORTS = {
     '@barksim/debugger',
     '@barksim/processes',
   ],
+  '@barksim/gallery': ['barksim'],
   barksim: [
     '@barksim/sim-core',
     '@barksim/checkers',

@@ -1,0 +1,99 @@
+// Records entries of the gallery: `node record.mjs NAME...`. Writes the failure file, the picture, and the parts of the
+// page between `<!-- run -->` and `<!-- /run -->`, and between `<!-- try -->` and `<!-- /try -->`.
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { formatMicros } from 'barksim';
+
+const MAIN = fileURLToPath(new URL('main.js', import.meta.resolve('barksim')));
+const PAGES = path.join(import.meta.dirname, '../../docs/gallery');
+const ENTRIES = path.join(import.meta.dirname, 'entries');
+
+/** Runs a command, and returns its output. Status 1 means a violation. */
+function barksim(...args) {
+  const options = { encoding: 'utf8', maxBuffer: Infinity };
+  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...args], options);
+  if (status !== 0 && status !== 1) throw new Error(`barksim ${args.join(' ')} failed:\n${stdout}${stderr}`);
+  return stdout;
+}
+
+function readJson(file) {
+  return JSON.parse(fs.readFileSync(file, 'utf8'));
+}
+
+/** Returns the file of the first failure of a campaign. */
+function findFailure(out, ...args) {
+  const output = barksim('fuzz', ...args, '--bail', '--no-shrink', '--workers', '1', '--out', out);
+  const file = fs.readdirSync(out).find((name) => name.endsWith('.json'));
+  if (file === undefined) throw new Error(`no seed fails:\n${output}`);
+  return path.join(out, file);
+}
+
+function recordDefect(id, out) {
+  // Stories name files relative to the working directory.
+  process.chdir(path.join(ENTRIES, id));
+  const found = findFailure(out, id, '--seeds', '1000');
+  const small = JSON.parse(barksim('shrink', found, '--json')).file;
+  const file = path.resolve('failure.json');
+  fs.writeFileSync(file, `${JSON.stringify({ ...readJson(small), lastEvents: [] }, undefined, 2)}\n`);
+  return file;
+}
+
+function replacePart(file, name, text) {
+  const part = new RegExp(`<!-- ${name} -->.*<!-- /${name} -->`, 's');
+  const page = fs.readFileSync(file, 'utf8');
+  if (!part.test(page)) throw new Error(`${file} has no <!-- ${name} --> and <!-- /${name} -->`);
+  fs.writeFileSync(
+    file,
+    page.replace(part, () => `<!-- ${name} -->\n${text}\n<!-- /${name} -->`),
+  );
+}
+
+function describeStory({ story, violation }) {
+  const lines = story.lines.map(({ atMicros, text }) => `${formatMicros(atMicros).padStart(10)}  ${text}`);
+  return [...lines, '', `expected: ${violation.expected}`, `seen: ${violation.seen}`].join('\n');
+}
+
+function describeRun(id, failure) {
+  return `The picture shows a run in [barksim](../../README.md), which simulates machines, networks and disks. Time runs down. Each
+vertical line is a machine, and a diamond is a fault that the simulator causes.
+
+![Timeline of the run. The same text follows.](pictures/${id}.svg)
+
+<details><summary>The run as text</summary>
+
+\`\`\`text
+${describeStory(failure)}
+\`\`\`
+
+</details>`;
+}
+
+function describeCommand(id, { foundIn, events }) {
+  return `\`\`\`sh
+npx barksim gallery ${id}
+\`\`\`
+
+A seed is a number that decides all faults and timings of a run. barksim tried seeds from 0, and seed ${foundIn.seed} failed after
+${foundIn.events} events. The smallest run that it then found has ${events}. With the fix, that run passes.
+[Source of the scenario](../../packages/gallery/entries/${id}) · [All entries](README.md)`;
+}
+
+for (const id of process.argv.slice(2)) {
+  const out = fs.mkdtempSync(path.join(os.tmpdir(), 'gallery-'));
+  try {
+    const file = recordDefect(id, out);
+    const failure = readJson(file);
+    console.log(`${id}, seed ${failure.seed}, ${failure.events} events\n${describeStory(failure)}\n`);
+    fs.writeFileSync(path.join(PAGES, 'pictures', `${id}.svg`), barksim('export', file, '--format', 'svg'));
+    replacePart(path.join(PAGES, `${id}.md`), 'run', describeRun(id, failure));
+    replacePart(path.join(PAGES, `${id}.md`), 'try', describeCommand(id, failure));
+  } catch (error) {
+    console.error(`${id}: ${error.message}`);
+    process.exitCode = 1;
+  } finally {
+    fs.rmSync(out, { recursive: true });
+  }
+}
