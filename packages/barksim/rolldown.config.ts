@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 import type { BuildOptions, Plugin } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import license, { type Dependency } from 'rollup-plugin-license';
+import { globSync } from 'tinyglobby';
 import manifest from './package.json' with { type: 'json' };
 
 /** What users import: `barksim`, `barksim/checkers` and so on. `exports` in package.json has the same list. */
@@ -61,6 +62,16 @@ const referencedModules: Plugin = {
   },
 };
 
+/** `barksim gallery` shows these folders, and copies them for users. */
+const galleryEntries: Plugin = {
+  name: 'gallery-entries',
+  buildStart() {
+    const cwd = fileAt('../gallery/entries');
+    for (const file of globSync('*/*', { cwd, expandDirectories: false }))
+      this.emitFile({ type: 'asset', fileName: `gallery/${file}`, source: fs.readFileSync(path.join(cwd, file)) });
+  },
+};
+
 /** The licenses of the bundled packages. Most require that copies include their text. */
 function licenseTexts(dependencies: readonly Dependency[]): string {
   return dependencies
@@ -90,7 +101,13 @@ export const code: BuildOptions = {
   platform: 'node',
   external,
   checks: { pluginTimings: false },
-  plugins: [compilerSourceMaps, traceablePrograms, referencedModules, noticesIn('bundle/THIRD-PARTY-NOTICES.txt')],
+  plugins: [
+    compilerSourceMaps,
+    traceablePrograms,
+    referencedModules,
+    galleryEntries,
+    noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),
+  ],
   output: {
     dir: fileAt('bundle'),
     cleanDir: true,

@@ -2,7 +2,6 @@
 // page between `<!-- run -->` and `<!-- /run -->`, and between `<!-- try -->` and `<!-- /try -->`.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatMicros } from 'barksim';
@@ -10,6 +9,7 @@ import { formatMicros } from 'barksim';
 const MAIN = fileURLToPath(new URL('main.js', import.meta.resolve('barksim')));
 const PAGES = path.join(import.meta.dirname, '../../docs/gallery');
 const ENTRIES = path.join(import.meta.dirname, 'entries');
+const FAILURES = 'sim/failures';
 
 /** Runs a command, and returns its output. Status 1 means a violation. */
 function barksim(...args) {
@@ -24,21 +24,24 @@ function readJson(file) {
 }
 
 /** Returns the file of the first failure of a campaign. */
-function findFailure(out, ...args) {
-  const output = barksim('fuzz', ...args, '--bail', '--no-shrink', '--workers', '1', '--out', out);
-  const file = fs.readdirSync(out).find((name) => name.endsWith('.json'));
-  if (file === undefined) throw new Error(`no seed fails:\n${output}`);
-  return path.join(out, file);
+function findFailure(...args) {
+  const output = barksim('fuzz', ...args, '--bail', '--no-shrink', '--workers', '1');
+  if (!fs.existsSync(FAILURES)) throw new Error(`no seed fails:\n${output}`);
+  return path.join(FAILURES, fs.readdirSync(FAILURES)[0]);
 }
 
-function recordDefect(id, out) {
-  // Stories name files relative to the working directory.
-  process.chdir(path.join(ENTRIES, id));
-  const found = findFailure(out, id, '--seeds', '1000');
+function recordDefect(id) {
+  const found = findFailure(id, '--seeds', '1000');
   const small = JSON.parse(barksim('shrink', found, '--json')).file;
   const file = path.resolve('failure.json');
   fs.writeFileSync(file, `${JSON.stringify({ ...readJson(small), lastEvents: [] }, undefined, 2)}\n`);
   return file;
+}
+
+function recordIncident(id) {
+  const [, bug] = /--bug (\S+)/.exec(barksim('gallery', id));
+  barksim('run', `incident/${id}`, '--bug', bug, '--out', FAILURES);
+  return path.join(FAILURES, fs.readdirSync(FAILURES)[0]);
 }
 
 function replacePart(file, name, text) {
@@ -71,7 +74,7 @@ ${describeStory(failure)}
 </details>`;
 }
 
-function describeCommand(id, { foundIn, events }) {
+function describeDefect(id, { foundIn, events }) {
   return `\`\`\`sh
 npx barksim gallery ${id}
 \`\`\`
@@ -81,19 +84,32 @@ ${foundIn.events} events. The smallest run that it then found has ${events}. Wit
 [Source of the scenario](../../packages/gallery/entries/${id}) · [All entries](README.md)`;
 }
 
+function describeIncident(id, { scenario, options }) {
+  return `\`\`\`sh
+npx barksim gallery ${id}
+npx barksim debug ${scenario} --bug ${options.bug}
+\`\`\`
+
+The first command runs the same faults twice: with the mistake, and without it. The second steps through the run.
+[Source of the scenario](../../packages/scenarios/src/incidents/${id}.ts) · [All entries](README.md)`;
+}
+
 for (const id of process.argv.slice(2)) {
-  const out = fs.mkdtempSync(path.join(os.tmpdir(), 'gallery-'));
+  const isDefect = fs.existsSync(path.join(ENTRIES, id));
+  // Stories name files relative to the working directory.
+  process.chdir(isDefect ? path.join(ENTRIES, id) : import.meta.dirname);
+  fs.rmSync('sim', { recursive: true, force: true });
   try {
-    const file = recordDefect(id, out);
+    const file = isDefect ? recordDefect(id) : recordIncident(id);
     const failure = readJson(file);
     console.log(`${id}, seed ${failure.seed}, ${failure.events} events\n${describeStory(failure)}\n`);
     fs.writeFileSync(path.join(PAGES, 'pictures', `${id}.svg`), barksim('export', file, '--format', 'svg'));
     replacePart(path.join(PAGES, `${id}.md`), 'run', describeRun(id, failure));
-    replacePart(path.join(PAGES, `${id}.md`), 'try', describeCommand(id, failure));
+    replacePart(path.join(PAGES, `${id}.md`), 'try', (isDefect ? describeDefect : describeIncident)(id, failure));
   } catch (error) {
     console.error(`${id}: ${error.message}`);
     process.exitCode = 1;
   } finally {
-    fs.rmSync(out, { recursive: true });
+    fs.rmSync('sim', { recursive: true, force: true });
   }
 }

@@ -86,8 +86,8 @@ const COMMANDS: readonly CommandEntry[] = [
     load: async () => (await import('./commands/dap.ts')).dapCommand,
   },
   {
-    usage: 'gallery [incident]',
-    summary: 'Reproduce well-known outages',
+    usage: 'gallery [entry]',
+    summary: 'Reproduce real defects and well-known outages',
     load: async () => (await import('./commands/gallery.ts')).galleryCommand,
   },
   {

@@ -5,7 +5,7 @@
 import fs from 'node:fs';
 
 // The bundle is as deep in the package as this directory.
-const PACKAGE = new URL('../', import.meta.url);
+export const PACKAGE: URL = new URL('../', import.meta.url);
 
 export function readTemplate(name: string): string {
   return fs.readFileSync(new URL(`templates/${name}`, PACKAGE), 'utf8');

@@ -1,73 +1,158 @@
-/** `barksim gallery`: reproduces well-known outages, each with the decision that caused it, and without. */
-import { describeFailure, failureOf, withStory, type Failure } from '@barksim/fuzzer';
-import type { Incident } from '@barksim/scenarios';
-import { runSeed, type Scenario } from '@barksim/sim-core';
+/** `barksim gallery`: reproduces defects of published packages and well-known outages, each with a control that passes. */
+import path from 'node:path';
+import { describeFailure, didYouMean, withStory, wrapped } from '@barksim/fuzzer';
+import { incidents, type Incident } from '@barksim/scenarios';
+import { callFromEventLoop } from '@barksim/sim-core';
+import { findUpwards } from '../config/project.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { runLine } from '../output/command-lines.ts';
+import {
+  copyDefect,
+  exhibitOfDefect,
+  isInRepository,
+  isInstalled,
+  listDefects,
+  recordedFailureOf,
+  type Defect,
+} from '../gallery/defects.ts';
+import {
+  check,
+  exhibitOfIncident,
+  hunt,
+  passesControl,
+  reproduce,
+  type Exhibit,
+  type Outcome,
+} from '../gallery/exhibit.ts';
+import { quoted, runLine } from '../output/command-lines.ts';
+import { counted } from '../output/numbers.ts';
 import { alignedRows } from '../output/tables.ts';
 import { print, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import { flagOption, type Command, type CommandContext, type TypedOptions } from './command.ts';
+import { flagOption, textOption, type Command, type CommandContext, type TypedOptions } from './command.ts';
+
+type Entry = Defect | Incident;
 
 export const galleryCommand: Command = {
-  positional: ['incident', 'One of the list, such as redis-2013'],
+  positional: ['entry', 'One of the list, such as kafkajs or redis-2013'],
   options: {
-    check: { type: 'boolean', describe: 'Run all, and check that each fails only with its bug' },
+    check: { type: 'boolean', describe: 'Check that the recorded run fails, and that its control passes' },
+    hunt: { type: 'boolean', describe: 'Search for the failure again, and report seeds and time' },
+    copy: { type: 'boolean', describe: 'Copy the scenario of a defect to barksim-gallery/, to run and change it' },
   },
   examples: [
-    ['$0 gallery', 'List the outages'],
+    ['$0 gallery', 'List the entries'],
     ['$0 gallery redis-2013', 'Show how Redis lost writes'],
+    ['$0 gallery --check', 'Check all entries'],
   ],
   execute: gallery,
 };
 
+const isDefect = (entry: Entry): entry is Defect => 'package' in entry;
+
 async function gallery({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
-  const { scenarios } = await catalog.loadBuiltIn();
-  const { incidents } = await import('@barksim/scenarios');
-  const find = ({ scenario }: Incident): Scenario => scenarios.find(({ name }) => name === scenario)!;
-  if (flagOption(typed, 'check')) {
-    const isGood = incidents.map((incident) => check(terminal, incident, find(incident)));
-    return isGood.includes(false) ? EXIT.violation : EXIT.pass;
-  }
-  const id = typed['incident'];
-  if (id === undefined) {
-    print(terminal, alignedRows(incidents.map((incident) => [incident.id, incident.title])));
-    return EXIT.pass;
-  }
-  const incident = incidents.find((each) => each.id === id);
-  if (incident === undefined)
-    throw new UsageError(
-      `unknown incident ${JSON.stringify(id)}: expected one of ${incidents.map((each) => each.id).join(', ')}`,
-    );
-  show(terminal, incident, find(incident));
+  const [mode, other] = ['check', 'hunt', 'copy'].filter((name) => flagOption(typed, name));
+  if (other !== undefined) throw new UsageError(`cannot combine --${mode} and --${other}: expected one of them`);
+  const defects = listDefects(catalog.directory);
+  const all = [...defects, ...incidents];
+  const id = textOption(typed, 'entry');
+  const entry = id === undefined ? undefined : findEntry(all, id);
+  if (mode === 'copy') return copy(terminal, entry, catalog.directory);
+  if (mode !== undefined) return runAll(terminal, entry === undefined ? all : [entry], mode === 'hunt' ? hunt : check);
+  if (entry === undefined) return list(terminal, defects);
+  return isDefect(entry) ? showDefect(terminal, entry) : showIncident(terminal, entry);
+}
+
+function findEntry(all: readonly Entry[], id: string): Entry {
+  const entry = all.find((each) => each.id === id);
+  if (entry !== undefined) return entry;
+  const ids = all.map((each) => each.id);
+  const hint = didYouMean(id, ids) || '; run `barksim gallery` to see all entries';
+  throw new UsageError(`unknown entry ${JSON.stringify(id)}${hint}`);
+}
+
+function list(terminal: Terminal, defects: readonly Defect[]): ExitStatus {
+  const sections = { 'Defects in published packages': defects, 'Well-known outages, as small models': incidents };
+  for (const [heading, entries] of Object.entries(sections))
+    print(terminal, `${terminal.style.strong(heading)}\n${alignedRows(entries.map(({ id, title }) => [id, title]))}\n`);
+  print(terminal, `Show one: ${terminal.commandName} gallery NAME`);
   return EXIT.pass;
 }
 
-function reproduce({ seed, bug }: Incident, scenario: Scenario): Failure | undefined {
-  return failureOf(scenario, runSeed(scenario, seed, { bug }));
-}
-
-function show(terminal: Terminal, incident: Incident, scenario: Scenario): void {
-  const { title, source, seed, bug } = incident;
-  print(terminal, `${terminal.style.strong(title)}\n${source}\n`);
-  const failure = reproduce(incident, scenario);
-  if (failure !== undefined)
-    print(
-      terminal,
-      `${describeFailure(withStory(scenario, failure), runLine(terminal, scenario.name, seed, { bug }), terminal)}\n`,
-    );
-  const { verdict } = runSeed(scenario, seed);
+function showIncident(terminal: Terminal, incident: Incident): Promise<ExitStatus> {
+  const { title, source, scenario, bug } = incident;
   print(
     terminal,
-    `Without the bug ${bug}, the same seed has ${verdict === 'pass' ? 'no violation' : 'a violation too'}.`,
+    `${terminal.style.strong(title)}\nA model of the mechanism, not of the system. The report:\n${source}\n`,
   );
+  const exhibit = exhibitOfIncident(incident);
+  const command = runLine(terminal, scenario.name, exhibit.seed, { bug });
+  return callFromEventLoop(() => show(terminal, exhibit, command, `without the bug ${bug}`));
 }
 
-function check(terminal: Terminal, incident: Incident, scenario: Scenario): boolean {
-  const failure = reproduce(incident, scenario);
-  const { verdict } = runSeed(scenario, incident.seed);
-  const isGood = failure !== undefined && verdict === 'pass';
-  const outcome = `${failure?.violation.property ?? 'no violation'} with the bug, ${verdict} without it`;
-  print(terminal, `${isGood ? 'ok    ' : 'failed'}  ${incident.id}: ${outcome}`);
-  return isGood;
+async function showDefect(terminal: Terminal, defect: Defect): Promise<ExitStatus> {
+  const { id, title, cause, control, versions } = defect;
+  print(terminal, terminal.style.strong(`${defect.package} ${versions[defect.package]}: ${title}`));
+  print(terminal, `${wrapped(cause, terminal.width)}\n`);
+  const command = `${terminal.commandName} gallery ${id}`;
+  if (isInstalled(defect)) {
+    const exhibit = await exhibitOfDefect(defect);
+    return callFromEventLoop(() => show(terminal, exhibit, command, control));
+  }
+  print(terminal, 'This is a recording. To run it, you need a copy of the scenario with its packages.\n');
+  print(terminal, describeFailure(recordedFailureOf(defect), `${command} --copy`, terminal));
+  return EXIT.pass;
+}
+
+function show(terminal: Terminal, exhibit: Exhibit, command: string, change: string): ExitStatus {
+  const failure = reproduce(exhibit);
+  if (failure === undefined) {
+    print(terminal, `Seed ${exhibit.seed} does not fail any more. Add --hunt to try other seeds.`);
+    return EXIT.violation;
+  }
+  print(terminal, `${describeFailure(withStory(exhibit.broken, failure), command, terminal)}\n`);
+  const passes = passesControl(exhibit, failure);
+  print(terminal, wrapped(`Control: ${change}. The same run ${passes ? 'passes' : 'fails too'}.`, terminal.width));
+  return passes ? EXIT.pass : EXIT.violation;
+}
+
+function copy(terminal: Terminal, entry: Entry | undefined, workingDirectory: string): ExitStatus {
+  if (entry === undefined || !isDefect(entry))
+    throw new UsageError('--copy needs the name of a defect, such as kafkajs; outages run without a copy');
+  const directory = quoted(path.relative(workingDirectory, copyDefect(entry, workingDirectory)));
+  // npx can run barksim without installing it, but the scenario imports it.
+  const hasBarksim = findUpwards(workingDirectory, ['node_modules/barksim']) !== undefined;
+  const commands = [
+    ...(hasBarksim ? [] : ['npm install -D barksim']),
+    `npm install --prefix ${directory}`,
+    `${terminal.commandName} gallery ${entry.id}`,
+  ];
+  print(terminal, `The scenario is in ${directory}. Install its packages, and run it:\n\n  ${commands.join('\n  ')}\n`);
+  print(terminal, 'In that directory, `barksim debug failure.json` steps through the run.');
+  return EXIT.pass;
+}
+
+async function runAll(
+  terminal: Terminal,
+  entries: readonly Entry[],
+  run: (exhibit: Exhibit) => Outcome | Promise<Outcome>,
+): Promise<ExitStatus> {
+  const missing: Entry[] = entries.filter((entry) => isDefect(entry) && !isInstalled(entry));
+  // In the repository, CI must not pass without an entry.
+  if (missing.length === entries.length || (missing.length > 0 && isInRepository())) {
+    const { id } = missing[0]!;
+    throw new UsageError(
+      `the packages of ${id} are not installed in their versions: run \`barksim gallery ${id} --copy\``,
+    );
+  }
+  let failed = 0;
+  for (const entry of entries.filter((each) => !missing.includes(each))) {
+    const exhibit = isDefect(entry) ? await exhibitOfDefect(entry) : exhibitOfIncident(entry);
+    const { isGood, text } = await callFromEventLoop(() => run(exhibit));
+    if (!isGood) failed += 1;
+    print(terminal, `${isGood ? 'ok    ' : terminal.style.bad('failed')}  ${entry.id}: ${text}`);
+  }
+  print(terminal, `\n${entries.length - missing.length - failed} ok, ${failed} failed`);
+  if (missing.length > 0)
+    print(terminal, `Not run: ${counted(missing.length, 'defect')} whose packages are not installed. See --copy.`);
+  return failed > 0 ? EXIT.violation : EXIT.pass;
 }

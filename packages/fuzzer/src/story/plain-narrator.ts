@@ -40,7 +40,8 @@ export class PlainNarrator implements Narrator {
   event(event: NarratedEvent): PlainSentence[] {
     const { lines, node, header } = event;
     const sentences: PlainSentence[] = [];
-    for (const { kind, type, data } of lines) {
+    // Several nodes can boot in one event.
+    for (const { kind, type, data } of lines.filter((line) => (line.node ?? node) === node)) {
       if (kind === 'note' && type !== 'detail')
         sentences.push({ text: `${node}: ${String(data).split('\n', 1)[0]}`, importance: 2 });
       if (kind === 'return') sentences.push(...this.#end(node, type as string, data as EndedOperation));

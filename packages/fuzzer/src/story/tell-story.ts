@@ -97,8 +97,9 @@ function tell(scenario: Scenario, failure: FailingRun, maxEvents: number): ToldF
   const involved = nodeNames.flatMap((name, id) => (words.has(name) || violation.nodes.includes(name) ? [id] : []));
   // The first sentences are often about the background.
   const sinceMicros = chosen[(chosen.length - 1) >> 1]?.atMicros ?? 0;
-  // A shrunk failure needs all its faults.
-  const faults = describeFaults(world, events, foundIn === undefined ? { nodes: involved, sinceMicros } : undefined);
+  // A shrunk failure needs all its faults. A single fault is worth a line, even if it has long ended.
+  const tellsAll = foundIn !== undefined || plan.faults.length === 1;
+  const faults = describeFaults(world, events, tellsAll ? undefined : { nodes: involved, sinceMicros });
   const running = involved.filter((id) => world.view.isUp(id)).map((id) => nodeNames[id] as string);
   const silence = isDeadline ? describeSilence(events, running, atMicros) : [];
   const lines: ToldLine[] = [...faults, ...chosen, ...silence.map((text) => ({ eventIndex, atMicros, text }))].sort(

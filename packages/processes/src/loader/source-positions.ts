@@ -109,7 +109,9 @@ function describeFrame(frame: Frame | undefined): string | undefined {
 }
 
 function describePlace(file: string, line: number | string): string {
-  return `${path.relative(PROJECT_DIRECTORY, file)}:${line}`;
+  // The paths of pnpm fill a whole line. The name of the package is enough.
+  const name = path.relative(PROJECT_DIRECTORY, file).replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
+  return `${name}:${line}`;
 }
 
 /** Positions as debuggers give them. Line numbers start at 0. */

@@ -1,8 +1,5 @@
-/**
- * Ceph monitors, 2012: a lease is sent with the time at which it ends. A holder whose clock is behind keeps it too long. The
- * switch: the end of the lease, or its duration.
- */
-import { defineScenario, program, type Node, type NodeView } from '@barksim/authoring';
+/** Ceph monitors, 2012. The switch: a lease is sent with the time at which it ends, or with its duration. */
+import { defineScenario, program, type Node } from '@barksim/authoring';
 import { SECOND, type NodeId } from '@barksim/sim-core';
 
 const LEASE_MICROS = 2 * SECOND;
@@ -15,7 +12,7 @@ const monitor = program({
     ask(state, _message, from, node) {
       const now = node.clock.wall();
       if (now < state.freeAt && state.holder !== from) return;
-      // The margin is for clocks that differ a little.
+      if ((state.holder ?? from) !== from) node.probe.note(() => 'the old lease has ended, so it grants a new one');
       Object.assign(state, { holder: from, freeAt: now + LEASE_MICROS + SECOND / 10 });
       node.send(from, { type: 'lease', startsAt: now, endsAt: now + LEASE_MICROS });
     },
@@ -25,7 +22,7 @@ const monitor = program({
 const worker = (usesDuration: boolean) =>
   program({
     start(node: Node<Message>) {
-      node.after('100ms', 'ask');
+      node.after(node.name === 'worker1' ? '50ms' : '100ms', 'ask');
       return { askedAt: 0, endsAt: 0, isHolder: false };
     },
     timers: {
@@ -38,27 +35,25 @@ const worker = (usesDuration: boolean) =>
       },
     },
     on: {
-      lease(state, { startsAt, endsAt }) {
+      lease(state, { startsAt, endsAt }, _from, node) {
+        const seconds = Math.round((endsAt - node.clock.wall()) / SECOND);
+        if (!state.isHolder) node.probe.note(() => `gets a lease of 2 s; by its own clock, that ends in ${seconds} s`);
         state.endsAt = usesDuration ? state.askedAt + endsAt - startsAt : endsAt;
         state.isHolder = true;
       },
     },
   });
 
-const holds = ({ state }: NodeView<{ isHolder: boolean }>): boolean => state.isHolder;
-
 export const ceph2012 = defineScenario({
   name: 'incident/ceph-2012',
   summary: 'Ceph, 2012: a lease with an absolute end, and clocks that differ by seconds',
   nodes: { monitor, worker: [2, worker(true)] },
   faults: [
-    { kind: 'clock-step', nodes: ['worker1'], stepMicros: -3 * SECOND, at: 0, until: 9 * SECOND },
-    { kind: 'isolation', nodes: ['worker1'], at: 2 * SECOND, until: 8 * SECOND },
+    { kind: 'clock-step', nodes: ['worker1'], stepMicros: -3 * SECOND, at: 0 },
+    { kind: 'isolation', nodes: ['worker1'], at: 2 * SECOND, until: 6 * SECOND },
   ],
-  duration: '15s',
   always: {
-    'one worker holds the lease': ({ worker }) =>
-      worker.every(holds) && `${worker.map(({ name }) => name).join(' and ')} hold it`,
+    'one worker holds the lease': ({ worker }) => worker.every(({ state }) => state.isHolder) && 'both workers hold it',
   },
   bugs: { 'sends-an-instant': { worker: worker(false) } },
 });

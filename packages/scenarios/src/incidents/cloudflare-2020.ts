@@ -4,9 +4,8 @@
  * server first asks whether others would vote for it.
  */
 import { defineScenario, group } from '@barksim/authoring';
-import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, type RaftProgram } from '@barksim/barkfs-nodes';
-import { SECOND } from '@barksim/sim-core';
-import { raftNarrator } from '../raft/narrator/raft-narrator.ts';
+import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, type RaftProgram, type RaftState } from '@barksim/barkfs-nodes';
+import { SECOND, type Narrator } from '@barksim/sim-core';
 
 const MOST_TERMS = 10;
 
@@ -17,11 +16,21 @@ const withoutPreVote: RaftProgram = {
   boot: (host, options) => raft.boot(host, { ...options, preVote: false }),
 };
 
+const narrator: Narrator<RaftState> = {
+  isRoutine: () => true,
+  event({ node, before, after: { role, currentTerm } }) {
+    if ((before.role === 'leader') === (role === 'leader')) return [];
+    const text =
+      role === 'leader' ? `wins election ${currentTerm}` : `hears of election ${currentTerm}, and steps down`;
+    return [{ text: `${node} ${text}`, importance: 3 }];
+  },
+};
+
 export const cloudflare2020 = defineScenario({
   name: 'incident/cloudflare-2020',
   summary: 'Cloudflare, 2020: servers that reach only one other server depose every leader',
   nodes: {
-    server: group(raft, { count: 5, options: { ...DEFAULT_RAFT_OPTIONS, preVote: true }, narrator: raftNarrator }),
+    server: group(raft, { count: 5, options: { ...DEFAULT_RAFT_OPTIONS, preVote: true }, narrator }),
   },
   faults: [
     {

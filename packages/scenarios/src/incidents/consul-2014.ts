@@ -1,86 +1,60 @@
-/**
- * Consul, 2014: a leader answers reads from memory, because nobody else can lead before its lease ends. Its clock runs slow,
- * so that it believes in the lease for too long. The switch: it asks the quorum before it answers a read, or not.
- */
-import { defineScenario, linearizable, program, registerClients } from '@barksim/authoring';
-import type { Node, RegisterRequest } from '@barksim/authoring';
-import { SECOND, type NodeId } from '@barksim/sim-core';
+/** Consul, 2014. The switch: the leader answers reads from memory while it has a lease, or asks the others first. */
+import { defineScenario, program, type Node } from '@barksim/authoring';
+import { SECOND } from '@barksim/sim-core';
 
-const LEASE_MICROS = SECOND / 2;
+type Message = { type: 'read' | 'value' | 'renew' | 'lease'; at: number };
 
-type Message =
-  | RegisterRequest
-  | { type: 'answer'; id: number; result?: unknown; outcome?: 'retry' }
-  | { type: 'renew' }
-  | { type: 'lease'; value: unknown }
-  | { type: 'forward'; client: NodeId; request: RegisterRequest };
-
-/** Stands for a majority of the servers: it elects the leader, and stores the value. */
-const quorum = program({
-  start: (_node: Node<Message>) => ({ leader: -1 as NodeId, freeAt: 0, value: null as unknown }),
-  on: {
-    renew(state, _message, from, node) {
-      const now = node.clock.monotonic();
-      if (now < state.freeAt && state.leader !== from) return;
-      Object.assign(state, { leader: from, freeAt: now + LEASE_MICROS });
-      node.send(from, { type: 'lease', value: state.value });
+const leader = (trustsLease: boolean) =>
+  program({
+    start: (_node: Node<Message>) => ({ leaseEnd: 0 }),
+    on: {
+      read({ leaseEnd }, _message, from, node) {
+        const at = node.clock.monotonic();
+        node.send(node.find('majority'), { type: 'renew', at });
+        if (!trustsLease || at >= leaseEnd) return;
+        node.probe.note(() => `answers x = 1; its lease seems to last ${Math.round((leaseEnd - at) / 1_000)} ms`);
+        node.send(from, { type: 'value', at });
+      },
+      lease(state, { at }, _from, node) {
+        if (!trustsLease || at >= state.leaseEnd) node.send(node.find('client'), { type: 'value', at });
+        state.leaseEnd = at + SECOND;
+      },
     },
-    forward(state, { client, request }, from, node) {
-      if (state.leader !== from) return;
-      const isSwapped = request.type !== 'cas' || request.expected === state.value;
-      if (request.type !== 'read' && isSwapped) state.value = request.value;
-      const result = request.type === 'read' ? state.value : request.type === 'cas' ? isSwapped : undefined;
-      node.send(from, { type: 'lease', value: state.value });
-      node.send(client, { type: 'answer', id: request.id, result });
+  });
+
+const majority = program({
+  start: (node: Node<Message>) => ({ changedAt: Number.MAX_SAFE_INTEGER, timer: node.after('1s', 'elect') }),
+  on: {
+    renew(state, { at }, from, node) {
+      node.cancelTimer(state.timer);
+      state.timer = node.after('1s', 'elect');
+      if (node.clock.wall() < state.changedAt) node.send(from, { type: 'lease', at });
+    },
+  },
+  timers: {
+    elect(state, node) {
+      state.changedAt = Math.min(state.changedAt, node.clock.wall());
+      node.probe.note(() => 'the lease has ended; a new leader is elected, and sets x = 2');
     },
   },
 });
 
-const server = (readsFromMemory: boolean) => {
-  type State = { askedAt: number; until: number; value: unknown };
-  const handle = (state: State, request: RegisterRequest, client: NodeId, node: Node<Message>): void => {
-    const { id } = request;
-    if (node.clock.monotonic() >= state.until) return node.send(client, { type: 'answer', id, outcome: 'retry' });
-    if (request.type === 'read' && readsFromMemory) node.send(client, { type: 'answer', id, result: state.value });
-    else node.send(node.find('quorum'), { type: 'forward', client, request });
-  };
-  return program({
-    start(node: Node<Message>): State {
-      node.after(node.name === 'server1' ? '1ms' : '60ms', 'renew');
-      return { askedAt: 0, until: 0, value: null };
-    },
-    timers: {
-      renew(state, node) {
-        state.askedAt = node.clock.monotonic();
-        node.send(node.find('quorum'), { type: 'renew' });
-        node.after('100ms', 'renew');
-      },
-    },
-    on: {
-      read: handle,
-      write: handle,
-      cas: handle,
-      lease(state, { value }) {
-        Object.assign(state, { value, until: state.askedAt + LEASE_MICROS });
-      },
-    },
-  });
-};
-
-const client = registerClients<Message>({
-  request: (request, node, attempt) => [node.group('server')[(node.id + attempt) % 2]!, request],
-  answers: { answer: (message) => message },
+const client = program({
+  start: (node: Node<Message>) => ({ readAt: 0, timers: [1, 2, 3, 4].map((n) => node.after(n * 600_000, 'read')) }),
+  timers: { read: (_state, node) => node.send(node.find('leader'), { type: 'read', at: 0 }) },
+  on: { value: (state, _message, _from, node) => void (state.readAt = node.clock.wall()) },
 });
 
 export const consul2014 = defineScenario({
   name: 'incident/consul-2014',
   summary: 'Consul, 2014: a leader with a slow clock answers reads after its lease has ended',
-  nodes: { quorum, server: [2, server(false)], client: [3, client] },
+  nodes: { client, leader: leader(false), majority },
   faults: [
-    { kind: 'clock-drift', nodes: ['server1'], driftPpm: -500_000, at: 0, until: 5 * SECOND },
-    { kind: 'partition', groups: [['server1'], ['quorum']], at: SECOND, until: 3 * SECOND },
+    { kind: 'clock-drift', nodes: ['leader'], driftPpm: -250_000, at: 0 },
+    { kind: 'partition', groups: [['leader'], ['majority']], at: 1.5 * SECOND },
   ],
-  duration: '10s',
-  properties: [linearizable()],
-  bugs: { 'reads-from-memory': { server: server(true) } },
+  always: {
+    'reads are not stale': ({ client, majority }) => client.state.readAt > majority.state.changedAt && 'x = 1 is read',
+  },
+  bugs: { 'reads-from-memory': { leader: leader(true) } },
 });

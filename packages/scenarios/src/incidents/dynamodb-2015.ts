@@ -1,76 +1,54 @@
-/**
- * DynamoDB, 2015: storage servers ask a metadata service for their assignment, and stop serving without a timely answer. After
- * a short network failure, all of them ask at once, again and again. The service only answers requests that nobody waits for
- * any more. The switch: servers wait longer after each failure, or ask again at once.
- */
+/** DynamoDB, 2015. The switch: storage servers wait longer after each failure, or ask again at once. */
 import { defineScenario, group, program, type Node } from '@barksim/authoring';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { SECOND } from '@barksim/sim-core';
+import { oneWorker } from './workers.ts';
 
-const SERVERS = 40;
-const PATIENCE = SECOND;
-const RENEW_EVERY = 10 * SECOND;
-
-type Message = { type: 'ask' | 'assignment'; number: number };
+type Message = { type: 'ask' | 'assignment'; askedAt: number };
 
 const metadata = program({
-  start: (_node: Node<Message>) => ({}),
-  on: { ask: (_state, { number }, from, node) => node.send(from, { type: 'assignment', number }) },
+  start: (_node: Node<Message>) => ({ count: 0 }),
+  on: {
+    ask(state, { askedAt }, from, node) {
+      const age = Math.floor((node.clock.wall() - askedAt) / SECOND);
+      if ((state.count += 1) % 400 === 0) node.probe.note(() => `replies to a request that is ${age} s old`);
+      node.send(from, { type: 'assignment', askedAt });
+    },
+  },
 });
 
-const storage = (backsOff: boolean) => {
-  const ask = (state: { number: number }, node: Node<Message>): void => {
-    state.number += 1;
-    node.send(node.find('metadata1'), { type: 'ask', number: state.number });
-    node.after(PATIENCE, 'give-up', state.number);
-  };
-  return program({
+const storage = (backsOff: boolean) =>
+  program({
     start(node: Node<Message>) {
-      node.after(node.random.int(0, RENEW_EVERY), 'renew');
-      return { isServing: true, number: 0, failures: 0 };
+      node.after(node.random.int(0, 10 * SECOND), 'ask');
+      return { askedAt: 0, failures: 0, hasReply: false };
     },
     timers: {
-      renew: ask,
-      'give-up'(state, node, number) {
-        if (number !== state.number) return;
-        state.isServing = false;
-        state.failures += 1;
-        const longest = backsOff ? Math.min(2 ** state.failures, 16) * SECOND : 0;
-        node.after(node.random.int(0, longest), 'renew');
+      ask(state, node) {
+        Object.assign(state, { askedAt: node.clock.wall(), hasReply: false });
+        node.send(node.find('metadata1'), { type: 'ask', askedAt: state.askedAt });
+        node.after('1s', 'deadline');
+      },
+      deadline(state, node) {
+        state.failures = state.hasReply ? 0 : state.failures + 1;
+        if (state.failures === 1 && node.id <= 2) node.probe.note(() => 'has no reply after 1 s, and stops serving');
+        const longest = backsOff ? (1 << Math.min(state.failures, 4)) * SECOND : 0;
+        node.after(state.hasReply ? '9s' : node.random.int(0, longest), 'ask');
       },
     },
-    on: {
-      assignment(state, { number }, _from, node) {
-        if (number !== state.number) return;
-        Object.assign(state, { isServing: true, failures: 0, number: number + 1 });
-        node.after(RENEW_EVERY, 'renew');
-      },
-    },
+    on: { assignment: (state, { askedAt }) => void (state.hasReply ||= askedAt === state.askedAt) },
   });
-};
 
 export const dynamodb2015 = defineScenario({
   name: 'incident/dynamodb-2015',
   summary: 'DynamoDB, 2015: a short network failure starts a storm of requests that never ends',
-  nodes: {
-    // One answer takes 41 ms. That is enough for 40 servers that ask every 10 seconds, but not for all of them at once.
-    metadata: group(metadata, {
-      count: 1,
-      capacity: {
-        workers: 1,
-        queueLimit: 1_000,
-        dropPolicy: 'newest',
-        service: { kind: 'constant', micros: 41 * MILLISECOND },
-      },
-    }),
-    storage: [SERVERS, storage(true)],
-  },
-  // Messages wait in buffers until the network is back.
+  // 25 replies per second are enough if 40 servers ask every 10 seconds, but not if they ask every second.
+  nodes: { metadata: group(metadata, { count: 1, capacity: oneWorker(40) }), storage: [40, storage(true)] },
   faults: [{ kind: 'isolation', nodes: ['metadata1'], hold: true, at: 10 * SECOND, until: 22 * SECOND }],
-  duration: '100s',
+  duration: '85s',
   atTheEnd: {
-    'all servers serve': ({ storage }) => {
-      const stopped = storage.filter(({ state }) => !state.isServing).length;
-      return stopped > 0 && `${stopped} of ${SERVERS} servers do not serve`;
+    'all servers serve again': ({ storage }) => {
+      const stopped = storage.filter(({ state }) => state.failures > 0).length;
+      return stopped > 0 && `${stopped} of 40 servers do not serve, a minute after the network is back`;
     },
   },
   bugs: { 'asks-again-at-once': { storage: storage(false) } },

@@ -1,77 +1,58 @@
-/**
- * DynamoDB, 2025: two programs apply plans for the addresses of a service. One of them is slow: it checks that its plan is
- * new, pauses, and then overwrites a newer plan. Somebody else deletes the old plan, which is now in use. The store works
- * correctly all the time. The switch: the write replaces any plan, or only the one that was checked.
- */
+/** DynamoDB, 2025. The switch: the store compares the age of a plan again when it is applied, or not. */
 import { defineScenario, program, type Node } from '@barksim/authoring';
 import { SECOND } from '@barksim/sim-core';
 
-type Message =
-  | { type: 'plan'; plan: number }
-  | { type: 'check' }
-  | { type: 'active'; plan: number }
-  | { type: 'apply'; plan: number; checked: number }
-  | { type: 'delete'; before: number };
+type Message = { type: 'check' | 'newer' | 'apply' | 'delete'; plan: number };
 
-const store = (comparesAgain: boolean) =>
+const dns = (comparesAgain: boolean) =>
   program({
-    start: (_node: Node<Message>) => ({ active: 1, plans: [1] }),
+    start: (_node: Node<Message>) => ({ active: 0, oldestKept: 0 }),
     on: {
-      plan: ({ plans }, { plan }) => void plans.push(plan),
-      check: ({ active }, _message, from, node) => node.send(from, { type: 'active', plan: active }),
-      apply(state, { plan, checked }) {
-        if (!comparesAgain || state.active === checked) state.active = plan;
+      check({ active }, { plan }, from, node) {
+        if (plan > active) node.send(from, { type: 'newer', plan });
       },
-      delete(state, { before }) {
-        state.plans = state.plans.filter((plan) => plan >= before);
+      apply(state, { plan }, _from, node) {
+        if (comparesAgain && plan < state.active) return;
+        node.probe.note(() => `replaces plan ${state.active} with plan ${plan}`);
+        state.active = plan;
+      },
+      delete(state, { plan }, _from, node) {
+        node.probe.note(() => `deletes all plans that are older than plan ${plan}`);
+        state.oldestKept = Math.max(state.oldestKept, plan);
       },
     },
   });
 
-const planner = program({
-  start(node: Node<Message>) {
-    node.after('100ms', 'plan');
-    return { latest: 1 };
-  },
-  timers: {
-    plan(state, node) {
-      state.latest += 1;
-      const plan = state.latest;
-      node.send([node.find('store'), ...node.group('enactor')], { type: 'plan', plan });
-      node.after('100ms', 'plan');
+/** Checks its plan, applies it, and then cleans up. Plan 2 is ready a second after plan 1. */
+const enactor = (plan: number) =>
+  program({
+    start(node: Node<Message>) {
+      node.after(plan * SECOND, 'send', 'check');
+      return {};
     },
-  },
-});
-
-const enactor = program({
-  start: (_node: Node<Message>) => ({ plan: 1 }),
-  on: {
-    plan(state, { plan }, _from, node) {
-      state.plan = plan;
-      node.send(node.find('store'), { type: 'check' });
+    on: {
+      newer(_state, _message, _from, node) {
+        node.probe.note(() => `has checked that plan ${plan} is newer than the active one`);
+        node.after('100ms', 'send', 'apply');
+      },
     },
-    active({ plan }, { plan: checked }, _from, node) {
-      // Writing takes time. A slow enactor writes long after its check.
-      if (checked < plan) node.after('20ms', 'apply', { plan, checked });
+    timers: {
+      send(_state, node, type) {
+        node.send(node.find('dns'), { type, plan });
+        if (type === 'apply') node.after('500ms', 'send', 'delete');
+      },
     },
-  },
-  timers: {
-    apply(_state, node, { plan, checked }) {
-      node.send(node.find('store'), { type: 'apply', plan, checked });
-      node.send(node.find('store'), { type: 'delete', before: plan - 2 });
-    },
-  },
-});
+  });
 
 export const dynamodb2025 = defineScenario({
   name: 'incident/dynamodb-2025',
   summary: 'DynamoDB, 2025: a slow program brings back an old plan, which is then deleted',
-  nodes: { store: store(true), planner, enactor: [2, enactor] },
-  faults: [{ kind: 'pause', nodes: ['enactor1'], at: SECOND + 10_000, until: 2 * SECOND }],
-  duration: '4s',
+  nodes: { slow: enactor(1), dns: dns(true), fast: enactor(2) },
+  faults: [{ kind: 'pause', nodes: ['slow'], at: 1_050_000, until: 2.5 * SECOND }],
+  duration: '5s',
   always: {
-    'the active plan exists': ({ store: { state } }) =>
-      !state.plans.includes(state.active) && `plan ${state.active} is active, but deleted`,
+    'the active plan exists': ({ dns: { state } }) =>
+      state.active < state.oldestKept && `plan ${state.active} is active, but deleted`,
   },
-  bugs: { 'checks-too-early': { store: store(false) } },
+  bugs: { 'checks-too-early': { dns: dns(false) } },
 });

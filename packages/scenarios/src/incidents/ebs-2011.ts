@@ -1,100 +1,60 @@
-/**
- * Amazon EBS, 2011: storage nodes lose the connection to their replicas, and all look for space for new ones. There is not
- * enough. They ask again and again, so that the control plane has no time for customers. The switch: they wait longer after
- * each attempt, or not.
- */
+/** Amazon EBS, 2011. The switch: storage nodes that find no space wait longer after each attempt, or not. */
 import { defineScenario, group, program, type Node } from '@barksim/authoring';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { SECOND } from '@barksim/sim-core';
+import { oneWorker } from './workers.ts';
 
-const STORAGE_NODES = Array.from({ length: 30 }, (_, at) => `storage${at + 1}`);
-
-type Message = { type: 'ping' | 'pong' | 'find-space' | 'create-volume' | 'space' | 'volume' };
+type Message = { type: 'ping' | 'find-space' | 'space' } | { type: 'create'; askedAt: number };
 
 const control = program({
-  start: (_node: Node<Message>) => ({ free: 10 }),
+  start: (_node: Node<Message>) => ({ free: 1, waitedMillis: 0 }),
   on: {
     'find-space'(state, _message, from, node) {
       if (state.free === 0) return;
       state.free -= 1;
+      node.probe.note(() => 'gives away the last free space');
       node.send(from, { type: 'space' });
     },
-    'create-volume': (_state, _message, from, node) => node.send(from, { type: 'volume' }),
+    create(state, { askedAt }, _from, node) {
+      state.waitedMillis = Math.floor((node.clock.wall() - askedAt) / 1_000);
+      node.probe.note(() => `serves a customer after ${state.waitedMillis} ms`);
+    },
   },
 });
 
-const storage = (backsOff: boolean) =>
+const storage = (backoff: number) =>
   program({
-    start(node: Node<Message>) {
-      node.after('500ms', 'ping');
-      return { missed: 0, isMirrored: true, attempts: 0 };
-    },
+    start: (node: Node<Message>) => ({ missed: 0, isMirrored: true, timer: node.after('500ms', 'ping') }),
     timers: {
       ping(state, node) {
-        state.missed += 1;
-        if (state.missed > 2 && state.isMirrored) {
-          state.isMirrored = false;
-          node.after(0, 'mirror');
-        }
-        const nodes = node.group('storage');
-        node.send(nodes[(nodes.indexOf(node.id) + 1) % nodes.length]!, { type: 'ping' });
+        node.sendToPeers({ type: 'ping' });
         node.after('500ms', 'ping');
+        if ((state.missed += 1) !== 3) return;
+        node.probe.note(() => 'has lost its mirror, and keeps asking for space for a new one');
+        Object.assign(state, { isMirrored: false, timer: node.after(0, 'ask', SECOND / 10) });
       },
-      mirror(state, node) {
-        if (state.isMirrored) return;
-        state.attempts += 1;
+      ask({ isMirrored }, node, delayMicros) {
         node.send(node.find('control1'), { type: 'find-space' });
-        node.after(backsOff ? Math.min(100 * 2 ** state.attempts, 20_000) * MILLISECOND : 20 * MILLISECOND, 'mirror');
+        if (!isMirrored) node.after(delayMicros, 'ask', delayMicros * backoff);
       },
     },
-    on: {
-      ping: (_state, _message, from, node) => node.send(from, { type: 'pong' }),
-      pong: (state) => void (state.missed = 0),
-      space: (state) => void (state.isMirrored = true),
-    },
+    on: { ping: (state) => void (state.missed = 0), space: (state) => void (state.isMirrored = true) },
   });
 
 const customer = program({
-  start(node: Node<Message>) {
-    node.after('500ms', 'create');
-    return { askedAt: 0, slowestMicros: 0 };
-  },
+  start: (node: Node<Message>) => ({ timers: [1, 4, 7, 10].map((second) => node.after(second * SECOND, 'create')) }),
   timers: {
-    create(state, node) {
-      state.askedAt = node.clock.monotonic();
-      node.send(node.find('control1'), { type: 'create-volume' });
-    },
-  },
-  on: {
-    volume(state, _message, _from, node) {
-      state.slowestMicros = node.clock.monotonic() - state.askedAt;
-      node.after('500ms', 'create');
-    },
+    create: (_state, node) => node.send(node.find('control1'), { type: 'create', askedAt: node.clock.wall() }),
   },
 });
 
 export const ebs2011 = defineScenario({
   name: 'incident/ebs-2011',
   summary: 'Amazon EBS, 2011: storage nodes that look for space keep customers out',
-  nodes: {
-    control: group(control, {
-      count: 1,
-      capacity: {
-        workers: 1,
-        queueLimit: 5_000,
-        dropPolicy: 'newest',
-        service: { kind: 'constant', micros: 2 * MILLISECOND },
-      },
-    }),
-    storage: [STORAGE_NODES.length, storage(true)],
-    customer,
-  },
-  faults: [{ kind: 'isolation', nodes: STORAGE_NODES, except: ['control1'], at: 2 * SECOND, until: 5 * SECOND }],
+  nodes: { customer, control: group(control, { count: 1, capacity: oneWorker(100) }), storage: [3, storage(2)] },
+  faults: [
+    { kind: 'partition', groups: [['storage1'], ['storage2'], ['storage3']], at: 2 * SECOND, until: 4 * SECOND },
+  ],
   duration: '20s',
-  atTheEnd: {
-    'customers create volumes within a second': ({ customer: { state, clockMicros } }) => {
-      const waitedMicros = Math.max(state.slowestMicros, clockMicros - state.askedAt - SECOND / 2);
-      return waitedMicros > SECOND && `a customer has waited for ${(waitedMicros / SECOND).toFixed(1)} s`;
-    },
-  },
-  bugs: { 'never-waits': { storage: storage(false) } },
+  always: { 'customers are served': ({ control }) => control[0]!.state.waitedMillis > 6_000 && 'a wait of over 6 s' },
+  bugs: { 'never-waits': { storage: storage(1) } },
 });

@@ -1,42 +1,35 @@
-/**
- * etcd 3.5, 2022: the number of the last applied entry is saved before what the entry changes. After a crash in between, the
- * entry is skipped, and the replica differs from the others for good. The switch: one write or two.
- */
+/** etcd 3.5, 2022. The switch: a replica saves its progress and its data in one write, or in two. */
 import { defineScenario, program, type Node } from '@barksim/authoring';
+import { SECOND } from '@barksim/sim-core';
 
 interface Applied {
   index: number;
-  /** The sum of all entries. Entry 7 adds 7. */
-  sum: number;
+  entries: number[];
 }
 
-const indexOf = (node: Node) => node.disk.cell<number>('index');
-const dataOf = (node: Node) => node.disk.cell<Applied>('data');
+const saved = (node: Node) => node.disk.cell<Applied>('applied');
 
 const replica = (savesTogether: boolean) =>
   program({
     start(node: Node<never>): Applied {
-      node.after('10ms', 'apply');
-      const { index, sum } = dataOf(node).read() ?? { index: 0, sum: 0 };
-      return { index: savesTogether ? index : (indexOf(node).read() ?? 0), sum };
+      node.after('1s', 'apply');
+      const state = saved(node).read() ?? { index: 0, entries: [] };
+      node.probe.note(() => `starts, and reads "done up to entry ${state.index}"`);
+      return state;
     },
     timers: {
       apply(state, node) {
         state.index += 1;
-        state.sum += state.index;
-        if (savesTogether) {
-          dataOf(node).write(state);
-        } else {
-          indexOf(node).write(state.index);
-          // The data is written by the next commit.
-          node.after('5ms', 'commit', { ...state });
-        }
-        node.disk.sync();
-        node.after('10ms', 'apply');
+        node.after('5ms', 'commit');
+        if (savesTogether) return;
+        node.probe.note(() => `saves "done up to entry ${state.index}"`);
+        saved(node).write(state);
       },
-      commit(_state, node, data: Applied) {
-        dataOf(node).write(data);
-        node.disk.sync();
+      commit(state, node) {
+        state.entries.push(state.index);
+        node.probe.note(() => `saves the data of entry ${state.index}`);
+        saved(node).write(state);
+        node.after('995ms', 'apply');
       },
     },
   });
@@ -44,14 +37,12 @@ const replica = (savesTogether: boolean) =>
 export const etcd2022 = defineScenario({
   name: 'incident/etcd-2022',
   summary: 'etcd 3.5, 2022: a crash makes one replica skip an entry, without any error',
-  nodes: { replica: [3, replica(true)] },
-  faults: ['kill', 'crash'],
-  duration: '3s',
+  nodes: { replica: replica(true) },
+  faults: [{ kind: 'kill', nodes: ['replica'], at: 2 * SECOND + 2_000, until: 3 * SECOND }],
+  duration: '6s',
   always: {
-    'a replica has applied each entry once': ({ replica }) => {
-      const wrong = replica.find(({ state: { index, sum } }) => sum !== (index * (index + 1)) / 2);
-      return wrong !== undefined && `${wrong.name} has skipped an entry up to ${wrong.state.index}`;
-    },
+    'a replica applies each entry': ({ replica: { state } }) =>
+      state.entries.some((entry, at) => entry !== at + 1) && `replica has the entries ${state.entries.join(' and ')}`,
   },
   bugs: { 'saves-index-first': { replica: replica(false) } },
 });

@@ -1,105 +1,51 @@
-/**
- * GitHub, 2018: the network between two sites fails for 43 seconds. A manager makes the database in the west the primary. The
- * one in the east has acknowledged writes that it could not copy any more. Now each has writes that the other lacks. The
- * switch: the primary answers before or after it has copied a write.
- */
+/** GitHub, 2018. The switch: the database at the other site is promoted automatically, or not. */
 import { defineScenario, program, type Node } from '@barksim/authoring';
 import { SECOND } from '@barksim/sim-core';
 
-type Message =
-  | { type: 'write' | 'copy' | 'copied' | 'done'; value: string }
-  | { type: 'ping' | 'pong' | 'promote' | 'demote' };
+type Message = { type: 'copy'; rows: string[] };
 
-const OTHER = { east: 'west', west: 'east' } as const;
-
-const database = (copiesFirst: boolean) =>
+/** The primary gets a write every 15 seconds, and copies its rows later. The replica stands for the failover manager too. */
+const database = (failsOver: boolean) =>
   program({
-    start: (node: Node<Message>) => ({ isPrimary: node.name === 'east', rows: [] as string[] }),
+    start(node: Node<Message>) {
+      node.after('1s', 'beat');
+      node.after(node.name === 'east' ? '5s' : '12s', 'write');
+      return { isPrimary: node.name === 'east', rows: [] as string[], missed: 0, isInConflict: false };
+    },
+    timers: {
+      write({ isPrimary, rows }, node) {
+        node.after('15s', 'write');
+        if (!isPrimary) return;
+        rows.push(`${node.name}-${rows.length + 1}`);
+        node.probe.note(() => `accepts the write "${rows.at(-1)}" of a user`);
+      },
+      beat(state, node) {
+        node.after('1s', 'beat');
+        const other = node.find(node.name === 'east' ? 'west' : 'east');
+        if (state.isPrimary) return node.send(other, { type: 'copy', rows: state.rows });
+        state.missed += 1;
+        state.isPrimary = failsOver && state.missed > 20;
+        if (state.isPrimary) node.probe.note(() => 'hears nothing from east, and is promoted to primary');
+      },
+    },
     on: {
-      write(state, { value }, from, node) {
-        if (!state.isPrimary) return;
-        if (!state.rows.includes(value)) state.rows.push(value);
-        node.send(node.find(OTHER[node.name as 'east']), { type: 'copy', value });
-        if (!copiesFirst) node.send(from, { type: 'done', value });
+      copy(state, { rows }, _from, node) {
+        state.isInConflict = state.rows.some((row) => !rows.includes(row));
+        if (state.isInConflict) node.probe.note(() => 'hears the other site again, but their data does not match');
+        else Object.assign(state, { rows, missed: 0 });
       },
-      copy({ isPrimary, rows }, { value }, from, node) {
-        if (isPrimary) return;
-        if (!rows.includes(value)) rows.push(value);
-        node.send(from, { type: 'copied', value });
-      },
-      copied(_state, { value }, _from, node) {
-        if (copiesFirst) node.send(node.find(value.split(' ')[0]!), { type: 'done', value });
-      },
-      ping: (_state, _message, from, node) => node.send(from, { type: 'pong' }),
-      promote: (state) => void (state.isPrimary = true),
-      demote: (state) => void (state.isPrimary = false),
     },
   });
-
-const manager = program({
-  start(node: Node<Message>) {
-    node.after('100ms', 'check');
-    return { missed: 0 };
-  },
-  timers: {
-    check(state, node) {
-      state.missed += 1;
-      node.send(node.find('east'), { type: state.missed > 10 ? 'demote' : 'ping' });
-      if (state.missed > 10) node.send(node.find('west'), { type: 'promote' });
-      node.after('100ms', 'check');
-    },
-  },
-  on: {
-    pong(state) {
-      if (state.missed <= 10) state.missed = 0;
-    },
-  },
-});
-
-const app = program({
-  start(node: Node<Message>) {
-    node.after('20ms', 'write');
-    return { next: 1, acknowledged: [] as string[] };
-  },
-  timers: {
-    write({ next }, node) {
-      node.send([node.find('east'), node.find('west')], { type: 'write', value: `${node.name} ${next}` });
-      node.after('20ms', 'write');
-    },
-  },
-  on: {
-    done(state, { value }, _from, node) {
-      if (value !== `${node.name} ${state.next}`) return;
-      state.acknowledged.push(value);
-      state.next += 1;
-    },
-  },
-});
 
 export const github2018 = defineScenario({
   name: 'incident/github-2018',
   summary: 'GitHub, 2018: 43 seconds without a network leave two databases that both lack writes',
-  nodes: { east: database(true), west: database(true), manager, eastApp: app, westApp: app },
-  faults: [
-    {
-      kind: 'partition',
-      groups: [
-        ['east', 'eastApp'],
-        ['west', 'westApp', 'manager'],
-      ],
-      at: SECOND,
-      until: 5 * SECOND,
-    },
-  ],
-  duration: '10s',
-  atTheEnd: {
-    'the primary has all acknowledged writes': ({ east, west, eastApp, westApp }) => {
-      const { rows } = (west.state.isPrimary ? west : east).state;
-      const lost = [eastApp, westApp]
-        .flatMap(({ state }) => state.acknowledged)
-        .filter((value) => !rows.includes(value));
-      return lost.length > 0 && `${lost.length} writes are missing, such as ${lost[0]}`;
-    },
+  nodes: { east: database(false), west: database(false) },
+  faults: [{ kind: 'partition', groups: [['east'], ['west']], at: 10 * SECOND, until: 53 * SECOND }],
+  duration: '90s',
+  always: {
+    'one database has all writes': ({ east, west }) =>
+      east.state.isInConflict && west.state.isInConflict && 'east and west each have writes that the other lacks',
   },
-  bugs: { 'copies-later': { east: database(false), west: database(false) } },
+  bugs: { 'promotes-other-site': { west: database(true) } },
 });

@@ -1,5 +1,5 @@
 /** Well-known outages. Each scenario shows the mechanism, not the system of the company. */
-import type { Scenario } from '@barksim/sim-core';
+import type { Narrator, Scenario } from '@barksim/sim-core';
 import { ceph2012 } from './ceph-2012.ts';
 import { cloudflare2020 } from './cloudflare-2020.ts';
 import { consul2014 } from './consul-2014.ts';
@@ -7,20 +7,20 @@ import { dynamodb2015 } from './dynamodb-2015.ts';
 import { dynamodb2025 } from './dynamodb-2025.ts';
 import { ebs2011 } from './ebs-2011.ts';
 import { etcd2022 } from './etcd-2022.ts';
+import { etcd2025 } from './etcd-2025.ts';
 import { github2018 } from './github-2018.ts';
 import { nats2025 } from './nats-2025.ts';
 import { redis2013 } from './redis-2013.ts';
 import { rethinkdb2016 } from './rethinkdb-2016.ts';
 
-/** An outage with a switch: the same seed fails with the bug, and passes without it. */
+/** An outage with a switch: seed 0 fails with the bug, and passes without it. */
 export interface Incident {
   readonly id: string;
   readonly title: string;
   /** The public report. */
   readonly source: string;
-  readonly scenario: string;
+  readonly scenario: Scenario;
   readonly bug: string;
-  readonly seed: string;
 }
 
 const REPORTS: readonly (readonly [Scenario, title: string, source: string])[] = [
@@ -42,7 +42,7 @@ const REPORTS: readonly (readonly [Scenario, title: string, source: string])[] =
     'https://github.com/etcd-io/etcd/blob/main/Documentation/postmortems/v3.5-data-inconsistency.md',
   ],
   [dynamodb2025, 'A slow program deletes the address of DynamoDB', 'https://aws.amazon.com/message/101925'],
-  [dynamodb2015, 'DynamoDB never recovers from a short network failure', 'https://aws.amazon.com/message/5467D2/'],
+  [dynamodb2015, 'DynamoDB does not recover from a short network failure', 'https://aws.amazon.com/message/5467D2/'],
   [ebs2011, 'Storage nodes of Amazon EBS keep customers out', 'https://aws.amazon.com/message/65648/'],
   [
     rethinkdb2016,
@@ -55,25 +55,24 @@ const REPORTS: readonly (readonly [Scenario, title: string, source: string])[] =
     'A Ceph lease ends too late for a clock that is behind',
     'https://docs.ceph.com/en/latest/rados/configuration/mon-config-ref/',
   ],
+  [etcd2025, 'An old reply lets etcd serve a stale read', 'https://github.com/etcd-io/etcd/issues/20418'],
 ];
 
-export const incidentScenarios: readonly Scenario[] = REPORTS.map(([scenario]) => scenario);
+/** Stories have only the notes of the programs, without changes of state and lost messages. */
+const NOTES_ONLY: Narrator = { event: () => [], isRoutine: () => true };
 
-export const incidents: readonly Incident[] = [
-  ...REPORTS.map(([{ name, bugs }, title, source]) => ({
-    id: name.slice(name.indexOf('/') + 1),
-    title,
-    source,
-    scenario: name,
-    bug: bugs[0]!.id,
-    seed: name.endsWith('ceph-2012') ? '1' : '0',
-  })),
-  {
-    id: 'etcd-2025',
-    title: 'A paused etcd leader confirms a stale read',
-    source: 'https://github.com/etcd-io/etcd/issues/20418',
-    scenario: 'raft/swarm',
-    bug: 'Q3',
-    seed: '0',
+export const incidentScenarios: readonly Scenario[] = REPORTS.map(([scenario]) => ({
+  ...scenario,
+  build(plan, bug) {
+    const world = scenario.build(plan, bug);
+    return { ...world, nodes: world.nodes.map((node) => ({ narrator: NOTES_ONLY, ...node })) };
   },
-];
+}));
+
+export const incidents: readonly Incident[] = REPORTS.map(([{ name, bugs }, title, source], at) => ({
+  id: name.slice(name.indexOf('/') + 1),
+  title,
+  source,
+  scenario: incidentScenarios[at]!,
+  bug: bugs[0]!.id,
+}));

@@ -1,8 +1,4 @@
-/**
- * RethinkDB 2.2, 2016: a server that leaves a table deletes its data, and with it its votes. Then an old message arrives a
- * second time and makes it a member again. It votes once more in the same term, and there are two primaries. The switch: the
- * server remembers that it has left, or not.
- */
+/** RethinkDB 2.2, 2016. The switch: a server that leaves a table remembers that it has left, or not. */
 import { defineScenario, program, type Node } from '@barksim/authoring';
 import { SECOND, type NodeId } from '@barksim/sim-core';
 
@@ -12,14 +8,18 @@ const member = (remembersLeaving: boolean) =>
   program({
     start: (_node: Node<Message>) => ({ isMember: false, version: 0, votes: {} as Record<number, NodeId> }),
     on: {
-      join(state, { version }) {
+      join(state, { version }, _from, node) {
+        if (version > state.version) node.probe.note(() => 'joins the group, with no record of any vote');
         if (version > state.version) Object.assign(state, { isMember: true, version });
       },
-      leave(state, { version }) {
+      leave(state, { version }, _from, node) {
+        node.probe.note(() => 'leaves the group, and deletes its data');
         Object.assign(state, { isMember: false, version: remembersLeaving ? version : 0, votes: {} });
       },
       stand({ isMember, votes }, { term }, from, node) {
-        if (isMember && (votes[term] ??= from) === from) node.send(from, { type: 'vote', term });
+        if (!isMember || (votes[term] ??= from) !== from) return;
+        node.probe.note(() => `votes for server${from + 1} in election ${term}`);
+        node.send(from, { type: 'vote', term });
       },
     },
   });
@@ -51,10 +51,8 @@ export const rethinkdb2016 = defineScenario({
   summary: 'RethinkDB, 2016: a removed server comes back without its memory, and votes twice',
   nodes: { server: [2, server], member: member(true), administrator },
   faults: [{ kind: 'replay', ppm: 1_000_000, afterMicros: SECOND / 2, to: ['member'], at: 0, until: SECOND / 10 }],
-  duration: '3s',
   always: {
-    'a term has one primary': ({ server }) =>
-      server.every(({ state }) => state.isPrimary) && 'both servers lead term 1',
+    'an election has one winner': ({ server }) => server.every(({ state }) => state.isPrimary) && 'both servers win',
   },
   bugs: { 'forgets-leaving': { member: member(false) } },
 });

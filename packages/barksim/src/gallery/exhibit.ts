@@ -1,0 +1,74 @@
+/** What defects and outages have in common: a run that fails, and a control in which the same run passes. */
+import { failureOf, firstSeeds, runCampaign, type Failure } from '@barksim/fuzzer';
+import type { Incident } from '@barksim/scenarios';
+import { runSeed, usualEndMicros, type Plan, type Scenario } from '@barksim/sim-core';
+import { counted, span } from '../output/numbers.ts';
+
+export interface Exhibit {
+  readonly broken: Scenario;
+  /** The bug to plant in `broken`. */
+  readonly planted: { readonly bug?: string };
+  readonly control: Scenario;
+  readonly seed: string;
+  /** A shrunk run. Without it, the seed draws the plan. */
+  readonly recorded?: Failure;
+}
+
+export interface Outcome {
+  readonly isGood: boolean;
+  readonly text: string;
+}
+
+const MAX_HUNTED_SEEDS = 2_000;
+
+export function exhibitOfIncident({ scenario, bug }: Incident): Exhibit {
+  return { broken: scenario, planted: { bug }, control: scenario, seed: '0' };
+}
+
+export function reproduce({ broken, planted, seed, recorded }: Exhibit): Failure | undefined {
+  const failure = failureOf(
+    broken,
+    runSeed(broken, seed, { ...planted, ...(recorded && wholeRun(broken, recorded.plan)) }),
+  );
+  return failure && { ...failure, ...(recorded?.foundIn && { foundIn: recorded.foundIn }) };
+}
+
+/** The control must not pass only because its run ends at the time of the violation. */
+function wholeRun(scenario: Scenario, plan: Plan): { plan: Plan; untilMicros: number } {
+  return { plan, untilMicros: usualEndMicros(scenario, plan) };
+}
+
+/** Runs the control with the seed and the faults of a failure. */
+export function passesControl({ control }: Exhibit, { seed, plan }: Failure): boolean {
+  return runSeed(control, seed, wholeRun(control, plan)).verdict === 'pass';
+}
+
+export function check(exhibit: Exhibit): Outcome {
+  const failure = reproduce(exhibit);
+  if (failure === undefined) return { isGood: false, text: `seed ${exhibit.seed} does not fail any more` };
+  const expected = exhibit.recorded?.violation.property;
+  const { property } = failure.violation;
+  if (expected !== undefined && property !== expected)
+    return { isGood: false, text: `seed ${failure.seed} violates "${property}" instead of "${expected}"` };
+  return withControl(exhibit, failure, `violates "${property}"`);
+}
+
+/** Searches from seed 0, without the recorded run. */
+export async function hunt(exhibit: Exhibit): Promise<Outcome> {
+  const { broken: scenario, planted: run } = exhibit;
+  const { failures, seedsRun, wallMillis } = await runCampaign({
+    scenario,
+    run,
+    seeds: firstSeeds(MAX_HUNTED_SEEDS),
+    bail: true,
+  });
+  const effort = `${counted(seedsRun, 'seed')} in ${span(wallMillis * 1_000)}`;
+  const failure = failures[0]?.failure;
+  if (failure === undefined) return { isGood: false, text: `no failure (${effort})` };
+  return withControl(exhibit, failure, `fails (${effort})`);
+}
+
+function withControl(exhibit: Exhibit, failure: Failure, finding: string): Outcome {
+  const isGood = passesControl(exhibit, failure);
+  return { isGood, text: `seed ${failure.seed} ${finding}, control ${isGood ? 'passes' : 'fails too'}` };
+}

@@ -1,0 +1,34 @@
+import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
+import { kafkaServer } from 'barksim/servers';
+
+// An idle kafkajs checks its empty queue every millisecond. Both scenarios do without that, which saves most events.
+const IDLE = {
+  'kafkajs/src/network/requestQueue/index.js': {
+    '(!this.throttleCheckTimeoutId)': '(!this.throttleCheckTimeoutId && this.pending.length > 0)',
+  },
+};
+
+const scenario = (name: string, patch?: ProcessOptions['patch']): Scenario =>
+  defineScenario({
+    name,
+    nodes: {
+      // The same defect can also end the process. This scenario looks for a consumer that hangs.
+      consumer: nodeProcess(new URL('consumer.mjs', import.meta.url), {
+        waitFor: ['kafka:9092'],
+        onError: 'restart',
+        patch: { ...IDLE, ...patch },
+      }),
+      kafka: kafkaServer(),
+    },
+    faults: ['connection-reset'],
+    duration: '100s',
+    network: { fifo: true },
+  });
+
+export const published = scenario('kafkajs');
+
+export const control = scenario('kafkajs/control', {
+  'kafkajs/src/network/connection.js': {
+    'onConnect = () => {': 'onConnect = () => { this.chunks = []; this.bytesBuffered = 0; this.bytesNeeded = 4;',
+  },
+});

@@ -1,0 +1,20 @@
+import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
+import { natsServer } from 'barksim/servers';
+
+const scenario = (name: string, options?: ProcessOptions): Scenario =>
+  defineScenario({
+    name,
+    nodes: {
+      client: nodeProcess(new URL('client.mjs', import.meta.url), { waitFor: ['first:4222'], ...options }),
+      first: natsServer(),
+      second: natsServer(),
+    },
+    faults: { kinds: ['pause'], on: ['first'], timeouts: ['20s'] },
+    duration: '30s',
+  });
+
+export const published = scenario('nats-transport-node');
+
+export const control = scenario('nats-transport-node/control', {
+  patch: { '@nats-io/transport-node/lib/node_transport.js': { '(undefined, true)': '(undefined, false)' } },
+});

@@ -1,0 +1,56 @@
+/** etcd issue 20418, 2025. The switch: a follower retries a read with the same id, or with a new one. */
+import { defineScenario, program, type Node } from '@barksim/authoring';
+import { SECOND } from '@barksim/sim-core';
+
+type Message = { type: 'read' | 'check' | 'yes'; id: string } | { type: 'elected' };
+
+/** One follower makes a majority. Its "yes" confirms a read, and all reads that arrived before it. */
+const leader = program({
+  start: (_node: Node<Message>) => ({ isLeader: true, queue: [] as string[], served: [] as string[] }),
+  on: {
+    read({ queue }, { id }, _from, node) {
+      queue.push(id);
+      node.probe.note(() => `queues read ${id}, and asks whether it still leads`);
+      node.send([node.find('near'), node.find('far')], { type: 'check', id });
+    },
+    yes({ isLeader, queue, served }, { id }, _from, node) {
+      const reads = isLeader ? queue.splice(0, queue.indexOf(id) + 1) : [];
+      node.probe.note(() => `gets a yes for ${id}, and serves ${reads.join(' and ') || 'nothing'} with x = 1`);
+      served.push(...reads);
+    },
+    elected: (state) => void (state.isLeader = false),
+  },
+});
+
+const follower = (script: Readonly<Record<number, string>>) =>
+  program({
+    start(node: Node<Message>) {
+      for (const [millis, id] of Object.entries(script)) node.after(1_000 * +millis, id === 'lead' ? id : 'read', id);
+      return { follows: true };
+    },
+    timers: {
+      read: (_state, node, id) => node.send(node.find('leader'), { type: 'read', id }),
+      lead(_state, node) {
+        node.probe.note(() => 'becomes the new leader, and sets x = 2');
+        node.send([node.id, node.find('far'), node.find('leader')], { type: 'elected' });
+      },
+    },
+    on: {
+      check: ({ follows }, { id }, from, node) => void (follows && node.send(from, { type: 'yes', id })),
+      elected: (state) => void (state.follows = false),
+    },
+  });
+
+const far = (retryId: string) => follower({ 100: 'A', 600: retryId });
+
+export const etcd2025 = defineScenario({
+  name: 'incident/etcd-2025',
+  summary: 'etcd, 2025: an old reply confirms a new read at a deposed leader',
+  nodes: { client: follower({ 1500: 'B' }), leader, near: follower({ 1400: 'lead' }), far: far('C') },
+  faults: [
+    { kind: 'slow-link', from: ['far'], extraMicros: SECOND, at: 0, until: 3 * SECOND },
+    { kind: 'partition', groups: [['leader'], ['near']], at: 1_200_000, until: 3 * SECOND },
+  ],
+  always: { 'reads are not stale': ({ leader }) => leader.state.served.includes('B') && 'read B misses x = 2' },
+  bugs: { 'reuses-the-id': { far: far('A') } },
+});

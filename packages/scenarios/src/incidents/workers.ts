@@ -1,0 +1,12 @@
+/** The capacity of a service, for incidents of overload. */
+import { MILLISECOND, type CapacityOptions } from '@barksim/sim-core';
+
+/** One worker that needs this long for each message. The other messages wait in a queue. */
+export function oneWorker(millis: number): CapacityOptions {
+  return {
+    workers: 1,
+    queueLimit: 5_000,
+    dropPolicy: 'newest',
+    service: { kind: 'constant', micros: millis * MILLISECOND },
+  };
+}

@@ -1,0 +1,42 @@
+/** A client for incidents that lose writes. */
+import { program, type Duration, type Node, type NodeView, type Program } from '@barksim/authoring';
+
+type Message = { type: 'write' | 'ok'; item: number };
+
+interface State {
+  count: number;
+  acknowledged: number[];
+}
+
+/** Sends the numbers from 1 to all nodes of a group, and remembers those that are acknowledged. */
+export function writer(group: string, interval: Duration): Program<State, Message> {
+  return program({
+    start(node: Node<Message>): State {
+      node.after(interval, 'write');
+      return { count: 0, acknowledged: [] };
+    },
+    timers: {
+      write(state, node) {
+        state.count += 1;
+        node.send(node.group(group), { type: 'write', item: state.count });
+        node.after(interval, 'write');
+      },
+    },
+    on: {
+      ok({ acknowledged }, { item }, _from, node) {
+        if (acknowledged.includes(item)) return;
+        acknowledged.push(item);
+        node.probe.note(() => `is told that write ${item} is saved`);
+      },
+    },
+  });
+}
+
+/** Names the acknowledged writes that no server has. Returns false if there are none. */
+export function describeLostWrites(
+  client: NodeView<State>,
+  servers: readonly NodeView<{ items: number[] }>[],
+): string | false {
+  const lost = client.state.acknowledged.filter((item) => !servers.some(({ state }) => state.items.includes(item)));
+  return lost.length > 0 && `no server has ${lost.map((item) => `write ${item}`).join(', ')}`;
+}
