@@ -61,7 +61,7 @@ function describeStory({ story, violation }) {
 
 function describeRun(id, failure) {
   return `The picture shows a run in [barksim](../../README.md), which simulates machines, networks and disks. Time runs down. Each
-vertical line is a machine, and a diamond is a fault that the simulator causes.
+vertical line is a machine, an arrow is a message, and a diamond is a fault that the simulator causes.
 
 ![Timeline of the run. The same text follows.](pictures/${id}.svg)
 
