@@ -1,8 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { createChunk } from '../../src/barkfs/metadata/chunks.ts';
 import type { MasterMetadata } from '../../src/barkfs/metadata/master-metadata.ts';
 import { emptyMetadata } from '../../src/barkfs/metadata/master-metadata.ts';
 import { changeNamespace, expireFile, queryNamespace, resolveFile } from '../../src/barkfs/metadata/namespace.ts';
-import type { NamespaceRequest, NamespaceResult } from '../../src/barkfs/metadata/operations.ts';
+import type { NamespaceRequest } from '../../src/barkfs/metadata/operations.ts';
 
 const DONE = { done: true };
 
@@ -10,8 +11,8 @@ describe('namespace (§4.1)', () => {
   let metadata: MasterMetadata;
   let removed: number[];
 
-  function change(request: NamespaceRequest): NamespaceResult {
-    return changeNamespace(metadata, request, 500, removed);
+  function change(request: NamespaceRequest): unknown {
+    return changeNamespace(metadata, request, { keepUntilWall: 500, chunkBytes: 8, replicationGoal: 3 }, removed);
   }
 
   beforeEach(() => {
@@ -45,6 +46,9 @@ describe('namespace (§4.1)', () => {
     [{ f: 'rename', path: '/d', to: '/g/d' }, 'ENOTDIR'],
     [{ f: 'rename', path: '/g', to: '/d' }, 'EISDIR'],
     [{ f: 'rename', path: '/d', to: '/g' }, 'ENOTDIR'],
+    [{ f: 'snapshot', path: '/d', to: '/d/e' }, 'EINVAL'],
+    [{ f: 'snapshot', path: '/d/f', to: '/g' }, 'EEXIST'],
+    [{ f: 'truncate', path: '/g', length: 9 }, 'EINVAL'],
     [{ f: 'truncate', path: '/x' }, 'ENOENT'],
     [{ f: 'truncate', path: '/d' }, 'EISDIR'],
     [{ f: 'truncate', path: '/.deleted/1' }, 'EINVAL'],
@@ -130,10 +134,10 @@ describe('namespace (§4.1)', () => {
   });
 
   it('removes a deleted file when it expires or is deleted again', () => {
-    (metadata.files.get(2) as { chunks: number[] }).chunks.push(7);
+    metadata.files.get(2)!.chunks.push(createChunk(metadata, 2, 3, null));
     change({ f: 'delete', path: '/g' });
     expect(change({ f: 'delete', path: '/.deleted/2' })).toEqual(DONE);
-    expect(removed).toEqual([7]);
+    expect(removed).toEqual([1]);
     expect(metadata.files.has(2)).toBe(false);
     change({ f: 'delete', path: '/d/f' });
     expect(expireFile(metadata, 1, removed)).toBe(true);

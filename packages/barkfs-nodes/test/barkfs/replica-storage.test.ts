@@ -10,7 +10,14 @@ import { RecordingHost, settle, type SentMessage } from './recording-host.ts';
 const [MASTER, SELF, PEER, CLIENT] = [0, 1, 2, 9];
 const OPTIONS = makeBarkfsOptions(
   { masters: [MASTER], chunkServers: [SELF, PEER] },
-  { chunkBytes: 64, checksumBlockBytes: 8, copyBytes: 16, scrubBytes: 16, checkpointRecords: 10 },
+  {
+    chunkBytes: 64,
+    checksumBlockBytes: 8,
+    copyBytes: 16,
+    cloneBytesPerSecond: Infinity,
+    scrubBytes: 16,
+    checkpointRecords: 10,
+  },
 );
 const program = makeChunkServerProgram();
 
@@ -23,7 +30,7 @@ function boot(): SentMessage[] {
   state = program.boot(host, OPTIONS);
   settle(program, state, host);
   const sent = host.takeSent();
-  deliver({ type: 'registered', session: host.monotonicMicros }, MASTER);
+  deliver({ type: 'registered', term: 1, session: host.monotonicMicros }, MASTER);
   return sent;
 }
 
@@ -43,6 +50,7 @@ function tick(micros = 0): SentMessage[] {
 
 const create = (): BarkfsMessage => ({
   type: 'adopt-version',
+  term: 1,
   session: state.session,
   handle: 7,
   version: 1,
@@ -55,7 +63,10 @@ function mutation(offset: number, data: string): BarkfsMessage {
 }
 
 function read(): string | undefined {
-  const [reply] = deliver({ type: 'read', request: 1, handle: 7, version: 1, offset: 0, length: 64 }, CLIENT);
+  const [reply] = deliver(
+    { type: 'read', isLeased: false, request: 1, handle: 7, version: 1, offset: 0, length: 64 },
+    CLIENT,
+  );
   return reply?.message.type === 'read-reply' ? payloadText(reply.message.data) : undefined;
 }
 
@@ -148,6 +159,7 @@ describe('a full disk', () => {
 describe('a copy', () => {
   const order = (): BarkfsMessage => ({
     type: 'clone-chunk',
+    term: 1,
     session: state.session,
     handle: 7,
     version: 4,
@@ -176,7 +188,8 @@ describe('a copy', () => {
     expect(tick(OPTIONS.mutationTimeoutMicros + 1)).toContainEqual(
       expect.objectContaining({ message: { type: 'pull-chunk', handle: 7, version: 4, offset: 16 } }),
     );
-    expect(deliver(order(), MASTER)).toMatchObject([{ message: { type: 'pull-chunk', offset: 16 } }]);
+    deliver(order(), MASTER);
+    expect(deliver(piece(16, 'bbbb'), PEER)).toMatchObject([{ message: { type: 'chunk-cloned' } }]);
   });
 
   it('is given up if the source does not reply, or the disk is full', () => {

@@ -24,7 +24,7 @@ export interface ReplicaWithData extends StoredReplica {
   readonly data: Bytes;
 }
 
-type DiskView = Pick<DurableView, 'readCell' | 'logFirstIndex' | 'logLastIndex' | 'getRecord' | 'readFile'>;
+type DiskView = Pick<DurableView, 'readCell' | 'logFirstIndex' | 'logLastIndex' | 'getRecord' | 'readPayload'>;
 
 /** Returns the description of a replica. Includes changes that are not durable yet. */
 export function findReplica(view: WorldView, server: NodeId, handle: ChunkHandle): StoredReplica | undefined {
@@ -36,6 +36,13 @@ export function readReplica(view: WorldView, server: NodeId, handle: ChunkHandle
   const { durableIndex, fileChanges }: ChunkServerState = view.stateOf(server);
   const firstMissing = Math.min(durableIndex + 1, fileChanges[0]?.index ?? Infinity);
   return withData(cacheOf(view.diskOf(server)), handle, firstMissing);
+}
+
+/** Returns the data of the mutation that a server has just logged. */
+export function lastLoggedData(view: WorldView, server: NodeId): Bytes {
+  const log = view.diskOf(server).log<ReplicaRecord>(REPLICA_LOG);
+  const record = log.get(log.lastIndex);
+  return record.type === 'mutated' ? payloadText(record.data) : '';
 }
 
 /** Returns undefined if a checksum does not match. */
@@ -68,7 +75,7 @@ function cacheOf(disk: Disk): DiskView {
     logFirstIndex: (name) => disk.log(name).firstIndex,
     logLastIndex: (name) => disk.log(name).lastIndex,
     getRecord: (name, index) => disk.log(name).get(index),
-    readFile: (name, offset, length) => disk.file(name).read(offset, length),
+    readPayload: (name, offset, length) => disk.file(name).readPayload(offset, length),
   };
 }
 
@@ -100,11 +107,14 @@ function recover(disk: DiskView, handle: ChunkHandle): Recovered {
 function withData(disk: DiskView, handle: ChunkHandle, firstMissing: number): ReplicaWithData | undefined {
   const { replica, mutations } = recover(disk, handle);
   if (replica === undefined) return undefined;
-  const { file, length } = replica;
-  let data = payloadText(disk.readFile(file, 0, length) ?? '');
+  const { version, serial, file, length, checksums } = replica;
+  let data = payloadText(disk.readPayload(file, 0, length));
   for (const [index, mutation] of mutations) {
     if (mutation.file !== file || index < firstMissing) continue;
-    data = overlayBytes(data, mutation.offset, payloadText(mutation.data));
+    const written = payloadText(mutation.data);
+    const isInFile =
+      data.length >= mutation.length && data.slice(mutation.offset, mutation.offset + written.length) === written;
+    if (!isInFile) data = overlayBytes(data, mutation.offset, written);
   }
-  return { ...replica, data };
+  return { handle, version, serial, file, length, checksums, data };
 }
