@@ -1,15 +1,19 @@
 // Records entries of the gallery: `node record.mjs NAME...`. Writes the failure file, the picture, and the parts of the
 // page between `<!-- run -->` and `<!-- /run -->`, and between `<!-- try -->` and `<!-- /try -->`.
+// With `--keep`, the failure files stay as they are.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 import { formatMicros } from 'barksim';
 
 const MAIN = fileURLToPath(new URL('main.js', import.meta.resolve('barksim')));
 const PAGES = path.join(import.meta.dirname, '../../docs/gallery');
 const ENTRIES = path.join(import.meta.dirname, 'entries');
 const FAILURES = 'sim/failures';
+
+const { values, positionals } = parseArgs({ options: { keep: { type: 'boolean' } }, allowPositionals: true });
 
 /** Runs a command, and returns its output. Status 1 means a violation. */
 function barksim(...args) {
@@ -31,9 +35,10 @@ function findFailure(...args) {
 }
 
 function recordDefect(id) {
+  const file = path.resolve('failure.json');
+  if (values.keep) return file;
   const found = findFailure(id, '--seeds', '1000');
   const small = JSON.parse(barksim('shrink', found, '--json')).file;
-  const file = path.resolve('failure.json');
   fs.writeFileSync(file, `${JSON.stringify({ ...readJson(small), lastEvents: [] }, undefined, 2)}\n`);
   return file;
 }
@@ -55,7 +60,7 @@ function replacePart(file, name, text) {
 }
 
 function describeStory({ story, violation }) {
-  const lines = story.lines.map(({ atMicros, text }) => `${formatMicros(atMicros).padStart(10)}  ${text}`);
+  const lines = story.lines.map(({ atMicros, text }) => `${formatMicros(atMicros).padStart(11)}  ${text}`);
   return [...lines, '', `expected: ${violation.expected}`, `seen: ${violation.seen}`].join('\n');
 }
 
@@ -74,13 +79,14 @@ ${describeStory(failure)}
 </details>`;
 }
 
-function describeDefect(id, { foundIn, events }) {
+function describeDefect(id, { foundIn }) {
   return `\`\`\`sh
 npx barksim gallery ${id}
 \`\`\`
 
-A seed is a number that decides all faults and timings of a run. barksim tried seeds from 0, and seed ${foundIn.seed} failed after
-${foundIn.events} events. The smallest run that it then found has ${events}. With the fix, that run passes.
+A seed is a number that decides all faults and timings of a run. barksim tried seeds from 0, and seed ${foundIn.seed} was the
+first to fail. The picture shows the smallest failing run that it then found. With the fix, that run passes.
+
 [Source of the scenario](../../packages/gallery/entries/${id}) · [All entries](README.md)`;
 }
 
@@ -91,10 +97,11 @@ npx barksim debug ${scenario} --bug ${options.bug}
 \`\`\`
 
 The first command runs the same faults twice: with the mistake, and without it. The second steps through the run.
+
 [Source of the scenario](../../packages/scenarios/src/incidents/${id}.ts) · [All entries](README.md)`;
 }
 
-for (const id of process.argv.slice(2)) {
+for (const id of positionals) {
   const isDefect = fs.existsSync(path.join(ENTRIES, id));
   // Stories name files relative to the working directory.
   process.chdir(isDefect ? path.join(ENTRIES, id) : import.meta.dirname);

@@ -8,7 +8,7 @@ import { shownNodes, type ExportedRun } from './exported-run.ts';
 
 const WIDTH = 980;
 const MARGIN = 20;
-const TIME_WIDTH = 110;
+const TIME_WIDTH = 130;
 const MAX_LANE_WIDTH = 125;
 /** All lanes together. */
 const LANES_WIDTH = 430;

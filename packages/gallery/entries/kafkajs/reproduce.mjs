@@ -11,12 +11,12 @@ const int = (value, bytes = 4) => Buffer.from(value.toString(16).padStart(2 * by
 const sized = (...parts) => Buffer.concat([int(Buffer.concat(parts).length), ...parts]);
 const text = (value) => Buffer.concat([int(value.length, 2), Buffer.from(value)]);
 
-/** Replies to ApiVersions, and to version 0 of Metadata: one broker, and 100 topics. */
+/** Replies to ApiVersions, and to version 0 of Metadata. The reply that breaks is larger than the others. */
 function replyTo(request) {
   const id = request.subarray(8, 12);
   if (request.readInt16BE(4) !== METADATA) return sized(id, int(0, 2), int(1), int(METADATA, 2), int(0), int(0));
-  const topics = Array.from({ length: 100 }, (_, i) => [int(0, 2), text(`topic-${i}`), int(0)]).flat();
-  return sized(id, int(1), int(0), text('127.0.0.1'), int(server.address().port), int(100), ...topics);
+  const topics = Array.from({ length: breaksNext ? 100 : 1 }, (_, i) => [int(0, 2), text(`topic-${i}`), int(0)]).flat();
+  return sized(id, int(1), int(0), text('127.0.0.1'), int(server.address().port), int(topics.length / 3), ...topics);
 }
 
 let breaksNext = false;

@@ -48,7 +48,7 @@ export const etcd2025 = defineScenario({
   summary: 'etcd, 2025: an old reply confirms a new read at a deposed leader',
   nodes: { client: follower({ 1500: 'B' }), leader, near: follower({ 1400: 'lead' }), far: far('C') },
   faults: [
-    { kind: 'slow-link', from: ['far'], extraMicros: SECOND, at: 0, until: 3 * SECOND },
+    { kind: 'slow-link', from: ['far'], to: ['leader'], extraMicros: SECOND, at: 0, until: 3 * SECOND },
     { kind: 'partition', groups: [['leader'], ['near']], at: 1_200_000, until: 3 * SECOND },
   ],
   always: { 'reads are not stale': ({ leader }) => leader.state.served.includes('B') && 'read B misses x = 2' },

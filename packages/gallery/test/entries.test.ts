@@ -1,0 +1,21 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+
+const at = (file: string): string => path.join(import.meta.dirname, '..', file);
+const read = (file: string): string => fs.readFileSync(at(file), 'utf8');
+
+// `barksim gallery --check` runs the entries.
+describe.each(fs.readdirSync(at('entries')))('%s', (id) => {
+  it('gives users the versions that are checked here', () => {
+    const { devDependencies } = JSON.parse(read(`entries/${id}/package.json`));
+    expect(JSON.parse(read('package.json'))).toMatchObject({ devDependencies });
+    expect(devDependencies[JSON.parse(read(`entries/${id}/entry.json`)).package]).toMatch(/^\d+\.\d+\.\d+$/);
+  });
+
+  it('has a listed page that tells its recorded failure', () => {
+    expect(read('../../docs/gallery/README.md')).toContain(`(${id}.md)`);
+    const page = read(`../../docs/gallery/${id}.md`);
+    for (const { text } of JSON.parse(read(`entries/${id}/failure.json`)).story.lines) expect(page).toContain(text);
+  });
+});

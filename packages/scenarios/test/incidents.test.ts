@@ -1,0 +1,15 @@
+import { runSeed } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { incidents } from '../src/index.ts';
+
+describe.each(incidents)('$id', ({ scenario, bug }) => {
+  it('needs its faults to fail', () => {
+    const { plan, verdict } = runSeed(scenario, '0', { bug });
+    expect(verdict).not.toBe('pass');
+    expect(runSeed(scenario, '0', { bug, plan: { ...plan, faults: [] } }).verdict).toBe('pass');
+  });
+
+  it('passes other seeds too without its bug', () => {
+    for (let seed = 0; seed < 10; seed += 1) expect(runSeed(scenario, String(seed)).violations).toEqual([]);
+  });
+});
