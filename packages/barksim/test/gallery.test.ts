@@ -56,7 +56,7 @@ describe('in a project that has only barksim', () => {
   it('runs a copy once its packages are installed, and notices a wrong control', () => {
     expect(gallery('steno', '--copy').stdout).toContain('npm install --prefix barksim-gallery/steno');
     expect(gallery('steno', '--check').status).toBe(2);
-    fs.symlinkSync(here('../gallery/node_modules'), there('barksim-gallery/steno/node_modules'));
+    fs.symlinkSync(here('../gallery/node_modules/steno'), there('node_modules/steno'));
     expect(gallery('steno', '--hunt').stdout).toMatch(/seed \d+ fails \(\d+ seeds? in .*\), control passes/);
 
     const file = there('barksim-gallery/steno/entry.sim.ts');

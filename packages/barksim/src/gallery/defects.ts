@@ -74,8 +74,11 @@ export async function exhibitOfDefect(defect: Defect): Promise<Exhibit> {
 /** Returns the directory of the copy. Keeps an existing copy as it is. */
 export function copyDefect({ id, directory }: Defect, workingDirectory: string): string {
   const copy = path.join(workingDirectory, COPIES, id);
+  if (copy === directory) return copy;
   try {
-    if (copy !== directory) fs.cpSync(directory, copy, { recursive: true });
+    fs.cpSync(directory, copy, { recursive: true });
+    // Otherwise, a config file in a directory above would hide the scenarios of the copy.
+    fs.writeFileSync(path.join(copy, 'barksim.config.js'), "export default { scenarios: 'entry.sim.ts' };\n");
   } catch (error) {
     throw new UsageError(`cannot write ${copy}: ${describeFileError(error)}`);
   }
