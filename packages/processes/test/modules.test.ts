@@ -127,6 +127,20 @@ it('hides what other code has registered on the global object', async () => {
   expect(output['main']).toEqual(['undefined']);
 });
 
+it('shows an added global variable by its name, and only to its own process', async () => {
+  const { output } = await runPrograms({
+    main: `
+      globalThis.visits = 1;
+      globalThis.WebSocket = 'mine';
+      visits += 1;
+      setTimeout(() => console.log(visits, globalThis.visits, WebSocket), 20);
+      setTimeout(() => console.log(delete globalThis.visits, typeof visits), 30);`,
+    other: `setTimeout(() => console.log(typeof visits, 'visits' in globalThis), 10);`,
+  });
+  expect(output).toEqual({ main: ['2 2 mine', 'true undefined'], other: ['undefined false'] });
+  expect(globalThis).not.toHaveProperty('WebSocket', 'mine');
+});
+
 it('finishes work of the thread pool within the run', async () => {
   const { output } = await runPrograms({
     main: `

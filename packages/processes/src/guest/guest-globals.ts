@@ -17,10 +17,11 @@ export interface GuestGlobals extends Pick<
 export function createGlobals(life: Life, getBuiltin: (name: string) => any): GuestGlobals {
   const { guest } = life;
   // Looks everything else up in the real one. What the program adds is gone in its next life.
-  const globals = Object.create(globalThis) as object;
+  const globals = Object.create(globalThis) as Record<string, unknown>;
+  const watched = guest.settings.addedGlobals.watch(globals, HIDDEN);
   const values = {
-    globalThis: globals,
-    global: globals,
+    globalThis: watched,
+    global: watched,
     process: guest.process,
     console: guest.console,
     ...createPerformance(guest),
@@ -34,7 +35,7 @@ export function createGlobals(life: Life, getBuiltin: (name: string) => any): Gu
   // Packages find each other by registered symbols: undici would find the dispatcher of Node's own `fetch`.
   for (const symbol of Object.getOwnPropertySymbols(globalThis))
     if (Symbol.keyFor(symbol) !== undefined) define(globals, symbol, { value: undefined, writable: true });
-  guest.globals = globals as GuestGlobals;
+  guest.globals = watched as GuestGlobals;
   return guest.globals;
 }
 

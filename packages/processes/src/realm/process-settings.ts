@@ -1,5 +1,6 @@
 /** Settings that Node.js keeps for a whole process. Each life of a simulated process has its own values. */
 import { EventEmitter } from 'node:events';
+import { AddedGlobals } from './added-globals.ts';
 
 const SETTINGS: readonly (readonly [owner: any, key: string])[] = [
   [EventEmitter, 'defaultMaxListeners'],
@@ -18,6 +19,7 @@ const STACK_TRACE_LIMIT = 50;
 
 export class ProcessSettings {
   static #active: ProcessSettings | undefined = undefined;
+  readonly addedGlobals = new AddedGlobals();
   #values = SETTINGS.map(([, key], at) => (key === 'stackTraceLimit' ? STACK_TRACE_LIMIT : original[at]));
 
   /** Applies the settings, and stores those of the process that ran before. */
@@ -26,11 +28,13 @@ export class ProcessSettings {
     ProcessSettings.store();
     ProcessSettings.#active = this;
     writeSettings(this.#values);
+    this.addedGlobals.show();
   }
 
   /** Stores the settings of the process that ran last. */
   static store(): void {
     if (ProcessSettings.#active !== undefined) ProcessSettings.#active.#values = readSettings();
+    ProcessSettings.#active?.addedGlobals.hide();
     ProcessSettings.#active = undefined;
   }
 }
