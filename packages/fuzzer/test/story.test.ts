@@ -113,3 +113,19 @@ describe('the story of a failure', () => {
     expect(storyOf(ringWith({ event }), '0', 'D1')).toEqual(['#86 cannot tell the story: Error: no words']);
   });
 });
+
+it('has nothing to tell about a run that fails at boot', () => {
+  const boot = (): never => {
+    throw new Error('no settings');
+  };
+  const scenario: Scenario = {
+    ...forgetful,
+    build(plan) {
+      const built = forgetful.build(plan);
+      return { ...built, nodes: built.nodes.map((node) => ({ ...node, program: { ...server, boot } })) };
+    },
+  };
+  const failure = failureOf(scenario, runSeed(scenario, '1'))!;
+  expect(failure.violation.eventIndex).toBe(0);
+  expect(withStory(scenario, failure).story).toBeUndefined();
+});

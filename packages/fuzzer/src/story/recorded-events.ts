@@ -22,7 +22,8 @@ export interface RecordedRun {
 
 /** Returns the events from `first` on. `finalWorld` is the world after the last one. */
 export function recordEvents(timeline: Timeline, first: number, finalWorld: World): RecordedRun {
-  const events = timeline.eventsBetween(first, finalWorld.eventCount);
+  // A run that fails at boot has no events.
+  const events = finalWorld.eventCount === 0 ? [] : timeline.eventsBetween(first, finalWorld.eventCount);
   const bootStates = findBootStates(events, statesOf(finalWorld));
   const firstWorld = timeline.worldAt(first - 1);
   const firstStates = statesOf(firstWorld);
