@@ -1,0 +1,15 @@
+// Listens to numbered events. None may be missing.
+import { fetchEventSource } from '@microsoft/fetch-event-source';
+import { always } from 'barksim/inside';
+
+// The package is written for browsers.
+globalThis.window = globalThis;
+
+let next = 1;
+await fetchEventSource('http://server/events', {
+openWhenHidden: true,
+onmessage({ id }) {
+console.log(`gets event ${id}`);
+always(Number(id) === next, 'every event arrives', `event ${next} is missing`);
+next += 1;
+} });
