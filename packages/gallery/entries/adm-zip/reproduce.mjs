@@ -15,7 +15,13 @@ archive.addFile('data', randomBytes(10_000));
 
 process.on('SIGXFSZ', () => {});
 execFileSync('prlimit', [`--pid=${process.pid}`, '--fsize=4096:']);
-try { archive.extractAllTo('.'); archive.writeZip('backup.zip'); } catch (error) { console.log(`adm-zip reports ${error.code}`); process.exit(0); }
+try {
+  archive.extractAllTo('.');
+  archive.writeZip('backup.zip');
+} catch (error) {
+  console.log(`adm-zip reports ${error.code}`);
+  process.exit(0);
+}
 
 const { size } = fs.statSync('data');
 console.log(`extractAllTo: success, ${size} of 10000 bytes`);

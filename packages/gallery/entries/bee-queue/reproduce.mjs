@@ -8,12 +8,13 @@ import Queue from 'bee-queue';
 let closesNext = false;
 const port = Number(process.env.REDIS_PORT ?? 6379);
 const proxy = net.createServer((client) => {
-const redis = net.connect(port, '127.0.0.1');
-redis.pipe(client);
-client.on('data', (data) => {
-if (closesNext) client.destroy(); else redis.write(data);
-closesNext = false;
-});
+  const redis = net.connect(port, '127.0.0.1');
+  redis.pipe(client);
+  client.on('data', (data) => {
+    if (closesNext) client.destroy();
+    else redis.write(data);
+    closesNext = false;
+  });
 });
 await once(proxy.listen(0, '127.0.0.1'), 'listening');
 

@@ -7,9 +7,10 @@ globalThis.window = globalThis;
 
 let next = 1;
 await fetchEventSource('http://server/events', {
-openWhenHidden: true,
-onmessage({ id }) {
-console.log(`gets event ${id}`);
-always(Number(id) === next, 'every event arrives', `event ${next} is missing`);
-next += 1;
-} });
+  openWhenHidden: true,
+  onmessage({ id }) {
+    console.log(`gets event ${id}`);
+    always(Number(id) === next, 'every event arrives', `event ${next} is missing`);
+    next += 1;
+  },
+});

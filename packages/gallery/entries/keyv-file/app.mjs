@@ -6,13 +6,15 @@ import { KeyvFile } from 'keyv-file';
 const store = new KeyvFile({ filename: 'store.json' });
 
 async function save(key) {
-console.log(`stores the ${key}`);
-await store.set(key, 'value');
-console.log(`keyv-file confirms the ${key}`);
+  console.log(`stores the ${key}`);
+  await store.set(key, 'value');
+  console.log(`keyv-file confirms the ${key}`);
 }
 
-await Promise.all([save('name'), sleep(50 + Math.random() * 100).then(() => save('address'))]);
+await sleep(1000);
+await Promise.all([save('name'), sleep(90 + Math.random() * 20).then(() => save('address'))]);
 await sleep(5000);
 console.log('opens the file again');
 const reopened = new KeyvFile({ filename: 'store.json' });
-for (const key of ['name', 'address']) always(await reopened.has(key), 'confirmed values are in the file', `the ${key} is missing`);
+for (const key of ['name', 'address'])
+  always(await reopened.has(key), 'confirmed values are in the file', `the ${key} is missing`);

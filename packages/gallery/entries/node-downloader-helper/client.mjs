@@ -7,10 +7,10 @@ const download = new DownloaderHelper('http://server/file', '.', { retry: { maxR
 download.on('retry', (_attempt, _options, error) => console.log(`cannot write (${error.code}), and will retry`));
 download.on('error', (error) => console.log(`the download fails with ${error.code}`));
 download.on('end', ({ filePath, totalSize, incomplete }) => {
-if (incomplete) return;
-console.log('the download is reported as complete');
-const { size } = fs.statSync(filePath);
-always(size === totalSize, 'the file is complete', `the file has ${size} of ${totalSize} bytes`);
+  if (incomplete) return;
+  console.log('the download is reported as complete');
+  const { size } = fs.statSync(filePath);
+  always(size === totalSize, 'the file is complete', `the file has ${size} of ${totalSize} bytes`);
 });
 // The listener above gets the error too.
 await download.start().catch(() => {});

@@ -15,16 +15,18 @@ process.on('exit', () => fs.rmSync(directory, { recursive: true }));
 const BYTES = 40_000;
 const PART_BYTES = 10_000;
 
-const server = http.createServer(async (request, response) => {
-const start = Number(request.headers.range?.match(/\d+/)[0] ?? 0);
-if (start > 0) response.setHeader('content-range', `bytes ${start}-${BYTES - 1}/${BYTES}`);
-response.writeHead(start > 0 ? 206 : 200, { 'accept-ranges': 'bytes', 'content-length': BYTES - start });
-for (let at = start; at < BYTES && !response.destroyed; at += PART_BYTES) {
-response.write(Buffer.alloc(Math.min(PART_BYTES, BYTES - at)));
-await sleep(300);
+async function serve(request, response) {
+  const start = Number(request.headers.range?.match(/\d+/)[0] ?? 0);
+  if (start > 0) response.setHeader('content-range', `bytes ${start}-${BYTES - 1}/${BYTES}`);
+  response.writeHead(start > 0 ? 206 : 200, { 'accept-ranges': 'bytes', 'content-length': BYTES - start });
+  for (let at = start; at < BYTES && !response.destroyed; at += PART_BYTES) {
+    response.write(Buffer.alloc(Math.min(PART_BYTES, BYTES - at)));
+    await sleep(300);
+  }
+  response.end();
 }
-response.end();
-});
+
+const server = http.createServer((request, response) => void serve(request, response));
 await once(server.listen(0, '127.0.0.1'), 'listening');
 
 const limitFiles = (bytes) => execFileSync('prlimit', [`--pid=${process.pid}`, `--fsize=${bytes}:`]);

@@ -9,11 +9,11 @@ let hasLock = false;
 expose('hasLock', () => hasLock);
 
 async function work(signal) {
-if (signal.aborted) return;
-console.log('gets the lock, and starts to work');
-hasLock = true;
-await sleep(5000, undefined, { signal }).catch(() => console.log('is told to stop'));
-hasLock = false;
+  if (signal.aborted) return;
+  console.log('gets the lock, and starts to work');
+  hasLock = true;
+  await sleep(5000, undefined, { signal }).catch(() => console.log('is told to stop'));
+  hasLock = false;
 }
 
 await sleep(Math.random() * 500);

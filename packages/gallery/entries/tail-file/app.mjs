@@ -9,16 +9,16 @@ let written = '';
 let delivered = '';
 
 function log(lines) {
-console.log(`logs ${words(lines)}`);
-fs.appendFileSync('app.log', lines);
-written += lines;
+  console.log(`logs ${words(lines)}`);
+  fs.appendFileSync('app.log', lines);
+  written += lines;
 }
 
 fs.writeFileSync('app.log', '');
 const tail = new TailFile('app.log', { encoding: 'utf8', pollFileIntervalMs: 100 });
 tail.on('data', (lines) => {
-console.log(`tail-file delivers ${words(lines)}`);
-delivered += lines;
+  console.log(`tail-file delivers ${words(lines)}`);
+  delivered += lines;
 });
 await tail.start();
 

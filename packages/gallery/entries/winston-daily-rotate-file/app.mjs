@@ -20,5 +20,9 @@ await sleep(1000);
 console.log('counts the lines in all logs and archives');
 const read = (name) => (name.endsWith('.gz') ? gunzipSync(fs.readFileSync(name)) : fs.readFileSync(name));
 const files = fs.readdirSync('logs').filter((name) => name.startsWith('app'));
-const found = files.map((name) => read(`logs/${name}`)).join('').split('\n').length - 1;
+const found =
+  files
+    .map((name) => read(`logs/${name}`))
+    .join('')
+    .split('\n').length - 1;
 always(found === LINES, 'every line is kept', `${found} of ${LINES} lines are left`);

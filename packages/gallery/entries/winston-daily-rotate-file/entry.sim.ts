@@ -1,9 +1,17 @@
 import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
 
-const scenario = (name: string, options?: ProcessOptions): Scenario => defineScenario({
-name, nodes: { app: nodeProcess(new URL('app.mjs', import.meta.url), options) } });
+const scenario = (name: string, options?: ProcessOptions): Scenario =>
+  defineScenario({
+    name,
+    nodes: { app: nodeProcess(new URL('app.mjs', import.meta.url), options) },
+  });
 
 export const published = scenario('winston-daily-rotate-file');
 
 export const control = scenario('winston-daily-rotate-file/control', {
-patch: { 'winston-daily-rotate-file/daily-rotate-file.js': { '(oldFile) => {': `async (oldFile) => { await require('events').once(this.logStream, 'finish');` } } });
+  patch: {
+    'winston-daily-rotate-file/daily-rotate-file.js': {
+      '(oldFile) => {': `async (oldFile) => { await require('events').once(this.logStream, 'finish');`,
+    },
+  },
+});

@@ -16,13 +16,17 @@ const logger = winston.createLogger({ transports: [transport] });
 
 const LINES = 50_000;
 for (let line = 0; line < LINES; line += 1) {
-if (line % 20 === 0) await sleep(3);
-logger.info(`line ${line}`);
+  if (line % 20 === 0) await sleep(3);
+  logger.info(`line ${line}`);
 }
 await sleep(3000);
 
 const read = (name) => (name.endsWith('.gz') ? gunzipSync(fs.readFileSync(name)) : fs.readFileSync(name));
 const files = fs.readdirSync('logs').filter((name) => name.startsWith('app'));
-const found = files.map((name) => read(`logs/${name}`)).join('').split('\n').length - 1;
+const found =
+  files
+    .map((name) => read(`logs/${name}`))
+    .join('')
+    .split('\n').length - 1;
 console.log(`${found} of ${LINES} lines are in ${files.length} files`);
 process.exit(found === LINES ? 0 : 1);

@@ -10,5 +10,7 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
 export const published = scenario('write-file-atomic');
 
 export const control = scenario('write-file-atomic/control', {
-  patch: { 'write-file-atomic/lib/index.js': { '(fs.write)(fd, String(data), 0,': '(fs.writeFile)(fd, String(data),' } },
+  patch: {
+    'write-file-atomic/lib/index.js': { '(fs.write)(fd, String(data), 0,': '(fs.writeFile)(fd, String(data),' },
+  },
 });
