@@ -64,13 +64,21 @@ function describeStory({ story, violation }) {
   return [...lines, '', `expected: ${violation.expected}`, `seen: ${violation.seen}`].join('\n');
 }
 
+/** Explains the kinds of faults of the run. */
+function describeFaults({ plan }) {
+  const kinds = [...new Set(plan.faults.map(({ kind }) => kind))];
+  const reference = fs.readFileSync(path.join(PAGES, '../reference/faults.md'), 'utf8').split('\n');
+  const summaryOf = (kind) => reference.find((line) => line.startsWith(`| \`${kind}\` |`)).split(' | ')[1];
+  return kinds.map((kind) => `The fault \`${kind}\` means: ${summaryOf(kind)}.\n\n`).join('');
+}
+
 function describeRun(id, failure) {
   return `The picture shows a run in [barksim](../../README.md), which simulates machines, networks and disks. Time runs down. Each
-vertical line is a machine, an arrow is a message, and a diamond is a fault that the simulator causes.
+vertical line is a machine, or "node". An arrow is a message, and a diamond is a fault that the simulator causes.
 
 ![Timeline of the run. The same text follows.](pictures/${id}.svg)
 
-<details><summary>The run as text</summary>
+${describeFaults(failure)}<details><summary>The run as text</summary>
 
 \`\`\`text
 ${describeStory(failure)}
@@ -85,7 +93,7 @@ npx barksim gallery ${id}
 \`\`\`
 
 A seed is a number that decides all faults and timings of a run. barksim tried seeds from 0, and seed ${foundIn.seed} was the
-first to fail. The picture shows the smallest failing run that it then found. With the fix, that run passes.
+first to fail. The picture shows the shortest failing run that it then found. With the fix, that run passes.
 
 [Source of the scenario](../../packages/gallery/entries/${id}) · [All entries](README.md)`;
 }

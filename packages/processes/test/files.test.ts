@@ -162,7 +162,11 @@ it('writes whole blocks on a nearly full disk, as Linux does', async () => {
     },
     { faults: [{ kind: 'disk-full', nodes: [0], capacityBytes: 10_000, at: 1, until: 5 * SECOND }] },
   );
-  expect(output['main']).toEqual(['8192', 'ENOSPC: no space left on device, write']);
+  expect(output['main']).toEqual([
+    'the disk is full: a write stores only 8192 of 20000 bytes',
+    '8192',
+    'ENOSPC: no space left on device, write',
+  ]);
 });
 
 it('lets system calls overtake one another, as in a thread pool', async () => {

@@ -1,7 +1,7 @@
 /** What defects and outages have in common: a run that fails, and a control in which the same run passes. */
 import { failureOf, firstSeeds, runCampaign, type Failure } from '@barksim/fuzzer';
 import type { Incident } from '@barksim/scenarios';
-import { runSeed, usualEndMicros, type Plan, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, runSeed, usualEndMicros, type Plan, type Scenario } from '@barksim/sim-core';
 import { counted, span } from '../output/numbers.ts';
 
 export interface Exhibit {
@@ -65,7 +65,7 @@ export async function hunt(exhibit: Exhibit): Promise<Outcome> {
   const effort = `${counted(seedsRun, 'seed')} in ${span(wallMillis * 1_000)}`;
   const failure = failures[0]?.failure;
   if (failure === undefined) return { isGood: false, text: `no failure (${effort})` };
-  return withControl(exhibit, failure, `fails (${effort})`);
+  return callFromEventLoop(() => withControl(exhibit, failure, `fails (${effort})`));
 }
 
 function withControl(exhibit: Exhibit, failure: Failure, finding: string): Outcome {

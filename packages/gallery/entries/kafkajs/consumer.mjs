@@ -25,7 +25,7 @@ await consumer.subscribe({ topic: 'orders', fromBeginning: true });
 await consumer.run({
   autoCommit: false,
   async eachMessage() {
-    console.log('receives a message');
+    console.log('receives a message, as it does every 5 s');
     silence.refresh();
     await sleep(5000);
   },

@@ -8,6 +8,15 @@ const IDLE = {
   },
 };
 
+/** Only replies of Kafka break. A broken request does no harm, and would distract from the story. */
+const breakingReplies = (base: Scenario): Scenario => ({
+  ...base,
+  draw(streams) {
+    const plan = base.draw(streams);
+    return { ...plan, faults: plan.faults.map((fault) => ({ ...fault, nodes: ['kafka'] })) };
+  },
+});
+
 const scenario = (name: string, patch?: ProcessOptions['patch']): Scenario =>
   defineScenario({
     name,
@@ -25,10 +34,12 @@ const scenario = (name: string, patch?: ProcessOptions['patch']): Scenario =>
     network: { fifo: true },
   });
 
-export const published = scenario('kafkajs');
+export const published = breakingReplies(scenario('kafkajs'));
 
-export const control = scenario('kafkajs/control', {
-  'kafkajs/src/network/connection.js': {
-    'onConnect = () => {': 'onConnect = () => { this.chunks = []; this.bytesBuffered = 0; this.bytesNeeded = 4;',
-  },
-});
+export const control = breakingReplies(
+  scenario('kafkajs/control', {
+    'kafkajs/src/network/connection.js': {
+      'onConnect = () => {': 'onConnect = () => { this.chunks = []; this.bytesBuffered = 0; this.bytesNeeded = 4;',
+    },
+  }),
+);

@@ -8,14 +8,14 @@ type Message = { type: 'read' | 'check' | 'yes'; id: string } | { type: 'elected
 const leader = program({
   start: (_node: Node<Message>) => ({ isLeader: true, queue: [] as string[], served: [] as string[] }),
   on: {
-    read({ queue }, { id }, _from, node) {
+    read({ queue, served }, { id }, _from, node) {
       queue.push(id);
-      node.probe.note(() => `queues read ${id}, and asks whether it still leads`);
+      node.probe.note(() => `queues ${served.includes(id) ? 'the retry of' : 'read'} ${id}, and asks "do I lead?"`);
       node.send([node.find('near'), node.find('far')], { type: 'check', id });
     },
-    yes({ isLeader, queue, served }, { id }, _from, node) {
+    yes({ isLeader, queue, served }, { id }, from, node) {
       const reads = isLeader ? queue.splice(0, queue.indexOf(id) + 1) : [];
-      node.probe.note(() => `gets a yes for ${id}, and serves ${reads.join(' and ') || 'nothing'} with x = 1`);
+      node.probe.note(() => `gets ${from === node.find('far') ? 'the old' : 'a'} yes, and serves ${reads.join(', ')}`);
       served.push(...reads);
     },
     elected: (state) => void (state.isLeader = false),
@@ -36,7 +36,11 @@ const follower = (script: Readonly<Record<number, string>>) =>
       },
     },
     on: {
-      check: ({ follows }, { id }, from, node) => void (follows && node.send(from, { type: 'yes', id })),
+      check({ follows }, { id }, from, node) {
+        if (!follows) return;
+        node.probe.note(() => `sends "yes, you lead" for ${id}`);
+        node.send(from, { type: 'yes', id });
+      },
       elected: (state) => void (state.follows = false),
     },
   });
@@ -51,6 +55,6 @@ export const etcd2025 = defineScenario({
     { kind: 'slow-link', from: ['far'], to: ['leader'], extraMicros: SECOND, at: 0, until: 3 * SECOND },
     { kind: 'partition', groups: [['leader'], ['near']], at: 1_200_000, until: 3 * SECOND },
   ],
-  always: { 'reads are not stale': ({ leader }) => leader.state.served.includes('B') && 'read B misses x = 2' },
+  always: { 'reads are not stale': ({ leader }) => leader.state.served.includes('B') && 'read B returns x = 1' },
   bugs: { 'reuses-the-id': { far: far('A') } },
 });
