@@ -67,7 +67,14 @@ if (correct.some(({ verdict }) => verdict !== 'pass')) throw new Error('barkfs/s
 function judge(): string {
   let hasChanged = false;
   for (let seed = 0; seed < seeds && (hasChanged || seed < COMPARED_SEEDS); seed += 1) {
-    const { violations, fingerprint, events } = run(seed);
+    let report: RunReport;
+    try {
+      report = run(seed);
+    } catch {
+      // The observer applies the log with the mutated code, and relies on well-formed results.
+      return 'exception in a check';
+    }
+    const { violations, fingerprint, events } = report;
     if (violations.length > 0) return violations[0]!.property;
     if (events >= MAX_EVENTS) return 'endless run';
     hasChanged ||= fingerprint !== correct[seed]!.fingerprint;

@@ -78,7 +78,9 @@ const POSITIONS_PER_CHUNK = 0x1_0000_0000;
 
 /** Checks that the record follows all records that were acknowledged before the append began. */
 function checkAppend(context: ObserverContext, record: OperationRecord, result: MutationResult): void {
-  const piece = result.pieces[0]!;
+  const [piece] = result.pieces;
+  if (piece === undefined)
+    return context.report.violation(APPEND, 'an append returns its offset', 'it has none', [record.client]);
   const chunk = chunkOf(context, piece.handle);
   if (chunk === undefined) return;
   const appends = appendsOf(context, chunk.fileId);
