@@ -15,7 +15,10 @@ export const ALLOWED_IMPORTS = {
   '@barksim/debugger': ['@barksim/sim-core', '@barksim/fuzzer'],
   '@barksim/explorer': ['@barksim/sim-core', '@barksim/authoring'],
   '@barksim/view': ['@barksim/sim-core', '@barksim/fuzzer', '@barksim/debugger'],
+  '@barksim/host': ['@barksim/sim-core'],
+  barkfs: ['@barksim/sim-core', '@barksim/barkfs-nodes', '@barksim/host'],
   '@barksim/benchmarks': [
+    'barkfs',
     '@barksim/sim-core',
     '@barksim/checkers',
     '@barksim/authoring',

@@ -51,6 +51,12 @@ export { digest } from './fingerprint/digest.ts';
 export { deepFreeze } from './fingerprint/deep-freeze.ts';
 export { setTraps } from './engine/traps.ts';
 
+// Recordings of real clusters
+export * from './recording/recording.ts';
+export * from './recording/record-program.ts';
+export * from './recording/merge-recordings.ts';
+export { FOLLOWS_RECORDING } from './recording/replay-world.ts';
+
 // Going through a run
 export { EVENT_KINDS } from './trace/tracer.ts';
 export * from './timeline/timeline.ts';

@@ -15,6 +15,7 @@ import type { LivenessDemand, LivenessPhase } from './liveness/liveness.ts';
 import type { DelayShape, NetworkOptions } from './network/network-options.ts';
 import type { Deadline, ObserverFactory, WorldView } from './properties/observer.ts';
 import type { RandomStreams } from './random/seeded-streams.ts';
+import type { NodeInput, Schedule } from './recording/recording.ts';
 import type { Micros } from './time.ts';
 
 /** The random choices made before a run. Plain JSON. */
@@ -28,6 +29,10 @@ export interface Plan {
   readonly interventions?: readonly Intervention[];
   /** From some time on, all random numbers come from another seed. Shows what else could have happened. */
   readonly reseed?: Reseed;
+  /** Work that the nodes of a real cluster got from outside. */
+  readonly inputs?: readonly NodeInput[];
+  /** The events of a real cluster. The run repeats them exactly, and its seed has no effect. */
+  readonly schedule?: Schedule;
 }
 
 /** Starts all random streams of a run again. */

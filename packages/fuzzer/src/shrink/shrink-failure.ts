@@ -10,6 +10,7 @@ import type { FailingRun, Stage } from './failing-run.ts';
 import { removeFaults, simplifyFaults } from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks, type Trace } from './fewer-messages.ts';
 import { tryOtherSeeds, trySamePlan } from './other-seeds.ts';
+import { leaveSchedule, removeInputs, shortenPauses } from './recorded-runs.ts';
 import { simplifySettings } from './simpler-settings.ts';
 
 export interface ShrinkOptions {
@@ -38,6 +39,8 @@ const MAX_SHARE_OF_STAGE = 0.25;
 type StartStage = (start: FailingRun, scenario: Scenario, trace: Trace) => Stage;
 
 const REPEATED_STAGES: readonly StartStage[] = [
+  removeInputs,
+  shortenPauses,
   removeFaults,
   simplifySettings,
   removeFaults,
@@ -89,7 +92,10 @@ export function* shrinkInSteps(
     return true;
   }
 
-  let goesOn = yield* run(tryOtherSeeds(smallest));
+  // Other seeds would not have the inputs of a recording.
+  let goesOn = yield* run(smallest.plan.inputs === undefined ? tryOtherSeeds(smallest) : leaveSchedule(smallest));
+  // A run that still follows its schedule allows no changes.
+  goesOn &&= smallest.plan.schedule === undefined;
   for (let before = Infinity; goesOn && smallest.events < before;) {
     before = smallest.events;
     for (const stage of REPEATED_STAGES) goesOn &&= yield* run(stage(smallest, scenario, runner.trace));

@@ -2,6 +2,7 @@
 import type { Plan, Scenario, WorldSpec } from '../scenario.ts';
 import type { RunOptions } from '../run.ts';
 import { SeededStreams } from '../random/seeded-streams.ts';
+import { arrivalsOf, withInputs, withSchedule } from '../recording/replay-world.ts';
 import type { Micros } from '../time.ts';
 import { checkMicros } from './check-options.ts';
 import { ContractError } from './contract-error.ts';
@@ -17,6 +18,7 @@ export class WorldSource {
   readonly plan: Plan;
   readonly untilMicros: Micros;
   readonly #spec: WorldSpec;
+  readonly #interventions: Plan['interventions'];
 
   constructor(
     scenario: Scenario,
@@ -29,13 +31,18 @@ export class WorldSource {
     this.plan = options.plan ?? withGuards(() => drawPlan(scenario, seed, options.liveness === true));
     this.untilMicros = options.untilMicros ?? usualEndMicros(scenario, this.plan);
     checkMicros(this.untilMicros, 'the end of the run (untilMicros)');
-    this.#spec = withGuards(() => scenario.build(this.plan, options.bug));
+    const { schedule, inputs, interventions } = this.plan;
+    const built = withGuards(() => scenario.build(this.plan, options.bug));
+    const spec = schedule === undefined ? built : withSchedule(built, schedule);
+    this.#spec = inputs === undefined ? spec : withInputs(spec, inputs);
+    this.#interventions = schedule === undefined ? interventions : [...arrivalsOf(spec, schedule), ...(interventions ?? [])];
   }
 
   /** Returns a new world at time 0, in which no node has booted. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
-    const { faults, liveness, interventions, reseed } = this.plan;
+    const { faults, liveness, reseed } = this.plan;
+    const interventions = this.#interventions;
     const fromPlan = {
       ...(liveness && { liveness }),
       ...(interventions && { interventions }),

@@ -1,0 +1,42 @@
+/** A client of BarkFS that gets its operations from outside the cluster. It reports their outcomes to the history. */
+import type { Host, NodeProgram, OperationId } from '@barksim/sim-core';
+import type { BarkfsMessage, BarkfsOptions, EndedOperation, FileClientState, FileClientTimer, FileOperation } from '../barkfs/index.ts';
+import { BARKFS_MESSAGE_TYPES, FILE_CLIENT_TIMER_TYPES, makeFileClient } from '../barkfs/index.ts';
+
+export interface GatewayInput {
+  readonly type: 'start-operation';
+  readonly operation: FileOperation;
+}
+
+export interface GatewayState {
+  files: FileClientState;
+  /** Operations in progress, and their ids in the history. */
+  recorded: Map<number, OperationId>;
+}
+
+const library = makeFileClient();
+
+export const gatewayProgram: NodeProgram<GatewayState, BarkfsMessage, FileClientTimer | GatewayInput, BarkfsOptions> = {
+  kind: 'gateway',
+  messageTypes: BARKFS_MESSAGE_TYPES,
+  timerTypes: ['start-operation', ...FILE_CLIENT_TIMER_TYPES],
+  boot: (host, options) => ({ files: library.boot(options, host), recorded: new Map() }),
+  onMessage(state, message, from, host) {
+    report(state, library.onMessage(state.files, message, from, host), host);
+  },
+  onTimer(state, timer, host) {
+    if (timer.type !== 'start-operation') return report(state, library.onTimer(state.files, timer, host), host);
+    const id = host.history.invoke(timer.operation);
+    state.recorded.set(library.start(state.files, timer.operation, host), id);
+  },
+};
+
+function report(state: GatewayState, ended: readonly EndedOperation[], { history }: Pick<Host, 'history'>): void {
+  for (const operation of ended) {
+    const id = state.recorded.get(operation.id)!;
+    state.recorded.delete(operation.id);
+    if (operation.outcome === 'ok') history.ok(id, operation.result);
+    else if (operation.outcome === 'failed') history.fail(id, operation.errno);
+    else history.unknown(id, operation.errno);
+  }
+}

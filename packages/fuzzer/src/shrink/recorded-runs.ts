@@ -1,0 +1,67 @@
+/** Shrinks a failure that comes from the recording of a real cluster. */
+import { MILLISECOND, type Fault, type Micros, type Plan } from '@barksim/sim-core';
+import { changePlan, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
+
+const SEEDS_WITHOUT_SCHEDULE = 200;
+/** With other inputs, other nodes may lead or store the data. The faults then miss them, except with another seed. */
+const SEEDS_PER_CHANGE = 3;
+const SHORTEST_PAUSE_MICROS = 50 * MILLISECOND;
+
+/** Keeps the inputs and the faults, and looks for a seed whose timing shows the failure too. */
+export function* leaveSchedule(start: FailingRun): Stage {
+  const { schedule, ...plan } = start.plan;
+  if (schedule === undefined) return start;
+  return (yield* withAnySeed({ seed: start.seed, plan, maxEvents: Infinity }, SEEDS_WITHOUT_SCHEDULE)) ?? start;
+}
+
+/** Removes halves, quarters, …, single inputs. */
+export function* removeInputs(start: FailingRun): Stage {
+  let smallest = start;
+  for (let size = start.plan.inputs?.length ?? 0; size >= 1; size >>= 1) {
+    for (let end = smallest.plan.inputs!.length; end > 0; end -= size) {
+      const inputs = smallest.plan.inputs!.filter((_, position) => position < end - size || position >= end);
+      smallest = (yield* withAnySeed(changePlan(smallest, { inputs }), SEEDS_PER_CHANGE)) ?? smallest;
+    }
+  }
+  return smallest;
+}
+
+/** Halves the time before each input, and before the start and the end of each fault. */
+export function* shortenPauses(start: FailingRun): Stage {
+  const { inputs, faults } = start.plan;
+  if (inputs === undefined) return start;
+  const times = [0, ...inputs.map(({ atMicros }) => atMicros), ...faults.flatMap(timesOf)];
+  times.sort((left, right) => left - right);
+  let smallest = start;
+  for (let position = times.length - 1; position > 0; position -= 1) {
+    const from = times[position - 1]!;
+    for (let pause = times[position]! - from; pause > SHORTEST_PAUSE_MICROS; pause = Math.ceil(pause / 2)) {
+      const earlier = movedEarlier(smallest.plan, from, Math.floor(pause / 2));
+      const failing = yield* withAnySeed(changePlan(smallest, earlier, smallest.events), SEEDS_PER_CHANGE);
+      if (failing === undefined) break;
+      smallest = failing;
+    }
+  }
+  return smallest;
+}
+
+function timesOf(fault: Fault): Micros[] {
+  return 'until' in fault && typeof fault.until === 'number' ? [fault.at, fault.until] : [fault.at];
+}
+
+function movedEarlier({ inputs = [], faults }: Plan, afterMicros: Micros, byMicros: Micros): Partial<Plan> {
+  const moved = (time: Micros): Micros => (time > afterMicros ? time - byMicros : time);
+  return {
+    inputs: inputs.map((input) => ({ ...input, atMicros: moved(input.atMicros) })),
+    faults: faults.map((fault) => {
+      const [at, until] = timesOf(fault).map(moved);
+      return { ...fault, at: at!, ...(until !== undefined && { until }) };
+    }),
+  };
+}
+
+function* withAnySeed(candidate: Candidate, seeds: number): Generator<Candidate, FailingRun | undefined, FailingRun | undefined> {
+  let failing = yield candidate;
+  for (let seed = 1; failing === undefined && seed < seeds; seed += 1) failing = yield { ...candidate, seed: String(seed) };
+  return failing;
+}

@@ -1,0 +1,69 @@
+/** The cluster file: the names and addresses of all nodes, as JSON. The position of a node is its `NodeId`. */
+import fs from 'node:fs';
+import net from 'node:net';
+import type { NodeId } from '@barksim/sim-core';
+import { SetupError } from './setup-error.ts';
+
+export interface ClusterNode {
+  readonly name: string;
+  /** `host:port`. The node listens here, and the others connect to it. */
+  readonly address: string;
+  /** `host:port` of an HTTP server with `/metrics`. Default: none. */
+  readonly metrics?: string;
+}
+
+export interface Cluster {
+  readonly nodes: readonly ClusterNode[];
+}
+
+export interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Keeps fields that it does not know. Throws SetupError. */
+export function readClusterFile(file: string): Cluster {
+  try {
+    const cluster = JSON.parse(fs.readFileSync(file, 'utf8'));
+    if (!Array.isArray(cluster?.nodes)) throw new Error('expected an object with a list of "nodes"');
+    const names = new Set<string>();
+    for (const { name, address, metrics } of cluster.nodes) {
+      if (typeof name !== 'string' || !/^[a-z][a-z\d-]*$/.test(name) || names.has(name))
+        throw new Error(`a node has the name ${JSON.stringify(name)}: expected a unique name such as "n1"`);
+      names.add(name);
+      parseAddress(address);
+      if (metrics !== undefined) parseAddress(metrics);
+    }
+    return cluster;
+  } catch (error) {
+    throw new SetupError(`cannot use the cluster file ${file}: ${(error as Error).message}`);
+  }
+}
+
+export function nodeIdOf({ nodes }: Cluster, name: string): NodeId {
+  const id = nodes.findIndex((node) => node.name === name);
+  if (id >= 0) return id;
+  throw new SetupError(`unknown node "${name}": expected one of ${nodes.map((node) => node.name).join(', ')}`);
+}
+
+export function parseAddress(address: string): Address {
+  const [, ipv6, host = ipv6, port] = /^(?:\[([\da-f:]+)\]|([\w.-]+)):(\d+)$/i.exec(address) ?? [];
+  if (host !== undefined && Number(port) >= 1 && Number(port) <= 65_535) return { host, port: Number(port) };
+  throw new SetupError(`invalid address ${JSON.stringify(address)}: expected host and port, such as "127.0.0.1:7401"`);
+}
+
+export function isLoopback(address: string): boolean {
+  const { host } = parseAddress(address);
+  return host === 'localhost' || host === '::1' || (net.isIPv4(host) && host.startsWith('127.'));
+}
+
+/** Throws SetupError if the address is not available. */
+export function listen(server: net.Server, address: string): Promise<void> {
+  return new Promise((resolve, reject) => {
+    server.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+      const why = code === 'EADDRINUSE' ? 'another process uses it. Stop that process, or choose another port' : message;
+      reject(new SetupError(`cannot listen on ${address}: ${why}`));
+    });
+    server.listen(parseAddress(address), resolve);
+  });
+}

@@ -1,0 +1,203 @@
+/** The files of a node. Each one is a file of the operating system, named `<number>-<name>` in order of creation. */
+import fs from 'node:fs';
+import path from 'node:path';
+import type { File, Typed } from '@barksim/sim-core';
+import {
+  makeDirectory,
+  READ_WRITE,
+  readAt,
+  readInBackground,
+  syncPath,
+  syncPathNow,
+  withDiskErrors,
+  withFile,
+  writeAt,
+} from './system-calls.ts';
+
+const NUMBER_DIGITS = 12;
+const FILE_NAME = /^\d{12}-/;
+/** Limits the number of open descriptors. */
+const MAX_PARALLEL_SYNCS = 64;
+
+export interface FileStoreOwner {
+  /** Runs before the first change of a file since the start of the last sync. */
+  beforeFirstChange(name: string): void;
+  onWrite(bytes: number): void;
+  onPrefetched(timer: Typed): void;
+}
+
+interface StoredFile {
+  readonly path: string;
+  length: number;
+  changeCount: number;
+}
+
+interface Prefetched {
+  readonly file: StoredFile;
+  readonly changeCount: number;
+  readonly offset: number;
+  readonly bytes: Buffer;
+}
+
+export class FileStore {
+  readonly #directory: string;
+  readonly #owner: FileStoreOwner;
+  readonly #files = new Map<string, StoredFile>();
+  #lastNumber = 0;
+  /** Paths that the next sync covers, and those of the sync in progress. They may include the directory. */
+  #changed = new Set<string>();
+  #syncing = new Set<string>();
+  /** Set while the handler of a prefetch runs, so that it does not read the bytes a second time. */
+  #prefetched: Prefetched | undefined;
+
+  constructor(directory: string, owner: FileStoreOwner) {
+    makeDirectory(directory);
+    this.#directory = directory;
+    this.#owner = owner;
+    for (const entry of fs.readdirSync(directory).sort()) {
+      if (!FILE_NAME.test(entry)) continue;
+      const name = decodeURIComponent(entry.slice(NUMBER_DIGITS + 1));
+      // A power loss may have undone the removal of an earlier file of this name.
+      this.#remove(name);
+      const file = path.join(directory, entry);
+      this.#files.set(name, { path: file, length: fs.statSync(file).size, changeCount: 0 });
+      this.#lastNumber = Number(entry.slice(0, NUMBER_DIGITS));
+    }
+    syncPathNow(directory);
+  }
+
+  names(): string[] {
+    return [...this.#files.keys()];
+  }
+
+  file(name: string): File {
+    const files = this.#files;
+    const subject = `file '${name}'`;
+    const access = <Result>(kind: 'read' | 'write', numbers: readonly number[], work: () => Result): Result => {
+      if (!numbers.every((number) => Number.isSafeInteger(number) && number >= 0))
+        throw new RangeError(`${subject}: got ${numbers.join(' and ')}; expected offsets and lengths to be integers >= 0`);
+      return withDiskErrors(kind, subject, work);
+    };
+    const readPayload = (offset: number, length: number): Buffer =>
+      access('read', [offset, length], () => this.#read(name, offset, length));
+    return {
+      get length() {
+        return files.get(name)?.length ?? 0;
+      },
+      read: (offset, length) => new Uint8Array(readPayload(offset, length)),
+      readPayload,
+      prefetch: (offset, length, timer) =>
+        access('read', [offset, length], () => void this.#prefetch(name, offset, length, timer)),
+      write: (offset, bytes) => access('write', [offset], () => this.#write(name, offset, bytes)),
+      truncate: (length) =>
+        access('write', [length], () => this.#change(name, length, (descriptor) => fs.ftruncateSync(descriptor, length))),
+      remove: () => access('write', [], () => this.#remove(name)),
+    };
+  }
+
+  #read(name: string, offset: number, wanted: number): Buffer {
+    const file = this.#files.get(name);
+    if (file === undefined || offset >= file.length) return Buffer.alloc(0);
+    const length = Math.min(wanted, file.length - offset);
+    const ready = this.#prefetched;
+    if (ready?.file === file && ready.changeCount === file.changeCount) {
+      const start = offset - ready.offset;
+      if (start >= 0 && start + length <= ready.bytes.length) return ready.bytes.subarray(start, start + length);
+    }
+    return withFile(file.path, 'r', (descriptor) => readAt(descriptor, offset, length));
+  }
+
+  async #prefetch(name: string, offset: number, length: number, timer: Typed): Promise<void> {
+    // An error shows when the program reads.
+    const loaded = await this.#load(name, offset, length).catch(() => undefined);
+    if (loaded === undefined) await new Promise(setImmediate);
+    this.#prefetched = loaded;
+    this.#owner.onPrefetched(timer);
+    this.#prefetched = undefined;
+  }
+
+  async #load(name: string, offset: number, length: number): Promise<Prefetched | undefined> {
+    const file = this.#files.get(name);
+    if (file === undefined || length === 0 || offset >= file.length) return undefined;
+    const { changeCount } = file;
+    const bytes = Buffer.allocUnsafe(Math.min(length, file.length - offset));
+    const descriptor = fs.openSync(file.path, 'r');
+    try {
+      const { bytesRead } = await readInBackground(descriptor, bytes, 0, bytes.length, offset);
+      return { file, changeCount, offset, bytes: bytes.subarray(0, bytesRead) };
+    } finally {
+      fs.closeSync(descriptor);
+    }
+  }
+
+  #write(name: string, offset: number, bytes: Uint8Array): void {
+    const length = this.#files.get(name)?.length ?? 0;
+    const overlap = Math.min(bytes.length, Math.max(0, length - offset));
+    this.#change(name, Math.max(length, offset + bytes.length), (descriptor) => {
+      // The new end comes first: if the disk is full, the old bytes are still unchanged.
+      if (overlap < bytes.length) writeAt(descriptor, offset + overlap, [bytes.subarray(overlap)]);
+      else if (offset > length) fs.ftruncateSync(descriptor, offset);
+      if (overlap > 0) writeAt(descriptor, offset, [bytes.subarray(0, overlap)]);
+    });
+    this.#owner.onWrite(bytes.length);
+  }
+
+  #change(name: string, newLength: number, work: (descriptor: number) => void): void {
+    const known = this.#files.get(name);
+    const file = known ?? { path: this.#newPath(name), length: 0, changeCount: 0 };
+    if (!this.#changed.has(file.path)) this.#owner.beforeFirstChange(name);
+    try {
+      withFile(file.path, READ_WRITE, work);
+    } catch (error) {
+      if (known === undefined) fs.rmSync(file.path, { force: true });
+      else fs.truncateSync(file.path, file.length);
+      throw error;
+    }
+    file.length = newLength;
+    file.changeCount += 1;
+    this.#files.set(name, file);
+    this.#changed.add(file.path);
+    if (known === undefined) this.#changed.add(this.#directory);
+    this.#owner.onWrite(0);
+  }
+
+  #newPath(name: string): string {
+    this.#lastNumber += 1;
+    return `${this.#directory}/${String(this.#lastNumber).padStart(NUMBER_DIGITS, '0')}-${encodeURIComponent(name)}`;
+  }
+
+  #remove(name: string): void {
+    const file = this.#files.get(name);
+    if (file === undefined) return;
+    fs.rmSync(file.path, { force: true });
+    this.#files.delete(name);
+    this.#changed.delete(file.path);
+    this.#syncing.delete(file.path);
+    this.#changed.add(this.#directory);
+    this.#owner.onWrite(0);
+  }
+
+  /** Makes durable what an earlier process has written to a file. */
+  recover(name: string): void {
+    const file = this.#files.get(name);
+    if (file !== undefined) syncPathNow(file.path);
+  }
+
+  /** One sync at a time. */
+  async sync(): Promise<void> {
+    if (this.#changed.size === 0) return;
+    this.#syncing = this.#changed;
+    this.#changed = new Set();
+    const paths = this.#syncing.values();
+    const syncNext = async (): Promise<void> => {
+      for (const next of paths) await syncPath(next);
+    };
+    await Promise.all(Array.from({ length: Math.min(this.#syncing.size, MAX_PARALLEL_SYNCS) }, syncNext));
+    this.#syncing.clear();
+  }
+
+  syncNow(): void {
+    for (const changed of [...this.#syncing, ...this.#changed]) syncPathNow(changed);
+    this.#changed.clear();
+  }
+}

@@ -1,0 +1,197 @@
+/**
+ * The journal: a sequence of entries in segment files. All logs and cells of a node share it, so their writes become
+ * durable in order, and with one `fdatasync`.
+ *
+ * An entry has a prefix, a head that says what has changed, and a body with the value. Head and body have their own
+ * checksums, so a damaged body affects only its value. Positions count bytes from the first entry ever written.
+ *
+ * The file `synced` has a position up to which the journal is known to be durable. A bad entry after it is a torn write,
+ * and ends the journal. A bad entry before it is corrupt.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import { crc32 } from 'node:zlib';
+import { totalBytes } from '../encoding.ts';
+import { SetupError } from '../setup-error.ts';
+import { makeDirectory, READ_WRITE, readAt, syncDescriptor, syncPath, syncPathNow, writeAt } from './system-calls.ts';
+
+/** Four 32-bit numbers: checksum of the rest of the prefix and the head, head length, body length, body checksum. */
+const PREFIX_BYTES = 16;
+const SEGMENT_NAME = /^\d{16}$/;
+
+/** Where the body of an entry is. */
+export interface Place {
+  /** Position and size of the whole entry. */
+  readonly position: number;
+  readonly bytes: number;
+  readonly bodyBytes: number;
+  readonly checksum: number;
+}
+
+interface Segment {
+  readonly start: number;
+  end: number;
+  readonly descriptor: number;
+}
+
+export class Journal<Head> {
+  readonly #directory: string;
+  readonly #segmentBytes: number;
+  readonly #segments: Segment[] = [];
+  readonly #mark: number;
+  #syncedTo: number;
+
+  constructor(directory: string, segmentBytes: number) {
+    makeDirectory(directory);
+    this.#directory = directory;
+    this.#segmentBytes = segmentBytes;
+    this.#mark = fs.openSync(path.join(directory, 'synced'), READ_WRITE, 0o600);
+    const mark = readAt(this.#mark, 0, 12);
+    this.#syncedTo = mark.length === 12 && mark.readUInt32LE(8) === crc32(mark.subarray(0, 8)) ? mark.readDoubleLE() : 0;
+  }
+
+  get end(): number {
+    return this.#segments.at(-1)!.end;
+  }
+
+  get bytes(): number {
+    return this.end - this.#segments[0]!.start;
+  }
+
+  /** The end of the oldest segment, or undefined if there is no other one. */
+  get oldestSegmentEnd(): number | undefined {
+    return this.#segments[1]?.start;
+  }
+
+  /** Reads all entries, and removes a torn end. Call this first. Throws SetupError if durable entries are unreadable. */
+  recover(onEntry: (head: Head, place: Place, wasSynced: boolean) => void): void {
+    const names = fs.readdirSync(this.#directory).filter((name) => SEGMENT_NAME.test(name));
+    const starts = names.length === 0 ? [0] : names.sort().map(Number);
+    do this.#readSegment(this.#openSegment(starts.shift()!), onEntry);
+    while (starts[0] === this.end);
+    if (this.end < this.#syncedTo) {
+      throw new SetupError(
+        `the journal in ${this.#directory} is corrupt at byte ${this.end}: expected entries up to byte ` +
+          `${this.#syncedTo}. Treat this disk as lost`,
+      );
+    }
+    for (const start of starts) fs.unlinkSync(this.#fileOf(start));
+    for (const { start, end, descriptor } of this.#segments.filter((segment) => segment.end >= this.#syncedTo)) {
+      fs.ftruncateSync(descriptor, end - start);
+      // After a failed sync, the page cache may have data that it never writes (Rebello et al., ATC 2020).
+      const offset = Math.max(0, this.#syncedTo - start);
+      writeAt(descriptor, offset, [readAt(descriptor, offset, end - start - offset)]);
+      fs.fdatasyncSync(descriptor);
+    }
+    syncPathNow(this.#directory);
+  }
+
+  #readSegment(segment: Segment, onEntry: (head: Head, place: Place, wasSynced: boolean) => void): void {
+    const { descriptor, start } = segment;
+    const { size } = fs.fstatSync(descriptor);
+    for (let offset = 0; offset + PREFIX_BYTES <= size; offset = segment.end - start) {
+      const prefix = readAt(descriptor, offset, PREFIX_BYTES);
+      const [headBytes, bodyBytes] = [prefix.readUInt32LE(4), prefix.readUInt32LE(8)];
+      const bytes = PREFIX_BYTES + headBytes + bodyBytes;
+      if (headBytes === 0 || offset + bytes > size) return;
+      const front = readAt(descriptor, offset, PREFIX_BYTES + headBytes);
+      if (front.readUInt32LE() !== frontChecksum(front, segment.end)) return;
+      const place = { position: segment.end, bytes, bodyBytes, checksum: prefix.readUInt32LE(12) };
+      const wasSynced = place.position < this.#syncedTo;
+      if (!wasSynced && this.read(place) === undefined) return;
+      onEntry(JSON.parse(front.toString('utf8', PREFIX_BYTES)), place, wasSynced);
+      segment.end += bytes;
+    }
+  }
+
+  /** A failed append changes nothing: the next one overwrites its bytes. */
+  append(head: Head, body: readonly Uint8Array[] = [], checksum = checksumOf(body)): Place {
+    let segment = this.#segments.at(-1)!;
+    if (segment.end - segment.start >= this.#segmentBytes) segment = this.#openSegment(segment.end);
+    const text = JSON.stringify(head);
+    const bodyBytes = totalBytes(body);
+    const front = Buffer.allocUnsafe(PREFIX_BYTES + Buffer.byteLength(text));
+    front.writeUInt32LE(front.write(text, PREFIX_BYTES), 4);
+    front.writeUInt32LE(bodyBytes, 8);
+    front.writeUInt32LE(checksum, 12);
+    front.writeUInt32LE(frontChecksum(front, segment.end));
+    writeAt(segment.descriptor, segment.end - segment.start, [front, ...body]);
+    const place = { position: segment.end, bytes: front.length + bodyBytes, bodyBytes, checksum };
+    segment.end += place.bytes;
+    return place;
+  }
+
+  /** Appends the body of an entry again. A corrupt body stays corrupt. */
+  copy(head: Head, place: Place): Place {
+    return this.append(head, [this.#readUnverified(place)], place.checksum);
+  }
+
+  /** Returns the body, or undefined if it is corrupt. */
+  read(place: Place): Buffer | undefined {
+    const body = this.#readUnverified(place);
+    return checksumOf([body]) === place.checksum ? body : undefined;
+  }
+
+  #readUnverified({ position, bytes, bodyBytes }: Place): Buffer {
+    const { descriptor, start } = this.#segments.findLast((segment) => segment.start <= position)!;
+    return readAt(descriptor, position - start + bytes - bodyBytes, bodyBytes);
+  }
+
+  async sync(): Promise<void> {
+    const changed = this.#unsyncedSegments();
+    const syncs = changed.map(({ descriptor }) => syncDescriptor(descriptor));
+    if (changed.some(({ start }) => start >= this.#syncedTo)) syncs.push(syncPath(this.#directory));
+    await Promise.all(syncs);
+  }
+
+  syncNow(): void {
+    for (const { descriptor } of this.#unsyncedSegments()) fs.fdatasyncSync(descriptor);
+    syncPathNow(this.#directory);
+  }
+
+  /** The mark needs no sync: an older one is still true. */
+  markSynced(position: number): void {
+    this.#syncedTo = position;
+    const mark = Buffer.allocUnsafe(12);
+    mark.writeDoubleLE(position);
+    mark.writeUInt32LE(crc32(mark.subarray(0, 8)), 8);
+    writeAt(this.#mark, 0, [mark]);
+  }
+
+  /** Wait for the result before removing the next segment, so that a crash leaves no gap. */
+  async removeOldestSegment(): Promise<void> {
+    const { descriptor, start } = this.#segments.shift()!;
+    fs.closeSync(descriptor);
+    await fs.promises.unlink(this.#fileOf(start));
+    await syncPath(this.#directory);
+  }
+
+  close(): void {
+    for (const { descriptor } of this.#segments) fs.closeSync(descriptor);
+    fs.closeSync(this.#mark);
+  }
+
+  #unsyncedSegments(): Segment[] {
+    return this.#segments.filter(({ end }) => end > this.#syncedTo);
+  }
+
+  #openSegment(start: number): Segment {
+    const segment = { start, end: start, descriptor: fs.openSync(this.#fileOf(start), READ_WRITE, 0o600) };
+    this.#segments.push(segment);
+    return segment;
+  }
+
+  #fileOf(start: number): string {
+    return path.join(this.#directory, String(start).padStart(16, '0'));
+  }
+}
+
+/** Includes the position, so that an entry is only valid where it was written. */
+function frontChecksum(front: Buffer, position: number): number {
+  return crc32(front.subarray(4), position >>> 0);
+}
+
+function checksumOf(parts: readonly Uint8Array[]): number {
+  // zlib starts again from 0 if it gets a buffer without memory.
+  return parts.reduce((checksum, part) => (part.length === 0 ? checksum : crc32(part, checksum)), 0);
+}

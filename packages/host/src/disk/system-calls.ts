@@ -1,0 +1,84 @@
+/** File operations that complete or throw, and their errors as the node contract defines them. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { DiskError, type DiskOperation } from '@barksim/sim-core';
+import { totalBytes } from '../encoding.ts';
+
+/** Opens a file for reads and for writes at any offset, and creates it if necessary. */
+export const READ_WRITE = fs.constants.O_RDWR | fs.constants.O_CREAT;
+
+export function withFile<Result>(file: string, flags: fs.OpenMode, use: (descriptor: number) => Result): Result {
+  const descriptor = fs.openSync(file, flags, 0o600);
+  try {
+    return use(descriptor);
+  } finally {
+    fs.closeSync(descriptor);
+  }
+}
+
+/** Returns fewer bytes at the end of the file. */
+export function readAt(descriptor: number, offset: number, length: number): Buffer {
+  const bytes = Buffer.allocUnsafe(length);
+  let done = 0;
+  while (done < length) {
+    const count = fs.readSync(descriptor, bytes, done, length - done, offset + done);
+    if (count === 0) return bytes.subarray(0, done);
+    done += count;
+  }
+  return bytes;
+}
+
+export function writeAt(descriptor: number, offset: number, parts: readonly Uint8Array[]): void {
+  const count = fs.writevSync(descriptor, parts, offset);
+  // After a short write, the next one reports the reason.
+  if (count < totalBytes(parts)) writeAt(descriptor, offset + count, [Buffer.concat(parts).subarray(count)]);
+}
+
+/** Makes a file, or the names in a directory, durable. */
+export async function syncPath(file: string): Promise<void> {
+  const descriptor = fs.openSync(file, 'r');
+  try {
+    await syncDescriptor(descriptor);
+  } finally {
+    fs.closeSync(descriptor);
+  }
+}
+
+export function syncDescriptor(descriptor: number): Promise<void> {
+  return new Promise((resolve, reject) => fs.fdatasync(descriptor, (error) => (error ? reject(error) : resolve())));
+}
+
+export const readInBackground = promisify(fs.read);
+
+/** Like `syncPath`, but blocks. */
+export function syncPathNow(file: string): void {
+  withFile(file, 'r', fs.fdatasyncSync);
+}
+
+/** Creates a directory and its parents durably, for the owner only. */
+export function makeDirectory(directory: string): void {
+  if (fs.existsSync(directory)) return;
+  makeDirectory(path.dirname(directory));
+  fs.mkdirSync(directory, { mode: 0o700, recursive: true });
+  syncPathNow(path.dirname(directory));
+}
+
+/** Replaces a file atomically and durably. Only its owner can read it. */
+export function replaceFile(file: string, text: string): void {
+  fs.writeFileSync(`${file}.new`, text, { mode: 0o600, flush: true });
+  fs.renameSync(`${file}.new`, file);
+  syncPathNow(path.dirname(file));
+}
+
+/** Turns errors of the operating system into a `DiskError`. */
+export function withDiskErrors<Result>(operation: DiskOperation, subject: string, work: () => Result): Result {
+  try {
+    return work();
+  } catch (error) {
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (syscall === undefined) throw error;
+    const isFull = code === 'ENOSPC' || code === 'EDQUOT';
+    throw Object.assign(new DiskError(isFull ? 'ENOSPC' : 'EIO', operation, subject), { cause: error });
+  }
+}

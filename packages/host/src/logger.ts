@@ -1,0 +1,10 @@
+/** Structured logs: one JSON object per line. */
+
+export type Logger = (level: 'info' | 'warn' | 'error', event: string, fields?: object) => void;
+
+/** Writes to standard error. */
+export function jsonLogger(node: string): Logger {
+  return (level, event, fields) => {
+    process.stderr.write(`${JSON.stringify({ time: new Date().toISOString(), level, node, event, ...fields })}\n`);
+  };
+}

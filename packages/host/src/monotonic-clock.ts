@@ -1,0 +1,59 @@
+/**
+ * A clock that never steps back, even if the machine reboots. A file has a limit that no reading has exceeded. After a
+ * reboot, the clock continues at this limit or at the time of day, whichever is later.
+ */
+import fs from 'node:fs';
+import { SECOND, type Micros } from '@barksim/sim-core';
+import { READ_WRITE, replaceFile, withFile, writeAt } from './disk/system-calls.ts';
+
+/** The file is written once in this time. */
+const RESERVED_MICROS = 60 * SECOND;
+/** Less than a sector, so that an overwrite is atomic and needs no free space. */
+const FILE_BYTES = 256;
+const BOOT_ID_FILE = '/proc/sys/kernel/random/boot_id';
+
+export interface MachineClocks {
+  /** Changes at a reboot. Without it, every start of the process counts as one. */
+  bootId(): string | undefined;
+  uptimeMicros(): Micros;
+  wallMicros(): Micros;
+}
+
+export const THIS_MACHINE: MachineClocks = {
+  bootId: () => (fs.existsSync(BOOT_ID_FILE) ? fs.readFileSync(BOOT_ID_FILE, 'utf8').trim() : undefined),
+  uptimeMicros() {
+    const [seconds, nanos] = process.hrtime();
+    return seconds * SECOND + Math.floor(nanos / 1_000);
+  },
+  wallMicros: () => Date.now() * 1_000,
+};
+
+interface SavedClock {
+  readonly bootId?: string;
+  readonly offsetMicros: Micros;
+  readonly limitMicros: Micros;
+}
+
+/** Returns the function that reads the clock. */
+export function openMonotonicClock(file: string, machine = THIS_MACHINE): () => Micros {
+  if (!fs.existsSync(file)) replaceFile(file, JSON.stringify({ offsetMicros: 0, limitMicros: 0 }).padEnd(FILE_BYTES));
+  const saved: SavedClock = JSON.parse(fs.readFileSync(file, 'utf8'));
+  const bootId = machine.bootId();
+  const offsetMicros =
+    bootId !== undefined && bootId === saved.bootId
+      ? saved.offsetMicros
+      : Math.max(saved.limitMicros, machine.wallMicros()) - machine.uptimeMicros();
+  let limitMicros = -1;
+  return () => {
+    for (;;) {
+      const nowMicros = machine.uptimeMicros() + offsetMicros;
+      if (nowMicros <= limitMicros) return nowMicros;
+      const text = JSON.stringify({ bootId, offsetMicros, limitMicros: nowMicros + RESERVED_MICROS });
+      withFile(file, READ_WRITE, (descriptor) => {
+        writeAt(descriptor, 0, [Buffer.from(text.padEnd(FILE_BYTES))]);
+        fs.fdatasyncSync(descriptor);
+      });
+      limitMicros = nowMicros + RESERVED_MICROS;
+    }
+  };
+}

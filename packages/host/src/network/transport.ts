@@ -1,0 +1,146 @@
+/**
+ * Carries values between the nodes of a cluster, on one TCP connection for each direction. The first frame names the
+ * sender. With TLS, both nodes prove their names by certificates of the cluster's authority.
+ */
+import net from 'node:net';
+import tls from 'node:tls';
+import type { NodeId } from '@barksim/sim-core';
+import { isLoopback, listen, nodeIdOf, parseAddress, type Cluster, type ClusterNode } from '../cluster-file.ts';
+import { decode, totalBytes } from '../encoding.ts';
+import type { Logger } from '../logger.ts';
+import type { Metrics } from '../metrics.ts';
+import { SetupError } from '../setup-error.ts';
+import { frameOf, frameReader } from './frames.ts';
+import { OutgoingLink, PULSE_MILLIS } from './outgoing-link.ts';
+
+const PROTOCOL = 'barksim/1';
+const HANDSHAKE_MILLIS = 10_000;
+const TLS_OPTIONS = { minVersion: 'TLSv1.3', ciphers: 'TLS_AES_128_GCM_SHA256' } as const;
+
+/** In PEM format. The common name of the certificate is the name of the node. */
+export interface Credentials {
+  readonly ca: string;
+  readonly cert: string;
+  readonly key: string;
+}
+
+export interface TransportOptions {
+  readonly cluster: Cluster;
+  readonly name: string;
+  readonly credentials: Credentials | undefined;
+  readonly maxMessageBytes: number;
+  readonly maxQueuedBytes: number;
+  readonly log: Logger;
+  readonly metrics: Metrics;
+  readonly onValue: (value: any, from: NodeId) => void;
+}
+
+export class Transport {
+  readonly #options: TransportOptions;
+  readonly #server: net.Server;
+  readonly #links: readonly OutgoingLink[];
+  readonly #incoming = new Set<net.Socket>();
+  #isPaused = false;
+
+  constructor(options: TransportOptions) {
+    const { cluster, credentials, log } = options;
+    const remote = cluster.nodes.find(({ address }) => !isLoopback(address));
+    if (credentials === undefined && remote !== undefined)
+      throw new SetupError(`${remote.name} has the address ${remote.address}: expected a loopback address, or TLS`);
+    this.#options = options;
+    const context = credentials && tls.createSecureContext({ ...credentials, ...TLS_OPTIONS });
+    this.#links = cluster.nodes.map(
+      (peer) => new OutgoingLink({ ...options, peer: peer.name, connect: (onReady) => this.#connect(peer, context, onReady) }),
+    );
+    const accept = (socket: net.Socket): void => this.#accept(socket);
+    const serverOptions = { ...credentials, ...TLS_OPTIONS, requestCert: true, handshakeTimeout: HANDSHAKE_MILLIS };
+    this.#server = credentials === undefined ? net.createServer(accept) : tls.createServer(serverOptions, accept);
+    this.#server.on('tlsClientError', (error: NodeJS.ErrnoException, socket: tls.TLSSocket) => {
+      log('warn', 'connection-refused', { reason: socket.authorizationError ?? error.code });
+      socket.destroy();
+    });
+  }
+
+  listen(address: string): Promise<void> {
+    return listen(this.#server, address);
+  }
+
+  send(to: NodeId, value: unknown): void {
+    const { maxMessageBytes, metrics, log } = this.#options;
+    const frame = frameOf(value);
+    const bytes = totalBytes(frame);
+    if (bytes <= maxMessageBytes) return this.#links[to]!.send(frame);
+    metrics.dropped('too-large');
+    log('error', 'message-too-large', { bytes, maxMessageBytes });
+  }
+
+  /** While the transport does not read, TCP slows the senders down. */
+  setPaused(isPaused: boolean): void {
+    if (isPaused === this.#isPaused) return;
+    this.#isPaused = isPaused;
+    for (const socket of this.#incoming) {
+      if (isPaused) socket.pause();
+      else socket.resume();
+    }
+  }
+
+  close(): void {
+    this.#server.close();
+    for (const link of this.#links) link.close();
+    for (const socket of this.#incoming) socket.destroy();
+  }
+
+  #connect(peer: ClusterNode, secureContext: tls.SecureContext | undefined, onReady: () => void): net.Socket {
+    const greet = (): void => {
+      socket.write(Buffer.concat(frameOf({ protocol: PROTOCOL, from: this.#options.name, to: peer.name })));
+      onReady();
+    };
+    const checkServerIdentity = (_host: string, { subject }: tls.PeerCertificate): Error | undefined =>
+      subject.CN === peer.name ? undefined : new Error(`the certificate is for ${subject.CN}: expected ${peer.name}`);
+    const address = parseAddress(peer.address);
+    const socket: net.Socket =
+      secureContext === undefined
+        ? net.connect(address, greet)
+        : tls.connect({ ...address, secureContext, checkServerIdentity, rejectUnauthorized: true }, greet);
+    return socket;
+  }
+
+  #accept(socket: net.Socket): void {
+    if (!this.#server.listening) return void socket.destroy();
+    const { maxMessageBytes, onValue, metrics, log } = this.#options;
+    let from: NodeId | undefined;
+    const pulse = (): void => void socket.write('.');
+    const pulses = setInterval(pulse, PULSE_MILLIS);
+    const read = frameReader(maxMessageBytes, (frame) => {
+      if (from !== undefined) return onValue(decode(frame), from);
+      from = this.#identify(socket, decode(frame));
+      pulse();
+    });
+    this.#incoming.add(socket);
+    socket.on('data', (bytes: Buffer) => {
+      metrics.bytes('received', bytes.length);
+      try {
+        read(bytes);
+      } catch (error) {
+        log('warn', 'connection-refused', { address: socket.remoteAddress, reason: (error as Error).message });
+        socket.destroy();
+      }
+    });
+    // The sender connects again.
+    socket.on('error', () => undefined);
+    socket.on('close', () => {
+      clearInterval(pulses);
+      this.#incoming.delete(socket);
+    });
+    if (this.#isPaused) socket.pause();
+  }
+
+  /** Returns the sender of a greeting. Throws if it is not a node of the cluster. */
+  #identify(socket: net.Socket, { protocol, from, to }: any): NodeId {
+    const { cluster, name } = this.#options;
+    if (protocol !== PROTOCOL || to !== name) throw new Error(`got ${protocol} for ${to}: expected ${PROTOCOL} for ${name}`);
+    const proven = socket instanceof tls.TLSSocket ? socket.getPeerCertificate().subject.CN : from;
+    if (proven !== from) throw new Error(`the certificate is for ${proven}: expected ${from}`);
+    return nodeIdOf(cluster, from);
+  }
+}

@@ -1,0 +1,55 @@
+/** What a real node runs, and where. */
+import type { Micros, NodeProgram, OperationRecorder } from '@barksim/sim-core';
+import type { Cluster } from './cluster-file.ts';
+import type { Logger } from './logger.ts';
+import type { Credentials } from './network/transport.ts';
+
+export interface NodeOptions<State = any, Options = any> {
+  readonly cluster: Cluster;
+  /** Name of this node in the cluster. */
+  readonly name: string;
+  readonly program: NodeProgram<State, any, any, Options>;
+  /** Passed to `format` and `boot`. */
+  readonly options: Options;
+  /** The disk of the node. */
+  readonly directory: string;
+  /** Without credentials, all nodes must have loopback addresses. */
+  readonly credentials?: Credentials | undefined;
+  /** `host:port`, for example behind NAT. Default: the address of the node in the cluster. */
+  readonly listen?: string | undefined;
+  /** Receives the operations of a client program, and their results. */
+  readonly history?: OperationRecorder;
+  /** Returns what other nodes get from `statusOf`, as plain data. */
+  readonly status?: (state: State, monotonicMicros: Micros) => unknown;
+  /** Records the inputs of the node, for `barksim replay`. All nodes must do so from their first boot. */
+  readonly recording?: RecordingOptions | undefined;
+  /** Default: JSON lines on standard error. */
+  readonly log?: Logger;
+  readonly limits?: Partial<NodeLimits>;
+}
+
+export interface RecordingOptions {
+  /** Each boot of each node adds a file. */
+  readonly directory: string;
+  /** Name of a scenario that builds the same nodes from `settings`. Its properties are checked in a replay. */
+  readonly scenario: string;
+  /** Default: the settings that the scenario draws for seed 0. */
+  readonly settings?: unknown;
+  /** The known bug of the scenario that the programs contain. */
+  readonly bug?: string | undefined;
+}
+
+export interface NodeLimits {
+  /** Larger messages are dropped. */
+  readonly maxMessageBytes: number;
+  /** Messages to a node are dropped while more bytes wait for it. */
+  readonly maxQueuedBytes: number;
+  /** The node reads no messages while more bytes await a sync. */
+  readonly maxUnsyncedBytes: number;
+}
+
+export const DEFAULT_LIMITS: NodeLimits = {
+  maxMessageBytes: 64 * 2 ** 20,
+  maxQueuedBytes: 128 * 2 ** 20,
+  maxUnsyncedBytes: 128 * 2 ** 20,
+};

@@ -1,0 +1,259 @@
+/** Runs a node program on real sockets, a real disk and real clocks. */
+import { randomUUID } from 'node:crypto';
+import fs from 'node:fs';
+import type http from 'node:http';
+import path from 'node:path';
+import { inspect } from 'node:util';
+import { ContractError, SeededStreams } from '@barksim/sim-core';
+import type { AnyProgram, Host, Micros, NodeId, OperationRecorder, Probe, Typed } from '@barksim/sim-core';
+import { listen, nodeIdOf } from './cluster-file.ts';
+import { RealDisk } from './disk/real-disk.ts';
+import { jsonLogger, type Logger } from './logger.ts';
+import { Metrics } from './metrics.ts';
+import { openMonotonicClock, THIS_MACHINE } from './monotonic-clock.ts';
+import { Transport } from './network/transport.ts';
+import { DEFAULT_LIMITS, type NodeLimits, type NodeOptions } from './node-options.ts';
+import { RecordingFile } from './recording-file.ts';
+import { SetupError } from './setup-error.ts';
+import { Timers } from './timers.ts';
+
+/** Messages of the program are sent as they are. The host's own values are arrays. */
+type Envelope = Typed | readonly ['status?', id: string] | readonly ['status', id: string, status: unknown];
+
+export interface NodeEnd {
+  /** 0 after `stop`, 1 after an error, or what the program passed to `exit`. */
+  readonly code: number;
+  readonly error?: unknown;
+}
+
+/** Prepares the disk of a new node. `startNode` never does, so that a program can notice a lost disk. */
+export async function formatNode({ cluster, name, program, options, directory }: NodeOptions): Promise<void> {
+  if (fs.existsSync(directory) && fs.readdirSync(directory).length > 0)
+    throw new SetupError(`cannot format ${directory}: expected an empty directory`);
+  const disk = new RealDisk(directory, { onPrefetched() {}, onSynced() {}, onFailure() {} });
+  program.format?.(disk, nodeIdOf(cluster, name), options);
+  disk.barrier();
+  await disk.close();
+}
+
+/** Recovers the disk of a node, and boots its program. Throws SetupError. */
+export function startNode<State, Options>(options: NodeOptions<State, Options>): Promise<RealNode<State>> {
+  return RealNode.start(options);
+}
+
+export class RealNode<State = unknown> {
+  readonly id: NodeId;
+  readonly metrics = new Metrics();
+  readonly log: Logger;
+  /** Resolves when the program has ended. A supervisor, such as systemd, should then start the process again. */
+  readonly ended: Promise<NodeEnd>;
+  readonly #options: NodeOptions<State>;
+  readonly #limits: NodeLimits;
+  readonly #transport: Transport;
+  readonly #metricsServer: http.Server = this.metrics.createServer();
+  readonly #timers = new Timers(() => this.#readClock(), (timer) => this.input(timer));
+  readonly #statusRequests = new Map<string, (status: unknown) => void>();
+  #resolveEnded!: (end: Promise<NodeEnd>) => void;
+  #readClock!: () => Micros;
+  #disk!: RealDisk;
+  #recording: RecordingFile | undefined;
+  #program!: AnyProgram;
+  #host!: Host;
+  #state!: State;
+  #isRunning = false;
+  #isInHandler = false;
+  /** The clocks do not advance during a handler, as in the simulator. */
+  #monotonicMicros = 0;
+  #wallMicros: Micros | undefined;
+
+  private constructor(options: NodeOptions<State>) {
+    const { cluster, name, credentials } = options;
+    this.id = nodeIdOf(cluster, name);
+    this.log = options.log ?? jsonLogger(name);
+    this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
+    this.#options = options;
+    this.#limits = { ...DEFAULT_LIMITS, ...options.limits };
+    const { log, metrics } = this;
+    const onValue = (envelope: Envelope, from: NodeId): void => this.#receive(envelope, from);
+    this.#transport = new Transport({ cluster, name, credentials, ...this.#limits, log, metrics, onValue });
+  }
+
+  static async start<State>(options: NodeOptions<State>): Promise<RealNode<State>> {
+    if (options.program.runtime !== undefined)
+      throw new SetupError(`${options.name} is a simulated Node.js process: expected a program. Start it with node`);
+    const node = new RealNode(options);
+    const { address, metrics } = options.cluster.nodes[node.id]!;
+    try {
+      // The port is also the lock of the disk: a second process for this node fails here.
+      await node.#transport.listen(options.listen ?? address);
+      if (metrics !== undefined) await listen(node.#metricsServer, metrics);
+      node.#boot();
+    } catch (error) {
+      node.#closeSockets();
+      throw error;
+    }
+    return node;
+  }
+
+  /** The state of the program. Do not change it. */
+  get state(): State {
+    return this.#state;
+  }
+
+  /** Calls `onTimer` of the program now. This is how the rest of the process gives work to the program. */
+  input<Timer extends Typed>(timer: Timer): void {
+    this.#handle(() => this.#program.onTimer(this.#state, timer, this.#host));
+  }
+
+  /** Returns the `status` of a node, or undefined if it does not reply in time. */
+  statusOf(node: NodeId, timeoutMillis: number): Promise<unknown> {
+    return new Promise((resolve) => {
+      const id = randomUUID();
+      const finish = (status?: unknown): void => {
+        clearTimeout(timeout);
+        this.#statusRequests.delete(id);
+        resolve(status);
+      };
+      const timeout = setTimeout(finish, timeoutMillis);
+      this.#statusRequests.set(id, finish);
+      this.#transmit(node, ['status?', id]);
+    });
+  }
+
+  /** Ends the program without telling it, like a crash of the process. */
+  stop(): Promise<NodeEnd> {
+    this.#end({ code: 0 });
+    return this.ended;
+  }
+
+  #boot(): void {
+    const { directory, program, options, recording } = this.#options;
+    this.#disk = new RealDisk(directory, {
+      onPrefetched: (timer) => this.input(timer),
+      onSynced: (seconds, bytes) => {
+        this.metrics.syncSeconds.observe(seconds);
+        this.metrics.bytes('synced', bytes);
+        this.#controlFlow();
+      },
+      onFailure: (error) => this.#end({ code: 1, error }),
+    });
+    this.#readClock = openMonotonicClock(path.join(directory, 'clock'));
+    this.#recording = recording && new RecordingFile(recording, this.#options, this.#disk);
+    this.#program = this.#recording?.program ?? program;
+    this.#host = this.#createHost();
+    this.#isRunning = true;
+    this.log('info', 'boot', { program: program.kind, pid: process.pid });
+    this.#handle(() => (this.#state = this.#program.boot(this.#host, options)));
+  }
+
+  #createHost(): Host {
+    const disk = this.#disk;
+    const send = (to: NodeId, message: Typed): void => {
+      this.metrics.sent(message.type);
+      this.#transmit(to, message);
+    };
+    return {
+      id: this.id,
+      send,
+      sendWhenDurable: (to, message) =>
+        disk.isClean ? send(to, message) : disk.whenDurable(() => this.#handle(() => send(to, message))),
+      notifyWhenDurable: (timer) => disk.whenDurable(() => this.input(timer)),
+      setTimer: (timer, delay) => this.#timers.set(timer, this.#deadlineAfter(delay)),
+      resetTimer: (id, delay) => this.#timers.reset(id, this.#deadlineAfter(delay)),
+      cancelTimer: (id) => this.#timers.cancel(id),
+      exit: (code) => {
+        this.#end({ code });
+        throw new Error(`the program has exited with code ${code}`);
+      },
+      clock: { monotonic: () => this.#monotonicMicros, wall: () => (this.#wallMicros ??= THIS_MACHINE.wallMicros()) },
+      random: new SeededStreams(randomUUID()).stream('node'),
+      disk,
+      probe: this.#createProbe(),
+      history: this.#options.history ?? ignoredHistory(),
+    };
+  }
+
+  #createProbe(): Probe {
+    return {
+      always(condition, name, expected, seen) {
+        if (!condition) throw new Error(`${name} is violated: expected ${expected}, seen ${seen}`);
+      },
+      sometimes: (name) => this.metrics.reached(name),
+      note: (text, isDetail) => {
+        if (isDetail !== true) this.log('info', 'note', { text: typeof text === 'string' ? text : text() });
+      },
+    };
+  }
+
+  #deadlineAfter(delay: Micros): Micros {
+    if (Number.isInteger(delay) && delay >= 0) return this.#monotonicMicros + delay;
+    throw new ContractError(`a timer has a delay of ${delay}: expected microseconds, an integer >= 0`);
+  }
+
+  #transmit(to: NodeId, envelope: Envelope): void {
+    const { nodes } = this.#options.cluster;
+    if (nodes[to] === undefined)
+      throw new ContractError(`message sent to unknown node ${to}: expected a node id from 0 to ${nodes.length - 1}`);
+    if (to === this.id) setImmediate(() => this.#receive(envelope, to));
+    else this.#transport.send(to, envelope);
+  }
+
+  #receive(envelope: Envelope, from: NodeId): void {
+    if (!this.#isRunning) return;
+    if ('type' in envelope) {
+      this.metrics.received(envelope.type);
+      this.#handle(() => this.#program.onMessage(this.#state, envelope, from, this.#host));
+    } else if (envelope[0] === 'status?') {
+      this.#transmit(from, ['status', envelope[1], this.#options.status?.(this.#state, this.#readClock()) ?? null]);
+    } else {
+      this.#statusRequests.get(envelope[1])?.(envelope[2]);
+    }
+  }
+
+  /** Runs a handler. An exception ends the program, because its state may be inconsistent. */
+  #handle(handler: () => void): void {
+    if (!this.#isRunning) return;
+    if (this.#isInHandler) throw new ContractError('input() was called during a handler: expected a later call');
+    this.#isInHandler = true;
+    try {
+      this.#monotonicMicros = this.#readClock();
+      this.#wallMicros = undefined;
+      handler();
+      this.#controlFlow();
+    } catch (error) {
+      this.#end({ code: 1, error });
+    }
+    this.#isInHandler = false;
+  }
+
+  #controlFlow(): void {
+    const isDiskBehind = this.#disk.unsyncedBytes > this.#limits.maxUnsyncedBytes;
+    if (isDiskBehind) this.#disk.sync();
+    this.#transport.setPaused(isDiskBehind);
+  }
+
+  #end(end: NodeEnd): void {
+    if (!this.#isRunning) return;
+    this.#isRunning = false;
+    if ('error' in end) this.log('error', 'failed', { error: inspect(end.error) });
+    else this.log('info', 'exit', { code: end.code });
+    this.#resolveEnded(this.#close().then(() => end));
+  }
+
+  async #close(): Promise<void> {
+    this.#timers.cancelAll();
+    await this.#disk.close();
+    this.#recording?.close();
+    this.#closeSockets();
+  }
+
+  #closeSockets(): void {
+    this.#transport.close();
+    this.#metricsServer.close().closeAllConnections();
+  }
+}
+
+function ignoredHistory(): OperationRecorder {
+  let count = 0;
+  return { invoke: () => (count += 1), ok() {}, fail() {}, unknown() {} };
+}

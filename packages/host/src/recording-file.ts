@@ -1,0 +1,35 @@
+/** Writes the recording of one boot of a node: `<name>.<boot>.jsonl`, with a header in the first line. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { RECORDING_FORMAT, recordProgram, type AnyProgram, type RecordingHeader } from '@barksim/sim-core';
+import type { RealDisk } from './disk/real-disk.ts';
+import { makeDirectory } from './disk/system-calls.ts';
+import type { NodeOptions, RecordingOptions } from './node-options.ts';
+
+export class RecordingFile {
+  /** Runs in place of the node's program. */
+  readonly program: AnyProgram;
+  readonly #descriptor: number;
+
+  constructor({ directory, ...scenario }: RecordingOptions, { name, cluster, program }: NodeOptions, disk: RealDisk) {
+    makeDirectory(directory);
+    const fileOf = (boot: number): string => path.join(directory, `${name}.${boot}.jsonl`);
+    let boot = 1;
+    while (fs.existsSync(fileOf(boot))) boot += 1;
+    this.#descriptor = fs.openSync(fileOf(boot), 'ax', 0o600);
+    const write = (line: unknown): void => fs.appendFileSync(this.#descriptor, `${JSON.stringify(line)}\n`);
+    const nodes = cluster.nodes.map((node) => node.name);
+    const diskPosition = disk.position;
+    write({ format: RECORDING_FORMAT, ...scenario, nodes, node: name, boot, diskPosition } satisfies RecordingHeader);
+    this.program = recordProgram(program, {
+      boot,
+      write,
+      diskPosition: () => disk.position,
+      nowMicros: () => Math.round((performance.timeOrigin + performance.now()) * 1_000),
+    });
+  }
+
+  close(): void {
+    fs.closeSync(this.#descriptor);
+  }
+}

@@ -1,0 +1,113 @@
+/** Merges the recordings of all nodes into one order of events, in virtual time. */
+import type { Fault } from '../faults/fault.ts';
+import type { NodeId } from '../node-contract.ts';
+import { SECOND, type Micros } from '../time.ts';
+import type { EventCause, HostCall, NodeInput, RecordedBoot, Schedule, ScheduledEvent, Tag } from './recording.ts';
+
+/** Leaves time for a sync or a kill between two events. */
+const MIN_GAP_MICROS = 4;
+
+export interface MergedRecording {
+  readonly schedule: Schedule;
+  readonly inputs: readonly NodeInput[];
+  /** A kill for each process that ended before the recording did. */
+  readonly faults: readonly Fault[];
+  readonly untilMicros: Micros;
+  /** Number of events that are left out, because they follow from events that are not in the recording. */
+  readonly omittedCount: number;
+}
+
+interface RecordedEvent {
+  readonly node: NodeId;
+  readonly timeOfDay: Micros;
+  readonly monotonic: Micros;
+  readonly wall: Micros;
+  readonly cause: EventCause;
+  readonly calls: HostCall<Tag>[];
+  isCut: boolean;
+  atMicros: Micros;
+}
+
+/** `boots` has the recordings of each node, in order. */
+export function mergeRecordings(boots: readonly (readonly RecordedBoot[])[]): MergedRecording {
+  const recorded = boots.map(eventsOfNode);
+  const ordered = orderEvents(recorded);
+  const untilMicros = ordered.at(-1)?.atMicros ?? 0;
+  const effects = new Map<string, Micros>();
+  const inputs: NodeInput[] = [];
+  for (const { node, cause, atMicros } of ordered) {
+    if (cause[0] === 'tag') effects.set(`${cause[1]} ${cause[2]}`, atMicros);
+    if (cause[0] === 'input') inputs.push({ node: boots[node]![0]!.header.node, atMicros, timer: cause[1] });
+  }
+  const byNode = boots.map((_, id) => ordered.filter(({ node }) => node === id));
+  return {
+    schedule: byNode.map((events) => events.map((event) => scheduled(event, effects))),
+    inputs,
+    faults: byNode.flatMap((events) => killsOf(events, untilMicros)).sort((left, right) => left.at - right.at),
+    untilMicros,
+    omittedCount: recorded.flat().length - ordered.length,
+  };
+}
+
+function eventsOfNode(boots: readonly RecordedBoot[], node: NodeId): RecordedEvent[] {
+  const events: RecordedEvent[] = [];
+  for (const [position, { entries }] of boots.entries()) {
+    for (const entry of entries) {
+      if (entry[0] === 'event') {
+        const [, timeOfDay, monotonic, wall, cause] = entry;
+        events.push({ node, timeOfDay, monotonic, wall, cause, calls: [], isCut: true, atMicros: 0 });
+      } else if (entry[0] === 'end') events.at(-1)!.isCut = false;
+      else events.at(-1)!.calls.push(entry);
+    }
+    // A write is recorded first, and the process may have died before it. Writes to files are assumed to be done.
+    const last = entries.at(-1);
+    if (last?.[0] === 'write' && last[1] !== 'file' && last[2] === boots[position + 1]?.header.diskPosition)
+      events.at(-1)!.calls.pop();
+  }
+  return events;
+}
+
+/** Orders events by the time of day, but never before their cause, and sets their virtual time. */
+function orderEvents(recorded: readonly (readonly RecordedEvent[])[]): RecordedEvent[] {
+  const ordered: RecordedEvent[] = [];
+  const positions = recorded.map(() => 0);
+  const tags = new Set<string>();
+  const add = (event: RecordedEvent): void => {
+    ordered.push(event);
+    positions[event.node]! += 1;
+    for (const [, , , tag] of event.calls) if (tag !== undefined) tags.add(`${event.node} ${tag}`);
+  };
+  // Simulated nodes boot at time 0.
+  for (const [boot] of recorded) add(boot!);
+  const start = Math.min(...ordered.map(({ timeOfDay }) => timeOfDay));
+  for (;;) {
+    let next: RecordedEvent | undefined;
+    for (const [node, events] of recorded.entries()) {
+      const event = events[positions[node]!];
+      if (event === undefined || event.timeOfDay >= (next?.timeOfDay ?? Infinity)) continue;
+      if (event.cause[0] !== 'tag' || tags.has(`${event.cause[1]} ${event.cause[2]}`)) next = event;
+    }
+    if (next === undefined) return ordered;
+    next.atMicros = Math.max(next.timeOfDay - start, ordered.at(-1)!.atMicros + MIN_GAP_MICROS);
+    add(next);
+  }
+}
+
+function scheduled(event: RecordedEvent, effects: ReadonlyMap<string, Micros>): ScheduledEvent {
+  const { node, atMicros, monotonic, wall, isCut } = event;
+  const calls = event.calls.map(([kind, subject, value, tag]): HostCall<Micros> => {
+    const effect = effects.get(`${node} ${tag}`);
+    return effect === undefined ? [kind, subject, value] : [kind, subject, value, effect];
+  });
+  return { atMicros, monotonic, wall, calls, ...(isCut && { isCut }) };
+}
+
+function killsOf(events: readonly RecordedEvent[], untilMicros: Micros): Fault[] {
+  return events.flatMap(({ node, atMicros, isCut }, position): Fault[] => {
+    const kill = { kind: 'kill', nodes: [node], writesBack: true, at: atMicros + 1 } as const;
+    const next = events[position + 1];
+    if (next !== undefined) return next.cause[0] === 'boot' ? [{ ...kill, until: next.atMicros }] : [];
+    // A recording does not tell a dead process from a silent one.
+    return isCut || untilMicros - atMicros > SECOND ? [kill] : [];
+  });
+}

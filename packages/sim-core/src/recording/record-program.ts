@@ -1,0 +1,89 @@
+/** Records the events of a program. Its messages and timers carry a tag, which tells where they come from. */
+import type { AnyProgram, Host, Typed } from '../node-contract.ts';
+import { payloadText } from '../payload.ts';
+import type { Micros } from '../time.ts';
+import type { EventCause, RecordingEntry, Tag } from './recording.ts';
+import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost, type Tap } from './tapped-host.ts';
+
+export interface RecordingSink {
+  readonly boot: number;
+  /** The entries must survive the end of the process once this returns. */
+  write(entries: readonly RecordingEntry[]): void;
+  diskPosition(): number;
+  /** Time of day. It only has to be roughly the same on all nodes. */
+  nowMicros(): Micros;
+}
+
+interface Tagged extends Typed {
+  readonly recordingTag?: Tag;
+  readonly value: Typed;
+}
+
+/** Returns a program for one boot. The host must not let messages leave before the handler has returned. */
+export function recordProgram(program: AnyProgram, sink: RecordingSink): AnyProgram {
+  const entries: RecordingEntry[] = [];
+  let tagCount = 0;
+
+  function tagged(value: Typed): Required<Tagged> {
+    tagCount += 1;
+    return { type: value.type, recordingTag: `${sink.boot}.${tagCount}`, value };
+  }
+
+  const tapOf = (host: Host): Tap => ({
+    clock: host.clock,
+    send(to, message) {
+      const sent = tagged(message);
+      entries.push(['send', `${to} ${message.type}`, hashOfMessage(message), sent.recordingTag]);
+      host.send(to, sent);
+    },
+    timer(timer, start) {
+      const started = tagged(timer);
+      const id = start(started) ?? 0;
+      entries.push(['timer', timer.type, id, started.recordingTag]);
+      return id;
+    },
+    cancelTimer: (id) => host.cancelTimer(id),
+    result(kind, call) {
+      const value = call();
+      entries.push([kind, '', value]);
+      return value;
+    },
+    beforeWrite(subject) {
+      entries.push(['write', subject, sink.diskPosition()]);
+      sink.write(entries.splice(0));
+    },
+  });
+
+  function record<Result>(cause: EventCause, host: Host, handler: (host: Host) => Result): Result {
+    entries.push(['event', sink.nowMicros(), host.clock.monotonic(), host.clock.wall(), cause]);
+    try {
+      return handler(tappedHost(host, tapOf(host)));
+    } finally {
+      entries.push(['end']);
+      sink.write(entries.splice(0));
+    }
+  }
+
+  return {
+    ...program,
+    timerTypes: [...program.timerTypes, ...TAP_TIMER_TYPES],
+    boot: (host, options) => record(['boot'], host, (tapped) => program.boot(tapped, options)),
+    onMessage(state, { recordingTag, value }: Tagged, from, host) {
+      if (recordingTag === undefined) throw new Error(`node ${from} does not record: expected all nodes to, or none`);
+      record(['tag', from, recordingTag], host, (tapped) => program.onMessage(state, value, from, tapped));
+    },
+    onTimer(state, timer: Tagged, host) {
+      const { recordingTag, value } = timer;
+      if (recordingTag === undefined)
+        record(['input', withTextPayloads(timer)], host, (tapped) => program.onTimer(state, timer, tapped));
+      else record(['tag', host.id, recordingTag], host, (tapped) => onTappedTimer(program, state, value, tapped));
+    },
+  };
+}
+
+function withTextPayloads(value: any): any {
+  if (value instanceof Uint8Array) return payloadText(value);
+  if (Array.isArray(value)) return value.map(withTextPayloads);
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, withTextPayloads(field)]));
+}

@@ -1,0 +1,150 @@
+/**
+ * Makes a simulated cluster follow a recording. Every event of a schedule has a virtual time of its own, so the time
+ * tells which event a handler repeats. A replay therefore has no state, and checkpoints work as in any other run.
+ */
+import type { Intervention } from '../interventions/intervention.ts';
+import type { AnyProgram, Host, NodeId } from '../node-contract.ts';
+import type { WorldView } from '../properties/observer.ts';
+import type { NodeSpec, WorldSpec } from '../scenario.ts';
+import type { Micros } from '../time.ts';
+import type { CallKind, HostCall, NodeInput, Schedule, ScheduledEvent } from './recording.ts';
+import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost } from './tapped-host.ts';
+
+/** Violated if a program does not do what it did in the recording, for example because its code has changed. */
+export const FOLLOWS_RECORDING = 'node/follows-recording';
+
+const KILLED = 137;
+/** Programs learn of a sync when they did in the recording. A program that has exited waits for the end of its kill. */
+const INSTANT_DISK = { syncMinMicros: 1, syncMaxMicros: 1, restartMicros: 2 };
+
+export function withInputs(spec: WorldSpec, inputs: readonly NodeInput[]): WorldSpec {
+  const nodes = spec.nodes.map((node): NodeSpec => {
+    const own = inputs.filter((input) => input.node === node.name);
+    const boot: AnyProgram['boot'] = (host, options) => {
+      const now = host.clock.monotonic();
+      for (const { atMicros, timer } of own) if (atMicros >= now) host.setTimer(timer, atMicros - now);
+      return node.program.boot(host, options);
+    };
+    return { ...node, program: { ...node.program, boot } };
+  });
+  return { ...spec, nodes };
+}
+
+/** Keeps the programs and the safety properties of a world. Its run also needs `arrivalsOf`. */
+export function withSchedule({ nodes, network, observer }: WorldSpec, schedule: Schedule): WorldSpec {
+  return {
+    nodes: nodes.map(({ name, program, options, narrator }, id) => ({
+      name,
+      program: replayedProgram(program, schedule[id]!),
+      options,
+      restart: 'always',
+      ...(narrator && { narrator }),
+    })),
+    network,
+    disk: INSTANT_DISK,
+    ...(observer && { observer: (view, report) => observer(withRecordedClocks(view, schedule), report) }),
+  };
+}
+
+/** Returns interventions that deliver or lose each message as recorded. */
+export function arrivalsOf({ nodes }: WorldSpec, schedule: Schedule): Intervention[] {
+  const counts = new Map<string, number>();
+  return schedule.flatMap((events, from) =>
+    events
+      .flatMap(({ calls }) => calls.filter(([kind]) => kind === 'send'))
+      .map(([, subject, , atMicros]): Intervention => {
+        const name = `${nodes[from]!.name}>${subject.replace(/^\d+/, (to) => nodes[Number(to)]!.name)}`;
+        counts.set(name, (counts.get(name) ?? 0) + 1);
+        const on = `${name} #${counts.get(name)}`;
+        return atMicros === undefined ? { on, action: 'drop' } : { on, action: 'at', atMicros };
+      }),
+  );
+}
+
+function replayedProgram(program: AnyProgram, events: readonly ScheduledEvent[]): AnyProgram {
+  return {
+    ...program,
+    timerTypes: [...program.timerTypes, ...TAP_TIMER_TYPES],
+    boot: (host, options) => replayEvent(events, host, (tapped) => program.boot(tapped, options)),
+    onMessage: (state, message, from, host) =>
+      replayEvent(events, host, (tapped) => program.onMessage(state, message, from, tapped)),
+    onTimer: (state, timer, host) => replayEvent(events, host, (tapped) => onTappedTimer(program, state, timer, tapped)),
+  };
+}
+
+function replayEvent<Result>(events: readonly ScheduledEvent[], host: Host, handler: (host: Host) => Result): Result {
+  const now = host.clock.monotonic();
+  const { atMicros, monotonic, wall, calls, isCut } = events[positionAt(events, now)]!;
+  let position = 0;
+  const diverge = (expected: string, seen: string): never => {
+    host.probe.always(false, FOLLOWS_RECORDING, `${expected}, as in the recording`, seen);
+    return host.exit(KILLED);
+  };
+  const nextCall = (kind: CallKind, subject: string): HostCall<Micros> => {
+    const call = calls[position++];
+    if (call === undefined && isCut === true) host.exit(KILLED);
+    return call?.[0] === kind && call[1] === subject ? call : diverge(describe(call), describe([kind, subject, 0]));
+  };
+  if (atMicros !== now) diverge('no event at this time', 'an event');
+  const result = handler(
+    tappedHost(host, {
+      clock: { monotonic: () => monotonic, wall: () => wall },
+      send(to, message) {
+        const call = nextCall('send', `${to} ${message.type}`);
+        if (call[2] !== hashOfMessage(message)) diverge(describe(call), 'this message with other contents');
+        host.send(to, message);
+      },
+      timer(timer) {
+        const [, , id, firesAtMicros] = nextCall('timer', timer.type);
+        if (firesAtMicros !== undefined) host.setTimer(timer, firesAtMicros - now);
+        return id;
+      },
+      // A timer that was cancelled has not been set.
+      cancelTimer() {},
+      result: (kind) => nextCall(kind, '')[2],
+      beforeWrite: (subject) => void nextCall('write', subject),
+    }),
+  );
+  if (position < calls.length) diverge(describe(calls[position]), describe(undefined));
+  return result;
+}
+
+function describe(call: HostCall<Micros> | undefined): string {
+  if (call === undefined) return 'the end of the handler';
+  const [kind, subject] = call;
+  return {
+    send: subject.replace(/^(\d+) (.*)/, 'a message $2 to node $1'),
+    timer: `a timer ${subject}`,
+    reset: 'a reset of a timer',
+    random: 'a random number',
+    write: `a write to a ${subject}`,
+  }[kind];
+}
+
+/** Returns the position of the last event at or before a time. */
+function positionAt(events: readonly ScheduledEvent[], atMicros: Micros): number {
+  let [low, high] = [0, events.length - 1];
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (events[middle]!.atMicros <= atMicros) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+/** Between two events of a node, its clocks run in virtual time, but not beyond their next recorded reading. */
+function withRecordedClocks(view: WorldView, schedule: Schedule): WorldView {
+  const reader = (clock: 'monotonic' | 'wall') => (node: NodeId) => {
+    const events = schedule[node]!;
+    const position = positionAt(events, view.nowMicros);
+    const last = events[position]!;
+    return Math.min(last[clock] + view.nowMicros - last.atMicros, events[position + 1]?.[clock] ?? Infinity);
+  };
+  const clocks: Partial<WorldView> = { monotonicClockOf: reader('monotonic'), wallClockOf: reader('wall') };
+  return new Proxy(view, {
+    get(_, name: keyof WorldView) {
+      const member = clocks[name] ?? view[name];
+      return typeof member === 'function' ? member.bind(view) : member;
+    },
+  });
+}
