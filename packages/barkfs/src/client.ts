@@ -1,0 +1,145 @@
+/** A client of a gateway. The commands use it, and other Node.js programs can too. */
+import fs from 'node:fs';
+import http from 'node:http';
+import https from 'node:https';
+import path from 'node:path';
+import { pipeline, type Readable } from 'node:stream';
+import { json, text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { SetupError } from '@barksim/host';
+import { readCluster } from './cluster/cluster-folder.ts';
+import type { ClusterStatus } from './cluster/status.ts';
+import { urlOf } from './gateway/gateway.ts';
+import { HttpError } from './gateway/http-error.ts';
+import { encodePath, OWN_DIRECTORY, pathOfUrl } from './gateway/paths.ts';
+import { elementsIn, parseXml, textIn } from './webdav/xml.ts';
+
+/** For requests that exceed the rate of the token. */
+const MAX_ATTEMPTS = 30;
+
+export interface Connection {
+  readonly url: string;
+  readonly token: string;
+  /** The certificate of the cluster's authority, for HTTPS. */
+  readonly ca?: string | undefined;
+}
+
+export interface RemoteEntry {
+  readonly path: string;
+  readonly kind: 'file' | 'directory';
+  readonly size: number;
+  /** Directories have no time. */
+  readonly modified: Date | undefined;
+}
+
+/** Bytes, or a function that opens a stream. It is called again if the request is repeated. */
+export type Content = string | Uint8Array | (() => Readable);
+
+/** Fills in the first gateway of a cluster, and the token of its administrator. That token goes to no other URL. */
+export function connectionTo(folder: string, given: { readonly [Key in keyof Connection]?: string | undefined } = {}): Connection {
+  const read = (name: string): string | undefined =>
+    fs.existsSync(path.join(folder, name)) ? fs.readFileSync(path.join(folder, name), 'utf8').trim() : undefined;
+  const url = given.url ?? urlOf(readCluster(folder).nodes.find(({ role }) => role === 'gateway')!.http!);
+  if (!/^https?:/.test(url) || !URL.canParse(url))
+    throw new SetupError(`invalid URL "${url}": expected one such as https://files.example:7400`);
+  const token = given.token ?? (given.url === undefined ? read('admin-token') : undefined);
+  if (token === undefined) throw new SetupError(`expected a token for ${url} in the variable BARKFS_TOKEN`);
+  return { url, token, ca: given.ca ?? read('ca.pem') };
+}
+
+/** All methods reject with an HttpError if the gateway refuses the request or is unreachable. */
+export class BarkfsClient {
+  readonly connection: Connection;
+
+  constructor(connection: Connection) {
+    this.connection = connection;
+  }
+
+  /** Creates or replaces a file atomically. It is durable when the promise resolves. */
+  put(remote: string, content: Content): Promise<void> {
+    return this.#change('PUT', remote, {}, content);
+  }
+
+  get(remote: string): Promise<Readable> {
+    return this.#request('GET', remote);
+  }
+
+  mkdir(remote: string): Promise<void> {
+    return this.#change('MKCOL', remote);
+  }
+
+  remove(remote: string, { recursive = false } = {}): Promise<void> {
+    return this.#change('DELETE', remote, { depth: recursive ? 'infinity' : '0' });
+  }
+
+  move(from: string, to: string, { overwrite = false } = {}): Promise<void> {
+    return this.#change('MOVE', from, { destination: this.#urlOf(to), overwrite: overwrite ? 'T' : 'F' });
+  }
+
+  /** Copies a file or a tree at one instant, without copying its data. */
+  snapshot(from: string, to: string): Promise<void> {
+    return this.#change('COPY', from, { destination: this.#urlOf(to), overwrite: 'F' });
+  }
+
+  async stat(remote: string): Promise<RemoteEntry> {
+    return (await this.#entries(remote, '0'))[0]!;
+  }
+
+  /** Returns the entries of a directory, or the file itself. */
+  async list(remote: string): Promise<RemoteEntry[]> {
+    const entries = await this.#entries(remote, '1');
+    return entries[0]!.kind === 'file' ? entries : entries.slice(1);
+  }
+
+  async status(): Promise<ClusterStatus> {
+    return (await json(await this.get(`${OWN_DIRECTORY}/status`))) as ClusterStatus;
+  }
+
+  async #entries(remote: string, depth: string): Promise<RemoteEntry[]> {
+    const xml = parseXml(await text(await this.#request('PROPFIND', remote, { depth })));
+    return elementsIn(xml, 'response').map((entry) => {
+      const modified = textIn(entry, 'getlastmodified');
+      return {
+        path: pathOfUrl(textIn(entry, 'href')!),
+        kind: elementsIn(entry, 'collection').length > 0 ? 'directory' : 'file',
+        size: Number(textIn(entry, 'getcontentlength') ?? 0),
+        modified: modified === undefined ? undefined : new Date(modified),
+      };
+    });
+  }
+
+  async #change(method: string, remote: string, headers = {}, content?: Content): Promise<void> {
+    await text(await this.#request(method, remote, headers, content));
+  }
+
+  async #request(method: string, remote: string, headers = {}, content?: Content): Promise<Readable> {
+    for (let attempt = 1; ; attempt += 1) {
+      const response = await this.#send(method, remote, headers, content);
+      if (response.statusCode! < 300) return response;
+      const { socket } = response;
+      const error = new HttpError(response.statusCode!, (await text(response)).trim());
+      // Ends an upload that the gateway has refused.
+      if (typeof content === 'function') socket.destroy();
+      if (error.status !== 429 || attempt === MAX_ATTEMPTS) throw error;
+      await sleep(1_000);
+    }
+  }
+
+  #send(method: string, remote: string, headers: object, content?: Content): Promise<http.IncomingMessage> {
+    const { url, token, ca } = this.connection;
+    const options = { method, ca, headers: { ...headers, authorization: `Bearer ${token}` } };
+    return new Promise((resolve, reject) => {
+      const request = (url.startsWith('https') ? https : http).request(this.#urlOf(remote), options, resolve);
+      request.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+        const why = code === 'ECONNREFUSED' ? 'nothing listens there. Start it with `barkfs up`' : message;
+        reject(new HttpError(503, `cannot reach the gateway at ${url}: ${why}`));
+      });
+      if (typeof content === 'function') pipeline(content().on('error', reject), request, () => undefined);
+      else request.end(content);
+    });
+  }
+
+  #urlOf(remote: string): string {
+    return new URL(encodePath(path.posix.resolve('/', remote)), this.connection.url).href;
+  }
+}

@@ -1,0 +1,63 @@
+/** The folder of a cluster: `cluster.json`, `ca.pem`, tokens, and a folder with the key and the disk of each node. */
+import fs from 'node:fs';
+import path from 'node:path';
+import type { BarkfsOptions } from '@barksim/barkfs-nodes';
+import { createAuthority, makeDirectory, parseAddress, readClusterFile, replaceFile, SetupError } from '@barksim/host';
+import type { ClusterNode, Credentials } from '@barksim/host';
+
+/** In the order of the cluster file. */
+export const ROLES = ['master', 'chunkserver', 'gateway'] as const;
+export type Role = (typeof ROLES)[number];
+
+export interface BarkfsNode extends ClusterNode {
+  readonly role: Role;
+  /** `host:port` at which a gateway serves clients. */
+  readonly http?: string;
+}
+
+export interface BarkfsCluster {
+  readonly nodes: readonly BarkfsNode[];
+  /** False: nodes neither encrypt nor authenticate. All addresses must then be loopback addresses. */
+  readonly tls?: boolean;
+  /** Whether all nodes record their inputs, in the folder `recording`. */
+  readonly record?: boolean;
+  readonly options?: Partial<BarkfsOptions>;
+}
+
+export function clusterFileOf(folder: string): string {
+  return path.join(folder, 'cluster.json');
+}
+
+export function readCluster(folder: string): BarkfsCluster {
+  const file = clusterFileOf(folder);
+  if (!fs.existsSync(file))
+    throw new SetupError(`there is no cluster in ${folder}. Start one with \`barkfs up\`, or name its folder with --dir`);
+  const cluster = readClusterFile(file) as BarkfsCluster;
+  const roles = cluster.nodes.map(({ role }) => role).filter((role, position, all) => role !== all[position - 1]);
+  if (roles.join() !== ROLES.join())
+    throw new SetupError(`the nodes in ${file} have the roles ${roles.join(', ')}: expected ${ROLES.join(', ')}`);
+  for (const { role, http } of cluster.nodes) if (role === 'gateway') parseAddress(http ?? '');
+  return cluster;
+}
+
+/** Replaces the authority, and the certificates of all nodes. */
+export async function certifyNodes(folder: string, { nodes }: BarkfsCluster): Promise<void> {
+  const issue = await createAuthority();
+  for (const { name, address, http = address } of nodes) {
+    const hosts = new Set([parseAddress(address).host, parseAddress(http).host, 'localhost']);
+    const { ca, cert, key } = await issue(name, [...hosts]);
+    makeDirectory(path.join(folder, name));
+    replaceFile(path.join(folder, name, 'cert.pem'), cert);
+    replaceFile(path.join(folder, name, 'key.pem'), key);
+    replaceFile(path.join(folder, 'ca.pem'), ca);
+  }
+}
+
+export function readCredentials(folder: string, name: string): Credentials {
+  const read = (...parts: string[]): string => {
+    const file = path.join(folder, ...parts);
+    if (fs.existsSync(file)) return fs.readFileSync(file, 'utf8');
+    throw new SetupError(`${file} is missing. Copy it from the machine where you ran \`barkfs init\``);
+  };
+  return { ca: read('ca.pem'), cert: read(name, 'cert.pem'), key: read(name, 'key.pem') };
+}

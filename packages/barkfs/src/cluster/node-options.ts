@@ -1,0 +1,89 @@
+/** The programs of BarkFS, with sizes and timeouts for real machines. */
+import path from 'node:path';
+import { DEFAULT_RAFT_OPTIONS, gatewayProgram, makeBarkfsOptions, makeChunkServerProgram, makeMasterProgram } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions, MasterOptions } from '@barksim/barkfs-nodes';
+import { nodeIdOf, SetupError, type NodeOptions } from '@barksim/host';
+import { MILLISECOND, SECOND, type AnyProgram } from '@barksim/sim-core';
+import { readCredentials, type BarkfsCluster, type Role } from './cluster-folder.ts';
+import { STATUS_OF_ROLE } from './status.ts';
+
+const MIB = 2 ** 20;
+
+const REAL_OPTIONS: Partial<BarkfsOptions> = {
+  chunkBytes: 16 * MIB,
+  appendMaxBytes: 4 * MIB,
+  checksumBlockBytes: MIB / 16,
+  scrubMicros: SECOND,
+  scrubBytes: MIB,
+  copyBytes: MIB,
+  checkpointRecords: 64,
+  leaseMicros: 5 * SECOND,
+  heartbeatMicros: 250 * MILLISECOND,
+  serverTimeoutMicros: 4 * SECOND,
+  masterTimeoutMicros: 1_500 * MILLISECOND,
+  mutationTimeoutMicros: 3 * SECOND,
+  roundTimeoutMicros: 2 * SECOND,
+  cloneTimeoutMicros: 15 * SECOND,
+  maxClones: 4,
+  deletedFileRetentionMicros: 600 * SECOND,
+  requestTimeoutMicros: 2 * SECOND,
+  operationTimeoutMicros: 60 * SECOND,
+};
+
+export interface ServerPrograms {
+  readonly master: AnyProgram;
+  readonly chunkServer: AnyProgram;
+  /** The known bug that the programs contain, for recordings. */
+  readonly bug?: string;
+}
+
+export const CORRECT_PROGRAMS: ServerPrograms = { master: makeMasterProgram(), chunkServer: makeChunkServerProgram() };
+
+export function nodeOptionsOf(folder: string, cluster: BarkfsCluster, name: string, programs = CORRECT_PROGRAMS): NodeOptions {
+  const { role } = cluster.nodes[nodeIdOf(cluster, name)]!;
+  const options = masterOptionsOf(cluster);
+  const recording = {
+    directory: path.join(folder, 'recording'),
+    scenario: 'barkfs/recorded',
+    settings: { names: cluster.nodes.map((node) => node.name), options },
+    bug: programs.bug,
+  };
+  return {
+    cluster,
+    name,
+    program: { master: programs.master, chunkserver: programs.chunkServer, gateway: gatewayProgram }[role],
+    options: role === 'master' ? options : options.barkfs,
+    directory: path.join(folder, name, 'disk'),
+    credentials: cluster.tls === false ? undefined : readCredentials(folder, name),
+    status: STATUS_OF_ROLE[role],
+    recording: cluster.record === true ? recording : undefined,
+  };
+}
+
+function masterOptionsOf({ nodes, options = {} }: BarkfsCluster): MasterOptions {
+  const idsOf = (role: Role): number[] => nodes.flatMap((node, id) => (node.role === role ? [id] : []));
+  const defaults = makeBarkfsOptions({ masters: idsOf('master'), chunkServers: idsOf('chunkserver') }, REAL_OPTIONS);
+  for (const [name, value] of Object.entries(options)) {
+    const expected = typeof defaults[name as keyof BarkfsOptions];
+    if (typeof value === expected) continue;
+    const hint = expected === 'undefined' ? `one of ${Object.keys(defaults).join(', ')}` : `a ${expected}`;
+    throw new SetupError(`invalid option "${name}" in cluster.json: expected ${hint}`);
+  }
+  return {
+    ...DEFAULT_RAFT_OPTIONS,
+    clusterSize: defaults.masters.length,
+    electionTimeoutMinMicros: 750 * MILLISECOND,
+    electionTimeoutMaxMicros: 1_500 * MILLISECOND,
+    heartbeatMicros: 150 * MILLISECOND,
+    maxEntriesPerMessage: 256,
+    maxInflightEntries: 2_048,
+    snapshotAfterEntries: 10_000,
+    trailingEntries: 2_000,
+    snapshotChunkBytes: MIB,
+    maxEntriesHeldForTransfer: 20_000,
+    preVote: true,
+    checkQuorum: true,
+    awaitsDurableSnapshots: true,
+    barkfs: { ...defaults, ...options },
+  };
+}

@@ -1,0 +1,42 @@
+/** The command `barkfs`. */
+import fs from 'node:fs';
+import { SetupError } from '@barksim/host';
+import yargs from 'yargs';
+import { CORRECT_PROGRAMS } from './cluster/node-options.ts';
+import { USAGE_STATUS } from './cluster/supervisor.ts';
+import { addClusterCommands } from './commands/cluster-commands.ts';
+import { addFileCommands } from './commands/file-commands.ts';
+import { addTokenCommands } from './commands/token-commands.ts';
+import { DEFAULT_FOLDER } from './commands/up.ts';
+import { HttpError } from './gateway/http-error.ts';
+
+/** Returns the exit status: 1 if an operation has failed, 2 for bad input. `up` starts the calling script for each node. */
+export async function runCommandLine(args: readonly string[], programs = CORRECT_PROGRAMS): Promise<number> {
+  const parser = yargs(args.length === 0 ? ['--help'] : args)
+    .scriptName('barkfs')
+    .usage('A replicated file system. Start with: $0 up')
+    .version(JSON.parse(fs.readFileSync(new URL('../package.json', import.meta.url), 'utf8')).version)
+    .option('dir', { type: 'string', default: process.env['BARKFS_DIR'] ?? DEFAULT_FOLDER, requiresArg: true, describe: 'Folder of the cluster. Also $BARKFS_DIR' })
+    .locale('en')
+    .wrap(Math.min(110, process.stdout.columns ?? 110))
+    .strict()
+    .demandCommand(1, 'expected a command')
+    .recommendCommands()
+    .exitProcess(false)
+    .fail((message, error) => {
+      throw message === null ? error : new SetupError(`${message} (see --help)`);
+    });
+  addClusterCommands(parser, programs);
+  addFileCommands(parser);
+  addTokenCommands(parser);
+  try {
+    await parser.parseAsync();
+    return 0;
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'EPIPE') return 0;
+    if (!(error instanceof SetupError || error instanceof HttpError || code !== undefined)) throw error;
+    console.error(`barkfs: ${code === 'ECONNRESET' ? 'the gateway has ended the transfer. Its log says why' : message}`);
+    return error instanceof SetupError ? USAGE_STATUS : 1;
+  }
+}

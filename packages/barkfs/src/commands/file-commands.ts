@@ -1,0 +1,123 @@
+/** The commands that talk to a gateway. */
+import fs from 'node:fs';
+import { posix } from 'node:path';
+import type { Argv } from 'yargs';
+import { BarkfsClient, connectionTo, type RemoteEntry } from '../client.ts';
+import type { ClusterStatus } from '../cluster/status.ts';
+import { ignoring } from '../gateway/http-error.ts';
+import { formatBytes } from './quantities.ts';
+import { download, pathInside, upload } from './transfers.ts';
+
+interface FileCommand {
+  /** With the arguments `path` and `target`. */
+  readonly usage: string;
+  readonly summary: string;
+  readonly flags?: Readonly<Record<string, { readonly describe: string; readonly alias?: string }>>;
+  run(client: BarkfsClient, given: { path: string; target?: string; recursive?: boolean; json?: boolean }): Promise<void>;
+}
+
+const JSON_FLAG = { json: { describe: 'Print JSON' } };
+
+const COMMANDS: readonly FileCommand[] = [
+  {
+    usage: 'put <path> [target]',
+    summary: 'Copy a file or a folder into BarkFS',
+    run: (client, { path, target = '/' }) => upload(client, path, target),
+  },
+  {
+    usage: 'get <path> [target]',
+    summary: 'Copy a file or a folder out of BarkFS. The target - prints a file',
+    // The parser turns a single dash into empty text.
+    run: (client, { path, target = '.' }) => download(client, path, target || '-'),
+  },
+  {
+    usage: 'ls [path]',
+    summary: 'List a directory',
+    flags: JSON_FLAG,
+    run: async (client, { path = '/', json }) => print(await client.list(path), json, (entries) => entries.map(lineOf)),
+  },
+  {
+    usage: 'stat <path>',
+    summary: 'Show the kind, size and time of a path',
+    flags: JSON_FLAG,
+    run: async (client, { path, json }) => print(await client.stat(path), json, describeEntry),
+  },
+  { usage: 'mkdir <path>', summary: 'Create a directory', run: (client, { path }) => client.mkdir(path) },
+  {
+    usage: 'rm <path>',
+    summary: 'Remove a file or a directory',
+    flags: { recursive: { alias: 'r', describe: 'Also remove the contents of a directory' } },
+    run: (client, { path, recursive = false }) => client.remove(path, { recursive }),
+  },
+  {
+    usage: 'mv <path> <target>',
+    summary: 'Move or rename. A file replaces another file',
+    async run(client, { path, target }) {
+      const to = await pathInside(client, target!, posix.basename(path));
+      const entries = await Promise.all([client.stat(path), client.stat(to).catch(ignoring(404))]);
+      await client.move(path, to, { overwrite: entries.every((entry) => entry?.kind === 'file') });
+    },
+  },
+  {
+    usage: 'snapshot <path> <target>',
+    summary: 'Copy a file or a directory at one instant, without copying data',
+    run: (client, { path, target }) => client.snapshot(path, target!),
+  },
+  {
+    usage: 'status',
+    summary: 'Show the servers and the health of the chunks',
+    flags: JSON_FLAG,
+    run: async (client, { json }) => print(await client.status(), json, describeStatus),
+  },
+];
+
+export function addFileCommands(parser: Argv<{ dir: string }>): void {
+  for (const { usage, summary, flags = {}, run } of COMMANDS) {
+    parser.command(
+      usage,
+      summary,
+      (command) => {
+        for (const name of usage.match(/path|target/g) ?? []) command.positional(name, { type: 'string' });
+        for (const [name, flag] of Object.entries(flags)) command.option(name, { type: 'boolean', ...flag });
+        return command.options({
+          url: { type: 'string', describe: 'The gateway. Its token is $BARKFS_TOKEN', defaultDescription: '$BARKFS_URL, or from --dir' },
+          ca: { type: 'string', describe: 'The file ca.pem of the cluster, for HTTPS' },
+        });
+      },
+      ({ dir, url = process.env['BARKFS_URL'], ca, ...given }) => {
+        const token = process.env['BARKFS_TOKEN'];
+        const connection = connectionTo(dir, { url, token, ca: ca && fs.readFileSync(ca, 'utf8') });
+        return run(new BarkfsClient(connection), given as typeof given & { path: string });
+      },
+    );
+  }
+}
+
+function print<Value>(value: Value, isJson: boolean | undefined, describe: (value: Value) => string[]): void {
+  for (const line of isJson === true ? [JSON.stringify(value)] : describe(value)) console.log(line);
+}
+
+function timeOf({ modified }: RemoteEntry): string {
+  return modified?.toISOString().replace('.000', '') ?? '';
+}
+
+function lineOf(entry: RemoteEntry): string {
+  const [size, slash] = entry.kind === 'file' ? [formatBytes(entry.size), ''] : ['', '/'];
+  return `${size.padStart(9)}  ${timeOf(entry).padEnd(20)}  ${posix.basename(entry.path)}${slash}`;
+}
+
+function describeEntry(entry: RemoteEntry): string[] {
+  const details = entry.kind === 'file' ? [`size      ${entry.size} bytes`, `modified  ${timeOf(entry)}`] : [];
+  return [`path      ${entry.path}`, `kind      ${entry.kind}`, ...details];
+}
+
+function describeStatus({ nodes, leader }: ClusterStatus): string[] {
+  const lines = nodes.map(({ name, role, address, isUp, replicas, bytes = 0 }) => {
+    const state = name === leader?.name ? 'leader' : isUp ? 'up' : 'down';
+    const stored = replicas === undefined ? '' : `replicas: ${replicas} (${formatBytes(bytes)})`;
+    return `${name.padEnd(5)} ${role.padEnd(12)} ${address}  ${state.padEnd(7)} ${stored}`.trimEnd();
+  });
+  if (leader === null) return [...lines, '', 'No master leads. A majority of the masters must run.'];
+  const { files, chunks, underReplicated, unavailable } = leader.counts;
+  return [...lines, '', `files: ${files}, chunks: ${chunks}, under-replicated: ${underReplicated}, unavailable: ${unavailable}`];
+}

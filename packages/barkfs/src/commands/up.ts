@@ -1,0 +1,109 @@
+/** `barkfs up`: runs a whole cluster on this machine, until Ctrl-C. */
+import { setMaxListeners } from 'node:events';
+import fs from 'node:fs';
+import net from 'node:net';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { listen, SetupError } from '@barksim/host';
+import { BarkfsClient, connectionTo, type Connection } from '../client.ts';
+import { clusterFileOf, readCluster, type BarkfsCluster, type Role } from '../cluster/cluster-folder.ts';
+import { createCluster } from '../cluster/create-cluster.ts';
+import { isComplete } from '../cluster/status.ts';
+import { superviseNode } from '../cluster/supervisor.ts';
+import { ignoring } from '../gateway/http-error.ts';
+import { OWN_DIRECTORY } from '../gateway/paths.ts';
+
+export const DEFAULT_FOLDER = 'barkfs-data';
+export const DEFAULT_PORT = 7_400;
+const LOOPBACK = '127.0.0.1';
+
+/** Only for a new cluster. */
+export interface LocalLayout {
+  readonly masters: number | undefined;
+  readonly chunkservers: number | undefined;
+  readonly port: number | undefined;
+  readonly tls: boolean | undefined;
+  readonly record: boolean | undefined;
+}
+
+export async function up(folder: string, layout: LocalLayout, restartMillis: number): Promise<void> {
+  const cluster = await openCluster(folder, layout);
+  const client = new BarkfsClient(connectionTo(folder));
+  const stop = new AbortController();
+  const { signal } = stop;
+  setMaxListeners(0, signal);
+  for (const name of ['SIGINT', 'SIGTERM']) process.once(name, () => stop.abort());
+  console.log(`Starting the cluster in ${folder} ...`);
+  const nodes = cluster.nodes.map((node) => superviseNode(node, { folder, restartMillis, signal, say: console.log }));
+  try {
+    await Promise.race([...nodes, untilReady(client, signal)]);
+    if (!signal.aborted) console.log(instructions(folder, cluster, client.connection));
+    // The cluster continues without a node that cannot start again.
+    await Promise.all(nodes.map((node) => node.catch(({ message }: Error) => console.error(message))));
+  } finally {
+    stop.abort();
+    await Promise.allSettled(nodes);
+  }
+  console.log(`Stopped. The files stay in ${folder}.`);
+}
+
+async function openCluster(folder: string, layout: LocalLayout): Promise<BarkfsCluster> {
+  if (!fs.existsSync(clusterFileOf(folder))) {
+    const { masters = 3, chunkservers = 4, port = DEFAULT_PORT, tls = true, record = false } = layout;
+    await checkAddress(`${LOOPBACK}:${port}`);
+    const local = (count: number): string[] => Array.from({ length: count }, () => LOOPBACK);
+    const hosts = { master: local(masters), chunkserver: local(chunkservers), gateway: local(1) };
+    await createCluster(folder, { hosts, port, tls, record });
+  }
+  const cluster = readCluster(folder);
+  const address = cluster.nodes.find(({ role }) => role === 'gateway')!.http!;
+  const actual: LocalLayout = {
+    masters: countOf(cluster, 'master'),
+    chunkservers: countOf(cluster, 'chunkserver'),
+    port: Number(address.split(':').at(-1)),
+    tls: cluster.tls ?? true,
+    record: cluster.record ?? false,
+  };
+  for (const [name, value] of Object.entries(actual)) {
+    if ((layout[name as keyof LocalLayout] ?? value) !== value)
+      throw new SetupError(`the cluster in ${folder} was created with --${name}=${value}. Start a new one with --dir`);
+  }
+  await checkAddress(address);
+  return cluster;
+}
+
+async function checkAddress(address: string): Promise<void> {
+  const server = net.createServer((socket) => socket.destroy());
+  await listen(server, address);
+  server.close();
+}
+
+async function untilReady(client: BarkfsClient, signal: AbortSignal): Promise<void> {
+  const poll = async (): Promise<void> => {
+    for (; !signal.aborted; await sleep(100)) {
+      const status = await client.status().catch(ignoring(503));
+      if (status !== undefined && isComplete(status)) return;
+    }
+  };
+  // The administrator's token may be revoked.
+  await poll().catch(ignoring(401));
+}
+
+function countOf({ nodes }: BarkfsCluster, role: Role): number {
+  return nodes.filter((node) => node.role === role).length;
+}
+
+function instructions(folder: string, cluster: BarkfsCluster, { url, token }: Connection): string {
+  const option = folder === DEFAULT_FOLDER ? '' : ` --dir ${folder}`;
+  const replay = cluster.record === true ? `\n  Replay it     npx barksim replay ${path.join(folder, 'recording')}` : '';
+  return `BarkFS is up: ${cluster.nodes.map(({ name }) => name).join(', ')}.
+
+  Copy files    npx barkfs put FILE${option}
+                npx barkfs ls${option}
+  Mount it      WebDAV at ${url}/
+                with any user name and the password ${token}
+  Watch it      ${url}${OWN_DIRECTORY}/#${token}
+  Break it      kill -9 $(cat ${path.join(folder, 'cs1', 'pid')})${replay}
+
+Ctrl-C stops the cluster.`;
+}

@@ -1,0 +1,91 @@
+/**
+ * A gateway: a node of the cluster that serves WebDAV and the status page. Clients only talk to gateways, so masters and
+ * chunk servers get no messages from anybody without a certificate.
+ */
+import fs from 'node:fs';
+import http from 'node:http';
+import https from 'node:https';
+import { inspect } from 'node:util';
+import { isLoopback, listen, type NodeOptions, type RealNode } from '@barksim/host';
+import { readCredentials, type BarkfsCluster } from '../cluster/cluster-folder.ts';
+import { clusterStatus } from '../cluster/status.ts';
+import { Locks } from '../webdav/locks.ts';
+import { serveWebdav } from '../webdav/methods.ts';
+import { FileSystem } from './file-system.ts';
+import { HttpError } from './http-error.ts';
+import { startClientNode } from './operations.ts';
+import { OWN_DIRECTORY, pathOfUrl } from './paths.ts';
+import { RequestLimits } from './request-limits.ts';
+import { authorize, TokenFile } from './tokens.ts';
+
+const MAX_CONNECTIONS = 1_024;
+const IDLE_MILLIS = 300_000;
+/** A large upload may take any time, as long as it is not idle. */
+const TIMEOUTS = { requestTimeout: 0, headersTimeout: 30_000, keepAliveTimeout: 30_000 };
+
+/** The files of the status page. They contain no data, and need no token. */
+const PAGE_FILES = new Map([
+  [OWN_DIRECTORY, { file: 'index.html', type: 'text/html' }],
+  [`${OWN_DIRECTORY}/page.js`, { file: 'page.js', type: 'text/javascript' }],
+  [`${OWN_DIRECTORY}/page.css`, { file: 'page.css', type: 'text/css' }],
+]);
+
+/** Tokens never cross a network in plain text. */
+export function urlOf(address: string): string {
+  return `${isLoopback(address) ? 'http' : 'https'}://${address}`;
+}
+
+/** Serves clients at `address` until the node ends. */
+export async function startGateway(folder: string, options: NodeOptions, address: string): Promise<RealNode> {
+  const server = isLoopback(address)
+    ? http.createServer(TIMEOUTS)
+    : https.createServer({ ...TIMEOUTS, ...readCredentials(folder, options.name) });
+  const { node, run } = await startClientNode(options);
+  const files = new FileSystem(run, options.name, options.options.chunkBytes);
+  const [tokens, limits, locks] = [new TokenFile(folder), new RequestLimits(), new Locks()];
+  const countReply = node.metrics.counter('barkfs_http_replies_total', 'Replies to clients', 'status');
+
+  async function serve(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
+    const path = pathOfUrl(request.url!);
+    const page = request.method === 'GET' ? PAGE_FILES.get(path) : undefined;
+    response.setHeader('x-content-type-options', 'nosniff');
+    if (page !== undefined) {
+      response.writeHead(200, { 'content-type': `${page.type}; charset=utf-8`, 'content-security-policy': "default-src 'self'; img-src data:" });
+      return void response.end(fs.readFileSync(new URL(`../../page/${page.file}`, import.meta.url)));
+    }
+    const grant = tokens.authenticate(request.headers.authorization);
+    const finish = limits.admit(grant, performance.now());
+    try {
+      if (path !== `${OWN_DIRECTORY}/status`) return await serveWebdav({ request, response, path, grant, files, locks });
+      authorize(grant, 'status');
+      const status = await clusterStatus(node, options.cluster as BarkfsCluster);
+      response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(status));
+    } finally {
+      finish();
+    }
+  }
+
+  function refuse(request: http.IncomingMessage, response: http.ServerResponse, error: unknown): void {
+    const isKnown = error instanceof HttpError;
+    const { status, message, headers } = isKnown ? error : new HttpError(500, 'internal error: see the log of the gateway');
+    const { method, url } = request;
+    if (status >= 500) node.log('warn', 'request-failed', { method, url, error: isKnown ? message : inspect(error) });
+    if (response.headersSent) return void response.destroy();
+    request.resume();
+    response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8', ...headers }).end(`${message}\n`);
+  }
+
+  server.maxConnections = MAX_CONNECTIONS;
+  server.setTimeout(IDLE_MILLIS);
+  server.on('request', (request: http.IncomingMessage, response: http.ServerResponse) => {
+    void serve(request, response)
+      .catch((error) => refuse(request, response, error))
+      .then(() => countReply(String(response.statusCode)));
+  });
+  void node.ended.then(() => server.close().closeAllConnections());
+  await listen(server, address).catch(async (error) => {
+    await node.stop();
+    throw error;
+  });
+  return node;
+}

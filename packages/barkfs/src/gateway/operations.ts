@@ -1,0 +1,57 @@
+/** Runs the gateway program, and turns its operations into promises. */
+import type { FileOperation, GatewayInput } from '@barksim/barkfs-nodes';
+import { startNode, type NodeOptions, type RealNode } from '@barksim/host';
+import type { OperationId } from '@barksim/sim-core';
+import { HttpError } from './http-error.ts';
+
+/** Rejects with an HttpError. */
+export type RunOperation = <Result = unknown>(operation: FileOperation) => Promise<Result>;
+
+const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> = {
+  ENOENT: [404, 'no such file or directory'],
+  EEXIST: [405, 'it exists'],
+  EISDIR: [405, 'it is a directory'],
+  ENOTDIR: [409, 'not a directory'],
+  ENOTEMPTY: [409, 'the directory is not empty'],
+  EINVAL: [403, 'not possible for this path'],
+  ENOSPC: [507, 'the disks of the chunk servers are full'],
+  EIO: [500, 'all reachable replicas are corrupt'],
+};
+
+interface Waiting {
+  readonly operation: FileOperation;
+  readonly resolve: (result: any) => void;
+  readonly reject: (error: HttpError) => void;
+}
+
+export async function startClientNode(options: NodeOptions): Promise<{ node: RealNode; run: RunOperation }> {
+  const waiting = new Map<OperationId, Waiting>();
+  let lastId = 0;
+  const take = (id: OperationId): Waiting => {
+    const found = waiting.get(id)!;
+    waiting.delete(id);
+    return found;
+  };
+  const fail = (id: OperationId, errno: string, doubt = ''): void => {
+    const { operation, reject } = take(id);
+    const [status, text] = ERRORS[errno] ?? [503, 'the cluster does not reply'];
+    reject(new HttpError(status, `${'path' in operation ? operation.path : ''}: ${text}${doubt}`));
+  };
+  const node = await startNode({
+    ...options,
+    history: {
+      // The program invokes each operation during `input`.
+      invoke: () => lastId,
+      ok: (id, result) => take(id).resolve(result),
+      fail,
+      unknown: (id, errno) => fail(id, errno, '. The change may still take effect'),
+    },
+  });
+  const run: RunOperation = (operation) =>
+    new Promise((resolve, reject) => {
+      lastId += 1;
+      waiting.set(lastId, { operation, resolve, reject });
+      node.input<GatewayInput>({ type: 'start-operation', operation });
+    });
+  return { node, run };
+}

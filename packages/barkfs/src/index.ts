@@ -1,0 +1,6 @@
+/** BarkFS on real machines. See docs/guides/barkfs.md. */
+export * from './client.ts';
+export type { ServerPrograms } from './cluster/node-options.ts';
+export { isComplete, type ClusterStatus } from './cluster/status.ts';
+export { runCommandLine } from './command-line.ts';
+export { HttpError } from './gateway/http-error.ts';

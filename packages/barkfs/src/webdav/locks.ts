@@ -1,0 +1,68 @@
+/**
+ * Write locks (RFC 4918 §6, §7). Some clients mount a server without locks read-only. Locks are in the memory of one
+ * gateway: other gateways do not know them, and a restart ends them.
+ */
+import { posix } from 'node:path';
+import { HttpError } from '../gateway/http-error.ts';
+import { encodePath, isWithin } from '../gateway/paths.ts';
+import { element, escapeXml } from './xml.ts';
+
+const MAX_LOCKS_PER_CLIENT = 1_000;
+
+export interface Lock {
+  readonly token: string;
+  /** Name of the client's grant. No other client can use the lock. */
+  readonly client: string;
+  readonly owner: string;
+  readonly path: string;
+  readonly isDeep: boolean;
+  readonly isShared: boolean;
+  expiresAtMillis: number;
+}
+
+export class Locks {
+  #locks: Lock[] = [];
+
+  /** Returns the locks that protect a path. With `isDeep`, also those below it. */
+  on(path: string, isDeep = false): Lock[] {
+    this.removeWhere((lock) => lock.expiresAtMillis <= performance.now());
+    return this.#locks.filter(
+      (lock) => lock.path === path || (lock.isDeep && isWithin(path, lock.path)) || (isDeep && isWithin(lock.path, path)),
+    );
+  }
+
+  add(lock: Lock): void {
+    if (this.on(lock.path, lock.isDeep).some((other) => !other.isShared || !lock.isShared))
+      throw new HttpError(423, `${lock.path} is locked`);
+    if (this.#locks.filter(({ client }) => client === lock.client).length >= MAX_LOCKS_PER_CLIENT)
+      throw new HttpError(429, `too many locks: expected at most ${MAX_LOCKS_PER_CLIENT}`);
+    this.#locks.push(lock);
+  }
+
+  removeWhere(matches: (lock: Lock) => boolean): void {
+    this.#locks = this.#locks.filter((lock) => !matches(lock));
+  }
+
+  /** Throws unless the client may replace the path in its directory. */
+  check(path: string, isHeld: (lock: Lock) => boolean): void {
+    const locks = [...this.on(path, true), ...this.on(posix.dirname(path))];
+    const foreign = locks.find((lock) => !this.on(lock.path).some(isHeld));
+    if (foreign !== undefined) throw new HttpError(423, `${foreign.path} is locked`);
+  }
+}
+
+export function describeLock({ token, owner, path, isDeep, isShared, expiresAtMillis }: Lock): string {
+  return element(
+    'activelock',
+    describeLockKind(isShared),
+    element('depth', isDeep ? 'infinity' : '0'),
+    element('owner', escapeXml(owner)),
+    element('timeout', `Second-${Math.ceil((expiresAtMillis - performance.now()) / 1_000)}`),
+    element('locktoken', element('href', token)),
+    element('lockroot', element('href', encodePath(path))),
+  );
+}
+
+export function describeLockKind(isShared: boolean): string {
+  return element('lockscope', element(isShared ? 'shared' : 'exclusive')) + element('locktype', element('write'));
+}

@@ -1,0 +1,177 @@
+/** The methods of WebDAV (RFC 4918 §9), and the permissions that they need. */
+import { randomUUID } from 'node:crypto';
+import { pipeline } from 'node:stream/promises';
+import parseRange from 'range-parser';
+import type { FileEntry } from '../gateway/file-system.ts';
+import { HttpError, ignoring } from '../gateway/http-error.ts';
+import { isWithin, OWN_DIRECTORY, pathOfUrl } from '../gateway/paths.ts';
+import { authorize, DEFAULT_MAX_FILE_BYTES, type Permission } from '../gateway/tokens.ts';
+import { checkConditions, etagOf, holdsLock, namesEntry } from './conditions.ts';
+import { bodyOf, headerOf, reply, replyWithXml, requireParent, xmlOf, type Exchange } from './exchange.ts';
+import { describeLock } from './locks.ts';
+import { CONTENT_TYPE, findProperties, lastModifiedOf, patchProperties } from './properties.ts';
+import { element, elementsIn, textIn } from './xml.ts';
+
+const MAX_LOCK_SECONDS = 3_600;
+
+/** The permission is for the path of the request. A destination also needs `write`. */
+const METHODS: Readonly<Record<string, readonly [Permission, (exchange: Exchange) => Promise<void> | void]>> = {
+  GET: ['read', get],
+  HEAD: ['read', get],
+  PROPFIND: ['read', findProperties],
+  COPY: ['read', copyOrMove],
+  MOVE: ['write', copyOrMove],
+  PUT: ['write', put],
+  MKCOL: ['write', makeDirectory],
+  DELETE: ['write', remove],
+  PROPPATCH: ['write', patchProperties],
+  LOCK: ['write', lock],
+  UNLOCK: ['write', unlock],
+};
+
+const ALLOW = ['OPTIONS', ...Object.keys(METHODS)].join(', ');
+
+export async function serveWebdav(exchange: Exchange): Promise<void> {
+  const { request, response, grant, path } = exchange;
+  if (request.method === 'OPTIONS')
+    return void response.writeHead(200, { allow: ALLOW, dav: '1, 2', 'ms-author-via': 'DAV', 'content-length': 0 }).end();
+  const method = METHODS[request.method!];
+  if (method === undefined) throw new HttpError(405, `expected one of the methods ${ALLOW}`, { allow: ALLOW });
+  const [permission, serve] = method;
+  authorize(grant, permission, path);
+  await serve(exchange);
+}
+
+async function get(exchange: Exchange): Promise<void> {
+  const { request, response, files, path } = exchange;
+  const entry = await files.stat(path);
+  if (entry.kind === 'directory')
+    return void response.end(`This is a directory: use a WebDAV client. The status page is at ${OWN_DIRECTORY}/.\n`);
+  if (namesEntry(request.headers['if-match'], entry) === false) throw new HttpError(412, `${path} has changed`);
+  response.setHeader('etag', etagOf(entry)!);
+  if (namesEntry(request.headers['if-none-match'], entry) === true) return reply(exchange, 304);
+  const range = rangeOf(exchange, entry);
+  const [from, to] = range === undefined ? [0, entry.size] : [range.start, range.end + 1];
+  const pieces = files.read(entry, from, request.method === 'HEAD' ? from : to);
+  try {
+    // Until the first piece, an error can still become the status.
+    const { value: first } = await pieces.next();
+    response.writeHead(range === undefined ? 200 : 206, {
+      'content-type': CONTENT_TYPE,
+      'content-length': to - from,
+      'last-modified': lastModifiedOf(entry),
+      'accept-ranges': 'bytes',
+      ...(range && { 'content-range': `bytes ${from}-${to - 1}/${entry.size}` }),
+    });
+    if (first === undefined || first.length === to - from) return void response.end(first);
+    response.write(first);
+    await pipeline(pieces, response);
+  } finally {
+    await pieces.return(undefined);
+  }
+}
+
+/** Returns undefined for the whole file. */
+function rangeOf(exchange: Exchange, entry: FileEntry): parseRange.Range | undefined {
+  const header = headerOf(exchange, 'range');
+  if (header === undefined || namesEntry(headerOf(exchange, 'if-range'), entry) === false) return undefined;
+  const ranges = parseRange(entry.size, header, { combine: true });
+  if (ranges === -1)
+    throw new HttpError(416, `${entry.path} has ${entry.size} bytes`, { 'content-range': `bytes */${entry.size}` });
+  return ranges !== -2 && ranges.type === 'bytes' && ranges.length === 1 ? ranges[0] : undefined;
+}
+
+async function put(exchange: Exchange): Promise<void> {
+  const { files, path, grant } = exchange;
+  if (headerOf(exchange, 'content-range') !== undefined) throw new HttpError(400, 'expected a whole file, not a range');
+  const [existing] = await Promise.all([files.kindOf(path), requireParent(exchange, path)]);
+  if (existing === 'directory') throw new HttpError(405, `${path}: it is a directory`);
+  await checkConditions(exchange, path);
+  await files.upload(bodyOf(exchange, grant.maxFileBytes ?? DEFAULT_MAX_FILE_BYTES), async (temporary) => {
+    // The upload may have taken a long time.
+    await checkConditions(exchange, path);
+    await files.run({ f: 'rename', path: temporary, to: path });
+  });
+  reply(exchange, existing === undefined ? 201 : 204);
+}
+
+async function makeDirectory(exchange: Exchange): Promise<void> {
+  const { files, path } = exchange;
+  if (Number(headerOf(exchange, 'content-length')) > 0) throw new HttpError(415, 'expected a request without a body');
+  if (path === '/') throw new HttpError(405, '/: it exists');
+  await requireParent(exchange, path);
+  await checkConditions(exchange, path);
+  await files.run({ f: 'mkdir', path });
+  reply(exchange, 201);
+}
+
+/** With `Depth: 0`, a directory must be empty. */
+async function remove(exchange: Exchange): Promise<void> {
+  const { files, path, locks } = exchange;
+  await checkConditions(exchange, path);
+  await (headerOf(exchange, 'depth') === '0' ? files.run({ f: 'delete', path }) : files.remove(path));
+  locks.removeWhere((held) => isWithin(held.path, path));
+  reply(exchange, 204);
+}
+
+/** A copy is a snapshot: it shares its chunks with the original. */
+async function copyOrMove(exchange: Exchange): Promise<void> {
+  const { request, files, path, grant, locks } = exchange;
+  const destination = headerOf(exchange, 'destination');
+  if (destination === undefined) throw new HttpError(400, 'expected the header Destination');
+  const to = pathOfUrl(destination);
+  const isMove = request.method === 'MOVE';
+  authorize(grant, 'write', to);
+  if (isWithin(to, path) || isWithin(path, to))
+    throw new HttpError(403, `${path} and ${to}: expected two paths of which neither contains the other`);
+  const [source, existing] = await Promise.all([files.stat(path), files.kindOf(to), requireParent(exchange, to)]);
+  await checkConditions(exchange, to, ...(isMove ? [path] : []));
+  if (existing !== undefined && headerOf(exchange, 'overwrite') === 'F') throw new HttpError(412, `${to}: it exists`);
+  const renameReplaces = isMove && source.kind === 'file' && existing === 'file';
+  if (existing !== undefined && !renameReplaces) await files.remove(to);
+  if (isMove) await files.run({ f: 'rename', path, to });
+  else if (source.kind === 'directory' && headerOf(exchange, 'depth') === '0') await files.run({ f: 'mkdir', path: to });
+  else await files.run({ f: 'snapshot', path, to });
+  if (isMove) locks.removeWhere((held) => isWithin(held.path, path));
+  reply(exchange, existing === undefined ? 201 : 204);
+}
+
+/** Without a body, the request extends a lock. A lock of a missing path creates an empty file. */
+async function lock(exchange: Exchange): Promise<void> {
+  const { response, files, path, grant, locks } = exchange;
+  const body = await xmlOf(exchange);
+  const seconds = Number(/Second-(\d+)/.exec(headerOf(exchange, 'timeout') ?? '')?.[1] ?? Infinity);
+  const expiresAtMillis = performance.now() + Math.min(seconds, MAX_LOCK_SECONDS) * 1_000;
+  if (body === undefined) {
+    const held = locks.on(path).find((each) => holdsLock(exchange, each));
+    if (held === undefined) throw new HttpError(412, `${path}: expected one of its locks in the header If`);
+    held.expiresAtMillis = expiresAtMillis;
+    return replyWithXml(exchange, 200, 'prop', element('lockdiscovery', describeLock(held)));
+  }
+  const isNew = (await files.kindOf(path)) === undefined;
+  if (isNew) {
+    await requireParent(exchange, path);
+    await checkConditions(exchange, path);
+    await files.run({ f: 'create', path }).catch(ignoring(405));
+  }
+  const added = {
+    token: `urn:uuid:${randomUUID()}`,
+    client: grant.name,
+    owner: textIn(body, 'owner') ?? '',
+    path,
+    isDeep: headerOf(exchange, 'depth') !== '0',
+    isShared: elementsIn(body, 'shared').length > 0,
+    expiresAtMillis,
+  };
+  locks.add(added);
+  response.setHeader('lock-token', `<${added.token}>`);
+  replyWithXml(exchange, isNew ? 201 : 200, 'prop', element('lockdiscovery', describeLock(added)));
+}
+
+function unlock(exchange: Exchange): void {
+  const { locks, path } = exchange;
+  const held = locks.on(path).find((each) => holdsLock(exchange, each, 'lock-token'));
+  if (held === undefined) throw new HttpError(409, `${path}: expected one of its locks in the header Lock-Token`);
+  locks.removeWhere((each) => each === held);
+  reply(exchange, 204);
+}
