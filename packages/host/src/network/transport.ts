@@ -44,9 +44,6 @@ export class Transport {
 
   constructor(options: TransportOptions) {
     const { cluster, credentials, log } = options;
-    const remote = cluster.nodes.find(({ address }) => !isLoopback(address));
-    if (credentials === undefined && remote !== undefined)
-      throw new SetupError(`${remote.name} has the address ${remote.address}: expected a loopback address, or TLS`);
     this.#options = options;
     const context = credentials && tls.createSecureContext({ ...credentials, ...TLS_OPTIONS });
     this.#links = cluster.nodes.map(
@@ -62,6 +59,10 @@ export class Transport {
   }
 
   listen(address: string): Promise<void> {
+    const { cluster, credentials } = this.#options;
+    const remote = [address, ...cluster.nodes.map((node) => node.address)].find((each) => !isLoopback(each));
+    if (credentials === undefined && remote !== undefined)
+      throw new SetupError(`cannot use the address ${remote}: expected a loopback address, or TLS`);
     return listen(this.#server, address);
   }
 

@@ -1,0 +1,193 @@
+/** The same programs and the same disk operations, on the simulated host and on the real one. */
+import { payloadText, QUIET_LINK, runSeed, SECOND, type AnyProgram, type Host, type Scenario } from '@barksim/sim-core';
+import { ScriptedDisk } from '@barksim/sim-core/testing';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { formatNode } from '../src/index.ts';
+import { contentsOf, diskStep, runStep } from './disk-steps.ts';
+import { durable, localCluster, openDisk, startTestNode, temporaryDirectory, until } from './fixtures.ts';
+
+/** Node 0 runs the script. Node 1 returns every message. A script ends when it has seen `END`. */
+interface Script {
+  boot(host: Host<any, any>, see: (value: unknown) => void): void;
+  /** Default: sees the value of the message or timer. */
+  on?(value: any, host: Host<any, any>, see: (value: unknown) => void): void;
+}
+
+const END = 'end';
+const the = (value: unknown): { type: 'value'; value: unknown } => ({ type: 'value', value });
+
+function programOf({ boot, on = (value, _, see) => see(value) }: Script, seen: unknown[]): AnyProgram {
+  const see = (value: unknown): void => void seen.push(value);
+  return {
+    kind: 'script',
+    messageTypes: ['value'],
+    timerTypes: ['value'],
+    format: (disk, id) => disk.cell('format').write(`node ${id}`),
+    boot(host) {
+      if (host.id === 0) boot(host, see);
+      return {};
+    },
+    onMessage: (_, message, from, host) => (host.id === 0 ? on(message.value, host, see) : host.send(from, message)),
+    onTimer: (_, timer, host) => on(timer.value, host, see),
+  };
+}
+
+async function simulate(script: Script): Promise<unknown[]> {
+  const seen: unknown[] = [];
+  const nodes = ['n1', 'n2'].map((name) => ({ name, program: programOf(script, seen), options: {} }));
+  const scenario: Scenario = {
+    name: 'script',
+    summary: '',
+    description: '',
+    durationMicros: 10 * SECOND,
+    bugs: [],
+    expectedCoverage: [],
+    draw: () => ({ settings: {}, faults: [] }),
+    build: () => ({ nodes, network: { defaults: QUIET_LINK }, disk: { syncMinMicros: 100, syncMaxMicros: 900 } }),
+  };
+  expect(runSeed(scenario, '0').violations).toEqual([]);
+  return seen;
+}
+
+async function runForReal(script: Script): Promise<unknown[]> {
+  const seen: unknown[] = [];
+  const shared = { cluster: await localCluster(2), program: programOf(script, seen), options: {} };
+  const first = { ...shared, name: 'n1', directory: temporaryDirectory() };
+  await startTestNode({ ...shared, name: 'n2' });
+  await formatNode(first);
+  const done = until(() => seen.includes(END));
+  while (!seen.includes(END)) {
+    const node = await startTestNode(first);
+    expect((await Promise.race([done, node.ended]))?.error).toBeUndefined();
+  }
+  return seen;
+}
+
+const PLAIN_DATA = [new Map([[1, new Set(['ü'])]]), { a: undefined, $: null }, -0, Infinity, '\0'.repeat(100_000)];
+
+const SCRIPTS: Readonly<Record<string, Script & { readonly sees: readonly unknown[] }>> = {
+  'plain data crosses the network unchanged': {
+    boot: (host) => host.send(1, the(PLAIN_DATA)),
+    on: (value, _, see) => [value, END].forEach(see),
+    sees: [PLAIN_DATA],
+  },
+  'a message to the node itself arrives after the handler': {
+    boot(host, see) {
+      host.send(0, the(END));
+      see('sent');
+    },
+    sees: ['sent'],
+  },
+  'a cancelled timer neither fires nor can be reset': {
+    boot(host, see) {
+      const id = host.setTimer(the('cancelled'), 0);
+      host.cancelTimer(id);
+      host.cancelTimer(0);
+      see(host.resetTimer(id, 1));
+      host.setTimer(the(END), 2_000);
+    },
+    sees: [false],
+  },
+  'a reset moves a timer to an earlier or a later time': {
+    boot(host, see) {
+      see(host.resetTimer(host.setTimer(the('late'), 0), 40 * 86_400 * SECOND));
+      see(host.resetTimer(host.setTimer(the(END), 3_600 * SECOND), 5_000));
+    },
+    sees: [true, true],
+  },
+  'timers do not fire early': {
+    boot: (host) => void host.setTimer(the([0, 20]), 0),
+    on([deadline, left], host, see) {
+      if (host.clock.monotonic() < deadline) see('early');
+      if (left === 0) see(END);
+      else host.setTimer(the([host.clock.monotonic() + 997, left - 1]), 997);
+    },
+    sees: [],
+  },
+  'notifications and messages that await a sync keep their order': {
+    boot(host) {
+      for (const value of [1, 2, 3]) host.notifyWhenDurable(the(host.disk.log('log').append(value)));
+      host.sendWhenDurable(1, the(END));
+    },
+    sees: [1, 2, 3],
+  },
+  'a notification without writes comes after the handler': {
+    boot(host, see) {
+      host.notifyWhenDurable(the(END));
+      see('asked');
+    },
+    sees: ['asked'],
+  },
+  'a read after a prefetch shows later writes, and its payload can be sent': {
+    boot({ disk }) {
+      disk.file('file').write(0, Buffer.from('old'));
+      disk.file('file').prefetch(0, 3, the('loaded'));
+      disk.file('file').write(1, Uint8Array.of(255));
+    },
+    on(value, host, see) {
+      if (value === 'loaded') host.send(1, the(host.disk.file('file').readPayload(0, 9)));
+      else [payloadText(value), END].forEach(see);
+    },
+    sees: ['oÿd'],
+  },
+  'an exit loses timers and notifications, but neither writes nor the monotonic time': {
+    boot(host, see) {
+      const time = host.disk.cell<number>('time');
+      if (time.read() === undefined) {
+        time.write(host.clock.monotonic());
+        host.setTimer(the('timer'), 0);
+        host.notifyWhenDurable(the('durable'));
+        host.exit(1);
+      }
+      [host.disk.cell('format').read(), host.clock.monotonic() > time.read()!].forEach(see);
+      host.setTimer(the(END), 2_000);
+    },
+    sees: ['node 0', true],
+  },
+  'bad arguments throw': {
+    boot(host, see) {
+      for (const call of [() => host.send(7, the(0)), () => host.setTimer(the(0), 0.5), () => host.random.pick([])]) {
+        try {
+          call();
+        } catch (error) {
+          see((error as Error).name);
+        }
+      }
+      see(END);
+    },
+    sees: ['ContractError', 'ContractError', 'RangeError'],
+  },
+};
+
+describe.each([
+  ['simulated', simulate],
+  ['real', runForReal],
+])('on the %s host', (_, run) => {
+  test.each(Object.entries(SCRIPTS))('%s', async (__, script) => {
+    expect(await run(script)).toEqual([...script.sees, END]);
+  });
+});
+
+test('both disks give the same results for any operations, syncs and restarts', async () => {
+  const SEGMENT_BYTES = 300;
+  const step = fc.oneof({ weight: 8, arbitrary: diskStep }, fc.constantFrom('sync', 'restart'));
+  const property = fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (steps) => {
+    const directory = temporaryDirectory();
+    const simulated = new ScriptedDisk(() => undefined);
+    let real = openDisk(directory, SEGMENT_BYTES);
+    for (const next of [...steps, 'restart' as const]) {
+      if (next === 'sync') {
+        await durable(real);
+      } else if (next === 'restart') {
+        await real.close();
+        real = openDisk(directory, SEGMENT_BYTES);
+        expect(contentsOf(real)).toEqual(contentsOf(simulated));
+      } else {
+        expect(runStep(real, next)).toEqual(runStep(simulated, next));
+      }
+    }
+    await real.close();
+  });
+  await fc.assert(property, { seed: 1, numRuns: Number(process.env['BARKSIM_DISK_RUNS'] ?? 30) });
+});

@@ -1,0 +1,78 @@
+/** Kills a real process under load. `BARKSIM_KILLS=200` makes it a campaign. */
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { FOLLOWS_RECORDING, mergeRecordings, QUIET_LINK, runSeed } from '@barksim/sim-core';
+import type { AnyProgram, RecordedBoot, RunReport, Scenario } from '@barksim/sim-core';
+import { expect, test } from 'vitest';
+import { localCluster, openDisk, startTestNode, temporaryDirectory, until } from './fixtures.ts';
+import { BLOCK_BYTES, store } from './programs/store.mjs';
+
+const KILLS = Number(process.env['BARKSIM_KILLS'] ?? 4);
+
+/** Returns what the client was told. */
+async function killUnderLoad(directory: string, recorded?: string): Promise<{ number: number; index: number }[]> {
+  const recording = recorded === undefined ? undefined : { directory: recorded, scenario: 'store' };
+  const shared = { cluster: await localCluster(2), recording };
+  const client = await startTestNode({ ...shared, name: 'n1', program: store });
+  const { acknowledged } = client.state;
+  let number = 0;
+  const put = (count: number): void => {
+    for (let i = 0; i < count; i += 1) client.input({ type: 'put', number: number++ });
+  };
+  for (let kill = 0; kill < KILLS; kill += 1) {
+    const server = fork(new URL('programs/store-process.mjs', import.meta.url), [JSON.stringify({ ...shared, name: 'n2', directory })]);
+    await once(server, 'message');
+    const before = acknowledged.length;
+    await until(() => {
+      put(5);
+      return acknowledged.length > before + 20;
+    });
+    put(300);
+    await sleep(1 + Math.random() * 20);
+    server.kill('SIGKILL');
+    await once(server, 'exit');
+  }
+  await client.stop();
+  return acknowledged;
+}
+
+test('everything that the client was told is on the disk after kill -9 at random moments', async () => {
+  const directory = temporaryDirectory();
+  const acknowledged = await killUnderLoad(directory);
+  const disk = openDisk(directory);
+  for (const { number, index } of acknowledged) {
+    expect(disk.log('numbers').get(index)).toBe(number);
+    expect(Buffer.alloc(BLOCK_BYTES, `${number},`).equals(disk.file('blocks').read(index * BLOCK_BYTES, BLOCK_BYTES))).toBe(true);
+  }
+  expect(disk.cell('last').read()).toBeGreaterThanOrEqual(acknowledged.at(-1)!.index);
+  await disk.close();
+});
+
+test('the simulator repeats a recording with kills exactly, and notices a changed program', async () => {
+  const recorded = temporaryDirectory();
+  const acknowledged = await killUnderLoad(temporaryDirectory(), recorded);
+  const read = (name: string): RecordedBoot => {
+    const lines = fs.readFileSync(path.join(recorded, name), 'utf8').split('\n').slice(0, -1);
+    const [header, ...entries] = lines.map((line) => JSON.parse(line));
+    return { header, entries: entries.flat() };
+  };
+  const boots = [[read('n1.1.jsonl')], Array.from({ length: KILLS }, (_, boot) => read(`n2.${boot + 1}.jsonl`))];
+  const { untilMicros, omittedCount, ...plan } = mergeRecordings(boots);
+  let clientState: unknown;
+  const replay = (program: AnyProgram): RunReport => {
+    const build: Scenario['build'] = () => ({
+      nodes: ['n1', 'n2'].map((name) => ({ name, program, options: {} })),
+      network: { defaults: QUIET_LINK },
+      disk: { syncMinMicros: 1, syncMaxMicros: 1 },
+      observer: (view) => ({ afterEvent() {}, atEnd: () => (clientState = view.stateOf(0)), save() {}, load() {} }),
+    });
+    return runSeed({ name: 'store', build } as Scenario, '0', { plan: { settings: {}, ...plan }, untilMicros });
+  };
+  expect([omittedCount, replay(store).violations]).toEqual([0, []]);
+  expect(clientState).toEqual({ acknowledged });
+  const changed = replay({ ...store, onTimer: (_, put, host) => host.send(1, { ...put, number: -1 }) });
+  expect(changed.violations).toMatchObject([{ property: FOLLOWS_RECORDING, seen: 'this message with other contents' }]);
+});

@@ -1,0 +1,50 @@
+/** Random operations that run on any `Disk`. */
+import { payloadText, type Disk } from '@barksim/sim-core';
+import fc from 'fast-check';
+
+const NAMES = ['a', 'b/../ü'];
+
+const OPERATIONS = {
+  append: (disk, name, _, text) => disk.log(name).append({ text }),
+  appendLarge: (disk, name, _, text) => disk.log(name).append(text.repeat(700)),
+  get: (disk, name, number) => disk.log(name).get(number),
+  rewrite: (disk, name, number) => disk.log(name).rewrite(number),
+  truncateFrom: (disk, name, number) => disk.log(name).truncateFrom(number),
+  compactTo: (disk, name, number) => disk.log(name).compactTo(number),
+  writeCell: (disk, name, number, text) => disk.cell(name).write([text, number, undefined]),
+  removeCell: (disk, name) => disk.cell(name).remove(),
+  write: (disk, name, number, text) => disk.file(name).write(number, Buffer.from(text)),
+  read: (disk, name, number, text) => [...disk.file(name).read(number, text.length)],
+  truncate: (disk, name, number) => disk.file(name).truncate(number),
+  remove: (disk, name) => disk.file(name).remove(),
+  barrier: (disk) => disk.barrier(),
+} satisfies Record<string, (disk: Disk, name: string, number: number, text: string) => unknown>;
+
+export type DiskStep = readonly [operation: keyof typeof OPERATIONS, name: string, number: number, text: string];
+
+export const diskStep: fc.Arbitrary<DiskStep> = fc.tuple(
+  fc.constantFrom(...(Object.keys(OPERATIONS) as DiskStep[0][])),
+  fc.constantFrom(...NAMES),
+  fc.integer({ min: -1, max: 8 }),
+  fc.string(),
+);
+
+/** Returns the result, or the name of the error. */
+export function runStep(disk: Disk, [operation, name, number, text]: DiskStep): unknown {
+  try {
+    return OPERATIONS[operation](disk, name, number, text);
+  } catch (error) {
+    return (error as Error).name;
+  }
+}
+
+export function contentsOf(disk: Disk): unknown {
+  return {
+    logs: NAMES.map((name) => disk.log(name)).map((log) => ({
+      first: log.firstIndex,
+      records: Array.from({ length: log.lastIndex - log.firstIndex + 1 }, (_, i) => log.get(log.firstIndex + i)),
+    })),
+    cells: disk.cellNames().map((name) => [name, disk.cell(name).read()]),
+    files: disk.fileNames().map((name) => [name, disk.file(name).length, payloadText(disk.file(name).readPayload(0, 99))]),
+  };
+}
