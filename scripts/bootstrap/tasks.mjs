@@ -13,6 +13,8 @@ import { removeTestResults, formatTestSummary, readTestResults } from './test-su
 import { scratchFile, WORKSPACE_ROOT as root } from './workspace.mjs';
 
 const COMMAND_LINE = path.join('packages', 'barksim', 'bundle', 'main.js');
+const BARKFS = path.join('packages', 'barkfs', 'bin', 'barkfs.js');
+const TRIALS = path.join('packages', 'benchmarks', 'dist', 'real', 'main.js');
 const BENCHMARK = path.join('packages', 'benchmarks', 'dist', 'main.js');
 
 /**
@@ -46,7 +48,9 @@ export const TASKS = {
     await ensureReady('stderr');
     return runNode([path.join(root, 'scripts', 'try-as-user.mjs'), ...args]);
   },
-  barksim: commandLine,
+  barksim: (args) => commandLine(COMMAND_LINE, args),
+  barkfs: (args) => commandLine(BARKFS, args),
+  trial: (args) => commandLine(TRIALS, args),
 };
 
 /** @param {boolean} force */
@@ -88,15 +92,16 @@ async function tool(commandLineText) {
 }
 
 /**
- * Runs barksim in this process, so that it has direct access to signals, the terminal and standard input.
+ * Runs a program in this process, so that it has direct access to signals, the terminal and standard input.
  *
+ * @param {string} program
  * @param {string[]} args
  */
-async function commandLine(args) {
+async function commandLine(program, args) {
   await ensureReady('keep');
   // npm changes to the root folder, but paths are relative to the folder of the user.
   if (process.env.INIT_CWD !== undefined && fs.existsSync(process.env.INIT_CWD)) process.chdir(process.env.INIT_CWD);
-  const main = path.join(root, COMMAND_LINE);
+  const main = path.join(root, program);
   process.argv = [process.execPath, main, ...args];
   await import(pathToFileURL(main).href);
   return undefined;

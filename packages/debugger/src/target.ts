@@ -33,7 +33,8 @@ export function targetOfFailure(scenario: Scenario, failure: Failure): DebugTarg
 
 /** Returns the run that the shrinker started with, or undefined if the failure is not shrunk. */
 export function targetAsFound(scenario: Scenario, { foundIn, plan, options }: Failure): DebugTarget | undefined {
-  if (foundIn === undefined) return undefined;
+  // A recording does not follow from a seed.
+  if (foundIn === undefined || plan.inputs !== undefined) return undefined;
   const { seed } = foundIn;
   const bug = options.bug === null ? {} : { bug: options.bug };
   const drawn = new WorldSource(scenario, seed, { ...bug, liveness: plan.liveness !== undefined });

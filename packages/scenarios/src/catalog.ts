@@ -1,6 +1,7 @@
 /** All built-in scenarios. Worker threads of a campaign import this module to find their scenario. */
 import type { Scenario } from '@barksim/sim-core';
 import { barkfsScenarios } from './barkfs/index.ts';
+import { barkfsRecorded } from './barkfs/recorded.ts';
 import { raftScenarios } from './raft/index.ts';
 import { incidentScenarios } from './incidents/index.ts';
 import { mitScenarios } from './raft/mit/index.ts';
@@ -9,6 +10,7 @@ import { registerScenarios } from './register/index.ts';
 export const scenarios: readonly Scenario[] = [
   ...raftScenarios,
   ...barkfsScenarios,
+  barkfsRecorded,
   ...incidentScenarios,
   ...mitScenarios,
   ...registerScenarios,

@@ -5,6 +5,7 @@ import { printable, shrunkFileOf } from '@barksim/fuzzer';
 import { findScenario, isScenarioFile, type Catalog } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseSeed } from '../input/option-values.ts';
+import { isRecordingFolder, readRecording } from '../input/recording-folder.ts';
 import { printHarnessError } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import {
@@ -24,7 +25,7 @@ import { runTraced } from './traced-run.ts';
 const SCENARIO_OPTIONS = ['seed', 'until', 'bug'] as const;
 
 export const debugCommand: Command = {
-  positional: ['target', 'A scenario or a failure file'],
+  positional: ['target', 'A scenario, a failure file, or the folder with a recording'],
   options: {
     seed: valueOption('Any text or number', { defaultDescription: '0' }),
     until: RUN_OPTIONS.until,
@@ -80,6 +81,10 @@ export async function findRuns(
   typed: TypedOptions,
   isScreen: boolean,
 ): Promise<[FoundRun, ...FoundRun[]]> {
+  if (isRecordingFolder(name)) {
+    const { scenario, seed, options, catalogUrl } = await readRecording(catalog, name);
+    return [{ target: { scenario, seed, ...options }, description: printable(name), catalogUrl }];
+  }
   if (!isFailureFile(name)) {
     const { scenario, catalogUrl } = await findScenario(catalog, name);
     const seed = textOption(typed, 'seed');

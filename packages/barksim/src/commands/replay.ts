@@ -23,6 +23,7 @@ import { callFromEventLoop, runSeed, WorldSource, type Scenario } from '@barksim
 import { findBug, findScenario, type Catalog, type FoundScenario } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseInteger } from '../input/option-values.ts';
+import { isRecordingFolder } from '../input/recording-folder.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { saveFailure } from '../output/out-directory.ts';
 import { describeReplay, outcomeOf, replayAsJson, type ReplayReport } from '../output/replay-text.ts';
@@ -39,6 +40,7 @@ import {
   type CommandContext,
   type TypedOptions,
 } from './command.ts';
+import { replayRecording } from './replay-recording.ts';
 import { EVENTS_OPTION, JSON_OPTION, SEED_TIME_OPTION, seedTime, shownEvents } from './shared-options.ts';
 import { runTraced } from './traced-run.ts';
 
@@ -46,7 +48,7 @@ import { runTraced } from './traced-run.ts';
 const MAX_BUILD_MILLIS = 10_000;
 
 export const replayCommand: Command = {
-  positional: ['file', 'A failure file'],
+  positional: ['file', 'A failure file, or the folder with the recording of a real cluster'],
   options: {
     trace: valueOption('Write every event to this file, as JSON lines'),
     'inspect-brk': {
@@ -87,6 +89,7 @@ export type ReplayEnd = (ReplayReport & { readonly isTraced: boolean }) | 'inter
 
 async function replay({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
   const file = argument(typed, 'file');
+  if (isRecordingFolder(file)) return replayRecording({ catalog, terminal }, file, typed);
   const breakAt = textOption(typed, 'inspect-brk');
   const { failure, scenario, catalogUrl } = await readFailure(catalog, file);
   if (breakAt !== undefined) return replayInInspector(terminal, scenario, failure, breakAt);

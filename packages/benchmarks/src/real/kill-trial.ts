@@ -1,0 +1,77 @@
+/**
+ * Copies a folder in and out with rclone, while chunk servers and the leading master are killed in turn. rclone never
+ * retries, so it cannot hide a lost file by sending it again.
+ */
+import { execFile } from 'node:child_process';
+import { randomBytes, randomInt } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { isComplete } from 'barkfs';
+import { inTemporaryFolder, startBarkfs, until, type LocalBarkfs } from './local-barkfs.ts';
+
+const run = promisify(execFile);
+
+/** 1,000 files with 500 MB. */
+const FILES = [
+  { count: 4, bytes: 60_000_000 },
+  { count: 96, bytes: 2_500_000 },
+  { count: 800, bytes: 25_000 },
+  { count: 100, bytes: 0 },
+];
+
+export function killTrial(repeats: number): Promise<void> {
+  return inTemporaryFolder(async (folder) => {
+    const source = path.join(folder, 'source');
+    const sizes = FILES.flatMap(({ count, bytes }) => Array.from({ length: count }, () => bytes));
+    for (const [number, bytes] of sizes.entries()) {
+      const directory = path.join(source, `folder ${(number * 7) % 20}`);
+      fs.mkdirSync(directory, { recursive: true });
+      fs.writeFileSync(path.join(directory, `${number % 9 === 0 ? '.' : 'ü'}${number}`), randomBytes(bytes));
+    }
+    for (let repeat = 1; repeat <= repeats; repeat += 1)
+      console.log(`${repeat}: ${await inTemporaryFolder((own) => copyInAndOut(source, own, repeat))}`);
+  });
+}
+
+async function copyInAndOut(source: string, folder: string, repeat: number): Promise<string> {
+  // A server that is down for 6 s counts as dead, so its chunks are copied. After 1 s, the master has not noticed.
+  const options = ['--port', '7500', '--restart-after', repeat % 2 === 0 ? '6' : '1'];
+  const cluster = await startBarkfs(path.join(folder, 'cluster'), options);
+  const { url, token } = cluster.client.connection;
+  const env = { ...process.env, RCLONE_WEBDAV_URL: url, RCLONE_WEBDAV_BEARER_TOKEN: token };
+  const flags = ['--quiet', '--retries=1', '--low-level-retries=1', '--transfers=8'];
+  try {
+    const copy = path.join(folder, 'copy');
+    const copyIn = await whileKilling(cluster, run('rclone', ['copy', source, ':webdav:folder', ...flags], { env }));
+    const copyOut = await whileKilling(cluster, run('rclone', ['copy', ':webdav:folder', copy, ...flags], { env }));
+    await run('diff', ['--recursive', '--brief', source, copy]);
+    await cluster.untilHealthy();
+    return `identical. In: ${copyIn}. Out: ${copyOut}.`;
+  } finally {
+    await cluster.stop();
+  }
+}
+
+/** Kills the next node soon after the previous one is back. Does not wait for repairs. */
+async function whileKilling(cluster: LocalBarkfs, copying: Promise<unknown>): Promise<string> {
+  const startedAtMillis = performance.now();
+  let seconds: number | undefined;
+  const finish = (): void => void (seconds = Math.round((performance.now() - startedAtMillis) / 1_000));
+  copying.then(finish, finish);
+  const killed: string[] = [];
+  for (let turn = randomInt(8); ; ) {
+    await sleep(randomInt(500, 3_000));
+    const { leader } = await cluster.client.status();
+    if (seconds !== undefined) break;
+    if (leader === null) continue;
+    turn += 1;
+    killed.push(turn % 2 === 0 ? `cs${((turn / 2) % 4) + 1}` : leader.name);
+    process.kill(cluster.pidOf(killed.at(-1)!), 'SIGKILL');
+    await sleep(500);
+    await until('a restart', async () => isComplete(await cluster.client.status()));
+  }
+  await copying;
+  return `${seconds} s, killed ${killed.join(' ')}`;
+}

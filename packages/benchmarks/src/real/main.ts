@@ -1,0 +1,29 @@
+/** `npm run trial`: long trials of BarkFS with real processes, on Linux. docs/real/trials.md has their results. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { incidentTrial } from './incident-trial.ts';
+import { killTrial } from './kill-trial.ts';
+import { memoryTrial } from './memory-trial.ts';
+import { speedTrial } from './speed-trial.ts';
+
+const TRIALS: Readonly<Record<string, { readonly needs?: string; run(count?: number): Promise<void> }>> = {
+  kills: { needs: 'rclone', run: (repeats = 20) => killTrial(repeats) },
+  speed: { needs: 'weed', run: (rounds = 3) => speedTrial(rounds) },
+  memory: { run: memoryTrial },
+  incident: { run: () => incidentTrial(fs.mkdtempSync(path.join(os.tmpdir(), 'barkfs-incident-'))) },
+};
+
+function refuse(message: string): never {
+  console.error(message);
+  process.exit(2);
+}
+
+const [name = '', count] = process.argv.slice(2);
+const trial = TRIALS[name];
+if (trial === undefined || !/^[1-9]\d*$/.test(count ?? '1'))
+  refuse('usage: npm run trial -- kills [REPEATS] | speed [ROUNDS] | memory | incident');
+if (trial.needs !== undefined && spawnSync(trial.needs, ['version']).error !== undefined)
+  refuse(`This trial needs the program ${trial.needs} on the PATH. docs/real/trials.md says where to get it.`);
+await trial.run(count === undefined ? undefined : Number(count));

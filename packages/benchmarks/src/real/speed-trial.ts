@@ -1,0 +1,101 @@
+/** Measures the file stores in turns, with the same HTTP client. Prints the median of each figure. */
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import http from 'node:http';
+import { FILE_STORES, type FileStore } from './file-stores.ts';
+import { inTemporaryFolder } from './local-barkfs.ts';
+
+interface Load {
+  readonly name: string;
+  readonly files: number;
+  readonly bytes: number;
+  readonly clients: number;
+}
+
+const WARM_UP: readonly Load[] = [
+  { name: 'warm-small', files: 2_000, bytes: 4_096, clients: 16 },
+  { name: 'warm-large', files: 2, bytes: 64e6, clients: 2 },
+];
+const LOADS: readonly Load[] = [
+  { name: 'large', files: 4, bytes: 128e6, clients: 2 },
+  { name: 'small', files: 3_000, bytes: 4_096, clients: 16 },
+  { name: 'single', files: 300, bytes: 4_096, clients: 1 },
+];
+
+type Figures = Record<string, number>;
+
+export async function speedTrial(rounds: number): Promise<void> {
+  const samples: Record<string, Record<string, number[]>> = {};
+  for (let round = 1; round <= rounds; round += 1) {
+    for (const [name, start] of Object.entries(FILE_STORES)) {
+      const figures = await inTemporaryFolder(async (folder) => measureStore(await start(folder)));
+      console.error(`round ${round}, ${name}: ${Object.values(figures).map(rounded).join(' ')}`);
+      for (const [figure, value] of Object.entries(figures)) ((samples[figure] ??= {})[name] ??= []).push(value);
+    }
+  }
+  console.log(`| | ${Object.keys(FILE_STORES).join(' | ')} |`);
+  for (const [figure, byStore] of Object.entries(samples))
+    console.log(`| ${figure} | ${Object.values(byStore).map((values) => rounded(quantile(values, 0.5))).join(' | ')} |`);
+}
+
+export async function measureStore(store: FileStore): Promise<Figures> {
+  const figures: Figures = {};
+  try {
+    for (const load of [...WARM_UP, ...LOADS]) {
+      const data = randomBytes(load.bytes);
+      for (const method of ['PUT', 'GET']) {
+        const measured = await measureLoad(store, load, method, data);
+        if (!LOADS.includes(load)) continue;
+        for (const [unit, value] of Object.entries(measured)) figures[`${load.name} ${method}, ${unit}`] = value;
+      }
+    }
+    return figures;
+  } finally {
+    await store.stop();
+  }
+}
+
+async function measureLoad(store: FileStore, { name, files, bytes, clients }: Load, method: string, data: Buffer): Promise<Figures> {
+  const [startMillis, startCpuMillis] = [performance.now(), processorMillis(store)];
+  const latencies: number[] = [];
+  let next = 0;
+  const client = async (): Promise<void> => {
+    while (next < files) {
+      const sentMillis = performance.now();
+      await transfer(store, method, `${name}-${next++}`, data);
+      latencies.push(performance.now() - sentMillis);
+    }
+  };
+  await Promise.all(Array.from({ length: clients }, client));
+  if (clients === 1) return { 'median ms': quantile(latencies, 0.5), '99% ms': quantile(latencies, 0.99) };
+  const [unit, amount] = bytes > 1e6 ? ['MB', (files * bytes) / 1e6] : ['files', files];
+  return {
+    [`${unit}/s`]: (1_000 * amount) / (performance.now() - startMillis),
+    [`${unit} per CPU second`]: (1_000 * amount) / (processorMillis(store) - startCpuMillis),
+  };
+}
+
+async function transfer({ urlOf, headers }: FileStore, method: string, file: string, data: Buffer): Promise<void> {
+  const request = http.request(urlOf(file), { method, headers }).end(method === 'PUT' ? data : undefined);
+  const [response] = await once(request, 'response');
+  let [offset, isEqual] = [0, true];
+  response.on('data', (part: Buffer) => (isEqual &&= part.equals(data.subarray(offset, (offset += part.length)))));
+  await once(response, 'end');
+  if (response.statusCode >= 300) throw new Error(`${method} ${file}: status ${response.statusCode}`);
+  if (method === 'GET' && !(isEqual && offset === data.length)) throw new Error(`${file} has the wrong content`);
+}
+
+/** Of all servers. Linux counts user and system time in units of 10 ms. */
+function processorMillis({ pids }: FileStore): number {
+  const ticks = pids.flatMap((pid) => fs.readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ').slice(13, 15));
+  return ticks.reduce((sum, count) => sum + 10 * Number(count), 0);
+}
+
+function quantile(values: readonly number[], share: number): number {
+  return values.toSorted((left, right) => left - right)[Math.floor(values.length * share)]!;
+}
+
+function rounded(value: number): number {
+  return Number(value.toPrecision(3));
+}

@@ -1,0 +1,62 @@
+/** The nodes of a real BarkFS cluster, with the safety properties of the swarm. Recordings name this scenario. */
+import { DEFAULT_RAFT_OPTIONS, gatewayProgram, makeBarkfsOptions } from '@barksim/barkfs-nodes';
+import type { FileOperation, GatewayInput, MasterOptions } from '@barksim/barkfs-nodes';
+import { QUIET_LINK, SECOND, type NodeSpec, type Scenario } from '@barksim/sim-core';
+import { chunkServerNarrator } from './narrators/chunk-server-narrator.ts';
+import { masterNarrator } from './narrators/master-narrator.ts';
+import { fileClientNarrator } from './narrators/words.ts';
+import { makeBarkfsPrograms } from './programs.ts';
+import { barkfsObserver } from './properties/barkfs-observer.ts';
+import { barkfsZoo } from './zoo/index.ts';
+
+interface RecordedSettings {
+  /** Masters, chunk servers, gateways. */
+  readonly names: readonly string[];
+  readonly options: MasterOptions;
+}
+
+const SAMPLE_OPERATIONS: readonly FileOperation[] = [
+  { f: 'create', path: '/a' },
+  { f: 'write', path: '/a', offset: 0, data: 'woof' },
+  { f: 'read', path: '/a', offset: 0, length: 4 },
+];
+
+export const barkfsRecorded: Scenario = {
+  name: 'barkfs/recorded',
+  summary: 'the nodes of a real cluster, for replays of `barkfs up --record`',
+  description:
+    'A recording provides the nodes, their options, the operations of the gateways and the kills. All safety properties ' +
+    'of the swarm are checked. Without a recording, a gateway writes a file and reads it.',
+  durationMicros: 4 * SECOND,
+  bugs: barkfsZoo,
+  expectedCoverage: ['barkfs/lease-granted'],
+  draw() {
+    const barkfs = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
+    const options = { ...DEFAULT_RAFT_OPTIONS, clusterSize: 1, barkfs };
+    const inputs = SAMPLE_OPERATIONS.map((operation, position) => {
+      const timer: GatewayInput = { type: 'start-operation', operation };
+      return { node: 'g1', atMicros: (position + 1) * SECOND, timer };
+    });
+    return { settings: { names: ['m1', 'cs1', 'cs2', 'cs3', 'g1'], options }, faults: [], inputs };
+  },
+  build({ settings, faults }, bugId) {
+    const { names, options } = settings as RecordedSettings;
+    const { barkfs } = options;
+    const bug = barkfsZoo.find(({ id }) => id === bugId);
+    if (bugId !== undefined && bug === undefined) throw new Error(`unknown bug '${bugId}': expected one of barkfs/swarm`);
+    const { master, chunkServer } = makeBarkfsPrograms(bug);
+    const nodes = names.map((name, id): NodeSpec => {
+      if (barkfs.masters.includes(id)) return { name, program: master, options, narrator: masterNarrator };
+      if (barkfs.chunkServers.includes(id))
+        return { name, program: chunkServer, options: barkfs, narrator: chunkServerNarrator };
+      return { name, program: gatewayProgram, options: barkfs, narrator: fileClientNarrator };
+    });
+    return {
+      nodes,
+      // Faster than real machines. An operation then ends before the inputs that have waited for it.
+      network: { defaults: { ...QUIET_LINK, minDelayMicros: 10, maxDelayMicros: 40 } },
+      disk: { syncMinMicros: 20, syncMaxMicros: 80 },
+      observer: barkfsObserver(barkfs, { faults, quietFromMicros: null }),
+    };
+  },
+};
