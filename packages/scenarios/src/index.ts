@@ -2,3 +2,5 @@ export * from './catalog.ts';
 export { incidents, type Incident } from './incidents/index.ts';
 export { makeRaftBench, raftBench } from './raft/index.ts';
 export { makeLargeCluster, type LargeClusterSize } from './barkfs/index.ts';
+export { makeBarkfsPrograms } from './barkfs/programs.ts';
+export { barkfsZoo } from './barkfs/zoo/index.ts';

@@ -54,7 +54,7 @@ export const barkfsRecorded: Scenario = {
     return {
       nodes,
       // Faster than real machines. An operation then ends before the inputs that have waited for it.
-      network: { defaults: { ...QUIET_LINK, minDelayMicros: 10, maxDelayMicros: 40 } },
+      network: { defaults: { ...QUIET_LINK, delay: { kind: 'uniform', minMicros: 10, maxMicros: 40 }, fifo: true } },
       disk: { syncMinMicros: 20, syncMaxMicros: 80 },
       observer: barkfsObserver(barkfs, { faults, quietFromMicros: null }),
     };
