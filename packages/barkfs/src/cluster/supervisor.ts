@@ -25,8 +25,8 @@ export async function superviseNode({ name, role }: BarkfsNode, supervision: Sup
   while (!signal.aborted) {
     const log = fs.openSync(logFile, 'a', 0o600);
     const command = [role === 'gateway' ? 'serve' : role, name, '--dir', folder];
-    // Detached, so that Ctrl-C only reaches the supervisor. A node ends when its channel closes.
-    const child = fork(process.argv[1]!, command, { stdio: ['ignore', 'ignore', log, 'ipc'], detached: true });
+    // The node ends when this channel closes, so it does not outlive a killed supervisor.
+    const child = fork(process.argv[1]!, command, { stdio: ['ignore', 'ignore', log, 'ipc'] });
     fs.closeSync(log);
     child.once('message', () => {
       fs.writeFileSync(pidFile, `${child.pid}\n`);
@@ -41,7 +41,8 @@ export async function superviseNode({ name, role }: BarkfsNode, supervision: Sup
       const reason = fs.readFileSync(logFile, 'utf8').trimEnd().split('\n').at(-1)!;
       throw new SetupError(`${name} cannot start: ${reason.replace(/^barkfs: /, '')}`);
     }
-    const how = killedBy === null ? `has failed (see ${logFile})` : `was killed by ${killedBy}`;
+    const ended = status === 0 ? 'has stopped' : `has failed (see ${logFile})`;
+    const how = killedBy === null ? ended : `was killed by ${killedBy}`;
     say(`${name} ${how}. It starts again in ${restartMillis / 1_000} s.`);
     await sleep(restartMillis, undefined, { signal }).catch(() => undefined);
   }

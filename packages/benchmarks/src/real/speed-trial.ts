@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';
+import { text } from 'node:stream/consumers';
 import { FILE_STORES, type FileStore } from './file-stores.ts';
 import { inTemporaryFolder } from './local-barkfs.ts';
 
@@ -79,10 +80,10 @@ async function measureLoad(store: FileStore, { name, files, bytes, clients }: Lo
 async function transfer({ urlOf, headers }: FileStore, method: string, file: string, data: Buffer): Promise<void> {
   const request = http.request(urlOf(file), { method, headers }).end(method === 'PUT' ? data : undefined);
   const [response] = await once(request, 'response');
+  if (response.statusCode >= 300) throw new Error(`${method} ${file}: ${response.statusCode} ${await text(response)}`);
   let [offset, isEqual] = [0, true];
   response.on('data', (part: Buffer) => (isEqual &&= part.equals(data.subarray(offset, (offset += part.length)))));
   await once(response, 'end');
-  if (response.statusCode >= 300) throw new Error(`${method} ${file}: status ${response.statusCode}`);
   if (method === 'GET' && !(isEqual && offset === data.length)) throw new Error(`${file} has the wrong content`);
 }
 
