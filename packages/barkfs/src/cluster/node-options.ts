@@ -10,12 +10,15 @@ import { STATUS_OF_ROLE } from './status.ts';
 const MIB = 2 ** 20;
 
 const REAL_OPTIONS: Partial<BarkfsOptions> = {
+  consistency: 'strict',
   chunkBytes: 16 * MIB,
   appendMaxBytes: 4 * MIB,
   checksumBlockBytes: MIB / 16,
   scrubMicros: SECOND,
   scrubBytes: MIB,
   copyBytes: MIB,
+  pushBytes: MIB,
+  rebalanceDifference: 32,
   checkpointRecords: 64,
   leaseMicros: 5 * SECOND,
   heartbeatMicros: 250 * MILLISECOND,
@@ -24,7 +27,8 @@ const REAL_OPTIONS: Partial<BarkfsOptions> = {
   mutationTimeoutMicros: 3 * SECOND,
   roundTimeoutMicros: 2 * SECOND,
   cloneTimeoutMicros: 15 * SECOND,
-  maxClones: 4,
+  maxClones: 16,
+  maxClonesPerServer: 8,
   deletedFileRetentionMicros: 600 * SECOND,
   requestTimeoutMicros: 2 * SECOND,
   operationTimeoutMicros: 60 * SECOND,
@@ -75,6 +79,9 @@ function masterOptionsOf({ nodes, options = {} }: BarkfsCluster): MasterOptions 
     electionTimeoutMinMicros: 750 * MILLISECOND,
     electionTimeoutMaxMicros: 1_500 * MILLISECOND,
     heartbeatMicros: 150 * MILLISECOND,
+    readMode: 'lease',
+    // Entries collect while a follower syncs, and leave in one message.
+    maxInflightMessages: 1,
     maxEntriesPerMessage: 256,
     maxInflightEntries: 2_048,
     snapshotAfterEntries: 10_000,

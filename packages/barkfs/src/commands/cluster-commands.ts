@@ -1,4 +1,5 @@
 /** The commands that create and run the nodes of a cluster. */
+import v8 from 'node:v8';
 import { SetupError, startNode } from '@barksim/host';
 import type { Argv } from 'yargs';
 import { certifyNodes, readCluster, type Role } from '../cluster/cluster-folder.ts';
@@ -87,6 +88,8 @@ async function runServer(role: Role, { dir, name, listen, http }: ServerArgument
   const chosen = candidates.find((node) => (name === undefined ? candidates.length === 1 : node.name === name));
   if (chosen === undefined)
     throw new SetupError(`expected the name of a ${role}: ${candidates.map((node) => node.name).join(' or ')}`);
+  // V8 would mark the whole heap after every few dozen MB of buffers, although nearly all of them die young.
+  if (role !== 'master') v8.setFlagsFromString('--no-incremental-marking');
   const options = { ...nodeOptionsOf(dir, cluster, chosen.name, programs), listen };
   const address = typeof http === 'string' ? http : chosen.http!;
   const node = await (role === 'gateway' ? startGateway(dir, options, address) : startNode(options));
