@@ -15,10 +15,18 @@ const PARALLEL_ENTRIES = 32;
 export type Entry = StatResult & { readonly path: string };
 export type FileEntry = Extract<Entry, { kind: 'file' }>;
 
+export interface FileStart {
+  readonly fileId: number;
+  readonly data: Uint8Array;
+  readonly isWhole: boolean;
+}
+
 export class FileSystem {
   readonly run: RunOperation;
   readonly #pieceBytes: number;
   readonly #uploads: string;
+  /** The last upload that waits to get each path. */
+  readonly #renames = new Map<string, Promise<unknown>>();
   #prepared: Promise<void> | undefined;
 
   constructor(run: RunOperation, gateway: string, chunkBytes: number) {
@@ -49,6 +57,13 @@ export class FileSystem {
     return entries.filter((entry) => entry !== undefined);
   }
 
+  /** Returns the first piece of a file, with one operation. Returns undefined for a directory. */
+  async readStart(path: string): Promise<FileStart | undefined> {
+    const read = this.run<ReadResult>({ f: 'read', path, offset: 0, length: this.#pieceBytes });
+    const result = await read.catch(ignoring(405));
+    return result && { fileId: result.fileId, data: payloadBytes(result.data), isWhole: result.data.length < this.#pieceBytes };
+  }
+
   /** Yields the bytes `from..to`. Throws if the file is replaced meanwhile. */
   read({ path, fileId }: FileEntry, from: number, to: number): AsyncGenerator<Uint8Array> {
     return inParallel(rangesOf(from, to, this.#pieceBytes), PARALLEL_PIECES, async ({ offset, length }) => {
@@ -58,8 +73,11 @@ export class FileSystem {
     });
   }
 
-  /** Writes a temporary file, and passes its path to `publish`, which renames it. Readers never see a part of a file. */
-  async upload(source: AsyncIterable<Buffer>, publish: (temporary: string) => Promise<unknown>): Promise<void> {
+  /**
+   * Writes a temporary file and renames it, so readers never see a part of a file. `check` may refuse the rename. No other
+   * upload of this gateway comes between the two.
+   */
+  async upload(source: AsyncIterable<Buffer>, to: string, check: () => Promise<void>): Promise<void> {
     await (this.#prepared ??= this.#prepareUploads());
     const path = `${this.#uploads}/${randomUUID().slice(-12)}`;
     try {
@@ -67,12 +85,18 @@ export class FileSystem {
       await mapInParallel(piecesOf(source, this.#pieceBytes), PARALLEL_PIECES, async (piece) => {
         await this.run({ f: 'write', path, ...piece });
       });
-      await publish(path);
+      await this.#inTurn(to, () => check().then(() => this.run({ f: 'rename', path, to })));
     } catch (error) {
       // If this fails too, the gateway removes the file after its next start.
-      this.run({ f: 'delete', path }).catch(() => undefined);
+      await this.run({ f: 'delete', path }).catch(() => undefined);
       throw error;
     }
+  }
+
+  async #inTurn(path: string, work: () => Promise<unknown>): Promise<void> {
+    const turn = this.#renames.get(path)?.then(work, work) ?? work();
+    this.#renames.set(path, turn);
+    await turn.finally(() => this.#renames.get(path) === turn && this.#renames.delete(path));
   }
 
   /** Removes a file, or a directory with its contents. */

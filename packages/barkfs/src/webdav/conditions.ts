@@ -1,13 +1,13 @@
 /** Conditional requests: entity tags (RFC 9110 §13), locks and the `If` header (RFC 4918 §10.4). */
-import type { Entry } from '../gateway/file-system.ts';
+import type { Entry, FileStart } from '../gateway/file-system.ts';
 import { HttpError } from '../gateway/http-error.ts';
 import { isWithin, pathOfUrl } from '../gateway/paths.ts';
 import { headerOf, type Exchange } from './exchange.ts';
 import type { Lock } from './locks.ts';
 
 /** Gateways never change a file in place, so its id identifies its content. */
-export function etagOf(entry: Entry | undefined): string | undefined {
-  return entry?.kind === 'file' ? `"${entry.fileId}-${entry.changedAtWall.toString(36)}"` : undefined;
+export function etagOf(entry: Entry | FileStart | undefined): string | undefined {
+  return entry !== undefined && 'fileId' in entry ? `"${entry.fileId}"` : undefined;
 }
 
 /** Whether a header such as `If-Match` names the entry. Undefined without the header. */

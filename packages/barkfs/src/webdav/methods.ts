@@ -1,23 +1,21 @@
 /** The methods of WebDAV (RFC 4918 §9), and the permissions that they need. */
 import { randomUUID } from 'node:crypto';
-import { pipeline } from 'node:stream/promises';
-import parseRange from 'range-parser';
-import type { FileEntry } from '../gateway/file-system.ts';
 import { HttpError, ignoring } from '../gateway/http-error.ts';
-import { isWithin, OWN_DIRECTORY, pathOfUrl } from '../gateway/paths.ts';
+import { isWithin, pathOfUrl } from '../gateway/paths.ts';
 import { authorize, DEFAULT_MAX_FILE_BYTES, type Permission } from '../gateway/tokens.ts';
-import { checkConditions, etagOf, holdsLock, namesEntry } from './conditions.ts';
+import { checkConditions, holdsLock } from './conditions.ts';
+import { download } from './download.ts';
 import { bodyOf, headerOf, reply, replyWithXml, requireParent, xmlOf, type Exchange } from './exchange.ts';
 import { describeLock } from './locks.ts';
-import { CONTENT_TYPE, findProperties, lastModifiedOf, patchProperties } from './properties.ts';
+import { findProperties, patchProperties } from './properties.ts';
 import { element, elementsIn, textIn } from './xml.ts';
 
 const MAX_LOCK_SECONDS = 3_600;
 
 /** The permission is for the path of the request. A destination also needs `write`. */
 const METHODS: Readonly<Record<string, readonly [Permission, (exchange: Exchange) => Promise<void> | void]>> = {
-  GET: ['read', get],
-  HEAD: ['read', get],
+  GET: ['read', download],
+  HEAD: ['read', download],
   PROPFIND: ['read', findProperties],
   COPY: ['read', copyOrMove],
   MOVE: ['write', copyOrMove],
@@ -42,56 +40,14 @@ export async function serveWebdav(exchange: Exchange): Promise<void> {
   await serve(exchange);
 }
 
-async function get(exchange: Exchange): Promise<void> {
-  const { request, response, files, path } = exchange;
-  const entry = await files.stat(path);
-  if (entry.kind === 'directory')
-    return void response.end(`This is a directory: use a WebDAV client. The status page is at ${OWN_DIRECTORY}/.\n`);
-  if (namesEntry(request.headers['if-match'], entry) === false) throw new HttpError(412, `${path} has changed`);
-  response.setHeader('etag', etagOf(entry)!);
-  if (namesEntry(request.headers['if-none-match'], entry) === true) return reply(exchange, 304);
-  const range = rangeOf(exchange, entry);
-  const [from, to] = range === undefined ? [0, entry.size] : [range.start, range.end + 1];
-  const pieces = files.read(entry, from, request.method === 'HEAD' ? from : to);
-  try {
-    // Until the first piece, an error can still become the status.
-    const { value: first } = await pieces.next();
-    response.writeHead(range === undefined ? 200 : 206, {
-      'content-type': CONTENT_TYPE,
-      'content-length': to - from,
-      'last-modified': lastModifiedOf(entry),
-      'accept-ranges': 'bytes',
-      ...(range && { 'content-range': `bytes ${from}-${to - 1}/${entry.size}` }),
-    });
-    if (first === undefined || first.length === to - from) return void response.end(first);
-    response.write(first);
-    await pipeline(pieces, response);
-  } finally {
-    await pieces.return(undefined);
-  }
-}
-
-/** Returns undefined for the whole file. */
-function rangeOf(exchange: Exchange, entry: FileEntry): parseRange.Range | undefined {
-  const header = headerOf(exchange, 'range');
-  if (header === undefined || namesEntry(headerOf(exchange, 'if-range'), entry) === false) return undefined;
-  const ranges = parseRange(entry.size, header, { combine: true });
-  if (ranges === -1)
-    throw new HttpError(416, `${entry.path} has ${entry.size} bytes`, { 'content-range': `bytes */${entry.size}` });
-  return ranges !== -2 && ranges.type === 'bytes' && ranges.length === 1 ? ranges[0] : undefined;
-}
-
 async function put(exchange: Exchange): Promise<void> {
   const { files, path, grant } = exchange;
   if (headerOf(exchange, 'content-range') !== undefined) throw new HttpError(400, 'expected a whole file, not a range');
   const [existing] = await Promise.all([files.kindOf(path), requireParent(exchange, path)]);
   if (existing === 'directory') throw new HttpError(405, `${path}: it is a directory`);
-  await checkConditions(exchange, path);
-  await files.upload(bodyOf(exchange, grant.maxFileBytes ?? DEFAULT_MAX_FILE_BYTES), async (temporary) => {
-    // The upload may have taken a long time.
-    await checkConditions(exchange, path);
-    await files.run({ f: 'rename', path: temporary, to: path });
-  });
+  const check = (): Promise<void> => checkConditions(exchange, path);
+  await check();
+  await files.upload(bodyOf(exchange, grant.maxFileBytes ?? DEFAULT_MAX_FILE_BYTES), path, check);
   reply(exchange, existing === undefined ? 201 : 204);
 }
 

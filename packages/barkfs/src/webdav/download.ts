@@ -1,0 +1,57 @@
+/** GET and HEAD, with ranges and conditions (RFC 9110 §13, §14). */
+import { pipeline } from 'node:stream/promises';
+import parseRange from 'range-parser';
+import type { FileEntry } from '../gateway/file-system.ts';
+import { HttpError } from '../gateway/http-error.ts';
+import { OWN_DIRECTORY } from '../gateway/paths.ts';
+import { etagOf, namesEntry } from './conditions.ts';
+import { headerOf, reply, type Exchange } from './exchange.ts';
+import { CONTENT_TYPE, lastModifiedOf } from './properties.ts';
+
+const FILE_HEADERS = { 'content-type': CONTENT_TYPE, 'accept-ranges': 'bytes' };
+const SELECTING_HEADERS = ['range', 'if-match', 'if-none-match'];
+
+export async function download(exchange: Exchange): Promise<void> {
+  const { request, response, files, path } = exchange;
+  const isPlain = request.method === 'GET' && !SELECTING_HEADERS.some((name) => name in request.headers);
+  const start = isPlain ? await files.readStart(path) : undefined;
+  // A small file needs no `stat`, which halves its cost. The reply then has no Last-Modified.
+  if (start?.isWhole === true)
+    return void response.writeHead(200, { ...FILE_HEADERS, 'content-length': start.data.length, etag: etagOf(start) }).end(start.data);
+  const entry = await files.stat(path);
+  if (entry.kind === 'directory')
+    return void response.end(`This is a directory: use a WebDAV client. The status page is at ${OWN_DIRECTORY}/.\n`);
+  if (namesEntry(request.headers['if-match'], entry) === false) throw new HttpError(412, `${path} has changed`);
+  response.setHeader('etag', etagOf(entry)!);
+  if (namesEntry(request.headers['if-none-match'], entry) === true) return reply(exchange, 304);
+  const range = rangeOf(exchange, entry);
+  const [from, to] = range === undefined ? [0, entry.size] : [range.start, range.end + 1];
+  const known = start?.fileId === entry.fileId ? start.data : undefined;
+  const pieces = files.read(entry, known?.length ?? from, request.method === 'HEAD' ? from : to);
+  try {
+    // Until the first piece, an error can still become the status.
+    const first = known ?? (await pieces.next()).value;
+    response.writeHead(range === undefined ? 200 : 206, {
+      ...FILE_HEADERS,
+      'content-length': to - from,
+      'last-modified': lastModifiedOf(entry),
+      ...(range && { 'content-range': `bytes ${from}-${to - 1}/${entry.size}` }),
+    });
+    if (first === undefined || first.length === to - from) return void response.end(first);
+    response.write(first);
+    await pipeline(pieces, response);
+  } finally {
+    await pieces.return(undefined);
+  }
+}
+
+/** Returns undefined for the whole file. */
+function rangeOf(exchange: Exchange, entry: FileEntry): parseRange.Range | undefined {
+  const header = headerOf(exchange, 'range');
+  if (header === undefined || namesEntry(headerOf(exchange, 'if-range'), entry) === false) return undefined;
+  const ranges = parseRange(entry.size, header, { combine: true });
+  if (ranges === -1)
+    throw new HttpError(416, `${entry.path} has ${entry.size} bytes`, { 'content-range': `bytes */${entry.size}` });
+  return ranges !== -2 && ranges.type === 'bytes' && ranges.length === 1 ? ranges[0] : undefined;
+}
+
