@@ -1,4 +1,4 @@
-/** BarkFS on real machines. See docs/guides/barkfs.md. */
+/** BarkFS on real machines. See docs/real/barkfs.md. */
 export * from './client.ts';
 export type { ServerPrograms } from './cluster/node-options.ts';
 export { isComplete, type ClusterStatus } from './cluster/status.ts';

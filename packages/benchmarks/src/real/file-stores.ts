@@ -19,7 +19,7 @@ export const FILE_STORES: Readonly<Record<string, (folder: string) => Promise<Fi
 };
 
 async function barkfs(folder: string, option: string): Promise<FileStore> {
-  const { client, pidOf, stop } = await startBarkfs(folder, ['--port', '7600', option]);
+  const { client, pidOf, stop } = await startBarkfs(folder, [option]);
   const { url, token } = client.connection;
   const pids = (await client.status()).nodes.map(({ name }) => pidOf(name));
   return { urlOf: (file) => `${url}/${file}`, headers: { authorization: `Bearer ${token}` }, pids, stop };

@@ -27,7 +27,7 @@ export async function incidentTrial(folder: string): Promise<void> {
 }
 
 async function causeIncident(folder: string): Promise<void> {
-  const options = ['--record', '--port', '7600', '--restart-after', '3600'];
+  const options = ['--record', '--restart-after', '3600'];
   const { client, pidOf, stop } = await startBarkfs(folder, options, PLANTED_BARKFS);
   try {
     for (const name of NAMES) await client.put(name, contentOf(name));

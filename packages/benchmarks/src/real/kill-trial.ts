@@ -6,7 +6,6 @@ import { execFile } from 'node:child_process';
 import { randomBytes, randomInt } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { isComplete } from 'barkfs';
 import { inTemporaryFolder, startBarkfs, until, type LocalBarkfs } from './local-barkfs.ts';
@@ -20,6 +19,9 @@ const FILES = [
   { count: 800, bytes: 25_000 },
   { count: 100, bytes: 0 },
 ];
+
+/** Number of kills while the folder is copied in, and out. */
+const KILLS = { sent: 4, received: 2 };
 
 export function killTrial(repeats: number): Promise<void> {
   return inTemporaryFolder(async (folder) => {
@@ -36,16 +38,16 @@ export function killTrial(repeats: number): Promise<void> {
 }
 
 async function copyInAndOut(source: string, folder: string, repeat: number): Promise<string> {
-  // A server that is down for 6 s counts as dead, so its chunks are copied. After 1 s, the master has not noticed.
-  const options = ['--port', '7500', '--restart-after', repeat % 2 === 0 ? '6' : '1'];
+  // A server that is down for 6 s counts as dead, so its chunks are copied. After 1 s, the master has usually not noticed.
+  const options = ['--restart-after', repeat % 4 === 2 ? '6' : '1'];
   const cluster = await startBarkfs(path.join(folder, 'cluster'), options);
   const { url, token } = cluster.client.connection;
   const env = { ...process.env, RCLONE_WEBDAV_URL: url, RCLONE_WEBDAV_BEARER_TOKEN: token };
   const flags = ['--quiet', '--retries=1', '--low-level-retries=1', '--transfers=8'];
   try {
     const copy = path.join(folder, 'copy');
-    const copyIn = await whileKilling(cluster, run('rclone', ['copy', source, ':webdav:folder', ...flags], { env }));
-    const copyOut = await whileKilling(cluster, run('rclone', ['copy', ':webdav:folder', copy, ...flags], { env }));
+    const copyIn = await whileKilling(cluster, 'sent', run('rclone', ['copy', source, ':webdav:folder', ...flags], { env }));
+    const copyOut = await whileKilling(cluster, 'received', run('rclone', ['copy', ':webdav:folder', copy, ...flags], { env }));
     await run('diff', ['--recursive', '--brief', source, copy]);
     await cluster.untilHealthy();
     return `identical. In: ${copyIn}. Out: ${copyOut}.`;
@@ -54,24 +56,31 @@ async function copyInAndOut(source: string, folder: string, repeat: number): Pro
   }
 }
 
-/** Kills the next node soon after the previous one is back. Does not wait for repairs. */
-async function whileKilling(cluster: LocalBarkfs, copying: Promise<unknown>): Promise<string> {
+/**
+ * Kills nodes at random points of the copy. The previous node must run again, but its chunks may still miss replicas.
+ * `direction` selects the bytes of the gateway that show the progress.
+ */
+async function whileKilling(cluster: LocalBarkfs, direction: keyof typeof KILLS, copying: Promise<unknown>): Promise<string> {
   const startedAtMillis = performance.now();
-  let seconds: number | undefined;
-  const finish = (): void => void (seconds = Math.round((performance.now() - startedAtMillis) / 1_000));
+  let isDone = false;
+  const finish = (): void => void (isDone = true);
   copying.then(finish, finish);
+  let status = await cluster.client.status();
+  const copiedBytes = async (): Promise<number> => {
+    const metrics = await (await fetch(`http://${status.nodes.at(-1)!.metrics}/metrics`)).text();
+    return Number(new RegExp(`kind="${direction}"} (\\d+)`).exec(metrics)![1]);
+  };
   const killed: string[] = [];
-  for (let turn = randomInt(8); ; ) {
-    await sleep(randomInt(500, 3_000));
-    const { leader } = await cluster.client.status();
-    if (seconds !== undefined) break;
-    if (leader === null) continue;
-    turn += 1;
-    killed.push(turn % 2 === 0 ? `cs${((turn / 2) % 4) + 1}` : leader.name);
+  const firstTurn = randomInt(8);
+  for (let kill = 0; kill < KILLS[direction]; kill += 1) {
+    const atBytes = 20e6 + (kill + Math.random()) * 100e6;
+    await until('the copy', async () => isDone || (await copiedBytes()) > atBytes);
+    await until('a restart', async () => isComplete((status = await cluster.client.status())));
+    if (isDone) break;
+    const turn = firstTurn + kill;
+    killed.push(turn % 2 === 0 ? `cs${((turn / 2) % 4) + 1}` : status.leader!.name);
     process.kill(cluster.pidOf(killed.at(-1)!), 'SIGKILL');
-    await sleep(500);
-    await until('a restart', async () => isComplete(await cluster.client.status()));
   }
   await copying;
-  return `${seconds} s, killed ${killed.join(' ')}`;
+  return `${Math.round((performance.now() - startedAtMillis) / 1_000)} s, killed ${killed.join(' ')}`;
 }

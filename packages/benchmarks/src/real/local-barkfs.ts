@@ -9,6 +9,8 @@ import { fileURLToPath } from 'node:url';
 import { BarkfsClient, connectionTo, isComplete } from 'barkfs';
 
 export const BARKFS = fileURLToPath(new URL('../bin/barkfs.js', import.meta.resolve('barkfs')));
+/** Differs between trials that run at the same time. */
+const PORT = 8_000 + (process.pid % 199) * 20;
 const MAX_WAIT_MILLIS = 300_000;
 
 export interface LocalBarkfs {
@@ -21,7 +23,7 @@ export interface LocalBarkfs {
 }
 
 export async function startBarkfs(folder: string, options: readonly string[], program = BARKFS): Promise<LocalBarkfs> {
-  const up = spawn(process.execPath, [program, 'up', '--dir', folder, ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const up = spawn(process.execPath, [program, 'up', '--dir', folder, `--port=${PORT}`, ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
   const ended = once(up, 'exit');
   let output = '';
   up.stdout.on('data', (text) => (output += text));
@@ -48,7 +50,7 @@ export async function until(what: string, isDone: () => boolean | Promise<boolea
   const deadlineMillis = performance.now() + MAX_WAIT_MILLIS;
   while (!(await isDone())) {
     if (performance.now() > deadlineMillis) throw new Error(`${what} takes more than ${MAX_WAIT_MILLIS / 1_000} s`);
-    await sleep(250);
+    await sleep(500);
   }
 }
 

@@ -11,7 +11,7 @@ const MEGABYTES = 2_000;
 
 export function memoryTrial(): Promise<void> {
   return inTemporaryFolder(async (folder) => {
-    const { client, pidOf, stop } = await startBarkfs(folder, ['--port', '7600']);
+    const { client, pidOf, stop } = await startBarkfs(folder, []);
     let [written, read, bytes, nextReport] = [0, 0, 0, 100];
     function* content(): Generator<Buffer> {
       for (let i = 0; i < MEGABYTES; i += 1) {

@@ -1,0 +1,11 @@
+import { SeededStreams, type Scenario } from '@barksim/sim-core';
+import type { NodeOptions } from './node-options.ts';
+import { SetupError } from './setup-error.ts';
+
+/** Returns the program and the options that a node has in a scenario, with the settings of seed 0. */
+export function nodeOfScenario(scenario: Scenario, name: string): Pick<NodeOptions, 'name' | 'program' | 'options'> {
+  const { nodes } = scenario.build(scenario.draw(new SeededStreams('0')));
+  const node = nodes.find((each) => each.name === name);
+  if (node !== undefined) return { name, program: node.program, options: node.options };
+  throw new SetupError(`unknown node "${name}": expected one of ${nodes.map((each) => each.name).join(', ')}`);
+}
