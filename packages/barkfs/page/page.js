@@ -26,7 +26,9 @@ function healthOf({ nodes, leader }) {
   if (leader.counts.unavailable > 0) return ['bad', 'Some chunks have no reachable replica.'];
   const problems = nodes.filter(({ isUp }) => !isUp).map(({ name }) => `${name} is down.`);
   if (leader.counts.underReplicated > 0) problems.push('Some chunks miss replicas.');
-  return problems.length > 0 ? ['warning', problems.join(' ')] : ['good', 'All servers run. No chunk misses a replica.'];
+  return problems.length > 0
+    ? ['warning', problems.join(' ')]
+    : ['good', 'All servers run. No chunk misses a replica.'];
 }
 
 function stateOf(node, id, leader) {
@@ -53,7 +55,15 @@ function chunkRow({ handle, path, version, replicas, missing, lease, repair }, n
     element('td', handle),
     element('td', path.replace(/^\/\.barkfs\/.*/, '(upload in progress)').replace(/^\/\.deleted\/.*/, '(deleted)')),
     element('td', version),
-    replicas.length === 0 ? element('td', 'none', 'bad') : element('td', replicas.map((id) => names[id]).sort().join(' ')),
+    replicas.length === 0
+      ? element('td', 'none', 'bad')
+      : element(
+          'td',
+          replicas
+            .map((id) => names[id])
+            .sort()
+            .join(' '),
+        ),
     element('td', lease ? `${names[lease.primary]} for ${(lease.leftMicros / 1e6).toFixed(1)} s` : ''),
     element('td', repair ? `copying ${names[repair.source]} → ${names[repair.target]}` : waiting, 'warning'),
   ]);
@@ -62,7 +72,8 @@ function chunkRow({ handle, path, version, replicas, missing, lease, repair }, n
 function show(status) {
   const { nodes, leader } = status;
   const names = nodes.map(({ name }) => name);
-  const countCard = ([key, label]) => element('li', [element('b', leader?.counts[key] ?? '?'), element('small', label)]);
+  const countCard = ([key, label]) =>
+    element('li', [element('b', leader?.counts[key] ?? '?'), element('small', label)]);
   showHealth(...healthOf(status));
   find('#counts').replaceChildren(...Object.entries(COUNTS).map(countCard));
   find('#servers').replaceChildren(...nodes.map((node, id) => serverCard(node, id, leader)));

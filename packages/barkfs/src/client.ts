@@ -36,7 +36,10 @@ export interface RemoteEntry {
 export type Content = string | Uint8Array | (() => Readable);
 
 /** Fills in the first gateway of a cluster, and the token of its administrator. That token goes to no other URL. */
-export function connectionTo(folder: string, given: { readonly [Key in keyof Connection]?: string | undefined } = {}): Connection {
+export function connectionTo(
+  folder: string,
+  given: { readonly [Key in keyof Connection]?: string | undefined } = {},
+): Connection {
   const read = (name: string): string | undefined =>
     fs.existsSync(path.join(folder, name)) ? fs.readFileSync(path.join(folder, name), 'utf8').trim() : undefined;
   const url = given.url ?? urlOf(readCluster(folder).nodes.find(({ role }) => role === 'gateway')!.http!);

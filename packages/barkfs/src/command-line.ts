@@ -16,7 +16,12 @@ export async function runCommandLine(args: readonly string[], programs = CORRECT
     .scriptName('barkfs')
     .usage('A replicated file system. Start with: $0 up')
     .version(JSON.parse(fs.readFileSync(new URL('../package.json', import.meta.url), 'utf8')).version)
-    .option('dir', { type: 'string', default: process.env['BARKFS_DIR'] ?? DEFAULT_FOLDER, requiresArg: true, describe: 'Folder of the cluster. Also $BARKFS_DIR' })
+    .option('dir', {
+      type: 'string',
+      default: process.env['BARKFS_DIR'] ?? DEFAULT_FOLDER,
+      requiresArg: true,
+      describe: 'Folder of the cluster. Also $BARKFS_DIR',
+    })
     .locale('en')
     .wrap(Math.min(110, process.stdout.columns ?? 110))
     .strict()
@@ -36,7 +41,9 @@ export async function runCommandLine(args: readonly string[], programs = CORRECT
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'EPIPE') return 0;
     if (!(error instanceof SetupError || error instanceof HttpError || code !== undefined)) throw error;
-    console.error(`barkfs: ${code === 'ECONNRESET' ? 'the gateway has ended the transfer. Its log says why' : message}`);
+    console.error(
+      `barkfs: ${code === 'ECONNRESET' ? 'the gateway has ended the transfer. Its log says why' : message}`,
+    );
     return error instanceof SetupError ? USAGE_STATUS : 1;
   }
 }

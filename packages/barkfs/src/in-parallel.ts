@@ -20,7 +20,9 @@ export async function* inParallel<Item, Result>(
 }
 
 /** Returns all results of `inParallel`. */
-export async function mapInParallel<Item, Result>(...parameters: Parameters<typeof inParallel<Item, Result>>): Promise<Result[]> {
+export async function mapInParallel<Item, Result>(
+  ...parameters: Parameters<typeof inParallel<Item, Result>>
+): Promise<Result[]> {
   const results: Result[] = [];
   for await (const result of inParallel(...parameters)) results.push(result);
   return results;

@@ -19,7 +19,11 @@ const read = async (file: string): Promise<string> => text(await cluster.client.
 function request(line: string, headers: Record<string, string> = {}, body: string | null = null): Promise<Response> {
   const [method, target] = line.split(' ') as [string, string];
   const { url, token } = cluster.client.connection;
-  return fetch(url + target, { method, body, headers: { authorization: `Basic ${btoa(`anybody:${token}`)}`, ...headers } });
+  return fetch(url + target, {
+    method,
+    body,
+    headers: { authorization: `Basic ${btoa(`anybody:${token}`)}`, ...headers },
+  });
 }
 
 const statusOf = async (...args: Parameters<typeof request>): Promise<number> => (await request(...args)).status;
@@ -53,7 +57,9 @@ describe('commands', () => {
     expect(await barkfs('rm', '/work')).toEqual({ status: 1, output: 'barkfs: /work: the directory is not empty' });
     await barkfs('rm', '-r', '/work');
     expect(await barkfs('ls', '/work')).toEqual({ status: 1, output: 'barkfs: /work: no such file or directory' });
-    expect(execFileSync(process.execPath, [BARKFS, 'get', '/backup/a', '-', '--dir', cluster.folder]).toString()).toBe('old');
+    expect(execFileSync(process.execPath, [BARKFS, 'get', '/backup/a', '-', '--dir', cluster.folder]).toString()).toBe(
+      'old',
+    );
   });
 
   test.each([
@@ -132,7 +138,9 @@ describe('tokens', () => {
 
   test('without a token, there is only the empty status page', async () => {
     const lines = ['GET /', 'PUT /a', 'GET /.barkfs/status', 'GET /.barkfs/', 'GET /.barkfs/page.js'];
-    expect(await Promise.all(lines.map((line) => statusOf(line, { authorization: '' })))).toEqual([401, 401, 401, 200, 200]);
+    expect(await Promise.all(lines.map((line) => statusOf(line, { authorization: '' })))).toEqual([
+      401, 401, 401, 200, 200,
+    ]);
   });
 
   test('a token allows only its permissions, until it is revoked', async () => {

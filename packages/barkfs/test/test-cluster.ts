@@ -49,7 +49,9 @@ export async function startCluster(masters: number, chunkServers: number): Promi
 /** Returns the first of some free ports. They are below the ports of outgoing connections. */
 async function freePorts(): Promise<number> {
   for (let first = 21_000 + (process.pid % 200) * 2 * PORTS; ; first += PORTS) {
-    const servers = Array.from({ length: PORTS }, (_, offset) => net.createServer().listen(first + offset, '127.0.0.1'));
+    const servers = Array.from({ length: PORTS }, (_, offset) =>
+      net.createServer().listen(first + offset, '127.0.0.1'),
+    );
     const results = await Promise.allSettled(servers.map((server) => once(server, 'listening')));
     for (const server of servers) server.close();
     if (results.every(({ status }) => status === 'fulfilled')) return first;
@@ -59,7 +61,9 @@ async function freePorts(): Promise<number> {
 /** Runs a command in this process. */
 export async function runBarkfs(...args: string[]): Promise<{ status: number; output: string }> {
   const lines: string[] = [];
-  const spies = (['log', 'error'] as const).map((name) => vi.spyOn(console, name).mockImplementation((line) => lines.push(line)));
+  const spies = (['log', 'error'] as const).map((name) =>
+    vi.spyOn(console, name).mockImplementation((line) => lines.push(line)),
+  );
   const status = await runCommandLine(args);
   for (const spy of spies) spy.mockRestore();
   return { status, output: lines.join('\n') };

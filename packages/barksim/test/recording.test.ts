@@ -2,7 +2,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findScenario } from '@barksim/scenarios';
-import { RECORDING_FORMAT, recordProgram, runSeed, SeededStreams, type Scenario, type WorldView } from '@barksim/sim-core';
+import {
+  RECORDING_FORMAT,
+  recordProgram,
+  runSeed,
+  SeededStreams,
+  type Scenario,
+  type WorldView,
+} from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
@@ -45,7 +52,10 @@ const fileOf = (node: string): string => path.join(workingDirectory(), 'recordin
 
 it('replays the recording of a correct cluster, and steps through it', async () => {
   record();
-  expect(await barksim(['replay', 'recording'])).toMatchObject({ status: 0, stdout: expect.stringContaining('No property is violated') });
+  expect(await barksim(['replay', 'recording'])).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('No property is violated'),
+  });
   const debugged = await barksim(['debug', 'recording'], { input: 'goto 300\nback 3\nstate cs1\n' });
   expect(debugged).toMatchObject({ status: 0, stdout: expect.stringContaining('replicas') });
 });
@@ -64,5 +74,8 @@ it('says that other code does not follow the recording, and which file is missin
   record('S5', {});
   expect((await barksim(['replay', 'recording'])).stdout).toContain('does not follow the recording');
   fs.rmSync(fileOf('cs2'));
-  expect(await barksim(['replay', 'recording'])).toMatchObject({ status: 2, stderr: expect.stringContaining('cs2.1.jsonl is missing') });
+  expect(await barksim(['replay', 'recording'])).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('cs2.1.jsonl is missing'),
+  });
 });

@@ -61,7 +61,8 @@ export function isLoopback(address: string): boolean {
 export function listen(server: net.Server, address: string): Promise<void> {
   return new Promise((resolve, reject) => {
     server.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-      const why = code === 'EADDRINUSE' ? 'another process uses it. Stop that process, or choose another port' : message;
+      const why =
+        code === 'EADDRINUSE' ? 'another process uses it. Stop that process, or choose another port' : message;
       reject(new SetupError(`cannot listen on ${address}: ${why}`));
     });
     server.listen(parseAddress(address), resolve);

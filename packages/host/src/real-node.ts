@@ -51,7 +51,10 @@ export class RealNode<State = unknown> {
   readonly #limits: NodeLimits;
   readonly #transport: Transport;
   readonly #metricsServer: http.Server = this.metrics.createServer();
-  readonly #timers = new Timers(() => this.#readClock(), (timer) => this.input(timer));
+  readonly #timers = new Timers(
+    () => this.#readClock(),
+    (timer) => this.input(timer),
+  );
   readonly #statusRequests = new Map<string, (status: unknown) => void>();
   #resolveEnded!: (end: Promise<NodeEnd>) => void;
   #readClock!: () => Micros;

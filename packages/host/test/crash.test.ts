@@ -23,7 +23,9 @@ async function killUnderLoad(directory: string, recorded?: string): Promise<{ nu
     for (let i = 0; i < count; i += 1) client.input({ type: 'put', number: number++ });
   };
   for (let kill = 0; kill < KILLS; kill += 1) {
-    const server = fork(new URL('programs/store-process.mjs', import.meta.url), [JSON.stringify({ ...shared, name: 'n2', directory })]);
+    const server = fork(new URL('programs/store-process.mjs', import.meta.url), [
+      JSON.stringify({ ...shared, name: 'n2', directory }),
+    ]);
     await once(server, 'message');
     const before = acknowledged.length;
     await until(() => {
@@ -45,7 +47,9 @@ test('everything that the client was told is on the disk after kill -9 at random
   const disk = openDisk(directory);
   for (const { number, index } of acknowledged) {
     expect(disk.log('numbers').get(index)).toBe(number);
-    expect(Buffer.alloc(BLOCK_BYTES, `${number},`).equals(disk.file('blocks').read(index * BLOCK_BYTES, BLOCK_BYTES))).toBe(true);
+    expect(
+      Buffer.alloc(BLOCK_BYTES, `${number},`).equals(disk.file('blocks').read(index * BLOCK_BYTES, BLOCK_BYTES)),
+    ).toBe(true);
   }
   expect(disk.cell('last').read()).toBeGreaterThanOrEqual(acknowledged.at(-1)!.index);
   await disk.close();

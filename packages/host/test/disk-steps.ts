@@ -45,6 +45,8 @@ export function contentsOf(disk: Disk): unknown {
       records: Array.from({ length: log.lastIndex - log.firstIndex + 1 }, (_, i) => log.get(log.firstIndex + i)),
     })),
     cells: disk.cellNames().map((name) => [name, disk.cell(name).read()]),
-    files: disk.fileNames().map((name) => [name, disk.file(name).length, payloadText(disk.file(name).readPayload(0, 99))]),
+    files: disk
+      .fileNames()
+      .map((name) => [name, disk.file(name).length, payloadText(disk.file(name).readPayload(0, 99))]),
   };
 }

@@ -36,7 +36,12 @@ export async function localCluster(size: number): Promise<Cluster> {
 export async function startTestNode(
   options: Pick<NodeOptions, 'cluster' | 'name' | 'program'> & Partial<NodeOptions>,
 ): Promise<RealNode<any>> {
-  const node = await startNode({ options: {}, directory: options.directory ?? temporaryDirectory(), log() {}, ...options });
+  const node = await startNode({
+    options: {},
+    directory: options.directory ?? temporaryDirectory(),
+    log() {},
+    ...options,
+  });
   onTestFinished(async () => void (await node.stop()));
   return node;
 }

@@ -35,8 +35,18 @@ function collectedLog(): { log: Logger; has: (text: string) => boolean } {
 }
 
 test('any plain data survives frames that arrive in pieces of any size', () => {
-  const values = [fc.double(), fc.string({ unit: 'binary' }), fc.constant(undefined), fc.uint8Array().map((bytes) => Buffer.from(bytes))];
-  const plain = fc.anything({ values, withMap: true, withSet: true, key: fc.constantFrom('$', 'value', '1', '__proto__') });
+  const values = [
+    fc.double(),
+    fc.string({ unit: 'binary' }),
+    fc.constant(undefined),
+    fc.uint8Array().map((bytes) => Buffer.from(bytes)),
+  ];
+  const plain = fc.anything({
+    values,
+    withMap: true,
+    withSet: true,
+    key: fc.constantFrom('$', 'value', '1', '__proto__'),
+  });
   const property = fc.property(fc.array(plain), fc.integer({ min: 1, max: 99 }), (sent, size) => {
     const received: unknown[] = [];
     const read = frameReader(1e6, (frame) => received.push(decode(frame)));

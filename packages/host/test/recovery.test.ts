@@ -74,7 +74,9 @@ test('a group of writes waits for one sync of each file and directory that it ch
   const directory = temporaryDirectory();
   const disk = openDisk(directory);
   const syncs: { inode: number; end: () => void }[] = [];
-  vi.spyOn(fs, 'fdatasync').mockImplementation((file, done) => void syncs.push({ inode: fs.fstatSync(file).ino, end: () => done(null) }));
+  vi.spyOn(fs, 'fdatasync').mockImplementation(
+    (file, done) => void syncs.push({ inode: fs.fstatSync(file).ino, end: () => done(null) }),
+  );
   let released = 0;
   for (let i = 0; i < 100; i += 1) {
     disk.log('a').append(i);
@@ -83,7 +85,9 @@ test('a group of writes waits for one sync of each file and directory that it ch
   }
   await until(() => syncs.length > 0);
   const changed = ['journal', firstSegment('.'), 'files', 'files/000000000001-f'];
-  expect(syncs.map(({ inode }) => inode).sort()).toEqual(changed.map((name) => fs.statSync(path.join(directory, name)).ino).sort());
+  expect(syncs.map(({ inode }) => inode).sort()).toEqual(
+    changed.map((name) => fs.statSync(path.join(directory, name)).ino).sort(),
+  );
   disk.cell('late').write(1);
   disk.whenDurable(() => (released += 1));
   for (const { end } of syncs.splice(0)) {
@@ -117,21 +121,24 @@ test('a failed sync stops the disk, and releases nothing', async () => {
   expect([error, isReleased]).toMatchObject([{ code: 'EIO', operation: 'sync' }, false]);
 });
 
-test.each(['append', 'writeCell', 'write'] as const)('%s changes nothing if the disk fills up halfway', async (kind) => {
-  const directory = temporaryDirectory();
-  const disk = openDisk(directory);
-  runStep(disk, [kind, 'a', 0, 'old']);
-  const before = contentsOf(disk);
-  vi.spyOn(fs, 'writevSync')
-    .mockImplementationOnce((file, [part], position) => fs.writeSync(file, part!, 0, 2, position))
-    .mockImplementationOnce(() => {
-      throw Object.assign(new Error('full'), { code: 'ENOSPC', syscall: 'write' });
-    });
-  expect(runStep(disk, [kind, 'a', 0, 'new and longer'])).toBe('DiskError');
-  expect(contentsOf(disk)).toEqual(before);
-  await disk.close();
-  expect(contentsOf(openDisk(directory))).toEqual(before);
-});
+test.each(['append', 'writeCell', 'write'] as const)(
+  '%s changes nothing if the disk fills up halfway',
+  async (kind) => {
+    const directory = temporaryDirectory();
+    const disk = openDisk(directory);
+    runStep(disk, [kind, 'a', 0, 'old']);
+    const before = contentsOf(disk);
+    vi.spyOn(fs, 'writevSync')
+      .mockImplementationOnce((file, [part], position) => fs.writeSync(file, part!, 0, 2, position))
+      .mockImplementationOnce(() => {
+        throw Object.assign(new Error('full'), { code: 'ENOSPC', syscall: 'write' });
+      });
+    expect(runStep(disk, [kind, 'a', 0, 'new and longer'])).toBe('DiskError');
+    expect(contentsOf(disk)).toEqual(before);
+    await disk.close();
+    expect(contentsOf(openDisk(directory))).toEqual(before);
+  },
+);
 
 test('the journal frees the space of compacted records, and keeps old cells', async () => {
   const directory = temporaryDirectory();

@@ -1,6 +1,13 @@
 /** A client of BarkFS that gets its operations from outside the cluster. It reports their outcomes to the history. */
 import type { Host, NodeProgram, OperationId } from '@barksim/sim-core';
-import type { BarkfsMessage, BarkfsOptions, EndedOperation, FileClientState, FileClientTimer, FileOperation } from '../barkfs/index.ts';
+import type {
+  BarkfsMessage,
+  BarkfsOptions,
+  EndedOperation,
+  FileClientState,
+  FileClientTimer,
+  FileOperation,
+} from '../barkfs/index.ts';
 import { BARKFS_MESSAGE_TYPES, FILE_CLIENT_TIMER_TYPES, makeFileClient } from '../barkfs/index.ts';
 
 export interface GatewayInput {

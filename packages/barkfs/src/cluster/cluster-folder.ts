@@ -31,7 +31,9 @@ export function clusterFileOf(folder: string): string {
 export function readCluster(folder: string): BarkfsCluster {
   const file = clusterFileOf(folder);
   if (!fs.existsSync(file))
-    throw new SetupError(`there is no cluster in ${folder}. Start one with \`barkfs up\`, or name its folder with --dir`);
+    throw new SetupError(
+      `there is no cluster in ${folder}. Start one with \`barkfs up\`, or name its folder with --dir`,
+    );
   const cluster = readClusterFile(file) as BarkfsCluster;
   const roles = cluster.nodes.map(({ role }) => role).filter((role, position, all) => role !== all[position - 1]);
   if (roles.join() !== ROLES.join())

@@ -3,7 +3,14 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { formatNode, makeDirectory, parseAddress, replaceFile, SetupError } from '@barksim/host';
 import { PERMISSIONS, TokenFile } from '../gateway/tokens.ts';
-import { certifyNodes, clusterFileOf, ROLES, type BarkfsCluster, type BarkfsNode, type Role } from './cluster-folder.ts';
+import {
+  certifyNodes,
+  clusterFileOf,
+  ROLES,
+  type BarkfsCluster,
+  type BarkfsNode,
+  type Role,
+} from './cluster-folder.ts';
 import { nodeOptionsOf } from './node-options.ts';
 
 const NAME_PREFIXES = { master: 'm', chunkserver: 'cs', gateway: 'g' };

@@ -1,6 +1,12 @@
 /** The programs of BarkFS, with sizes and timeouts for real machines. */
 import path from 'node:path';
-import { DEFAULT_RAFT_OPTIONS, gatewayProgram, makeBarkfsOptions, makeChunkServerProgram, makeMasterProgram } from '@barksim/barkfs-nodes';
+import {
+  DEFAULT_RAFT_OPTIONS,
+  gatewayProgram,
+  makeBarkfsOptions,
+  makeChunkServerProgram,
+  makeMasterProgram,
+} from '@barksim/barkfs-nodes';
 import type { BarkfsOptions, MasterOptions } from '@barksim/barkfs-nodes';
 import { nodeIdOf, SetupError, type NodeOptions } from '@barksim/host';
 import { MILLISECOND, SECOND, type AnyProgram } from '@barksim/sim-core';
@@ -43,7 +49,12 @@ export interface ServerPrograms {
 
 export const CORRECT_PROGRAMS: ServerPrograms = { master: makeMasterProgram(), chunkServer: makeChunkServerProgram() };
 
-export function nodeOptionsOf(folder: string, cluster: BarkfsCluster, name: string, programs = CORRECT_PROGRAMS): NodeOptions {
+export function nodeOptionsOf(
+  folder: string,
+  cluster: BarkfsCluster,
+  name: string,
+  programs = CORRECT_PROGRAMS,
+): NodeOptions {
   const { role } = cluster.nodes[nodeIdOf(cluster, name)]!;
   const options = masterOptionsOf(cluster);
   const recording = {

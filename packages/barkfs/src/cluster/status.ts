@@ -20,7 +20,9 @@ export interface ChunkStatus {
 export interface LeaderStatus {
   readonly registered: readonly NodeId[];
   /** `unavailable` chunks have no replica on a registered server. */
-  readonly counts: Readonly<Record<'files' | 'chunks' | 'underReplicated' | 'unavailable' | 'repairs' | 'leases', number>>;
+  readonly counts: Readonly<
+    Record<'files' | 'chunks' | 'underReplicated' | 'unavailable' | 'repairs' | 'leases', number>
+  >;
   /** The chunks that need attention, then the newest ones. */
   readonly chunks: readonly ChunkStatus[];
 }
@@ -67,7 +69,9 @@ function leaderStatus(leading: LeadingState, metadata: MasterMetadata, now: Micr
       handle,
       path: paths.get(handle) ?? '',
       version,
-      replicas: replicas.filter((replica) => replica.version >= version && !replica.corrupt).map(({ server }) => server),
+      replicas: replicas
+        .filter((replica) => replica.version >= version && !replica.corrupt)
+        .map(({ server }) => server),
       missing,
       lease: isLeased ? { primary: lease.primary, leftMicros: lease.expiresAt - now } : null,
       repair: clone && { source: clone.source, target: clone.target },
@@ -108,5 +112,7 @@ export async function clusterStatus(asker: RealNode, cluster: BarkfsCluster): Pr
 
 /** Whether all nodes run, and the leader knows all chunk servers. */
 export function isComplete({ nodes, leader }: ClusterStatus): boolean {
-  return nodes.every(({ isUp, role }, id) => isUp && (role !== 'chunkserver' || leader?.registered.includes(id) === true));
+  return nodes.every(
+    ({ isUp, role }, id) => isUp && (role !== 'chunkserver' || leader?.registered.includes(id) === true),
+  );
 }

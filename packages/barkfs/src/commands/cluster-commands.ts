@@ -10,16 +10,32 @@ import { integerUpTo } from './quantities.ts';
 import { DEFAULT_PORT, up } from './up.ts';
 
 const NEW_CLUSTER_OPTIONS = {
-  port: { describe: 'Port of WebDAV. Two ports per node follow', defaultDescription: String(DEFAULT_PORT), coerce: integerUpTo(65_000, 'port') },
+  port: {
+    describe: 'Port of WebDAV. Two ports per node follow',
+    defaultDescription: String(DEFAULT_PORT),
+    coerce: integerUpTo(65_000, 'port'),
+  },
   record: { type: 'boolean', describe: 'Record the inputs of all nodes, for `barksim replay`' },
 } as const;
 
 const UP_OPTIONS = {
   masters: { describe: 'Number of masters', defaultDescription: '3', coerce: integerUpTo(7, 'masters') },
-  chunkservers: { describe: 'Number of chunk servers', defaultDescription: '4', coerce: integerUpTo(32, 'chunkservers') },
+  chunkservers: {
+    describe: 'Number of chunk servers',
+    defaultDescription: '4',
+    coerce: integerUpTo(32, 'chunkservers'),
+  },
   ...NEW_CLUSTER_OPTIONS,
-  tls: { type: 'boolean', describe: 'With --no-tls, every user of this machine can act as a node', defaultDescription: 'true' },
-  'restart-after': { describe: 'Seconds until a killed node starts again', default: 10, coerce: integerUpTo(86_400, 'restart-after') },
+  tls: {
+    type: 'boolean',
+    describe: 'With --no-tls, every user of this machine can act as a node',
+    defaultDescription: 'true',
+  },
+  'restart-after': {
+    describe: 'Seconds until a killed node starts again',
+    default: 10,
+    coerce: integerUpTo(86_400, 'restart-after'),
+  },
 } as const;
 
 const HOSTS = { type: 'string', demandOption: true, describe: 'Host names or addresses, with commas' } as const;
@@ -82,7 +98,11 @@ export function addClusterCommands(parser: Argv<{ dir: string }>, programs: Serv
   );
 }
 
-async function runServer(role: Role, { dir, name, listen, http }: ServerArguments, programs: ServerPrograms): Promise<void> {
+async function runServer(
+  role: Role,
+  { dir, name, listen, http }: ServerArguments,
+  programs: ServerPrograms,
+): Promise<void> {
   const cluster = readCluster(dir);
   const candidates = cluster.nodes.filter((node) => node.role === role);
   const chosen = candidates.find((node) => (name === undefined ? candidates.length === 1 : node.name === name));

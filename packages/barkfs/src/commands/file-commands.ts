@@ -13,7 +13,10 @@ interface FileCommand {
   readonly usage: string;
   readonly summary: string;
   readonly flags?: Readonly<Record<string, { readonly describe: string; readonly alias?: string }>>;
-  run(client: BarkfsClient, given: { path: string; target?: string; recursive?: boolean; json?: boolean }): Promise<void>;
+  run(
+    client: BarkfsClient,
+    given: { path: string; target?: string; recursive?: boolean; json?: boolean },
+  ): Promise<void>;
 }
 
 const JSON_FLAG = { json: { describe: 'Print JSON' } };
@@ -80,7 +83,11 @@ export function addFileCommands(parser: Argv<{ dir: string }>): void {
         for (const name of usage.match(/path|target/g) ?? []) command.positional(name, { type: 'string' });
         for (const [name, flag] of Object.entries(flags)) command.option(name, { type: 'boolean', ...flag });
         return command.options({
-          url: { type: 'string', describe: 'The gateway. Its token is $BARKFS_TOKEN', defaultDescription: '$BARKFS_URL, or from --dir' },
+          url: {
+            type: 'string',
+            describe: 'The gateway. Its token is $BARKFS_TOKEN',
+            defaultDescription: '$BARKFS_URL, or from --dir',
+          },
           ca: { type: 'string', describe: 'The file ca.pem of the cluster, for HTTPS' },
         });
       },
@@ -119,5 +126,9 @@ function describeStatus({ nodes, leader }: ClusterStatus): string[] {
   });
   if (leader === null) return [...lines, '', 'No master leads. A majority of the masters must run.'];
   const { files, chunks, underReplicated, unavailable } = leader.counts;
-  return [...lines, '', `files: ${files}, chunks: ${chunks}, under-replicated: ${underReplicated}, unavailable: ${unavailable}`];
+  return [
+    ...lines,
+    '',
+    `files: ${files}, chunks: ${chunks}, under-replicated: ${underReplicated}, unavailable: ${unavailable}`,
+  ];
 }

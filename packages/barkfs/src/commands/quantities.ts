@@ -4,7 +4,10 @@ import { SetupError } from '@barksim/host';
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
 
 export function formatBytes(bytes: number): string {
-  const power = Math.max(0, UNITS.findLastIndex((_, each) => bytes >= 1_000 ** each));
+  const power = Math.max(
+    0,
+    UNITS.findLastIndex((_, each) => bytes >= 1_000 ** each),
+  );
   return `${(bytes / 1_000 ** power).toFixed(power === 0 ? 0 : 1)} ${UNITS[power]}`;
 }
 

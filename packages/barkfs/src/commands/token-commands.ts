@@ -10,8 +10,17 @@ const NAME = { type: 'string', demandOption: true } as const;
 const GRANT_OPTIONS = {
   allow: { type: 'array', choices: PERMISSIONS, default: ['read'], describe: 'Permissions' },
   path: { type: 'string', default: '/', describe: 'Allow only this directory' },
-  rate: { describe: 'Requests per second', defaultDescription: String(DEFAULT_REQUESTS_PER_SECOND), coerce: integerUpTo(1_000_000, 'rate') },
-  'max-size': { type: 'string', describe: 'Largest file', defaultDescription: formatBytes(DEFAULT_MAX_FILE_BYTES), coerce: parseBytes },
+  rate: {
+    describe: 'Requests per second',
+    defaultDescription: String(DEFAULT_REQUESTS_PER_SECOND),
+    coerce: integerUpTo(1_000_000, 'rate'),
+  },
+  'max-size': {
+    type: 'string',
+    describe: 'Largest file',
+    defaultDescription: formatBytes(DEFAULT_MAX_FILE_BYTES),
+    coerce: parseBytes,
+  },
 } as const;
 
 export function addTokenCommands(parser: Argv<{ dir: string }>): void {

@@ -42,7 +42,8 @@ export async function upload(client: BarkfsClient, source: string, target: strin
 /** Returns the path of `name` in `target` if that is a directory, and otherwise `target`. */
 export async function pathInside(client: BarkfsClient, target: string, name: string): Promise<string> {
   // A token may allow writes only.
-  const isDirectory = target.endsWith('/') || (await client.stat(target).catch(ignoring(403, 404)))?.kind === 'directory';
+  const isDirectory =
+    target.endsWith('/') || (await client.stat(target).catch(ignoring(403, 404)))?.kind === 'directory';
   return path.posix.resolve('/', target, isDirectory ? name : '');
 }
 
@@ -62,7 +63,9 @@ export async function download(client: BarkfsClient, source: string, target: str
   const isDirectory = fs.statSync(target, { throwIfNoEntry: false })?.isDirectory() === true;
   const local = isDirectory ? path.join(target, path.basename(root.path)) : target;
   await add(root, local);
-  await transferAll(transfers, local, async (file, counted) => save(counted(await client.get(file.remote)), file.local));
+  await transferAll(transfers, local, async (file, counted) =>
+    save(counted(await client.get(file.remote)), file.local),
+  );
 }
 
 /** A failed download leaves an existing file unchanged. */
@@ -89,7 +92,10 @@ async function transferAll(
   let done = 0;
   const figures = (): object => ({ done: formatBytes(done), speed: formatBytes(done / seconds()) });
   const format = `{bar} {percentage}%  {done} of ${formatBytes(total)}  {speed}/s`;
-  const bar = new progress.SingleBar({ format, barsize: 30, clearOnComplete: true, linewrap: true }, progress.Presets.shades_classic);
+  const bar = new progress.SingleBar(
+    { format, barsize: 30, clearOnComplete: true, linewrap: true },
+    progress.Presets.shades_classic,
+  );
   const delay = setTimeout(() => bar.start(total, done, figures()), BAR_DELAY_MILLIS);
   const counted: Counter = async function* (source) {
     for await (const part of source) {

@@ -95,7 +95,8 @@ function countOf({ nodes }: BarkfsCluster, role: Role): number {
 
 function instructions(folder: string, cluster: BarkfsCluster, { url, token }: Connection): string {
   const option = folder === DEFAULT_FOLDER ? '' : ` --dir ${folder}`;
-  const replay = cluster.record === true ? `\n  Replay it     npx barksim replay ${path.join(folder, 'recording')}` : '';
+  const replay =
+    cluster.record === true ? `\n  Replay it     npx barksim replay ${path.join(folder, 'recording')}` : '';
   return `BarkFS is up: ${cluster.nodes.map(({ name }) => name).join(', ')}.
 
   Copy files    npx barkfs put FILE${option}

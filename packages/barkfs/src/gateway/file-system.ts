@@ -61,7 +61,13 @@ export class FileSystem {
   async readStart(path: string): Promise<FileStart | undefined> {
     const read = this.run<ReadResult>({ f: 'read', path, offset: 0, length: this.#pieceBytes });
     const result = await read.catch(ignoring(405));
-    return result && { fileId: result.fileId, data: payloadBytes(result.data), isWhole: result.data.length < this.#pieceBytes };
+    return (
+      result && {
+        fileId: result.fileId,
+        data: payloadBytes(result.data),
+        isWhole: result.data.length < this.#pieceBytes,
+      }
+    );
   }
 
   /** Yields the bytes `from..to`. Throws if the file is replaced meanwhile. */
@@ -107,7 +113,9 @@ export class FileSystem {
   }
 
   async #removeContents(path: string): Promise<void> {
-    await mapInParallel(await this.#pathsIn(path), PARALLEL_ENTRIES, (child) => this.remove(child).catch(ignoring(404)));
+    await mapInParallel(await this.#pathsIn(path), PARALLEL_ENTRIES, (child) =>
+      this.remove(child).catch(ignoring(404)),
+    );
   }
 
   async #prepareUploads(): Promise<void> {
@@ -127,14 +135,17 @@ export class FileSystem {
 }
 
 function* rangesOf(from: number, to: number, pieceBytes: number): Generator<{ offset: number; length: number }> {
-  for (let offset = from; offset < to; ) {
+  for (let offset = from; offset < to;) {
     const length = Math.min(pieceBytes - (offset % pieceBytes), to - offset);
     yield { offset, length };
     offset += length;
   }
 }
 
-async function* piecesOf(source: AsyncIterable<Buffer>, pieceBytes: number): AsyncGenerator<{ offset: number; data: Buffer }> {
+async function* piecesOf(
+  source: AsyncIterable<Buffer>,
+  pieceBytes: number,
+): AsyncGenerator<{ offset: number; data: Buffer }> {
   let parts: Buffer[] = [];
   let [offset, buffered] = [0, 0];
   for await (const part of source) {

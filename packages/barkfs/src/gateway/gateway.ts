@@ -50,13 +50,17 @@ export async function startGateway(folder: string, options: NodeOptions, address
     const page = request.method === 'GET' ? PAGE_FILES.get(path) : undefined;
     response.setHeader('x-content-type-options', 'nosniff');
     if (page !== undefined) {
-      response.writeHead(200, { 'content-type': `${page.type}; charset=utf-8`, 'content-security-policy': "default-src 'self'; img-src data:" });
+      response.writeHead(200, {
+        'content-type': `${page.type}; charset=utf-8`,
+        'content-security-policy': "default-src 'self'; img-src data:",
+      });
       return void response.end(fs.readFileSync(new URL(`../../page/${page.file}`, import.meta.url)));
     }
     const grant = tokens.authenticate(request.headers.authorization);
     const finish = limits.admit(grant, performance.now());
     try {
-      if (path !== `${OWN_DIRECTORY}/status`) return await serveWebdav({ request, response, path, grant, files, locks });
+      if (path !== `${OWN_DIRECTORY}/status`)
+        return await serveWebdav({ request, response, path, grant, files, locks });
       authorize(grant, 'status');
       const status = await clusterStatus(node, options.cluster as BarkfsCluster);
       response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(status));
@@ -67,7 +71,9 @@ export async function startGateway(folder: string, options: NodeOptions, address
 
   function refuse(request: http.IncomingMessage, response: http.ServerResponse, error: unknown): void {
     const isKnown = error instanceof HttpError;
-    const { status, message, headers } = isKnown ? error : new HttpError(500, 'internal error: see the log of the gateway');
+    const { status, message, headers } = isKnown
+      ? error
+      : new HttpError(500, 'internal error: see the log of the gateway');
     const { method, url } = request;
     if (status >= 500) node.log('warn', 'request-failed', { method, url, error: isKnown ? message : inspect(error) });
     if (response.headersSent) return void response.destroy();

@@ -22,7 +22,10 @@ export function encodePath(path: string): string {
 /** Returns the path of a URL, without a trailing slash. */
 export function pathOfUrl(url: string): string {
   const encoded = url.replace(/^https?:\/\/[^/]*/, '').replace(/\?.*/, '');
-  const names = encoded.split('/').filter((name) => name !== '').map(decodeName);
+  const names = encoded
+    .split('/')
+    .filter((name) => name !== '')
+    .map(decodeName);
   const path = `/${names.join('/')}`;
   if (Buffer.byteLength(path) <= MAX_PATH_BYTES) return path;
   throw new HttpError(414, `the path is too long: expected at most ${MAX_PATH_BYTES} bytes`);
@@ -35,5 +38,8 @@ function decodeName(encoded: string): string {
   } catch {
     // Not UTF-8.
   }
-  throw new HttpError(400, `invalid name "${encoded}": expected UTF-8 without slashes and control characters, not . or ..`);
+  throw new HttpError(
+    400,
+    `invalid name "${encoded}": expected UTF-8 without slashes and control characters, not . or ..`,
+  );
 }

@@ -67,7 +67,11 @@ export class TokenFile {
   /** Accepts a bearer token, or a token as the password of any user. */
   authenticate(authorization = ''): Grant {
     const [scheme, value = ''] = authorization.split(' ');
-    const token = /^basic$/i.test(scheme!) ? Buffer.from(value, 'base64').toString().replace(/^[^:]*:/, '') : value;
+    const token = /^basic$/i.test(scheme!)
+      ? Buffer.from(value, 'base64')
+          .toString()
+          .replace(/^[^:]*:/, '')
+      : value;
     // The time of a comparison of hashes tells nothing about a token.
     const sha256 = hash('sha256', token);
     const grant = this.list().find((known) => known.sha256 === sha256);

@@ -17,7 +17,9 @@ export async function download(exchange: Exchange): Promise<void> {
   const start = isPlain ? await files.readStart(path) : undefined;
   // A small file needs no `stat`, which halves its cost. The reply then has no Last-Modified.
   if (start?.isWhole === true)
-    return void response.writeHead(200, { ...FILE_HEADERS, 'content-length': start.data.length, etag: etagOf(start) }).end(start.data);
+    return void response
+      .writeHead(200, { ...FILE_HEADERS, 'content-length': start.data.length, etag: etagOf(start) })
+      .end(start.data);
   const entry = await files.stat(path);
   if (entry.kind === 'directory')
     return void response.end(`This is a directory: use a WebDAV client. The status page is at ${OWN_DIRECTORY}/.\n`);
@@ -54,4 +56,3 @@ function rangeOf(exchange: Exchange, entry: FileEntry): parseRange.Range | undef
     throw new HttpError(416, `${entry.path} has ${entry.size} bytes`, { 'content-range': `bytes */${entry.size}` });
   return ranges !== -2 && ranges.type === 'bytes' && ranges.length === 1 ? ranges[0] : undefined;
 }
-

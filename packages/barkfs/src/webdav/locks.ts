@@ -27,7 +27,8 @@ export class Locks {
   on(path: string, isDeep = false): Lock[] {
     this.removeWhere((lock) => lock.expiresAtMillis <= performance.now());
     return this.#locks.filter(
-      (lock) => lock.path === path || (lock.isDeep && isWithin(path, lock.path)) || (isDeep && isWithin(lock.path, path)),
+      (lock) =>
+        lock.path === path || (lock.isDeep && isWithin(path, lock.path)) || (isDeep && isWithin(lock.path, path)),
     );
   }
 

@@ -32,7 +32,9 @@ const ALLOW = ['OPTIONS', ...Object.keys(METHODS)].join(', ');
 export async function serveWebdav(exchange: Exchange): Promise<void> {
   const { request, response, grant, path } = exchange;
   if (request.method === 'OPTIONS')
-    return void response.writeHead(200, { allow: ALLOW, dav: '1, 2', 'ms-author-via': 'DAV', 'content-length': 0 }).end();
+    return void response
+      .writeHead(200, { allow: ALLOW, dav: '1, 2', 'ms-author-via': 'DAV', 'content-length': 0 })
+      .end();
   const method = METHODS[request.method!];
   if (method === undefined) throw new HttpError(405, `expected one of the methods ${ALLOW}`, { allow: ALLOW });
   const [permission, serve] = method;
@@ -86,7 +88,8 @@ async function copyOrMove(exchange: Exchange): Promise<void> {
   const renameReplaces = isMove && source.kind === 'file' && existing === 'file';
   if (existing !== undefined && !renameReplaces) await files.remove(to);
   if (isMove) await files.run({ f: 'rename', path, to });
-  else if (source.kind === 'directory' && headerOf(exchange, 'depth') === '0') await files.run({ f: 'mkdir', path: to });
+  else if (source.kind === 'directory' && headerOf(exchange, 'depth') === '0')
+    await files.run({ f: 'mkdir', path: to });
   else await files.run({ f: 'snapshot', path, to });
   if (isMove) locks.removeWhere((held) => isWithin(held.path, path));
   reply(exchange, existing === undefined ? 201 : 204);

@@ -29,7 +29,8 @@ export async function findProperties(exchange: Exchange): Promise<void> {
   const wantsNames = body !== undefined && elementsIn(body, 'propname').length > 0;
   const responses = [entry, ...(depth === '1' ? await files.list(path) : [])].map((each) => {
     const values = propertiesOf(each, locks);
-    const isKnown = ({ namespaceURI, localName }: Element): boolean => namespaceURI === 'DAV:' && values.has(localName!);
+    const isKnown = ({ namespaceURI, localName }: Element): boolean =>
+      namespaceURI === 'DAV:' && values.has(localName!);
     const names = wanted.length === 0 ? [...values.keys()] : wanted.filter(isKnown).map(({ localName }) => localName!);
     const found = names.map((name) => element(name, wantsNames ? '' : values.get(name)!));
     const unknown = wanted.filter((property) => !isKnown(property)).map(emptyCopy);
@@ -72,7 +73,11 @@ function emptyCopy({ localName, namespaceURI }: Element): string {
 
 function propstat(status: number, properties: readonly string[]): string {
   if (properties.length === 0) return '';
-  return element('propstat', element('prop', ...properties), element('status', `HTTP/1.1 ${status} ${STATUS_CODES[status]}`));
+  return element(
+    'propstat',
+    element('prop', ...properties),
+    element('status', `HTTP/1.1 ${status} ${STATUS_CODES[status]}`),
+  );
 }
 
 function responseFor({ kind, path }: Entry, content: string): string {

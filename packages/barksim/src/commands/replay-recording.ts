@@ -12,15 +12,21 @@ import { flagOption, pathOption, type CommandContext, type TypedOptions } from '
 import { seedTime, shownEvents } from './shared-options.ts';
 import { runTraced } from './traced-run.ts';
 
-export async function replayRecording({ catalog, terminal }: CommandContext, folder: string, typed: TypedOptions): Promise<ExitStatus> {
+export async function replayRecording(
+  { catalog, terminal }: CommandContext,
+  folder: string,
+  typed: TypedOptions,
+): Promise<ExitStatus> {
   if (typed['inspect-brk'] !== undefined)
     throw new UsageError('--inspect-brk needs a failure file: replay the recording without it first');
   const run = await readRecording(catalog, folder);
   const { scenario, seed, options, omittedCount } = run;
-  if (omittedCount > 0) printError(terminal, `barksim: ${omittedCount} events are left out, because their causes are not recorded`);
+  if (omittedCount > 0)
+    printError(terminal, `barksim: ${omittedCount} events are left out, because their causes are not recorded`);
   const traceName = pathOption(typed, 'trace');
   const trace = traceName === undefined ? undefined : new TraceFile(traceName);
-  const work = (): RunReport => runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT, ...(trace && { trace: trace.add }) });
+  const work = (): RunReport =>
+    runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT, ...(trace && { trace: trace.add }) });
   const ended = await runTraced(terminal, { ...run, work, trace, limitMillis: seedTime(typed) });
   if (ended === 'interrupted') return EXIT.interrupted;
   if ('error' in ended) {
@@ -35,7 +41,11 @@ export async function replayRecording({ catalog, terminal }: CommandContext, fol
   if (flagOption(typed, 'json'))
     print(terminal, JSON.stringify({ scenario: scenario.name, verdict, violations, events, file: file ?? null }));
   else if (failure === undefined) print(terminal, describeEnd(report));
-  else print(terminal, describeFailure(failure, replayLine(terminal, file ?? folder), { ...terminal, ...shownEvents(typed) }));
+  else
+    print(
+      terminal,
+      describeFailure(failure, replayLine(terminal, file ?? folder), { ...terminal, ...shownEvents(typed) }),
+    );
   return EXIT[verdict];
 }
 

@@ -16,7 +16,9 @@ export interface RecordedRun extends FoundScenario {
 }
 
 export function isRecordingFolder(name: string): boolean {
-  return fs.existsSync(name) && fs.statSync(name).isDirectory() && fs.readdirSync(name).some((file) => FILE_NAME.test(file));
+  return (
+    fs.existsSync(name) && fs.statSync(name).isDirectory() && fs.readdirSync(name).some((file) => FILE_NAME.test(file))
+  );
 }
 
 /** Throws UsageError if the recording is incomplete, or does not fit its scenario. */
@@ -25,9 +27,14 @@ export async function readRecording(catalog: Catalog, folder: string): Promise<R
   const found = await findScenario(catalog, header.scenario);
   const { scenario } = found;
   const plan = { settings: header.settings ?? scenario.draw(new SeededStreams('0')).settings, ...recorded };
-  const names = scenario.build(plan).nodes.map(({ name }) => name).join(', ');
+  const names = scenario
+    .build(plan)
+    .nodes.map(({ name }) => name)
+    .join(', ');
   if (names !== header.nodes.join(', '))
-    throw new UsageError(`${folder} has the nodes ${header.nodes.join(', ')}: expected those of ${scenario.name}, ${names}`);
+    throw new UsageError(
+      `${folder} has the nodes ${header.nodes.join(', ')}: expected those of ${scenario.name}, ${names}`,
+    );
   const bug = header.bug === undefined ? {} : { bug: findBug(scenario, header.bug) };
   return { ...found, seed: '0', options: { plan, untilMicros, ...bug }, omittedCount };
 }
@@ -55,7 +62,11 @@ function readFolder(folder: string): [RecordingHeader, MergedRecording] {
 /** Returns nothing for a process that died before its first event. */
 function readBoot(file: string): RecordedBoot[] {
   // The last line is empty or incomplete.
-  const [header, ...lines] = fs.readFileSync(file, 'utf8').split('\n').slice(0, -1).map((line) => JSON.parse(line));
+  const [header, ...lines] = fs
+    .readFileSync(file, 'utf8')
+    .split('\n')
+    .slice(0, -1)
+    .map((line) => JSON.parse(line));
   if (lines.length === 0) return [];
   if (header.format !== RECORDING_FORMAT) throw new Error(`${file} does not have the format ${RECORDING_FORMAT}`);
   return [{ header, entries: lines.flat() }];

@@ -43,9 +43,14 @@ async function seaweedfs(folder: string): Promise<FileStore> {
   const stop = async (): Promise<void> => {
     await Promise.all(processes.filter((each) => each.kill('SIGKILL')).map((each) => once(each, 'exit')));
   };
-  const accepts = (_: unknown, number: number): Promise<boolean> => fetch(urlOf(`ready-${number}`), { method: 'PUT', body: Buffer.alloc(4_096) }).then(({ status }) => status === 201, () => false);
+  const accepts = (_: unknown, number: number): Promise<boolean> =>
+    fetch(urlOf(`ready-${number}`), { method: 'PUT', body: Buffer.alloc(4_096) }).then(
+      ({ status }) => status === 201,
+      () => false,
+    );
   // Concurrent writes fail until the masters have created volumes.
-  const isReady = async (): Promise<boolean> => !(await Promise.all(Array.from({ length: 16 }, accepts))).includes(false);
+  const isReady = async (): Promise<boolean> =>
+    !(await Promise.all(Array.from({ length: 16 }, accepts))).includes(false);
   await until('the start of SeaweedFS', isReady).catch(async (error) => {
     await stop();
     throw error;

@@ -41,7 +41,10 @@ async function causeIncident(folder: string): Promise<void> {
     await until('a wrong read', async () => {
       let isWrong = false;
       for (const name of NAMES) {
-        const read = await client.get(name).then(text).catch((error: Error) => error);
+        const read = await client
+          .get(name)
+          .then(text)
+          .catch((error: Error) => error);
         if (read === contentOf(name)) continue;
         console.log(`  ${read instanceof Error ? read.message : `${name} has ${read.length} bytes`}`);
         isWrong = true;

@@ -46,8 +46,16 @@ async function copyInAndOut(source: string, folder: string, repeat: number): Pro
   const flags = ['--quiet', '--retries=1', '--low-level-retries=1', '--transfers=8'];
   try {
     const copy = path.join(folder, 'copy');
-    const copyIn = await whileKilling(cluster, 'sent', run('rclone', ['copy', source, ':webdav:folder', ...flags], { env }));
-    const copyOut = await whileKilling(cluster, 'received', run('rclone', ['copy', ':webdav:folder', copy, ...flags], { env }));
+    const copyIn = await whileKilling(
+      cluster,
+      'sent',
+      run('rclone', ['copy', source, ':webdav:folder', ...flags], { env }),
+    );
+    const copyOut = await whileKilling(
+      cluster,
+      'received',
+      run('rclone', ['copy', ':webdav:folder', copy, ...flags], { env }),
+    );
     await run('diff', ['--recursive', '--brief', source, copy]);
     await cluster.untilHealthy();
     return `identical. In: ${copyIn}. Out: ${copyOut}.`;
@@ -60,7 +68,11 @@ async function copyInAndOut(source: string, folder: string, repeat: number): Pro
  * Kills nodes at random points of the copy. The previous node must run again, but its chunks may still miss replicas.
  * `direction` selects the bytes of the gateway that show the progress.
  */
-async function whileKilling(cluster: LocalBarkfs, direction: keyof typeof KILLS, copying: Promise<unknown>): Promise<string> {
+async function whileKilling(
+  cluster: LocalBarkfs,
+  direction: keyof typeof KILLS,
+  copying: Promise<unknown>,
+): Promise<string> {
   const startedAtMillis = performance.now();
   let isDone = false;
   const finish = (): void => void (isDone = true);

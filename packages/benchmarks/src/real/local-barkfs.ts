@@ -23,7 +23,9 @@ export interface LocalBarkfs {
 }
 
 export async function startBarkfs(folder: string, options: readonly string[], program = BARKFS): Promise<LocalBarkfs> {
-  const up = spawn(process.execPath, [program, 'up', '--dir', folder, `--port=${PORT}`, ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const up = spawn(process.execPath, [program, 'up', '--dir', folder, `--port=${PORT}`, ...options], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const ended = once(up, 'exit');
   let output = '';
   up.stdout.on('data', (text) => (output += text));

@@ -31,7 +31,9 @@ export function memoryTrial(): Promise<void> {
         // A reader that pauses must not let data pile up.
         await sleep(1_000);
         const servers = Math.max(...['cs1', 'cs2', 'cs3', 'cs4'].map(pidOf).map(residentMegabytes));
-        console.log(`| ${[nextReport, residentMegabytes(get.pid!), residentMegabytes(pidOf('g1')), servers].join(' | ')} |`);
+        console.log(
+          `| ${[nextReport, residentMegabytes(get.pid!), residentMegabytes(pidOf('g1')), servers].join(' | ')} |`,
+        );
         nextReport += 470;
       }
       if (read !== written || bytes !== MEGABYTES * 1e6) throw new Error('the file has the wrong content');

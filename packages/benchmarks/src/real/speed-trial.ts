@@ -37,7 +37,11 @@ export async function speedTrial(rounds: number): Promise<void> {
   }
   console.log(`| | ${Object.keys(FILE_STORES).join(' | ')} |`);
   for (const [figure, byStore] of Object.entries(samples))
-    console.log(`| ${figure} | ${Object.values(byStore).map((values) => rounded(quantile(values, 0.5))).join(' | ')} |`);
+    console.log(
+      `| ${figure} | ${Object.values(byStore)
+        .map((values) => rounded(quantile(values, 0.5)))
+        .join(' | ')} |`,
+    );
 }
 
 export async function measureStore(store: FileStore): Promise<Figures> {
@@ -57,7 +61,12 @@ export async function measureStore(store: FileStore): Promise<Figures> {
   }
 }
 
-async function measureLoad(store: FileStore, { name, files, bytes, clients }: Load, method: string, data: Buffer): Promise<Figures> {
+async function measureLoad(
+  store: FileStore,
+  { name, files, bytes, clients }: Load,
+  method: string,
+  data: Buffer,
+): Promise<Figures> {
   const [startMillis, startCpuMillis] = [performance.now(), processorMillis(store)];
   const latencies: number[] = [];
   let next = 0;

@@ -38,7 +38,13 @@ const failure = fields(
     nodeNames: listOf(text),
     plan: fields(
       { settings: anything, faults: listOf(faultProblem) },
-      { liveness, interventions: listOf(interventionProblem), reseed: fields({ atMicros: count, seed: text }), inputs: listOf(fields({ node: text, atMicros: count, timer: anything })), schedule: listOf(listOf(anything)) },
+      {
+        liveness,
+        interventions: listOf(interventionProblem),
+        reseed: fields({ atMicros: count, seed: text }),
+        inputs: listOf(fields({ node: text, atMicros: count, timer: anything })),
+        schedule: listOf(listOf(anything)),
+      },
     ),
     violation,
     events: count,

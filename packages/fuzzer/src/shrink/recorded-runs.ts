@@ -60,8 +60,12 @@ function movedEarlier({ inputs = [], faults }: Plan, afterMicros: Micros, byMicr
   };
 }
 
-function* withAnySeed(candidate: Candidate, seeds: number): Generator<Candidate, FailingRun | undefined, FailingRun | undefined> {
+function* withAnySeed(
+  candidate: Candidate,
+  seeds: number,
+): Generator<Candidate, FailingRun | undefined, FailingRun | undefined> {
   let failing = yield candidate;
-  for (let seed = 1; failing === undefined && seed < seeds; seed += 1) failing = yield { ...candidate, seed: String(seed) };
+  for (let seed = 1; failing === undefined && seed < seeds; seed += 1)
+    failing = yield { ...candidate, seed: String(seed) };
   return failing;
 }

@@ -75,7 +75,9 @@ export class FileStore {
     const subject = `file '${name}'`;
     const access = <Result>(kind: 'read' | 'write', numbers: readonly number[], work: () => Result): Result => {
       if (!numbers.every((number) => Number.isSafeInteger(number) && number >= 0))
-        throw new RangeError(`${subject}: got ${numbers.join(' and ')}; expected offsets and lengths to be integers >= 0`);
+        throw new RangeError(
+          `${subject}: got ${numbers.join(' and ')}; expected offsets and lengths to be integers >= 0`,
+        );
       return withDiskErrors(kind, subject, work);
     };
     const readPayload = (offset: number, length: number): Buffer =>
@@ -90,7 +92,9 @@ export class FileStore {
         access('read', [offset, length], () => void this.#prefetch(name, offset, length, timer)),
       write: (offset, bytes) => access('write', [offset], () => this.#write(name, offset, bytes)),
       truncate: (length) =>
-        access('write', [length], () => this.#change(name, length, (descriptor) => fs.ftruncateSync(descriptor, length))),
+        access('write', [length], () =>
+          this.#change(name, length, (descriptor) => fs.ftruncateSync(descriptor, length)),
+        ),
       remove: () => access('write', [], () => this.#remove(name)),
     };
   }

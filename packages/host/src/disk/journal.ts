@@ -47,7 +47,8 @@ export class Journal<Head> {
     this.#segmentBytes = segmentBytes;
     this.#mark = fs.openSync(path.join(directory, 'synced'), READ_WRITE, 0o600);
     const mark = readAt(this.#mark, 0, 12);
-    this.#syncedTo = mark.length === 12 && mark.readUInt32LE(8) === crc32(mark.subarray(0, 8)) ? mark.readDoubleLE() : 0;
+    this.#syncedTo =
+      mark.length === 12 && mark.readUInt32LE(8) === crc32(mark.subarray(0, 8)) ? mark.readDoubleLE() : 0;
   }
 
   get end(): number {

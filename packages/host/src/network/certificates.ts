@@ -14,7 +14,8 @@ export type Authority = (name: string, hosts?: readonly string[]) => Promise<Cre
 export async function createAuthority(): Promise<Authority> {
   // Running nodes do not need this large library.
   const x509 = await import('@peculiar/x509');
-  const newKeys = (): Promise<webcrypto.CryptoKeyPair> => webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
+  const newKeys = (): Promise<webcrypto.CryptoKeyPair> =>
+    webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
   const shared = {
     signingAlgorithm: ALGORITHM,
     // The clocks of other machines may be behind.

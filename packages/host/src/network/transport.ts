@@ -47,7 +47,8 @@ export class Transport {
     this.#options = options;
     const context = credentials && tls.createSecureContext({ ...credentials, ...TLS_OPTIONS });
     this.#links = cluster.nodes.map(
-      (peer) => new OutgoingLink({ ...options, peer: peer.name, connect: (onReady) => this.#connect(peer, context, onReady) }),
+      (peer) =>
+        new OutgoingLink({ ...options, peer: peer.name, connect: (onReady) => this.#connect(peer, context, onReady) }),
     );
     const accept = (socket: net.Socket): void => this.#accept(socket);
     const serverOptions = { ...credentials, ...TLS_OPTIONS, requestCert: true, handshakeTimeout: HANDSHAKE_MILLIS };
@@ -139,7 +140,8 @@ export class Transport {
   /** Returns the sender of a greeting. Throws if it is not a node of the cluster. */
   #identify(socket: net.Socket, { protocol, from, to }: any): NodeId {
     const { cluster, name } = this.#options;
-    if (protocol !== PROTOCOL || to !== name) throw new Error(`got ${protocol} for ${to}: expected ${PROTOCOL} for ${name}`);
+    if (protocol !== PROTOCOL || to !== name)
+      throw new Error(`got ${protocol} for ${to}: expected ${PROTOCOL} for ${name}`);
     const proven = socket instanceof tls.TLSSocket ? socket.getPeerCertificate().subject.CN : from;
     if (proven !== from) throw new Error(`the certificate is for ${proven}: expected ${from}`);
     return nodeIdOf(cluster, from);

@@ -43,7 +43,8 @@ export const barkfsRecorded: Scenario = {
     const { names, options } = settings as RecordedSettings;
     const { barkfs } = options;
     const bug = barkfsZoo.find(({ id }) => id === bugId);
-    if (bugId !== undefined && bug === undefined) throw new Error(`unknown bug '${bugId}': expected one of barkfs/swarm`);
+    if (bugId !== undefined && bug === undefined)
+      throw new Error(`unknown bug '${bugId}': expected one of barkfs/swarm`);
     const { master, chunkServer } = makeBarkfsPrograms(bug);
     const nodes = names.map((name, id): NodeSpec => {
       if (barkfs.masters.includes(id)) return { name, program: master, options, narrator: masterNarrator };

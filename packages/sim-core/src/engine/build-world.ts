@@ -35,7 +35,8 @@ export class WorldSource {
     const built = withGuards(() => scenario.build(this.plan, options.bug));
     const spec = schedule === undefined ? built : withSchedule(built, schedule);
     this.#spec = inputs === undefined ? spec : withInputs(spec, inputs);
-    this.#interventions = schedule === undefined ? interventions : [...arrivalsOf(spec, schedule), ...(interventions ?? [])];
+    this.#interventions =
+      schedule === undefined ? interventions : [...arrivalsOf(spec, schedule), ...(interventions ?? [])];
   }
 
   /** Returns a new world at time 0, in which no node has booted. */

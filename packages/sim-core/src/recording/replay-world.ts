@@ -68,7 +68,8 @@ function replayedProgram(program: AnyProgram, events: readonly ScheduledEvent[])
     boot: (host, options) => replayEvent(events, host, (tapped) => program.boot(tapped, options)),
     onMessage: (state, message, from, host) =>
       replayEvent(events, host, (tapped) => program.onMessage(state, message, from, tapped)),
-    onTimer: (state, timer, host) => replayEvent(events, host, (tapped) => onTappedTimer(program, state, timer, tapped)),
+    onTimer: (state, timer, host) =>
+      replayEvent(events, host, (tapped) => onTappedTimer(program, state, timer, tapped)),
   };
 }
 

@@ -91,7 +91,8 @@ function tappedDisk(disk: Disk, tap: Tap): Disk {
       },
       read: (offset, length) => disk.file(name).read(offset, length),
       readPayload: (offset, length) => disk.file(name).readPayload(offset, length),
-      prefetch: (offset, length, timer) => tap.timer(timer, (started) => disk.file(name).prefetch(offset, length, started)),
+      prefetch: (offset, length, timer) =>
+        tap.timer(timer, (started) => disk.file(name).prefetch(offset, length, started)),
       write: (offset, bytes) => written('file', disk.file(name)).write(offset, bytes),
       truncate: (length) => written('file', disk.file(name)).truncate(length),
       remove: () => written('file', disk.file(name)).remove(),
