@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ByteWindow } from '../src/gateway/byte-window.ts';
 import { FileSystem, type FileEntry } from '../src/gateway/file-system.ts';
 import type { RunOperation } from '../src/gateway/operations.ts';
 import { MAX_REQUESTS_IN_PROGRESS, RequestLimits } from '../src/gateway/request-limits.ts';
@@ -18,6 +19,17 @@ test('a token has a limited number of requests in progress', () => {
   expect(() => limits.admit(grant, 0)).toThrow('too many requests');
   finish!();
   expect(() => limits.admit(grant, 0)).not.toThrow();
+});
+
+test('a write waits until earlier ones have left the window, even by failing', async () => {
+  const window = new ByteWindow(10);
+  const started: (() => void)[] = [];
+  for (const bytes of [5, 5, 5, 5]) window.use(bytes, () => new Promise((_, fail) => started.push(fail))).catch(() => undefined);
+  for (const expected of [2, 3]) {
+    await new Promise(setImmediate);
+    expect(started).toHaveLength(expected);
+    started[0]!();
+  }
 });
 
 test('a download reads only a few pieces ahead, and fails if the file is replaced', async () => {

@@ -4,12 +4,14 @@ import { posix } from 'node:path';
 import type { ListResult, ReadResult, StatResult } from '@barksim/barkfs-nodes';
 import { payloadBytes } from '@barksim/sim-core';
 import { inParallel, mapInParallel } from '../in-parallel.ts';
+import { ByteWindow } from './byte-window.ts';
 import { HttpError, ignoring } from './http-error.ts';
 import type { RunOperation } from './operations.ts';
 import { isReserved, OWN_DIRECTORY } from './paths.ts';
 
 const MAX_PIECE_BYTES = 2 ** 20;
 const PARALLEL_PIECES = 4;
+const MAX_WRITE_BYTES_IN_FLIGHT = 8 * MAX_PIECE_BYTES;
 const PARALLEL_ENTRIES = 32;
 
 export type Entry = StatResult & { readonly path: string };
@@ -25,6 +27,7 @@ export class FileSystem {
   readonly run: RunOperation;
   readonly #pieceBytes: number;
   readonly #uploads: string;
+  readonly #writes = new ByteWindow(MAX_WRITE_BYTES_IN_FLIGHT);
   /** The last upload that waits to get each path. */
   readonly #renames = new Map<string, Promise<unknown>>();
   #prepared: Promise<void> | undefined;
@@ -88,9 +91,7 @@ export class FileSystem {
     const path = `${this.#uploads}/${randomUUID().slice(-12)}`;
     try {
       await this.run({ f: 'create', path });
-      await mapInParallel(piecesOf(source, this.#pieceBytes), PARALLEL_PIECES, async (piece) => {
-        await this.run({ f: 'write', path, ...piece });
-      });
+      await mapInParallel(piecesOf(source, this.#pieceBytes), PARALLEL_PIECES, (piece) => this.#writes.use(piece.data.length, () => this.run({ f: 'write', path, ...piece })));
       await this.#inTurn(to, () => check().then(() => this.run({ f: 'rename', path, to })));
     } catch (error) {
       // If this fails too, the gateway removes the file after its next start.
