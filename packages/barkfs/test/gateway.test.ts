@@ -1,0 +1,174 @@
+/** The commands, WebDAV and tokens, against one small cluster. */
+import { execFileSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { PassThrough, Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { BarkfsClient } from '../src/index.ts';
+import { BARKFS, CHUNK_BYTES, runBarkfs, startCluster, until, type TestCluster } from './test-cluster.ts';
+
+let cluster: TestCluster;
+beforeAll(async () => void (cluster = await startCluster(1, 1)));
+afterAll(() => cluster.stop());
+
+const barkfs = (...args: string[]): ReturnType<typeof runBarkfs> => runBarkfs(...args, '--dir', cluster.folder);
+const read = async (file: string): Promise<string> => text(await cluster.client.get(file));
+
+function request(line: string, headers: Record<string, string> = {}, body: string | null = null): Promise<Response> {
+  const [method, target] = line.split(' ') as [string, string];
+  const { url, token } = cluster.client.connection;
+  return fetch(url + target, {
+    method,
+    body,
+    headers: { authorization: `Basic ${btoa(`anybody:${token}`)}`, ...headers },
+  });
+}
+
+const statusOf = async (...args: Parameters<typeof request>): Promise<number> => (await request(...args)).status;
+
+describe('commands', () => {
+  test('up says how to use the cluster', () => {
+    const { url, token } = cluster.client.connection;
+    expect(cluster.output()).toContain(`${url}/.barkfs/#${token}`);
+  });
+
+  test('put and get copy a folder with files of any size and name', async () => {
+    const [source, copy] = [path.join(cluster.directory, 'tree'), path.join(cluster.directory, 'copy')];
+    const sizes = { '.empty': 0, '007': 1, 'ä &<#?%': CHUNK_BYTES, 'sub/large': 5 * CHUNK_BYTES + 1 };
+    fs.mkdirSync(path.join(source, 'sub'), { recursive: true });
+    for (const [name, size] of Object.entries(sizes)) fs.writeFileSync(path.join(source, name), randomBytes(size));
+    expect((await barkfs('put', source)).output).toContain('Copied 4 files (98.3 kB) to /tree');
+    await barkfs('get', '/tree', copy);
+    for (const name of Object.keys(sizes))
+      expect(fs.readFileSync(path.join(copy, name), 'hex')).toBe(fs.readFileSync(path.join(source, name), 'hex'));
+    expect((await barkfs('ls', 'tree')).output).toMatch(/0 B .* \.empty\n.* 007\n +sub\/\n +16\.4 kB/);
+    expect((await barkfs('stat', '/tree/sub/large')).output).toContain('81921 bytes');
+  });
+
+  test('a snapshot keeps what is later replaced, moved and removed', async () => {
+    await barkfs('mkdir', '/work');
+    await cluster.client.put('/work/a', 'old');
+    await barkfs('snapshot', '/work', '/backup');
+    await cluster.client.put('/a', 'new');
+    await barkfs('mv', '/a', '/work');
+    expect(await read('/work/a')).toBe('new');
+    expect(await barkfs('rm', '/work')).toEqual({ status: 1, output: 'barkfs: /work: the directory is not empty' });
+    await barkfs('rm', '-r', '/work');
+    expect(await barkfs('ls', '/work')).toEqual({ status: 1, output: 'barkfs: /work: no such file or directory' });
+    expect(execFileSync(process.execPath, [BARKFS, 'get', '/backup/a', '-', '--dir', cluster.folder]).toString()).toBe(
+      'old',
+    );
+  });
+
+  test.each([
+    ['up', 'another process uses it'],
+    ['up --masters 5', 'was created with --masters=1'],
+    ['up --port many', 'invalid --port "many"'],
+    ['master cs1', 'expected the name of a master: m1'],
+    ['master', 'another process uses it'],
+    ['ls --url http://127.0.0.1:1', 'expected a token'],
+    ['token add big --max-size much', 'invalid size'],
+    ['lss', 'Did you mean ls?'],
+  ])('`barkfs %s` is refused with one line', async (line, reason) => {
+    const { status, output } = await barkfs(...line.split(' '));
+    expect([status, output.split('\n')]).toEqual([2, [expect.stringContaining(reason)]]);
+  });
+});
+
+describe('WebDAV', () => {
+  test('ranges and conditions refer to one content of a file', async () => {
+    expect(await statusOf('PUT /range', {}, `${'.'.repeat(CHUNK_BYTES - 2)}woof.`)).toBe(201);
+    const part = await request('GET /range', { range: `bytes=${CHUNK_BYTES - 2}-${CHUNK_BYTES + 1}` });
+    const etag = part.headers.get('etag')!;
+    expect([part.status, await part.text()]).toEqual([206, 'woof']);
+    expect(await statusOf('GET /range', { 'if-none-match': etag })).toBe(304);
+    expect(await statusOf('PUT /range', { 'if-match': etag }, 'second')).toBe(204);
+    expect(await statusOf('PUT /range', { 'if-match': etag }, 'third')).toBe(412);
+    expect(await statusOf('GET /range', { range: 'bytes=1-', 'if-range': etag })).toBe(200);
+    expect(await statusOf('GET /range', { range: 'bytes=6-' })).toBe(416);
+  });
+
+  test('of several uploads that each require a new name, one succeeds', async () => {
+    const uploads = ['a', 'b', 'c', 'd'].map((body) => statusOf('PUT /once', { 'if-none-match': '*' }, body));
+    expect((await Promise.all(uploads)).sort()).toEqual([201, 412, 412, 412]);
+  });
+
+  test('an upload that breaks off leaves the old file, and nothing else', async () => {
+    const countFiles = async (): Promise<number | undefined> => (await cluster.client.status()).leader?.counts.files;
+    await cluster.client.put('/whole', 'old');
+    let before: number | undefined;
+    await until(async () => (before = await countFiles()));
+    const body = new PassThrough();
+    body.write(randomBytes(CHUNK_BYTES));
+    const upload = cluster.client.put('/whole', () => body);
+    await until(async () => (await countFiles()) === before! + 1);
+    body.destroy(new Error('broken'));
+    await expect(upload).rejects.toThrow('broken');
+    await until(async () => (await countFiles()) === before);
+    expect(await read('/whole')).toBe('old');
+  });
+
+  test('a lock keeps others from changing a file', async () => {
+    const body = '<lockinfo xmlns="DAV:"><lockscope><exclusive/></lockscope></lockinfo>';
+    const lock = (await request('LOCK /locked', {}, body)).headers.get('lock-token')!;
+    expect([await statusOf('PUT /locked'), await statusOf('LOCK /locked', {}, body)]).toEqual([423, 423]);
+    expect(await statusOf('PUT /locked', { if: `(${lock})` })).toBe(204);
+    expect(await statusOf('UNLOCK /locked', { 'lock-token': lock })).toBe(204);
+    expect(await statusOf('DELETE /locked')).toBe(204);
+  });
+
+  test.each<[string, number, string?]>([
+    ['PUT /missing/a', 409],
+    ['DELETE /', 403],
+    ['GET /%ff', 400],
+    ['GET /a%2F..%2Fb', 400],
+    ['GET /.deleted/1', 403],
+    ['DELETE /.barkfs', 403],
+    ['PROPFIND /', 400, '<!DOCTYPE a [<!ENTITY b SYSTEM "file:///etc/passwd">]><a>&b;</a>'],
+    ['PROPFIND /', 413, ' '.repeat(20_000)],
+  ])('%s gets status %i', async (line, status, body) => {
+    expect(await statusOf(line, { depth: '0' }, body)).toBe(status);
+  });
+});
+
+describe('tokens', () => {
+  const addToken = async (line: string): Promise<string> => (await barkfs('token', 'add', ...line.split(' '))).output;
+
+  test('without a token, there is only the empty status page', async () => {
+    const lines = ['GET /', 'PUT /a', 'GET /.barkfs/status', 'GET /.barkfs/', 'GET /.barkfs/page.js'];
+    expect(await Promise.all(lines.map((line) => statusOf(line, { authorization: '' })))).toEqual([
+      401, 401, 401, 200, 200,
+    ]);
+  });
+
+  test('a token allows only its permissions, until it is revoked', async () => {
+    const authorization = `Bearer ${await addToken('reader')}`;
+    expect(await statusOf('PROPFIND /', { authorization, depth: '1' })).toBe(207);
+    for (const method of ['PUT', 'DELETE', 'MKCOL', 'MOVE', 'COPY', 'LOCK', 'PROPPATCH'])
+      expect(await statusOf(`${method} /a`, { authorization, destination: '/b' })).toBe(403);
+    expect(await statusOf('GET /.barkfs/status', { authorization })).toBe(403);
+    await barkfs('token', 'revoke', 'reader');
+    expect(await statusOf('PROPFIND /', { authorization, depth: '1' })).toBe(401);
+  });
+
+  test('a token is limited to its directory and its size', async () => {
+    const token = await addToken('guest --allow read write --path /guest --max-size 1kB');
+    const guest = new BarkfsClient({ ...cluster.client.connection, token });
+    await guest.mkdir('/guest');
+    await guest.put('/guest/a', 'x'.repeat(1_000));
+    await expect(guest.put('/guest/a', () => Readable.from(['x'.repeat(1_001)]))).rejects.toThrow('at most 1000 bytes');
+    await expect(guest.put('/guests', '')).rejects.toThrow('limited to /guest');
+    await expect(guest.move('/guest/a', '/b')).rejects.toThrow('limited to /guest');
+    await expect(guest.snapshot('/tree', '/guest/b')).rejects.toThrow('limited to /guest');
+    expect(await statusOf('MOVE /guest/a', { authorization: `Bearer ${token}`, destination: '/guest/../b' })).toBe(400);
+    expect(fs.readFileSync(path.join(cluster.folder, 'tokens.json'), 'utf8')).not.toContain(token);
+  });
+
+  test('a token that exceeds its rate has to wait', async () => {
+    const authorization = `Bearer ${await addToken('slow --rate 1')}`;
+    await until(async () => (await statusOf('OPTIONS /', { authorization })) === 429);
+    expect(await statusOf('OPTIONS /')).toBe(200);
+  });
+});
