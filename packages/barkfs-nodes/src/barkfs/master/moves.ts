@@ -19,7 +19,7 @@ export function planMoves(rules: MasterRules, master: MasterNode, host: MasterHo
   if (active.length === 0) return;
   for (const server of machine.draining) {
     for (const handle of leading.servers.get(server)?.chunks ?? []) {
-      if (machine.chunks.has(handle)) leading.moves.add(handle);
+      if ((machine.chunks.get(handle)?.version ?? 0) > 0) leading.moves.add(handle);
     }
   }
   if (!isOneRack(active)) for (const handle of leading.inOneRack) leading.moves.add(handle);
