@@ -1,10 +1,10 @@
 // Uploads a file. At a random time, it pauses and resumes the upload.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { always } from 'barksim/inside';
-import tus from 'tus-js-client';
+import { Upload } from 'tus-js-client';
 
 let successes = 0;
-const upload = new tus.Upload(Buffer.alloc(500, 'x'), {
+const upload = new Upload(Buffer.alloc(500, 'x'), {
   endpoint: 'http://server/files',
   onSuccess() {
     successes += 1;

@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import http from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import tus from 'tus-js-client';
+import { Upload } from 'tus-js-client';
 
 const methods = [];
 const server = http.createServer(({ method }, response) => {
@@ -15,7 +15,7 @@ await once(server.listen(0, '127.0.0.1'), 'listening');
 
 let successes = 0;
 const endpoint = `http://127.0.0.1:${server.address().port}/files`;
-const upload = new tus.Upload(Buffer.alloc(500), { endpoint, onSuccess: () => (successes += 1) });
+const upload = new Upload(Buffer.alloc(500), { endpoint, onSuccess: () => (successes += 1) });
 upload.start();
 while (!methods.includes('PATCH')) await sleep(10);
 
