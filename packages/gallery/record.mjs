@@ -19,7 +19,8 @@ const { values, positionals } = parseArgs({ options: { keep: { type: 'boolean' }
 function barksim(...args) {
   const options = { encoding: 'utf8', maxBuffer: Infinity };
   const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...args], options);
-  if (status !== 0 && status !== 1) throw new Error(`barksim ${args.join(' ')} failed:\n${stdout}${stderr}`);
+  if ((status !== 0 && status !== 1) || stdout === '')
+    throw new Error(`barksim ${args.join(' ')} failed:\n${stdout}${stderr}`);
   return stdout;
 }
 
