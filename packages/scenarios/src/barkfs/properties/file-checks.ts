@@ -43,7 +43,11 @@ export function checkChangedFiles(context: ObserverContext, change: NamespaceReq
   }
   const replaced = 'to' in change ? change.to : path;
   const fileId = before.get(replaced);
-  if (fileId !== undefined && fileId !== fileAt(context, replaced)) state.deletions.push({ path: replaced, fileId });
+  if (fileId === undefined || fileId === fileAt(context, replaced)) return;
+  state.deletions.push({ path: replaced, fileId });
+  if (state.metadata.files.has(fileId)) return;
+  const expected = `the file that was at ${replaced} is kept until it expires`;
+  context.report.violation(CONTENTS_KEPT, expected, 'it was removed at once', context.options.masters);
 }
 
 /** Called after `undelete` has found no file, although its directory exists. */

@@ -7,6 +7,7 @@ import { formatMicros, payloadText, type NodeId } from '@barksim/sim-core';
 import { checkCloneBandwidth, checkCloneOrder } from './placement-checks.ts';
 import {
   APPEND,
+  APPLIED_ONCE,
   DURABILITY,
   INTEGRITY,
   NO_FALSE_DEATH,
@@ -56,6 +57,7 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
       checkReplicasAgree(context, message.handle);
       break;
     case 'mutation-reply':
+      if (message.serial > 0) checkAppliedOnce(context, from, to, message);
       if (message.outcome === 'ok') {
         recordAck(context, from, message.handle, message.version, message.serial);
       }
@@ -181,6 +183,21 @@ function checkBytes(context: ObserverContext, server: NodeId, handle: ChunkHandl
     `${context.view.nameOf(server)} sent ${JSON.stringify(data[wrong - offset])} for byte ${wrong}`,
     [server],
   );
+}
+
+/** Checks that a primary does not apply a repeated request again. A new request of the same write may take effect. */
+function checkAppliedOnce(
+  { state, report, view }: ObserverContext,
+  primary: NodeId,
+  client: NodeId,
+  { request, handle, version, serial }: Extract<BarkfsMessage, { type: 'mutation-reply' }>,
+): void {
+  const key = `${client}:${request}:${handle}@${version}`;
+  const first = state.serials.get(key) ?? serial;
+  state.serials.set(key, first);
+  if (first === serial) return;
+  const seen = `${view.nameOf(primary)} applied a request of ${view.nameOf(client)} as mutations ${first} and ${serial}`;
+  report.violation(APPLIED_ONCE, 'a primary applies each request at most once', seen, [primary, client]);
 }
 
 function recordAck(

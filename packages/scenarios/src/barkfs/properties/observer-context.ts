@@ -55,6 +55,8 @@ export interface ObserverState {
   cloneOrders: Map<string, Micros>;
   /** The deleted files that can be restored, oldest first. */
   deletions: { readonly path: string; readonly fileId: FileId }[];
+  /** The serial number that a primary has given to each request, by `client:request:handle@version`. */
+  serials: Map<string, number>;
   appends: Map<number, FileAppends>;
   namespace: NamespaceHistory;
   fileNames: FileName[];
@@ -82,6 +84,7 @@ export function newObserverState(): ObserverState {
     deletions: [],
     proposals: new Map(),
     grants: new Map(),
+    serials: new Map(),
     appends: new Map(),
     namespace: { entries: {}, operations: [] },
     fileNames: [],

@@ -33,3 +33,4 @@ export const PLACEMENT = 'barkfs/placement';
 export const DRAINED = 'barkfs/drained';
 export const BALANCED = 'barkfs/balanced';
 export const COMES_TO_REST = 'barkfs/comes-to-rest';
+export const APPLIED_ONCE = 'barkfs/applied-once';

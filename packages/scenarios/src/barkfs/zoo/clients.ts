@@ -1,5 +1,6 @@
 /** Known bugs in how clients match replies, number their requests and follow renames. */
 import {
+  APPLIED_ONCE,
   NAMESPACE_LINEARIZABLE,
   READ_CONTENTS,
   READ_FRESHNESS,
@@ -30,7 +31,7 @@ export const clientBugs: readonly PlantedBarkfsBug[] = [
     id: 'C2',
     summary: 'a restarted client numbers its requests from 1 again, and gets the replies to earlier ones',
     source: 'RadioHead #19',
-    expectedProperties: [USABLE_AGAIN, NAMESPACE_LINEARIZABLE],
+    expectedProperties: [USABLE_AGAIN, NAMESPACE_LINEARIZABLE, APPLIED_ONCE],
     needs: ['crash'],
     wrapFileClient: (client) => ({
       ...client,
