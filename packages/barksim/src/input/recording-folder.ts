@@ -1,7 +1,6 @@
 /** Reads the recording of a real cluster: a folder with a file for each boot of each node. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { describeError } from '@barksim/fuzzer';
 import { mergeRecordings, RECORDING_FORMAT, SeededStreams } from '@barksim/sim-core';
 import type { MergedRecording, Micros, Plan, RecordedBoot, RecordingHeader } from '@barksim/sim-core';
 import { findBug, findScenario, type Catalog, type FoundScenario } from '../catalog.ts';
@@ -55,7 +54,7 @@ function readFolder(folder: string): [RecordingHeader, MergedRecording] {
     });
     return [header, mergeRecordings(byNode)];
   } catch (error) {
-    throw new UsageError(`cannot read the recording in ${folder}: ${describeError(error)}`);
+    throw new UsageError(`cannot read the recording in ${folder}: ${(error as Error).message}`);
   }
 }
 

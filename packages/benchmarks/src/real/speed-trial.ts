@@ -15,13 +15,13 @@ interface Load {
 }
 
 const WARM_UP: readonly Load[] = [
-  { name: 'warm-small', files: 2_000, bytes: 4_096, clients: 16 },
-  { name: 'warm-large', files: 2, bytes: 64e6, clients: 2 },
+  { name: 'warm-small', files: 1_500, bytes: 4_096, clients: 16 },
+  { name: 'warm-large', files: 2, bytes: 16e6, clients: 2 },
 ];
 const LOADS: readonly Load[] = [
-  { name: 'large', files: 4, bytes: 128e6, clients: 2 },
-  { name: 'small', files: 3_000, bytes: 4_096, clients: 16 },
-  { name: 'single', files: 300, bytes: 4_096, clients: 1 },
+  { name: 'large', files: 4, bytes: 64e6, clients: 2 },
+  { name: 'small', files: 1_500, bytes: 4_096, clients: 16 },
+  { name: 'single', files: 200, bytes: 4_096, clients: 1 },
 ];
 
 type Figures = Record<string, number>;
@@ -44,7 +44,7 @@ export async function speedTrial(rounds: number): Promise<void> {
     );
 }
 
-export async function measureStore(store: FileStore): Promise<Figures> {
+async function measureStore(store: FileStore): Promise<Figures> {
   const figures: Figures = {};
   try {
     for (const load of [...WARM_UP, ...LOADS]) {
