@@ -24,7 +24,8 @@ test('a token has a limited number of requests in progress', () => {
 test('a write waits until earlier ones have left the window, even by failing', async () => {
   const window = new ByteWindow(10);
   const started: (() => void)[] = [];
-  for (const bytes of [5, 5, 5, 5]) window.use(bytes, () => new Promise((_, fail) => started.push(fail))).catch(() => undefined);
+  for (const bytes of [5, 5, 5, 5])
+    window.use(bytes, () => new Promise((_, fail) => started.push(fail))).catch(() => undefined);
   for (const expected of [2, 3]) {
     await new Promise(setImmediate);
     expect(started).toHaveLength(expected);

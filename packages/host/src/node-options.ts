@@ -1,4 +1,4 @@
-/** What a real node runs, and where. */
+/** The options of a real node. */
 import type { Micros, NodeProgram, OperationRecorder } from '@barksim/sim-core';
 import type { Cluster } from './cluster-file.ts';
 import type { Logger } from './logger.ts';

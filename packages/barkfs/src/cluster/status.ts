@@ -1,4 +1,4 @@
-/** What nodes report for the status page. */
+/** The reports of nodes for the status page. */
 import type { ChunkServerState, GatewayState, LeadingState, MasterMetadata, MasterState } from '@barksim/barkfs-nodes';
 import type { RealNode } from '@barksim/host';
 import type { Micros, NodeId } from '@barksim/sim-core';

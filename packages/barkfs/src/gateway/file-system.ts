@@ -91,7 +91,9 @@ export class FileSystem {
     const path = `${this.#uploads}/${randomUUID().slice(-12)}`;
     try {
       await this.run({ f: 'create', path });
-      await mapInParallel(piecesOf(source, this.#pieceBytes), PARALLEL_PIECES, (piece) => this.#writes.use(piece.data.length, () => this.run({ f: 'write', path, ...piece })));
+      await mapInParallel(piecesOf(source, this.#pieceBytes), PARALLEL_PIECES, (piece) =>
+        this.#writes.use(piece.data.length, () => this.run({ f: 'write', path, ...piece })),
+      );
       await this.#inTurn(to, () => check().then(() => this.run({ f: 'rename', path, to })));
     } catch (error) {
       // If this fails too, the gateway removes the file after its next start.

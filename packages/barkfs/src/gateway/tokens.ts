@@ -9,7 +9,7 @@ import { isReserved, isWithin } from './paths.ts';
 export const PERMISSIONS = ['read', 'write', 'status'] as const;
 export type Permission = (typeof PERMISSIONS)[number];
 
-/** What a token allows. */
+/** The permissions and limits of a token. */
 export interface Grant {
   readonly name: string;
   readonly permissions: readonly Permission[];
