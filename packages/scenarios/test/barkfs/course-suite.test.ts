@@ -69,7 +69,7 @@ describe('GFS course suite', () => {
       done,
       done,
       { names: ['two'] },
-      { kind: 'file', size: 0, changedAtWall: expect.any(Number), pieces: [] },
+      { kind: 'file', size: 0, fileId: 2, changedAtWall: expect.any(Number), pieces: [] },
       'ENOENT',
     ]);
   });

@@ -77,7 +77,7 @@ describe('the namespace model', () => {
       answers.add(`${value.f} ${'errno' in result ? result.errno : 'ok'}`);
     }
     // All errors of all operations, and their successes.
-    expect(answers.size).toBe(36);
+    expect(answers.size).toBe(41);
   });
 
   it('accepts no other result', () => {

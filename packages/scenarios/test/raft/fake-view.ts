@@ -232,6 +232,7 @@ function durableView(disk: FakeDisk): DurableView {
     recordError: () => undefined,
     fileNames: () => [],
     fileLength: () => 0,
+    readPayload: () => '',
     readFile: () => undefined,
   };
 }

@@ -43,7 +43,7 @@ export const namespaceModel: Specification<VisibleEntries> = {
         }));
       case 'truncate':
         // The model does not know whether the length is too far beyond the end.
-        if (length > 0 && operation.result === 'EINVAL') return entries;
+        if (length !== 0 && operation.result === 'EINVAL') return entries;
         return follow(operation, entries, isHidden(path) ? 'EINVAL' : resolve(entries, path), () => entries);
       case 'undelete':
         return undelete(operation, entries, path);
