@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { FOLLOWS_RECORDING, mergeRecordings, QUIET_LINK, runSeed } from '@barksim/sim-core';
 import type { AnyProgram, RecordedBoot, RunReport, Scenario } from '@barksim/sim-core';
 import { expect, test } from 'vitest';
-import { localCluster, openDisk, startTestNode, temporaryDirectory, until } from './fixtures.ts';
+import { localCluster, openDisk, startTestNode, temporaryDirectory } from './fixtures.ts';
 import { BLOCK_BYTES, store } from './programs/store.mjs';
 
 const KILLS = Number(process.env['BARKSIM_KILLS'] ?? 4);
@@ -28,10 +28,11 @@ async function killUnderLoad(directory: string, recorded?: string): Promise<{ nu
     ]);
     await once(server, 'message');
     const before = acknowledged.length;
-    await until(() => {
+    // Messages are lost until the client has a new connection. Their number must not grow much on a slow machine.
+    for (let pauseMillis = 5; acknowledged.length === before; pauseMillis *= 1.2) {
       put(5);
-      return acknowledged.length > before + 20;
-    });
+      await sleep(pauseMillis);
+    }
     put(300);
     await sleep(1 + Math.random() * 20);
     server.kill('SIGKILL');

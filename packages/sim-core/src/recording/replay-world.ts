@@ -3,7 +3,7 @@
  * tells which event a handler repeats. A replay therefore has no state, and checkpoints work as in any other run.
  */
 import type { Intervention } from '../interventions/intervention.ts';
-import type { AnyProgram, Host, NodeId } from '../node-contract.ts';
+import type { AnyProgram, Host, NodeId, Typed } from '../node-contract.ts';
 import type { WorldView } from '../properties/observer.ts';
 import type { NodeSpec, WorldSpec } from '../scenario.ts';
 import type { Micros } from '../time.ts';
@@ -17,17 +17,42 @@ const KILLED = 137;
 /** Programs learn of a sync when they did in the recording. A program that has exited waits for the end of its kill. */
 const INSTANT_DISK = { syncMinMicros: 1, syncMaxMicros: 1, restartMicros: 2 };
 
+/** A recording can have more inputs than a node can have pending timers. */
+const INPUTS_AT_ONCE = 256;
+
+interface NextInputs {
+  readonly type: 'next-inputs';
+  readonly position: number;
+}
+
+/** The inputs must be in the order of their times. */
 export function withInputs(spec: WorldSpec, inputs: readonly NodeInput[]): WorldSpec {
   const nodes = spec.nodes.map((node): NodeSpec => {
     const own = inputs.filter((input) => input.node === node.name);
-    const boot: AnyProgram['boot'] = (host, options) => {
-      const now = host.clock.monotonic();
-      for (const { atMicros, timer } of own) if (atMicros >= now) host.setTimer(timer, atMicros - now);
-      return node.program.boot(host, options);
-    };
-    return { ...node, program: { ...node.program, boot } };
+    return { ...node, program: programWithInputs(node.program, own) };
   });
   return { ...spec, nodes };
+}
+
+function programWithInputs(program: AnyProgram, inputs: readonly NodeInput[]): AnyProgram {
+  function setTimersFrom(position: number, host: Host): void {
+    const setAt = (atMicros: Micros, timer: Typed | NextInputs): void =>
+      void host.setTimer(timer, Math.max(0, atMicros - host.clock.monotonic()));
+    const end = position + INPUTS_AT_ONCE;
+    for (const { atMicros, timer } of inputs.slice(position, end)) setAt(atMicros, timer);
+    if (end < inputs.length) setAt(inputs[end - 1]!.atMicros, { type: 'next-inputs', position: end });
+  }
+  return {
+    ...program,
+    timerTypes: [...program.timerTypes, 'next-inputs'],
+    boot(host, options) {
+      const now = host.clock.monotonic();
+      setTimersFrom(inputs.findLastIndex(({ atMicros }) => atMicros < now) + 1, host);
+      return program.boot(host, options);
+    },
+    onTimer: (state, timer: NextInputs, host) =>
+      timer.type === 'next-inputs' ? setTimersFrom(timer.position, host) : program.onTimer(state, timer, host),
+  };
 }
 
 /** Keeps the programs and the safety properties of a world. Its run also needs `arrivalsOf`. */
