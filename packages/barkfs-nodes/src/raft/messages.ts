@@ -400,6 +400,8 @@ export interface LogDurable {
 export interface SnapshotDurable {
   readonly type: 'snapshot-durable';
   readonly index: number;
+  /** Present if only this number of pieces is durable, and not the whole snapshot. */
+  readonly pieces?: number;
 }
 
 export type RaftTimer = ElectionTimeout | HeartbeatDue | LogDurable | SnapshotDurable;

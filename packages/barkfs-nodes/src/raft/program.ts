@@ -29,7 +29,7 @@ import { restartElectionTimer } from './roles.ts';
 import type { RaftRules } from './rules/rules.ts';
 import { correctRaftRules } from './rules/rules.ts';
 import { copyExpiry, copySessions, noOpenSessions } from './sessions.ts';
-import { awaitDurability, onInstallSnapshot, onSnapshotDurable } from './snapshot.ts';
+import { awaitDurability, continueSnapshot, onInstallSnapshot, onSnapshotDurable } from './snapshot.ts';
 import { onChunkReply, onInstallSnapshotChunk } from './snapshot-transfer.ts';
 import { NOT_A_MEMBER, type RaftState } from './state.ts';
 import { onTransferLeadership } from './transfer.ts';
@@ -227,6 +227,7 @@ function onTimer(core: RaftCore, state: RaftState, timer: RaftTimer, host: RaftH
       if (state.isChangeUnfinished) finishChange(core, state, host);
       return;
     case 'snapshot-durable':
+      if (timer.pieces !== undefined) return continueSnapshot(state, timer.index, timer.pieces, host);
       return onSnapshotDurable(core, state, timer.index, host);
     case 'election-timeout':
       return onElectionTimeout(core, state, host);

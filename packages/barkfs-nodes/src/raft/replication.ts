@@ -9,7 +9,7 @@ import { stepsDownWithoutQuorum } from './quorum-checks.ts';
 import { startReadRound } from './read-rounds.ts';
 import { moveToTerm } from './roles.ts';
 import { timestampForEntry } from './sessions.ts';
-import { sendInChunks } from './snapshot-transfer.ts';
+import { sendChunk, sendInChunks } from './snapshot-transfer.ts';
 import { NOT_A_MEMBER, type RaftState } from './state.ts';
 import type { RaftHost } from './storage.ts';
 import { appendEntry, readSnapshot } from './storage.ts';
@@ -115,6 +115,11 @@ function sendKeepAlive(state: RaftState, peer: NodeId, host: RaftHost): void {
 
 /** Sends the latest snapshot. See `awaitsSnapshotReply` for when it is repeated. */
 function sendSnapshot(core: RaftCore, state: RaftState, peer: NodeId, host: RaftHost): void {
+  const outgoing = state.outgoing[peer]!;
+  if (outgoing !== null) {
+    state.mode[peer] = 'snapshot';
+    return sendChunk(state, peer, outgoing, host);
+  }
   const snapshot = readSnapshot(core, host);
   if (snapshot === undefined)
     throw new Error(`raft: the log begins after entry ${state.baseIndex}, but there is no snapshot`);

@@ -31,18 +31,15 @@ export interface IncomingSnapshot {
   text: string;
 }
 
-/** Sends the current chunk. Starts a transfer of `snapshot` if none is in progress. */
+/** Starts a transfer, and sends its first chunk. */
 export function sendInChunks(state: RaftState, peer: NodeId, snapshot: Snapshot, host: RaftHost): void {
-  let outgoing = state.outgoing[peer]!;
-  if (outgoing === null) {
-    const { lastIndex, lastTerm } = snapshot;
-    outgoing = { lastIndex, lastTerm, text: JSON.stringify(snapshot), offset: 0 };
-    state.outgoing[peer] = outgoing;
-  }
+  const { lastIndex, lastTerm } = snapshot;
+  const outgoing = { lastIndex, lastTerm, text: JSON.stringify(snapshot), offset: 0 };
+  state.outgoing[peer] = outgoing;
   sendChunk(state, peer, outgoing, host);
 }
 
-function sendChunk(state: RaftState, peer: NodeId, outgoing: OutgoingSnapshot, host: RaftHost): void {
+export function sendChunk(state: RaftState, peer: NodeId, outgoing: OutgoingSnapshot, host: RaftHost): void {
   const { lastIndex, lastTerm, text, offset } = outgoing;
   const end = offset + state.options.snapshotChunkBytes;
   host.send(peer, {

@@ -8,6 +8,7 @@ import { forgetConfigurationsBefore, onSnapshotInstalled } from './membership/in
 import type { InstallSnapshot, Snapshot } from './messages.ts';
 import { becomeFollower, followLeader, restartElectionTimer } from './roles.ts';
 import { copyExpiry, copySessions } from './sessions.ts';
+import { removePiecesBefore, splitSnapshot, writePiece, type SnapshotHead } from './snapshot-pieces.ts';
 import type { RaftState } from './state.ts';
 import type { RaftHost } from './storage.ts';
 import { compactLog, cutLog, replaceLogBySnapshot, writeSnapshot } from './storage.ts';
@@ -21,22 +22,41 @@ export interface AwaitedInstall {
 }
 
 export function takeSnapshotIfDue(core: RaftCore, state: RaftState, host: RaftHost): void {
-  if (state.awaitedInstall !== null || !core.rules.isSnapshotDue(state)) return;
-  state.snapshotIndex = state.lastApplied;
-  const configuration = core.rules.configurationAsOf(state, state.lastApplied);
-  forgetConfigurationsBefore(state, configuration);
-  writeSnapshot(
-    {
-      lastIndex: state.lastApplied,
-      lastTerm: termAt(state, state.lastApplied),
-      configuration,
-      sessions: core.rules.sessionsForSnapshot(state),
-      expiry: core.rules.expiryForSnapshot(state),
-      machine: core.machine.snapshot(state.machine),
-    },
-    host,
-  );
-  if (state.options.awaitsDurableSnapshots) awaitDurability(state.snapshotIndex, host);
+  if (state.awaitedInstall !== null || !core.rules.isSnapshotDue(state) || state.unfinishedSnapshot !== undefined)
+    return;
+  const snapshot: Snapshot = {
+    lastIndex: state.lastApplied,
+    lastTerm: termAt(state, state.lastApplied),
+    configuration: core.rules.configurationAsOf(state, state.lastApplied),
+    sessions: core.rules.sessionsForSnapshot(state),
+    expiry: core.rules.expiryForSnapshot(state),
+    machine: core.machine.snapshot(state.machine),
+  };
+  const split = splitSnapshot(snapshot, core.machine.snapshotLists ?? [], state.options.snapshotPieceItems ?? Infinity);
+  if (split === undefined) return finishSnapshot(state, snapshot, host);
+  state.unfinishedSnapshot = split;
+  continueSnapshot(state, snapshot.lastIndex, 0, host);
+}
+
+/** Writes the next piece of the snapshot up to `index`, or its head if all pieces are durable. */
+export function continueSnapshot(state: RaftState, index: number, durablePieces: number, host: RaftHost): void {
+  const split = state.unfinishedSnapshot;
+  if (split?.head.lastIndex !== index) return;
+  if (durablePieces < split.pieces.length) {
+    writePiece(host.disk, split, durablePieces);
+    host.notifyWhenDurable({ type: 'snapshot-durable', index, pieces: durablePieces + 1 });
+    return;
+  }
+  host.probe.sometimes('raft/snapshot-in-pieces');
+  state.unfinishedSnapshot = undefined;
+  finishSnapshot(state, split.head, host);
+}
+
+function finishSnapshot(state: RaftState, head: SnapshotHead, host: RaftHost): void {
+  state.snapshotIndex = head.lastIndex;
+  forgetConfigurationsBefore(state, head.configuration);
+  writeSnapshot(head, host);
+  if (state.options.awaitsDurableSnapshots || head.pieceCount !== undefined) awaitDurability(head.lastIndex, host);
 }
 
 /** Requests a notification when the snapshot up to `index` is durable. */
@@ -46,6 +66,7 @@ export function awaitDurability(index: number, host: RaftHost): void {
 
 export function onSnapshotDurable(core: RaftCore, state: RaftState, index: number, host: RaftHost): void {
   if (index > state.durableSnapshotIndex) state.durableSnapshotIndex = index;
+  if (core.machine.snapshotLists !== undefined) removePiecesBefore(host.disk, index);
   if (state.cutsLogFrom > 0) cutLog(state, host);
   const { awaitedInstall } = state;
   if (awaitedInstall !== null && awaitedInstall.snapshot.lastIndex === index)
@@ -127,6 +148,8 @@ export function acceptSnapshot(
   // The node acknowledges the later snapshot once that is durable.
   if (core.rules.isObsoleteSnapshot(state, snapshot)) return;
   if (core.rules.isSnapshotNewer(state, snapshot)) {
+    // The head of the node's own, older snapshot must not replace this one.
+    state.unfinishedSnapshot &&= undefined;
     const isAwaited = state.awaitedInstall?.snapshot.lastIndex === snapshot.lastIndex;
     if (!isAwaited) writeSnapshot(snapshot, host);
     if (state.options.awaitsDurableSnapshots) {

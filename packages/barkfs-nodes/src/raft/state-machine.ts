@@ -8,6 +8,8 @@ export interface StateMachine<Machine = any, Command = any> {
   read(machine: Machine, command: Command): unknown;
   /** Returns a copy that later commands do not change. */
   snapshot(machine: Machine): unknown;
+  /** The fields of a snapshot that are long arrays. See the option `snapshotPieceItems`. */
+  readonly snapshotLists?: readonly string[];
   /** Returns the state from a snapshot, as a copy. */
   restore(snapshot: any): Machine;
 }

@@ -6,6 +6,7 @@ import type { Micros, NodeId, TimerId } from '@barksim/sim-core';
 import type { Configuration } from './membership/configuration.ts';
 import type { ClientSession, LogEntry, LoggedConfiguration, SessionExpiry } from './messages.ts';
 import type { RaftOptions } from './options.ts';
+import type { SplitSnapshot } from './snapshot-pieces.ts';
 import type { AwaitedInstall } from './snapshot.ts';
 import type { IncomingSnapshot, OutgoingSnapshot } from './snapshot-transfer.ts';
 
@@ -147,6 +148,8 @@ export interface RaftState<Machine = any, Leader = any> {
   durableSnapshotIndex: number;
   /** The received snapshot that is not durable yet, or null. Used only with `awaitsDurableSnapshots`. */
   awaitedInstall: AwaitedInstall | null;
+  /** The node's own snapshot, while its pieces are being written. */
+  unfinishedSnapshot?: SplitSnapshot | undefined;
   /** Whether the node has lost its disk. It then ignores all messages. */
   isRetired: boolean;
   /**

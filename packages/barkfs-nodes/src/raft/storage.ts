@@ -7,6 +7,7 @@ import { lastLogIndex } from './log.ts';
 import type { LogEntry, RaftMessage, RaftTimer, Snapshot } from './messages.ts';
 import { NOBODY } from './messages.ts';
 import { readSealed, writeSealed } from './sealed-cell.ts';
+import { joinPieces, type SnapshotHead } from './snapshot-pieces.ts';
 import type { RaftState } from './state.ts';
 
 export type RaftHost = Host<RaftMessage, RaftTimer>;
@@ -32,10 +33,11 @@ export function writeHardState(state: RaftState, host: RaftHost): void {
 }
 
 export function readSnapshot(core: RaftCore, host: RaftHost): Snapshot | undefined {
-  return readSealed<Snapshot>(host.disk, SNAPSHOT_CELL, core.rules.isSealIntact);
+  const head = readSealed<SnapshotHead>(host.disk, SNAPSHOT_CELL, core.rules.isSealIntact);
+  return head && joinPieces(host.disk, head, core.rules.isSealIntact);
 }
 
-export function writeSnapshot(snapshot: Snapshot, host: RaftHost): void {
+export function writeSnapshot(snapshot: SnapshotHead, host: RaftHost): void {
   writeSealed(host.disk, SNAPSHOT_CELL, snapshot);
 }
 

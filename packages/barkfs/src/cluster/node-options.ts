@@ -98,6 +98,7 @@ function masterOptionsOf({ nodes, options = {} }: BarkfsCluster): MasterOptions 
     snapshotAfterEntries: 10_000,
     trailingEntries: 2_000,
     snapshotChunkBytes: MIB,
+    snapshotPieceItems: 2_000,
     maxEntriesHeldForTransfer: 20_000,
     preVote: true,
     checkQuorum: true,

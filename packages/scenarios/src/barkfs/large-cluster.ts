@@ -49,7 +49,7 @@ export function makeLargeCluster(size: LargeClusterSize): Scenario {
       maxClones: 100,
       racks: Array.from({ length: chunkServerCount }, (_, position) => Math.floor(position / lostServerCount)),
     },
-    raft: { readMode: 'lease', checkQuorum: true, snapshotAfterEntries: 10_000 },
+    raft: { readMode: 'lease', checkQuorum: true, snapshotAfterEntries: 10_000, snapshotPieceItems: 2_000 },
     network: QUIET_NETWORK,
     disk: QUICK_DISK,
     clocks: [],

@@ -22,6 +22,7 @@ export const barkfsSwarm: Scenario = {
   expectedCoverage: [
     ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),
     'liveness/phase',
+    'raft/snapshot-in-pieces',
     'barkfs/lease-granted',
     'barkfs/lease-extended',
     'barkfs/lease-expired',

@@ -114,7 +114,7 @@ describe('a file client', () => {
       [
         ...startingAt(1000, create, write('first'), { f: 'snapshot', path: '/a', to: '/b' }),
         ...startingAt(0, write('A'), read('/a'), read('/b')),
-        ...startingAt(1100, { f: 'append', path: '/b', record: '!' }, read('/a'), read('/b')),
+        ...startingAt(0, { f: 'append', path: '/b', record: '!' }, read('/a'), read('/b')),
       ],
     ]);
     expect(dataOfReads(operations[0])).toEqual(['Airst', 'first', 'Airst', 'first!']);

@@ -31,6 +31,8 @@ export function cacheLocation(
     if (call.startedAtMicros - askedAt < options.cacheTimeoutMicros) break;
     cache.delete(key);
   }
+  // An append may have replaced a shared chunk. The client's own reads must not use the old one.
+  cache.delete(cacheKey(active.path, message.index));
   store(cache, cacheKey(active.path, index), message, call);
   for (const location of message.following) store(cache, cacheKey(active.path, location.index), location, call);
   if (message.replicas.length === 0) host.probe.sometimes('barkfs/no-replica-reachable');

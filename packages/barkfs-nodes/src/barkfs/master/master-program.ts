@@ -54,6 +54,7 @@ export const metadataMachine: MetadataMachine = {
   // Queries are messages of BarkFS, because they need the locations of replicas.
   read: (metadata) => queryNamespace(metadata, 'list', '/'),
   snapshot: takeCheckpoint,
+  snapshotLists: ['namespace', 'files', 'chunks'],
   restore: restoreCheckpoint,
 };
 

@@ -34,3 +34,4 @@ export const DRAINED = 'barkfs/drained';
 export const BALANCED = 'barkfs/balanced';
 export const COMES_TO_REST = 'barkfs/comes-to-rest';
 export const APPLIED_ONCE = 'barkfs/applied-once';
+export const CORRUPTION_FOUND = 'barkfs/corruption-found';

@@ -1,11 +1,12 @@
-/** Checks a cluster that has had nothing to do for a while: it is silent, balanced, and has cleaned up. */
+/** Checks a cluster that has had nothing to do for a while: it is silent, balanced, verified, and has cleaned up. */
 import { isReplicaCell, rackOf, REPLICA_LOG } from '@barksim/barkfs-nodes';
-import { formatMicros, SECOND, type NodeId } from '@barksim/sim-core';
+import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/sim-core';
 import { findUnavailableChunk } from '../deadlines.ts';
 import { findLeadingMaster } from '../masters.ts';
 import { serverStateOf, type ObserverContext } from './observer-context.ts';
 import { activeServers } from './placement-checks.ts';
-import { BALANCED, COMES_TO_REST } from './property-names.ts';
+import { BALANCED, COMES_TO_REST, CORRUPTION_FOUND } from './property-names.ts';
+import { readIntactReplica } from './replica-view.ts';
 
 /** Longer than a clone that fails and is tried again. */
 const REST_MICROS = 2 * SECOND;
@@ -14,7 +15,8 @@ const REST_MICROS = 2 * SECOND;
 export function checkRest(context: ObserverContext): void {
   const { view, options, state, quietFromMicros, report } = context;
   if (quietFromMicros === null || view.history.invokedCount !== view.history.endedCount) return;
-  if (view.nowMicros - Math.max(quietFromMicros + REST_MICROS, state.workedAtMicros) < REST_MICROS) return;
+  const restMicros = view.nowMicros - Math.max(quietFromMicros + REST_MICROS, state.workedAtMicros);
+  if (restMicros < REST_MICROS) return;
   const leader = findLeadingMaster(view, options);
   if (leader === undefined || findUnavailableChunk(view, options) !== undefined) return;
   const expected = `nothing is left to do ${formatMicros(REST_MICROS)} after the last change`;
@@ -25,7 +27,9 @@ export function checkRest(context: ObserverContext): void {
     report.violation(COMES_TO_REST, expected, seen, [leader.node]);
   }
   for (const server of options.chunkServers) {
-    const leftover = view.isUp(server) ? findLeftover(context, server) : undefined;
+    if (!view.isUp(server)) continue;
+    checkScrubbed(context, server, restMicros);
+    const leftover = findLeftover(context, server);
     if (leftover !== undefined)
       report.violation(COMES_TO_REST, expected, `${view.nameOf(server)} has ${leftover}`, [server]);
   }
@@ -45,6 +49,18 @@ function findLeftover(context: ObserverContext, server: NodeId): string | undefi
   if (inFlight.length + fileChanges.length > 0) return 'a mutation in progress';
   if (clones.length > 0) return 'a copy in progress';
   return unreported.size > 0 ? 'a change that it still reports' : undefined;
+}
+
+/** Does nothing unless the server has had the time to verify all its replicas. */
+function checkScrubbed(context: ObserverContext, server: NodeId, restMicros: Micros): void {
+  const { view, options, report } = context;
+  const replicas = Array.from(serverStateOf(context, server).replicas.values());
+  const steps = replicas.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / options.scrubBytes)), 2);
+  if (steps * (options.scrubMicros + options.heartbeatMicros) > restMicros) return;
+  const missed = replicas.find(({ handle, corrupt }) => !corrupt && !readIntactReplica(view, server, handle, options));
+  if (missed === undefined) return;
+  const seen = `${view.nameOf(server)} has not noticed that its replica of chunk ${missed.handle} is corrupt`;
+  report.violation(CORRUPTION_FOUND, 'chunk servers find corrupt replicas that nobody reads', seen, [server]);
 }
 
 /** Compares servers of the same rack only. A move to another rack could leave a chunk in one. */

@@ -27,6 +27,7 @@ export function checkServer(context: ObserverContext, server: NodeId): void {
   if (state.mutationCount !== watched.mutationCount) {
     watched.mutationCount = state.mutationCount;
     if (state.lastMutation !== null) recordMutation(context, server, watched, state.lastMutation);
+    checkLoad(context, server, state);
   }
   if (state.changeCount !== watched.changeCount) {
     watched.changeCount = state.changeCount;
@@ -142,6 +143,12 @@ function checkSizeLimits(
     `${view.nameOf(server)} applied a ${kind} at ${offset} to ${offset + length} of chunk ${handle}`,
     [server],
   );
+}
+
+function checkLoad({ options, report, view }: ObserverContext, server: NodeId, { inFlight }: ChunkServerState): void {
+  if (inFlight.length <= options.maxMutationsInProgress) return;
+  const expected = `a chunk server has at most ${options.maxMutationsInProgress} mutations in progress`;
+  report.violation(SIZE_LIMITS, expected, `${view.nameOf(server)} has ${inFlight.length}`, [server]);
 }
 
 /** Checks that the primary does not append over an acknowledged record. */

@@ -55,6 +55,8 @@ export function drawSettings(random: RandomStream): BarkfsSettings {
       snapshotAfterEntries: random.pick([10, 40, 100]),
       trailingEntries: random.pick([0, 8, 32]),
       snapshotChunkBytes: random.pick([0, 200]),
+      snapshotPieceItems: random.pick([4, 1_000]),
+      maxInflightMessages: random.pick([0, 1]),
       ...drawReadMode(random),
     },
     network: { defaults: drawLink(random) },
