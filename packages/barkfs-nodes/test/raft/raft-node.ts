@@ -1,7 +1,15 @@
 /** A Raft node for tests, which send its messages and fire its timers. */
 import type { NodeId } from '@barksim/sim-core';
 import { ScriptedHost, type Sent } from '@barksim/sim-core/testing';
-import type { LogEntry, RaftMessage, RaftOptions, RaftRules, RaftState, RaftTimer } from '../../src/index.ts';
+import type {
+  LogEntry,
+  RaftMessage,
+  RaftOptions,
+  RaftRules,
+  RaftService,
+  RaftState,
+  RaftTimer,
+} from '../../src/index.ts';
 import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, NOBODY } from '../../src/index.ts';
 import { writeSealed } from '../../src/raft/sealed-cell.ts';
 
@@ -14,8 +22,13 @@ export class RaftNode {
   readonly #program;
 
   /** Creates node 0 of five. `terms`: terms of its log entries. Its current term is the last of them. */
-  constructor(terms: readonly number[] = [], options: Partial<RaftOptions> = {}, rules?: RaftRules) {
-    this.#program = makeRaftProgram(rules);
+  constructor(
+    terms: readonly number[] = [],
+    options: Partial<RaftOptions> = {},
+    rules?: RaftRules,
+    service?: RaftService,
+  ) {
+    this.#program = makeRaftProgram(rules, service);
     this.options = { ...DEFAULT_RAFT_OPTIONS, ...options };
     this.#program.format!(this.host.disk, 0, this.options);
     if (terms.length > 0) {
