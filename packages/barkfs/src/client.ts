@@ -117,22 +117,27 @@ export class BarkfsClient {
 
   async #request(method: string, remote: string, headers = {}, content?: Content): Promise<Readable> {
     for (let attempt = 1; ; attempt += 1) {
-      const response = await this.#send(method, remote, headers, content);
+      const [request, response] = await this.#send(method, remote, headers, content);
       if (response.statusCode! < 300) return response;
-      const { socket } = response;
       const error = new HttpError(response.statusCode!, (await text(response)).trim());
-      // Ends an upload that the gateway has refused.
-      if (typeof content === 'function') socket.destroy();
+      // Ends an upload that the gateway has refused. The socket of a finished request may already carry another one.
+      if (!request.writableFinished) request.destroy();
       if (error.status !== 429 || attempt === MAX_ATTEMPTS) throw error;
       await sleep(1_000);
     }
   }
 
-  #send(method: string, remote: string, headers: object, content?: Content): Promise<http.IncomingMessage> {
+  #send(
+    method: string,
+    remote: string,
+    headers: object,
+    content?: Content,
+  ): Promise<[http.ClientRequest, http.IncomingMessage]> {
     const { url, token, ca } = this.connection;
     const options = { method, ca, headers: { ...headers, authorization: `Bearer ${token}` } };
     return new Promise((resolve, reject) => {
-      const request = (url.startsWith('https') ? https : http).request(this.#urlOf(remote), options, resolve);
+      const request = (url.startsWith('https') ? https : http).request(this.#urlOf(remote), options);
+      request.on('response', (response) => resolve([request, response]));
       request.on('error', ({ code, message }: NodeJS.ErrnoException) => {
         const why = code === 'ECONNREFUSED' ? 'nothing listens there. Start it with `barkfs up`' : message;
         reject(new HttpError(503, `cannot reach the gateway at ${url}: ${why}`));

@@ -48,15 +48,15 @@ describe('commands', () => {
   });
 
   test('a snapshot keeps what is later replaced, moved and removed', async () => {
-    await barkfs('mkdir', '/work');
-    await cluster.client.put('/work/a', 'old');
-    await barkfs('snapshot', '/work', '/backup');
+    await barkfs('mkdir', '/notes');
+    await cluster.client.put('/notes/a', 'old');
+    await barkfs('snapshot', '/notes', '/backup');
     await cluster.client.put('/a', 'new');
-    await barkfs('mv', '/a', '/work');
-    expect(await read('/work/a')).toBe('new');
-    expect(await barkfs('rm', '/work')).toEqual({ status: 1, output: 'barkfs: /work: the directory is not empty' });
-    await barkfs('rm', '-r', '/work');
-    expect(await barkfs('ls', '/work')).toEqual({ status: 1, output: 'barkfs: /work: no such file or directory' });
+    await barkfs('mv', '/a', '/notes');
+    expect(await read('/notes/a')).toBe('new');
+    expect(await barkfs('rm', '/notes')).toEqual({ status: 1, output: 'barkfs: /notes: the directory is not empty' });
+    await barkfs('rm', '-r', '/notes');
+    expect(await barkfs('ls', '/notes')).toEqual({ status: 1, output: 'barkfs: /notes: no such file or directory' });
     expect(execFileSync(process.execPath, [BARKFS, 'get', '/backup/a', '-', '--dir', cluster.folder]).toString()).toBe(
       'old',
     );
