@@ -58,7 +58,8 @@ async function test(force) {
   removeTestResults(root);
   const { status } = await runTurbo(
     root,
-    `run test test-scripts --continue=dependencies-successful --output-logs=new-only --log-order=grouped${force ? ' --force' : ''}`,
+    // By default, ten packages run at once. That starves the tests of real clusters on a small machine.
+    `run test test-scripts --concurrency=100% --continue=dependencies-successful --output-logs=new-only --log-order=grouped${force ? ' --force' : ''}`,
     'inherit',
   );
   const results = readTestResults(root);
