@@ -62,7 +62,10 @@ function searchBugs(): string[] {
     '| bug | what is wrong | events | violates |',
     '|---|---|---:|---|',
     ...rows,
-    ...Object.entries(others).flatMap(([reason, ids]) => ['', `${reason}: ${ids.join(', ')}.`]),
+    ...Object.entries(others).flatMap(([reason, ids]) => [
+      '',
+      `${reason}: ${ids.join(', ')}.`.replaceAll(/(.{110}\S*) /g, '$1\n'),
+    ]),
   ];
 }
 

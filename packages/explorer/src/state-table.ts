@@ -2,21 +2,22 @@
  * The states that a search has found, each as a row of integers. Rows are compared completely, so that no two states are
  * ever confused. After its first -1, a row has only -1.
  */
-const FIRST_ROWS = 1 << 12;
+const PAGE_BITS = 12;
+const PAGE_ROWS = 1 << PAGE_BITS;
 
 export class StateTable {
   readonly width: number;
   count = 0;
-  #rows: Int32Array;
+  /** Rows are in pages, so that the table grows without copying them. */
+  readonly #pages: Int32Array[] = [];
   /**
    * A hash table with open addressing. A slot is two integers: the number of a state plus 1, or 0, and its hash. The hash
    * saves most reads of other rows, which are cache misses.
    */
-  #slots = new Int32Array(FIRST_ROWS * 4);
+  #slots = new Int32Array(PAGE_ROWS * 4);
 
   constructor(width: number) {
     this.width = width;
-    this.#rows = new Int32Array(FIRST_ROWS * width);
   }
 
   /** Returns the number of the state, or -1 if it is not in the table. */
@@ -29,9 +30,9 @@ export class StateTable {
     const hash = hashOf(state);
     const slot = this.#slotOf(state, hash);
     if (this.#slots[slot] !== 0) return false;
-    const { width } = this;
-    if ((this.count + 1) * width > this.#rows.length) this.#rows = grown(this.#rows);
-    this.#rows.set(state, this.count * width);
+    const first = this.#offsetOf(this.count);
+    if (first === 0) this.#pages.push(new Int32Array(PAGE_ROWS * this.width));
+    this.#pages[this.count >> PAGE_BITS]!.set(state, first);
     this.count += 1;
     this.#slots[slot] = this.count;
     this.#slots[slot + 1] = hash;
@@ -41,8 +42,13 @@ export class StateTable {
 
   /** Copies a state. */
   read(number: number, into: Int32Array): void {
-    const first = number * this.width;
-    for (let at = 0; at < this.width; at += 1) into[at] = this.#rows[first + at]!;
+    const page = this.#pages[number >> PAGE_BITS]!;
+    const first = this.#offsetOf(number);
+    for (let at = 0; at < this.width; at += 1) into[at] = page[first + at]!;
+  }
+
+  #offsetOf(number: number): number {
+    return (number & (PAGE_ROWS - 1)) * this.width;
   }
 
   /** Returns the slot with the state, or the free slot where it belongs. */
@@ -56,9 +62,10 @@ export class StateTable {
   }
 
   #isEqual(state: Int32Array, number: number): boolean {
-    const first = number * this.width;
+    const page = this.#pages[number >> PAGE_BITS]!;
+    const first = this.#offsetOf(number);
     for (let at = 0; at < this.width; at += 1) {
-      if (this.#rows[first + at] !== state[at]) return false;
+      if (page[first + at] !== state[at]) return false;
       if (state[at] === -1) break;
     }
     return true;
