@@ -61,8 +61,11 @@ it.each(pages)('%s links to pages and headings that exist', (file) => {
   expect(broken).toEqual([]);
 });
 
-it('docs/README.md lists every page once', () => {
-  const listed = linksOf('docs/README.md').map(({ target }) => target);
+it('docs/README.md lists every page once, and the gallery lists its own', () => {
+  const inGallery = linksOf('docs/gallery/README.md')
+    .map(({ target }) => target)
+    .filter((file) => /^docs\/gallery\/(?!README).*\.md$/.test(file));
+  const listed = [...linksOf('docs/README.md').map(({ target }) => target), ...new Set(inGallery)];
   const expected = pages.filter((file) => file.startsWith('docs/') && file !== 'docs/README.md');
   expect(listed.toSorted()).toEqual(expected.toSorted());
 });

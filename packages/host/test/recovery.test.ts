@@ -1,4 +1,4 @@
-/** What the real disk and clock do after crashes and damage. */
+/** Recovery of the real disk and clock after crashes and damage. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';

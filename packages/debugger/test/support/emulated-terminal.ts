@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import xterm from '@xterm/headless';
 import { startScreen, type ScreenRun } from '../../src/index.ts';
 
-/** What a terminal sends for keys that are no characters. */
+/** The sequences that a terminal sends for keys that are no characters. */
 const KEYS: Readonly<Record<string, string>> = {
   up: '\u001B[A',
   down: '\u001B[B',

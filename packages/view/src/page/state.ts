@@ -15,7 +15,7 @@ export interface Tab {
   /** Undefined until the run is open. */
   readonly open: OpenRun | undefined;
   readonly isBranch: boolean;
-  /** What the change of a branch led to, or when the violation was decided. */
+  /** The result of a branch, or the event that decided the violation. */
   readonly sentence?: string;
   /** How likely the violation was after some of the events. */
   readonly risk?: readonly RiskPoint[];

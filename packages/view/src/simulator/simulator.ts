@@ -1,4 +1,4 @@
-/** What the page asks the simulator. A worker inside the page answers, or a recording if the run needs Node.js. */
+/** Requests of the page to the simulator. A worker in the page replies, or a recording if the run needs Node.js. */
 import type { Change, Decision } from '@barksim/debugger';
 import type { Failure } from '@barksim/fuzzer';
 import type { EventDetails, PageRun } from '../run/page-run.ts';
