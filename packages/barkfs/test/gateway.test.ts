@@ -166,6 +166,16 @@ describe('tokens', () => {
     expect(fs.readFileSync(path.join(cluster.folder, 'tokens.json'), 'utf8')).not.toContain(token);
   });
 
+  test('a refused upload gets its reason, and does not disturb the next request', async () => {
+    const token = await addToken('tiny --allow read write --max-size 1kB');
+    const tiny = new BarkfsClient({ ...cluster.client.connection, token });
+    for (const parts of [1, 1, 1, 5, 50, 5_000, 5_000, 5_000, 5_000]) {
+      const content = Array<Buffer>(parts).fill(Buffer.alloc(10_000));
+      await expect(tiny.put('/tiny', () => Readable.from(content))).rejects.toThrow('at most 1000 bytes');
+      await expect(tiny.stat('/tiny')).rejects.toThrow('no such file');
+    }
+  });
+
   test('a token that exceeds its rate has to wait', async () => {
     const authorization = `Bearer ${await addToken('slow --rate 1')}`;
     await until(async () => (await statusOf('OPTIONS /', { authorization })) === 429);

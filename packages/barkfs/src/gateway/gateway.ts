@@ -77,8 +77,7 @@ export async function startGateway(folder: string, options: NodeOptions, address
     const { method, url } = request;
     if (status >= 500) node.log('warn', 'request-failed', { method, url, error: isKnown ? message : inspect(error) });
     if (response.headersSent) return void response.destroy();
-    // The rest of the body is not read, so the connection cannot carry another request.
-    if (status === 413) response.setHeader('connection', 'close');
+    // Discards the rest of an upload. If the connection closed instead, the client could miss the reply.
     request.resume();
     response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8', ...headers }).end(`${message}\n`);
   }
