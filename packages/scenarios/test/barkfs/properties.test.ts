@@ -1,5 +1,6 @@
 /** Each faulty program violates its property in the swarm. test/known-bugs.test.ts covers the remaining properties. */
-import { runSeed } from '@barksim/sim-core';
+import type { BarkfsOptions } from '@barksim/barkfs-nodes';
+import { MINUTE, runSeed } from '@barksim/sim-core';
 import type { Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { assembleBarkfsWorld } from '../../src/barkfs/cluster.ts';
@@ -7,6 +8,7 @@ import type { ProgramChanges } from '../../src/barkfs/programs.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import {
   APPEND,
+  CORRUPTION_FOUND,
   DURABILITY,
   INTEGRITY,
   NO_STALE_PARTICIPATION,
@@ -23,6 +25,15 @@ import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';
 
 const MAX_SEEDS = 300;
+
+function withServerOptions(changed: Partial<BarkfsOptions>): ProgramChanges {
+  return {
+    wrapChunkServer: (server) => ({
+      ...server,
+      boot: (host, options) => server.boot(host, { ...options, ...changed }),
+    }),
+  };
+}
 
 const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
   ['a primary that does not wait for its secondaries', { chunkServerRules: { isComplete: () => true } }, APPEND],
@@ -89,6 +100,8 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
   ],
   ['checksums that are not verified', { chunkServerRules: { blocksAreIntact: () => true } }, INTEGRITY],
   ['records that exceed their chunk', { chunkServerRules: { recordFits: () => true } }, SIZE_LIMITS],
+  ['a primary that accepts too many mutations', withServerOptions({ maxMutationsInProgress: 1_000 }), SIZE_LIMITS],
+  ['a chunk server that does not verify idle replicas', withServerOptions({ scrubMicros: MINUTE }), CORRUPTION_FOUND],
   ['a master that does not re-replicate', { masterRules: { missingReplicas: () => 0 } }, REPLICATION_RESTORED],
   ['a master that keeps dead servers', { masterRules: { serverIsSilent: () => false } }, REPLICATION_RESTORED],
   ['a client that mixes two files (C4)', barkfsZoo.find(({ id }) => id === 'C4')!, WRITE_WHOLE],
