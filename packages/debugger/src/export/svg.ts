@@ -18,6 +18,7 @@ const ROW_GAP = 14;
 const LOSS_HEIGHT = 16;
 /** Average width of a character. Sentences wrap where they would leave the picture in a wide font. */
 const CHARACTER_WIDTH = 6.6;
+const BOLD_CHARACTER_WIDTH = 7.6;
 const SMALL_CHARACTER_WIDTH = 5.5;
 
 const STYLE = `
@@ -57,12 +58,12 @@ export function toSvg(run: ExportedRun): string {
   const laneWidth = Math.min(MAX_LANE_WIDTH, LANES_WIDTH / nodes.length);
   const laneOf = (name: string): number => MARGIN + TIME_WIDTH + (nodes.indexOf(name) + 0.5) * laneWidth;
   const textLeft = MARGIN + TIME_WIDTH + nodes.length * laneWidth + 10;
-  const wrap = (text: string, left: number): string[] =>
-    wrapped(text, Math.floor((WIDTH - MARGIN - left) / CHARACTER_WIDTH)).split('\n');
+  const wrap = (text: string, left: number, characterWidth = CHARACTER_WIDTH): string[] =>
+    wrapped(text, Math.floor((WIDTH - MARGIN - left) / characterWidth)).split('\n');
 
   const title = [
-    ...wrap(`expected: ${violation.expected}`, MARGIN).map((line) => ({ line, kind: 'strong' })),
-    ...wrap(`seen: ${violation.seen}`, MARGIN).map((line) => ({ line, kind: 'strong bad' })),
+    ...wrap(`expected: ${violation.expected}`, MARGIN, BOLD_CHARACTER_WIDTH).map((line) => ({ line, kind: 'strong' })),
+    ...wrap(`seen: ${violation.seen}`, MARGIN, BOLD_CHARACTER_WIDTH).map((line) => ({ line, kind: 'strong bad' })),
   ];
   const top = MARGIN + title.length * LINE_HEIGHT + 2 * LINE_HEIGHT;
   let bottom = top + LINE_HEIGHT;
