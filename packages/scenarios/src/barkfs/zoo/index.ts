@@ -12,7 +12,11 @@ import { storageBugs } from './storage.ts';
 import { strictReadBugs } from './strict-reads.ts';
 import { versionBugs } from './versions.ts';
 
-/** Every known BarkFS bug. */
+/**
+ * Every known BarkFS bug. Some bugs of similar systems need what BarkFS does not have: blame for corrupt data in a chain
+ * (HDFS-3875), leases on paths (HDFS-6825), masters that join again (CubeFS #2021), and compaction (SeaweedFS #3924).
+ * A chunk that is added during a deletion (HDFS-6527) does no harm, because a deleted file is only hidden at first.
+ */
 export const barkfsZoo: readonly PlantedBarkfsBug[] = [
   ...replicaBugs,
   ...storageBugs,

@@ -59,6 +59,21 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     }),
   }),
   barkfsBug({
+    id: 'B05',
+    summary: 'a restarted master applies operations again that its checkpoint already contains',
+    source: 'HADOOP-1978',
+    expectedProperties: [MASTERS_AGREE],
+    needs: ['snapshots', 'crash'],
+    wrapMaster: (master) => ({
+      ...master,
+      boot(host, options) {
+        const state = master.boot(host, options);
+        state.lastApplied = state.baseIndex;
+        return state;
+      },
+    }),
+  }),
+  barkfsBug({
     id: 'K1',
     summary: 'checkpoints do not contain the replies to clients, and a retry is applied again',
     source: 'a variant of HDFS-4942',
