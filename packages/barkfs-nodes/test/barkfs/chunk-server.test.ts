@@ -285,6 +285,17 @@ describe('a chunk server', () => {
       }
     });
 
+    it('registers again if a new leader accepts a registration that lacks a reported change', () => {
+      adopt(1, true);
+      host.monotonicMicros += 1_000;
+      deliver({ type: 'heartbeat-reply', term: 1, session, sentAt: host.monotonicMicros, extended: [] }, MASTER);
+      deliver({ type: 'unknown-session', term: 2, session }, MASTER);
+      deliver({ type: 'registered', term: 2, session }, MASTER);
+      program.onTimer(state, { type: 'tick' }, host);
+      settle(program, state, host);
+      expect(host.takeSent()).toMatchObject([{ message: { type: 'register', replicas: [{ handle: 7, version: 1 }] } }]);
+    });
+
     it('ignores orders of a leader that was replaced', () => {
       deliver({ type: 'registered', term: 2, session }, MASTER);
       expect(adopt(1, true)).toEqual([]);

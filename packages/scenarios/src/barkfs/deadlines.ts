@@ -94,7 +94,9 @@ export function findUnregistered(
     }
     for (const replica of state.replicas.values()) {
       const coordination = master.leading.coordination.get(replica.handle);
-      const isKnown = coordination === undefined || coordination.replicas.some((other) => other.server === server);
+      const isKnown =
+        coordination === undefined ||
+        coordination.replicas.some((other) => other.server === server && other.version === replica.version);
       const isNew = view.monotonicClockOf(server) - replica.adoptedAt < options.serverTimeoutMicros;
       if (!isKnown && !isNew && isWanted(master, replica.handle, replica.version)) {
         return `${view.nameOf(server)} has chunk ${replica.handle} at version ${replica.version}, but the master does not know it`;

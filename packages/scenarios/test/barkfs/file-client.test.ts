@@ -108,6 +108,15 @@ describe('a file client', () => {
     expect(dataOfReads(operations[0])).toEqual(['new', '', '', 'new']);
   });
 
+  it.each([
+    [1_900, 'ok'],
+    [2_300, 'failed: ENOENT'],
+  ])('can restore a deleted file for two seconds: after %i ms, %s', (millis, answer) => {
+    const deletion = startingAt(1000, create, { f: 'delete', path: '/a' });
+    const { operations } = run([[...deletion, ...startingAt(millis, { f: 'undelete', path: '/a' })]]);
+    expect(answers(operations[0])).toEqual(['ok', 'ok', answer]);
+  });
+
   it('keeps a snapshot and its source apart, whichever is written', () => {
     const read = (path: string): FileOperation => ({ ...readAll, path });
     const { operations } = run([

@@ -50,7 +50,7 @@ function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: 
   const diskIsFull = failsWith('ENOSPC', () => format.write({ layout: 1 }));
   const state: ChunkServerState = {
     options,
-    bootedAt: now,
+    reportedAt: now,
     diskWasEmpty,
     master: followFirst(options.masters),
     masterHeardAt: now,

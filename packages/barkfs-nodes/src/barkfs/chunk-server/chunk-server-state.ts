@@ -20,8 +20,8 @@ import type { StoredReplica } from './replica-log.ts';
 
 export interface ChunkServerState {
   readonly options: BarkfsOptions;
-  /** On the server's monotonic clock, like all times here. */
-  readonly bootedAt: Micros;
+  /** `unreported` lacks changes before this time: the boot, or the latest report that a master has confirmed. */
+  reportedAt: Micros;
   /** Whether the disk had no replicas at boot: it is new, a replacement, or its log was corrupt. */
   diskWasEmpty: boolean;
   /** The master that gets the reports, and when it last replied or was chosen. */

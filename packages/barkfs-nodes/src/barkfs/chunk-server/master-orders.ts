@@ -68,8 +68,8 @@ function followMaster(state: ChunkServerState, host: ChunkServerHost, named?: No
 }
 
 function onRegistered(state: ChunkServerState, message: OrderOf<'registered'>): void {
-  const isOfThisBoot = message.session >= state.bootedAt;
-  if (!isOfThisBoot || message.session <= state.session) return;
+  // A delayed registration lacks changes that no heartbeat would repeat.
+  if (message.session < state.reportedAt || message.session <= state.session) return;
   state.session = message.session;
   // Orders from the previous session are ignored from now on, so none of them can be late.
   state.dropped = new Set();
@@ -78,7 +78,9 @@ function onRegistered(state: ChunkServerState, message: OrderOf<'registered'>): 
 }
 
 /** The master has a report of all changes before `sentAt`. */
-function onReported({ unreported }: ChunkServerState, sentAt: Micros): void {
+function onReported(state: ChunkServerState, sentAt: Micros): void {
+  const { unreported } = state;
+  state.reportedAt = Math.max(state.reportedAt, sentAt);
   for (const [handle, changedAt] of unreported) {
     if (changedAt < sentAt) unreported.delete(handle);
   }

@@ -45,9 +45,11 @@ export function checkChangedFiles(context: ObserverContext, change: NamespaceReq
   const fileId = before.get(replaced);
   if (fileId === undefined || fileId === fileAt(context, replaced)) return;
   state.deletions.push({ path: replaced, fileId });
-  if (state.metadata.files.has(fileId)) return;
+  const kept = state.metadata.files.get(fileId);
+  if (kept !== undefined && kept.keepUntilWall !== null) return;
   const expected = `the file that was at ${replaced} is kept until it expires`;
-  context.report.violation(CONTENTS_KEPT, expected, 'it was removed at once', context.options.masters);
+  const seen = kept === undefined ? 'it was removed at once' : 'it has no time of expiry';
+  context.report.violation(CONTENTS_KEPT, expected, seen, context.options.masters);
 }
 
 /** Called after `undelete` has found no file, although its directory exists. */
