@@ -37,7 +37,7 @@ export interface RaftOptions {
   readonly requiresIdentity: boolean;
   /** Size of a snapshot chunk in characters. 0: the snapshot is sent in one message. */
   readonly snapshotChunkBytes: number;
-  /** Writes the `snapshotLists` of the state machine in pieces of this number of items, at least 1. */
+  /** Writes the `snapshotLists` of the state machine in pieces of this number of items. 0 or absent: in one. */
   readonly snapshotPieceItems?: number;
   /**
    * Maximum number of entries that a leader keeps after a snapshot while it sends the snapshot in chunks. Without them,

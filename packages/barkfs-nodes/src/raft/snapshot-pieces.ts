@@ -26,12 +26,13 @@ export interface SplitSnapshot {
 
 type Lists = Record<string, readonly unknown[]>;
 
-/** Returns undefined if no list has more than `maxItems`. */
+/** Returns undefined if `maxItems` is 0, or if no list is longer. */
 export function splitSnapshot(
   snapshot: Snapshot,
   lists: readonly string[],
   maxItems: number,
 ): SplitSnapshot | undefined {
+  if (maxItems <= 0) return undefined;
   const image = snapshot.machine as Lists;
   const heads: Lists = {};
   const pieces: SnapshotPiece[] = [];

@@ -32,7 +32,7 @@ export function takeSnapshotIfDue(core: RaftCore, state: RaftState, host: RaftHo
     expiry: core.rules.expiryForSnapshot(state),
     machine: core.machine.snapshot(state.machine),
   };
-  const split = splitSnapshot(snapshot, core.machine.snapshotLists ?? [], state.options.snapshotPieceItems ?? Infinity);
+  const split = splitSnapshot(snapshot, core.machine.snapshotLists ?? [], state.options.snapshotPieceItems ?? 0);
   if (split === undefined) return finishSnapshot(state, snapshot, host);
   state.unfinishedSnapshot = split;
   continueSnapshot(state, snapshot.lastIndex, 0, host);

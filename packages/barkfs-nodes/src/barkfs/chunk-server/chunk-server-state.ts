@@ -18,6 +18,7 @@ import type { ChunkHandle } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';
 import type { StoredReplica } from './replica-log.ts';
 
+/** All times are on the server's monotonic clock. */
 export interface ChunkServerState {
   readonly options: BarkfsOptions;
   /** `unreported` lacks changes before this time: the boot, or the latest report that a master has confirmed. */
