@@ -11,6 +11,7 @@ import {
   REPLICAS_EQUAL,
   SNAPSHOT_ISOLATION,
   UNIQUE_PRIMARY,
+  USABLE_AGAIN,
 } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
@@ -68,7 +69,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
     id: 'W1',
     summary: 'a primary keeps its lease when it adopts the version of a fence',
     source: 'a textbook mutation of GFS §3.4',
-    expectedProperties: [SNAPSHOT_ISOLATION, UNIQUE_PRIMARY, REPLICA_ORDER],
+    expectedProperties: [SNAPSHOT_ISOLATION, UNIQUE_PRIMARY, REPLICA_ORDER, USABLE_AGAIN],
     needs: [],
     wrapChunkServer: (chunkServer) => ({
       ...chunkServer,

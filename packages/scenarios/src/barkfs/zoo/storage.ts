@@ -4,6 +4,7 @@ import { override } from '../../override.ts';
 import type { ChunkServerProgram } from '../programs.ts';
 import {
   APPEND,
+  COMES_TO_REST,
   DURABILITY,
   INTEGRITY,
   NO_STALE_PARTICIPATION,
@@ -47,7 +48,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     id: 'S3',
     summary: 'a restarted chunk server does not bring its files up to date with the log',
     source: 'a textbook mutation of recovery',
-    expectedProperties: [REPLICAS_STAY_INTACT, DURABILITY, APPEND, REPLICAS_EQUAL, READ_CONTENTS],
+    expectedProperties: [REPLICAS_STAY_INTACT, DURABILITY, APPEND, REPLICAS_EQUAL, READ_CONTENTS, COMES_TO_REST],
     needs: ['crash'],
     wrapChunkServer: (chunkServer) => ({
       ...chunkServer,
