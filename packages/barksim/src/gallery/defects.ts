@@ -20,7 +20,7 @@ export interface Defect {
   readonly package: string;
   readonly title: string;
   readonly cause: string;
-  /** What the control changes. */
+  /** The difference between the control and the failing run. */
   readonly control: string;
   /** Of all packages that the entry needs. */
   readonly versions: Readonly<Record<string, string>>;

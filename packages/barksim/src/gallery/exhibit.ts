@@ -1,4 +1,4 @@
-/** What defects and outages have in common: a run that fails, and a control in which the same run passes. */
+/** A defect or an outage in the gallery: a run that fails, and a control in which the same run passes. */
 import { failureOf, firstSeeds, runCampaign, type Failure } from '@barksim/fuzzer';
 import type { Incident } from '@barksim/scenarios';
 import { callFromEventLoop, runSeed, usualEndMicros, type Plan, type Scenario } from '@barksim/sim-core';
