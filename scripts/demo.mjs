@@ -44,7 +44,7 @@ chapter('1. Find a bug. This Raft commits entries of earlier terms by counting r
 barksim(['fuzz', 'raft/swarm', '--bug', 'R1', '--seeds', '1..200', '--bail', '--out', OUT], VIOLATION);
 
 chapter('2. Replay the failure. The violation occurs at the same event, on every machine.');
-const [file] = fs.readdirSync(path.join(WORKSPACE_ROOT, OUT));
+const file = fs.readdirSync(path.join(WORKSPACE_ROOT, OUT)).find((name) => name.endsWith('.small.json'));
 barksim(['replay', path.join(OUT, String(file))], VIOLATION);
 
 chapter('3. Test the correct Raft in 2,000 clusters, each with different faults.');
