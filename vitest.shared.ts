@@ -1,9 +1,11 @@
 /** Test settings of all packages. `npm test` prints a summary of the result files. */
-import { defineConfig, type ViteUserConfig } from 'vitest/config';
+import { defaultExclude, defineConfig, type ViteUserConfig } from 'vitest/config';
+import { sized } from './test-kit.ts';
 
 const config: ViteUserConfig = defineConfig({
   test: {
     include: ['test/**/*.test.{ts,mjs}'],
+    exclude: [...defaultExclude, ...sized(['**/*.long.test.{ts,mjs}'], [])],
     reporters: ['default', ['json', { outputFile: '.test-results/results.json' }]],
     // By default, vitest leaves one core idle.
     maxWorkers: '100%',

@@ -25,6 +25,14 @@ const BENCHMARK = path.join('packages', 'benchmarks', 'dist', 'main.js');
 export const TASKS = {
   build: () => inSetup('stderr', async () => 0),
   test: (args) => inSetup('stderr', () => test(takeForce('test', args))),
+  'test:long': (args) => {
+    process.env.BARKSIM_LONG_TESTS = '1';
+    return inSetup('stderr', () => test(takeForce('test:long', args)));
+  },
+  pack: async (args) => {
+    await ensureReady('keep');
+    return runNode([path.join(root, 'scripts', 'pack.mjs'), ...args]);
+  },
   lint: () => inSetup('stderr', lint),
   format: () => inSetup('stderr', () => tool('oxfmt')),
   typecheck: (args) => inSetup('stderr', () => typecheck(takeForce('typecheck', args))),

@@ -9,6 +9,9 @@ import { readImports } from './read-imports.mjs';
 /** The checked folders of a package. Files in `src` must not import from the others. */
 const CODE_FOLDERS = ['src', 'test', 'bench'];
 
+/** The only file outside of its package that a test may import. */
+const TEST_KIT = 'test-kit.ts';
+
 /**
  * @typedef {object} Package
  * @property {string} name
@@ -109,8 +112,9 @@ function checkFiles(root, owner, allowed, allowedImports, rootManifest) {
 function relativeProblem(root, owner, file, specifier) {
   const target = path.join(path.dirname(file), specifier);
   const inside = path.relative(owner.folder, target);
-  if (inside.startsWith('..')) return 'import another package by its name';
   const isSource = path.relative(owner.folder, file).startsWith(`src${path.sep}`);
+  if (target === TEST_KIT && !isSource) return undefined;
+  if (inside.startsWith('..')) return 'import another package by its name';
   if (isSource && !inside.startsWith(`src${path.sep}`)) return 'files in src may only import from src';
   return fs.existsSync(path.join(root, target)) ? undefined : 'no such file';
 }

@@ -1,0 +1,30 @@
+/** What the tests of all packages share: the size of a test, and skipping a test that needs something from outside. */
+import type { TestContext } from 'vitest';
+
+/** Whether `npm run test:long` runs the tests. */
+export const IS_LONG_RUN: boolean = process.env['BARKSIM_LONG_TESTS'] === '1';
+
+/** Returns the size of a test, such as a number of seeds: `short` in `npm test`, and `long` in `npm run test:long`. */
+export function sized<T>(short: T, long: T): T {
+  return IS_LONG_RUN ? long : short;
+}
+
+/** Returns `count` evenly spaced items in `npm test`, and all items in `npm run test:long`. */
+export function sampled<T>(items: readonly T[], count: number): readonly T[] {
+  if (IS_LONG_RUN || items.length <= count) return items;
+  return Array.from({ length: count }, (_, index) => items[Math.floor((index * items.length) / count)]!);
+}
+
+/**
+ * Skips a test because a program or a file is missing. `npm test` ends with each `what` and its `remedy`. In `.ci/run`,
+ * which sets `BARKSIM_SKIP_NOTHING`, the test fails instead.
+ *
+ * @example if (!hasStrace) skipForMissing(context, 'strace', 'run `apt-get install strace`');
+ */
+export function skipForMissing(context: TestContext, what: string, remedy: string): never {
+  const missing = `missing ${what}: ${remedy}`;
+  if (process.env['BARKSIM_SKIP_NOTHING'] === '1') throw new Error(missing);
+  // The result file has the metadata of a test, but not the note of `skip`.
+  Object.assign(context.task.meta, { missing });
+  return context.skip(missing);
+}
