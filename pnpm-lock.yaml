@@ -4,18 +4,28 @@ settings:
   autoInstallPeers: true
   excludeLinksFromLockfile: false
 
-pnpmfileChecksum: sha256-rhJObUfnI9wIHA/dvgfRCRmbDY5PgFc3W9RjEvOfiFo=
+pnpmfileChecksum: sha256-Y49qQmGfu/LFso1esQI926EURvz+iSkOTXL81mslfTk=
 
 importers:
 
   .:
+    dependencies:
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      turbo:
+        specifier: 2.11.11
+        version: 2.11.11
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+      vitest:
+        specifier: 4.1.12
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43))
     devDependencies:
       '@arethetypeswrong/core':
         specifier: 0.18.5
         version: 0.18.5
-      '@types/node':
-        specifier: 20.19.43
-        version: 20.19.43
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
@@ -31,15 +41,6 @@ importers:
       publint:
         specifier: 0.3.25
         version: 0.3.25
-      turbo:
-        specifier: 2.11.11
-        version: 2.11.11
-      typescript:
-        specifier: 7.0.2
-        version: 7.0.2
-      vitest:
-        specifier: 4.1.12
-        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43))
 
   packages/authoring:
     dependencies:
@@ -92,22 +93,6 @@ importers:
 
   packages/barksim:
     dependencies:
-      fengari:
-        specifier: 0.1.5
-        version: 0.1.5
-      oxc-resolver:
-        specifier: 11.25.0
-        version: 11.25.0
-      oxc-transform:
-        specifier: 0.158.0
-        version: 0.158.0
-      tinypool:
-        specifier: 2.2.0
-        version: 2.2.0
-      vitest:
-        specifier: ^3.0.0 || ^4.0.0
-        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43))
-    devDependencies:
       '@barksim/authoring':
         specifier: workspace:*
         version: link:../authoring
@@ -147,21 +132,21 @@ importers:
       cli-table3:
         specifier: 0.6.5
         version: 0.6.5
-      express:
-        specifier: 5.2.1
-        version: 5.2.1
-      fast-xml-parser:
-        specifier: 5.12.1
-        version: 5.12.1
+      fengari:
+        specifier: 0.1.5
+        version: 0.1.5
+      oxc-resolver:
+        specifier: 11.25.0
+        version: 11.25.0
+      oxc-transform:
+        specifier: 0.158.0
+        version: 0.158.0
       package-manager-detector:
         specifier: 1.10.0
         version: 1.10.0
       picocolors:
         specifier: 1.1.1
         version: 1.1.1
-      playwright-core:
-        specifier: 1.66.0
-        version: 1.66.0
       rolldown:
         specifier: 1.2.19
         version: 1.2.19
@@ -174,9 +159,25 @@ importers:
       tinyglobby:
         specifier: 0.2.17
         version: 0.2.17
+      tinypool:
+        specifier: 2.2.0
+        version: 2.2.0
+      vitest:
+        specifier: ^3.0.0 || ^4.0.0
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43))
       yargs:
         specifier: 18.2.0
         version: 18.2.0
+    devDependencies:
+      express:
+        specifier: 5.2.1
+        version: 5.2.1
+      fast-xml-parser:
+        specifier: 5.12.1
+        version: 5.12.1
+      playwright-core:
+        specifier: 1.66.0
+        version: 1.66.0
 
   packages/benchmarks:
     dependencies:
@@ -418,6 +419,9 @@ importers:
       '@msgpack/msgpack':
         specifier: 3.1.3
         version: 3.1.3
+      '@types/memjs':
+        specifier: 1.3.3
+        version: 1.3.3
       fengari:
         specifier: 0.1.5
         version: 0.1.5
@@ -443,9 +447,6 @@ importers:
       '@seald-io/nedb':
         specifier: 4.1.2
         version: 4.1.2
-      '@types/memjs':
-        specifier: 1.3.3
-        version: 1.3.3
       aedes:
         specifier: 1.2.0
         version: 1.2.0
@@ -518,6 +519,9 @@ importers:
 
   packages/sim-core:
     dependencies:
+      '@types/seedrandom':
+        specifier: 3.0.8
+        version: 3.0.8
       immer:
         specifier: 11.2.10
         version: 11.2.10
@@ -527,10 +531,6 @@ importers:
       seedrandom:
         specifier: 3.0.5
         version: 3.0.5
-    devDependencies:
-      '@types/seedrandom':
-        specifier: 3.0.8
-        version: 3.0.8
 
   packages/view:
     dependencies:
@@ -546,16 +546,15 @@ importers:
       '@preact/signals':
         specifier: 2.11.4
         version: 2.11.4(preact@11.3.0)
+      '@types/object-inspect':
+        specifier: 1.13.0
+        version: 1.13.0
       object-inspect:
         specifier: 1.13.4
         version: 1.13.4
       preact:
         specifier: 11.3.0
         version: 11.3.0
-    devDependencies:
-      '@types/object-inspect':
-        specifier: 1.13.0
-        version: 1.13.0
 
 packages:
 

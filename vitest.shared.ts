@@ -1,4 +1,4 @@
-/** Test settings of all packages. `npm test` prints a summary of the result files. */
+/** Test settings of all packages. */
 import { defaultExclude, defineConfig, type ViteUserConfig } from 'vitest/config';
 import { sized } from './test-kit.ts';
 
@@ -6,10 +6,11 @@ const config: ViteUserConfig = defineConfig({
   test: {
     include: ['test/**/*.test.{ts,mjs}'],
     exclude: [...defaultExclude, ...sized(['**/*.long.test.{ts,mjs}'], [])],
-    reporters: ['default', ['json', { outputFile: '.test-results/results.json' }]],
+    // Node.js loads the other packages itself. Vite's loader would slow down every call between their modules.
+    server: { deps: { external: [/\/packages\/[\w-]+\/(dist|bundle)\//] } },
     // By default, vitest leaves one core idle.
     maxWorkers: '100%',
-    // Only to stop a test that hangs. The longest tests take half a minute on an idle machine.
+    // Only to stop a test that hangs.
     testTimeout: 600_000,
     hookTimeout: 600_000,
   },

@@ -1,4 +1,7 @@
 import { mergeConfig } from 'vitest/config';
 import shared from '../../vitest.shared.ts';
 
-export default mergeConfig(shared, { test: { globalSetup: 'test/support/bundle.ts' } });
+// `npm test` has just made the bundle.
+const globalSetup = process.env['BARKSIM_IS_BUILT'] === '1' ? [] : ['test/support/bundle.ts'];
+
+export default mergeConfig(shared, { test: { globalSetup } });

@@ -8,9 +8,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { runWithPnpm } from './pnpm.mjs';
 import { SetupError } from './setup-error.mjs';
-import { BUNDLER_CONFIG, packageFolders, scratchFile } from './workspace.mjs';
+import { BUNDLER_CONFIG, foldersIn, hasStamp, readManifest, scratchFile, writeStamp } from './workspace.mjs';
+
+/** @import { Scope } from './workspace.mjs' */
 
 const STAMP = 'built-from';
+
+/** Every file in `packages` and `examples` is a source file, except tests and what tools write. */
+const NOT_SOURCE =
+  /^packages\/[^/]+\/(test|dist|bundle|types|coverage)$|\/(node_modules|\.turbo|\.test-results|sim\/failures)$|\.tsbuildinfo$/;
 
 /**
  * @param {string} root
@@ -27,33 +33,25 @@ export function buildInputs(root) {
   const addFolder = (folder) => {
     if (!fs.existsSync(path.join(root, folder))) return;
     for (const entry of fs.readdirSync(path.join(root, folder), { withFileTypes: true })) {
-      const inside = path.join(folder, entry.name);
+      const inside = `${folder}/${entry.name}`;
+      if (NOT_SOURCE.test(inside)) continue;
       if (entry.isDirectory()) addFolder(inside);
       else addFile(inside);
     }
   };
-  for (const file of ['pnpm-lock.yaml', 'tsconfig.json', 'tsconfig.base.json']) addFile(file);
-  for (const folder of packageFolders(root)) {
-    addFile(path.join(folder, 'package.json'));
-    addFile(path.join(folder, 'tsconfig.json'));
-    addFile(path.join(folder, BUNDLER_CONFIG));
-    addFolder(path.join(folder, 'src'));
-  }
+  for (const file of ['pnpm-lock.yaml', 'turbo.json', 'tsconfig.json', 'tsconfig.base.json']) addFile(file);
+  for (const folder of ['packages', 'examples']) addFolder(folder);
   return hash.digest('hex');
 }
 
 /**
  * @param {string} root
+ * @param {Scope} scope
  * @returns {boolean}
  */
-export function isBuilt(root) {
-  let stamp;
-  try {
-    stamp = fs.readFileSync(scratchFile(root, STAMP), 'utf8');
-  } catch {
-    return false;
-  }
-  return stamp === buildInputs(root) && packageFolders(root).every((folder) => hasOutput(root, folder));
+export function isBuilt(root, scope) {
+  if (!hasStamp(scratchFile(root, STAMP), scope, buildInputs(root))) return false;
+  return foldersIn(root, scope).every((folder) => hasOutput(root, folder));
 }
 
 /**
@@ -61,6 +59,7 @@ export function isBuilt(root) {
  * @param {string} folder
  */
 function hasOutput(root, folder) {
+  if (readManifest(root, folder).scripts?.build === undefined) return true;
   /** @param {string[]} names */
   const has = (...names) => fs.existsSync(path.join(root, folder, ...names));
   return has('dist', 'index.js') && (has('bundle', 'main.js') || !has(BUNDLER_CONFIG));
@@ -70,22 +69,23 @@ function hasOutput(root, folder) {
  * Prints nothing unless the build fails.
  *
  * @param {string} root
+ * @param {Scope} scope
  */
-export async function build(root) {
+export async function build(root, scope) {
   // Before the build, so that a change during the build causes another one.
   const inputs = buildInputs(root);
-  const { status, output: printed } = await runTurbo(root, 'run build --output-logs=errors-only', 'keep');
+  const filter = scope === 'all' ? '' : ' --filter=barksim';
+  const { status, output: printed } = await runTurbo(root, `run build${filter} --output-logs=errors-only`, 'keep');
   if (status !== 0) {
     throw new SetupError(`${printed.trimEnd()}\nThe build failed. The errors are above.`, status > 128 ? status : 3);
   }
-  fs.mkdirSync(path.dirname(scratchFile(root, STAMP)), { recursive: true });
-  fs.writeFileSync(scratchFile(root, STAMP), inputs);
+  writeStamp(scratchFile(root, STAMP), scope, inputs);
 }
 
 /**
  * @param {string} root
  * @param {string} turboArguments
- * @param {'inherit' | 'stderr' | 'keep'} output
+ * @param {'inherit' | 'keep'} output
  */
 export function runTurbo(root, turboArguments, output) {
   return runWithPnpm(root, `turbo ${turboArguments} --cache=local:rw --ui=stream`, output);

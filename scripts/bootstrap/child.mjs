@@ -14,9 +14,8 @@ const KEPT_CHARACTERS = 20_000;
 /**
  * @param {string} command a program, or a command line if `shell` is set
  * @param {readonly string[]} args
- * @param {{ cwd: string, env?: NodeJS.ProcessEnv, shell?: boolean, output: 'inherit' | 'stderr' | 'keep' }} options
- *   `inherit`: the child uses the streams of this process. `stderr`: its output is returned, and printed to stderr.
- *   `keep`: its output is only returned.
+ * @param {{ cwd: string, env?: NodeJS.ProcessEnv, shell?: boolean, output: 'inherit' | 'keep' }} options
+ *   `inherit`: the child uses the streams of this process. `keep`: its output is only returned.
  * @returns {Promise<ChildResult>}
  */
 export function runChild(command, args, options) {
@@ -31,7 +30,6 @@ export function runChild(command, args, options) {
     /** @param {Buffer} chunk */
     const keep = (chunk) => {
       output = (output + chunk.toString()).slice(-KEPT_CHARACTERS);
-      if (options.output === 'stderr') process.stderr.write(chunk);
     };
     child.stdout?.on('data', keep);
     child.stderr?.on('data', keep);

@@ -8,7 +8,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { isNetworkError, networkError, PNPM_VERSION, runWithPnpm } from './pnpm.mjs';
 import { SetupError } from './setup-error.mjs';
-import { packageFolders } from './workspace.mjs';
+import { foldersIn, hasStamp, packageFolders, readManifest, writeStamp } from './workspace.mjs';
+
+/** @import { Scope } from './workspace.mjs' */
+
+/** With --prod, pnpm also installs what the build needs (see .pnpmfile.cjs). */
+const SELECTION = { all: '--prod=false', barksim: '--prod --filter barksim-workspace --filter barksim...' };
 
 /** @param {string} root */
 function stampFile(root) {
@@ -22,7 +27,7 @@ function stampFile(root) {
 function installInputs(root) {
   const hash = crypto.createHash('sha256');
   const manifests = ['', ...packageFolders(root)].map((folder) => path.join(folder, 'package.json'));
-  for (const file of ['pnpm-lock.yaml', 'pnpm-workspace.yaml', ...manifests]) {
+  for (const file of ['pnpm-lock.yaml', 'pnpm-workspace.yaml', '.pnpmfile.cjs', ...manifests]) {
     hash
       .update(`${file}\0`)
       .update(fs.readFileSync(path.join(root, file)))
@@ -34,54 +39,46 @@ function installInputs(root) {
 
 /**
  * @param {string} root
+ * @param {Scope} scope
  * @returns {boolean}
  */
-export function isInstalled(root) {
-  let stamp;
-  try {
-    stamp = fs.readFileSync(stampFile(root), 'utf8');
-  } catch {
-    return false;
-  }
-  return stamp === installInputs(root) && packageFolders(root).every((folder) => hasDependencies(root, folder));
+export function isInstalled(root, scope) {
+  if (!hasStamp(stampFile(root), scope, installInputs(root))) return false;
+  return foldersIn(root, scope).every((folder) => {
+    const { dependencies, devDependencies } = readManifest(root, folder);
+    const names = Object.keys({ ...dependencies, ...(scope === 'all' ? devDependencies : {}) });
+    return names.every((name) => fs.existsSync(path.join(root, folder, 'node_modules', name)));
+  });
 }
 
 /**
+ * Prints nothing unless the installation fails.
+ *
  * @param {string} root
- * @param {string} folder
+ * @param {Scope} needed
  */
-function hasDependencies(root, folder) {
-  const manifest = JSON.parse(fs.readFileSync(path.join(root, folder, 'package.json'), 'utf8'));
-  const names = Object.keys({ ...manifest.dependencies, ...manifest.devDependencies });
-  return names.every((name) => fs.existsSync(path.join(root, folder, 'node_modules', name)));
-}
-
-/**
- * @param {string} root
- * @param {'stderr' | 'keep'} output see `runChild`
- */
-export async function install(root, output) {
+export async function install(root, needed) {
   const inputs = installInputs(root);
-  const options = '--frozen-lockfile --prod=false --config.confirmModulesPurge=false --reporter=append-only';
-  const { status, output: printed } = await runWithPnpm(root, `pnpm install ${options}`, output);
-  if (status !== 0) throw installError(status, output === 'keep' ? printed : '', printed);
-  fs.writeFileSync(stampFile(root), inputs);
+  // pnpm would remove the rest of a complete installation.
+  const scope = fs.existsSync(path.join(root, 'packages', 'gallery', 'node_modules')) ? 'all' : needed;
+  const options = `--frozen-lockfile ${SELECTION[scope]} --config.confirmModulesPurge=false --reporter=append-only`;
+  const { status, output } = await runWithPnpm(root, `pnpm install ${options}`, 'keep');
+  if (status !== 0) throw installError(status, output.trimEnd());
+  writeStamp(stampFile(root), scope, inputs);
 }
 
 /**
  * @param {number} status
- * @param {string} unseen the output if it was not printed yet
- * @param {string} printed
+ * @param {string} output
  */
-function installError(status, unseen, printed) {
+function installError(status, output) {
   if (status > 128) return new SetupError('The installation was interrupted. Run the command again.', status);
-  const details = unseen.trim() === '' ? '' : `\n${unseen.trimEnd()}`;
-  if (isNetworkError(printed)) return networkError(details);
-  if (printed.includes('ERR_PNPM_OUTDATED_LOCKFILE')) {
+  if (isNetworkError(output)) return networkError(output);
+  if (/ERR_PNPM_(OUTDATED_LOCKFILE|LOCKFILE_CONFIG_MISMATCH)/.test(output)) {
     return new SetupError(
-      `${details}\npnpm-lock.yaml does not match the package.json files. Update it, and commit it:\n` +
+      `${output}\npnpm-lock.yaml does not match the package.json files. Update it, and commit it:\n` +
         `  npx pnpm@${PNPM_VERSION} install`,
     );
   }
-  return new SetupError(`${details}\npnpm install failed with exit status ${status}. Its output is above.`);
+  return new SetupError(`${output}\npnpm install failed with exit status ${status}. Its output is above.`);
 }

@@ -28,7 +28,7 @@ const NETWORK_ERROR =
  *
  * @param {string} root the workspace's folder
  * @param {string} commandLine must not contain user input
- * @param {'inherit' | 'stderr' | 'keep'} output see `runChild`
+ * @param {'inherit' | 'keep'} output see `runChild`
  */
 export async function runWithPnpm(root, commandLine, output) {
   const env = toolEnvironment(process.env);
@@ -68,7 +68,9 @@ export function networkError(details) {
 function toolEnvironment(env) {
   /** @type {NodeJS.ProcessEnv} */
   const result = {
-    ...env,
+    // Windows spells the name `Path`, and a copy of the environment is case-sensitive.
+    ...Object.fromEntries(Object.entries(env).filter(([name]) => name !== 'Path')),
+    PATH: env.PATH,
     ...FETCH_SETTINGS,
     npm_config_update_notifier: 'false',
     TURBO_TELEMETRY_DISABLED: '1',

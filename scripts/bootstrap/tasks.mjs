@@ -15,7 +15,10 @@ import { scratchFile, WORKSPACE_ROOT as root } from './workspace.mjs';
 const COMMAND_LINE = path.join('packages', 'barksim', 'bundle', 'main.js');
 const BARKFS = path.join('packages', 'barkfs', 'bin', 'barkfs.js');
 const TRIALS = path.join('packages', 'benchmarks', 'dist', 'real', 'main.js');
+const VITEST = path.join('node_modules', 'vitest', 'vitest.mjs');
 const BENCHMARK = path.join('packages', 'benchmarks', 'dist', 'main.js');
+
+/** @import { Scope } from './workspace.mjs' */
 
 /**
  * A task returns an exit status, or undefined if it sets `process.exitCode` itself.
@@ -23,57 +26,37 @@ const BENCHMARK = path.join('packages', 'benchmarks', 'dist', 'main.js');
  * @type {Record<string, (args: string[]) => Promise<number | undefined>>}
  */
 export const TASKS = {
-  build: () => inSetup('stderr', async () => 0),
-  test: (args) => inSetup('stderr', () => test(takeForce('test', args))),
-  'test:long': (args) => {
-    process.env.BARKSIM_LONG_TESTS = '1';
-    return inSetup('stderr', () => test(takeForce('test:long', args)));
-  },
-  pack: async (args) => {
-    await ensureReady('keep');
-    return runNode([path.join(root, 'scripts', 'pack.mjs'), ...args]);
-  },
-  lint: () => inSetup('stderr', lint),
-  format: () => inSetup('stderr', () => tool('oxfmt')),
-  typecheck: (args) => inSetup('stderr', () => typecheck(takeForce('typecheck', args))),
-  demo: async (args) => {
-    await ensureReady('stderr');
-    return runNode([path.join(root, 'scripts', 'demo.mjs'), ...args]);
-  },
-  bench: async (args) => {
-    await ensureReady('stderr');
-    return runNode([path.join(root, BENCHMARK), ...args]);
-  },
-  'compare-nodes': async () => {
-    await ensureReady('stderr');
-    return runNode([path.join(root, 'scripts', 'compare-node-versions.mjs')]);
-  },
-  'check-packages': async (args) => {
-    await ensureReady('stderr');
-    return runNode([path.join(root, 'scripts', 'check-packages.mjs'), ...args]);
-  },
-  'try-as-user': async (args) => {
-    await ensureReady('stderr');
-    return runNode([path.join(root, 'scripts', 'try-as-user.mjs'), ...args]);
-  },
-  barksim: (args) => commandLine(COMMAND_LINE, args),
-  barkfs: (args) => commandLine(BARKFS, args),
-  trial: (args) => commandLine(TRIALS, args),
+  build: () => inSetup('all', async () => 0),
+  test: (args) => inSetup('all', () => test(args, {})),
+  'test:long': (args) => inSetup('all', () => test(args, { BARKSIM_LONG_TESTS: '1' })),
+  lint: () => inSetup('all', lint),
+  format: () => inSetup('all', () => tool('oxfmt')),
+  typecheck: () => inSetup('all', typecheck),
+  demo: (args) => script('barksim', 'scripts/demo.mjs', args),
+  pack: (args) => script('barksim', 'scripts/pack.mjs', args),
+  bench: (args) => script('all', BENCHMARK, args),
+  'compare-nodes': (args) => script('all', 'scripts/compare-node-versions.mjs', args),
+  'check-packages': (args) => script('all', 'scripts/check-packages.mjs', args),
+  'try-as-user': (args) => script('all', 'scripts/try-as-user.mjs', args),
+  // The gallery runs packages of others.
+  barksim: (args) => commandLine(args.includes('gallery') ? 'all' : 'barksim', COMMAND_LINE, args),
+  barkfs: (args) => commandLine('all', BARKFS, args),
+  trial: (args) => commandLine('all', TRIALS, args),
 };
 
-/** @param {boolean} force */
-async function test(force) {
+/**
+ * Runs every test. No result comes from a cache.
+ *
+ * @param {string[]} args of vitest, such as a part of a file name
+ * @param {NodeJS.ProcessEnv} variables
+ */
+async function test(args, variables) {
   removeTestResults(root);
-  const { status } = await runTurbo(
-    root,
-    // By default, ten packages run at once. That starves the tests of real clusters on a small machine.
-    `run test test-scripts --concurrency=100% --continue=dependencies-successful --output-logs=new-only --log-order=grouped${force ? ' --force' : ''}`,
-    'inherit',
-  );
-  const results = readTestResults(root);
+  const env = { ...process.env, ...variables, NODE_ENV: 'test', BARKSIM_IS_BUILT: '1' };
+  const { status } = await runChild(process.execPath, [VITEST, 'run', ...args], { cwd: root, env, output: 'inherit' });
+  const results = readTestResults(root, status);
   console.log(formatTestSummary(results));
-  // turbo can report success although a test has failed or a test runner has died.
-  return status === 0 && results.some((result) => result.missing || result.failed > 0) ? 1 : status;
+  return status === 0 && results.failures.length > 0 ? 1 : status;
 }
 
 /** Reports formatting and lint errors together. */
@@ -84,13 +67,8 @@ async function lint() {
   return formatted || linted;
 }
 
-/** @param {boolean} force */
-async function typecheck(force) {
-  const { status } = await runTurbo(
-    root,
-    `run typecheck typecheck-scripts --output-logs=errors-only${force ? ' --force' : ''}`,
-    'inherit',
-  );
+async function typecheck() {
+  const { status } = await runTurbo(root, 'run typecheck typecheck-scripts --output-logs=errors-only', 'inherit');
   return status;
 }
 
@@ -103,11 +81,12 @@ async function tool(commandLineText) {
 /**
  * Runs a program in this process, so that it has direct access to signals, the terminal and standard input.
  *
+ * @param {Scope} scope
  * @param {string} program
  * @param {string[]} args
  */
-async function commandLine(program, args) {
-  await ensureReady('keep');
+async function commandLine(scope, program, args) {
+  await ensureReady(scope);
   // npm changes to the root folder, but paths are relative to the folder of the user.
   if (process.env.INIT_CWD !== undefined && fs.existsSync(process.env.INIT_CWD)) process.chdir(process.env.INIT_CWD);
   const main = path.join(root, program);
@@ -117,50 +96,39 @@ async function commandLine(program, args) {
 }
 
 /**
- * @param {string} task
+ * @param {Scope} scope
+ * @param {string} file relative to the root
  * @param {string[]} args
- * @returns {boolean} whether to run packages that have not changed
  */
-function takeForce(task, args) {
-  const unknown = args.find((argument) => argument !== '--force');
-  if (unknown !== undefined) {
-    throw new SetupError(
-      `npm run ${task}: unknown option "${unknown}". The only option is --force, which also runs packages that have not changed.`,
-      2,
-    );
-  }
-  return args.includes('--force');
-}
-
-/** @param {string[]} args */
-async function runNode(args) {
-  const { status } = await runChild(process.execPath, args, { cwd: root, output: 'inherit' });
+async function script(scope, file, args) {
+  await ensureReady(scope);
+  const { status } = await runChild(process.execPath, [path.join(root, file), ...args], { cwd: root, output: 'inherit' });
   return status;
 }
 
-/** @param {'stderr' | 'keep'} output */
-async function ensureReady(output) {
-  if (isInstalled(root) && isBuilt(root)) return;
-  await inSetup(output, async () => 0);
+/** @param {Scope} scope */
+async function ensureReady(scope) {
+  if (isInstalled(root, scope) && isBuilt(root, scope)) return;
+  await inSetup(scope, async () => 0);
 }
 
 /**
  * Installs and builds if necessary, then does `work`. Holds the lock of the clone all the time.
  *
- * @param {'stderr' | 'keep'} output
+ * @param {Scope} scope
  * @param {() => Promise<number>} work
  */
-function inSetup(output, work) {
+function inSetup(scope, work) {
   return withLock(
     scratchFile(root, 'setup.lock'),
     async () => {
-      if (!isInstalled(root)) {
+      if (!isInstalled(root, scope)) {
         say(`Installing dependencies with pnpm ${PNPM_VERSION} ...`);
-        await install(root, output);
+        await install(root, scope);
       }
-      if (!isBuilt(root)) {
+      if (!isBuilt(root, scope)) {
         say('Building ...');
-        await build(root);
+        await build(root, scope);
       }
       return work();
     },

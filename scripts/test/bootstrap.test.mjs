@@ -7,7 +7,15 @@ import { buildInputs, isBuilt } from '../bootstrap/build.mjs';
 import { isNetworkError, PNPM_VERSION } from '../bootstrap/pnpm.mjs';
 import { isSupportedNode, SUPPORTED_NODE, unsupportedNodeMessage } from '../bootstrap/node-version.mjs';
 import { removeTestResults, formatTestSummary, readTestResults } from '../bootstrap/test-summary.mjs';
-import { packageFolders, WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
+import { packageFolders, WORKSPACE_ROOT, writeStamp } from '../bootstrap/workspace.mjs';
+
+const FOLDERS_BESIDE_SRC = [
+  'examples/counter',
+  'packages/barkfs/page',
+  'packages/barksim/course',
+  'packages/barksim/templates',
+  'packages/gallery/entries',
+];
 
 /** @type {string} */
 let root;
@@ -85,17 +93,46 @@ describe('bootstrap', () => {
 });
 
 describe('a build', () => {
+  /** @param {import('../bootstrap/workspace.mjs').Scope} scope */
+  const stamp = (scope) => writeStamp(path.join(root, '.barksim/built-from'), scope, buildInputs(root));
+
   beforeEach(() => {
-    for (const file of ['pnpm-lock.yaml', 'tsconfig.json', 'tsconfig.base.json', 'packages/a/package.json'])
-      write(file, '{}');
+    for (const file of ['pnpm-lock.yaml', 'tsconfig.json', 'tsconfig.base.json']) write(file, '{}');
+    write('packages/a/package.json', '{ "name": "barksim", "scripts": { "build": "tsc" } }');
     write('packages/a/src/index.ts', 'export {};');
     write('packages/a/src/deep/part.ts', 'export {};');
     write('packages/a/dist/index.js', 'export {};');
-    write('.barksim/built-from', buildInputs(root));
+    write('packages/without-build/package.json', '{}');
+    stamp('all');
   });
 
-  it('is up to date if nothing has changed', () => {
-    expect(isBuilt(root)).toBe(true);
+  it('is up to date if only tests and outputs have changed', () => {
+    for (const file of ['test/a.test.ts', 'dist/more.js', 'tsconfig.tsbuildinfo']) write(`packages/a/${file}`, '');
+    expect([isBuilt(root, 'all'), isBuilt(root, 'barksim')]).toEqual([true, true]);
+  });
+
+  it('for the demo is not enough for the tests', () => {
+    stamp('barksim');
+    expect([isBuilt(root, 'all'), isBuilt(root, 'barksim')]).toEqual([false, true]);
+  });
+
+  it.each([...FOLDERS_BESIDE_SRC, 'packages/a/src/types'])('is out of date if a file in %s has changed', (folder) => {
+    write(`${folder}/file.ts`, '');
+    stamp('all');
+    write(`${folder}/file.ts`, 'broken(');
+    expect(isBuilt(root, 'all')).toBe(false);
+  });
+
+  it('does not come from the cache of turbo if a file beside src has changed', () => {
+    const turbo = path.join(WORKSPACE_ROOT, 'node_modules/turbo/bin/turbo');
+    const options = { cwd: WORKSPACE_ROOT, env: { ...process.env, TURBO_TELEMETRY_DISABLED: '1' }, maxBuffer: 2 ** 26 };
+    /** @type {{ tasks: { directory: string, command: string, inputs: object }[] }} */
+    const { tasks } = JSON.parse(String(spawnSync(process.execPath, [turbo, 'build', '--dry=json'], options).stdout));
+    const inputs = tasks
+      .filter(({ command }) => command.includes('tsc'))
+      .flatMap((task) => Object.keys(task.inputs).map((file) => path.join(task.directory, file)));
+    const isInput = (/** @type {string} */ folder) => inputs.some((file) => file.startsWith(path.normalize(folder)));
+    expect(FOLDERS_BESIDE_SRC.filter((folder) => !isInput(folder))).toEqual([]);
   });
 
   const changes = {
@@ -113,13 +150,13 @@ describe('a build', () => {
     'its output is missing': () => fs.rmSync(path.join(root, 'packages/a/dist'), { recursive: true }),
     'its bundle is missing': () => {
       write('packages/a/rolldown.config.ts', 'export default {};');
-      write('.barksim/built-from', buildInputs(root));
+      stamp('all');
     },
     'the hash of the last build is missing': () => fs.rmSync(path.join(root, '.barksim'), { recursive: true }),
   };
   it.each(Object.entries(changes))('is out of date if %s', (_what, change) => {
     change();
-    expect(isBuilt(root)).toBe(false);
+    expect(isBuilt(root, 'all')).toBe(false);
   });
 });
 
@@ -166,69 +203,57 @@ describe('the setup lock', () => {
 
 describe('the test summary', () => {
   /**
-   * @param {string} folder
-   * @param {object} report
+   * @param {Record<string, { status: string, assertionResults: object[] }>} files
+   * @param {number} status of vitest
    */
-  function results(folder, report) {
-    write(`${folder}/.test-results/results.json`, JSON.stringify(report));
+  function summary(files, status) {
+    const testResults = Object.entries(files).map(([file, result]) => ({ name: path.join(root, file), ...result }));
+    write('.test-results/results.json', JSON.stringify({ success: true, numPassedTests: 3, testResults }));
+    return formatTestSummary(readTestResults(root, status)).trim().split('\n');
   }
 
-  beforeEach(() => {
-    write('packages/a/package.json', '{}');
-    write('packages/a/test/a.test.ts', '');
-    results('scripts', { success: true, numPassedTests: 2, testResults: [] });
-  });
-
-  it('ends with the totals of all packages', () => {
-    results('packages/a', {
-      success: true,
-      numPassedTests: 40,
-      testResults: [{ name: 'a', status: 'passed', assertionResults: [] }],
-    });
-    expect(formatTestSummary(readTestResults(root)).split('\n').at(-1)).toBe('42 passed, 0 failed');
+  it('ends with the totals', () => {
+    expect(summary({}, 0)).toEqual(['3 passed, 0 failed, 0 skipped']);
   });
 
   it('lists failed tests, and files that cannot be loaded', () => {
-    results('packages/a', {
-      success: false,
-      numPassedTests: 1,
-      testResults: [
-        { name: 'a', status: 'failed', assertionResults: [{ status: 'failed', fullName: 'raft elects one leader' }] },
-        { name: path.join(root, 'packages/a/test/b.test.ts'), status: 'failed', assertionResults: [] },
-      ],
-    });
-    const summary = formatTestSummary(readTestResults(root));
-    expect(summary).toContain('failed: raft elects one leader');
-    expect(summary).toContain(`failed: ${path.join('packages', 'a', 'test', 'b.test.ts')} cannot be loaded`);
-    expect(summary.split('\n').at(-1)).toBe('3 passed, 2 failed');
+    const files = {
+      'test/a.test.ts': { status: 'failed', assertionResults: [{ status: 'failed', fullName: 'elects one leader' }] },
+      'test/b.test.ts': { status: 'failed', assertionResults: [] },
+    };
+    expect(summary(files, 1)).toEqual([
+      'Failed: test/a.test.ts: elects one leader',
+      'Failed: test/b.test.ts cannot be loaded',
+      '3 passed, 2 failed, 0 skipped',
+    ]);
   });
 
-  it('lists skipped tests', () => {
-    const assertionResults = [
-      { status: 'skipped', fullName: 'reads histories of others' },
-      { status: 'passed', fullName: 'reads our own' },
-    ];
-    results('packages/a', {
-      success: true,
-      numPassedTests: 1,
-      testResults: [{ name: 'a', status: 'passed', assertionResults }],
-    });
-    const summary = formatTestSummary(readTestResults(root));
-    expect(summary).toContain('1 passed 1 skipped');
-    expect(summary).toContain('skipped: reads histories of others');
-    expect(summary.split('\n').at(-1)).toBe('3 passed, 0 failed, 1 skipped');
+  it('names what skipped tests are missing, and how to supply it', () => {
+    const missing = { status: 'skipped', meta: { missing: 'missing Chromium: install it' } };
+    const assertionResults = [missing, missing, { status: 'skipped', meta: {} }];
+    expect(summary({ 'test/a.test.ts': { status: 'passed', assertionResults } }, 0)).toEqual([
+      'Skipped, missing Chromium: install it',
+      '  2 in test/a.test.ts',
+      'Skipped, not for this operating system or this version of Node.js',
+      '  1 in test/a.test.ts',
+      '3 passed, 0 failed, 3 skipped',
+    ]);
+  });
+
+  it('counts an error outside of all tests as a failure', () => {
+    expect(summary({}, 1).at(-1)).toBe('3 passed, 1 failed, 0 skipped');
   });
 
   it('counts missing results as a failure, even if there are older results', () => {
-    results('packages/a', { success: true, numPassedTests: 40, testResults: [] });
+    summary({}, 0);
     removeTestResults(root);
-    results('scripts', { success: true, numPassedTests: 2, testResults: [] });
-    expect(formatTestSummary(readTestResults(root)).split('\n').at(-1)).toBe('2 passed, 1 failed');
+    expect(formatTestSummary(readTestResults(root, 0))).toMatch(/\n0 passed, 1 failed, 0 skipped$/);
   });
 });
 
-it('every package has tests', () => {
+it('every package has tests that npm test runs', () => {
   for (const folder of packageFolders(WORKSPACE_ROOT)) {
     expect(fs.existsSync(path.join(WORKSPACE_ROOT, folder, 'test')), `${folder}/test`).toBe(true);
+    expect(fs.readdirSync(path.join(WORKSPACE_ROOT, folder))).toContain('vitest.config.ts');
   }
 });
