@@ -1,36 +1,44 @@
 /** `assertHolds` checks a scenario in any test runner. For vitest, `barksim/vitest` has `simTest`. */
-import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Scenario } from '@barksim/sim-core';
+import { findScenario, type Catalog } from './catalog.ts';
+import { findProject } from './config/project.ts';
 import { quoted } from './output/command-lines.ts';
 import { checkSeeds } from './simulation-test/check-seeds.ts';
-import type { SimulationOptions } from './simulation-test/options.ts';
+import { checkArguments, type SimulationOptions } from './simulation-test/options.ts';
 import { checkRecordedFailure, recordedFailuresOf } from './simulation-test/recorded-failure.ts';
+import { withoutUsageStack } from './simulation-test/simulation-error.ts';
+import { whenAwaited } from './simulation-test/when-awaited.ts';
 
 export type { SimulationOptions } from './simulation-test/options.ts';
 
 /**
- * Runs a scenario with its recorded failures, and then with many seeds. Fails if a seed violates a property or cannot
+ * Runs a scenario with its recorded failures, and then with many seeds. Rejects if a seed violates a property or cannot
  * run, if two runs of a seed differ, or if the seeds did not reach what the options expect. The message explains the
  * failure.
  *
- * Await or return the result. If a node is a Node.js process, the seeds run after this call, and the test runner needs a
- * time limit that is long enough. Otherwise all seeds have run when the call returns, and a failure is thrown at once.
+ * `scenario` may also be the name of a scenario of the project, or the path of a file that exports one scenario.
+ * Await or return the result, and give the test a time limit that is long enough.
  */
-export function assertHolds(scenario: Scenario, options: SimulationOptions = {}): Promise<void> {
-  const runs = checkEverything(scenario, options);
-  if (scenario?.hasProcesses === true) return runFromEventLoop(runs);
-  while (runs.next().done !== true);
-  return Promise.resolve();
+export function assertHolds(scenario: Scenario | string | URL, options: SimulationOptions = {}): Promise<void> {
+  return whenAwaited(() => check(scenario, options).catch(withoutUsageStack));
 }
 
-function* checkEverything(scenario: Scenario, options: SimulationOptions): Generator<undefined, void> {
-  const howToRepeat = (): string => 'run this test again';
+const howToRepeat = (): string => 'run this test again';
+
+async function check(wanted: Scenario | string | URL, typedOptions: SimulationOptions): Promise<void> {
+  const scenario = await resolveScenario(wanted);
+  const { failures } = await findProject(process.cwd());
+  const options = checkArguments(scenario, typedOptions, path.relative('', failures));
   for (const file of recordedFailuresOf({ scenario, options }))
-    yield* checkRecordedFailure({ scenario, options, howToRepeat }, file);
-  const withSeed = (seed: string): string => `${howToRepeat()} with BARKSIM_SEED=${quoted(seed)}`;
-  yield* checkSeeds({ scenario, options, howToRepeat: withSeed });
+    await checkRecordedFailure({ scenario, options, howToRepeat }, file);
+  await checkSeeds({ scenario, options, howToRepeat: (seed) => `${howToRepeat()} with BARKSIM_SEED=${quoted(seed)}` });
 }
 
-/** Lets other code of the process run after each run of the simulation. */
-export async function runFromEventLoop(runs: Generator<undefined, void>): Promise<void> {
-  while ((await callFromEventLoop(() => runs.next())).done !== true);
+async function resolveScenario(wanted: Scenario | string | URL): Promise<Scenario> {
+  if (wanted instanceof URL) return resolveScenario(fileURLToPath(wanted));
+  if (typeof wanted !== 'string') return wanted;
+  const catalog: Catalog = { directory: process.cwd(), loadBuiltIn: async () => ({ scenarios: [], url: '' }) };
+  return (await findScenario(catalog, wanted)).scenario;
 }

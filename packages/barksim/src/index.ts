@@ -86,7 +86,7 @@ export type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
 export type { Story } from '@barksim/fuzzer';
 
 // Runs
-export { runSeed } from '@barksim/sim-core';
+export { replayFailure, runSeed } from './single-runs.ts';
 export type { ReportedViolation, RunOptions, RunReport, TraceLine, Verdict } from '@barksim/sim-core';
 
 // Tests
@@ -101,15 +101,16 @@ export {
   describeFailure,
   firstSeeds,
   readFailureFile,
-  replayFailure,
   runCampaign,
   shrinkFailure,
+  verdictOf,
   writeFailureFile,
 } from '@barksim/fuzzer';
 export type {
   CampaignFailure,
   CampaignOptions,
   CampaignResult,
+  CampaignVerdict,
   Failure,
   Replay,
   ReportOptions,

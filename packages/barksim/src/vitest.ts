@@ -3,19 +3,18 @@ import path from 'node:path';
 import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from 'vitest';
 import { findDurabilityFailure, findInTestFile, type DurabilityOptions, type Store } from '@barksim/processes';
 import type { Scenario } from '@barksim/sim-core';
-import { runFromEventLoop } from './assert-holds.ts';
 import { findProject } from './config/project.ts';
 import { quoted } from './output/command-lines.ts';
 import { checkSeeds } from './simulation-test/check-seeds.ts';
-import type { SimulationOptions } from './simulation-test/options.ts';
+import { checkArguments, type SimulationOptions } from './simulation-test/options.ts';
 import { checkRecordedFailure, recordedFailuresOf } from './simulation-test/recorded-failure.ts';
-import { SimulationError } from './simulation-test/simulation-error.ts';
+import { explainUsage, SimulationError } from './simulation-test/simulation-error.ts';
 
 export type { DurabilityOptions, Store } from '@barksim/processes';
 export type { SimulationOptions } from './simulation-test/options.ts';
 
 const project = await findProject('');
-const defaults = { failures: path.relative('', project.failures) };
+const failures = path.relative('', project.failures);
 
 const addTest: TestAPI = test;
 
@@ -34,7 +33,7 @@ export const simTest: SimTest & { readonly only: SimTest; readonly skip: SimTest
 
 function simTestOf(add: TestAPI | TestAPI['only'], addGroup: SuiteAPI | SuiteAPI['only']): SimTest {
   return (name, scenario, typedOptions = {}) => {
-    const options = { ...defaults, ...typedOptions };
+    const options = explainUsage(() => checkArguments(scenario, typedOptions, failures));
     const recorded = recordedFailuresOf({ scenario, options });
     let isFixed = true;
     const addRecorded = (file: string): void => {
@@ -42,7 +41,7 @@ function simTestOf(add: TestAPI | TestAPI['only'], addGroup: SuiteAPI | SuiteAPI
       addTest(ownName, { timeout: 0 }, async ({ task }) => {
         const howToRepeat = (): string => commandOf(task, `${name} ${ownName}`);
         try {
-          await runFromEventLoop(checkRecordedFailure({ scenario, options, howToRepeat }, file));
+          await checkRecordedFailure({ scenario, options, howToRepeat }, file);
         } catch (error) {
           isFixed = false;
           throw error;
@@ -54,8 +53,7 @@ function simTestOf(add: TestAPI | TestAPI['only'], addGroup: SuiteAPI | SuiteAPI
       // The seeds would find the same bug again.
       if (!isFixed) skip('a recorded failure does not pass');
       const howToRepeat = (seed: string): string => `BARKSIM_SEED=${quoted(seed)} ${commandOf(task, name)}`;
-      // vitest talks to its workers meanwhile. It reports an error if a worker does not reply for a minute.
-      await runFromEventLoop(checkSeeds({ scenario, options, howToRepeat }));
+      await checkSeeds({ scenario, options, howToRepeat });
     });
   };
 }

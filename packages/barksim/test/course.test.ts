@@ -44,7 +44,7 @@ const JUDGE = `
     judged[name] = 'none';
     for (const scenario of Object.values(await import('./attempts/' + name + '/exercise.sim.js'))) {
       for (let seed = 0; seed < 300 && judged[name] === 'none'; seed += 1)
-        judged[name] = runSeed(scenario, String(seed), { strict: seed < 3 }).violations[0]?.property ?? 'none';
+        judged[name] = (await runSeed(scenario, String(seed), { strict: seed < 3 })).violations[0]?.property ?? 'none';
     }
   }
   console.log(JSON.stringify(judged));

@@ -124,8 +124,11 @@ export default defineConfig({ scenarios: 'simulations/*.ts', failures: 'found' }
   it.each([
     [{ scenario: 'a' }, 'unknown field "scenario" in barksim.config.ts; did you mean scenarios?'],
     [{ seeds: 5 }, 'unknown field "seeds" in barksim.config.ts: expected scenarios or failures'],
-    [{ scenarios: [1] }, /^invalid scenarios in barksim\.config\.ts: expected a glob pattern .* not \[1\]$/],
-    [{ failures: '' }, 'invalid failures in barksim.config.ts: expected a directory such as \'sim/failures\', not ""'],
+    [{ scenarios: [1] }, /^invalid field scenarios in barksim\.config\.ts: expected a glob pattern .* not \[ 1 \]$/],
+    [
+      { failures: '' },
+      "invalid field failures in barksim.config.ts: expected a directory such as 'sim/failures', not ''",
+    ],
     [undefined, 'invalid barksim.config.ts: expected `export default defineConfig({ … })`'],
   ])('cannot be %j', (config, message) => {
     expect(() => checkConfig(config, 'barksim.config.ts')).toThrow(message);

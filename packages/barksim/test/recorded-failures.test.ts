@@ -19,9 +19,9 @@ function diceWithBug(onRoll: (host: Host) => void = () => {}): Scenario {
 }
 
 /** Returns the message of a test, or an empty string if it passes. */
-function run(scenario: Scenario, options: SimulationOptions = {}): string {
+async function run(scenario: Scenario, options: SimulationOptions = {}): Promise<string> {
   try {
-    void assertHolds(scenario, { seeds: 1, failures: failures(), ...options });
+    await assertHolds(scenario, { seeds: 1, failures: failures(), ...options });
     return '';
   } catch (error) {
     return (error as Error).message;
@@ -29,8 +29,10 @@ function run(scenario: Scenario, options: SimulationOptions = {}): string {
 }
 
 /** Finds the bug, and returns the file that is a test from then on. */
-function findBug(): string {
-  expect(run(diceWithBug(), { seeds: 50 })).toContain('\nThis file is a test from now on. Commit it with the fix.');
+async function findBug(): Promise<string> {
+  expect(await run(diceWithBug(), { seeds: 50 })).toContain(
+    '\nThis file is a test from now on. Commit it with the fix.',
+  );
   const name = filesIn('sim/failures').find((file) => file.endsWith('.small.json'));
   return path.join(failures(), name!);
 }
@@ -44,49 +46,51 @@ function edit(file: string, change: (failure: any) => void): void {
 afterEach(() => vi.unstubAllEnvs());
 
 describe('a recorded failure', () => {
-  it('fails the test before any seed runs, until the bug is fixed', () => {
-    const file = findBug();
-    const message = run(diceWithBug());
+  it('fails the test before any seed runs, until the bug is fixed', async () => {
+    const file = await findBug();
+    const message = await run(diceWithBug());
     expect(message).toMatch(/^dice still fails in the run of .*\.small\.json\n\nViolation dice\/no-six\n/);
     expect(message).toMatch(/\nReplay: run this test again\nDebug: {2}npx barksim debug .*\.small\.json'?$/);
     expect(message).toContain(file);
-    expect(run(dice())).toBe('');
+    expect(await run(dice())).toBe('');
   });
 
-  it('shows the bug although the program draws other random numbers now', () => {
-    findBug();
-    expect(run(diceWithBug((host) => host.random.next()))).toMatch(/^dice still fails in the run of /);
+  it('shows the bug although the program draws other random numbers now', async () => {
+    await findBug();
+    expect(await run(diceWithBug((host) => host.random.next()))).toMatch(/^dice still fails in the run of /);
   });
 
-  it('does not matter to other scenarios, to planted bugs and to a repeated seed', () => {
-    findBug();
-    expect(run({ ...diceWithBug(), name: 'other' })).not.toContain('still fails');
-    expect(run(dice(), { bug: 'loaded', violates: 'dice/fair' })).toBe('');
+  it('does not matter to other scenarios, to planted bugs and to a repeated seed', async () => {
+    await findBug();
+    expect(await run({ ...diceWithBug(), name: 'other' })).not.toContain('still fails');
+    expect(await run(dice(), { bug: 'loaded', violates: 'dice/fair' })).toBe('');
     vi.stubEnv('BARKSIM_SEED', '0');
-    expect(run(diceWithBug())).not.toContain('still fails');
+    expect(await run(diceWithBug())).not.toContain('still fails');
   });
 
-  it('is not one of a planted bug', () => {
-    expect(run(dice(), { bug: 'loaded' })).toMatch(/\nDebug: {2}npx barksim debug .*\.small\.json'?$/);
-    expect(run(dice())).toBe('');
+  it('is not one of a planted bug', async () => {
+    expect(await run(dice(), { bug: 'loaded' })).toMatch(/\nDebug: {2}npx barksim debug .*\.small\.json'?$/);
+    expect(await run(dice())).toBe('');
   });
 
-  it('is refused in one line if its file is broken or outdated', () => {
-    const file = findBug();
+  it('is refused in one line if its file is broken or outdated', async () => {
+    const file = await findBug();
     const build = (): never => {
       throw new RangeError('a cluster of size 0');
     };
-    expect(run({ ...dice(), build })).toBe(
+    expect(await run({ ...dice(), build })).toBe(
       `${file} is outdated: dice cannot run its plan (RangeError: a cluster of size 0). Correct the plan, or delete the file.`,
     );
     edit(file, (failure) => (failure.plan.interventions = [{ on: 'player timer throw #1', action: 'now' }]));
-    expect(run(dice())).toBe(
+    expect(await run(dice())).toBe(
       `${file} is outdated: dice has no timer throw. Write its new name into the file, or delete the file.`,
     );
     edit(file, (failure) => (failure.plan.faults = [{ kind: 'crash', at: 1, until: 2, nodes: [0], loss: 'x' }]));
-    expect(run(dice())).toMatch(/^\S.*Restore the file, or delete it\.$/);
+    expect(await run(dice())).toMatch(/^\S.*Restore the file, or delete it\.$/);
     fs.writeFileSync(file, '<<<<<<< HEAD');
-    expect(run(dice())).toMatch(/ is not a failure file: it is not JSON \(.*\)\. Restore the file, or delete it\.$/);
+    expect(await run(dice())).toMatch(
+      / is not a failure file: it is not JSON \(.*\)\. Restore the file, or delete it\.$/,
+    );
   });
 });
 

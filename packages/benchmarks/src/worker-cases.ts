@@ -21,6 +21,7 @@ async function eventsPerSecond(workers: number): Promise<number> {
     scenario: makeRaftBench(SHORT_MICROS),
     seeds: firstSeeds(SEEDS * workers),
     run: { untilMicros: SHORT_MICROS },
+    checksSample: false,
     workers: { count: workers, catalogUrl: import.meta.resolve('@barksim/scenarios') },
   });
   if (result.failures.length > 0)

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Scenario } from '@barksim/sim-core';
 import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
-import type { CampaignResult } from '../src/campaign/campaign-result.ts';
-import { firstSeeds } from '../src/seeds/seed-sequence.ts';
+import { verdictOf, type CampaignResult } from '../src/campaign/campaign-result.ts';
+import { firstSeeds, isSampled, seedsAt, seedsOfShard, type SeedSequence } from '../src/seeds/seed-sequence.ts';
 import { endless, sometimesEndless, tokenRing } from './support/token-ring.mjs';
 
 const CATALOG = new URL('./support/token-ring.mjs', import.meta.url).href;
@@ -288,5 +288,31 @@ describe('a campaign', () => {
     await expect(runCampaign(options)).rejects.toThrow(
       /a worker failed on seeds 0 to 0: .*has no scenario test\/unknown/,
     );
+  });
+});
+
+describe('the sample of a campaign', () => {
+  it('has its first ten seeds and every 500th, in one piece and in shards', () => {
+    const all = { first: 480n, count: 600 };
+    const sampleOf = (seeds: SeedSequence): number[] =>
+      seedsAt(seeds, 0, seeds.count!)
+        .filter((seed) => isSampled(seeds, seed))
+        .map(Number);
+    expect(sampleOf(all)).toEqual([480, 481, 482, 483, 484, 485, 486, 487, 488, 489, 500, 1_000]);
+    const shards = [1, 2, 3].flatMap((number) => sampleOf(seedsOfShard(all, { number, count: 3 })));
+    expect(shards.toSorted((left, right) => left - right)).toEqual(sampleOf(all));
+  });
+
+  it('changes neither the fingerprint nor the totals nor the failures', async () => {
+    const options = { scenario: tokenRing, seeds: firstSeeds(20), run: { bug: 'D1' } };
+    expect(withoutTime(await runCampaign(options))).toEqual(
+      withoutTime(await runCampaign({ ...options, checksSample: false })),
+    );
+  });
+
+  it('shows nondeterminism in seeds that pass, and ends a campaign that bails', async () => {
+    const result = await runCampaign({ scenario: nondeterministicRing(), seeds: firstSeeds(20), bail: true });
+    expect(result).toMatchObject({ seedsRun: 1, endedBy: 'bail', failures: [] });
+    expect(verdictOf(result)).toBe('nondeterministic');
   });
 });

@@ -23,12 +23,8 @@ function withoutTime({ hunt: _hunt, wallMillis: _wallMillis, ...rest }: HuntResu
 describe('a hunt', () => {
   it('ends at the first violation, and counts the seeds and events up to it', async () => {
     const [result] = await runHunts({ hunts: [hunt()] });
-    const alone = runBatch(
-      tokenRing,
-      Array.from({ length: 200 }, (_, seed) => `${seed}`),
-      { bug: 'D1' },
-      true,
-    );
+    const seeds = Array.from({ length: 200 }, (_, seed) => `${seed}`);
+    const alone = runBatch(tokenRing, { seeds, options: { bug: 'D1' }, bail: true });
     expect(result).toMatchObject({
       outcome: 'found',
       seedsRun: alone.seedsRun,

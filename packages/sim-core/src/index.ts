@@ -49,7 +49,7 @@ export { SeededStreams, type RandomStreams } from './random/seeded-streams.ts';
 export { Stream } from './random/stream.ts';
 export { digest } from './fingerprint/digest.ts';
 export { deepFreeze } from './fingerprint/deep-freeze.ts';
-export { setTraps } from './engine/traps.ts';
+export { setTraps, trapModules } from './engine/traps.ts';
 
 // Recordings of real clusters
 export * from './recording/recording.ts';

@@ -1,6 +1,14 @@
 /** What `fuzz` and `merge` have in common: options for reports, and the exit status of a campaign. */
 import path from 'node:path';
-import { didYouMean, makeDirectory, writeAtomically, type CampaignResult, type SeedOptions } from '@barksim/fuzzer';
+import {
+  didYouMean,
+  makeDirectory,
+  verdictOf,
+  writeAtomically,
+  type CampaignResult,
+  type CampaignVerdict,
+  type SeedOptions,
+} from '@barksim/fuzzer';
 import type { Scenario } from '@barksim/sim-core';
 import { bugOf } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
@@ -68,9 +76,10 @@ export class CampaignReports {
       bug: bugOf(scenario, options.bug),
       uncovered: uncoveredNames(scenario, options, result),
     };
-    const isWritten = this.#publish((reporter) => reporter.report(report, this.#terminal));
+    // Before the violations, which it may have caused.
     const [first] = result.nondeterministic;
     if (first !== undefined) printError(this.#terminal, describeDivergence(this.#terminal, first.divergence));
+    const isWritten = this.#publish((reporter) => reporter.report(report, this.#terminal));
     return isWritten ? exitStatus(report) : EXIT.harness;
   }
 
@@ -129,9 +138,17 @@ function uncoveredNames(scenario: Scenario, { bug }: SeedOptions, { coverage }: 
   return scenario.expectedCoverage.filter((name) => (coverage[name] ?? coverage[`fault/${name}`] ?? 0) === 0);
 }
 
+const STATUS: Readonly<Record<CampaignVerdict, ExitStatus>> = {
+  interrupted: EXIT.interrupted,
+  nondeterministic: EXIT.harness,
+  broken: EXIT.harness,
+  violation: EXIT.violation,
+  inconclusive: EXIT.inconclusive,
+  pass: EXIT.pass,
+};
+
 function exitStatus({ result, recorded }: CampaignReport): ExitStatus {
-  if (result.endedBy === 'interrupted') return EXIT.interrupted;
-  if (result.broken !== undefined || result.nondeterministic.length > 0) return EXIT.harness;
-  if (result.failures.length > 0 || recorded.some(({ failure }) => failure !== undefined)) return EXIT.violation;
-  return result.undecided.length > 0 ? EXIT.inconclusive : EXIT.pass;
+  const status = STATUS[verdictOf(result)];
+  const isUnfixed = recorded.some(({ failure }) => failure !== undefined);
+  return isUnfixed && (status === EXIT.pass || status === EXIT.inconclusive) ? EXIT.violation : status;
 }

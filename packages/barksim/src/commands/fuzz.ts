@@ -200,7 +200,9 @@ async function shrinkFirstFailures(
 ): Promise<Pick<CampaignResult, 'failures'> & Pick<CampaignReport, 'smallFiles'>> {
   const smallFiles = new Map<string, string>();
   const shrunk = new Map<string, Failure>();
-  if (!shrinks || result.endedBy === 'interrupted') return { failures: result.failures, smallFiles };
+  // A smaller run of a nondeterministic scenario would not fail again.
+  if (!shrinks || result.endedBy === 'interrupted' || result.nondeterministic.length > 0)
+    return { failures: result.failures, smallFiles };
   const known = recorded.map(({ failure }) => failure?.violation.property);
   await untilInterrupted(async (signal) => {
     for (const [{ seed, property, failure }] of failuresByProperty(result).values()) {

@@ -11,7 +11,7 @@ import { describeFileError } from '../output/out-directory.ts';
 import { alignedRows } from '../output/tables.ts';
 import { print, type Terminal } from '../output/terminal.ts';
 import { checkSeeds } from '../simulation-test/check-seeds.ts';
-import type { SimulationOptions } from '../simulation-test/options.ts';
+import type { SimulationTest } from '../simulation-test/options.ts';
 import { SimulationError } from '../simulation-test/simulation-error.ts';
 import { exercisePrograms, readExerciseFile } from '../templates.ts';
 import { UsageError } from '../usage-error.ts';
@@ -19,7 +19,7 @@ import type { Command, CommandContext, TypedOptions } from './command.ts';
 
 const DIRECTORY = 'sim/course';
 const PROGRESS_FILE = path.join(DIRECTORY, 'progress.json');
-const TEST_OPTIONS: SimulationOptions = {
+const TEST_OPTIONS: SimulationTest['options'] = {
   seeds: 1_000,
   // A learner tests again and again.
   shrink: { maxEvents: 1_000_000 },
@@ -122,7 +122,7 @@ async function testExercise(terminal: Terminal, progress: Progress): Promise<Exi
       replaysFailures: false,
     };
     try {
-      for (const _seed of checkSeeds(test));
+      await checkSeeds(test);
     } catch (error) {
       if (!(error instanceof SimulationError)) throw error;
       // The stack has the lines of the learner's code that threw an error.

@@ -1,5 +1,5 @@
 /** The config file of a project: `barksim.config.ts`. */
-import { didYouMean } from '@barksim/fuzzer';
+import { checkFields, type Fields } from '../input/option-values.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** The content of `barksim.config.ts`. */
@@ -18,7 +18,7 @@ export function defineConfig(config: BarksimConfig): BarksimConfig {
   return config;
 }
 
-const FIELDS: Readonly<Record<keyof BarksimConfig, { expected: string; isValid: (value: unknown) => boolean }>> = {
+const FIELDS: Fields<BarksimConfig> = {
   scenarios: {
     expected: "a glob pattern such as 'sim/**/*.sim.ts', or a list of patterns",
     isValid: (value) => isText(value) || (Array.isArray(value) && value.every(isText)),
@@ -34,15 +34,6 @@ function isText(value: unknown): boolean {
 export function checkConfig(config: unknown, file: string): BarksimConfig {
   if (typeof config !== 'object' || config === null || Array.isArray(config))
     throw new UsageError(`invalid ${file}: expected \`export default defineConfig({ … })\``);
-  for (const [name, value] of Object.entries(config)) {
-    if (!Object.hasOwn(FIELDS, name)) {
-      const names = Object.keys(FIELDS);
-      const hint = didYouMean(name, names) || `: expected ${names.join(' or ')}`;
-      throw new UsageError(`unknown field ${JSON.stringify(name)} in ${file}${hint}`);
-    }
-    const { expected, isValid } = FIELDS[name as keyof BarksimConfig];
-    if (value !== undefined && !isValid(value))
-      throw new UsageError(`invalid ${name} in ${file}: expected ${expected}, not ${JSON.stringify(value)}`);
-  }
+  checkFields(config, FIELDS, (name) => `field ${name} in ${file}`);
   return config;
 }

@@ -53,7 +53,7 @@ export async function loadScenarioFile(file: string, directory: string): Promise
   );
 }
 
-function isScenario(value: unknown): value is Scenario {
+export function isScenario(value: unknown): value is Scenario {
   const { name, draw, build } = (value ?? {}) as Partial<Scenario>;
   return typeof name === 'string' && typeof draw === 'function' && typeof build === 'function';
 }

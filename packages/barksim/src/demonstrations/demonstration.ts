@@ -1,6 +1,7 @@
 /** Demonstrations: the same scenario and the same seed, with a switch in two or more positions. */
+import { runSeed } from '@barksim/sim-core';
 import { consistencyTable, keyValue } from '../checkers.ts';
-import { runSeed, type Check, type OperationRecord, type RunReport, type Scenario } from '../index.ts';
+import type { Check, OperationRecord, RunReport, Scenario } from '../index.ts';
 
 export interface Demonstration<Position = any> {
   readonly title: string;

@@ -61,6 +61,7 @@ export async function hunt(exhibit: Exhibit): Promise<Outcome> {
     run,
     seeds: firstSeeds(MAX_HUNTED_SEEDS),
     bail: true,
+    checksSample: false,
   });
   const effort = `${counted(seedsRun, 'seed')} in ${span(wallMillis * 1_000)}`;
   const failure = failures[0]?.failure;

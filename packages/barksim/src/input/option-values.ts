@@ -1,5 +1,6 @@
 /** Parses the values of options. */
-import type { SeedSequence, Shard } from '@barksim/fuzzer';
+import { inspect } from 'node:util';
+import { didYouMean, type SeedSequence, type Shard } from '@barksim/fuzzer';
 import { MICROSECOND, MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import { UsageError } from '../usage-error.ts';
 
@@ -63,4 +64,27 @@ export function parseShard(typed: string): Shard {
     );
   }
   return { number, count };
+}
+
+/** The valid values of each field of an object that the user writes. */
+export type Fields<Checked> = Readonly<
+  Record<keyof Checked, { readonly expected: string; readonly isValid: (value: unknown) => boolean }>
+>;
+
+/** Throws UsageError if a field is unknown or invalid. `describe` names a field, such as "option seeds". */
+export function checkFields(
+  given: object,
+  fields: Fields<Record<string, unknown>>,
+  describe: (name: string) => string,
+): void {
+  const names = Object.keys(fields);
+  for (const [name, value] of Object.entries(given)) {
+    if (!names.includes(name)) {
+      const hint = didYouMean(name, names) || `: expected ${names.join(' or ')}`;
+      throw new UsageError(`unknown ${describe(JSON.stringify(name))}${hint}`);
+    }
+    const { expected, isValid } = fields[name]!;
+    if (value !== undefined && !isValid(value))
+      throw new UsageError(`invalid ${describe(name)}: expected ${expected}, not ${inspect(value)}`);
+  }
 }

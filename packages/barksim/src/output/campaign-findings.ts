@@ -1,7 +1,7 @@
 /** The findings of a campaign, for reports that CI services show: violated properties, and whatever makes it fail. */
 import { describeFailure, printable, storyInLines, type CampaignFailure, type Failure } from '@barksim/fuzzer';
 import { failuresByProperty, reproduceLine, type CampaignReport, type RecordedFailure } from './campaign-report.ts';
-import { endlessSeedLine, replayLine, runLine } from './command-lines.ts';
+import { brokenSeedLine, replayLine, runLine } from './command-lines.ts';
 import { counted, grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -19,28 +19,28 @@ export interface Finding {
   readonly story?: readonly string[];
 }
 
-/** Violations come first: of recorded failures, and then one for each property. */
+/** Nondeterminism comes first. Violations follow: those of recorded failures, and then one for each property. */
 export function findingsOf(terminal: Terminal, report: CampaignReport): Finding[] {
   const { result, options } = report;
   const { scenario, broken, nondeterministic, undecided, seedsRun } = result;
-  const findings = [
-    ...report.recorded.flatMap((recorded) => recurrence(terminal, recorded)),
-    ...[...failuresByProperty(result).values()].map((failures) => violation(terminal, report, failures)),
-  ];
+  const findings: Finding[] = [];
   const add = (kind: Finding['kind'], name: string, what: string, why: string, command?: string): void => {
     const details = command === undefined ? why : `${why}\n\nReproduce: ${command}`;
     findings.push({ kind, name, summary: printable(`${what}: ${why}`), details, command });
   };
-  if (broken !== undefined) {
-    const line = broken.isEndless === true ? endlessSeedLine : runLine;
-    const command = line(terminal, scenario, broken.seed, options);
-    add('error', 'harness error', `seed ${broken.seed} cannot run`, broken.message, command);
-  }
   const [different] = nondeterministic;
   if (different !== undefined) {
     const command = runLine(terminal, scenario, different.seed, { ...options, strict: true });
     const what = `two runs differ for ${counted(nondeterministic.length, 'seed')}`;
     add('error', 'nondeterminism', what, different.divergence.summary, command);
+  }
+  findings.push(
+    ...report.recorded.flatMap((recorded) => recurrence(terminal, recorded)),
+    ...[...failuresByProperty(result).values()].map((failures) => violation(terminal, report, failures)),
+  );
+  if (broken !== undefined) {
+    const command = brokenSeedLine(terminal, scenario, broken, options);
+    add('error', 'harness error', `seed ${broken.seed} cannot run`, broken.message, command);
   }
   if (result.endedBy === 'interrupted') {
     add('error', 'interrupted', 'the campaign was interrupted', `only ${counted(seedsRun, 'seed')} ran`);
@@ -70,7 +70,10 @@ function violation(
 ): Finding {
   const [{ seed, property, failure }] = failures;
   const { scenario, seedsRun } = report.result;
-  const command = runLine(terminal, scenario, seed, report.options);
+  const command = runLine(terminal, scenario, seed, {
+    ...report.options,
+    ...(failure?.options.strict === true ? { strict: true } : {}),
+  });
   const count = `${grouped(failures.length)} of ${counted(seedsRun, 'seed')} failed`;
   // A nondeterministic seed may not fail again.
   if (failure === undefined)

@@ -1,7 +1,7 @@
 /** Reports a campaign as text: the first failure, figures, coverage, and all failures by property. */
-import { describeFailure, wrapped, type CampaignFailure } from '@barksim/fuzzer';
+import { describeFailure, wrapped, type CampaignFailure, type CampaignResult } from '@barksim/fuzzer';
 import { failuresByProperty, reproduceLine, type CampaignReport, type CampaignReporter } from './campaign-report.ts';
-import { endlessSeedLine, replayLine, runLine } from './command-lines.ts';
+import { brokenSeedLine, replayLine } from './command-lines.ts';
 import { faultTable, withoutFaults } from './fault-table.ts';
 import { counted, grouped, rate, span } from './numbers.ts';
 import { alignedRows, coverageTable } from './tables.ts';
@@ -15,6 +15,7 @@ export const textReporter: CampaignReporter = {
   report(report, terminal) {
     const { options, bug, result } = report;
     const sections = [
+      brokenSeed(terminal, report),
       firstFailure(terminal, report),
       recordedFailures(terminal, report),
       describeTotals(terminal, report),
@@ -23,7 +24,6 @@ export const textReporter: CampaignReporter = {
       ...failureGroups(terminal, report),
       describeUnexpected(terminal, bug, result.failures),
       inconclusiveSeeds(terminal, report),
-      brokenSeed(terminal, report),
     ];
     return sections.filter((section) => section !== '').join('\n\n');
   },
@@ -41,10 +41,7 @@ function coverage({ style, width }: Terminal, { result, uncovered }: CampaignRep
 
 /** The verdict and the figures of a campaign. */
 export function describeTotals({ style }: Terminal, { result, options, workers }: CampaignReport): string {
-  const seeds = counted(result.seedsRun, 'seed');
-  const failing = result.failures.length;
-  const verdict =
-    failing === 0 ? style.strong(`${seeds}, no failures`) : style.bad(`${grouped(failing)} of ${seeds} failed`);
+  const verdict = describeVerdict(style, result);
   const bug = options.bug === undefined ? '' : ` with bug ${options.bug} planted`;
   const seconds = Math.max(result.wallMillis, 1) / 1_000;
   return [
@@ -53,6 +50,16 @@ export function describeTotals({ style }: Terminal, { result, options, workers }
     `  in ${span(result.wallMillis * 1_000)} with ${counted(workers, 'worker')}: ${rate(result.events / seconds)} events/s, ${rate(result.seedsRun / seconds)} seeds/s`,
     `  fingerprint ${result.fingerprint}`,
   ].join('\n');
+}
+
+function describeVerdict(style: Terminal['style'], result: CampaignResult): string {
+  const { failures, nondeterministic, broken } = result;
+  const seeds = counted(result.seedsRun, 'seed');
+  if (nondeterministic.length > 0)
+    return style.bad(`two runs differ for ${grouped(nondeterministic.length)} of ${seeds}`);
+  if (failures.length > 0) return style.bad(`${grouped(failures.length)} of ${seeds} failed`);
+  if (broken !== undefined) return style.bad(`stopped at seed ${broken.seed}, after ${seeds}`);
+  return style.strong(`${seeds}, no failures`);
 }
 
 function firstFailure(terminal: Terminal, report: CampaignReport): string {
@@ -115,10 +122,9 @@ function brokenSeed(terminal: Terminal, { result, options }: CampaignReport): st
   if (result.broken === undefined) return '';
   const { seed, message, isEndless = false } = result.broken;
   const { style, width } = terminal;
-  const again = isEndless ? endlessSeedLine : runLine;
   return [
     `${style.bad('Harness error')}: seed ${seed} ${isEndless ? 'does not end' : 'cannot run'}; the campaign stopped`,
     wrapped(message, width, '  ', '  '),
-    `  ${style.strong('Reproduce:')} ${again(terminal, result.scenario, seed, options)}`,
+    `  ${style.strong('Reproduce:')} ${brokenSeedLine(terminal, result.scenario, result.broken, options)}`,
   ].join('\n');
 }

@@ -1,9 +1,15 @@
 /** Command lines that users can copy from the output into a shell. */
-import { printable, type SeedOptions } from '@barksim/fuzzer';
+import { printable, type FailedSeed, type SeedOptions } from '@barksim/fuzzer';
 import type { Terminal } from './terminal.ts';
 
 export function runLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
   return withOptions([terminal.commandName, 'run', quoted(scenario), '--seed', quoted(seed)], options);
+}
+
+/** Returns the command that shows again why a seed cannot run. */
+export function brokenSeedLine(terminal: Terminal, scenario: string, broken: FailedSeed, options: SeedOptions): string {
+  if (broken.isEndless === true) return endlessSeedLine(terminal, scenario, broken.seed, options);
+  return runLine(terminal, scenario, broken.seed, broken.needsStrict === true ? { ...options, strict: true } : options);
 }
 
 /** Runs only this seed, and stops it after 5 seconds. */

@@ -1,62 +1,109 @@
-/** Runs the seeds of a simulation test, and decides whether it passes. */
-import { performance } from 'node:perf_hooks';
-import { didYouMean } from '@barksim/fuzzer';
+/** Runs the campaign of a simulation test, and turns its verdict into the result of the test. */
+import {
+  didYouMean,
+  PLAIN,
+  replayOptions,
+  runCampaign,
+  SEED_LIMIT_MILLIS,
+  verdictOf,
+  type CampaignResult,
+  type CampaignVerdict,
+  type Failure,
+} from '@barksim/fuzzer';
+import { callFromEventLoop, runSeed, type RunOptions } from '@barksim/sim-core';
+import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
-import { describeFailingSeed } from './failing-seed.ts';
-import { chooseSeeds, runOptions, type SimulationOptions, type SimulationTest } from './options.ts';
-import { runSeedSafely } from './run-seed-safely.ts';
+import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
+import { chooseSeeds, runOptions, type SeedChoice, type SimulationTest } from './options.ts';
 import { explainUsage, SimulationError } from './simulation-error.ts';
 
-/** The first seeds run in strict mode, which finds programs that break the rules of the engine. */
-const STRICT_SEEDS = 10;
 /** Maximum number of undecided seeds in a message. */
 const SHOWN_UNDECIDED = 5;
 
-/**
- * Runs the seeds one after the other, and pauses after each. Throws SimulationError at the first seed that fails, and
- * at the end if the seeds have tested less than they should.
- */
-export function* checkSeeds(test: SimulationTest): Generator<undefined, void> {
-  const { scenario, options } = test;
-  const { seeds, count, timeMillis, expectedCount } = explainUsage(() => chooseSeeds(options));
-  const run = explainUsage(() => runOptions(scenario, options));
-  const startedAt = performance.now();
-  const coverage = new Set<string>();
-  const undecided: string[] = [];
-  let passed = 0;
-  for (const seed of seeds) {
-    if (passed > 0 && performance.now() - startedAt >= timeMillis) break;
-    const report = runSeedSafely(test, seed, { ...run, strict: passed < STRICT_SEEDS });
-    const [violation] = report.violations;
-    if (violation !== undefined) {
-      if (violation.property === options.violates) return;
-      throw new SimulationError(yield* describeFailingSeed(test, report, { passed, count }), report.exception);
-    }
-    if (report.verdict === 'inconclusive') undecided.push(`seed ${seed}: ${report.inconclusive.join('; ')}`);
-    for (const name of Object.keys(report.coverage)) coverage.add(name);
-    passed += 1;
-    yield;
-  }
-  const ran = `${scenario.name} ran ${counted(passed, 'seed')}`;
-  if (undecided.length > 0 && options.allowsUndecided !== true)
-    throw new SimulationError(describeUndecided(ran, undecided));
-  if (passed >= expectedCount) checkExpectations(options, ran, coverage);
+interface FinishedTest extends SimulationTest {
+  readonly choice: SeedChoice;
+  readonly run: RunOptions;
+  readonly result: CampaignResult;
 }
 
-function checkExpectations({ violates, mustCover = [] }: SimulationOptions, ran: string, reached: Set<string>): void {
+/** Stops at the first seed that fails. Rejects with SimulationError unless the test passes. */
+export async function checkSeeds(test: SimulationTest): Promise<void> {
+  const { scenario, options } = test;
+  const choice = explainUsage(() => chooseSeeds(options));
+  const run = explainUsage(() => runOptions(scenario, options));
+  const result = await runCampaign({
+    scenario,
+    seeds: choice.seeds,
+    run,
+    timeBudgetMillis: choice.timeMillis,
+    seedLimitMillis: options.seedLimitMillis ?? SEED_LIMIT_MILLIS,
+    bail: true,
+    returnsBroken: true,
+  });
+  await CONCLUSIONS[verdictOf(result)]({ ...test, choice, run, result });
+}
+
+/** Each function throws, unless the options of the test accept the verdict. */
+const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Promise<void> | void>> = {
+  interrupted({ scenario }) {
+    throw new SimulationError(`${scenario.name} was interrupted`);
+  },
+  nondeterministic({ result, howToRepeat }) {
+    const { seed, divergence } = result.nondeterministic[0]!;
+    const text = describeDivergence({ errorStyle: PLAIN, width: TEXT_WIDTH }, divergence);
+    throw new SimulationError(`${text}\n\nReplay: ${howToRepeat(seed)}`);
+  },
+  async broken(test) {
+    const { seed, message, isEndless = false, needsStrict = false } = test.result.broken!;
+    const what = isEndless ? `does not end with seed ${seed}` : `cannot run seed ${seed}`;
+    const cause = isEndless ? undefined : await exceptionOf(test, seed, { ...test.run, strict: needsStrict });
+    throw new SimulationError(`${test.scenario.name} ${what}: ${message}\n\nReplay: ${test.howToRepeat(seed)}`, cause);
+  },
+  async violation(test) {
+    const { result, options, choice } = test;
+    const failure = result.failures[0]!.failure as Failure;
+    if (failure.violation.property === options.violates) return;
+    const cause = await exceptionOf(test, failure.seed, replayOptions(failure));
+    const progress = { passed: result.seedsRun - 1, count: choice.seeds.count };
+    throw new SimulationError(await describeFailingSeed(test, failure, progress), cause);
+  },
+  inconclusive(test) {
+    if (test.options.allowsUndecided !== true) throw new SimulationError(describeUndecided(test.result));
+    checkExpectations(test);
+  },
+  pass: checkExpectations,
+};
+
+/** Runs a seed again, and returns what it throws. The result of a campaign has no stack traces. */
+function exceptionOf({ scenario }: SimulationTest, seed: string, options: RunOptions): Promise<unknown> {
+  return callFromEventLoop(() => runSeed(scenario, seed, options).exception).catch((error: unknown) => error);
+}
+
+function checkExpectations({ options, choice, result }: FinishedTest): void {
+  const { violates, mustCover = [] } = options;
+  const { variable, expectedCount } = choice;
+  const isCutShort = result.seedsRun < expectedCount;
+  const ran = isCutShort
+    ? `${result.scenario} ran only ${result.seedsRun} of ${expectedCount} seeds (${variable} is set)`
+    : `${result.scenario} ran ${counted(result.seedsRun, 'seed')}`;
   if (violates !== undefined)
     throw new SimulationError(`${ran} without a violation of ${violates}; expected at least one`);
-  const missing = mustCover.filter((name) => !reached.has(name));
-  if (missing.length === 0) return;
-  const names = missing.map((name) => `\n  ${name}${didYouMean(name, [...reached])}`);
-  throw new SimulationError(`${ran}, but none reached these names of mustCover:${names.join('')}`);
+  const reached = Object.keys(result.coverage);
+  const missing = mustCover.filter((name) => !reached.includes(name));
+  // A single seed repeats a failure. It passes when the bug is fixed.
+  if (missing.length > 0 && variable !== 'BARKSIM_SEED') {
+    const names = missing.map((name) => `\n  ${name}${didYouMean(name, reached)}`);
+    throw new SimulationError(`${ran}, but none reached these names of mustCover:${names.join('')}`);
+  }
+  if (!isCutShort && missing.length === 0) return;
+  process.stderr.write(`barksim: ${ran}${missing.length === 0 ? '' : '; mustCover was not checked'}\n`);
 }
 
-function describeUndecided(ran: string, undecided: readonly string[]): string {
+function describeUndecided({ scenario, seedsRun, undecided }: CampaignResult): string {
   const more = undecided.length - SHOWN_UNDECIDED;
   return [
-    `${ran} without a violation, but could not decide ${undecided.length} of them:`,
-    ...undecided.slice(0, SHOWN_UNDECIDED).map((text) => `  ${text}`),
+    `${scenario} ran ${counted(seedsRun, 'seed')} without a violation, but could not decide ${undecided.length} of them:`,
+    ...undecided.slice(0, SHOWN_UNDECIDED).map(({ seed, reasons }) => `  seed ${seed}: ${reasons.join('; ')}`),
     ...(more > 0 ? [`  and ${more} more`] : []),
     'Set the option allowsUndecided to accept them.',
   ].join('\n');

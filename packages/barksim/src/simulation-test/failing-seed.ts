@@ -1,17 +1,8 @@
 /** Explains a failing seed to the user, and saves it. */
-import {
-  describeFailure,
-  failureOf,
-  shrinkInSteps,
-  withStory,
-  writeFailureFile,
-  writeShrunkFailure,
-  type Failure,
-} from '@barksim/fuzzer';
-import type { RunReport } from '@barksim/sim-core';
+import { describeFailure, shrinkFailure, writeFailureFile, writeShrunkFailure, type Failure } from '@barksim/fuzzer';
 import { quoted } from '../output/command-lines.ts';
 import { describeFileError } from '../output/out-directory.ts';
-import { DEFAULT_DIRECTORY, type SimulationTest } from './options.ts';
+import type { SimulationTest } from './options.ts';
 
 /** Maximum number of characters in a line. */
 export const TEXT_WIDTH = 100;
@@ -24,34 +15,20 @@ export interface Progress {
 }
 
 /**
- * Shrinks the failure, and pauses after each run. Writes a failure file for the seed and one for the smaller run. Returns a
- * message with the violation, its story and what to do next.
+ * Shrinks the failure. Writes a failure file for the seed and one for the smaller run. Returns a message with the
+ * violation, its story and what to do next.
  */
-export function* describeFailingSeed(
-  test: SimulationTest,
-  report: RunReport,
-  progress: Progress,
-): Generator<undefined, string> {
+export async function describeFailingSeed(test: SimulationTest, failure: Failure, progress: Progress): Promise<string> {
   const { scenario, howToRepeat, replaysFailures } = test;
-  const { violates, shrink = true, failures = DEFAULT_DIRECTORY } = test.options;
-  const failure = failureOf(scenario, report) as Failure;
-  const limits = typeof shrink === 'boolean' ? {} : shrink;
-  const shrunk = shrink === false ? undefined : yield* shrinkSilently(shrinkInSteps(scenario, failure, limits));
+  const { violates, shrink = true, failures } = test.options;
+  const shrunk = shrink === false ? undefined : await shrinkFailure(scenario, failure, shrink === true ? {} : shrink);
   return [
     `${failure.scenario} fails with seed ${failure.seed}${describeProgress(progress)}`,
     ...(violates === undefined ? [] : [`The test expects a violation of ${violates}.`]),
     '',
-    describeFailure(shrunk ?? withStory(scenario, failure), howToRepeat(failure.seed), { width: TEXT_WIDTH }),
+    describeFailure(shrunk ?? failure, howToRepeat(failure.seed), { width: TEXT_WIDTH }),
     saveFailure(failures, failure, shrunk, replaysFailures),
   ].join('\n');
-}
-
-function* shrinkSilently(steps: ReturnType<typeof shrinkInSteps>): Generator<undefined, Failure | undefined> {
-  for (;;) {
-    const { done, value } = steps.next();
-    if (done === true) return value;
-    yield;
-  }
 }
 
 function describeProgress({ passed, count }: Progress): string {

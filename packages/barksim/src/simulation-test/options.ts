@@ -1,8 +1,10 @@
 /** The options of a simulation test, and the environment variables that change its seeds. */
+import { inspect } from 'node:util';
 import { firstSeeds, type SeedOptions, type SeedSequence } from '@barksim/fuzzer';
 import type { Scenario } from '@barksim/sim-core';
 import { findBug } from '../catalog.ts';
-import { parseDuration, parseSeeds } from '../input/option-values.ts';
+import { isScenario } from '../config/scenario-files.ts';
+import { checkFields, parseDuration, parseSeeds, type Fields } from '../input/option-values.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** Options of `simTest` and `assertHolds`. */
@@ -21,68 +23,95 @@ export interface SimulationOptions extends Pick<SeedOptions, 'bug' | 'untilMicro
    */
   readonly shrink?: boolean | { readonly maxEvents: number };
   /**
-   * Directory for failure files. The shrunk failures in it run before the seeds. Default: `failures` of `barksim.config.ts`
-   * for `simTest`, and `sim/failures` for `assertHolds`.
+   * Directory for failure files. The shrunk failures in it run before the seeds. Default: `failures` of
+   * `barksim.config.ts`, or `sim/failures`.
    */
   readonly failures?: string;
-  /** Wall-clock limit for one seed. Default: 30 seconds. */
+  /** Wall-clock limit for one run. Default: one minute. */
   readonly seedLimitMillis?: number;
 }
 
 /** A test of a scenario, in any test runner. */
 export interface SimulationTest {
   readonly scenario: Scenario;
-  readonly options: SimulationOptions;
+  readonly options: SimulationOptions & { readonly failures: string };
   /** Tells the user how to run this test again with one seed. */
   readonly howToRepeat: (seed: string) => string;
   /** Whether the test starts with the failures that it has found earlier. Default: true. */
   readonly replaysFailures?: boolean;
 }
 
-export const DEFAULT_DIRECTORY = 'sim/failures';
+const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 1;
+const isName = (value: unknown): boolean => typeof value === 'string' && value !== '';
+const isFlag = (value: unknown): boolean => typeof value === 'boolean';
+
+const OPTIONS: Fields<SimulationOptions> = {
+  seeds: { expected: 'an integer >= 1', isValid: isCount },
+  mustCover: {
+    expected: "a list of names, such as ['fault/crash']",
+    isValid: (value) => Array.isArray(value) && value.every(isName),
+  },
+  violates: { expected: 'the name of a property', isValid: isName },
+  allowsUndecided: { expected: 'true or false', isValid: isFlag },
+  shrink: {
+    expected: 'true, false or { maxEvents: 100_000 }',
+    isValid: (value) => isFlag(value) || isCount((value as { maxEvents?: unknown } | null)?.maxEvents),
+  },
+  failures: { expected: "a directory such as 'sim/failures'", isValid: isName },
+  seedLimitMillis: { expected: 'an integer >= 1', isValid: isCount },
+  bug: { expected: 'the name of a bug of the scenario', isValid: isName },
+  untilMicros: { expected: 'an integer >= 1', isValid: isCount },
+  liveness: { expected: 'true or false', isValid: isFlag },
+};
+
+/** Checks the arguments of a test, and adds the default directory. Throws UsageError if one is invalid. */
+export function checkArguments(scenario: unknown, options: unknown, failures: string): SimulationTest['options'] {
+  if (!isScenario(scenario)) {
+    const found = inspect(scenario, { depth: 0, breakLength: Infinity });
+    throw new UsageError(`the scenario is ${found}; expected a scenario, such as the result of defineScenario()`);
+  }
+  if (typeof options !== 'object' || options === null || Array.isArray(options))
+    throw new UsageError(`invalid options: expected an object such as { seeds: 100 }, not ${inspect(options)}`);
+  checkFields(options, OPTIONS, (name) => `option ${name}`);
+  const checked: SimulationOptions = options;
+  if (checked.violates !== undefined && checked.mustCover !== undefined)
+    throw new UsageError('violates ends a test at the first violation, before mustCover is checked: write two tests');
+  return { ...checked, failures: checked.failures ?? failures };
+}
 
 const DEFAULT_SEEDS = 100;
 
 export interface SeedChoice {
-  readonly seeds: Iterable<string>;
-  /** Undefined if only the time limits the number of seeds. */
-  readonly count: number | undefined;
+  readonly seeds: SeedSequence;
   /** Starts no new seeds after this wall-clock time. The first seed always runs. */
   readonly timeMillis: number;
-  /** Number of seeds that the test asks for. Fewer seeds need not reach what the test expects. */
+  /** Number of seeds that the test asks for. */
   readonly expectedCount: number;
+  /** The environment variable that chooses the seeds instead. */
+  readonly variable: 'BARKSIM_SEED' | 'BARKSIM_SEEDS' | 'BARKSIM_TIME' | undefined;
 }
 
-/** Throws UsageError if the option `seeds` or an environment variable is invalid. */
+/** Throws UsageError if an environment variable is invalid. */
 export function chooseSeeds({ seeds: expectedCount = DEFAULT_SEEDS }: SimulationOptions): SeedChoice {
-  if (!Number.isSafeInteger(expectedCount) || expectedCount < 1)
-    throw new UsageError(`invalid option seeds: ${expectedCount}; expected an integer >= 1`);
   // An empty variable counts as missing, because CI systems define variables without a value.
   const { BARKSIM_SEED: seed = '', BARKSIM_SEEDS: seeds = '', BARKSIM_TIME: time = '' } = process.env;
-  const timeMillis = time === '' ? Infinity : parseDuration('BARKSIM_TIME', time) / 1_000;
+  const limits = { timeMillis: time === '' ? Infinity : parseDuration('BARKSIM_TIME', time) / 1_000, expectedCount };
   if (seed !== '') {
     if (seeds !== '') throw new UsageError('BARKSIM_SEED and BARKSIM_SEEDS are both set; unset one of them');
-    return { seeds: [seed], count: 1, timeMillis, expectedCount };
+    if (!/^(0|[1-9]\d*)$/.test(seed))
+      throw new UsageError(`invalid BARKSIM_SEED ${JSON.stringify(seed)}: expected a seed such as 17`);
+    return { ...limits, seeds: { first: BigInt(seed), count: 1 }, variable: 'BARKSIM_SEED' };
   }
-  const sequence =
-    seeds === '' ? firstSeeds(time === '' ? expectedCount : undefined) : parseSeeds(seeds, 'BARKSIM_SEEDS');
-  return { seeds: eachSeed(sequence), count: sequence.count, timeMillis, expectedCount };
+  if (seeds !== '') return { ...limits, seeds: parseSeeds(seeds, 'BARKSIM_SEEDS'), variable: 'BARKSIM_SEEDS' };
+  if (time !== '') return { ...limits, seeds: firstSeeds(undefined), variable: 'BARKSIM_TIME' };
+  return { ...limits, seeds: firstSeeds(expectedCount), variable: undefined };
 }
 
-/** Throws UsageError if there is no scenario, as after a wrong import, or if it does not have the planted bug. */
-export function runOptions(
-  scenario: Scenario | undefined,
-  { untilMicros, liveness, bug }: SimulationOptions,
-): SeedOptions {
-  if (scenario === undefined)
-    throw new UsageError('the scenario is undefined; expected a scenario, such as the result of defineScenario()');
+/** Throws UsageError if the scenario does not have the planted bug. */
+export function runOptions(scenario: Scenario, { untilMicros, liveness, bug }: SimulationOptions): SeedOptions {
   return {
     ...(untilMicros === undefined ? {} : { untilMicros }),
     ...(liveness === undefined ? {} : { liveness }),
     ...(bug === undefined ? {} : { bug: findBug(scenario, bug) }),
   };
-}
-
-function* eachSeed({ first, count = Infinity }: SeedSequence): Generator<string> {
-  for (let position = 0; position < count; position += 1) yield String(first + BigInt(position));
 }

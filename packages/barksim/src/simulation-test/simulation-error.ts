@@ -19,12 +19,16 @@ function framesOf({ stack = '' }: Error): string[] {
   return stack.split('\n').filter((line) => /^\s+at /.test(line));
 }
 
-/** Turns a UsageError into a SimulationError, because its stack does not help the user. */
+/** Throws the error. A UsageError becomes a SimulationError, because its stack does not help the user. */
+export function withoutUsageStack(error: unknown): never {
+  throw error instanceof UsageError ? new SimulationError(error.message) : error;
+}
+
+/** Calls `read`, and throws its errors like `withoutUsageStack`. */
 export function explainUsage<Result>(read: () => Result): Result {
   try {
     return read();
   } catch (error) {
-    if (error instanceof UsageError) throw new SimulationError(error.message);
-    throw error;
+    return withoutUsageStack(error);
   }
 }

@@ -41,6 +41,21 @@ export interface CampaignResult {
   readonly wallMillis: number;
 }
 
+/** What the result of a campaign means. */
+export type CampaignVerdict = 'interrupted' | 'nondeterministic' | 'broken' | 'violation' | 'inconclusive' | 'pass';
+
+/**
+ * Returns the verdict that the command line and the test runners report. Nondeterminism comes before errors and
+ * violations, because it may have caused them.
+ */
+export function verdictOf(result: CampaignResult): CampaignVerdict {
+  if (result.endedBy === 'interrupted') return 'interrupted';
+  if (result.nondeterministic.length > 0) return 'nondeterministic';
+  if (result.broken !== undefined) return 'broken';
+  if (result.failures.length > 0) return 'violation';
+  return result.undecided.length > 0 ? 'inconclusive' : 'pass';
+}
+
 /** The fields that a batch and a shard share. */
 type BatchTotals = Pick<
   BatchResult & CampaignResult,

@@ -1,6 +1,6 @@
 /**
- * Runs a scenario with many seeds, without a trace. A failing seed runs again to record its last events. This also
- * detects nondeterminism.
+ * Runs a scenario with many seeds, without a trace. A failing seed runs again to record its last events. A
+ * sample of the seeds also runs twice in strict mode. Both detect nondeterminism.
  *
  * The result depends only on the seeds, not on the number or speed of the workers: batches are added up in seed order.
  * A time budget or an interruption changes only the number of seeds.
@@ -12,7 +12,7 @@ import { findDivergence } from '../divergence/find-divergence.ts';
 import { examineFailure } from '../failure/examine-failure.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
 import { rejectFailedSeed, type BatchResult, type BatchTask, type FailingSeed } from '../seeds/run-batch.ts';
-import { checkSeeds, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
+import { checkSeeds, isSampled, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
 import { BatchSize } from './batch-size.ts';
 import { CampaignTotals, type CampaignEnd, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
 
@@ -26,10 +26,14 @@ export interface CampaignOptions {
   readonly run?: BatchTask['options'];
   /** Starts no new seeds after this wall-clock time. The first batch always runs. */
   readonly timeBudgetMillis?: number;
-  /** Stop at the first failing seed. */
+  /** Stop at the first seed that fails, or whose runs differ. */
   readonly bail?: boolean;
   /** Without workers, seeds run in this thread. */
   readonly workers?: WorkerOptions;
+  /** Wall-clock limit for one run in this thread. Default: none. Workers have a limit of their own. */
+  readonly seedLimitMillis?: number;
+  /** Whether a sample of the seeds also runs twice in strict mode. Default: true. Benchmarks turn it off. */
+  readonly checksSample?: boolean;
   readonly examinedPerProperty?: number;
   /**
    * If a seed cannot run, return the result with the reason in `broken`. By default, `runCampaign` throws, because an
@@ -77,8 +81,8 @@ class Campaign {
 
   constructor(options: CampaignOptions) {
     this.#options = options;
-    const { scenario, workers } = options;
-    this.#runner = workers === undefined ? new InlineRunner([scenario]) : new PoolRunner(workers);
+    const { scenario, workers, seedLimitMillis } = options;
+    this.#runner = workers === undefined ? new InlineRunner([scenario], seedLimitMillis) : new PoolRunner(workers);
   }
 
   async run(): Promise<CampaignResult> {
@@ -114,9 +118,10 @@ class Campaign {
 
   /** Returns undefined if the campaign has ended in the meantime. */
   async #runBatch(seeds: readonly string[]): Promise<BatchResult | undefined> {
-    const { scenario, run = {}, bail = false } = this.#options;
+    const { scenario, run = {}, bail = false, checksSample = true } = this.#options;
+    const sample = checksSample ? { sample: seeds.filter((seed) => isSampled(this.#options.seeds, seed)) } : {};
     try {
-      return await this.#runner.run({ scenario: scenario.name, seeds, options: run, bail });
+      return await this.#runner.run({ scenario: scenario.name, seeds, options: run, bail, ...sample });
     } catch (error) {
       if (this.#endedBy !== undefined) return undefined;
       const reason = error instanceof Error ? error.message : String(error);
@@ -149,7 +154,8 @@ class Campaign {
     for (const seed of batch.nondeterministic) this.#addNondeterministic(seed);
     for (const failing of batch.failing) this.#addFailure(failing);
     if (batch.broken !== undefined) this.#endedBy = 'broken';
-    else if (batch.failing.length > 0 && this.#options.bail === true) this.#endedBy = 'bail';
+    else if (batch.failing.length + batch.nondeterministic.length > 0 && this.#options.bail === true)
+      this.#endedBy = 'bail';
     this.#options.onProgress?.({
       seedsRun: this.#totals.seedsRun,
       failures: this.#totals.failures.length,
@@ -168,7 +174,8 @@ class Campaign {
     }
     this.#examined.set(property, examined + 1);
     const { scenario, run = {} } = this.#options;
-    const examination = examineFailure(scenario, seed, run, failing.fingerprint, examined === 0);
+    const options = failing.isStrict ? { ...run, strict: true } : run;
+    const examination = examineFailure(scenario, seed, options, failing.fingerprint, examined === 0);
     if (examination.divergence !== undefined) this.#addDivergence(seed, examination.divergence);
     this.#report({ seed, property, eventIndex, failure: examination.failure });
   }

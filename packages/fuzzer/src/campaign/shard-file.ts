@@ -94,7 +94,7 @@ const shardFile = fields({
       fingerprint,
       wallMillis: count,
     },
-    { broken: fields({ seed: text, message: text }, { isEndless: trueOrFalse }) },
+    { broken: fields({ seed: text, message: text }, { isEndless: trueOrFalse, needsStrict: trueOrFalse }) },
   ),
 });
 

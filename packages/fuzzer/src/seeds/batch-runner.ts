@@ -1,8 +1,9 @@
 /** Runs batches of seeds, in this thread or in worker threads. Both give the same results. */
 import { Tinypool } from 'tinypool';
 import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
-import { runBatch, type BatchResult, type BatchTask } from './run-batch.ts';
+import { runBatch, type BatchResult, type BatchTask, type RunInBatch } from './run-batch.ts';
 import { SeedTimeoutError, runWatched } from './seed-watch.ts';
+import { runSeedWithin, SECOND_RUN_MILLIS } from './stoppable.ts';
 import type { WorkerTask } from './worker.ts';
 
 export interface BatchRunner {
@@ -43,14 +44,17 @@ function graceAfter(signal: AbortSignal): Promise<false> {
 export class InlineRunner implements BatchRunner {
   readonly concurrency = 1;
   readonly #scenarios: ReadonlyMap<string, Scenario>;
+  readonly #run: RunInBatch | undefined;
 
-  constructor(scenarios: readonly Scenario[]) {
+  /** Without a limit, runs take as long as they need. */
+  constructor(scenarios: readonly Scenario[], seedLimitMillis?: number) {
+    this.#run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis);
     this.#scenarios = new Map(scenarios.map((scenario) => [scenario.name, scenario]));
   }
 
-  run({ scenario, seeds, options, bail }: BatchTask): Promise<BatchResult> {
+  run(task: BatchTask): Promise<BatchResult> {
     // Signal handlers and timers run between batches.
-    return callFromEventLoop(() => runBatch(this.#scenarios.get(scenario)!, seeds, options, bail));
+    return callFromEventLoop(() => runBatch(this.#scenarios.get(task.scenario)!, task, this.#run));
   }
 
   async close(): Promise<void> {}
@@ -105,5 +109,23 @@ export class PoolRunner implements BatchRunner {
 
   async close(): Promise<void> {
     await this.#pool.destroy();
+  }
+}
+
+/** Finds out where a run hangs: runs it again in a worker thread, whose call stack can be read. */
+export async function describeEndlessRun(
+  scenario: Scenario,
+  seed: string,
+  options: BatchTask['options'],
+  catalogUrl: string,
+  limitMillis: number,
+): Promise<string> {
+  const stopped = `no result after ${limitMillis / 1_000} s of wall-clock time (--seed-time)`;
+  const runner = new PoolRunner({ count: 1, catalogUrl, seedLimitMillis: Math.min(limitMillis, SECOND_RUN_MILLIS) });
+  try {
+    const { broken } = await runner.run({ scenario: scenario.name, seeds: [seed], options, bail: false });
+    return `${stopped}. ${broken === undefined ? 'A second run ended normally' : `Second run: ${broken.message}`}`;
+  } finally {
+    await runner.close();
   }
 }

@@ -2,9 +2,10 @@
  * Runs a batch of seeds without a trace, and adds up the results. The size of the batches does not change a campaign.
  */
 import { performance } from 'node:perf_hooks';
-import { runSeed, type RunOptions, type RunReport, type Scenario } from '@barksim/sim-core';
+import { ContractError, runSeed, trapModules, type RunOptions, type RunReport, type Scenario } from '@barksim/sim-core';
 import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
+import { SeedTimeoutError } from './seed-watch.ts';
 
 /** Run options of a campaign. Failure files contain them. */
 export type SeedOptions = Pick<RunOptions, 'untilMicros' | 'bug' | 'strict' | 'liveness'>;
@@ -16,6 +17,8 @@ export interface BatchTask {
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
   /** Stop at the first failing seed. */
   readonly bail: boolean;
+  /** The seeds that also run twice in strict mode. These runs do not count in the totals. */
+  readonly sample?: readonly string[];
 }
 
 export interface FailingSeed {
@@ -23,6 +26,8 @@ export interface FailingSeed {
   readonly property: string;
   readonly eventIndex: number;
   readonly fingerprint: string;
+  /** Whether the violation is that of a strict run. */
+  readonly isStrict: boolean;
 }
 
 export interface UndecidedSeed {
@@ -37,6 +42,8 @@ export interface FailedSeed {
   readonly message: string;
   /** The run exceeded its time limit. */
   readonly isEndless?: true;
+  /** The error may occur only in a strict run. */
+  readonly needsStrict?: true;
 }
 
 /** Throws if `failed` is defined. */
@@ -55,21 +62,24 @@ export interface BatchResult {
   readonly fingerprint: string;
   readonly failing: readonly FailingSeed[];
   readonly undecided: readonly UndecidedSeed[];
-  /** Strict batches run each seed twice. The two runs of these seeds differ. */
+  /** Seeds whose two strict runs differ. */
   readonly nondeterministic: readonly string[];
   /** The seed that ended the batch, and so the campaign. */
   readonly broken: FailedSeed | undefined;
   readonly wallMillis: number;
 }
 
-/** Calls `onSeed` with the position of each seed before it runs. */
+/** Runs one seed. `position` is its position in the batch. */
+export type RunInBatch = (scenario: Scenario, seed: string, options: RunOptions, position: number) => RunReport;
+
 export function runBatch(
   scenario: Scenario,
-  seeds: readonly string[],
-  options: BatchTask['options'],
-  bail: boolean,
-  onSeed?: (position: number) => void,
+  task: Omit<BatchTask, 'scenario'>,
+  run: RunInBatch = runSeed,
 ): BatchResult {
+  const { seeds, options, bail, sample } = task;
+  // A strict run sets these traps permanently. A seed must not depend on whether its thread has had one.
+  if (sample !== undefined) trapModules();
   const startedAt = performance.now();
   const coverage = new Map<string, number>();
   const faults = new FaultCounter();
@@ -82,34 +92,35 @@ export function runBatch(
   let events = 0;
   let simulatedMicros = 0;
   for (const [position, seed] of seeds.entries()) {
-    onSeed?.(position);
-    let report: RunReport;
+    let runs: RunsOfSeed;
     try {
-      report = runSeed(scenario, seed, options);
-      if (options.strict === true && runSeed(scenario, seed, options).fingerprint !== report.fingerprint)
-        nondeterministic.push(seed);
+      const runWith = (chosen: RunOptions): RunReport => run(scenario, seed, chosen, position);
+      runs = runChecked(runWith, options, sample?.includes(seed) === true);
     } catch (error) {
-      broken = { seed, message: describeError(error) };
+      broken = failedSeed(seed, error);
       break;
     }
+    const { report, judged, isMismatch } = runs;
+    if (isMismatch) nondeterministic.push(seed);
     seedsRun += 1;
     events += report.events;
     simulatedMicros += report.simulatedMicros;
     fingerprint.addRun(report);
     for (const [name, count] of Object.entries(report.coverage)) coverage.set(name, (coverage.get(name) ?? 0) + count);
     faults.addRun(report);
-    const [violation] = report.violations;
+    const [violation] = judged.violations;
     if (violation !== undefined) {
       failing.push({
         seed,
         property: violation.property,
         eventIndex: violation.eventIndex,
-        fingerprint: report.fingerprint,
+        fingerprint: judged.fingerprint,
+        isStrict: judged.strict,
       });
-      if (bail) break;
     } else if (report.verdict === 'inconclusive') {
       undecided.push({ seed, reasons: report.inconclusive });
     }
+    if (bail && (violation !== undefined || isMismatch)) break;
   }
   return {
     seedsRun,
@@ -124,6 +135,33 @@ export function runBatch(
     broken,
     wallMillis: performance.now() - startedAt,
   };
+}
+
+interface RunsOfSeed {
+  /** The run with the options of the campaign. */
+  readonly report: RunReport;
+  /** The strict run if it has a violation of its own, such as a change of a frozen message. Otherwise `report`. */
+  readonly judged: RunReport;
+  readonly isMismatch: boolean;
+}
+
+function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions, isSampled: boolean): RunsOfSeed {
+  if (!isSampled && options.strict !== true) {
+    const report = run(options);
+    return { report, judged: report, isMismatch: false };
+  }
+  // The strict runs come first: some state is left only by the first run of a thread.
+  const strict = run({ ...options, strict: true });
+  const isMismatch = run({ ...options, strict: true }).fingerprint !== strict.fingerprint;
+  const report = options.strict === true ? strict : run(options);
+  const [own, usual] = [strict.violations[0], report.violations[0]];
+  const differs = own !== undefined && (own.property !== usual?.property || own.eventIndex !== usual.eventIndex);
+  return { report, judged: differs ? strict : report, isMismatch };
+}
+
+function failedSeed(seed: string, error: unknown): FailedSeed {
+  if (error instanceof SeedTimeoutError) return { seed, message: error.message, isEndless: true };
+  return { seed, message: describeError(error), ...(error instanceof ContractError ? { needsStrict: true } : {}) };
 }
 
 /** Describes an error without its stack. `barksim run` with the same seed prints the stack. */

@@ -7,6 +7,8 @@ export interface SeedSequence {
   readonly count: number | undefined;
   /** Distance between two seeds. Default: 1. */
   readonly step?: number;
+  /** The first seed of the whole campaign, if these are the seeds of a shard. */
+  readonly firstOfAll?: bigint;
 }
 
 /** One of several parts of a campaign, which run on different machines. */
@@ -23,7 +25,18 @@ export function seedsOfShard({ first, count, step = 1 }: SeedSequence, shard: Sh
     first: first + BigInt(skipped * step),
     count: count === undefined ? undefined : Math.ceil((count - skipped) / shard.count),
     step: step * shard.count,
+    firstOfAll: first,
   };
+}
+
+/** Number of seeds at the start of a campaign that are in its sample. */
+const FIRST_SAMPLED = 10n;
+/** Multiples of this number are in the sample too. */
+const SAMPLE_STEP = 500n;
+
+/** Whether a seed also runs twice in strict mode. All shards of a campaign agree on this. */
+export function isSampled({ first, firstOfAll = first }: SeedSequence, seed: string): boolean {
+  return BigInt(seed) - firstOfAll < FIRST_SAMPLED || BigInt(seed) % SAMPLE_STEP === 0n;
 }
 
 /** Returns the seeds `0` to `count - 1`. */

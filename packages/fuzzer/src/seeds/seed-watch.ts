@@ -5,21 +5,22 @@
 import { threadId } from 'node:worker_threads';
 import type { Tinypool } from 'tinypool';
 
-/** Wall-clock limit for one seed. Runs of the built-in scenarios take less than a second. */
-const SEED_LIMIT_MILLIS = 60_000;
+/** Wall-clock limit for one run. Runs of the built-in scenarios take less than a second. */
+export const SEED_LIMIT_MILLIS = 60_000;
 
 /** Number of calls in the error message. */
 const SHOWN_CALLS = 5;
 /** Number of checks within the time limit. */
 const CHECKS = 30;
 
-/** Shared memory: the number of seeds started, and the id of the thread. */
+/** Shared memory: the number of seeds started, the id of the thread, and the number of runs started. */
 export type SeedsBegun = Int32Array;
 
-/** Called by the worker thread. */
+/** Called by the worker thread before each run. */
 export function reportSeedStart(begun: SeedsBegun, position: number): void {
   Atomics.store(begun, 1, threadId);
   Atomics.store(begun, 0, position + 1);
+  Atomics.add(begun, 2, 1);
 }
 
 export class SeedTimeoutError extends Error {
@@ -42,7 +43,7 @@ export async function runWatched<Result>(
   task: object,
   limitMillis = SEED_LIMIT_MILLIS,
 ): Promise<Result> {
-  const begun: SeedsBegun = new Int32Array(new SharedArrayBuffer(8));
+  const begun: SeedsBegun = new Int32Array(new SharedArrayBuffer(12));
   const termination = new AbortController();
   const running = pool.run({ ...task, begun }, { signal: termination.signal }) as Promise<Result>;
   let hasEnded = false;
@@ -79,10 +80,10 @@ function startWatch(begun: SeedsBegun, limitMillis: number): Watch {
     let [last, checks] = [0, 0];
     // Count checks instead of reading a clock: this thread may have been blocked itself.
     const check = (): void => {
-      const started = Atomics.load(begun, 0);
+      const started = Atomics.load(begun, 2);
       checks = started === last && started > 0 ? checks + 1 : 0;
       last = started;
-      if (checks >= CHECKS) resolve(started - 1);
+      if (checks >= CHECKS) resolve(Atomics.load(begun, 0) - 1);
     };
     timer = setInterval(check, limitMillis / CHECKS);
   });

@@ -3,9 +3,17 @@
  * terminates the execution, which also skips all `catch` and `finally` blocks.
  */
 import vm from 'node:vm';
-import { liftGuards, type Scenario } from '@barksim/sim-core/internal';
-import { PoolRunner } from './batch-runner.ts';
-import type { BatchTask } from './run-batch.ts';
+import {
+  liftGuards,
+  runSeed,
+  type RunOptions,
+  type RunReport,
+  type Scenario,
+  type TraceLine,
+} from '@barksim/sim-core/internal';
+import { PLAIN } from '../report/style.ts';
+import { formatTraceLines } from '../report/trace-text.ts';
+import { SeedTimeoutError } from './seed-watch.ts';
 
 export type Stoppable<Result> =
   | { readonly end: 'done'; readonly result: Result }
@@ -13,8 +21,7 @@ export type Stoppable<Result> =
 
 const WORK = Symbol.for('barksim.work');
 const CALL = new vm.Script("globalThis[Symbol.for('barksim.work')]()");
-/** The global object of the script. Test runners such as jest give their tests another one. */
-const global = vm.runInThisContext('globalThis') as Record<symbol, unknown>;
+const global = globalThis as Record<symbol, unknown>;
 
 /** Calls `work`. Ctrl-C or the time limit stops it. Throws what `work` throws. */
 export function runStoppable<Result>(work: () => Result, limitMillis?: number): Stoppable<Result> {
@@ -36,22 +43,36 @@ export function runStoppable<Result>(work: () => Result, limitMillis?: number): 
 }
 
 /** Time limit for the second run, which only has to reach the infinite loop again. */
-const SECOND_RUN_MILLIS = 5_000;
+export const SECOND_RUN_MILLIS = 5_000;
 
-/** Finds out where a run hangs: runs it again in a worker thread, whose call stack can be read. */
-export async function describeEndlessRun(
-  scenario: Scenario,
-  seed: string,
-  options: BatchTask['options'],
-  catalogUrl: string,
-  limitMillis: number,
-): Promise<string> {
-  const stopped = `no result after ${limitMillis / 1_000} s of wall-clock time (--seed-time)`;
-  const runner = new PoolRunner({ count: 1, catalogUrl, seedLimitMillis: Math.min(limitMillis, SECOND_RUN_MILLIS) });
-  try {
-    const { broken } = await runner.run({ scenario: scenario.name, seeds: [seed], options, bail: false });
-    return `${stopped}. ${broken === undefined ? 'A second run ended normally' : `Second run: ${broken.message}`}`;
-  } finally {
-    await runner.close();
-  }
+/** Number of trace lines to show of a run that hangs. */
+const SHOWN_LINES = 12;
+const TEXT_WIDTH = 100;
+
+/** Returns a `runSeed` with a wall-clock limit. It throws SeedTimeoutError, with the last events of the run. */
+export function runSeedWithin(limitMillis: number): (...run: Parameters<typeof runSeed>) => RunReport {
+  return (scenario, seed, options = {}) => {
+    const ended = runStoppable(() => runSeed(scenario, seed, options), limitMillis);
+    if (ended.end === 'done') return ended.result;
+    if (ended.end === 'interrupted') throw new Error('the run was interrupted');
+    const stopped = `no result after ${limitMillis / 1_000} s of wall-clock time`;
+    throw new SeedTimeoutError(0, `${stopped}; ${findInfiniteLoop(scenario, seed, options, limitMillis)}`);
+  };
+}
+
+/** Runs the seed again with a trace, and describes the last lines before it hangs. */
+function findInfiniteLoop(scenario: Scenario, seed: string, options: RunOptions, limitMillis: number): string {
+  const lines: TraceLine[] = [];
+  const trace = (line: TraceLine): void => {
+    lines.push(line);
+    if (lines.length > SHOWN_LINES) lines.shift();
+  };
+  const traced = { ...options, trace, traceBatch: 1 };
+  const { end } = runStoppable(() => runSeed(scenario, seed, traced), Math.min(limitMillis, SECOND_RUN_MILLIS));
+  if (end === 'done') return 'a second run ended normally. If the machine is slow, raise seedLimitMillis.';
+  if (lines.length === 0) return 'the scenario may be in an infinite loop: no node has booted.';
+  return [
+    'a handler may be in an infinite loop. The last events:',
+    ...formatTraceLines(lines, { style: PLAIN, width: TEXT_WIDTH, nodeNames: [] }),
+  ].join('\n');
 }

@@ -1,5 +1,5 @@
 /** Entry point of a worker thread, which runs batches of seeds. */
-import { callFromEventLoop, setTraps } from '@barksim/sim-core';
+import { callFromEventLoop, runSeed, setTraps } from '@barksim/sim-core';
 import { loadScenario } from './load-scenario.ts';
 import { runBatch, type BatchResult, type BatchTask } from './run-batch.ts';
 import { reportSeedStart, type SeedsBegun } from './seed-watch.ts';
@@ -14,6 +14,9 @@ export default async function runTask(task: WorkerTask): Promise<BatchResult> {
   if (task.options.strict === true) setTraps();
   const scenario = await loadScenario(task.catalogUrl, task.scenario);
   return callFromEventLoop(() =>
-    runBatch(scenario, task.seeds, task.options, task.bail, (position) => reportSeedStart(task.begun, position)),
+    runBatch(scenario, task, (_scenario, seed, options, position) => {
+      reportSeedStart(task.begun, position);
+      return runSeed(scenario, seed, options);
+    }),
   );
 }

@@ -66,7 +66,7 @@ export async function shrinkFailure(
 }
 
 /** Like `shrinkFailure`, but pauses after every run. `next(true)` ends the search. */
-export function* shrinkInSteps(
+function* shrinkInSteps(
   scenario: Scenario,
   failure: Failure,
   {
