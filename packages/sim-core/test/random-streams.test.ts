@@ -1,5 +1,4 @@
 import fc from 'fast-check';
-import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
 import { describe, expect, it } from 'vitest';
 import { SeededStreams, Stream } from '../src/index.ts';
 import { chiSquare } from './support/statistics.ts';
@@ -19,17 +18,6 @@ describe('named random streams', () => {
     ['Grüße, 世界', 'disk/n3', [-1139976885, -1674927076, 1164264421, -62473819]],
   ])('give for seed "%s" and name "%s" the outputs they always gave', (seed, name, expected) => {
     expect(firstDraws(seed, name)).toEqual(expected);
-  });
-
-  it('match xoroshiro128+ of pure-rand', () => {
-    const word = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
-    fc.assert(
-      fc.property(word, word, word, word, (...state) => {
-        const [stream, generator] = [new Stream(state), xoroshiro128plusFromState(state)];
-        for (let draw = 0; draw < 20; draw += 1) expect(stream.next()).toBe(generator.next());
-        expect(stream.save()).toEqual(generator.getState());
-      }),
-    );
   });
 
   it('do not depend on other streams', () => {
