@@ -26,8 +26,8 @@ interface TimerUse {
 }
 
 /**
- * Returns one duration for each timer that acts as a timeout, or for each timer if there are none. The plans of the
- * scenario must not have faults.
+ * Returns one duration for each timer that acts as a timeout, or for each timer if there are none. No duration is longer
+ * than a run. The plans of the scenario must not have faults.
  */
 export function learnTimeouts(scenario: Scenario): readonly Micros[] {
   const uses = new Map<string, TimerUse>();
@@ -45,7 +45,7 @@ export function learnTimeouts(scenario: Scenario): readonly Micros[] {
   const all = [...uses.values()];
   const timeouts = all.filter(({ isTimeout }) => isTimeout);
   const lengths = (timeouts.length > 0 ? timeouts : all).map(({ delays }) => median(delays)).filter((each) => each > 1);
-  return lengths.length > 0 ? lengths : [DEFAULT_TIMEOUT];
+  return lengths.length > 0 ? lengths.map((each) => Math.min(each, scenario.durationMicros)) : [DEFAULT_TIMEOUT];
 }
 
 /** Returns a program that does the same, and records its timers. */

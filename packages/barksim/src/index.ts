@@ -2,7 +2,7 @@
 export * from '@barksim/authoring';
 
 // Time
-export { formatMicros, MICROSECOND, MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
+export { DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 
 // Node programs
 export { CRASH_POINTS, DiskError, joinPayloads, payloadBytes, payloadsAreEqual, payloadText } from '@barksim/sim-core';

@@ -78,7 +78,7 @@ describe('a disk error', () => {
   it('stops the node, which then restarts', async () => {
     const rotten = target({ kind: 'latent-sector', at: 5_000, nodes: [0], logPrefix: '' });
     expect(await answerTo(rotten, 'next timer')).toContain(
-      "n1  stops after a disk error:  EIO on read of log 'wal', record 1",
+      "n1  stops after a disk error: EIO on read of log 'wal', record 1",
     );
     expect(await answerTo(rotten, 'next restart')).toMatch(/n1 {2}restarts\n.*n1 {2}boots/);
     expect(await answerTo(target({ kind: 'sync-fails', at: 0, nodes: [0] }), 'next sync')).toContain(

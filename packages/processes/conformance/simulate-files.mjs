@@ -66,5 +66,5 @@ function findFailure(file) {
     return `${error}`;
   }
   if (exit === undefined) return `still running after ${DURATION_MICROS / SECOND} s`;
-  return exit === 'exited with code 0' ? undefined : `${exit}: ${lastNote}`;
+  return exit === 'exits with code 0' ? undefined : `${exit}: ${lastNote}`;
 }

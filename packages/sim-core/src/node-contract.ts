@@ -147,7 +147,7 @@ export interface NodeClock {
 export interface RandomStream {
   /** Returns a uniform 32-bit integer, from -2^31 to 2^31 - 1. */
   next(): number;
-  /** Returns a uniform integer from `low` to `high`, both included. `high - low` is at most 2^32 - 1. */
+  /** Returns a uniform integer from `low` to `high`, both included. `high - low` is at most 2^53 - 1. */
   int(low: number, high: number): number;
   /** Returns true with a probability of `ppm` parts per million. */
   chance(ppm: number): boolean;

@@ -1,4 +1,7 @@
-/** Virtual time: an integer number of microseconds since the start of the run. Doubles are exact up to 285 years. */
+/**
+ * Virtual time: an integer number of microseconds since the start of the run. Doubles are exact up to 285 years. Bitwise
+ * operators such as `>>` overflow after 36 minutes, so never apply them to a time.
+ */
 
 /** A point in virtual time, or a duration, in whole microseconds. */
 export type Micros = number;
@@ -7,6 +10,18 @@ export const MICROSECOND: Micros = 1;
 export const MILLISECOND: Micros = 1_000;
 export const SECOND: Micros = 1_000_000;
 export const MINUTE: Micros = 60_000_000;
+export const HOUR: Micros = 3_600_000_000;
+export const DAY: Micros = 86_400_000_000;
+
+const UNITS = { us: MICROSECOND, ms: MILLISECOND, s: SECOND, m: MINUTE, h: HOUR, d: DAY } as const;
+
+export type TimeUnit = keyof typeof UNITS;
+
+/** Reads a duration such as `500ms`, `1.5h` or `30d`. Returns NaN for other texts. */
+export function parseMicros(text: string): Micros {
+  const match = /^(\d+(?:\.\d+)?)(us|ms|s|m|h|d)$/.exec(text);
+  return match === null ? NaN : Math.round(Number(match[1]) * UNITS[match[2] as TimeUnit]);
+}
 
 /** Formats a time in seconds, with six decimals: `12.000345s`. */
 export function formatMicros(micros: Micros): string {
@@ -17,5 +32,5 @@ export function formatMicros(micros: Micros): string {
   return `${sign}${seconds}.${fraction}s`;
 }
 
-/** Maximum width of a range from which a time is drawn uniformly. A draw has 32 bits. */
+/** Maximum random extra delay of a message, a sync or a crash: about 67 minutes. */
 export const WIDEST_SPREAD: Micros = 4_000_000_000;

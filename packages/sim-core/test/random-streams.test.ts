@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SeededStreams, Stream } from '../src/index.ts';
+import { SeededStreams } from '../src/index.ts';
 import { chiSquare } from './support/statistics.ts';
 
 function firstDraws(seed: string, name: string, count = 4): number[] {
@@ -106,14 +106,18 @@ describe('a random stream', () => {
   it('rejects invalid bounds', () => {
     for (const [low, high] of [
       [1, 0],
-      [0, 2 ** 32],
+      [0, 2 ** 53],
       [NaN, 1],
       [0, NaN],
     ] as const) {
       expect(() => stream().int(low, high)).toThrow(`RandomStream.int(${low}, ${high}): expected low <= high`);
     }
-    const whole = stream().int(0, 2 ** 32 - 1);
-    expect(whole).toBeGreaterThanOrEqual(0);
+  });
+
+  it('draws from ranges that are wider than 32 bits', () => {
+    const source = stream();
+    const sixteenths = Array.from({ length: 500 }, () => Math.floor(source.int(0, 2 ** 44 - 1) / 2 ** 40));
+    expect(new Set(sixteenths)).toEqual(new Set(Array(16).keys()));
   });
 
   it('draws integers uniformly', () => {

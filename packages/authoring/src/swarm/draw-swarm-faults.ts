@@ -90,7 +90,7 @@ function drawLength(random: RandomStream, decisiveMicros: readonly Micros[]): Mi
   const share = random.int(0, 9);
   const decisive = random.pick(decisiveMicros);
   if (share < 3) return random.int(MILLISECOND, 50 * MILLISECOND);
-  if (share < 7) return random.int(decisive >> 1, 2 * decisive);
+  if (share < 7) return random.int(Math.floor(decisive / 2), 2 * decisive);
   if (share < 8) return random.int(Math.floor(0.9 * decisive), Math.floor(1.1 * decisive));
   return random.int(500 * MILLISECOND, 3 * SECOND);
 }

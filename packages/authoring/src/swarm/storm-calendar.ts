@@ -23,12 +23,14 @@ const IN_STORM_PPM = 800_000;
 /** Probability that any other fault starts while the nodes boot. */
 const AT_BOOT_PPM = 200_000;
 const BOOT_MICROS = 50 * MILLISECOND;
+/** These take about 40 minutes. A run of days would otherwise have so many storms that no two faults share one. */
+const MAX_STORMS = 1_000;
 
 export function drawCalendar(random: RandomStream, endMicros: Micros): StormCalendar {
   const hasStorms = !random.chance(WITHOUT_STORMS_PPM);
   const storms: Storm[] = [];
-  let fromMicros = random.int(0, endMicros >> 1);
-  while (hasStorms && fromMicros < endMicros) {
+  let fromMicros = random.int(0, Math.floor(endMicros / 2));
+  while (hasStorms && fromMicros < endMicros && storms.length < MAX_STORMS) {
     const toMicros = Math.min(fromMicros + random.int(100 * MILLISECOND, 1_500 * MILLISECOND), endMicros);
     storms.push({ fromMicros, toMicros });
     fromMicros = toMicros + random.int(300 * MILLISECOND, 3 * SECOND);

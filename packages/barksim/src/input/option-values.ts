@@ -1,7 +1,7 @@
 /** Parses the values of options. */
 import { inspect } from 'node:util';
 import { didYouMean, type SeedSequence, type Shard } from '@barksim/fuzzer';
-import { MICROSECOND, MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
+import { parseMicros, type Micros } from '@barksim/sim-core';
 import { UsageError } from '../usage-error.ts';
 
 export function parseInteger(option: string, typed: string, low: number, high: number): number {
@@ -12,17 +12,8 @@ export function parseInteger(option: string, typed: string, low: number, high: n
   return value;
 }
 
-const UNITS: Readonly<Record<string, Micros>> = {
-  us: MICROSECOND,
-  ms: MILLISECOND,
-  s: SECOND,
-  m: MINUTE,
-  h: 60 * MINUTE,
-};
-
 export function parseDuration(option: string, typed: string): Micros {
-  const match = /^(\d+(?:\.\d+)?)(us|ms|s|m|h)$/.exec(typed.trim());
-  const micros = match === null ? NaN : Math.round(Number(match[1]) * (UNITS[match[2] as string] as number));
+  const micros = parseMicros(typed.trim());
   if (!(micros >= 1 && micros <= Number.MAX_SAFE_INTEGER)) {
     throw new UsageError(`invalid ${option} ${JSON.stringify(typed)}: expected a duration such as 500ms, 60s or 2m`);
   }

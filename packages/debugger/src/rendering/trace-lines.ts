@@ -109,7 +109,7 @@ function wordDetail(line: TraceLine, style: LineStyle): Wording {
     case 'boot':
       return { words: [node, 'boots'] };
     case 'exit':
-      return { words: [node, palette.removed('stops after a disk error:'), String(line.data)] };
+      return { words: [node, palette.removed(String(line.data))] };
     case 'sync-failed':
       return { words: [node, palette.removed('sync failed: its writes are lost')] };
     default:

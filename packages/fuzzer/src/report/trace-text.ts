@@ -63,7 +63,7 @@ export function describeTraceLine(line: TraceLine, nodeNames: readonly string[])
     case 'restart':
       return join(node, 'restarts');
     case 'exit':
-      return join(node, 'stops after a disk error:', printable(String(data)));
+      return join(node, printable(String(data)));
     case 'sync-failed':
       return join(node, 'sync failed: its writes are lost');
     case 'note':

@@ -39,6 +39,18 @@ interface Options extends ProcessOptions, RunOptions {
 /** The text of ES modules in TypeScript, or finished processes, by the name of the node. */
 type Programs = Readonly<Record<string, string | NodeProcess>>;
 
+/** Returns a process that runs the text. */
+export function processOf(
+  name: string,
+  text: string,
+  options: ProcessOptions = {},
+  folder = fs.mkdtempSync(path.join(directory, 'programs-')),
+): NodeProcess {
+  const file = path.join(folder, `${name}.ts`);
+  fs.writeFileSync(file, text);
+  return nodeProcess(file, options);
+}
+
 export function scenarioOf(programs: Programs, options: Options = {}): Scenario {
   const { faults = [], files = {}, durationMicros = 10 * SECOND } = options;
   const folder = fs.mkdtempSync(path.join(directory, 'programs-'));
@@ -48,13 +60,8 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
   }
   const names = Object.keys(programs);
   const groups = Object.fromEntries(names.map((name, id) => [name, [id]]));
-  const processOf = (name: string, text: string): NodeProcess => {
-    const file = path.join(folder, `${name}.ts`);
-    fs.writeFileSync(file, text);
-    return nodeProcess(file, options);
-  };
   const nodes = Object.entries(programs).map(([name, program]) => {
-    const process = typeof program === 'string' ? processOf(name, program) : program;
+    const process = typeof program === 'string' ? processOf(name, program, options, folder) : program;
     return { name, program: process.createProgram(name, { names, groups }), options: null };
   });
   return {

@@ -18,7 +18,7 @@ export function checkMicros(value: Micros, name: string): void {
   }
 }
 
-/** Like `checkMicros`, with an upper limit: a uniform draw covers at most `WIDEST_SPREAD`. */
+/** Like `checkMicros`, with the upper limit `WIDEST_SPREAD`. */
 export function checkSpread(value: Micros, name: string): void {
   checkMicros(value, name);
   if (value > WIDEST_SPREAD)

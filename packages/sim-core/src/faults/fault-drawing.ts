@@ -87,7 +87,7 @@ export function shuffled<T>(random: RandomStream, items: readonly T[]): T[] {
  */
 export function endBeforeRestarts({ at, until, cluster }: FaultDrawing): { at: Micros; until: Micros } {
   const latest = cluster.endMicros - SECOND;
-  const length = Math.min(until - at, latest >> 1);
+  const length = Math.min(until - at, Math.floor(latest / 2));
   const start = Math.min(at, latest - length);
   return { at: start, until: start + length };
 }

@@ -19,8 +19,8 @@ export class Stream implements RandomStream {
   }
 
   int(low: number, high: number): number {
-    if (!(high >= low) || high - low > 0xffff_ffff) {
-      throw new RangeError(`RandomStream.int(${low}, ${high}): expected low <= high, at most 2^32 - 1 apart`);
+    if (!(high >= low) || high - low > Number.MAX_SAFE_INTEGER) {
+      throw new RangeError(`RandomStream.int(${low}, ${high}): expected low <= high, at most 2^53 - 1 apart`);
     }
     return uniformInt(this.#generator, low, high);
   }

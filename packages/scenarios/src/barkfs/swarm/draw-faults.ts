@@ -107,7 +107,7 @@ export function drawFaults(streams: RandomStreams, options: BarkfsOptions, nodeC
 function drawTornLog({ random, at, until }: FaultDrawing, servers: readonly NodeId[]): Fault[] {
   const nodes = [random.pick(servers)];
   const loss = random.pick<'process' | 'power'>(['process', 'power']);
-  const restartAt = at + ((until - at) >> 1);
+  const restartAt = at + Math.floor((until - at) / 2);
   const powerLossAt = Math.min(restartAt + random.int(1, 20 * MILLISECOND), until - 1);
   return [
     { kind: 'torn-write', nodes, at, until: restartAt },
@@ -136,7 +136,7 @@ function drawChunkRot({ random, at, until }: FaultDrawing, chunkServers: readonl
 function drawPrimaryIsolation(random: RandomStream, { masters, leaseMicros }: BarkfsOptions): Fault[] {
   if (!random.chance(PRIMARY_ISOLATION_PPM)) return [];
   const at = random.int(SECOND, QUIET_FROM_MICROS - 2 * leaseMicros);
-  const until = at + random.int(leaseMicros >> 1, 2 * leaseMicros);
+  const until = at + random.int(Math.floor(leaseMicros / 2), 2 * leaseMicros);
   return [{ kind: 'partition', groups: [['primary'], masters], at, until }];
 }
 

@@ -19,7 +19,7 @@ import type { WatchedNode } from './watched-node.ts';
 export function checkSilenceBeforeElection({ node, state, before, view, report }: RaftEvent): void {
   if (before.role !== 'follower' || state.role === 'follower' || state.standsForTransfer) return;
   const silence = view.monotonicClockOf(node) - state.leaderHeardAtMicros;
-  const limit = state.options.electionTimeoutMinMicros >> 2;
+  const limit = Math.floor(state.options.electionTimeoutMinMicros / 4);
   if (silence >= limit) return;
   report.violation(
     STANDS_AFTER_SILENCE,
@@ -75,7 +75,7 @@ export function checkElectionNotOverdue(
   const { electionTimeoutMaxMicros, checkQuorum, preVote } = state.options;
   if (state.role !== 'follower' || (!checkQuorum && !preVote) || !membership.mayStartElection(node, state)) return;
   const silence = view.monotonicClockOf(node) - Math.max(before.timerResetAtMicros, state.leaderHeardAtMicros);
-  const tolerance = electionTimeoutMaxMicros >> 2;
+  const tolerance = Math.floor(electionTimeoutMaxMicros / 4);
   if (silence <= electionTimeoutMaxMicros + tolerance) {
     before.overdueSinceMicros = 0;
   } else if (before.overdueSinceMicros === 0) {

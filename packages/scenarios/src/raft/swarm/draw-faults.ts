@@ -131,6 +131,6 @@ function drawMisdirectedCells({ random, cluster, at, until }: FaultDrawing): rea
   const prefix = random.pick([HARD_STATE_CELL, SNAPSHOT_CELL, IDENTITY_CELL]);
   return [
     { kind: 'misdirected-read', nodes, ppm: random.pick([300_000, 1_000_000]), prefix, at, until },
-    { kind: 'crash', nodes, at, until: at + ((until - at) >> 1) },
+    { kind: 'crash', nodes, at, until: at + Math.floor((until - at) / 2) },
   ];
 }

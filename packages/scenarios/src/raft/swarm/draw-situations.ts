@@ -42,7 +42,7 @@ function drawLeaderIsolations(random: RandomStream, { raft }: RaftSettings): Fau
   for (let count = random.int(1, 4); count > 0; count -= 1) {
     const at = random.int(300 * MILLISECOND, FAULTS_END_MICROS - 100 * MILLISECOND);
     const until = Math.min(
-      at + random.int(electionTimeoutMaxMicros >> 1, 4 * electionTimeoutMaxMicros),
+      at + random.int(Math.floor(electionTimeoutMaxMicros / 2), 4 * electionTimeoutMaxMicros),
       FAULTS_END_MICROS,
     );
     if (random.chance(600_000)) faults.push({ kind: 'partition', groups: [['leader'], servers], at, until });

@@ -257,7 +257,8 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     expectedProperties: [STANDS_AFTER_SILENCE, LEADER_ELECTED],
     needs: [],
     rules: {
-      drawElectionTimeout: (options, random) => random.int(options.heartbeatMicros >> 1, options.heartbeatMicros),
+      drawElectionTimeout: (options, random) =>
+        random.int(Math.floor(options.heartbeatMicros / 2), options.heartbeatMicros),
     },
   }),
   raftBug({

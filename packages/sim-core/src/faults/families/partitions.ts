@@ -142,6 +142,6 @@ export function groupOf(groups: readonly (readonly unknown[])[], node: NodeId): 
 export function drawPartitionWindow({ random, at, until }: FaultDrawing): PartitionWindow {
   const hold = random.chance(150_000) ? { hold: true } : {};
   if (!random.chance(200_000)) return { at, until, ...hold };
-  const healSpreadMicros = (until - at) >> 1;
+  const healSpreadMicros = Math.floor((until - at) / 2);
   return { at, until: until - healSpreadMicros, healSpreadMicros, ...hold };
 }

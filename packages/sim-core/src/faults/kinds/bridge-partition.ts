@@ -30,7 +30,7 @@ export const bridgePartition = definePartition<BridgePartitionFault>({
     const groups = [rest.filter((_, place) => place % 2 === 0), rest.filter((_, place) => place % 2 === 1)];
     const bridge: Target = random.chance(300_000) ? drawNode(drawing) : first;
     const partition = { kind: 'bridge-partition', bridge, groups, ...drawPartitionWindow(drawing) } as const;
-    const crashesAt = at + ((until - at) >> 2);
+    const crashesAt = at + Math.floor((until - at) / 4);
     return random.chance(200_000) && crashesAt > at
       ? [partition, { kind: 'crash', nodes: [BRIDGE_ROLE], at: crashesAt, until }]
       : [partition];

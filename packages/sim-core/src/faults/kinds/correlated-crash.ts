@@ -32,7 +32,7 @@ export const correlatedCrash: FaultDefinition<CorrelatedCrashFault> = {
     const { random, at, until, cluster } = drawing;
     const nodes = cluster.servers.filter(() => random.chance(700_000));
     if (nodes.length === 0) nodes.push(...cluster.servers);
-    const spreadMicros = Math.min(random.pick([1, 20, 300]) * MILLISECOND, (until - at) >> 1);
+    const spreadMicros = Math.min(random.pick([1, 20, 300]) * MILLISECOND, Math.floor((until - at) / 2));
     return [{ kind: 'correlated-crash', nodes, spreadMicros, loss: drawLoss(drawing), at, until }];
   },
   impairs: ({ nodes }) => nodes,

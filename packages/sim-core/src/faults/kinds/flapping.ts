@@ -1,4 +1,4 @@
-import { MILLISECOND, type Micros } from '../../time.ts';
+import { HOUR, MILLISECOND, type Micros } from '../../time.ts';
 import { LINK_FIELDS, drawLinks, matchesLink, type LinkFilter } from '../families/links.ts';
 import type { FaultDefinition, FaultWindow } from '../fault-definition.ts';
 
@@ -9,15 +9,13 @@ export interface FlappingFault extends FaultWindow, LinkFilter {
   readonly upPpm: number;
 }
 
-const HOUR_MICROS = 3_600_000_000;
-
 export const flapping: FaultDefinition<FlappingFault> = {
   kind: 'flapping',
   family: 'links',
   summary: 'links go up and down periodically',
   source: 'Gill, Jain and Nagappan, Understanding Network Failures in Data Centers, SIGCOMM 2011',
   fields: [
-    { name: 'periodMicros', type: 'micros', min: 1, max: HOUR_MICROS, description: 'length of one up and down cycle' },
+    { name: 'periodMicros', type: 'micros', min: 1, max: HOUR, description: 'length of one up and down cycle' },
     { name: 'upPpm', type: 'ppm', description: 'share of the period in which links are up' },
     ...LINK_FIELDS,
   ],

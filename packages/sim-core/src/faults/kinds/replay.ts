@@ -29,7 +29,7 @@ export const replay: FaultDefinition<ReplayFault> = {
     const { random, at, until } = drawing;
     const afterMicros = random.pick([20, 200, 800]) * MILLISECOND;
     const ppm = random.pick([30_000, 300_000]);
-    const spreadMicros = afterMicros >> 1;
+    const spreadMicros = Math.floor(afterMicros / 2);
     return [{ kind: 'replay', ppm, afterMicros, spreadMicros, ...drawLinks(drawing), at, until }];
   },
   applyToLink(fault, link) {

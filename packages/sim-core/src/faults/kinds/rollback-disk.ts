@@ -22,7 +22,7 @@ export const rollbackDisk: FaultDefinition<RollbackDiskFault> = {
     const nodes = [drawServerId(drawing)];
     return [
       { kind: 'rollback-disk', nodes, at, until: Math.max(until - 1, at + 1) },
-      { kind: 'crash', nodes, at: at + ((until - at) >> 1), until },
+      { kind: 'crash', nodes, at: at + Math.floor((until - at) / 2), until },
     ];
   },
   damagesDurable: () => true,

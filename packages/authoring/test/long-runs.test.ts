@@ -1,0 +1,82 @@
+import {
+  DAY,
+  FAULT_DEFINITIONS,
+  faultProblem,
+  HOUR,
+  runSeed,
+  SECOND,
+  SeededStreams,
+  type Fault,
+} from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { defineScenario, program, type Node } from '../src/index.ts';
+import { learnTimeouts } from '../src/learn-timeouts.ts';
+
+type Message = { readonly type: 'tick'; readonly count: number };
+
+/** Counts on its disk, and tells its peers, every six hours. */
+const counter = program({
+  start(node: Node<Message>) {
+    node.after('6h', 'tick');
+    return { lastMicros: node.clock.monotonic() };
+  },
+  on: { tick: (_state, { count }, _from, node) => node.disk.cell('heard').write(count) },
+  timers: {
+    tick(state, node) {
+      const nowMicros = node.clock.monotonic();
+      const waited = nowMicros - state.lastMicros;
+      node.probe.always(waited > 6 * HOUR - 30 * SECOND, 'on time', 'six hours pass', `${waited} us`);
+      node.probe.always(Number.isSafeInteger(node.clock.wall()), 'exact', 'an integer', 'a fraction');
+      if (nowMicros > 29 * DAY) node.probe.sometimes('last day');
+      state.lastMicros = nowMicros;
+      const count = (node.disk.cell<number>('count').read() ?? 0) + 1;
+      node.disk.cell('count').write(count);
+      node.sendWhenDurable(node.peers, { type: 'tick', count });
+      node.after('6h', 'tick');
+    },
+  },
+});
+
+const nodes = { counter: [3, counter] } as const;
+
+describe('a run of 30 days', () => {
+  it.each([
+    ['learned timeouts', 'all'],
+    ['timeouts of days', { timeouts: ['4d'] }],
+  ] as const)('reaches its last day with all faults and %s', (_name, faults) => {
+    const scenario = defineScenario({ name: 'month', nodes, faults, duration: '30d' });
+    const reports = Array.from({ length: 30 }, (_, seed) => runSeed(scenario, String(seed)));
+    expect(reports.flatMap(({ violations }) => violations)).toEqual([]);
+    expect(reports.some(({ coverage }) => 'last day' in coverage)).toBe(true);
+    const starts = reports.flatMap(({ faultsFired }) => faultsFired.map(({ at }) => at));
+    expect(Math.max(...starts)).toBeGreaterThan(15 * DAY);
+  });
+
+  it.each(FAULT_DEFINITIONS)('has valid faults of the kind $kind that last for days', (definition) => {
+    const [at, until] = [10 * DAY, 17 * DAY];
+    const cluster = {
+      servers: [0, 1, 2, 3, 4],
+      nodeCount: 6,
+      roles: [],
+      versions: ['old'],
+      endMicros: 18 * DAY,
+      trustsMonotonicClocks: false,
+    };
+    const random = new SeededStreams('1').stream('faults');
+    const faults = Array.from({ length: 40 }, (): readonly Fault[] =>
+      definition.draw({ random, cluster, at, until }),
+    ).flat();
+    expect(faults.flatMap((fault) => faultProblem(fault, fault.kind) ?? [])).toEqual([]);
+    // A time that was cut to 32 bits is at most 72 minutes away from an end of the window. Random times rarely are.
+    const isCut = (time: number): boolean =>
+      [at, until].map((end) => Math.abs(time - end)).some((distance) => distance > 10 * SECOND && distance < 2 * HOUR);
+    const cut = faults.filter((fault) => isCut(fault.at) || ('until' in fault && isCut(fault.until!)));
+    expect(cut.length).toBeLessThan(4);
+  });
+});
+
+describe('a timer that is longer than the run', () => {
+  it('is learned as a timeout of the length of the run', () => {
+    expect(learnTimeouts(defineScenario({ name: 'short', nodes, duration: '10s' }))).toEqual([10 * SECOND]);
+  });
+});
