@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ContractError, withoutGuards, type Narrator, type NodeProgram } from '@barksim/sim-core/internal';
+import { checkNodeVersion } from './confinement/node-version.ts';
 import { findReplacements } from './loader/replacements.ts';
 import { processNarrator } from './narrator.ts';
 import { createProcessProgram, type ErrorPolicy, type ProcessState } from './process-program.ts';
@@ -68,6 +69,7 @@ export interface NodeProcess {
  */
 export function nodeProcess(file: string | URL, options: ProcessOptions = {}): NodeProcess {
   const { env = {}, args = [], waitFor = [], onError = 'report', replace = {}, patch = {} } = options;
+  withoutGuards(() => checkNodeVersion());
   const caller = findCaller();
   // A scenario may call this while it builds a run, when real files are forbidden.
   const base = withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());

@@ -43,8 +43,8 @@ const LEAKS: Readonly<Record<string, [program: string, suspect: RegExp]>> = {
     /^Array\.prototype\.served is shared .*main\.ts:2\)$/,
   ],
   'a changed module of Node.js': [
-    `import util from 'node:util';\nutil.calls = (util.calls ?? 0) + 1;`,
-    /^node:util\.calls is shared .*main\.ts:2\)$/,
+    `import url from 'node:querystring';\nurl.calls = (url.calls ?? 0) + 1;`,
+    /^node:querystring\.calls is shared .*main\.ts:2\)$/,
   ],
   'a random signature': [
     `import crypto from 'node:crypto';\n\ncrypto.createECDH('prime256v1').generateKeys();`,
@@ -53,14 +53,6 @@ const LEAKS: Readonly<Record<string, [program: string, suspect: RegExp]>> = {
   'the address of a blob': [
     `\nURL.createObjectURL(new Blob(['x']));`,
     /^createObjectURL of node:url uses real randomness \(.*main\.ts:2\)$/,
-  ],
-  'another context': [
-    `import vm from 'node:vm';\nvm.runInNewContext('Date.now()');`,
-    /^runInNewContext of node:vm gives code a real clock .*main\.ts:2\)$/,
-  ],
-  'the real memory': [
-    `import v8 from 'node:v8';\nv8.getHeapStatistics();`,
-    /^getHeapStatistics of node:v8 .*main\.ts:2\)$/,
   ],
 };
 

@@ -161,14 +161,14 @@ it('refuses native addons', async () => {
     { main: `import { load } from './load.cjs'; try { load(); } catch (error) { console.log(error.message); }` },
     { files: { 'load.cjs': `exports.load = () => require('./addon.node');`, 'addon.node': '' } },
   );
-  expect(output['main']![0]).toMatch(/^the native addon .*addon\.node: not available in a simulated process; /);
+  expect(output['main']!.at(-1)).toMatch(/^the native addon .*addon\.node: not available in a simulated process; /);
 });
 
 it('says which call is not available, and what to do', async () => {
   const { output } = await runPrograms({
     main: `import { spawn } from 'node:child_process'; try { spawn('ls'); } catch (error) { console.log(error.message); }`,
   });
-  expect(output['main']![0]).toMatch(/^spawn of node:child_process: not available in a simulated process; /);
+  expect(output['main']!.at(-1)).toMatch(/^spawn of node:child_process: not available in a simulated process; /);
 });
 
 it('supports decorators', async () => {

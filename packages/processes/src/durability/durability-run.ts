@@ -3,6 +3,7 @@
  * again, reads the value, and writes one more.
  */
 import { QUIET_LINK, runSeed, SECOND, type Fault, type NodeProgram, type Scenario } from '@barksim/sim-core';
+import { checkNodeVersion } from '../confinement/node-version.ts';
 import type { Guest, GuestOptions } from '../guest/guest.ts';
 import type { FileCall, FileCallHook } from '../modules/fs/system-calls.ts';
 import { createProcessProgram } from '../process-program.ts';
@@ -141,6 +142,7 @@ export function runDurabilityCase({ process, findStore }: DurabilitySubject, fau
     guest.end(0);
   };
 
+  checkNodeVersion();
   const program = createProcessProgram('store', { ...process, fileCallHook, onLoaded }, 'restart');
   const scenario = scenarioOf(
     {

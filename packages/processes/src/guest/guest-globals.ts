@@ -1,15 +1,13 @@
 /** The global object of a simulated process. */
+import { deniedGlobals } from '../confinement/globals.ts';
 import { DECORATOR_HELPERS } from '../loader/decorators.ts';
 import { createFetch } from '../modules/fetch/fetch.ts';
 import { createPerformance } from '../modules/performance.ts';
 import type { Life } from './life.ts';
 
-/** Parts of the real global object that would lead out of the simulation. */
-const HIDDEN = ['BroadcastChannel', 'EventSource', 'WebSocket', 'localStorage', 'sessionStorage'];
-
 export interface GuestGlobals extends Pick<
   typeof globalThis,
-  'console' | 'fetch' | 'performance' | 'PerformanceObserver'
+  'console' | 'crypto' | 'fetch' | 'navigator' | 'performance' | 'PerformanceObserver'
 > {
   readonly process: unknown;
 }
@@ -18,7 +16,7 @@ export function createGlobals(life: Life, getBuiltin: (name: string) => any): Gu
   const { guest } = life;
   // Looks everything else up in the real one. What the program adds is gone in its next life.
   const globals = Object.create(globalThis) as Record<string, unknown>;
-  const watched = guest.settings.addedGlobals.watch(globals, HIDDEN);
+  const watched = guest.settings.addedGlobals.watch(globals);
   const values = {
     globalThis: watched,
     global: watched,
@@ -31,7 +29,7 @@ export function createGlobals(life: Life, getBuiltin: (name: string) => any): Gu
   };
   for (const [name, value] of Object.entries(values)) define(globals, name, { value, writable: true });
   define(globals, 'crypto', { get: () => getBuiltin('crypto').webcrypto });
-  for (const name of HIDDEN) define(globals, name, { value: undefined, writable: true });
+  for (const [name, value] of deniedGlobals()) define(globals, name, { value, writable: true });
   // Packages find each other by registered symbols: undici would find the dispatcher of Node's own `fetch`.
   for (const symbol of Object.getOwnPropertySymbols(globalThis))
     if (Symbol.keyFor(symbol) !== undefined) define(globals, symbol, { value: undefined, writable: true });

@@ -1,3 +1,6 @@
+import { currentStack, findCallingPackage } from '../loader/source-positions.ts';
+import { findCurrentGuest } from './guest.ts';
+
 const USE_SUBSTITUTE = 'use a substitute in the simulation, for example if an environment variable is set';
 
 /**
@@ -7,20 +10,19 @@ const USE_SUBSTITUTE = 'use a substitute in the simulation, for example if an en
 export function notSimulated(what: string, wayOut = USE_SUBSTITUTE): () => never {
   // Not an arrow function, so that `new` throws this error too.
   return function refuse(): never {
-    const [, caller] = /\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(new Error().stack ?? '') ?? [];
-    throw new Error(
-      `${what}${caller === undefined ? '' : `, called by the package ${caller}`}: not available in a simulated process; ${wayOut}`,
-    );
+    const caller = findCallingPackage(currentStack());
+    const call = caller === undefined ? what : `${what}, called by the package ${caller}`;
+    // The program may catch the error.
+    findCurrentGuest()?.print(`barksim refused ${call}`);
+    throw new Error(`${call}: not available in a simulated process; ${wayOut}`);
   };
 }
 
-/** Returns a copy of a module of Node.js in which these functions and classes throw an error that names them. */
-export function withoutFunctions<Module extends object>(
-  module: Module,
-  name: string,
-  refused: readonly string[],
-  wayOut?: string,
-): Module {
-  const functions = refused.map((each) => [each, notSimulated(`${each} of node:${name}`, wayOut)]);
-  return { ...module, ...Object.fromEntries(functions) };
+/** Like `notSimulated`, for an object: reading a member throws. So does a call, in case it stands for a function. */
+export function notSimulatedObject(what: string, wayOut?: string): object {
+  const refuse = notSimulated(what, wayOut);
+  // `await` looks for `then`.
+  return new Proxy(refuse, {
+    get: (_refuse, key) => (typeof key === 'symbol' || key === 'then' ? undefined : refuse()),
+  });
 }

@@ -1,10 +1,13 @@
 /** The `process` object of a simulated process. */
 import { EventEmitter } from 'node:events';
 import fs from 'node:fs';
-import path from 'node:path';
+import path from 'node:path/posix';
 import process from 'node:process';
 import { Readable, Writable } from 'node:stream';
+import { parseEnv } from 'node:util';
+import { denyMembers } from '../confinement/modules.ts';
 import { INSIDE } from '../inside.ts';
+import { toSimulatedPath } from '../modules/fs/paths.ts';
 import { fileError } from '../modules/system-error.ts';
 import { notSimulated } from './not-simulated.ts';
 import type { Guest } from './guest.ts';
@@ -18,6 +21,7 @@ interface WarningOptions {
 
 export type GuestProcess = EventEmitter & {
   emitWarning(warning: string | Error, type?: string | WarningOptions, code?: string): void;
+  readonly argv: readonly string[];
   readonly stdout: Writable;
   readonly stderr: Writable;
   exitCode: number | string | undefined;
@@ -26,7 +30,7 @@ export type GuestProcess = EventEmitter & {
 /** The first working directory of a simulated process. */
 export const WORKING_DIRECTORY = '/app';
 
-const MEMORY = { rss: 5e7, heapTotal: 3e7, heapUsed: 2e7, external: 1e6, arrayBuffers: 1e5 };
+export const MEMORY = { rss: 5e7, heapTotal: 3e7, heapUsed: 2e7, external: 1e6, arrayBuffers: 1e5 };
 
 const SIGNAL_NUMBERS: Readonly<Record<string, number>> = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
 
@@ -43,10 +47,10 @@ export function createProcess(guest: Guest): GuestProcess {
     return [Math.floor(micros / 1e6), (micros % 1e6) * 1_000];
   };
   const guestProcess = Object.assign(new EventEmitter(), {
-    env: { ...env },
+    env: { ...env } as Record<string, string | undefined>,
     pid,
     ppid: 1,
-    argv: ['/usr/bin/node', file, ...args],
+    argv: ['/usr/bin/node', toSimulatedPath(file), ...args],
     argv0: 'node',
     execArgv: [],
     execPath: '/usr/bin/node',
@@ -58,7 +62,10 @@ export function createProcess(guest: Guest): GuestProcess {
     release: { name: 'node' },
     features,
     config: { variables: {} },
-    report: {},
+    report: {
+      getReport: notSimulated('process.report.getReport'),
+      writeReport: notSimulated('process.report.writeReport'),
+    },
     [INSIDE]: createInside(guest),
     allowedNodeEnvironmentFlags: new Set(),
     exitCode: undefined as number | string | undefined,
@@ -78,8 +85,10 @@ export function createProcess(guest: Guest): GuestProcess {
       if (status?.isDirectory() !== true) throw fileError(status === undefined ? 'ENOENT' : 'ENOTDIR', 'chdir', paths);
       guest.workingDirectory = path.resolve(directory);
     },
-    binding: notSimulated('process.binding'),
-    dlopen: notSimulated('native addons'),
+    loadEnvFile(name: fs.PathLike = '.env') {
+      for (const [key, value] of Object.entries(parseEnv(fs.readFileSync(name, 'utf8'))))
+        guestProcess.env[key] ??= value;
+    },
     umask: () => 0o22,
     // Simulated programs always have source maps.
     setSourceMapsEnabled() {},
@@ -87,6 +96,10 @@ export function createProcess(guest: Guest): GuestProcess {
     geteuid: () => 1_000,
     getgid: () => 1_000,
     getegid: () => 1_000,
+    getgroups: () => [1_000],
+    constrainedMemory: () => 0,
+    availableMemory: () => 2 ** 32,
+    hasUncaughtExceptionCaptureCallback: () => false,
     memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
     _getActiveHandles: () => [],
     _getActiveRequests: () => [],
@@ -112,7 +125,7 @@ export function createProcess(guest: Guest): GuestProcess {
       return true;
     },
   });
-  return guestProcess;
+  return denyMembers('process', guestProcess);
 }
 
 function createOutput(guest: Guest, fd: 1 | 2): Writable {

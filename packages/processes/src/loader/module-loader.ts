@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { outsideOfGuests, type Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import type { BuiltinModules } from '../modules/builtin-modules.ts';
+import { toSimulatedPath } from '../modules/fs/paths.ts';
 import { compileModule, GUEST_GLOBALS, type CompiledModule } from './compile-module.ts';
 import { resolveModule, type ModuleFormat, type ResolvedModule } from './resolve-module.ts';
 
@@ -44,6 +45,7 @@ export class ModuleLoader {
   readonly #esModules = new Map<string, EsModule>();
   readonly #namespaces = new Map<unknown, Namespace>();
   #main: CommonJsModule | undefined = undefined;
+  #mainFile: string | undefined = undefined;
 
   constructor(guest: Guest, builtins: BuiltinModules, globals: object) {
     this.#guest = guest;
@@ -54,6 +56,7 @@ export class ModuleLoader {
   /** Runs the program file. */
   runMain(file: string): void {
     const resolved = resolveModule(file, file, 'import');
+    this.#mainFile = resolved.file;
     const { onLoaded } = this.#guest.options;
     if (resolved.format === 'commonjs') {
       const exports = this.#requireFile(resolved);
@@ -79,7 +82,9 @@ export class ModuleLoader {
     };
     return Object.assign(require, {
       resolve: (specifier: string) =>
-        this.#builtins.nameOf(specifier) === undefined ? resolveModule(specifier, file, 'require').file : specifier,
+        this.#builtins.nameOf(specifier) === undefined
+          ? toSimulatedPath(resolveModule(specifier, file, 'require').file)
+          : specifier,
       main: this.#main,
       cache: {},
     });
@@ -91,10 +96,11 @@ export class ModuleLoader {
     if (format === 'module') return this.#requireEsModule(file);
     if (file.endsWith('.node'))
       notSimulated(`the native addon ${file}`, 'use a package in JavaScript or WebAssembly')();
+    const filename = toSimulatedPath(file);
     const module: CommonJsModule = {
       exports: {},
-      id: file,
-      filename: file,
+      id: filename,
+      filename,
       loaded: false,
       children: [],
       paths: [],
@@ -105,7 +111,7 @@ export class ModuleLoader {
       module.exports = JSON.parse(outsideOfGuests(() => fs.readFileSync(file, 'utf8')));
       return module.exports;
     }
-    this.#main ??= module;
+    if (file === this.#mainFile) this.#main = module;
     module.require = this.createRequire(file);
     try {
       this.#compile(
@@ -116,8 +122,8 @@ export class ModuleLoader {
         module.exports,
         module.require,
         module,
-        file,
-        path.dirname(file),
+        filename,
+        path.posix.dirname(filename),
         (specifier: string) => this.#import(specifier, file, undefined),
       );
     } catch (error) {
@@ -188,8 +194,9 @@ export class ModuleLoader {
       (other: Namespace) => exportAll(namespace, other),
       {
         url: pathToFileURL(file).href,
-        filename: file,
-        dirname: path.dirname(file),
+        filename: toSimulatedPath(file),
+        dirname: toSimulatedPath(path.dirname(file)),
+        main: file === this.#mainFile,
         resolve: (specifier: string) => pathToFileURL(resolveModule(specifier, file, 'import').file).href,
       },
     );

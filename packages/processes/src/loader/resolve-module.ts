@@ -3,6 +3,7 @@ import { builtinModules } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ResolverFactory, type NapiResolveOptions } from 'oxc-resolver';
+import { toHostPath } from '../modules/fs/paths.ts';
 
 export type ModuleFormat = 'module' | 'commonjs' | 'json';
 
@@ -33,7 +34,7 @@ export function resolveModule(specifier: string, importer: string, by: 'import' 
   const key = `${by} ${path.dirname(importer)} ${specifier}`;
   let module = resolved.get(key);
   if (module !== undefined) return module;
-  const request = specifier.startsWith('file:') ? fileURLToPath(specifier) : specifier;
+  const request = specifier.startsWith('file:') ? fileURLToPath(specifier) : toHostPath(specifier);
   const result = (by === 'import' ? importResolver : requireResolver).sync(path.dirname(importer), request);
   if (result.path === undefined) {
     const error = new Error(`Cannot find module '${specifier}' imported from ${importer}: ${result.error}`);

@@ -67,12 +67,17 @@ export function inOneLine(text: string): string {
   return text.replace(frames, describe).replace(/\s*\n\s*/g, ' ');
 }
 
+/** Node's own message asks for a callback, which the program cannot give. */
+const IMPORT_IN_EVAL =
+  'import() in code from eval, new Function or node:vm: not available in a simulated process; call import() in a module';
+
 /** Adds the cause and the line of the program to the message of an error, and names the original lines in its stack. */
 export function withPlace(error: Error): Error {
   const stack = String(error.stack);
   const place = locateCaller(stack);
   const cause = error.cause instanceof Error ? `: ${error.cause.message}` : '';
-  const message = error.message + cause + (place === undefined ? '' : ` (${place})`);
+  const isImport = String((error as NodeJS.ErrnoException).code).startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING');
+  const message = (isImport ? IMPORT_IN_EVAL : error.message) + cause + (place === undefined ? '' : ` (${place})`);
   return Object.create(error, { message: { value: message }, stack: { value: mapStack(stack) } }) as Error;
 }
 
@@ -87,6 +92,11 @@ export function locateCaller(stack: string): string | undefined {
 /** Returns the innermost line of the program, also if it belongs to a package. */
 export function locateCall(stack: string): string | undefined {
   return describeFrame(programFrames(stack)[0]);
+}
+
+/** Returns the package that has the innermost line of the program, or undefined if that line is not in a package. */
+export function findCallingPackage(stack: string): string | undefined {
+  return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(programFrames(stack)[0]?.file ?? '')?.[1];
 }
 
 interface Frame {

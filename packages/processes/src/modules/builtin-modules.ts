@@ -1,12 +1,18 @@
 /** The builtin modules of Node.js, as a simulated process gets them. Each life of a process has its own. */
-import { builtinModules, createRequire } from 'node:module';
+import { EventEmitter } from 'node:events';
+import { builtinModules, isBuiltin, SourceMap } from 'node:module';
 import type net from 'node:net';
+import path from 'node:path';
 import perfHooks from 'node:perf_hooks';
-import { fileURLToPath } from 'node:url';
+import stream from 'node:stream';
+import url from 'node:url';
+import util from 'node:util';
 import workerThreads from 'node:worker_threads';
+import { copyModule, denyMembers, MODULE_ALIASES, MODULES, passModule } from '../confinement/modules.ts';
 import type { GuestGlobals } from '../guest/guest-globals.ts';
+import type { Guest } from '../guest/guest.ts';
 import type { Life } from '../guest/life.ts';
-import { notSimulated, withoutFunctions } from '../guest/not-simulated.ts';
+import { notSimulated } from '../guest/not-simulated.ts';
 import { INSIDE, type Inside } from '../inside.ts';
 import type { Require } from '../loader/module-loader.ts';
 import { builtinName } from '../loader/resolve-module.ts';
@@ -15,6 +21,7 @@ import { createCrypto } from './crypto.ts';
 import { createDgram } from './dgram.ts';
 import { createDns } from './dns.ts';
 import { createFs } from './fs/fs.ts';
+import { textOf, toHostPath } from './fs/paths.ts';
 import { HostNames } from './host-names.ts';
 import { createHttp } from './http.ts';
 import { createHttps } from './https.ts';
@@ -22,122 +29,66 @@ import { MessageChannel } from './message-channel.ts';
 import { createNet } from './net.ts';
 import { createOs } from './os.ts';
 import { createTls } from './tls.ts';
+import { createV8 } from './v8.ts';
+import { createVm } from './vm.ts';
 
 const INSIDE_MODULE = 'barksim/inside';
 
-const realRequire = createRequire(import.meta.url);
-
-/** Modules without effects outside of the program. Processes share Node's own. */
-const SHARED: ReadonlySet<string> = new Set([
-  '_http_common',
-  '_http_incoming',
-  '_http_outgoing',
-  'assert',
-  'assert/strict',
-  'async_hooks',
-  'buffer',
-  'constants',
-  'diagnostics_channel',
-  'events',
-  'path',
-  'path/posix',
-  'punycode',
-  'querystring',
-  'readline',
-  'readline/promises',
-  'stream',
-  'stream/consumers',
-  'stream/promises',
-  'stream/web',
-  'string_decoder',
-  'sys',
-  'url',
-  'util',
-  'util/types',
-  'v8',
-  'vm',
-  'zlib',
-]);
-
-/** Modules that simulated processes cannot use. Programs may import them, but not call them. */
-const REFUSED: Readonly<Record<string, readonly string[]>> = {
-  child_process: ['exec', 'execFile', 'execFileSync', 'execSync', 'fork', 'spawn', 'spawnSync'],
-  cluster: ['fork', 'setupPrimary'],
-  http2: ['connect', 'createServer', 'createSecureServer'],
-  inspector: ['open'],
-  repl: ['start'],
-};
-
-/** What to do instead. */
-const WAYS_OUT: Readonly<Record<string, string>> = {
-  child_process: 'run the other program as a node of the scenario',
-  cluster: 'run several nodes with this program',
-  http2: 'use HTTP/1.1 in the simulation',
-};
-
 export class BuiltinModules {
   readonly #loaded = new Map<string, unknown>();
-  readonly #create: Readonly<Record<string, () => unknown>>;
+  readonly #create: Readonly<Record<string, () => object>>;
   readonly #substitutes: Readonly<Record<string, unknown>>;
 
-  constructor(
-    { guest, tcp, udp }: Life,
-    { performance, PerformanceObserver }: GuestGlobals,
-    createGuestRequire: (file: string) => Require,
-  ) {
+  constructor({ guest, tcp, udp }: Life, globals: GuestGlobals, createGuestRequire: (file: string) => Require) {
     const hostNames = new HostNames(guest);
     const handles = { guest, tcp, udp, hostNames };
     const get = (name: string): any => this.get(name);
     let simulatedNet: ReturnType<typeof createNet> | undefined;
     const net = (): ReturnType<typeof createNet> => (simulatedNet ??= createNet(handles));
     this.#substitutes = guest.options.substitutes ?? {};
+    const getBuiltinModule = (specifier: string): unknown =>
+      isBuiltin(specifier) ? get(builtinName(specifier)!) : undefined;
+    Object.assign(guest.process, { getBuiltinModule });
     this.#create = {
+      _stream_duplex: () => stream.Duplex,
+      _stream_passthrough: () => stream.PassThrough,
+      _stream_readable: () => stream.Readable,
+      _stream_transform: () => stream.Transform,
+      _stream_writable: () => stream.Writable,
+      cluster: () =>
+        Object.assign(new EventEmitter(), {
+          isPrimary: true,
+          isMaster: true,
+          isWorker: false,
+          workers: {},
+          settings: {},
+        }),
       console: () => guest.console,
       crypto: () => createCrypto(guest),
       dgram: () => createDgram(handles),
       dns: () => createDns(),
       'dns/promises': () => get('dns').promises,
-      // Node's own module changes all promises and timers.
-      domain: () => withoutFunctions({}, 'domain', ['create', 'createDomain', 'Domain']),
       fs: () => createFs(guest),
       'fs/promises': () => get('fs').promises,
       http: () => createHttp(guest, net()),
       https: () => createHttps(get('http'), get('tls')),
-      // Old packages import these.
-      _http_agent: () => get('http'),
-      _http_client: () => get('http'),
-      _http_server: () => get('http'),
-      module: () => ({
-        builtinModules,
-        createRequire: (file: string | URL) =>
-          createGuestRequire(String(file).startsWith('file:') ? fileURLToPath(file) : String(file)),
-      }),
+      inspector: () => ({ url: () => undefined }),
+      module: () => createModuleApi(createGuestRequire),
       net: () => net().module,
       os: () => createOs(guest, hostNames),
-      perf_hooks: () => ({
-        ...perfHooks,
-        performance,
-        PerformanceObserver,
-        // Code takes no virtual time, so nothing is ever recorded.
-        monitorEventLoopDelay: () =>
-          Object.assign(perfHooks.createHistogram(), { enable: () => true, disable: () => true }),
-      }),
+      perf_hooks: () => createPerfHooks(globals),
       process: () => guest.process,
       timers: () => TIMER_FUNCTIONS,
       'timers/promises': () => TIMER_FUNCTIONS.promises,
       tls: () => createTls(get('net')),
       tty: () => createTty(get('net')),
-      worker_threads: () => ({
-        ...withoutFunctions(workerThreads, 'worker_threads', ['BroadcastChannel', 'Worker']),
-        MessageChannel,
-        // A campaign may run in a worker thread itself.
-        isMainThread: true,
-        threadId: 0,
-        parentPort: null,
-        workerData: null,
-      }),
+      url: createUrl,
+      util: () => createUtil(guest),
+      v8: createV8,
+      vm: createVm,
+      worker_threads: createWorkerThreads,
       // Also if the project of the program has not installed barksim.
-      [INSIDE_MODULE]: () => (guest.process as { [INSIDE]?: Inside })[INSIDE],
+      [INSIDE_MODULE]: () => (guest.process as { [INSIDE]?: Inside })[INSIDE]!,
     };
   }
 
@@ -155,12 +106,75 @@ export class BuiltinModules {
 
   #load(name: string): unknown {
     if (Object.hasOwn(this.#substitutes, name)) return this.#substitutes[name];
-    if (Object.hasOwn(this.#create, name)) return this.#create[name]!();
-    if (SHARED.has(name)) return realRequire(`node:${name}`);
-    if (Object.hasOwn(REFUSED, name))
-      return withoutFunctions(realRequire(`node:${name}`), name, REFUSED[name]!, WAYS_OUT[name]);
-    return notSimulated(`node:${name}`)();
+    if (name === INSIDE_MODULE) return this.#create[name]!();
+    if (!isBuiltin(`node:${name}`))
+      throw Object.assign(new Error(`No such built-in module: node:${name}`), { code: 'ERR_UNKNOWN_BUILTIN_MODULE' });
+    if (Object.hasOwn(MODULE_ALIASES, name)) return this.get(MODULE_ALIASES[name]!);
+    if (!Object.hasOwn(MODULES, name)) return notSimulated(`node:${name}`)();
+    if (Object.hasOwn(this.#create, name)) return denyMembers(name, this.#create[name]!());
+    if (MODULES[name]!.passed === undefined) return denyMembers(name, {});
+    return name === 'path' ? passModule(name, path.posix) : passModule(name);
   }
+}
+
+function createModuleApi(createRequire: (file: string) => Require): object {
+  return {
+    builtinModules,
+    isBuiltin,
+    SourceMap,
+    createRequire: (file: string | URL) =>
+      createRequire(toHostPath(textOf(String(file).startsWith('file:') ? new URL(file) : file))),
+  };
+}
+
+function createPerfHooks({ performance, PerformanceObserver }: GuestGlobals): object {
+  const { eventLoopUtilization, timerify } = performance as unknown as typeof perfHooks.performance;
+  const createHistogram = (options?: perfHooks.CreateHistogramOptions): object =>
+    Object.assign(perfHooks.createHistogram(options), { recordDelta: notSimulated('recordDelta of a histogram') });
+  return copyModule(perfHooks, {
+    performance,
+    PerformanceObserver,
+    createHistogram,
+    eventLoopUtilization,
+    timerify,
+    // Code takes no virtual time, so nothing is ever recorded.
+    monitorEventLoopDelay: () => Object.assign(createHistogram(), { enable: () => true, disable: () => true }),
+  });
+}
+
+/** Converts between URLs and POSIX paths, on every host. */
+function createUrl(): object {
+  const names = ['fileURLToPath', 'fileURLToPathBuffer', 'pathToFileURL'];
+  const forPosix = (name: string) => (given: unknown, options?: object) =>
+    Reflect.get(url, name)(given, { windows: false, ...options });
+  return copyModule(url, Object.fromEntries(names.map((name) => [name, forPosix(name)])));
+}
+
+/** Node's own functions look at the arguments and the terminal of the real process. */
+function createUtil(guest: Guest): object {
+  const { process } = guest;
+  return copyModule(util, {
+    parseArgs: (config?: util.ParseArgsConfig) =>
+      util.parseArgs({ ...config, args: config?.args ?? process.argv.slice(2) }),
+    styleText: (format: unknown, text: string, options?: { validateStream?: boolean }) =>
+      options?.validateStream === false ? Reflect.apply(util.styleText, util, [format, text, options]) : text,
+  });
+}
+
+/** A campaign may run in a worker thread itself. */
+function createWorkerThreads(): object {
+  const environment = new Map<unknown, unknown>();
+  return copyModule(workerThreads, {
+    MessageChannel,
+    isMainThread: true,
+    threadId: 0,
+    threadName: '',
+    parentPort: null,
+    workerData: null,
+    resourceLimits: {},
+    getEnvironmentData: (key: unknown) => environment.get(key),
+    setEnvironmentData: (key: unknown, value: unknown) => void environment.set(key, value),
+  });
 }
 
 /** The output of a simulated process is not a terminal. */

@@ -1,24 +1,25 @@
 /** `node:crypto`: random bytes come from the seed, and work of the thread pool is done at once. */
 import crypto from 'node:crypto';
+import { copyModule } from '../confinement/modules.ts';
 import type { Guest } from '../guest/guest.ts';
-import { withoutFunctions } from '../guest/not-simulated.ts';
-import { drawInt, drawUuid, fillWithRandomBytes } from '../realm/randomness.ts';
+import { drawInt, drawTimedUuid, drawUuid, fillWithRandomBytes } from '../realm/randomness.ts';
 import { callBackLater } from './thread-pool.ts';
 import { simulatedSubtle } from './web-crypto.ts';
 
-/** Functions whose results are random, but do not come from the seed. */
-const RANDOM = [
-  'generateKey',
-  'generateKeySync',
-  'generateKeyPair',
-  'generateKeyPairSync',
-  'generatePrime',
-  'generatePrimeSync',
+/** Functions that use the thread pool if their last argument is a callback. Some have a synchronous version of another name. */
+const ON_THREAD_POOL = [
+  'argon2',
+  'checkPrime',
+  'decapsulate',
+  'diffieHellman',
+  'hkdf',
+  'pbkdf2',
+  'scrypt',
+  'sign',
+  'verify',
 ];
 
-/** Functions with a synchronous version, whose last argument is a callback. */
-const ON_THREAD_POOL = ['pbkdf2', 'scrypt', 'hkdf'] as const;
-
+type AnyFunction = (...args: unknown[]) => unknown;
 type Callback = (error: Error | null, result?: unknown) => void;
 
 export function createCrypto(guest: Guest): typeof crypto {
@@ -37,26 +38,28 @@ export function createCrypto(guest: Guest): typeof crypto {
     return undefined;
   };
   const random = { getRandomValues: fillWithRandomBytes, randomUUID: drawUuid, subtle: simulatedSubtle };
-  const module = {
-    ...withoutFunctions(crypto, 'crypto', RANDOM),
+  return copyModule(crypto, {
     ...random,
     webcrypto: random,
     randomBytes,
     pseudoRandomBytes: randomBytes,
+    prng: randomBytes,
+    rng: randomBytes,
+    randomUUIDv7: drawTimedUuid,
     randomInt,
     randomFillSync: fillWithRandomBytes,
     randomFill: (target: ArrayBufferView, ...rest: unknown[]) =>
       callBackLater(guest, rest.at(-1) as Callback, () => fillWithRandomBytes(target)),
     ...Object.fromEntries(
       ON_THREAD_POOL.map((name) => {
-        const synchronous = crypto[`${name}Sync`] as (...args: unknown[]) => unknown;
-        const run = (...args: unknown[]): void => {
-          const callback = args.pop() as Callback;
-          callBackLater(guest, callback, () => synchronous(...args));
+        const functions = crypto as unknown as Record<string, AnyFunction>;
+        const [original, synchronous = original!] = [functions[name], functions[`${name}Sync`]];
+        const run = (...args: unknown[]): unknown => {
+          if (typeof args.at(-1) !== 'function') return original!(...args);
+          return callBackLater(guest, args.pop() as Callback, () => synchronous(...args));
         };
         return [name, run];
       }),
     ),
-  };
-  return module as unknown as typeof crypto;
+  });
 }

@@ -30,6 +30,6 @@ export function createDgram(context: HandleContext): typeof dgram {
       replaceHandle(this);
     }
   }
-  const module = { ...dgram, Socket: callableClass(Socket), createSocket: (...args: any[]) => new Socket(...args) };
+  const module = { Socket: callableClass(Socket), createSocket: (...args: any[]) => new Socket(...args) };
   return module as unknown as typeof dgram;
 }

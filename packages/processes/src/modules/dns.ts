@@ -1,6 +1,7 @@
 /** `node:dns`: Node's own functions, which `name-binding.ts` connects to the simulated network. */
 import dns from 'node:dns';
 import { promisify } from 'node:util';
+import { denyMembers } from '../confinement/modules.ts';
 
 type Functions = Record<string, (...args: any[]) => any>;
 
@@ -44,5 +45,10 @@ export function createDns(): typeof dns {
     },
     lookupService: promisify(dns.lookupService),
   };
-  return { ...dns, ...functionsOf(resolver), ...shared, promises } as unknown as typeof dns;
+  return {
+    ...dns,
+    ...functionsOf(resolver),
+    ...shared,
+    promises: denyMembers('dns/promises', promises),
+  } as unknown as typeof dns;
 }

@@ -17,6 +17,9 @@ export function createOs(guest: Guest, { ownAddress }: HostNames): object {
   };
   return {
     ...os,
+    EOL: '\n',
+    devNull: '/dev/null',
+    getPriority: () => 0,
     hostname: () => guest.hostName,
     platform: () => 'linux',
     type: () => 'Linux',

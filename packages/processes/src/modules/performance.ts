@@ -19,6 +19,21 @@ interface MeasureOptions {
 
 type Observe = (list: object, observer: PerformanceObserver) => void;
 
+/** A simulated process starts in no time. */
+const NODE_TIMING = Object.freeze({
+  name: 'node',
+  entryType: 'node',
+  startTime: 0,
+  duration: 0,
+  nodeStart: 0,
+  v8Start: 0,
+  environment: 0,
+  bootstrapComplete: 0,
+  loopStart: 0,
+  loopExit: -1,
+  idleTime: 0,
+});
+
 /** Returns `performance`, and the class that observes it. */
 export function createPerformance(guest: Guest): {
   readonly performance: Performance;
@@ -67,6 +82,8 @@ export function createPerformance(guest: Guest): {
     timerify: (measured: unknown) => measured,
     eventLoopUtilization: () => ({ idle: 0, active: 0, utilization: 0 }),
     markResourceTiming() {},
+    nodeTiming: NODE_TIMING,
+    toJSON: () => ({ nodeTiming: NODE_TIMING, timeOrigin }),
   };
 
   class Observer {

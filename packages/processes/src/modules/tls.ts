@@ -5,6 +5,7 @@
 import type net from 'node:net';
 import process from 'node:process';
 import tls from 'node:tls';
+import { copyModule } from '../confinement/modules.ts';
 import { callableClass } from './callable-class.ts';
 
 type AnyFunction = (...args: any[]) => any;
@@ -75,18 +76,13 @@ export function createTls(simulatedNet: typeof net): typeof tls {
     setSecureContext(): void {}
   }
 
-  // Copies getters unread, because the list of certificates is long.
-  return Object.defineProperties(
-    {},
-    {
-      ...Object.getOwnPropertyDescriptors(tls),
-      ...Object.getOwnPropertyDescriptors({
-        TLSSocket: callableClass(TLSSocket),
-        Server: callableClass(Server),
-        connect,
-        createServer: (...args: any[]) => new Server(...args),
-        createSecureContext: () => ({ context: {} }),
-      }),
-    },
-  ) as typeof tls;
+  return copyModule(tls, {
+    TLSSocket: callableClass(TLSSocket),
+    Server: callableClass(Server),
+    connect,
+    createServer: (...args: any[]) => new Server(...args),
+    createSecureContext: () => ({ context: {} }),
+    // Node's own function also reads the certificates of the machine.
+    getCACertificates: (type = 'default') => (type === 'default' || type === 'bundled' ? tls.rootCertificates : []),
+  });
 }

@@ -1,5 +1,6 @@
 /** `crypto.subtle`, without the thread pool. Keys and signatures are those of `node:crypto`. */
 import crypto, { KeyObject, webcrypto } from 'node:crypto';
+import process from 'node:process';
 import { notSimulated } from '../guest/not-simulated.ts';
 
 type Algorithm = string | { readonly name: string; readonly hash?: Algorithm; readonly saltLength?: number };
@@ -25,15 +26,26 @@ function copyOf(bytes: Uint8Array): ArrayBuffer {
   return new Uint8Array(bytes).buffer;
 }
 
+/** Node.js 26 warns about a key that cannot be extracted. The program has not made this call. */
+function keyObjectOf(key: Key): KeyObject {
+  const { emitWarning } = process;
+  process.emitWarning = () => {};
+  try {
+    return KeyObject.from(key);
+  } finally {
+    process.emitWarning = emitWarning;
+  }
+}
+
 function signer(algorithm: Algorithm, key: Key): crypto.SignKeyObjectInput {
   const isPss = nameOf(algorithm) === 'RSA-PSS';
   const { saltLength = 0 } = algorithm as { saltLength?: number };
   const padding = isPss ? { padding: crypto.constants.RSA_PKCS1_PSS_PADDING, saltLength } : {};
-  return { key: KeyObject.from(key), dsaEncoding: 'ieee-p1363', ...padding };
+  return { key: keyObjectOf(key), dsaEncoding: 'ieee-p1363', ...padding };
 }
 
 function authenticate(algorithm: Algorithm, key: Key, data: BufferSource): Buffer {
-  return crypto.createHmac(hashOf(algorithm, key)!, KeyObject.from(key)).update(bytesOf(data)).digest();
+  return crypto.createHmac(hashOf(algorithm, key)!, keyObjectOf(key)).update(bytesOf(data)).digest();
 }
 
 const FUNCTIONS: Readonly<Record<string, (...args: any[]) => unknown>> = {

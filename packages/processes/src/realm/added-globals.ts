@@ -5,12 +5,12 @@
 export class AddedGlobals {
   readonly #variables = new Map<string, { added: PropertyDescriptor; original: PropertyDescriptor | undefined }>();
 
-  /** Wraps the global object of the process. Names that Node.js has keep their meaning, except the `replaceable` ones. */
-  watch(globals: Record<string, unknown>, replaceable: readonly string[]): object {
+  /** Wraps the global object of the process. Names that Node.js has keep their meaning. */
+  watch(globals: Record<string, unknown>): object {
     return new Proxy(globals, {
       defineProperty: (_globals, name, descriptor) => {
         if (!Reflect.defineProperty(globals, name, descriptor)) return false;
-        if (typeof name === 'string' && (!(name in globalThis) || replaceable.includes(name))) this.#add(globals, name);
+        if (typeof name === 'string' && !(name in globalThis)) this.#add(globals, name);
         return true;
       },
       deleteProperty: (_globals, name) => {

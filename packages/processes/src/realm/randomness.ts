@@ -1,5 +1,6 @@
 /** Random numbers of the running process. They come from the random stream of its node. */
 import { currentGuest } from '../guest/guest.ts';
+import { wallMillis } from './virtual-date.ts';
 
 /** Like `Math.random`, with 53 random bits. */
 export function drawFloat(): number {
@@ -28,8 +29,18 @@ export function fillWithRandomBytes<T extends ArrayBufferView | ArrayBuffer>(tar
 
 /** Like `crypto.randomUUID`: a UUID of version 4. */
 export function drawUuid(): string {
+  return formatUuid(fillWithRandomBytes(Buffer.alloc(16)), 4);
+}
+
+/** Like `crypto.randomUUIDv7`: a UUID that starts with the time. */
+export function drawTimedUuid(): string {
   const bytes = fillWithRandomBytes(Buffer.alloc(16));
-  bytes[6] = (bytes[6]! & 0x0f) | 0x40;
+  bytes.writeUIntBE(wallMillis(), 0, 6);
+  return formatUuid(bytes, 7);
+}
+
+function formatUuid(bytes: Buffer, version: number): string {
+  bytes[6] = (bytes[6]! & 0x0f) | (version << 4);
   bytes[8] = (bytes[8]! & 0x3f) | 0x80;
   return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }

@@ -5,19 +5,23 @@
 import { webcrypto } from 'node:crypto';
 import process from 'node:process';
 import type { Realm } from '@barksim/sim-core';
+import { denySharedFunctions } from '../confinement/bindings.ts';
+import { denyGlobals } from '../confinement/globals.ts';
+import { notSimulated } from '../guest/not-simulated.ts';
 import { currentGuest, endTerminatedCode, findCurrentGuest, type Guest } from '../guest/guest.ts';
 import { restoreOriginalSettings, saveOriginalSettings } from './process-settings.ts';
 import { WORKING_DIRECTORY } from '../guest/process-object.ts';
 import { SIMULATED_COMPRESSORS } from '../modules/compression.ts';
 import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../modules/diagnostics-channel.ts';
 import { fileBinding, SIMULATED_FILE_CALLS } from '../modules/fs/file-binding.ts';
+import { SIMULATED_FILE_JOBS } from '../modules/fs/file-jobs.ts';
 import { SIMULATED_WATCH, watchPrototype } from '../modules/fs/file-watching.ts';
 import { MessageChannel } from '../modules/message-channel.ts';
 import { nameBinding, SIMULATED_NAME_CALLS } from '../modules/name-binding.ts';
+import { languageClocks, platformClocks, valueProperties, type Property } from './hidden-clocks.ts';
 import { languageReplacements } from './locale.ts';
 import { unwatchPromises, watchPromises } from './promise-reactions.ts';
 import { endDiagnosis, startDiagnosis } from './suspects.ts';
-import { VirtualDate } from './virtual-date.ts';
 import { drawFloat, drawUuid, fillWithRandomBytes } from './randomness.ts';
 import { abortAfter, TIMER_FUNCTIONS } from './timer-functions.ts';
 import { compileNow, instantiateNow } from './web-assembly.ts';
@@ -47,7 +51,7 @@ const clearedBuffers = {
 const { promises: _promises, ...globalTimers } = TIMER_FUNCTIONS;
 
 const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<string, unknown>>])[] = [
-  [globalThis, { Date: VirtualDate, MessageChannel, queueMicrotask: queueGuestMicrotask, ...globalTimers }],
+  [globalThis, { MessageChannel, queueMicrotask: queueGuestMicrotask, ...globalTimers }],
   [Math, { random: drawFloat }],
   [performance, { now: () => currentGuest().uptimeMicros / 1_000 }],
   [Buffer, clearedBuffers],
@@ -63,6 +67,7 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
     },
   ],
   [fileBinding, SIMULATED_FILE_CALLS],
+  ...SIMULATED_FILE_JOBS,
   [watchPrototype, SIMULATED_WATCH],
   [nameBinding, SIMULATED_NAME_CALLS],
   [activeChannelPrototype, { ...SIMULATED_SUBSCRIPTIONS }],
@@ -71,13 +76,36 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
 ];
 
 /** Undefined until the first run, because Node.js takes long to load its languages. */
-let allReplacements: typeof REPLACEMENTS | undefined;
+let allReplacements: readonly Property[] | undefined;
+
+// Taken before a test can install fake timers.
+const LANGUAGE_CLOCKS = languageClocks(globalThis);
+
+function collectReplacements(): Property[] {
+  const values = [...REPLACEMENTS, ...languageReplacements(), ...denySharedFunctions()];
+  return [
+    ...values.flatMap(([owner, members]) => valueProperties(owner, members)),
+    ...LANGUAGE_CLOCKS,
+    ...platformClocks(),
+  ];
+}
 
 /**
  * Code that finds the real global object, for example with `Function('return this')()`, gets these values of its process.
  * Modules get them as parameters.
  */
-const OWN_GLOBALS = ['process', 'console', 'fetch', 'performance'] as const;
+const OWN_GLOBALS = [
+  'process',
+  'console',
+  'crypto',
+  'fetch',
+  'navigator',
+  'performance',
+  'PerformanceObserver',
+] as const;
+
+/** What the checks of a scenario get. Node's own function would send the request after the run. */
+const REFUSED_FETCH = notSimulated('fetch in a check of the scenario', 'send the request from a process');
 
 interface Replaced {
   readonly owner: object;
@@ -99,6 +127,7 @@ function setTimeZone(zone: string | undefined): void {
 }
 
 let replaced: readonly Replaced[] = [];
+let allowGlobals: (() => void) | undefined;
 
 function replace(owner: object, key: string, replacement: PropertyDescriptor): Replaced {
   const original = Object.getOwnPropertyDescriptor(owner, key);
@@ -108,7 +137,7 @@ function replace(owner: object, key: string, replacement: PropertyDescriptor): R
 }
 
 function replaceOwnGlobal(name: (typeof OWN_GLOBALS)[number]): Replaced {
-  const real: unknown = globalThis[name];
+  const real: unknown = name === 'fetch' ? REFUSED_FETCH : globalThis[name];
   const get = (): unknown => findCurrentGuest()?.globals?.[name] ?? real;
   return replace(globalThis, name, { get });
 }
@@ -136,13 +165,12 @@ export const processRealm: Realm = {
 
   install() {
     saveOriginalSettings();
-    allReplacements ??= [...REPLACEMENTS, ...languageReplacements()];
+    allReplacements ??= collectReplacements();
     originalTimeZone = process.env['TZ'];
     setTimeZone(TIME_ZONE);
+    allowGlobals = denyGlobals();
     replaced = [
-      ...allReplacements.flatMap(([owner, values]) =>
-        Object.entries(values).map(([key, value]) => replace(owner, key, { value, writable: true })),
-      ),
+      ...allReplacements.map(([owner, key, property]) => replace(owner, key, property)),
       ...OWN_GLOBALS.map(replaceOwnGlobal),
     ];
     // Test runners have listeners of their own, which would report the errors of processes as failures of the test.
@@ -164,6 +192,7 @@ export const processRealm: Realm = {
     unwatchPromises();
     restoreOriginalSettings();
     setTimeZone(originalTimeZone);
+    allowGlobals?.();
     for (const { owner, key, original } of replaced) {
       if (original === undefined) Reflect.deleteProperty(owner, key);
       else Object.defineProperty(owner, key, original);

@@ -4,8 +4,6 @@
  */
 import crypto from 'node:crypto';
 import asyncHooks from 'node:async_hooks';
-import v8 from 'node:v8';
-import vm from 'node:vm';
 import { findCurrentGuest } from '../guest/guest.ts';
 import { currentStack, locateCall } from '../loader/source-positions.ts';
 import { findSharedChanges, rememberSharedObjects } from './shared-objects.ts';
@@ -23,18 +21,6 @@ const CALLS: readonly SuspectCalls[] = [
     owner: crypto,
     names: ['createDiffieHellman', 'createECDH', 'createSign', 'getDiffieHellman', 'publicEncrypt', 'sign'],
     why: 'uses real randomness',
-  },
-  {
-    module: 'vm',
-    owner: vm,
-    names: ['createContext', 'runInNewContext'],
-    why: 'gives code a real clock and real randomness',
-  },
-  {
-    module: 'v8',
-    owner: v8,
-    names: ['getHeapSpaceStatistics', 'getHeapStatistics'],
-    why: 'returns the memory of the real process',
   },
   {
     module: 'async_hooks',

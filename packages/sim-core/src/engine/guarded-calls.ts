@@ -39,17 +39,27 @@ export const GUARDED_ALWAYS: readonly GuardedCall[] = [
   ...calls(['performance'], ['now'], VIRTUAL_TIME),
   { owner: ['process'], key: 'hrtime', instead: VIRTUAL_TIME, members: ['bigint'] },
   ...calls(['process'], ['uptime'], VIRTUAL_TIME),
+  ...calls(
+    ['Temporal', 'Now'],
+    ['instant', 'plainDateISO', 'plainDateTimeISO', 'plainTimeISO', 'timeZoneId', 'zonedDateTimeISO'],
+    VIRTUAL_TIME,
+  ),
   ...calls(['Math'], ['random'], SEEDED),
   ...calls(['crypto'], ['getRandomValues', 'randomUUID'], SEEDED),
   ...calls([], ['setTimeout', 'setInterval', 'setImmediate'], VIRTUAL_TIMER),
   ...calls([], ['queueMicrotask'], SYNCHRONOUS),
   ...calls(['process'], ['nextTick'], SYNCHRONOUS),
   ...calls(['Promise', 'prototype'], ['then'], SYNCHRONOUS),
+  ...calls([], ['fetch'], A_MESSAGE),
+  ...values([], ['WebSocket', 'EventSource'], A_MESSAGE),
+  ...values([], ['BroadcastChannel'], ONE_THREAD),
 ];
 
 /** Forbidden in strict runs. */
 export const GUARDED_STRICTLY: readonly GuardedCall[] = [
   ...values(['performance'], ['timeOrigin'], VIRTUAL_TIME),
+  ...values([], ['File', 'PerformanceMark', 'PerformanceObserver'], VIRTUAL_TIME),
+  ...values(['Event', 'prototype'], ['timeStamp'], VIRTUAL_TIME),
   ...calls(['performance'], ['mark', 'measure', 'eventLoopUtilization', 'toJSON'], VIRTUAL_TIME),
   ...calls(
     ['Date', 'prototype'],
@@ -70,9 +80,7 @@ export const GUARDED_STRICTLY: readonly GuardedCall[] = [
   ...calls(['Array', 'prototype'], ['toLocaleString'], NO_LOCALE),
   ...values([], ['Intl'], NO_LOCALE),
   ...values([], ['WeakRef', 'FinalizationRegistry', 'gc'], NO_GARBAGE),
-  ...values([], ['SharedArrayBuffer', 'Atomics', 'MessageChannel', 'BroadcastChannel'], ONE_THREAD),
-  ...calls([], ['fetch'], A_MESSAGE),
-  ...values([], ['WebSocket', 'EventSource'], A_MESSAGE),
+  ...values([], ['SharedArrayBuffer', 'Atomics', 'MessageChannel'], ONE_THREAD),
   ...calls(['process'], ['getBuiltinModule', 'binding', 'dlopen'], A_MESSAGE),
   ...calls(
     ['Math'],
@@ -98,6 +106,8 @@ export const GUARDED_MODULES: readonly (readonly [name: string, instead: string]
   ['dns/promises', A_MESSAGE],
   ['http', A_MESSAGE],
   ['https', A_MESSAGE],
+  ['http2', A_MESSAGE],
+  ['tls', A_MESSAGE],
 ];
 
 export function describeRefusal(call: string, instead: string): string {

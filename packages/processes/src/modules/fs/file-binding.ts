@@ -6,13 +6,14 @@ import { AsyncResource } from 'node:async_hooks';
 import fs from 'node:fs';
 import { findCurrentGuest, type Guest } from '../../guest/guest.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
+import { isPath } from './paths.ts';
 import { SystemCalls } from './system-calls.ts';
 
 type Call = (...args: any[]) => unknown;
 type CallBack = (error: unknown, result?: unknown) => void;
 
 /** What a request of `fs.readFile` carries. */
-interface ReadFileContext {
+export interface ReadFileContext {
   readonly callback: CallBack;
   readonly encoding: BufferEncoding | null;
   readonly signal: AbortSignal | undefined;
@@ -35,6 +36,12 @@ const CALL_SPREAD_MICROS = 400;
 
 /** The calls that native code checks for a valid descriptor. */
 const DESCRIPTOR_CALLS: ReadonlySet<string> = new Set(['close', 'fchmod', 'fchown', 'fdatasync', 'fstat', 'fsync']);
+
+/** The calls that native code checks for a valid mode, with its position. */
+const MODE_POSITIONS: ReadonlyMap<string, number> = new Map([
+  ['access', 1],
+  ['copyFile', 2],
+]);
 
 const callsByGuest = new WeakMap<Guest, SystemCalls>();
 
@@ -68,9 +75,11 @@ export function runInThreadPool<Result>(guest: Guest, call: () => Result): Promi
 /** Whether the native function accepts the arguments. It throws the right error for all others. */
 function areValid(name: string, args: readonly unknown[]): boolean {
   const [target] = args;
-  const mode = name === 'access' ? args[1] : name === 'copyFile' ? args[2] : undefined;
-  const isPath = !DESCRIPTOR_CALLS.has(name) && (typeof target === 'string' || target instanceof Uint8Array);
-  return (isPath || isIntegerUpTo(2 ** 31 - 1, target)) && (mode === undefined || isIntegerUpTo(7, mode));
+  const mode = args[MODE_POSITIONS.get(name) ?? -1];
+  return (
+    ((isPath(target) && !DESCRIPTOR_CALLS.has(name)) || isIntegerUpTo(2 ** 31 - 1, target)) &&
+    isIntegerUpTo(7, mode ?? 0)
+  );
 }
 
 function isIntegerUpTo(most: number, value: unknown): boolean {
@@ -81,7 +90,11 @@ function isIntegerUpTo(most: number, value: unknown): boolean {
  * Completes `fs.readFile`, which has kept the functions of the binding from before the run. It opens the file itself, or
  * asks for the length of an open one.
  */
-function finishReadFile(guest: Guest, [file, flag]: any[], { callback, encoding, signal }: ReadFileContext): void {
+export function finishReadFile(
+  guest: Guest,
+  [file, flag]: any[],
+  { callback, encoding, signal }: ReadFileContext,
+): void {
   const result =
     typeof file === 'number'
       ? runInThreadPool(guest, () => fs.readFileSync(file, encoding))
@@ -97,7 +110,10 @@ function simulate(name: string): Call {
   const original = fileBinding[name]!;
   return (...args) => {
     const guest = findCurrentGuest();
-    if (guest === null || !areValid(name, args)) return original(...args);
+    if (guest === null) return original(...args);
+    // Lets the native function throw its error. It gets no path, in case it accepts the other arguments.
+    if (!areValid(name, args))
+      return original(MODE_POSITIONS.has(name) && isPath(args[0]) ? '' : args[0], ...args.slice(1));
     const calls = systemCallsOf(guest);
     const call = (): unknown => (calls as unknown as Record<string, Call>)[name]!(...args);
     const position = args.findIndex((arg) => arg === kUsePromises || arg instanceof FSReqCallback);

@@ -2,7 +2,7 @@
  * `fs.watch`: Node's own watchers, over simulated handles. They have the limits of Linux. For example, a watch on a file
  * ends when another file is renamed to its name.
  */
-import path from 'node:path';
+import path from 'node:path/posix';
 import { currentGuest, type Guest } from '../../guest/guest.ts';
 import { errnoOf } from '../system-error.ts';
 import { systemCallsOf } from './file-binding.ts';

@@ -3,12 +3,13 @@
  * functions leave that binding, so they are replaced here.
  */
 import fs from 'node:fs';
-import path from 'node:path';
+import path from 'node:path/posix';
 import { callbackify } from 'node:util';
+import { copyModule, denyMembers } from '../../confinement/modules.ts';
 import type { Guest } from '../../guest/guest.ts';
-import { notSimulated } from '../../guest/not-simulated.ts';
 import { fileError } from '../system-error.ts';
 import { runInThreadPool } from './file-binding.ts';
+import { functionsWithJobs } from './file-jobs.ts';
 import { isPath, textOf } from './paths.ts';
 import { createStatWatching } from './status-watching.ts';
 import { ENTRY_TYPES } from './system-calls.ts';
@@ -20,14 +21,9 @@ export function createFs(guest: Guest): typeof fs {
     <Args extends unknown[], Result>(call: (...args: Args) => Result) =>
     (...args: Args): Promise<Result> =>
       runInThreadPool(guest, () => call(...args));
-  const promises = {
-    ...fs.promises,
-    cp: later(copyTree),
-    opendir: later(openDirectory),
-  };
+  const promises = denyMembers('fs/promises', { ...fs.promises, cp: later(copyTree), opendir: later(openDirectory) });
   const openLater = callbackify(promises.opendir) as (...args: unknown[]) => void;
-  // Copies getters unread, because some of them print warnings.
-  const module = Object.defineProperties({}, Object.getOwnPropertyDescriptors(fs)) as typeof fs;
+  const module = copyModule(fs, functionsWithJobs());
   const ReadStream = withFunctionsOf(module, fs.ReadStream as any);
   const WriteStream = withFunctionsOf(module, fs.WriteStream as any);
   const replaced = {
@@ -38,7 +34,6 @@ export function createFs(guest: Guest): typeof fs {
     opendir: (...args: any[]) =>
       (isPath(args[0]) && typeof args.at(-1) === 'function' ? openLater : (fs.opendir as any))(...args),
     opendirSync: openDirectory,
-    openAsBlob: notSimulated('openAsBlob of node:fs'),
     ReadStream,
     WriteStream,
     FileReadStream: ReadStream,

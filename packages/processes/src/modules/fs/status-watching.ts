@@ -1,7 +1,7 @@
 /** `fs.watchFile`: looks at the status of a file again and again. Node's own watchers are shared by all processes. */
 import { EventEmitter } from 'node:events';
 import fs from 'node:fs';
-import path from 'node:path';
+import path from 'node:path/posix';
 import process from 'node:process';
 import type { Guest } from '../../guest/guest.ts';
 import type { Timeout } from '../../guest/guest-timers.ts';

@@ -3,7 +3,7 @@
  * `fs` binding, which `file-binding.ts` replaces by them.
  */
 import { constants } from 'node:fs';
-import path from 'node:path';
+import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
 import type { Guest } from '../../guest/guest.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
@@ -362,7 +362,8 @@ export class SystemCalls {
     return this.#status('stat', name, false, false) !== undefined;
   }
 
-  access(name: Path, mode: number): void {
+  access(name: Path, given: number | null | undefined): void {
+    const mode = given ?? 0;
     const text = textOf(name);
     this.#begin('access', text);
     const inode = this.#volume.inode(this.#volume.inodeOf('access', text))!;
@@ -463,6 +464,23 @@ export class SystemCalls {
       return ENTRY_TYPES[this.#volume.inode(number)!.type];
     });
     return [names, types];
+  }
+
+  /** Node.js 26: lists a whole tree. With types, it also returns the directories, and the number of entries in each. */
+  readdirRecursive(name: Path, encoding: Encoding, withTypes: boolean): unknown[] {
+    const [names, types, counts, directories]: [unknown[], number[], number[], string[]] = [[], [], [], ['']];
+    for (const directory of directories) {
+      const text = directory === '' ? textOf(name) : path.join(textOf(name), directory);
+      const [children, childTypes] = this.readdir(text, 'utf8', true) as [string[], number[]];
+      for (const [at, child] of children.entries()) {
+        const relative = path.join(directory, child);
+        names.push(encode(withTypes ? child : relative, encoding));
+        types.push(childTypes[at]!);
+        if (this.internalModuleStat(path.join(text, child)) === 1) directories.push(relative);
+      }
+      counts.push(children.length);
+    }
+    return withTypes ? [names, types, counts, directories.map((each) => encode(each, encoding))] : names;
   }
 
   /**

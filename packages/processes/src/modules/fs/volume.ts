@@ -14,7 +14,7 @@ import { outsideOfGuests, type Guest } from '../../guest/guest.ts';
 import { WORKING_DIRECTORY } from '../../guest/process-object.ts';
 import { fileError } from '../system-error.ts';
 import { findChangedEntries, type FileChange } from './file-changes.ts';
-import { isInside } from './paths.ts';
+import { isInside, toHostPath, toSimulatedPath } from './paths.ts';
 
 /** Files occupy whole blocks. */
 export const BLOCK_BYTES = 4_096;
@@ -163,10 +163,10 @@ export class Volume {
   #findPackageFile(file: string): number | undefined {
     const known = this.#packageFiles.indexOf(file);
     if (known >= 0) return -1 - known;
-    const { packageDirectory } = this.#guest.options;
+    const packageDirectory = toSimulatedPath(this.#guest.options.packageDirectory);
     const isVisible =
       isInside(file, packageDirectory) || file.includes('/node_modules/') || isInside(packageDirectory, file);
-    if (!isVisible || !outsideOfGuests(() => fs.existsSync(file))) return undefined;
+    if (!isVisible || !outsideOfGuests(() => fs.existsSync(toHostPath(file)))) return undefined;
     return -this.#packageFiles.push(file);
   }
 
@@ -193,7 +193,7 @@ export class Volume {
   inode(number: number): Inode | undefined {
     const packageFile = this.#packageFiles[-1 - number];
     if (packageFile !== undefined) {
-      const isDirectory = outsideOfGuests(() => fs.statSync(packageFile).isDirectory());
+      const isDirectory = outsideOfGuests(() => fs.statSync(toHostPath(packageFile)).isDirectory());
       return { type: isDirectory ? 'directory' : 'file', mode: isDirectory ? 0o755 : 0o444, ...NO_TIMES };
     }
     const inode = this.#table('stat').inodes[number];
@@ -297,11 +297,13 @@ export class Volume {
   }
 
   #packageNamesIn(directory: string): string[] {
-    const { packageDirectory } = this.#guest.options;
+    const packageDirectory = toSimulatedPath(this.#guest.options.packageDirectory);
     // A program sees no other directories beside its package.
     if (directory !== packageDirectory && isInside(packageDirectory, directory))
       return [path.posix.relative(directory, packageDirectory).split('/')[0]!];
-    return this.#findPackageFile(directory) === undefined ? [] : outsideOfGuests(() => fs.readdirSync(directory));
+    return this.#findPackageFile(directory) === undefined
+      ? []
+      : outsideOfGuests(() => fs.readdirSync(toHostPath(directory)));
   }
 
   /** Changes the permissions or times of a file. */
@@ -325,14 +327,14 @@ export class Volume {
 
   length(inode: number): number {
     const packageFile = this.#packageFiles[-1 - inode];
-    if (packageFile !== undefined) return outsideOfGuests(() => fs.statSync(packageFile).size);
+    if (packageFile !== undefined) return outsideOfGuests(() => fs.statSync(toHostPath(packageFile)).size);
     return this.#file('fstat', inode, (file) => file.length);
   }
 
   read(inode: number, offset: number, length: number): Uint8Array {
     const packageFile = this.#packageFiles[-1 - inode];
     if (packageFile !== undefined)
-      return outsideOfGuests(() => fs.readFileSync(packageFile)).subarray(offset, offset + length);
+      return outsideOfGuests(() => fs.readFileSync(toHostPath(packageFile))).subarray(offset, offset + length);
     return this.#file('read', inode, (file) => file.read(offset, length));
   }
 

@@ -1,10 +1,13 @@
 /** The handle of a TCP connection, or of a connection to a Unix socket. */
+import { realModule } from '../../confinement/modules.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
 import type { Port } from '../../tcp/segment.ts';
 import type { TcpConnection } from '../../tcp/tcp-connection.ts';
 import { addressOf } from '../host-names.ts';
 import { errnoOf } from '../system-error.ts';
 import { BaseHandle, binding, type AddressOutput, type HandleContext } from './base-handle.ts';
+
+const HTTPParser: new () => { close(): void } = realModule('_http_common').HTTPParser;
 
 interface StreamBinding {
   /** Shared with Node's stream code: the outcome of the last read or write. */
@@ -272,8 +275,9 @@ export class ConnectionHandle extends BaseHandle implements GuestHandle {
   /** Native code would keep the HTTP parser of an open socket alive, and with it the whole process. */
   dispose(): void {
     for (const symbol of Object.getOwnPropertySymbols(this)) {
-      const owner = (this as any)[symbol] as { parser?: { close(): void } | null } | null;
-      owner?.parser?.close();
+      const owner = (this as any)[symbol] as { parser?: unknown } | null;
+      // Programs may keep a parser of their own under this name.
+      if (owner?.parser instanceof HTTPParser) owner.parser.close();
     }
   }
 

@@ -1,0 +1,80 @@
+/** Classifies the global variables. */
+import { findCurrentGuest } from '../guest/guest.ts';
+import { findDenials, findUnclassified, namesIn, refusalOf, type Classification } from './classification.ts';
+
+export const GLOBALS: Classification = {
+  passed: `
+    AggregateError Array ArrayBuffer AsyncDisposableStack Atomics BigInt BigInt64Array BigUint64Array Boolean DataView
+    DisposableStack Error EvalError Float16Array Float32Array Float64Array Function Int16Array Int32Array Int8Array Intl
+    Iterator JSON Map Math Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set SharedArrayBuffer
+    String SuppressedError Symbol SyntaxError Temporal TypeError URIError Uint16Array Uint32Array Uint8Array
+    Uint8ClampedArray WeakMap WeakRef WeakSet WebAssembly decodeURI decodeURIComponent encodeURI encodeURIComponent
+    escape eval isFinite isNaN parseFloat parseInt unescape
+
+    AbortController AbortSignal Blob Buffer ByteLengthQueuingStrategy CloseEvent CompressionStream CountQueuingStrategy
+    Crypto CryptoKey CustomEvent DOMException DecompressionStream ErrorEvent Event EventTarget FormData Headers
+    MessageEvent MessagePort Navigator Performance PerformanceEntry PerformanceMeasure PerformanceObserverEntryList
+    PerformanceResourceTiming QuotaExceededError ReadableByteStreamController ReadableStream ReadableStreamBYOBReader
+    ReadableStreamBYOBRequest ReadableStreamDefaultController ReadableStreamDefaultReader Request Response Storage
+    SubtleCrypto TextDecoder TextDecoderStream TextEncoder TextEncoderStream TransformStream
+    TransformStreamDefaultController URL URLPattern URLSearchParams WritableStream WritableStreamDefaultController
+    WritableStreamDefaultWriter atob btoa structuredClone`,
+  simulated: `
+    Date File FinalizationRegistry MessageChannel PerformanceObserver clearImmediate clearInterval clearTimeout console
+    crypto fetch global globalThis localStorage navigator performance process queueMicrotask setImmediate setInterval
+    setTimeout`,
+  refused: 'BroadcastChannel EventSource PerformanceMark WebSocket sessionStorage',
+};
+
+const WAYS_OUT: Readonly<Record<string, string>> = {
+  EventSource: 'read the events with `fetch`',
+  PerformanceMark: 'use `performance.mark`',
+  WebSocket: 'use a package such as `ws`',
+};
+
+const REFUSED: ReadonlySet<string> = new Set(namesIn(GLOBALS.refused));
+
+let denied: ReadonlyMap<string, unknown> = new Map();
+
+/** Returns what processes get for the denied globals of this run, by name. */
+export function deniedGlobals(): ReadonlyMap<string, unknown> {
+  return denied;
+}
+
+/** Names that programs have added to the real global object. They are not parts of Node.js. */
+const addedByPrograms = new Set<string>();
+
+/** Hides the denied globals during a run. Returns a function that undoes this. */
+export function denyGlobals(): () => void {
+  const refusals = new Map<string, unknown>();
+  for (const denial of findDenials(globalThis, GLOBALS)) {
+    const { name } = denial;
+    if (addedByPrograms.has(name)) continue;
+    refusals.set(name, refusalOf(`the global ${name}`, { ...denial, wayOut: WAYS_OUT[name] ?? denial.wayOut }));
+  }
+  // As in Node.js without `--localstorage-file`.
+  if ('localStorage' in globalThis) refusals.set('localStorage', undefined);
+  denied = refusals;
+  const originals = [...refusals].map(([name, refusal]) => [name, hide(name, refusal)] as const);
+  return () => {
+    for (const name of findUnclassified(globalThis, GLOBALS)) if (!refusals.has(name)) addedByPrograms.add(name);
+    for (const [name, original] of originals) Object.defineProperty(globalThis, name, original);
+  };
+}
+
+/** Returns the original property. The checks of a scenario still get the globals that the scenario or a test has added. */
+function hide(name: string, refusal: unknown): PropertyDescriptor {
+  const original = Object.getOwnPropertyDescriptor(globalThis, name)!;
+  const get = (): unknown => {
+    const globals = findCurrentGuest()?.globals;
+    if (globals !== undefined) return Object.hasOwn(globals, name) ? Reflect.get(globals, name) : refusal;
+    return REFUSED.has(name) ? refusal : (original.get?.call(globalThis) ?? original.value);
+  };
+  const set = (value: unknown): void => {
+    const globals = findCurrentGuest()?.globals;
+    if (globals !== undefined) Reflect.defineProperty(globals, name, { value, writable: true, configurable: true });
+    else if ('value' in original) original.value = value;
+  };
+  Reflect.defineProperty(globalThis, name, { get, set });
+  return original;
+}

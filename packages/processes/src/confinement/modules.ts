@@ -1,0 +1,314 @@
+/** Classifies the builtin modules and their members. */
+import { createRequire } from 'node:module';
+import { findDenials, namesIn, refusalOf, type Classification, type Denial } from './classification.ts';
+
+const realRequire = createRequire(import.meta.url);
+
+/** Modules that are the same as another one, for a process. Old packages import those that start with `_`. */
+export const MODULE_ALIASES: Readonly<Record<string, string>> = {
+  _http_agent: 'http',
+  _http_client: 'http',
+  _http_server: 'http',
+  'inspector/promises': 'inspector',
+  'path/posix': 'path',
+  sys: 'util',
+};
+
+/** Modules whose import throws. So does the import of a module that this file does not name. */
+export const REFUSED_MODULES = namesIn('_stream_wrap _tls_common _tls_wrap ffi sea test test/reporters');
+
+const ASSERT = `
+  Assert AssertionError CallTracker deepEqual deepStrictEqual doesNotMatch doesNotReject doesNotThrow equal fail ifError
+  match notDeepEqual notDeepStrictEqual notEqual notStrictEqual ok partialDeepStrictEqual rejects strict strictEqual
+  throws`;
+
+const DNS: Classification = {
+  passed: 'Resolver lookup lookupService',
+  simulated: `
+    getDefaultResultOrder getServers promises resolve resolve4 resolve6 resolveAny resolveCaa resolveCname resolveMx
+    resolveNaptr resolveNs resolvePtr resolveSoa resolveSrv resolveTlsa resolveTxt reverse setDefaultResultOrder
+    setServers`,
+};
+
+const PATH = `
+  _makeLong basename dirname extname format isAbsolute join matchesGlob normalize parse posix relative resolve
+  toNamespacedPath win32`;
+
+/** Returns the names of these functions, each with its synchronous version. */
+const withSync = (list: string): string => list.replace(/\S+/g, '$& $&Sync');
+
+const FILE_CALLS = `
+  access chmod chown copyFile glob lchmod lchown link lstat lutimes mkdir mkdtemp mkdtempDisposable open readdir readlink
+  realpath rename rm rmdir stat statfs symlink truncate unlink utimes appendFile readFile writeFile`;
+
+/**
+ * By name, without `node:`. A module without `passed` has nothing of Node's own module, which is not even loaded. It has
+ * only the members that barksim gives it, and the refused ones.
+ */
+export const MODULES: Readonly<Record<string, Classification>> = {
+  _http_common: {
+    passed: `
+      HTTPParser _checkInvalidHeaderChar _checkIsHttpToken calculateLenientFlags chunkExpression continueExpression
+      freeParser isLenient methods parsers prepareError`,
+  },
+  _http_incoming: { passed: 'IncomingMessage asciiEqualIgnoreCase getRawHeader readStart readStop' },
+  _http_outgoing: {
+    passed: `
+      OutgoingMessage isValidHeaderName isValidHeaderValue parseUniqueHeadersOption validateHeaderName
+      validateHeaderValue`,
+  },
+  _stream_duplex: {},
+  _stream_passthrough: {},
+  _stream_readable: {},
+  _stream_transform: {},
+  _stream_writable: {},
+  assert: { passed: ASSERT },
+  'assert/strict': { passed: ASSERT },
+  async_hooks: {
+    passed: `
+      AsyncLocalStorage AsyncResource asyncWrapProviders createHook executionAsyncId executionAsyncResource
+      triggerAsyncId`,
+  },
+  buffer: {
+    passed: 'Blob Buffer INSPECT_MAX_BYTES SlowBuffer atob btoa constants isAscii isUtf8 resolveObjectURL transcode',
+    simulated: 'File',
+  },
+  child_process: {
+    refused: 'ChildProcess exec execFile execFileSync execSync fork spawn spawnSync',
+    wayOut: 'run the other program as a node of the scenario',
+  },
+  cluster: {
+    refused: 'Worker disconnect fork setupMaster setupPrimary',
+    wayOut: 'run several nodes with this program',
+  },
+  console: {},
+  constants: { passed: 'defaultCipherList' },
+  crypto: {
+    // Some of these use real randomness for some algorithms. `realm/suspects.ts` names them.
+    passed: `
+      Certificate Cipher Cipheriv Decipher Decipheriv DiffieHellman DiffieHellmanGroup ECDH Hash Hmac KeyObject Sign
+      Verify X509Certificate argon2Sync checkPrimeSync constants createCipher createCipheriv createDecipher
+      createDecipheriv createDiffieHellman createDiffieHellmanGroup createECDH createHash createHmac createMac
+      createPrivateKey createPublicKey createSecretKey createSign createVerify fips getCipherInfo getCiphers getCurves
+      getDiffieHellman getFips getHashes getMacs hash hkdfSync parsePKCS12 pbkdf2Sync privateDecrypt privateEncrypt
+      publicDecrypt publicEncrypt scryptSync timingSafeEqual`,
+    simulated: `
+      argon2 checkPrime decapsulate diffieHellman getRandomValues hkdf pbkdf2 prng pseudoRandomBytes randomBytes
+      randomFill randomFillSync randomInt randomUUID randomUUIDv7 rng scrypt sign subtle verify webcrypto`,
+    refused: `${withSync('generateKey generateKeyPair generatePrime')} encapsulate secureHeapUsed setEngine setFips`,
+  },
+  dgram: { refused: '_createSocketHandle' },
+  diagnostics_channel: {
+    passed: 'BoundedChannel Channel boundedChannel channel hasSubscribers subscribe tracingChannel unsubscribe',
+  },
+  dns: DNS,
+  'dns/promises': DNS,
+  // Node's own module changes all promises and timers.
+  domain: { refused: 'Domain create createDomain' },
+  events: {
+    passed: `
+      EventEmitter EventEmitterAsyncResource addAbortListener captureRejections defaultMaxListeners getEventListeners
+      getMaxListeners init listenerCount on once setMaxListeners`,
+  },
+  fs: {
+    passed: `
+      ${withSync(`${FILE_CALLS} close exists fchmod fchown fdatasync fstat fsync ftruncate futimes read readv write writev`)}
+      Dir Dirent F_OK R_OK Stats W_OK X_OK _toUnixTimestamp constants watch`,
+    simulated: `
+      FileReadStream FileWriteStream ReadStream WriteStream cp cpSync createReadStream createWriteStream opendir
+      opendirSync promises unwatchFile watchFile`,
+    refused: 'Utf8Stream openAsBlob openAsBlobSync',
+  },
+  'fs/promises': { passed: `${FILE_CALLS} constants watch`, simulated: 'cp opendir' },
+  http: {
+    passed: `
+      CloseEvent IncomingMessage METHODS MessageEvent OutgoingMessage STATUS_CODES _connectionListener
+      isValidHeaderName isValidHeaderValue maxHeaderSize setMaxIdleHTTPParsers validateHeaderName validateHeaderValue`,
+    simulated: 'Agent ClientRequest Server ServerResponse createServer get globalAgent request',
+    refused: 'WebSocket setGlobalProxyFromEnv',
+  },
+  http2: {
+    passed: 'Http2ServerRequest Http2ServerResponse constants getDefaultSettings getPackedSettings getUnpackedSettings',
+    refused: 'connect createSecureServer createServer performServerHandshake',
+    wayOut: 'use HTTP/1.1 in the simulation',
+  },
+  https: {},
+  inspector: { refused: 'Session close open waitForDebugger' },
+  module: {
+    refused: `
+      Module _findPath _load _nodeModulePaths _resolveFilename findPackageJSON register registerHooks runMain
+      stripTypeScriptTypes`,
+  },
+  net: {
+    passed: 'BlockList SocketAddress _normalizeArgs _setSimultaneousAccepts isIP isIPv4 isIPv6',
+    simulated: `
+      Server Socket Stream connect createConnection createServer getDefaultAutoSelectFamily
+      getDefaultAutoSelectFamilyAttemptTimeout setDefaultAutoSelectFamily setDefaultAutoSelectFamilyAttemptTimeout`,
+    refused: 'BoundSocket _TransferredBoundSocket _createServerHandle',
+  },
+  os: {
+    passed: 'constants endianness',
+    simulated: `
+      arch availableParallelism cpus freemem getPriority homedir hostname loadavg machine networkInterfaces platform
+      release tmpdir totalmem type uptime userInfo version`,
+    refused: 'setPriority',
+  },
+  path: { passed: PATH },
+  'path/win32': { passed: PATH },
+  perf_hooks: {
+    passed: `
+      Performance PerformanceEntry PerformanceMeasure PerformanceObserverEntryList PerformanceResourceTiming constants`,
+    simulated: 'PerformanceObserver createHistogram eventLoopUtilization monitorEventLoopDelay performance timerify',
+    refused: 'PerformanceMark createSlidingWindowHistogram importHistogram',
+  },
+  process: {
+    refused: `
+      _debugProcess _kill _linkedBinding _rawDebug addUncaughtExceptionCaptureCallback binding dlopen execve initgroups
+      openStdin setUncaughtExceptionCaptureCallback setegid seteuid setgid setgroups setuid`,
+  },
+  punycode: { passed: 'decode encode toASCII toUnicode ucs2' },
+  querystring: { passed: 'decode encode escape parse stringify unescape unescapeBuffer' },
+  readline: {
+    passed: 'Interface clearLine clearScreenDown createInterface cursorTo emitKeypressEvents moveCursor promises',
+  },
+  'readline/promises': { passed: 'Interface Readline createInterface' },
+  repl: { refused: 'REPLServer start' },
+  sqlite: {
+    refused: 'DatabaseSync Session StatementSync backup',
+    wayOut: 'use a package in JavaScript or WebAssembly',
+  },
+  stream: {
+    passed: `
+      Duplex PassThrough Readable Stream Transform Writable _isArrayBufferView _isUint8Array _uint8ArrayToBuffer
+      addAbortSignal compose destroy duplexPair finished getDefaultHighWaterMark isDestroyed isDisturbed isErrored
+      isReadable isWritable pipeline promises setDefaultHighWaterMark`,
+  },
+  'stream/consumers': { passed: 'arrayBuffer blob buffer bytes json text' },
+  'stream/promises': { passed: 'finished pipeline' },
+  'stream/web': {
+    passed: `
+      ByteLengthQueuingStrategy CompressionStream CountQueuingStrategy DecompressionStream ReadableByteStreamController
+      ReadableStream ReadableStreamBYOBReader ReadableStreamBYOBRequest ReadableStreamDefaultController
+      ReadableStreamDefaultReader ReadableStreamTee TextDecoderStream TextEncoderStream TransformStream
+      TransformStreamDefaultController WritableStream WritableStreamDefaultController WritableStreamDefaultWriter`,
+  },
+  string_decoder: { passed: 'StringDecoder' },
+  timers: {},
+  'timers/promises': {},
+  tls: {
+    passed: `
+      SecureContext checkServerIdentity convertALPNProtocols getCertificateCompressionAlgorithms getCiphers
+      rootCertificates`,
+    simulated: 'Server TLSSocket connect createSecureContext createServer getCACertificates',
+    refused: 'createSecurePair setDefaultCACertificates',
+  },
+  trace_events: { refused: 'createTracing getEnabledCategories' },
+  tty: {},
+  url: {
+    passed:
+      'URL URLPattern URLSearchParams Url domainToASCII domainToUnicode format parse resolve resolveObject urlToHttpOptions',
+    simulated: 'fileURLToPath fileURLToPathBuffer pathToFileURL',
+  },
+  util: {
+    passed: `
+      MIMEParams MIMEType TextDecoder TextEncoder _errnoException _exceptionWithHostPort _extend aborted callbackify
+      convertProcessSignalToExitCode debug debuglog deprecate diff format formatWithOptions getCallSite getCallSites
+      getSystemErrorMap getSystemErrorMessage getSystemErrorName inherits inspect isArray isBoolean isBuffer isDate
+      isDeepStrictEqual isError isFunction isNull isNullOrUndefined isNumber isObject isPartialDeepStrictEqual
+      isPrimitive isRegExp isString isSymbol isUndefined markPromiseAsHandled parseEnv promisify
+      stripVTControlCharacters toUSVString transferableAbortController transferableAbortSignal types`,
+    simulated: 'parseArgs styleText',
+    refused: 'debounce log setTraceSigInt throttle',
+  },
+  'util/types': {
+    passed: `
+      isAnyArrayBuffer isArgumentsObject isArrayBuffer isArrayBufferView isAsyncFunction isBigInt64Array isBigIntObject
+      isBigUint64Array isBooleanObject isBoxedPrimitive isCryptoKey isDataView isDate isExternal isFloat16Array
+      isFloat32Array isFloat64Array isGeneratorFunction isGeneratorObject isInt16Array isInt32Array isInt8Array
+      isKeyObject isMap isMapIterator isModuleNamespaceObject isNativeError isNumberObject isPromise isProxy isRegExp
+      isSet isSetIterator isSharedArrayBuffer isStringObject isSymbolObject isTypedArray isUint16Array isUint32Array
+      isUint8Array isUint8ClampedArray isWeakMap isWeakSet`,
+  },
+  v8: {
+    passed: `
+      DefaultDeserializer DefaultSerializer Deserializer Serializer cachedDataVersionTag deserialize
+      isStringOneByteRepresentation serialize startupSnapshot`,
+    simulated: 'getHeapCodeStatistics getHeapSpaceStatistics getHeapStatistics',
+    refused: `
+      GCProfiler getCppHeapStatistics getHeapSnapshot promiseHooks queryObjects setFlagsFromString
+      setHeapProfileNearHeapLimit setHeapSnapshotNearHeapLimit startCpuProfile startHeapProfile stopCoverage takeCoverage
+      writeHeapSnapshot`,
+  },
+  vm: {
+    passed: 'constants isContext',
+    simulated: 'Script compileFunction createContext createScript runInContext runInNewContext runInThisContext',
+    refused: 'Module SourceTextModule SyntheticModule measureMemory',
+  },
+  wasi: { refused: 'WASI' },
+  worker_threads: {
+    passed: 'MessagePort isMarkedAsUntransferable markAsUncloneable markAsUntransferable',
+    simulated: 'MessageChannel getEnvironmentData parentPort resourceLimits setEnvironmentData workerData',
+    refused: 'BroadcastChannel Worker locks moveMessagePortToContext postMessageToThread receiveMessageOnPort',
+    wayOut: 'do the work in the process itself',
+  },
+  zlib: {
+    passed: `
+      ${withSync('brotliCompress brotliDecompress deflate deflateRaw gunzip gzip inflate inflateRaw unzip zstdCompress zstdDecompress')}
+      BrotliCompress BrotliDecompress Deflate DeflateRaw Gunzip Gzip Inflate InflateRaw Unzip ZstdCompress ZstdDecompress
+      codes constants crc32 createBrotliCompress createBrotliDecompress createDeflate createDeflateRaw createGunzip
+      createGzip createInflate createInflateRaw createUnzip createZstdCompress createZstdDecompress`,
+    refused: `
+      ZipBuffer ZipEntry ZipFile createZipArchive createZipArchiveSync getMaxZipContentSize setMaxZipContentSize zipFiles`,
+  },
+};
+
+export function realModule(name: string): any {
+  return realRequire(`node:${name}`);
+}
+
+/** Found once, because programs may add members to Node's own modules. */
+const denialsByModule = new Map<string, readonly Denial[]>();
+
+function denialsOf(name: string): readonly Denial[] {
+  let denials = denialsByModule.get(name);
+  if (denials !== undefined) return denials;
+  const classification = MODULES[name]!;
+  const { passed, refused, wayOut } = classification;
+  denials =
+    passed === undefined
+      ? namesIn(refused).map((member) => ({ name: member, wayOut, isFunction: true }))
+      : findDenials(realModule(name), classification);
+  denialsByModule.set(name, denials);
+  return denials;
+}
+
+/** Replaces the denied members in a module that belongs to one process, and returns it. */
+export function denyMembers<Module extends object>(name: string, module: Module): Module {
+  for (const denial of denialsOf(name)) {
+    const value = refusalOf(name === 'process' ? `process.${denial.name}` : `${denial.name} of node:${name}`, denial);
+    Object.defineProperty(module, denial.name, { value, configurable: true, enumerable: true, writable: true });
+  }
+  return module;
+}
+
+/** Returns a copy of a module with other members, if it has them on this version of Node.js. Does not call getters. */
+export function copyModule<Module extends object>(module: Module, members: object = {}): Module {
+  const copy = {} as Module;
+  for (const [key, property] of Object.entries(Object.getOwnPropertyDescriptors(module))) {
+    const { enumerable = false } = property;
+    const replaced = Object.hasOwn(members, key) && { value: Reflect.get(members, key), writable: true, enumerable };
+    Object.defineProperty(copy, key, { ...(replaced || property), configurable: true });
+  }
+  for (const symbol of Object.getOwnPropertySymbols(module))
+    Object.defineProperty(copy, symbol, Object.getOwnPropertyDescriptor(module, symbol)!);
+  return copy;
+}
+
+/** Returns a module of which barksim simulates nothing: Node's own, without the denied members. */
+export function passModule(name: string, module: object = realModule(name)): object {
+  if (denialsOf(name).length === 0) return module;
+  if (typeof module !== 'function') return denyMembers(name, copyModule(module));
+  // Modules such as `events` are functions, which cannot be copied.
+  const refusals = denyMembers(name, Object.create(null) as Record<PropertyKey, unknown>);
+  return new Proxy(module, { get: (target, key) => refusals[key] ?? Reflect.get(target, key) });
+}

@@ -1,0 +1,36 @@
+/** `node:v8`: the heap of a simulated process has a fixed size. */
+import v8 from 'node:v8';
+import { copyModule } from '../confinement/modules.ts';
+import { MEMORY } from '../guest/process-object.ts';
+
+const HEAP_LIMIT_BYTES = 2 ** 31;
+
+/** Returns the fields that this version of Node.js has, with these values or 0. */
+function withValues(real: object, values: Readonly<Record<string, unknown>> = {}): object {
+  return Object.fromEntries(Object.keys(real).map((key) => [key, values[key] ?? 0]));
+}
+
+export function createV8(): typeof v8 {
+  const { heapTotal, heapUsed, external } = MEMORY;
+  return copyModule(v8, {
+    getHeapCodeStatistics: () => withValues(v8.getHeapCodeStatistics()),
+    getHeapStatistics: () =>
+      withValues(v8.getHeapStatistics(), {
+        total_heap_size: heapTotal,
+        total_physical_size: heapTotal,
+        total_available_size: HEAP_LIMIT_BYTES - heapUsed,
+        used_heap_size: heapUsed,
+        heap_size_limit: HEAP_LIMIT_BYTES,
+        external_memory: external,
+      }),
+    getHeapSpaceStatistics: () => [
+      {
+        space_name: 'old_space',
+        space_size: heapTotal,
+        space_used_size: heapUsed,
+        space_available_size: heapTotal - heapUsed,
+        physical_space_size: heapTotal,
+      },
+    ],
+  });
+}

@@ -1,0 +1,65 @@
+/** `node:vm`: new contexts get the clock and the randomness of the process. Their code cannot use Node's own loader. */
+import vm from 'node:vm';
+import { copyModule } from '../confinement/modules.ts';
+import { notSimulated } from '../guest/not-simulated.ts';
+import { languageClocks, valueProperties } from '../realm/hidden-clocks.ts';
+import { drawFloat } from '../realm/randomness.ts';
+
+type Options = any;
+
+function withoutLoader(options: Options): Options {
+  return options?.importModuleDynamically === undefined ? options : { ...options, importModuleDynamically: undefined };
+}
+
+function createContext(given?: any, options?: Options): vm.Context {
+  const isObject = typeof given === 'object' && given !== null;
+  if (isObject && vm.isContext(given)) return given;
+  const context = vm.createContext(given, withoutLoader(options));
+  const global = vm.runInContext('this', context) as typeof globalThis;
+  // What the program passes in is simulated already.
+  const owns = (name: string): boolean => !(isObject && name in given);
+  const waits = { wait: notSimulated('wait of Atomics'), waitAsync: notSimulated('waitAsync of Atomics') };
+  const properties = [
+    ...languageClocks(global, owns),
+    ...(owns('Math') ? valueProperties(global.Math, { random: drawFloat }) : []),
+    ...(owns('Atomics') ? valueProperties(global.Atomics, waits) : []),
+  ];
+  for (const [owner, key, property] of properties)
+    Object.defineProperty(owner, key, { configurable: true, ...property });
+  return context;
+}
+
+/** The options of `runInNewContext` have other names than those of `createContext`. */
+function contextFor(given: unknown, options: Options): vm.Context {
+  const {
+    contextName: name,
+    contextOrigin: origin,
+    contextCodeGeneration: codeGeneration,
+    microtaskMode,
+  } = options ?? {};
+  return createContext(given, { name, origin, codeGeneration, microtaskMode });
+}
+
+export function createVm(): typeof vm {
+  class Script extends vm.Script {
+    constructor(code: string, options?: Options) {
+      super(code, withoutLoader(options));
+    }
+
+    override runInNewContext(given?: vm.Context, options?: Options): unknown {
+      return this.runInContext(contextFor(given, options), options);
+    }
+  }
+  return copyModule(vm, {
+    Script,
+    createContext,
+    createScript: (code: string, options?: Options) => new Script(code, options),
+    compileFunction: (code: string, parameters?: string[], options?: Options) =>
+      vm.compileFunction(code, parameters, withoutLoader(options)),
+    runInContext: (code: string, context: vm.Context, options?: Options) =>
+      vm.runInContext(code, context, withoutLoader(options)),
+    runInNewContext: (code: string, given?: vm.Context, options?: Options) =>
+      vm.runInContext(code, contextFor(given, options), withoutLoader(options)),
+    runInThisContext: (code: string, options?: Options) => vm.runInThisContext(code, withoutLoader(options)),
+  });
+}

@@ -1,0 +1,90 @@
+/** Replaces the parts of JavaScript and Node.js, besides `Date` and `performance`, that read the real clock. */
+import buffer from 'node:buffer';
+import { currentGuest } from '../guest/guest.ts';
+import { createVirtualDate, wallMillis } from './virtual-date.ts';
+
+export type Property = readonly [owner: object, key: string, property: PropertyDescriptor];
+
+export function valueProperties(owner: object, values: object): Property[] {
+  return Object.entries(values).map(([key, value]) => [owner, key, { value, writable: true }]);
+}
+
+/** Without an argument, these functions format the present time. */
+function dateFormatProperties({ prototype }: typeof Intl.DateTimeFormat): Property[] {
+  const { get: boundFormat } = Object.getOwnPropertyDescriptor(prototype, 'format')!;
+  const { formatToParts } = prototype;
+  const format = {
+    get(this: Intl.DateTimeFormat) {
+      const original = boundFormat!.call(this) as (date: unknown) => string;
+      return (date: unknown = wallMillis()) => original(date);
+    },
+  };
+  const methods = {
+    formatToParts(this: Intl.DateTimeFormat, date = wallMillis()) {
+      return formatToParts.call(this, date);
+    },
+  };
+  return [[prototype, 'format', format], ...valueProperties(prototype, methods)];
+}
+
+function temporalProperties({ Now, Instant }: any): Property[] {
+  const instant = (): any => Instant.fromEpochNanoseconds(BigInt(Math.floor(currentGuest().wallMicros())) * 1_000n);
+  const zonedDateTimeISO = (zone = 'UTC'): any => instant().toZonedDateTimeISO(zone);
+  return valueProperties(Now, {
+    instant,
+    zonedDateTimeISO,
+    timeZoneId: () => 'UTC',
+    plainDateISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDate(),
+    plainDateTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDateTime(),
+    plainTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainTime(),
+  });
+}
+
+/** Never calls back, as the standard allows. The garbage collector would run code of the program after the run. */
+function withoutCallbacks(Registry: FinalizationRegistryConstructor): FinalizationRegistryConstructor {
+  return new Proxy(Registry, {
+    construct: (target, [callback], newTarget) =>
+      Reflect.construct(target, [typeof callback === 'function' ? Function.prototype : callback], newTarget) as object,
+  });
+}
+
+/** Returns replacements for the built-in objects of JavaScript in a context. `owns` says which globals are its own. */
+export function languageClocks(global: typeof globalThis, owns: (name: string) => boolean = () => true): Property[] {
+  const replacements: Readonly<Record<string, (original: any) => Property[]>> = {
+    Date(original: DateConstructor) {
+      const Date = createVirtualDate(original);
+      return [...valueProperties(global, { Date }), ...valueProperties(original.prototype, { constructor: Date })];
+    },
+    Intl: ({ DateTimeFormat }) => dateFormatProperties(DateTimeFormat),
+    Temporal: temporalProperties,
+    FinalizationRegistry: (original) => valueProperties(global, { FinalizationRegistry: withoutCallbacks(original) }),
+  };
+  return Object.entries(replacements).flatMap(([name, replace]) =>
+    name in global && owns(name) ? replace(Reflect.get(global, name)) : [],
+  );
+}
+
+/** Returns replacements for the classes of Node.js that note when they were created. */
+export function platformClocks(): Property[] {
+  const File = new Proxy(buffer.File, {
+    construct(target, args, newTarget) {
+      const [parts, name, options] = args;
+      const complete =
+        args.length < 2 ? args : [parts, name, { ...options, lastModified: options?.lastModified ?? wallMillis() }];
+      return Reflect.construct(target, complete, newTarget) as object;
+    },
+  });
+  // Node.js creates events too, so the time is that of the first reading.
+  const stamps = new WeakMap<Event, number>();
+  const timeStamp = {
+    get(this: Event) {
+      if (!stamps.has(this)) stamps.set(this, currentGuest().uptimeMicros / 1_000);
+      return stamps.get(this);
+    },
+  };
+  return [
+    ...valueProperties(globalThis, { File }),
+    ...valueProperties(buffer, { File }),
+    [Event.prototype, 'timeStamp', timeStamp],
+  ];
+}

@@ -1,0 +1,78 @@
+/** Lists what the running version of Node.js has. `npm run compare-nodes` runs this on every supported version. */
+import { execFileSync } from 'node:child_process';
+import { builtinModules, isBuiltin } from 'node:module';
+import { expect, it } from 'vitest';
+import { listSharedObjects } from '../../src/confinement/bindings.ts';
+import { findUnclassified, namesIn } from '../../src/confinement/classification.ts';
+import { GLOBALS } from '../../src/confinement/globals.ts';
+import { MODULE_ALIASES, MODULES, realModule, REFUSED_MODULES } from '../../src/confinement/modules.ts';
+import { checkNodeVersion } from '../../src/confinement/node-version.ts';
+import { runPrograms } from '../support/run-programs.ts';
+
+const AVAILABLE = Object.entries(MODULES).filter(([name]) => isBuiltin(`node:${name}`));
+
+it('classifies every global', () => {
+  // In a new process, because the test runner adds globals. Code from the command line gets the modules as globals.
+  const list = 'console.log(JSON.stringify(Object.getOwnPropertyNames(globalThis)))';
+  const names = JSON.parse(execFileSync(process.execPath, ['--input-type=module'], { input: list, encoding: 'utf8' }));
+  const properties = (names as string[]).map((name) => [name, Object.getOwnPropertyDescriptor(globalThis, name) ?? {}]);
+  expect(findUnclassified(Object.defineProperties({}, Object.fromEntries(properties)), GLOBALS)).toEqual([]);
+});
+
+it('classifies every builtin module', () => {
+  const known = [...Object.keys(MODULES), ...Object.keys(MODULE_ALIASES), ...REFUSED_MODULES];
+  expect(builtinModules.filter((name) => !known.includes(name.replace('node:', '')))).toEqual([]);
+});
+
+it('classifies every member of the modules that have parts of Node.js', () => {
+  const unclassified = AVAILABLE.filter(([, { passed }]) => passed !== undefined).flatMap(([name, classification]) =>
+    findUnclassified(realModule(name), classification).map((member) => `${member} of node:${name}`),
+  );
+  expect(unclassified).toEqual([]);
+});
+
+it('classifies every member of the bindings', () => {
+  const unclassified = listSharedObjects().flatMap((shared) =>
+    findUnclassified(shared.owner ?? {}, shared).map((member) => `${member} of ${shared.name}`),
+  );
+  expect(unclassified).toEqual([]);
+});
+
+it('gives a process every available module, in which each refused member throws an error that names it', async () => {
+  const refused = AVAILABLE.map(([name, classification]) => [name, namesIn(classification.refused)]);
+  const main = `
+    for (const [name, members] of ${JSON.stringify(refused)}) {
+      const module = process.getBuiltinModule('node:' + name);
+      for (const member of members.filter((each) => each in module)) {
+        try {
+          module[member]();
+          console.log('allowed', name, member);
+        } catch ({ message }) {
+          if (!message.includes(member) || !message.includes('not available')) console.log(message);
+        }
+      }
+    }`;
+  const { output, report } = await runPrograms({ main });
+  expect(report.violations).toEqual([]);
+  expect(output['main']!.filter((line) => !line.startsWith('barksim refused'))).toEqual([]);
+  expect(output['main']!.length).toBeGreaterThan(50);
+});
+
+it('gives a process none of the simulated members of Node.js itself', async () => {
+  const real = AVAILABLE.flatMap(([name, { simulated }]) =>
+    namesIn(simulated).map((member) => ({ name, member, value: realModule(name)[member] })),
+  ).filter(({ value }) => Object(value) === value);
+  Object.assign(globalThis, { __real: real });
+  const main = `
+    for (const { name, member, value } of __real)
+      if (process.getBuiltinModule(name)[member] === value) console.log(name, member);
+    console.log('done');`;
+  expect((await runPrograms({ main })).output['main']).toEqual(['done']);
+});
+
+it.each(['21.7.3', '23.11.0', '25.0.0', '27.1.0'])('refuses Node.js %s, unless the user insists', (version) => {
+  expect(() => checkNodeVersion(version, {})).toThrow(
+    /use Node.js 20, 22, 24 or 26, or set BARKSIM_ALLOW_UNTESTED_NODE=1/,
+  );
+  expect(() => checkNodeVersion(version, { BARKSIM_ALLOW_UNTESTED_NODE: '1' })).not.toThrow();
+});
