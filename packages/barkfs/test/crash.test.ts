@@ -1,8 +1,12 @@
-/** Kills real processes at random while clients write. `BARKSIM_KILLS=50` makes it a campaign. */
-import { randomBytes, randomInt } from 'node:crypto';
+/**
+ * Kills real processes while clients write. `BARKSIM_KILLS=50` makes it a campaign. `BARKSIM_SEED` chooses the victims,
+ * the number of uploads before each kill, and their contents. The timing of real processes is not repeatable.
+ */
+import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
+import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { ignoring } from '../src/gateway/http-error.ts';
 import { mapInParallel } from '../src/in-parallel.ts';
@@ -10,8 +14,16 @@ import { isComplete, type ClusterStatus } from '../src/index.ts';
 import { CHUNK_BYTES, startCluster, until } from './test-cluster.ts';
 
 const KILLS = Number(process.env['BARKSIM_KILLS'] ?? 2);
+const SEED = Number(process.env['BARKSIM_SEED'] ?? 1);
 
-test('after kill -9 of some nodes and then of all, files are what the clients were told', async () => {
+const ROUND = fc.record({
+  /** For each of the six nodes: it is killed if this is 0. */
+  lots: fc.array(fc.nat(2), { minLength: 6, maxLength: 6 }),
+  acks: fc.integer({ min: 3, max: 11 }),
+  uploadBytes: fc.array(fc.nat(2 * CHUNK_BYTES), { minLength: 16, maxLength: 16 }),
+});
+
+test(`after kill -9 of some nodes and then of all, files are what the clients were told (seed ${SEED})`, async () => {
   const { client, folder, output, stop } = await startCluster(3, 3);
   onTestFinished(stop);
   const uploads: { name: string; content: string; isAcknowledged: boolean }[] = [];
@@ -19,15 +31,19 @@ test('after kill -9 of some nodes and then of all, files are what the clients we
   const untilComplete = (): Promise<void> =>
     until(async () => (status = await client.status().catch(ignoring(503))) && isComplete(status));
 
-  for (let kill = 1; kill <= KILLS; kill += 1) {
+  const rounds = fc.sample(ROUND, { seed: SEED, numRuns: KILLS, unbiased: true });
+  for (const [round, { lots, acks, uploadBytes }] of rounds.entries()) {
     await untilComplete();
-    const isVictim = (name: string): boolean => kill === KILLS || name === status!.leader!.name || randomInt(3) === 0;
+    const isVictim = (name: string, node: number): boolean =>
+      round === KILLS - 1 || name === status!.leader!.name || lots[node] === 0;
     const victims = status!.nodes.map(({ name }) => name).filter(isVictim);
     const pids = victims.map((name) => Number(fs.readFileSync(path.join(folder, name, 'pid'), 'utf8')));
-    let acksUntilKill = randomInt(3, 12);
+    let acksUntilKill = acks;
     const write = async (): Promise<void> => {
       while (acksUntilKill > 0) {
-        const content = randomBytes(randomInt(2 * CHUNK_BYTES)).toString('hex');
+        const content = createHash('shake128', { outputLength: uploadBytes[uploads.length % uploadBytes.length]! })
+          .update(`${SEED} ${uploads.length}`)
+          .digest('hex');
         const upload = { name: `/${uploads.length}`, content, isAcknowledged: false };
         uploads.push(upload);
         await client.put(upload.name, content).then(() => (upload.isAcknowledged = true), ignoring(503));

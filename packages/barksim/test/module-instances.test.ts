@@ -3,7 +3,10 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
-/** Reaches `caught` only if the error of the engine has the class that the scenario imports. */
+/**
+ * Reaches `caught` only if the error of the engine has the class that the scenario imports. `instanceof DiskError`
+ * would also accept a copy of the class.
+ */
 const SCENARIO = `
 import { DiskError, defineScenario, program, type Node } from 'barksim';
 
@@ -17,7 +20,7 @@ const writer = program({
       try {
         node.disk.cell('x').write('too large');
       } catch (error) {
-        if (error instanceof DiskError) node.probe.sometimes('caught');
+        if (error.constructor === DiskError) node.probe.sometimes('caught');
       }
     },
   },

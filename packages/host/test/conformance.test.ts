@@ -3,8 +3,9 @@ import { payloadText, QUIET_LINK, runSeed, SECOND, type AnyProgram, type Host, t
 import { ScriptedDisk } from '@barksim/sim-core/testing';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sized } from '../../../test-kit.ts';
 import { formatNode } from '../src/index.ts';
-import { contentsOf, diskStep, runStep } from './disk-steps.ts';
+import { contentsOf, diskStep, runStep, type DiskStep } from './disk-steps.ts';
 import { durable, localCluster, openDisk, startTestNode, temporaryDirectory, until } from './fixtures.ts';
 
 /** Node 0 runs the script. Node 1 returns every message. A script ends when it has seen `END`. */
@@ -40,7 +41,7 @@ async function simulate(script: Script): Promise<unknown[]> {
     name: 'script',
     summary: '',
     description: '',
-    durationMicros: 10 * SECOND,
+    durationMicros: 3_600 * SECOND,
     bugs: [],
     expectedCoverage: [],
     draw: () => ({ settings: {}, faults: [] }),
@@ -169,25 +170,65 @@ describe.each([
   });
 });
 
-test('both disks give the same results for any operations, syncs and restarts', async () => {
+type Step = DiskStep | 'sync' | 'restart';
+
+/** Returns the result of each operation, and the contents of the disk after each restart. */
+async function onRealDisk(steps: readonly Step[]): Promise<unknown[]> {
   const SEGMENT_BYTES = 300;
-  const step = fc.oneof({ weight: 8, arbitrary: diskStep }, fc.constantFrom('sync', 'restart'));
-  const property = fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (steps) => {
-    const directory = temporaryDirectory();
-    const simulated = new ScriptedDisk(() => undefined);
-    let real = openDisk(directory, SEGMENT_BYTES);
-    for (const next of [...steps, 'restart' as const]) {
-      if (next === 'sync') {
-        await durable(real);
-      } else if (next === 'restart') {
-        await real.close();
-        real = openDisk(directory, SEGMENT_BYTES);
-        expect(contentsOf(real)).toEqual(contentsOf(simulated));
-      } else {
-        expect(runStep(real, next)).toEqual(runStep(simulated, next));
-      }
+  const directory = temporaryDirectory();
+  const seen: unknown[] = [];
+  let disk = openDisk(directory, SEGMENT_BYTES);
+  for (const step of steps) {
+    if (step === 'sync') {
+      await durable(disk);
+    } else if (step === 'restart') {
+      await disk.close();
+      disk = openDisk(directory, SEGMENT_BYTES);
+      seen.push(contentsOf(disk));
+    } else {
+      seen.push(runStep(disk, step));
     }
-    await real.close();
+  }
+  await disk.close();
+  return seen;
+}
+
+/** The same on the disk of a node in a run. */
+function onSimulatedDisk(steps: readonly Step[]): Promise<unknown[]> {
+  const left = [...steps];
+  const proceed: Script['boot'] = (host, see) => {
+    for (let step = left.shift(); step !== undefined; step = left.shift()) {
+      if (step === 'sync') return host.notifyWhenDurable(the('synced'));
+      if (step === 'restart') return host.exit(1);
+      see(runStep(host.disk, step));
+    }
+  };
+  return simulate({
+    boot(host, see) {
+      // The real disk is not formatted.
+      if (left.length === steps.length) host.disk.cell('format').remove();
+      else see(contentsOf(host.disk));
+      proceed(host, see);
+    },
+    on: (_, host, see) => proceed(host, see),
   });
-  await fc.assert(property, { seed: 1, numRuns: Number(process.env['BARKSIM_DISK_RUNS'] ?? 30) });
+}
+
+/** The same on the disk of unit tests, which has nothing to sync and no restarts. */
+function onScriptedDisk(steps: readonly Step[]): unknown[] {
+  const disk = new ScriptedDisk(() => undefined);
+  return steps
+    .filter((step) => step !== 'sync')
+    .map((step) => (step === 'restart' ? contentsOf(disk) : runStep(disk, step)));
+}
+
+test('the real, the simulated and the scripted disk agree on any operations, syncs and restarts', async () => {
+  const step = fc.oneof({ weight: 8, arbitrary: diskStep }, fc.constantFrom('sync', 'restart'));
+  const property = fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (drawn) => {
+    const steps = [...drawn, 'restart' as const];
+    const real = await onRealDisk(steps);
+    expect(await onSimulatedDisk(steps)).toEqual(real);
+    expect(onScriptedDisk(steps)).toEqual(real);
+  });
+  await fc.assert(property, { seed: 1, numRuns: Number(process.env['BARKSIM_DISK_RUNS'] ?? sized(30, 300)) });
 });

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FOLLOWS_RECORDING, mergeRecordings, QUIET_LINK, runSeed } from '@barksim/sim-core';
 import type { AnyProgram, RecordedBoot, RunReport, Scenario } from '@barksim/sim-core';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { localCluster, openDisk, startTestNode, temporaryDirectory } from './fixtures.ts';
 import { BLOCK_BYTES, store } from './programs/store.mjs';
@@ -22,7 +23,7 @@ async function killUnderLoad(directory: string, recorded?: string): Promise<{ nu
   const put = (count: number): void => {
     for (let i = 0; i < count; i += 1) client.input({ type: 'put', number: number++ });
   };
-  for (let kill = 0; kill < KILLS; kill += 1) {
+  for (const loadMillis of fc.sample(fc.integer({ min: 1, max: 20 }), { seed: 1, numRuns: KILLS, unbiased: true })) {
     const server = fork(new URL('programs/store-process.mjs', import.meta.url), [
       JSON.stringify({ ...shared, name: 'n2', directory }),
     ]);
@@ -34,7 +35,7 @@ async function killUnderLoad(directory: string, recorded?: string): Promise<{ nu
       await sleep(pauseMillis);
     }
     put(300);
-    await sleep(1 + Math.random() * 20);
+    await sleep(loadMillis);
     server.kill('SIGKILL');
     await once(server, 'exit');
   }

@@ -35,9 +35,17 @@ export function writeAt(descriptor: number, offset: number, parts: readonly Uint
   if (count < totalBytes(parts)) writeAt(descriptor, offset + count, [Buffer.concat(parts).subarray(count)]);
 }
 
+/** Windows syncs only files that are open for writing, and no directories (nodejs/node#3879). */
+function flagsForSync(file: string): fs.OpenMode | undefined {
+  if (process.platform !== 'win32') return 'r';
+  return fs.statSync(file).isDirectory() ? undefined : 'r+';
+}
+
 /** Makes a file, or the names in a directory, durable. */
 export async function syncPath(file: string): Promise<void> {
-  const descriptor = fs.openSync(file, 'r');
+  const flags = flagsForSync(file);
+  if (flags === undefined) return;
+  const descriptor = fs.openSync(file, flags);
   try {
     await syncDescriptor(descriptor);
   } finally {
@@ -53,7 +61,8 @@ export const readInBackground = promisify(fs.read);
 
 /** Like `syncPath`, but blocks. */
 export function syncPathNow(file: string): void {
-  withFile(file, 'r', fs.fdatasyncSync);
+  const flags = flagsForSync(file);
+  if (flags !== undefined) withFile(file, flags, fs.fdatasyncSync);
 }
 
 /** Creates a directory and its parents durably, for the owner only. */
