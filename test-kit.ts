@@ -1,4 +1,6 @@
-/** What the tests of all packages share: the size of a test, and skipping a test that needs something from outside. */
+/** What the tests of all packages share: the size of a test, and programs and data from outside of the repository. */
+import fs from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import type { TestContext } from 'vitest';
 
 /** Whether `npm run test:long` runs the tests. */
@@ -22,9 +24,27 @@ export function sampled<T>(items: readonly T[], count: number): readonly T[] {
  * @example if (!hasStrace) skipForMissing(context, 'strace', 'run `apt-get install strace`');
  */
 export function skipForMissing(context: TestContext, what: string, remedy: string): never {
+  if (process.env['BARKSIM_SKIP_NOTHING'] === '1') throw new Error(`missing ${what}: ${remedy}`);
+  return skipEvenInCi(context, what, remedy);
+}
+
+/** Like `skipForMissing`, for what CI cannot get. */
+export function skipEvenInCi(context: TestContext, what: string, remedy: string): never {
   const missing = `missing ${what}: ${remedy}`;
-  if (process.env['BARKSIM_SKIP_NOTHING'] === '1') throw new Error(missing);
   // The result file has the metadata of a test, but not the note of `skip`.
   Object.assign(context.task.meta, { missing });
   return context.skip(missing);
+}
+
+/** The folder of `npm run fetch-oracles`, and one beside the clone for machines that cannot reach GitHub. */
+const ORACLE_FOLDERS = ['.barksim/oracles', '../shared/data'];
+
+/** Returns the path of a file or folder with test data of another project, or undefined if it is missing. */
+export function findOracle(name: string): string | undefined {
+  const places = ORACLE_FOLDERS.map((folder) => fileURLToPath(new URL(`${folder}/${name}`, import.meta.url)));
+  return places.find((place) => fs.existsSync(place));
+}
+
+export function skipForMissingOracle(context: TestContext): never {
+  return skipForMissing(context, 'test data of Porcupine, Knossos, Elle and etcd', 'run `npm run fetch-oracles`');
 }

@@ -1,4 +1,5 @@
 /** Test settings of all packages. */
+import { fileURLToPath } from 'node:url';
 import { defaultExclude, defineConfig, type ViteUserConfig } from 'vitest/config';
 import { sized } from './test-kit.ts';
 
@@ -6,6 +7,7 @@ const config: ViteUserConfig = defineConfig({
   test: {
     include: ['test/**/*.test.{ts,mjs}'],
     exclude: [...defaultExclude, ...sized(['**/*.long.test.{ts,mjs}'], [])],
+    setupFiles: fileURLToPath(new URL('vitest.setup.ts', import.meta.url)),
     // Node.js loads the other packages itself. Vite's loader would slow down every call between their modules.
     server: { deps: { external: [/\/packages\/[\w-]+\/(dist|bundle)\//] } },
     // By default, vitest leaves one core idle.

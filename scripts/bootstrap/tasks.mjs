@@ -102,7 +102,10 @@ async function commandLine(scope, program, args) {
  */
 async function script(scope, file, args) {
   await ensureReady(scope);
-  const { status } = await runChild(process.execPath, [path.join(root, file), ...args], { cwd: root, output: 'inherit' });
+  const { status } = await runChild(process.execPath, [path.join(root, file), ...args], {
+    cwd: root,
+    output: 'inherit',
+  });
   return status;
 }
 

@@ -49,7 +49,8 @@ export function foldersIn(root, scope) {
   const folderOf = new Map(folders.map((folder) => [readManifest(root, folder).name, folder]));
   for (const name of needed) {
     const { dependencies, devDependencies } = readManifest(root, /** @type {string} */ (folderOf.get(name)));
-    for (const other of Object.keys({ ...dependencies, ...devDependencies })) if (folderOf.has(other)) needed.add(other);
+    for (const other of Object.keys({ ...dependencies, ...devDependencies }))
+      if (folderOf.has(other)) needed.add(other);
   }
   return [...needed].map((name) => /** @type {string} */ (folderOf.get(name)));
 }

@@ -1,6 +1,7 @@
+import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { findOracle, skipEvenInCi } from '../../../test-kit.ts';
 import { isolationLevels, readSessions } from '../src/index.ts';
-import { readShared, SKIP_REASON } from './shared-data.ts';
 
 interface Case {
   readonly id: string;
@@ -19,12 +20,13 @@ const LEVEL_OF: Readonly<Record<string, string>> = {
   Serializable: 'serializable',
 };
 
-const text = readShared('elle/isolation-cases.json');
-const cases = text === undefined ? [] : (JSON.parse(text) as { cases: Case[] }).cases;
+/** The tests of dbcop are Rust code. This translation to JSON has no public source, so nothing can download it. */
+const file = findOracle('elle/isolation-cases.json');
+const cases: Case[] = file === undefined ? [] : JSON.parse(fs.readFileSync(file, 'utf8')).cases;
 
 describe('isolation levels of dbcop cases', () => {
   it('exist', (context) => {
-    context.skip(text === undefined, SKIP_REASON);
+    if (file === undefined) skipEvenInCi(context, 'test cases of dbcop', 'see "Outside oracles" in CONTRIBUTING.md');
     expect(cases.length).toBeGreaterThan(0);
   });
 

@@ -1,6 +1,7 @@
+import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { findOracle, skipForMissingOracle } from '../../../test-kit.ts';
 import { checkFile } from '../src/index.ts';
-import { readShared, SKIP_REASON } from './shared-data.ts';
 
 interface KnownHistory {
   readonly file: string;
@@ -16,18 +17,19 @@ function modelOf({ model = '', checker = '' }: KnownHistory): string {
 }
 
 describe.each(['porcupine', 'knossos', 'elle'])('histories of %s with known verdicts', (folder) => {
-  const text = readShared(`${folder}/verdicts.json`);
-  const histories = text === undefined ? [] : (JSON.parse(text) as { histories: KnownHistory[] }).histories;
+  const found = findOracle(folder);
+  const read = (file: string): string => fs.readFileSync(`${found}/${file}`, 'utf8');
+  const histories: KnownHistory[] = found === undefined ? [] : JSON.parse(read('verdicts.json')).histories;
   const unique = [...new Map(histories.map((history) => [history.file, history])).values()];
 
   it('exist', (context) => {
-    context.skip(text === undefined, SKIP_REASON);
+    if (found === undefined) skipForMissingOracle(context);
     expect(unique.length).toBeGreaterThan(0);
   });
 
   it.each(unique)('$file gets its verdict, with and without the name of the model', (history) => {
     const { file, linearizable, valid } = history;
-    const content = readShared(`${folder}/${file}`)!;
+    const content = read(file);
     for (const report of [checkFile(content), checkFile(content, { model: modelOf(history) })]) {
       expect(report.verdict).toBe((linearizable ?? valid) === true ? 'ok' : 'violation');
       expect(report.witness.length > 0).toBe(report.verdict === 'violation');

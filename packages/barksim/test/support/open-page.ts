@@ -2,21 +2,19 @@
 import { pathToFileURL } from 'node:url';
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
 import { afterAll, type TestContext } from 'vitest';
+import { skipForMissing } from '../../../../test-kit.ts';
 import { findBrowser } from './find-browser.mjs';
 
 let browser: Browser | undefined;
 
 afterAll(() => browser?.close());
 
-/** Skips the test if there is no browser, but not in CI. */
+/** Skips the test if there is no browser. */
 export async function openPage(context: TestContext, file: string, options: BrowserContextOptions = {}): Promise<Page> {
   const executablePath = findBrowser();
-  if (executablePath === undefined) {
-    const problem = 'Chromium is missing: run `npm run install-browser`, or set CHROMIUM to its path';
-    if (process.env['CI'] !== undefined) throw new Error(problem);
-    context.skip(problem);
-  }
-  browser ??= await chromium.launch({ executablePath: executablePath as string, args: ['--no-sandbox'] });
+  if (executablePath === undefined)
+    skipForMissing(context, 'Chromium', 'run `npm run install-browser`, or set CHROMIUM to the path of Chrome');
+  browser ??= await chromium.launch({ executablePath, args: ['--no-sandbox'] });
   const session = await browser.newContext({ offline: true, ...options });
   const page = await session.newPage();
   await page.goto(pathToFileURL(file).href);

@@ -1,15 +1,20 @@
 /** Reads and updates test files in the `datadriven` format of etcd and CockroachDB. */
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import fs from 'node:fs';
+import { expect, it } from 'vitest';
+import { findOracle, skipForMissingOracle } from '../../../../../test-kit.ts';
 
-/** Test files of other projects, in a folder next to the repository. They are not part of it. */
-const FOLDER = fileURLToPath(new URL('../../../../../../shared/data', import.meta.url));
-
-/** Returns undefined if the file does not exist. */
-export function readShared(path: string): string | undefined {
-  const full = join(FOLDER, path);
-  return existsSync(full) ? readFileSync(full, 'utf8') : undefined;
+/** Declares a test for each file in a folder of etcd. Each file gets a new `run`. */
+export function testFilesOfEtcd(name: string, createRun: () => (command: Command) => string): void {
+  const folder = findOracle(`etcd-raft/${name}`);
+  const files = folder === undefined ? [] : fs.readdirSync(folder);
+  it(`the files of etcd's ${name}/testdata exist`, (context) => {
+    if (folder === undefined) skipForMissingOracle(context);
+    expect(files).not.toEqual([]);
+  });
+  it.each(files)(`${name}/testdata/%s is reproduced byte for byte`, (file) => {
+    const text = fs.readFileSync(`${folder}/${file}`, 'utf8');
+    expect(rewrite(text, createRun())).toBe(text);
+  });
 }
 
 export interface Command {
@@ -20,7 +25,7 @@ export interface Command {
 }
 
 /** Returns the file with the expected output replaced by the results of `run`. */
-export function rewrite(text: string, run: (command: Command) => string): string {
+function rewrite(text: string, run: (command: Command) => string): string {
   const lines = text.split('\n');
   const written: string[] = [];
   for (let at = 0; at < lines.length; at += 1) {

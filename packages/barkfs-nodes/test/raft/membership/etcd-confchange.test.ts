@@ -1,5 +1,5 @@
 /** Runs the test cases of etcd for configuration changes (etcd-io/raft, `confchange/testdata`). */
-import { describe, expect, it } from 'vitest';
+import { expect } from 'vitest';
 import type { NodeId } from '@barksim/sim-core';
 import type { ChangeStep } from '../../../src/raft/membership/change.ts';
 import { changeSimply, enterJoint, leaveJoint } from '../../../src/raft/membership/change.ts';
@@ -7,7 +7,7 @@ import type { Configuration } from '../../../src/raft/membership/configuration.t
 import { EMPTY_CONFIGURATION, formatConfiguration, membersOf } from '../../../src/raft/membership/configuration.ts';
 import { NOBODY } from '../../../src/raft/messages.ts';
 import type { Command } from './datadriven.ts';
-import { readShared, rewrite } from './datadriven.ts';
+import { testFilesOfEtcd } from './datadriven.ts';
 
 const KINDS: Record<string, ChangeStep['kind']> = { v: 'add-voter', l: 'add-learner', r: 'remove', u: 'update' };
 
@@ -48,24 +48,7 @@ class Harness {
   }
 }
 
-const FILES = [
-  'joint_autoleave',
-  'joint_idempotency',
-  'joint_safety',
-  'simple_idempotency',
-  'simple_promote_demote',
-  'simple_safety',
-  'update',
-  'zero',
-];
-
-describe.each(FILES)('etcd confchange/testdata/%s.txt', (name) => {
-  const text = readShared(`etcd-raft/confchange/${name}.txt`);
-  it.skipIf(text === undefined)(
-    `is reproduced byte for byte${text === undefined ? ' (skipped: the file is not in ../shared/data)' : ''}`,
-    () => {
-      const harness = new Harness();
-      expect(rewrite(text!, (command) => harness.run(command))).toBe(text);
-    },
-  );
+testFilesOfEtcd('confchange', () => {
+  const harness = new Harness();
+  return (command) => harness.run(command);
 });

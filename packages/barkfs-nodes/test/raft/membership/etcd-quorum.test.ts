@@ -1,11 +1,11 @@
 /** Runs the test cases of etcd for majorities and joint majorities (etcd-io/raft, `quorum/testdata`). */
-import { describe, expect, it } from 'vitest';
+import { expect } from 'vitest';
 import { votersOnly } from '../../../src/raft/membership/configuration.ts';
 import type { Configuration } from '../../../src/raft/membership/configuration.ts';
 import type { VoteResult } from '../../../src/raft/membership/quorum.ts';
 import { jointIndex, jointVote, majorityIndex, majorityVote } from '../../../src/raft/membership/quorum.ts';
 import type { Command } from './datadriven.ts';
-import { readShared, rewrite } from './datadriven.ts';
+import { testFilesOfEtcd } from './datadriven.ts';
 
 const VERDICTS: Record<VoteResult, string> = { won: 'VoteWon', lost: 'VoteLost', pending: 'VotePending' };
 
@@ -60,15 +60,4 @@ function describeIndices(ids: readonly number[], matchIndex: readonly number[], 
   return text;
 }
 
-describe.each(['majority_commit', 'majority_vote', 'joint_commit', 'joint_vote'])(
-  'etcd quorum/testdata/%s.txt',
-  (name) => {
-    const text = readShared(`etcd-raft/quorum/${name}.txt`);
-    it.skipIf(text === undefined)(
-      `is reproduced byte for byte${text === undefined ? ' (skipped: the file is not in ../shared/data)' : ''}`,
-      () => {
-        expect(rewrite(text!, run)).toBe(text);
-      },
-    );
-  },
-);
+testFilesOfEtcd('quorum', () => run);
