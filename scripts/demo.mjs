@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * `npm run demo`: shows barksim in about a minute. Every step prints its command. If a command has an unexpected exit
- * status, the demo stops with exit status 1.
+ * `npm run demo`: shows barksim on a service, on Raft and on BarkFS. Every step prints its command. If a command has an
+ * unexpected exit status, the demo stops with exit status 1.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -9,53 +9,84 @@ import path from 'node:path';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 
 const MAIN = path.join(WORKSPACE_ROOT, 'packages', 'barksim', 'bundle', 'main.js');
-const OUT = path.join('barksim-failures', 'demo');
+const OUT = 'barksim-failures/demo';
 const HAS_COLOR = process.stdout.isTTY === true && !process.env.NO_COLOR;
 
 /** Exit statuses of barksim. */
 const [PASS, VIOLATION] = [0, 1];
 
-/** @param {string} text */
-function chapter(text) {
-  console.log(HAS_COLOR ? `\n\u001B[1m${text}\u001B[0m` : `\n${text}`);
+/**
+ * @param {string} title
+ * @param {string} [text]
+ */
+function chapter(title, text) {
+  console.log(HAS_COLOR ? `\n\u001B[1m${title}\u001B[0m` : `\n${title}`);
+  if (text !== undefined) console.log(text);
 }
 
 /**
- * @param {readonly string[]} args
+ * @param {string} line the arguments
  * @param {number} expectedStatus
+ * @param {RegExp} [excerpt] prints only the lines that match
  */
-function barksim(args, expectedStatus) {
-  console.log(`$ npm run -s barksim -- ${args.join(' ')}\n`);
-  // barksim then prints commands as `npm run -s barksim -- ...`.
-  const env = { ...process.env, npm_lifecycle_event: 'barksim' };
-  const { status, signal } = spawnSync(process.execPath, [MAIN, ...args], {
+function barksim(line, expectedStatus, excerpt) {
+  console.log(`\n$ npm run -s barksim -- ${line}\n`);
+  const { status, signal, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...line.split(' ')], {
     cwd: WORKSPACE_ROOT,
-    stdio: 'inherit',
-    env,
+    // A terminal shows progress in one line. A log would get a line every few seconds.
+    stdio: ['inherit', excerpt === undefined ? 'inherit' : 'pipe', process.stderr.isTTY ? 'inherit' : 'pipe'],
+    // barksim then prints commands as `npm run -s barksim -- ...`.
+    env: { ...process.env, npm_lifecycle_event: 'barksim' },
+    encoding: 'utf8',
   });
-  if (status === expectedStatus) return;
-  console.error(`\nExpected exit status ${expectedStatus}, but got ${signal ?? status}.`);
-  process.exit(status === 130 || signal === 'SIGINT' ? 130 : 1);
+  if (status !== expectedStatus) {
+    console.error(
+      `${stdout ?? ''}${stderr ?? ''}\nExpected exit status ${expectedStatus}, but got ${signal ?? status}.`,
+    );
+    process.exit(status === 130 || signal === 'SIGINT' ? 130 : 1);
+  }
+  if (excerpt === undefined) return;
+  // An indented line without a time continues the line above.
+  const lines = stdout.split(/\n(?! {12})/);
+  console.log(lines.filter((each) => excerpt.test(each)).join('\n'));
 }
 
 fs.rmSync(path.join(WORKSPACE_ROOT, OUT), { recursive: true, force: true });
 
-chapter('1. Find a bug. This Raft commits entries of earlier terms by counting replicas (figure 8 of the Raft paper).');
-barksim(['fuzz', 'raft/swarm', '--bug', 'R1', '--seeds', '1..200', '--bail', '--out', OUT], VIOLATION);
+chapter(
+  '1. Find a bug in a service',
+  'examples/counter/src/server.ts is an ordinary Node.js program, with http, fetch and fs. Three servers\n' +
+    'hand out unique numbers. In this version, they save their state without fsync.',
+);
+barksim(`fuzz examples/counter/sim/counter.sim.ts --bug no-fsync --bail --out ${OUT}`, VIOLATION);
 
-chapter('2. Replay the failure. The violation occurs at the same event, on every machine.');
-const file = fs.readdirSync(path.join(WORKSPACE_ROOT, OUT)).find((name) => name.endsWith('.small.json'));
-barksim(['replay', path.join(OUT, String(file))], VIOLATION);
+chapter(
+  '2. Find a bug in Raft',
+  'This Raft commits entries of earlier terms by counting replicas (figure 8 of the Raft paper).',
+);
+barksim(`fuzz raft/swarm --bug R1 --bail --out ${OUT}`, VIOLATION);
 
-chapter('3. Test the correct Raft in 2,000 clusters, each with different faults.');
-barksim(['fuzz', 'raft/swarm', '--seeds', '2000', '--out', OUT], PASS);
+chapter('3. Replay the failure', 'The command prints the same report again, and then:');
+const name = fs.readdirSync(path.join(WORKSPACE_ROOT, OUT)).find((each) => /^raft.*\.small\.json$/.test(each));
+const file = `${OUT}/${name}`;
+barksim(`replay ${file}`, VIOLATION, /^Reproduced/);
 
-chapter('4. Watch BarkFS, a distributed file system, lose a server and keep its file.');
-barksim(['run', 'barkfs/tour', '--out', OUT], PASS);
+chapter('4. Test the correct Raft', 'Each seed is a cluster with other faults.');
+barksim(`fuzz raft/swarm --seeds 500 --out ${OUT}`, PASS);
+
+chapter(
+  '5. Watch BarkFS keep a file',
+  'This distributed file system loses a chunk server, a master and a replica. These are the main events.',
+);
+barksim(
+  `run barkfs/tour --out ${OUT}`,
+  PASS,
+  /^Pass| fault |leads the|writes|counts as dead|new replica|by a checksum|has read every/,
+);
 
 chapter('Next steps');
-console.log(`  npm run -s barksim -- list                           list scenarios and known bugs
-  npm run -s barksim -- run raft/swarm --seed 8812     run a seed
-  npm run -s barksim -- debug ${path.join(OUT, String(file))}
-                                                       step through the failure above
-  npm test                                             run all tests`);
+console.log(`  npm run -s barksim -- debug ${file}
+                                 step through the failure of Raft
+  npm run -s barksim -- list     list scenarios and known bugs
+  npm run pack                   use barksim in your own project
+  npm test                       run the tests`);

@@ -76,3 +76,8 @@ it('comments and messages cite pages that exist', () => {
   const missing = [...new Set(cited)].filter((page) => !fs.existsSync(path.join(WORKSPACE_ROOT, page)));
   expect(missing).toEqual([]);
 });
+
+it('no page or example installs barksim from npm, where it is not published', () => {
+  const fromNpm = /\b(install|add|i)( +-[\w-]+)* +barksim(\s|$)|"barksim": "[*^~\d]/;
+  expect([...pages, ...tracked('examples/*/package.json')].filter((file) => fromNpm.test(read(file)))).toEqual([]);
+});

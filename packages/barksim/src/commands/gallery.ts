@@ -122,7 +122,7 @@ function copy(terminal: Terminal, entry: Entry | undefined, workingDirectory: st
   // npx can run barksim without installing it, but the scenario imports it.
   const hasBarksim = findUpwards(workingDirectory, ['node_modules/barksim']) !== undefined;
   const commands = [
-    ...(hasBarksim ? [] : ['npm install -D barksim']),
+    ...(hasBarksim ? [] : ['npm install -D path/to/barksim.tgz  # from `npm run pack` in a clone of barksim']),
     `npm install --prefix ${directory}`,
     `${terminal.commandName} gallery ${entry.id}`,
   ];
