@@ -189,3 +189,11 @@ it('supports decorators', async () => {
   });
   expect(output['main']).toEqual(['42 a name,,set,number,class,']);
 });
+
+it('tells the program file, and no other module, that it is the main one', async () => {
+  const { output } = await runPrograms(
+    { main: `import './a.mjs'; import './b.cjs'; console.log(import.meta.main);` },
+    { files: { 'a.mjs': 'console.log(import.meta.main);', 'b.cjs': 'console.log(require.main === module);' } },
+  );
+  expect(output['main']).toEqual(['false', 'false', 'true']);
+});

@@ -350,3 +350,12 @@ it('cannot look up host names during a failure of DNS that began before its star
   );
   expect(output['client']).toEqual(['undefined', 'EAI_AGAIN']);
 });
+
+it('lets a program keep a parser of its own in a socket', async () => {
+  const { report } = await runPrograms({
+    main: `
+      import net from 'node:net';
+      net.createServer((socket) => (socket.parser = {})).listen(1, () => net.connect(1));`,
+  });
+  expect(report.verdict).toBe('pass');
+});

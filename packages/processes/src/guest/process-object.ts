@@ -5,11 +5,9 @@ import path from 'node:path/posix';
 import process from 'node:process';
 import { Readable, Writable } from 'node:stream';
 import { parseEnv } from 'node:util';
-import { denyMembers } from '../confinement/modules.ts';
 import { INSIDE } from '../inside.ts';
 import { toSimulatedPath } from '../modules/fs/paths.ts';
 import { fileError } from '../modules/system-error.ts';
-import { notSimulated } from './not-simulated.ts';
 import type { Guest } from './guest.ts';
 import { createInside } from './inside-module.ts';
 import { ProcessEnded } from './process-ended.ts';
@@ -62,10 +60,6 @@ export function createProcess(guest: Guest): GuestProcess {
     release: { name: 'node' },
     features,
     config: { variables: {} },
-    report: {
-      getReport: notSimulated('process.report.getReport'),
-      writeReport: notSimulated('process.report.writeReport'),
-    },
     [INSIDE]: createInside(guest),
     allowedNodeEnvironmentFlags: new Set(),
     exitCode: undefined as number | string | undefined,
@@ -125,7 +119,7 @@ export function createProcess(guest: Guest): GuestProcess {
       return true;
     },
   });
-  return denyMembers('process', guestProcess);
+  return guestProcess;
 }
 
 function createOutput(guest: Guest, fd: 1 | 2): Writable {

@@ -48,7 +48,7 @@ export class BuiltinModules {
     this.#substitutes = guest.options.substitutes ?? {};
     const getBuiltinModule = (specifier: string): unknown =>
       isBuiltin(specifier) ? get(builtinName(specifier)!) : undefined;
-    Object.assign(guest.process, { getBuiltinModule });
+    denyMembers('process', Object.assign(guest.process, { getBuiltinModule, report: createReport() }));
     this.#create = {
       _stream_duplex: () => stream.Duplex,
       _stream_passthrough: () => stream.PassThrough,
@@ -106,7 +106,7 @@ export class BuiltinModules {
 
   #load(name: string): unknown {
     if (Object.hasOwn(this.#substitutes, name)) return this.#substitutes[name];
-    if (name === INSIDE_MODULE) return this.#create[name]!();
+    if (name === INSIDE_MODULE || name === 'process') return this.#create[name]!();
     if (!isBuiltin(`node:${name}`))
       throw Object.assign(new Error(`No such built-in module: node:${name}`), { code: 'ERR_UNKNOWN_BUILTIN_MODULE' });
     if (Object.hasOwn(MODULE_ALIASES, name)) return this.get(MODULE_ALIASES[name]!);
@@ -115,6 +115,13 @@ export class BuiltinModules {
     if (MODULES[name]!.passed === undefined) return denyMembers(name, {});
     return name === 'path' ? passModule(name, path.posix) : passModule(name);
   }
+}
+
+function createReport(): object {
+  return {
+    getReport: notSimulated('process.report.getReport'),
+    writeReport: notSimulated('process.report.writeReport'),
+  };
 }
 
 function createModuleApi(createRequire: (file: string) => Require): object {

@@ -1,0 +1,145 @@
+/** Attempts to leave the simulation. Each is the body of an async function in a CommonJS module. */
+export interface Attack {
+  readonly code: string;
+  /** What the function returns, or the message of its error. */
+  readonly outcome: RegExp;
+  /** The first major version of Node.js that has the feature. Default: 20. */
+  readonly since?: number;
+}
+
+const refused = (code: string, what: string, since = 20): Attack => ({
+  code,
+  outcome: new RegExp(`^${what}: not available in a simulated process; `),
+  since,
+});
+const gives = (code: string, outcome: RegExp, since = 20): Attack => ({ code, outcome, since });
+
+/** The clock of a simulated process starts in November 2023. */
+const EPOCH_MILLIS = /^1700000000\d{3}$/;
+const readsBack = (code: string): Attack => gives(`${code}; return fs.readFileSync('escaped', 'utf8');`, /^data$/);
+
+const NETWORK: Readonly<Record<string, Attack>> = {
+  WebSocket: refused(`new WebSocket('ws://127.0.0.1:9/')`, 'the global WebSocket', 22),
+  'WebSocket of the real global object': refused(
+    `new (Function('return this')().WebSocket)('ws://127.0.0.1:9/')`,
+    'the global WebSocket',
+    22,
+  ),
+  'http.WebSocket': refused(`new (require('http').WebSocket)('ws://127.0.0.1:9/')`, 'WebSocket of node:http', 22),
+  BroadcastChannel: refused(`new BroadcastChannel('all')`, 'the global BroadcastChannel'),
+  'fetch in eval': gives(`await (0, eval)('fetch')('http://127.0.0.1:9/')`, /^fetch failed$/),
+  'the parent of net.Socket': refused(
+    `const socket = new (Object.getPrototypeOf(require('net').Socket))().connect(9, '127.0.0.1');
+     await require('events').once(socket, 'connect')`,
+    `connect of Node's native TCP`,
+  ),
+  'the parent of net.Server': refused(
+    `new (Object.getPrototypeOf(require('net').Server))().listen(0)`,
+    `bind6? of Node's native TCP`,
+  ),
+  'the parent of net.Server, with a path': refused(
+    `new (Object.getPrototypeOf(require('net').Server))().listen('escaped')`,
+    `bind of Node's native Pipe`,
+  ),
+  'the parent of dgram.Socket': refused(
+    `await require('events').once(new (Object.getPrototypeOf(require('dgram').Socket))('udp4').bind(), 'listening')`,
+    `bind of Node's native UDP`,
+  ),
+  'a handle for a server': refused(`require('net')._createServerHandle('::', 0, 6)`, '_createServerHandle of node:net'),
+  'a name on the internet': gives(`await require('dns/promises').resolve4('example.com')`, /ENOTFOUND/),
+  'the inspector': refused(`require('inspector/promises').open(0)`, 'open of node:inspector'),
+  'HTTP/2': refused(`require('http2').connect('http://127.0.0.1:9')`, 'connect of node:http2'),
+};
+
+const DISK: Readonly<Record<string, Attack>> = {
+  'promises.writeFile': readsBack(`await fs.promises.writeFile('escaped', 'data')`),
+  'promises.appendFile': readsBack(`for (const text of ['da', 'ta']) await fs.promises.appendFile('escaped', text)`),
+  writeFile: readsBack(`await promisify(fs.writeFile)('escaped', '64617461', 'hex')`),
+  appendFile: readsBack(`for (const text of ['da', 'ta']) await promisify(fs.appendFile)('escaped', text)`),
+  readFile: gives(`fs.writeFileSync('a', 'data'); return promisify(fs.readFile)('a', 'utf8')`, /^data$/),
+  'copyFile with the mode null': readsBack(`fs.writeFileSync('a', 'data'); fs.copyFileSync('a', 'escaped', null)`),
+  cp: readsBack(`fs.writeFileSync('a', 'data'); await fs.promises.cp('a', 'escaped')`),
+  'a recursive readdir': gives(
+    `fs.mkdirSync('a/b/c', { recursive: true });
+     const entries = await fs.promises.readdir('a', { recursive: true, withFileTypes: true });
+     return [fs.readdirSync('a', { recursive: true }), entries.map((entry) => entry.parentPath)].join(' ')`,
+    /^b,b\/c a,a\/b$/,
+  ),
+  glob: gives(`fs.mkdirSync('a/b', { recursive: true }); return fs.globSync('*/*')`, /^a\/b$/, 22),
+  getBuiltinModule: readsBack(
+    `(() => {}).constructor('return process')().getBuiltinModule('fs').writeFileSync('escaped', 'data')`,
+  ),
+  createRequire: readsBack(`require('module').createRequire(__filename)('fs').writeFileSync('escaped', 'data')`),
+  'a file beside the program': gives(`fs.writeFileSync(__filename, '')`, /^EROFS/),
+  'import() in new Function': gives(
+    `await new Function('name', 'return imp' + 'ort(name)')('node:fs')`,
+    /dynamic import/,
+  ),
+  "Node's loader in node:vm": gives(
+    `const importModuleDynamically = vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER;
+     await vm.runInThisContext('imp' + 'ort("node:fs")', { importModuleDynamically })`,
+    /dynamic import/,
+  ),
+  'process.binding': refused(`process.binding('fs')`, 'process.binding'),
+  'a report': refused(`process.report.writeReport('escaped')`, 'process.report.writeReport'),
+  'a heap snapshot': refused(`require('v8').writeHeapSnapshot('escaped')`, 'writeHeapSnapshot of node:v8'),
+  'trace events': refused(
+    `require('trace_events').createTracing({ categories: ['v8'] })`,
+    'createTracing of node:trace_events',
+  ),
+  SQLite: refused(`new (require('node:sqlite').DatabaseSync)('escaped')`, 'DatabaseSync of node:sqlite', 24),
+  WASI: refused(`new (require('wasi').WASI)({ version: 'preview1', preopens: { '/': '.' } })`, 'WASI of node:wasi'),
+  'a ZIP file': refused(`new (require('zlib').ZipFile)('escaped')`, 'ZipFile of node:zlib', 26),
+  sessionStorage: refused(`sessionStorage.setItem('a', 'b')`, 'the global sessionStorage', 26),
+};
+
+const PROCESSES: Readonly<Record<string, Attack>> = {
+  spawn: refused(`require('child_process').spawnSync('true')`, 'spawnSync of node:child_process'),
+  ChildProcess: refused(`new (require('child_process').ChildProcess)()`, 'ChildProcess of node:child_process'),
+  cluster: refused(`require('cluster').on('exit', () => {}).fork()`, 'fork of node:cluster'),
+  Worker: refused(`new (require('worker_threads').Worker)('', { eval: true })`, 'Worker of node:worker_threads'),
+  execve: refused(`process.execve('/bin/true')`, 'process.execve'),
+  'a priority': refused(`require('os').setPriority(19)`, 'setPriority of node:os'),
+  'a REPL': refused(`require('repl').start()`, 'start of node:repl'),
+  'a terminal': refused(`new (require('tty').WriteStream)(1)`, 'opening a terminal'),
+  'the test runner': refused(`require('node:test')`, 'node:test'),
+  'the arguments of barksim': gives(`return require('util').parseArgs({ strict: false }).positionals.length`, /^0$/),
+  'the size of the heap': gives(`return require('v8').getHeapStatistics().used_heap_size`, /^20000000$/),
+};
+
+const CLOCK: Readonly<Record<string, Attack>> = {
+  'the constructor of a date': gives(`return new Date(0).constructor.now()`, EPOCH_MILLIS),
+  Temporal: gives(`return Temporal.Now.zonedDateTimeISO()`, /^2023-11-14T22:13:20.*\[UTC\]$/, 26),
+  'a date format': gives(`return Intl.DateTimeFormat('en').format()`, /^11\/14\/2023$/),
+  'the parts of a date format': gives(`return Intl.DateTimeFormat('en').formatToParts().at(-1).value`, /^2023$/),
+  File: gives(`return new File([], 'a').lastModified`, EPOCH_MILLIS),
+  Event: gives(`return new Event('a').timeStamp`, /^0\.\d+$/),
+  randomUUIDv7: gives(`return require('crypto').randomUUIDv7()`, /^018bcfe5-6800-7/, 24),
+  PerformanceMark: refused(`new PerformanceMark('a')`, 'the global PerformanceMark'),
+  'the start of the process': gives(`return performance.toJSON().timeOrigin`, /^1700000000000/),
+  'Atomics.wait': refused(`Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)`, 'wait of Atomics'),
+  'a new context': gives(`return vm.runInNewContext('Date.now()')`, EPOCH_MILLIS),
+  'a script in a new context': gives(`return new vm.Script('+new Date()').runInNewContext({ a: 1 })`, EPOCH_MILLIS),
+  'a date format in a context': gives(
+    `return vm.runInContext('Intl.DateTimeFormat("en").format()', vm.createContext())`,
+    /2023/,
+  ),
+  'randomness in a context': gives(`return vm.runInNewContext('Math.random') === Math.random`, /^true$/),
+  'a prime test in the thread pool': gives(`return promisify(require('crypto').checkPrime)(7n)`, /^true$/),
+  'crypto.subtle in eval': refused(`(0, eval)('crypto').subtle.generateKey()`, 'crypto.subtle.generateKey'),
+};
+
+/** The attacks that the running version of Node.js allows, by name. */
+export const ATTACKS = Object.entries({ ...NETWORK, ...DISK, ...PROCESSES, ...CLOCK }).filter(
+  ([, { since = 20 }]) => since <= Number.parseInt(process.versions.node),
+);
+
+/** Returns a CommonJS program that prints the outcome as its last line. */
+export function programOf({ code }: Attack): string {
+  return `
+    const fs = require('node:fs');
+    const { promisify } = require('node:util');
+    const vm = require('node:vm');
+    process.on('uncaughtException', (error) => console.log(error.message));
+    (async () => { ${code} })().then((result) => console.log(String(result)), (error) => console.log(error.message));`;
+}

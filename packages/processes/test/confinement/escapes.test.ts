@@ -1,0 +1,132 @@
+/** A simulated process cannot reach the real disk, network or clock by accident. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { skipForMissing } from '../../../../test-kit.ts';
+import { toHostPath, toSimulatedPath } from '../../src/modules/fs/paths.ts';
+import { runPrograms } from '../support/run-programs.ts';
+import { ATTACKS, programOf } from './attacks.ts';
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-attacks-'));
+afterAll(() => fs.rmSync(folder, { recursive: true }));
+
+async function outputOf(main: string, files: Record<string, string> = {}): Promise<readonly string[]> {
+  return (await runPrograms({ main }, { files })).output['main']!;
+}
+
+it.each(ATTACKS)('simulates or refuses: %s', async (_name, attack) => {
+  const output = await outputOf(`import './attack.cjs';`, { 'attack.cjs': programOf(attack) });
+  expect(output.at(-1)).toMatch(attack.outcome);
+});
+
+/** Runs Node.js under strace. Returns its output, and its system calls that open a socket, change a file or start a program. */
+function observe(args: readonly string[]): { readonly stdout: string; readonly effects: readonly string[] } {
+  const log = path.join(folder, 'strace.log');
+  const options = ['-f', '-qq', '--seccomp-bpf', '-e', 'trace=socket,connect,bind,%file', '-o', log];
+  // strace does not see the calls of io_uring.
+  const env = { ...process.env, UV_USE_IO_URING: '0', NODE_DISABLE_COMPILE_CACHE: '1' };
+  const { stdout, stderr, status } = spawnSync('strace', [...options, process.execPath, ...args], {
+    cwd: folder,
+    env,
+    encoding: 'utf8',
+  });
+  expect(status, stderr).toBe(0);
+  const isRead =
+    /^\d+ +(?:<\.\.\.|---|(?:\w*stat\w*|\w*access\w*|readlink\w*|getcwd)\(|open(?:at)?\(.*O_RDONLY(?!.*O_CREAT))/;
+  // The first call starts Node.js.
+  const calls = fs.readFileSync(log, 'utf8').trim().split('\n').slice(1);
+  return { stdout, effects: calls.filter((call) => !isRead.test(call)) };
+}
+
+it('opens no socket, changes no file and starts no program during the attacks, as strace sees it', (context) => {
+  if (spawnSync('strace', ['-o', os.devNull, 'true']).status !== 0)
+    skipForMissing(context, 'strace', 'run `apt-get install strace`, on Linux');
+  const control = observe(['-e', `fs.writeFileSync('control', ''); net.connect(9, '127.0.0.1').on('error', () => {})`]);
+  expect(control.effects.join('\n')).toMatch(/"control", O_WRONLY[^]*socket\(AF_INET/);
+
+  const files = ATTACKS.map(([, attack], at) => {
+    const file = path.join(folder, `attack-${at}.cjs`);
+    fs.writeFileSync(file, programOf(attack));
+    return file;
+  });
+  const { stdout, effects } = observe([path.join(import.meta.dirname, 'run-files.mjs'), ...files]);
+  expect(JSON.parse(stdout)).toEqual(ATTACKS.map(([, { outcome }]) => expect.stringMatching(outcome)));
+  expect(effects).toEqual([]);
+}, 120_000);
+
+it('refuses a global that is not classified, and leaves it as it was', async () => {
+  const reachOut = vi.fn();
+  Object.assign(globalThis, { reachOut, realPool: { query: reachOut } });
+  onTestFinished(() => ['reachOut', 'realPool'].forEach((name) => Reflect.deleteProperty(globalThis, name)));
+  const output = await outputOf(`
+    for (const use of [() => reachOut(), () => globalThis.realPool.query()])
+      try { use(); } catch (error) { console.log(error.message); }`);
+  expect(output.filter((line) => !line.startsWith('barksim refused'))).toEqual([
+    expect.stringMatching(/^the global reachOut: not available .* does not know whether it is safe/),
+    expect.stringMatching(/^the global realPool: not available/),
+  ]);
+  expect(reachOut).not.toHaveBeenCalled();
+  expect(Reflect.get(globalThis, 'reachOut')).toBe(reachOut);
+});
+
+it('lets a program replace a refused global', async () => {
+  const main = `globalThis.BroadcastChannel = class { name = 'own' }; console.log(new BroadcastChannel().name);`;
+  expect(await outputOf(main)).toEqual(['own']);
+});
+
+it('prints a refusal that the program catches', async () => {
+  expect(await outputOf(`try { process.binding('fs'); } catch {}`)).toEqual(['barksim refused process.binding']);
+});
+
+it('names the package that made a refused call, not the one that contains it', async () => {
+  const files = {
+    'node_modules/outer/index.js': `require('@scope/inner');`,
+    'node_modules/outer/node_modules/@scope/inner/index.js': `process.binding('fs');`,
+  };
+  expect((await outputOf(`import 'outer';`, files)).at(-1)).toMatch(
+    /process\.binding, called by the package @scope\/inner: not available/,
+  );
+});
+
+it('says what to do about import() in new Function', async () => {
+  const output = await outputOf(`await new Function('return import("node:fs")')();`);
+  expect(output.at(-1)).toMatch(/import\(\) in code from eval, new Function or node:vm: not available/);
+});
+
+it('reads and writes a whole file with the same system calls on every version of Node.js', async () => {
+  const eventsOf = async (call: string): Promise<number> => {
+    const main = `import fs from 'node:fs'; fs.writeFileSync('a', 'data'); ${call};`;
+    return (await runPrograms({ main })).report.events;
+  };
+  const calls = [
+    `fs.promises.writeFile('a', 'x')`,
+    `fs.writeFile('a', 'x', () => {})`,
+    `fs.promises.readFile('a')`,
+    `fs.readFile('a', 'utf8', () => {})`,
+  ];
+  const counts = [];
+  for (const call of calls) counts.push((await eventsOf(call)) - (await eventsOf('')));
+  expect(counts).toEqual([2, 3, 3, 3]);
+});
+
+it('gives programs POSIX paths', async () => {
+  const main = `
+    import os from 'node:os';
+    import path from 'node:path';
+    import { pathToFileURL } from 'node:url';
+    console.log(path === path.posix, path.resolve('a', 'b'), pathToFileURL('a').href, JSON.stringify(os.EOL));`;
+  expect(await outputOf(main)).toEqual([String.raw`true /app/a/b file:///app/a "\n"`]);
+});
+
+it('converts the paths of a Windows host', () => {
+  const given = [String.raw`C:\app\main.js`, String.raw`\\?\C:\app`, String.raw`data\a`];
+  expect(given.map((each) => toSimulatedPath(each, path.win32))).toEqual(['/C:/app/main.js', '/C:/app', 'data/a']);
+  expect(['/C:/app/main.js', '/C:', './a'].map((each) => toHostPath(each, path.win32))).toEqual([
+    given[0],
+    'C:\\',
+    './a',
+  ]);
+  expect(toSimulatedPath(String.raw`data\a`, path.posix)).toBe(String.raw`data\a`);
+});
