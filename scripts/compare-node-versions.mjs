@@ -1,16 +1,17 @@
 // @ts-check
 /**
- * `npm run compare-nodes`: checks that seeds give the same fingerprints on every supported version of Node.js.
+ * `npm run compare-nodes`: checks that seeds give the same fingerprints on every supported version of Node.js. Also
+ * runs the tests that depend on the version: that every part of Node.js is classified, and that nothing escapes.
  *
  * Downloads the versions from the registry to node_modules/.cache. To use another copy, set a variable such as
- * BARKSIM_NODE_22=/path/to/node. The exit status is 1 if versions differ, and 3 if a version is not available.
+ * BARKSIM_NODE_22=/path/to/node. The exit status is 1 if versions differ or a test fails, and 3 if a version is not available.
  */
 import path from 'node:path';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 import { compareLines } from './node-versions/compare-lines.mjs';
 import { nodeBinary, runBounded } from './node-versions/node-binary.mjs';
 
-const MAJORS = [20, 22, 24];
+const MAJORS = [20, 22, 24, 26];
 const RUN_TIMEOUT_MILLIS = 300_000;
 const MAX_SHOWN = 5;
 
@@ -34,6 +35,26 @@ async function runExample(node) {
   return { line: `examples/counter ${EXAMPLE_SEEDS} seeds ${fingerprint} ${events} events`, problem };
 }
 
+const VITEST = path.join(WORKSPACE_ROOT, 'node_modules', 'vitest', 'vitest.mjs');
+const VERSION_TESTS = ['confinement/', 'builtin-modules.test', 'fs-like-node.test'];
+
+/**
+ * Returns whether the tests pass. Prints their output otherwise.
+ *
+ * @param {string} node
+ */
+async function passesTests(node) {
+  const cwd = path.join(WORKSPACE_ROOT, 'packages', 'processes');
+  const { output, problem } = await runBounded(node, [VITEST, 'run', ...VERSION_TESTS], {
+    timeout: RUN_TIMEOUT_MILLIS,
+    cwd,
+  });
+  if (problem !== undefined) console.error(output);
+  return problem === undefined;
+}
+
+/** @type {string[]} */
+const failing = [];
 /** @type {{ version: string, lines: string[] }[]} */
 const printed = [];
 /** @type {string[]} */
@@ -45,6 +66,7 @@ for (const major of MAJORS) {
     continue;
   }
   const { output: version } = await runBounded(file, ['--version'], { timeout: RUN_TIMEOUT_MILLIS });
+  if (!(await passesTests(file))) failing.push(version.trim());
   const ran = await runBounded(file, [PROGRAM], { timeout: RUN_TIMEOUT_MILLIS, cwd: WORKSPACE_ROOT });
   const example = await runExample(file);
   const problem = ran.problem ?? example.problem;
@@ -60,6 +82,7 @@ for (const major of MAJORS) {
 const differences = printed.length < 2 ? [] : compareLines(printed, MAX_SHOWN);
 for (const difference of differences) console.error(`A seed has different fingerprints:\n  ${difference}`);
 for (const problem of problems) console.error(`Not compared: ${problem}.`);
-if (differences.length > 0) process.exitCode = 1;
+for (const version of failing) console.error(`Tests of simulated processes fail on Node.js ${version}.`);
+if (differences.length + failing.length > 0) process.exitCode = 1;
 else if (problems.length > 0) process.exitCode = 3;
 else console.log(`All fingerprints are the same on ${printed.map(({ version }) => version).join(', ')}.`);

@@ -79,6 +79,14 @@ it('answers queries for host names', async () => {
   expect(await run(program)).toEqual([`[ '10.0.0.1' ] [ 'main' ] ENODATA`, 'ENOTFOUND ENOTFOUND']);
 });
 
+it('looks up one address, or all of them', async () => {
+  const program = `
+    import dns from 'node:dns/promises';
+    console.log((await dns.lookup('main')).address, (await dns.lookup('main', { all: true }))[0].address);
+  `;
+  expect(await run(program)).toEqual(['10.0.0.1 10.0.0.1']);
+});
+
 it('measures in virtual time', async () => {
   const program = `
     import { PerformanceObserver } from 'node:perf_hooks';

@@ -11,8 +11,13 @@ import {
 import { withoutGuards } from '../src/engine/guards.ts';
 import { recorder, scenarioOf } from './support/recorder.ts';
 
+type Call = [call: string, instead: string, attempt: () => unknown];
+
+/** For globals that older versions of Node.js do not have. */
+const ifGlobal = (name: string, call: Call): Call[] => (name in globalThis ? [call] : []);
+
 /** The forbidden calls, with the name and the alternative that the error must contain. */
-const CALLS: readonly [call: string, instead: string, attempt: () => unknown][] = [
+const CALLS: readonly Call[] = [
   ['Date', 'host.clock.wall()', () => new Date()],
   ['Date', 'host.clock.wall()', () => Date()],
   ['Date.now', 'host.clock.wall()', () => Date.now()],
@@ -31,6 +36,14 @@ const CALLS: readonly [call: string, instead: string, attempt: () => unknown][] 
   ['process.nextTick', 'before they return', () => process.nextTick(() => {})],
   ['Promise.then', 'before they return', () => Promise.resolve().then(() => {})],
   ['Promise.then', 'before they return', () => Promise.resolve().catch(() => {})],
+  ['fetch', 'host.send()', () => fetch('http://127.0.0.1:9/')],
+  ['BroadcastChannel', 'one thread', () => new BroadcastChannel('all')],
+  ...ifGlobal('WebSocket', ['WebSocket', 'host.send()', () => new WebSocket('ws://127.0.0.1:9/')]),
+  ...ifGlobal('Temporal', [
+    'Temporal.Now.instant',
+    'host.clock',
+    () => Reflect.get(globalThis, 'Temporal').Now.instant(),
+  ]),
 ];
 
 /** Returns the original functions. */

@@ -88,6 +88,14 @@ export function listSharedObjects(): readonly SharedObject[] {
       wayOut: 'use `WebAssembly.instantiate`',
     },
     {
+      name: 'Blob',
+      owner: Blob.prototype,
+      passed: 'arrayBuffer bytes size slice text type',
+      simulated: 'stream',
+      refused: 'textStream',
+    },
+    { name: 'AbortSignal', owner: AbortSignal, passed: 'abort any', simulated: 'timeout' },
+    {
       name: 'Temporal.Now',
       owner: (globalThis as { Temporal?: { Now: object } }).Temporal?.Now,
       simulated: 'instant plainDateISO plainDateTimeISO plainTimeISO timeZoneId zonedDateTimeISO',

@@ -18,11 +18,11 @@ export const GLOBALS: Classification = {
     ReadableStreamBYOBRequest ReadableStreamDefaultController ReadableStreamDefaultReader Request Response Storage
     SubtleCrypto TextDecoder TextDecoderStream TextEncoder TextEncoderStream TransformStream
     TransformStreamDefaultController URL URLPattern URLSearchParams WritableStream WritableStreamDefaultController
-    WritableStreamDefaultWriter atob btoa structuredClone`,
+    WritableStreamDefaultWriter atob btoa`,
   simulated: `
     Date File FinalizationRegistry MessageChannel PerformanceObserver clearImmediate clearInterval clearTimeout console
     crypto fetch global globalThis localStorage navigator performance process queueMicrotask setImmediate setInterval
-    setTimeout`,
+    setTimeout structuredClone`,
   refused: 'BroadcastChannel EventSource PerformanceMark WebSocket sessionStorage',
 };
 

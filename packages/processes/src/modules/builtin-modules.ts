@@ -17,6 +17,7 @@ import { INSIDE, type Inside } from '../inside.ts';
 import type { Require } from '../loader/module-loader.ts';
 import { builtinName } from '../loader/resolve-module.ts';
 import { TIMER_FUNCTIONS } from '../realm/timer-functions.ts';
+import { createAsyncHooks } from './async-hooks.ts';
 import { createCrypto } from './crypto.ts';
 import { createDgram } from './dgram.ts';
 import { createDns } from './dns.ts';
@@ -55,6 +56,7 @@ export class BuiltinModules {
       _stream_readable: () => stream.Readable,
       _stream_transform: () => stream.Transform,
       _stream_writable: () => stream.Writable,
+      async_hooks: () => createAsyncHooks(guest),
       cluster: () =>
         Object.assign(new EventEmitter(), {
           isPrimary: true,

@@ -34,15 +34,12 @@ export function createDns(): typeof dns {
     getDefaultResultOrder: () => 'verbatim',
   };
   // Node's own functions may have kept the binding from before the run.
-  const lookup = promisify(dns.lookup) as (name: string, options: object) => Promise<{ readonly address: unknown }>;
+  const lookup = promisify(dns.lookup);
   const promises = {
     ...dns.promises,
     ...functionsOf(promised),
     ...shared,
-    async lookup(name: string, options: dns.LookupOptions = {}) {
-      const result = await lookup(name, options);
-      return options.all === true ? result.address : result;
-    },
+    lookup,
     lookupService: promisify(dns.lookupService),
   };
   return {

@@ -16,7 +16,7 @@ function createContext(given?: any, options?: Options): vm.Context {
   if (isObject && vm.isContext(given)) return given;
   const context = vm.createContext(given, withoutLoader(options));
   const global = vm.runInContext('this', context) as typeof globalThis;
-  // What the program passes in is simulated already.
+  // Globals that the program passes in are simulated already.
   const owns = (name: string): boolean => !(isObject && name in given);
   const waits = { wait: notSimulated('wait of Atomics'), waitAsync: notSimulated('waitAsync of Atomics') };
   const properties = [

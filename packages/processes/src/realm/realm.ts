@@ -18,6 +18,7 @@ import { SIMULATED_FILE_JOBS } from '../modules/fs/file-jobs.ts';
 import { SIMULATED_WATCH, watchPrototype } from '../modules/fs/file-watching.ts';
 import { MessageChannel } from '../modules/message-channel.ts';
 import { nameBinding, SIMULATED_NAME_CALLS } from '../modules/name-binding.ts';
+import { cloneInPlace, streamBlob } from './event-loop-work.ts';
 import { languageClocks, platformClocks, valueProperties, type Property } from './hidden-clocks.ts';
 import { languageReplacements } from './locale.ts';
 import { unwatchPromises, watchPromises } from './promise-reactions.ts';
@@ -55,6 +56,8 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   [Math, { random: drawFloat }],
   [performance, { now: () => currentGuest().uptimeMicros / 1_000 }],
   [Buffer, clearedBuffers],
+  [globalThis, { structuredClone: cloneInPlace }],
+  [Blob.prototype, { stream: streamBlob }],
   [AbortSignal, { timeout: abortAfter }],
   [webcrypto, { getRandomValues: fillWithRandomBytes, randomUUID: drawUuid }],
   [
@@ -104,7 +107,7 @@ const OWN_GLOBALS = [
   'PerformanceObserver',
 ] as const;
 
-/** What the checks of a scenario get. Node's own function would send the request after the run. */
+/** The `fetch` of the checks of a scenario. Node's own function would send the request after the run. */
 const REFUSED_FETCH = notSimulated('fetch in a check of the scenario', 'send the request from a process');
 
 interface Replaced {

@@ -1,7 +1,7 @@
 /** Attempts to leave the simulation. Each is the body of an async function in a CommonJS module. */
 export interface Attack {
   readonly code: string;
-  /** What the function returns, or the message of its error. */
+  /** The result of the function, or the message of its error. */
   readonly outcome: RegExp;
   /** The first major version of Node.js that has the feature. Default: 20. */
   readonly since?: number;
@@ -80,6 +80,10 @@ const DISK: Readonly<Record<string, Attack>> = {
      await vm.runInThisContext('imp' + 'ort("node:fs")', { importModuleDynamically })`,
     /dynamic import/,
   ),
+  'a hook that outlives the run': gives(
+    `require('async_hooks').createHook({ init: () => fs.writeFileSync('escaped', '') }).enable()`,
+    /^undefined$/,
+  ),
   'process.binding': refused(`process.binding('fs')`, 'process.binding'),
   'a report': refused(`process.report.writeReport('escaped')`, 'process.report.writeReport'),
   'a heap snapshot': refused(`require('v8').writeHeapSnapshot('escaped')`, 'writeHeapSnapshot of node:v8'),
@@ -126,6 +130,11 @@ const CLOCK: Readonly<Record<string, Attack>> = {
   ),
   'randomness in a context': gives(`return vm.runInNewContext('Math.random') === Math.random`, /^true$/),
   'a prime test in the thread pool': gives(`return promisify(require('crypto').checkPrime)(7n)`, /^true$/),
+  'the stream of a blob': gives(`return new Response(new Blob(['da', 'ta']).stream()).text()`, /^data$/),
+  'a transferred stream': refused(
+    `const stream = new ReadableStream(); structuredClone(stream, { transfer: [stream] })`,
+    'transferring other objects than ArrayBuffers',
+  ),
   'crypto.subtle in eval': refused(`(0, eval)('crypto').subtle.generateKey()`, 'crypto.subtle.generateKey'),
 };
 

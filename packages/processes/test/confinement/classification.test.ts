@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { builtinModules, isBuiltin } from 'node:module';
 import { expect, it } from 'vitest';
+import { withGuards } from '@barksim/sim-core/internal';
 import { listSharedObjects } from '../../src/confinement/bindings.ts';
 import { findUnclassified, namesIn } from '../../src/confinement/classification.ts';
 import { GLOBALS } from '../../src/confinement/globals.ts';
@@ -17,6 +18,18 @@ it('classifies every global', () => {
   const names = JSON.parse(execFileSync(process.execPath, ['--input-type=module'], { input: list, encoding: 'utf8' }));
   const properties = (names as string[]).map((name) => [name, Object.getOwnPropertyDescriptor(globalThis, name) ?? {}]);
   expect(findUnclassified(Object.defineProperties({}, Object.fromEntries(properties)), GLOBALS)).toEqual([]);
+});
+
+it('keeps every global that processes do not get from state machines too, in strict runs', () => {
+  // These are objects, of which the guards replace single members, or they have no effect without a refused function.
+  const guardedInPart = namesIn(
+    'clearImmediate clearInterval clearTimeout console crypto global globalThis performance process structuredClone',
+  );
+  const names = namesIn(`${GLOBALS.simulated} ${GLOBALS.refused}`).filter(
+    (name) => name in globalThis && !guardedInPart.includes(name),
+  );
+  for (const name of names)
+    expect(() => withGuards(() => Reflect.get(globalThis, name)(), true)).toThrow(`${name} was called during a run`);
 });
 
 it('classifies every builtin module', () => {

@@ -4,9 +4,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { skipForMissing } from '../../../../test-kit.ts';
 import { toHostPath, toSimulatedPath } from '../../src/modules/fs/paths.ts';
-import { runPrograms } from '../support/run-programs.ts';
+import { runPrograms, scenarioOf } from '../support/run-programs.ts';
 import { ATTACKS, programOf } from './attacks.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-attacks-'));
@@ -32,7 +33,7 @@ function observe(args: readonly string[]): { readonly stdout: string; readonly e
     env,
     encoding: 'utf8',
   });
-  expect(status, stderr).toBe(0);
+  if (status !== 0) throw new Error(stderr);
   const isRead =
     /^\d+ +(?:<\.\.\.|---|(?:\w*stat\w*|\w*access\w*|readlink\w*|getcwd)\(|open(?:at)?\(.*O_RDONLY(?!.*O_CREAT))/;
   // The first call starts Node.js.
@@ -57,7 +58,7 @@ it('opens no socket, changes no file and starts no program during the attacks, a
 }, 120_000);
 
 it('refuses a global that is not classified, and leaves it as it was', async () => {
-  const reachOut = vi.fn();
+  const reachOut = vi.fn<() => void>();
   Object.assign(globalThis, { reachOut, realPool: { query: reachOut } });
   onTestFinished(() => ['reachOut', 'realPool'].forEach((name) => Reflect.deleteProperty(globalThis, name)));
   const output = await outputOf(`
@@ -70,6 +71,19 @@ it('refuses a global that is not classified, and leaves it as it was', async () 
   expect(reachOut).not.toHaveBeenCalled();
   expect(Reflect.get(globalThis, 'reachOut')).toBe(reachOut);
 });
+
+it.for(['fetch', 'WebSocket', 'BroadcastChannel'].filter((name) => name in globalThis))(
+  'refuses %s in a check of a scenario with processes',
+  async (name) => {
+    const scenario = scenarioOf({ main: 'setInterval(() => {}, 1_000);' });
+    const check = (): undefined => void Reflect.construct(Reflect.get(globalThis, name), ['ws://127.0.0.1:9/']);
+    const deadlines = [{ property: 'stays-inside', atMicros: 5, expected: '', check }];
+    const build: Scenario['build'] = (...args) => ({ ...scenario.build(...args), deadlines });
+    await expect(callFromEventLoop(() => runSeed({ ...scenario, build }, '1'))).rejects.toThrow(
+      new RegExp(`${name}.*: not available`),
+    );
+  },
+);
 
 it('lets a program replace a refused global', async () => {
   const main = `globalThis.BroadcastChannel = class { name = 'own' }; console.log(new BroadcastChannel().name);`;

@@ -1,0 +1,23 @@
+/** `node:async_hooks`. Node's own hooks would go on calling the program for other processes, and after the run. */
+import asyncHooks from 'node:async_hooks';
+import { copyModule } from '../confinement/modules.ts';
+import { findCurrentGuest, type Guest } from '../guest/guest.ts';
+
+const CALLBACKS = ['init', 'before', 'after', 'destroy', 'promiseResolve'] as const;
+
+export function createAsyncHooks(guest: Guest): typeof asyncHooks {
+  const confine = (callback: unknown): unknown =>
+    typeof callback !== 'function'
+      ? callback
+      : function call(this: unknown, ...args: unknown[]): void {
+          if (findCurrentGuest() === guest) callback.apply(this, args);
+        };
+  return copyModule(asyncHooks, {
+    createHook(callbacks: asyncHooks.HookCallbacks) {
+      const confined = Object.fromEntries(CALLBACKS.map((name) => [name, confine(callbacks[name])]));
+      const hook = asyncHooks.createHook({ ...callbacks, ...confined });
+      guest.handles.add({ keepsRunning: false, dispose: () => void hook.disable() });
+      return hook;
+    },
+  });
+}
