@@ -78,19 +78,19 @@ export default defineScenario({
     'no update is counted twice': ({ replica }) => {
       const updates = sum(replica.map(({ state }) => state.updates));
       const wrong = replica.find(({ state }) => sum(Object.values(state.counts)) > updates);
-      return wrong && `${wrong.name} has counted more than ${updates} updates`;
+      return wrong === undefined || `${wrong.name} has counted more than ${updates} updates`;
     },
     'an added element is in the set': ({ replica }) => {
       const wrong = replica.find(({ state }) => state.justAdded !== null && !elements(state).includes(state.justAdded));
-      return wrong && `${wrong.name} has added ${wrong.state.justAdded}, and does not have it`;
+      return wrong === undefined || `${wrong.name} has added ${wrong.state.justAdded}, and does not have it`;
     },
   },
   atTheEnd: {
     'all updates are counted': ({ replica }) =>
-      replica.some(({ state }) => sum(Object.values(state.counts)) < UPDATES * replica.length) && 'one is missing',
+      replica.every(({ state }) => sum(Object.values(state.counts)) >= UPDATES * replica.length) || 'one is missing',
     'all replicas have the same set': ({ replica }) => {
       const sets = replica.map(({ state }) => elements(state).toSorted().join(' '));
-      return new Set(sets).size > 1 && `the sets are: ${sets.join('; ')}`;
+      return new Set(sets).size <= 1 || `the sets are: ${sets.join('; ')}`;
     },
   },
   bugs: {

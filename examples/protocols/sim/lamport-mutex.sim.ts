@@ -84,11 +84,11 @@ export default defineScenario({
   always: {
     'one worker is inside': ({ worker }) => {
       const inside = worker.filter(({ state }) => state.isInside);
-      return inside.length > 1 && `${inside.map(({ name }) => name).join(' and ')} are inside`;
+      return inside.length <= 1 || `${inside.map(({ name }) => name).join(' and ')} are inside`;
     },
   },
   atTheEnd: {
-    'all workers get in': ({ worker }) => worker.some(({ state }) => state.visits < VISITS) && 'a worker still waits',
+    'all workers get in': ({ worker }) => worker.every(({ state }) => state.visits >= VISITS) || 'a worker still waits',
   },
   bugs: {
     'enters-too-early': { worker: worker({ ...rules, hasHeard: () => true }) },

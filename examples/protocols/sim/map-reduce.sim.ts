@@ -82,12 +82,12 @@ export default defineScenario({
       const wrong = master.state.reduced.find(
         ([word, count]) => words.filter((each) => each === word).length !== count,
       );
-      return wrong && `master counts '${wrong[0]}' ${wrong[1]} times`;
+      return wrong === undefined || `master counts '${wrong[0]}' ${wrong[1]} times`;
     },
   },
   atTheEnd: {
     'all words are counted': ({ master }) =>
-      master.state.reduced.length < new Set(TEXTS.join(' ').split(' ')).size && 'master has not counted all words',
+      master.state.reduced.length >= new Set(TEXTS.join(' ').split(' ')).size || 'master has not counted all words',
   },
   bugs: {
     'accepts-all-results': { master: createMaster({ ...rules, isOpen: () => true }) },

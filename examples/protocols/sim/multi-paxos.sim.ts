@@ -91,7 +91,7 @@ export default defineScenario({
     },
   },
   atTheEnd: {
-    'the log grows': ({ server }) => server.every(({ state }) => !(20 in state.log)) && 'there is no entry 20',
+    'the log grows': ({ server }) => server.some(({ state }) => 20 in state.log) || 'there is no entry 20',
   },
   bugs: {
     'ignores-votes': { server: createServer({ ...rules, valueFor: (_votes, own) => own }) },

@@ -85,11 +85,11 @@ export default defineScenario({
   always: {
     'all nodes learn the same value': ({ server }) => {
       const values = new Set(server.map(({ state }) => state.chosen).filter((value) => value !== null));
-      return values.size > 1 && `${[...values].join(' and ')} were both chosen`;
+      return values.size <= 1 || `${[...values].join(' and ')} were both chosen`;
     },
   },
   atTheEnd: {
-    'a value is chosen': ({ server }) => server.every(({ state }) => state.chosen === null) && 'no node knows a value',
+    'a value is chosen': ({ server }) => server.some(({ state }) => state.chosen !== null) || 'no node knows a value',
   },
   bugs: {
     'ignores-votes': { server: server({ ...rules, valueFor: (_votes, own) => own }) },

@@ -87,11 +87,11 @@ export default defineScenario({
     'gateways keep to the limit': ({ bucket, gateway }) => {
       const served = gateway.reduce((sum, { state }) => sum + state.served, 0);
       const allowed = CAPACITY + bucket.state.added;
-      return served > allowed && `the gateways have served ${served} requests, but only ${allowed} were allowed`;
+      return served <= allowed || `the gateways have served ${served} requests, but only ${allowed} were allowed`;
     },
   },
   atTheEnd: {
-    'requests are served': ({ gateway }) => gateway.some(({ state }) => state.served === 0) && 'a gateway served none',
+    'requests are served': ({ gateway }) => gateway.every(({ state }) => state.served !== 0) || 'a gateway served none',
   },
   bugs: {
     'ignores-old-locks': { bucket: createBucket(['read']) },

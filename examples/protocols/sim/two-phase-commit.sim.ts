@@ -89,7 +89,7 @@ export default defineScenario({
   },
   atTheEnd: {
     'no participant waits': ({ participant }) =>
-      participant.some(({ state }) => Object.values(state.status).includes('prepared')) && 'a decision is missing',
+      !participant.some(({ state }) => Object.values(state.status).includes('prepared')) || 'a decision is missing',
   },
   bugs: {
     'answers-before-saving': { coordinator: coordinator('send') },

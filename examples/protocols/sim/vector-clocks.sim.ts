@@ -64,7 +64,7 @@ export default defineScenario({
   },
   atTheEnd: {
     'all members see all posts': ({ member }) =>
-      member.some(({ state }) => state.chat.length < POSTS * member.length) && 'a post is missing',
+      member.every(({ state }) => state.chat.length >= POSTS * member.length) || 'a post is missing',
   },
   bugs: {
     'shows-at-once': { member: createMember(() => true) },

@@ -76,7 +76,7 @@ it('a program may send a message to several nodes at once', () => {
   const scenario = defineScenario({
     name: 'calls',
     nodes: { caller, callee: [3, callee] },
-    atTheEnd: { 'each is called twice': ({ callee }) => callee.some(({ state }) => state.calls !== 2) && 'not so' },
+    atTheEnd: { 'each is called twice': ({ callee }) => callee.every(({ state }) => state.calls === 2) || 'not so' },
   });
   expect(runSeed(scenario, '0').verdict).toBe('pass');
 });

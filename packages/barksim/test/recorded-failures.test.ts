@@ -115,7 +115,7 @@ export default defineScenario({
   name: 'dice',
   duration: '20ms',
   nodes: { player },
-  always: { 'no six': ({ player }) => player.state.last > 5 && 'a six' },
+  always: { 'no six': ({ player }) => player.state.last <= 5 || 'a six' },
 });
 `;
 

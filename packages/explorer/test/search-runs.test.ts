@@ -36,7 +36,7 @@ const electionWith = (symmetric: 'voter'[]) =>
     faults: ['crash', 'loss'],
     duration: '1s',
     always: {
-      'there is one leader': ({ voter }) => voter.filter(({ state }) => state.isLeader).length > 1 && 'there are two',
+      'there is one leader': ({ voter }) => voter.filter(({ state }) => state.isLeader).length <= 1 || 'there are two',
     },
     bugs: { 'votes-before-saving': { voter: voter('send') } },
     prove: { timers: 2, crashes: 1, symmetric },
@@ -92,7 +92,7 @@ describe('liveness', () => {
     nodes: { asker: [2, asker(true)] },
     faults: ['loss', 'crash'],
     duration: '1s',
-    atTheEnd: { 'all are done': ({ asker }) => asker.some(({ state }) => !state.isDone) && 'somebody waits' },
+    atTheEnd: { 'all are done': ({ asker }) => asker.every(({ state }) => state.isDone) || 'somebody waits' },
     bugs: { 'asks-once': { asker: asker(false) }, 'asks-once-and-counts': { asker: asker(false, true) } },
   });
 
@@ -126,7 +126,7 @@ describe('liveness', () => {
     const sleeping = defineScenario({
       name: 'sleeping',
       nodes: { sleeper: [2, sleeper] },
-      atTheEnd: { 'all hear': ({ sleeper }) => sleeper.some(({ state }) => !state.hasHeard) && 'one has not' },
+      atTheEnd: { 'all hear': ({ sleeper }) => sleeper.every(({ state }) => state.hasHeard) || 'one has not' },
     });
     expect(searchRuns(sleeping).report?.violations).toMatchObject([{ property: 'all hear' }]);
   });
@@ -161,7 +161,7 @@ describe('symmetry', () => {
     return defineScenario({
       name: 'greeting',
       nodes: { node: [3, greeter] },
-      always: { 'friends are allowed': ({ node }) => node.some(({ state }) => state.friend === forbidden) && 'no' },
+      always: { 'friends are allowed': ({ node }) => node.every(({ state }) => state.friend !== forbidden) || 'no' },
       prove: { symmetric: ['node'] },
     });
   };
@@ -213,7 +213,7 @@ it('keeps the order of messages on a link only if the network does, and loses no
       name: 'numbers',
       nodes: { node: [2, node] },
       network: { fifo, lossPpm },
-      always: { 'numbers arrive in order': ({ node }) => node[1]!.state.values[0] === 2 && '2 came first' },
+      always: { 'numbers arrive in order': ({ node }) => node[1]!.state.values[0] !== 2 || '2 came first' },
     });
   expect(searchRuns(scenario(true)).end).toBe('complete');
   expect(searchRuns(scenario(false)).violation?.seen).toBe('2 came first');

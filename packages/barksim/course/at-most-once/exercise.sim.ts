@@ -13,7 +13,9 @@ export default defineScenario({
     'no request is executed twice': ({ server }, { history }) => {
       const { counter } = server.state;
       const { invokedCount } = history;
-      return counter > invokedCount && `server has counted to ${counter}, but there were only ${invokedCount} requests`;
+      return (
+        counter <= invokedCount || `server has counted to ${counter}, but there were only ${invokedCount} requests`
+      );
     },
   },
   atTheEnd: {
@@ -21,11 +23,14 @@ export default defineScenario({
       const open = history.operations.find(
         ({ outcome, invokedAtMicros }) => outcome === 'open' && invokedAtMicros < 1_500_000,
       );
-      return open && `${client.find(({ id }) => id === open.client)!.name} has waited for more than half a second`;
+      return (
+        open === undefined ||
+        `${client.find(({ id }) => id === open.client)!.name} has waited for more than half a second`
+      );
     },
     'each answered request was executed': ({ server }, { history }) => {
       const answered = history.operations.filter(({ outcome }) => outcome === 'ok').length;
-      return server.state.counter < answered && `server has counted to ${server.state.counter} of ${answered}`;
+      return server.state.counter >= answered || `server has counted to ${server.state.counter} of ${answered}`;
     },
   },
 });
@@ -40,7 +45,7 @@ export const withoutFaults = defineScenario({
       if (view.handledFrom < 0 || view.handledFrom === node?.id) return undefined;
       const messages = (memory.get('messages') ?? 0) + 1;
       memory.set('messages', messages);
-      return messages > 2 * history.invokedCount && `${messages} messages for ${history.invokedCount} requests`;
+      return messages <= 2 * history.invokedCount || `${messages} messages for ${history.invokedCount} requests`;
     },
   },
   atTheEnd: {
@@ -48,7 +53,7 @@ export const withoutFaults = defineScenario({
       const remembered = Object.values(server.state).map((value) =>
         typeof value === 'object' ? Object.keys(value).length : 0,
       );
-      return Math.max(...remembered) > 2 && `server remembers ${Math.max(...remembered)} numbers, for two clients`;
+      return Math.max(...remembered) <= 2 || `server remembers ${Math.max(...remembered)} numbers, for two clients`;
     },
   },
 });

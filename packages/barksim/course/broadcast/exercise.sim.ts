@@ -29,7 +29,7 @@ export default defineScenario({
       for (const each of thanks.news) moment.memory.set(`${thanks.to} ${thanks.from} ${each}`, true);
       const { news, from, to } = arrived('news', moment);
       const repeated = news.find((each) => moment.memory.has(`${from} ${to} ${each}`));
-      return repeated && `${from} tells ${to} ${repeated} again, although ${to} has said thanks for it`;
+      return repeated === undefined || `${from} tells ${to} ${repeated} again, although ${to} has said thanks for it`;
     },
     'nobody talks to a neighbor twice in 40 ms': (_nodes, moment) => {
       const { news, from, to } = arrived('news', moment);
@@ -37,7 +37,7 @@ export default defineScenario({
       const { nowMicros } = moment.view;
       const pause = (nowMicros - (moment.memory.get(`${from} ${to}`) ?? -SECOND)) / MILLISECOND;
       moment.memory.set(`${from} ${to}`, nowMicros);
-      return pause < 40 && `${from} talks to ${to}, and again ${pause} ms later`;
+      return pause >= 40 || `${from} talks to ${to}, and again ${pause} ms later`;
     },
     'news takes at most eight steps': (_nodes, moment) => {
       const { news, from, to } = arrived('news', moment);

@@ -22,7 +22,7 @@ export default defineScenario({
     'a post carries one number for each member': ({ member }, { view }) => {
       if (view.handledFrom < 0) return undefined;
       const { clock } = view.handled as { clock: unknown[] };
-      return clock.length > member.length && `a post carries ${clock.length} numbers, for ${member.length} members`;
+      return clock.length <= member.length || `a post carries ${clock.length} numbers, for ${member.length} members`;
     },
   },
   atTheEnd: {

@@ -69,7 +69,7 @@ export default defineScenario({
       const { id, client, result } = last;
       const other = memory.get(result) ?? id;
       memory.set(result, id);
-      return other !== id && `${view.nameOf(client)} gets number ${result}, which was given out before`;
+      return other === id || `${view.nameOf(client)} gets number ${result}, which was given out before`;
     },
     'no number is left out': (_nodes, { history, view }) => {
       const last = history.ended.at(-1);
@@ -82,7 +82,7 @@ export default defineScenario({
       const open = history.operations.find(
         ({ outcome, invokedAtMicros }) => outcome === 'open' && invokedAtMicros < 1_500 * MILLISECOND,
       );
-      return open && `${view.nameOf(open.client)} has waited for more than half a second`;
+      return open === undefined || `${view.nameOf(open.client)} has waited for more than half a second`;
     },
   },
 });
@@ -97,7 +97,7 @@ export const withoutFaults = defineScenario({
     'a request costs one sync': (_nodes, { history }) => {
       const last = history.ended.at(-1);
       const millis = last === undefined ? 0 : (last.returnedAtMicros - last.invokedAtMicros) / MILLISECOND;
-      return millis > 15 && `client has waited ${Math.round(millis)} ms for a number, and a sync takes 10 ms`;
+      return millis <= 15 || `client has waited ${Math.round(millis)} ms for a number, and a sync takes 10 ms`;
     },
   },
 });

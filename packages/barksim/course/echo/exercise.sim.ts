@@ -30,13 +30,16 @@ export default defineScenario({
   always: {
     'each client hears its own words': ({ client }) => {
       const wrong = client.find(({ state }) => state.heard !== null && state.heard !== state.said);
-      return wrong && `${wrong.name} has said '${wrong.state.said}', and hears '${wrong.state.heard}'`;
+      return wrong === undefined || `${wrong.name} has said '${wrong.state.said}', and hears '${wrong.state.heard}'`;
     },
   },
   atTheEnd: {
     'each text has an echo': ({ client }) => {
       const waiting = client.find(({ state }) => state.count < 10);
-      return waiting && `${waiting.name} has said only ${waiting.state.count} texts in a second, and waits for an echo`;
+      return (
+        waiting === undefined ||
+        `${waiting.name} has said only ${waiting.state.count} texts in a second, and waits for an echo`
+      );
     },
   },
 });

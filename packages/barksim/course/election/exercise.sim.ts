@@ -12,7 +12,7 @@ export default defineScenario({
       if (node?.state.role !== 'leader') return undefined;
       const { term } = node.state;
       if (!memory.has(term)) memory.set(term, node.name);
-      return memory.get(term) !== node.name && `${memory.get(term)} and ${node.name} were both elected in term ${term}`;
+      return memory.get(term) === node.name || `${memory.get(term)} and ${node.name} were both elected in term ${term}`;
     },
   },
   atTheEnd: {
@@ -20,7 +20,7 @@ export default defineScenario({
       const hasLeader = node.some(
         ({ state }) => state.role === 'leader' && node.every((other) => other.state.term === state.term),
       );
-      return !hasLeader && 'the last fault has been over for a second, and there is no leader that all nodes follow';
+      return hasLeader || 'the last fault has been over for a second, and there is no leader that all nodes follow';
     },
   },
 });
@@ -35,7 +35,7 @@ export const withoutFaults = defineScenario({
       if (view.handledFrom < 0 || view.handledFrom === node?.id) return undefined;
       const messages = (memory.get('messages') ?? 0) + 1;
       memory.set('messages', messages);
-      return messages > 230 * 4 && `the nodes have received ${messages} messages after ${view.nowMicros / SECOND} s`;
+      return messages <= 230 * 4 || `the nodes have received ${messages} messages after ${view.nowMicros / SECOND} s`;
     },
   },
 });

@@ -20,7 +20,9 @@ export default defineScenario({
       const open = history.operations.find(
         ({ outcome, invokedAtMicros }) => outcome === 'open' && invokedAtMicros < 700 * MILLISECOND,
       );
-      return open && `${client.find(({ id }) => id === open.client)!.name} has waited for more than 300 ms`;
+      return (
+        open === undefined || `${client.find(({ id }) => id === open.client)!.name} has waited for more than 300 ms`
+      );
     },
   },
 });
@@ -33,11 +35,8 @@ export const withoutFaults = defineScenario({
     'a quick writer does not lose its line': (_nodes, { history }) => {
       const last = history.ended.at(-1);
       const isQuick = last !== undefined && last.returnedAtMicros - last.invokedAtMicros < 50 * MILLISECOND;
-      return (
-        isQuick &&
-        last.outcome === 'unknown' &&
-        `another writer got the lease before '${last.operation.value}' was there`
-      );
+      if (!isQuick || last.outcome !== 'unknown') return undefined;
+      return `another writer got the lease before '${last.operation.value}' was there`;
     },
   },
 });

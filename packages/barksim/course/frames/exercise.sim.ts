@@ -46,13 +46,13 @@ export default defineScenario({
     'a frame needs at most four characters besides its text': ({ sender }) => {
       const { texts, frame } = sender.state;
       const more = frame.length - (texts.at(-1) ?? '').length;
-      return more > 4 && `the frame of ${shown(texts.at(-1))} needs ${more} characters besides it`;
+      return more <= 4 || `the frame of ${shown(texts.at(-1))} needs ${more} characters besides it`;
     },
   },
   atTheEnd: {
     'each text has arrived': ({ sender, receiver }) => {
       const [sent, received] = [sender, receiver].map(({ state }) => state.texts.length);
-      return received! < sent! && `receiver has only ${received} of ${sent} texts`;
+      return received! >= sent! || `receiver has only ${received} of ${sent} texts`;
     },
   },
 });

@@ -23,7 +23,7 @@ export default defineScenario({
   always: {
     'one client is inside': ({ client }) => {
       const inside = client.filter(({ state }) => state.phase === 'inside');
-      return inside.length > 1 && `${inside.map(({ name }) => name).join(' and ')} are inside`;
+      return inside.length <= 1 || `${inside.map(({ name }) => name).join(' and ')} are inside`;
     },
   },
 });

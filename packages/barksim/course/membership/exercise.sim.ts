@@ -49,7 +49,7 @@ export const brokenLink = defineScenario({
       memory.set(asker, { name: node!.name, atMicros: view.nowMicros });
       if (last === undefined || last.name === node!.name) return undefined;
       const millis = (view.nowMicros - last.atMicros) / MILLISECOND;
-      return millis < 40 && `${view.nameOf(asker)} asks ${last.name}, and ${node!.name} only ${millis} ms later`;
+      return millis >= 40 || `${view.nameOf(asker)} asks ${last.name}, and ${node!.name} only ${millis} ms later`;
     },
   },
 });

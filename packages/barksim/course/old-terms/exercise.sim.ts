@@ -56,7 +56,7 @@ export default defineScenario({
       const isNew = ({ command }: Entry): boolean =>
         Number(command.split(' ')[1]) > client.clockMicros / MILLISECOND - 700;
       const old = node.find(({ state }) => !state.log.slice(0, state.committed).some(isNew));
-      return old && `${old.name} has not committed any command of the last 0.7 s`;
+      return old === undefined || `${old.name} has not committed any command of the last 0.7 s`;
     },
   },
 });
@@ -74,7 +74,7 @@ export const manyOldEntries = defineScenario({
       if (message?.type !== 'reply' || message.isSame) return undefined;
       const key = `${view.nameOf(view.handledFrom)} in term ${message.term}`;
       memory.set(key, (memory.get(key) ?? 0) + 1);
-      return memory.get(key) > 3 && `${view.nameOf(view.handledFrom)} has refused 4 times in term ${message.term}`;
+      return memory.get(key) <= 3 || `${view.nameOf(view.handledFrom)} has refused 4 times in term ${message.term}`;
     },
   },
 });

@@ -52,7 +52,7 @@ const served = {
     const late = history.operations.find(
       ({ outcome, invokedAtMicros: at }) => outcome !== 'ok' && at > 1_200 * MILLISECOND && at < 1_700 * MILLISECOND,
     );
-    return late && `request ${late.id} has waited for more than 300 ms`;
+    return late === undefined || `request ${late.id} has waited for more than 300 ms`;
   },
 };
 
@@ -97,7 +97,7 @@ export const withoutFaults = defineScenario({
       const messages = (memory.get('messages') ?? 0) + 1;
       memory.set('messages', messages);
       // The primary also sends 50 copies a second to the backup, without any request.
-      return messages > 50 + 4 * history.invokedCount && `${messages} messages for ${history.invokedCount} requests`;
+      return messages <= 50 + 4 * history.invokedCount || `${messages} messages for ${history.invokedCount} requests`;
     },
   },
 });

@@ -38,7 +38,7 @@ export const withoutFaults = defineScenario({
   always: {
     'the log has at most 20 entries': (_nodes, { node }) => {
       const count = node?.state.log?.entries.length ?? 0;
-      return count > 20 && `${node!.name} has ${count} entries in its log`;
+      return count <= 20 || `${node!.name} has ${count} entries in its log`;
     },
   },
 });

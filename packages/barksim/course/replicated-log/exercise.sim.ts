@@ -48,7 +48,8 @@ export default defineScenario({
         return certain.some(({ term: entryTerm }, at) => entryTerm !== state.log[at]?.term);
       });
       return (
-        wrong && `${node.name} counts ${followers[wrong.id]!.known} entries of ${wrong.name}, but not all are the same`
+        wrong === undefined ||
+        `${node.name} counts ${followers[wrong.id]!.known} entries of ${wrong.name}, but not all are the same`
       );
     },
   },
@@ -57,7 +58,7 @@ export default defineScenario({
       const isNew = ({ command }: Entry): boolean =>
         Number(command.split(' ')[1]) > client.clockMicros / MILLISECOND - 300;
       const old = node.find(({ state }) => !state.log.slice(0, state.committed).some(isNew));
-      return old && `${old.name} has not committed any command of the last 0.3 s`;
+      return old === undefined || `${old.name} has not committed any command of the last 0.3 s`;
     },
   },
 });

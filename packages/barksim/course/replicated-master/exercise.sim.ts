@@ -21,13 +21,16 @@ export default defineScenario({
         command === null ? [] : [`request ${command.request.id} of client ${command.client}`],
       );
       const repeated = requests.find((request, at) => requests.indexOf(request) !== at);
-      return repeated !== undefined && `${repeated} is in the log more than once`;
+      return repeated === undefined || `${repeated} is in the log more than once`;
     },
     'each client gets an answer': ({ client }, { history }) => {
       const open = history.operations.find(
         ({ outcome, invokedAtMicros }) => outcome === 'open' && invokedAtMicros < 1_000 * MILLISECOND,
       );
-      return open && `${client.find(({ id }) => id === open.client)!.name} has waited for more than half a second`;
+      return (
+        open === undefined ||
+        `${client.find(({ id }) => id === open.client)!.name} has waited for more than half a second`
+      );
     },
   },
 });

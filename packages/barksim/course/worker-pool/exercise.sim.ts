@@ -74,17 +74,17 @@ export default defineScenario({
       const { job } = message;
       const other = memory.get(job) as string | undefined;
       memory.set(job, node.name);
-      return other !== undefined && `${node.name} gets ${job}, but ${other} has had it before`;
+      return other === undefined || `${node.name} gets ${job}, but ${other} has had it before`;
     },
     'each answer comes within 100 ms': ({ client }) => {
       const { job, millis } = client.state.last;
-      return millis >= 100 && `client has waited ${millis} ms for an answer to ${job}`;
+      return millis < 100 || `client has waited ${millis} ms for an answer to ${job}`;
     },
   },
   atTheEnd: {
     'each job has an answer': ({ client }) => {
       const [job] = Object.keys(client.state.sentAt);
-      return job !== undefined && `client still waits for an answer to ${job}`;
+      return job === undefined || `client still waits for an answer to ${job}`;
     },
   },
 });
@@ -98,7 +98,7 @@ export const smallBursts = defineScenario({
   always: {
     'ten jobs are not too many': ({ client }) => {
       const { job, answer } = client.state.last;
-      return answer === 'busy' && `pool has refused ${job}, although it had at most ten jobs`;
+      return answer !== 'busy' || `pool has refused ${job}, although it had at most ten jobs`;
     },
   },
 });

@@ -8,7 +8,7 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
     faults: ['partition'],
     always: {
       'one worker has the lock': ({ worker }) =>
-        worker.every(({ state }) => state.exposed['hasLock']) && 'both workers have it, and neither was told to stop',
+        worker.some(({ state }) => !state.exposed['hasLock']) || 'both workers have it, and neither was told to stop',
     },
   });
 

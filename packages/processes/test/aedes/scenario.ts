@@ -27,7 +27,7 @@ export const aedes: Scenario = defineScenario({
         .filter(({ invokedAtMicros }) => invokedAtMicros > subscribedAtMicros)
         .map(({ operation }) => (operation as Call).value)
         .find((value) => !received.includes(value));
-      return lost !== undefined && `message ${lost} was acknowledged, but never arrived`;
+      return lost === undefined || `message ${lost} was acknowledged, but never arrived`;
     },
   },
 });

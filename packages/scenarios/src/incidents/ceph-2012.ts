@@ -53,7 +53,7 @@ export const ceph2012 = defineScenario({
     { kind: 'isolation', nodes: ['worker1'], at: 2 * SECOND, until: 6 * SECOND },
   ],
   always: {
-    'one worker holds the lease': ({ worker }) => worker.every(({ state }) => state.isHolder) && 'both workers hold it',
+    'one worker holds the lease': ({ worker }) => worker.some(({ state }) => !state.isHolder) || 'both workers hold it',
   },
   bugs: { 'sends-an-instant': { worker: worker(false) } },
 });

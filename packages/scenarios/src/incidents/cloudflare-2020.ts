@@ -50,7 +50,7 @@ export const cloudflare2020 = defineScenario({
   always: {
     'leaders stay': ({ server }) => {
       const term = Math.max(...server.map(({ state }) => state.currentTerm));
-      return term > MOST_TERMS && `there have been ${term} elections`;
+      return term <= MOST_TERMS || `there have been ${term} elections`;
     },
   },
   bugs: { 'no-pre-vote': { server: withoutPreVote } },

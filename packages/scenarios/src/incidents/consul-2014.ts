@@ -54,7 +54,7 @@ export const consul2014 = defineScenario({
     { kind: 'partition', groups: [['leader'], ['majority']], at: 1.5 * SECOND },
   ],
   always: {
-    'reads are not stale': ({ client, majority }) => client.state.readAt > majority.state.changedAt && 'x = 1 is read',
+    'reads are not stale': ({ client, majority }) => client.state.readAt <= majority.state.changedAt || 'x = 1 is read',
   },
   bugs: { 'reads-from-memory': { leader: leader(true) } },
 });

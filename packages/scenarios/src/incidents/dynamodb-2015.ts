@@ -48,7 +48,7 @@ export const dynamodb2015 = defineScenario({
   atTheEnd: {
     'all servers serve again': ({ storage }) => {
       const stopped = storage.filter(({ state }) => state.failures > 0).length;
-      return stopped > 0 && `${stopped} of 40 servers do not serve, a minute after the network is back`;
+      return stopped === 0 || `${stopped} of 40 servers do not serve, a minute after the network is back`;
     },
   },
   bugs: { 'asks-again-at-once': { storage: storage(false) } },

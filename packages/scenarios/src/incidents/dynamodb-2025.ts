@@ -52,7 +52,7 @@ export const dynamodb2025 = defineScenario({
   duration: '5s',
   always: {
     'the active plan exists': ({ dns: { state } }) =>
-      state.active < state.oldestKept && `plan ${state.active} is active, but deleted`,
+      state.active >= state.oldestKept || `plan ${state.active} is active, but deleted`,
   },
   bugs: { 'checks-too-early': { dns: dns(false) } },
 });

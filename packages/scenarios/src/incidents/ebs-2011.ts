@@ -55,6 +55,6 @@ export const ebs2011 = defineScenario({
     { kind: 'partition', groups: [['storage1'], ['storage2'], ['storage3']], at: 2 * SECOND, until: 4 * SECOND },
   ],
   duration: '20s',
-  always: { 'customers are served': ({ control }) => control[0]!.state.waitedMillis > 6_000 && 'a wait of over 6 s' },
+  always: { 'customers are served': ({ control }) => control[0]!.state.waitedMillis <= 6_000 || 'a wait of over 6 s' },
   bugs: { 'never-waits': { storage: storage(1) } },
 });

@@ -42,7 +42,7 @@ export const etcd2022 = defineScenario({
   duration: '6s',
   always: {
     'a replica applies each entry': ({ replica: { state } }) =>
-      state.entries.some((entry, at) => entry !== at + 1) && `replica has the entries ${state.entries.join(' and ')}`,
+      state.entries.every((entry, at) => entry === at + 1) || `replica has the entries ${state.entries.join(' and ')}`,
   },
   bugs: { 'saves-index-first': { replica: replica(false) } },
 });

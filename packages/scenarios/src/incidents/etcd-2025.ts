@@ -55,6 +55,6 @@ export const etcd2025 = defineScenario({
     { kind: 'slow-link', from: ['far'], to: ['leader'], extraMicros: SECOND, at: 0, until: 3 * SECOND },
     { kind: 'partition', groups: [['leader'], ['near']], at: 1_200_000, until: 3 * SECOND },
   ],
-  always: { 'reads are not stale': ({ leader }) => leader.state.served.includes('B') && 'read B returns x = 1' },
+  always: { 'reads are not stale': ({ leader }) => !leader.state.served.includes('B') || 'read B returns x = 1' },
   bugs: { 'reuses-the-id': { far: far('A') } },
 });

@@ -45,7 +45,7 @@ export const github2018 = defineScenario({
   duration: '90s',
   always: {
     'one database has all writes': ({ east, west }) =>
-      east.state.isInConflict && west.state.isInConflict && 'east and west each have writes that the other lacks',
+      !east.state.isInConflict || !west.state.isInConflict || 'east and west each have writes that the other lacks',
   },
   bugs: { 'promotes-other-site': { west: database(true) } },
 });

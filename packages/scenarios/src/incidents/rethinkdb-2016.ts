@@ -52,7 +52,7 @@ export const rethinkdb2016 = defineScenario({
   nodes: { server: [2, server], member: member(true), administrator },
   faults: [{ kind: 'replay', ppm: 1_000_000, afterMicros: SECOND / 2, to: ['member'], at: 0, until: SECOND / 10 }],
   always: {
-    'an election has one winner': ({ server }) => server.every(({ state }) => state.isPrimary) && 'both servers win',
+    'an election has one winner': ({ server }) => server.some(({ state }) => !state.isPrimary) || 'both servers win',
   },
   bugs: { 'forgets-leaving': { member: member(false) } },
 });

@@ -36,7 +36,7 @@ export function writer(group: string, interval: Duration): Program<State, Messag
 export function describeLostWrites(
   client: NodeView<State>,
   servers: readonly NodeView<{ items: number[] }>[],
-): string | false {
+): string | true {
   const lost = client.state.acknowledged.filter((item) => !servers.some(({ state }) => state.items.includes(item)));
-  return lost.length > 0 && `no server has ${lost.map((item) => `write ${item}`).join(', ')}`;
+  return lost.length === 0 || `no server has ${lost.map((item) => `write ${item}`).join(', ')}`;
 }
