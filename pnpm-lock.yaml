@@ -413,6 +413,9 @@ importers:
 
   packages/processes:
     dependencies:
+      '@barksim/authoring':
+        specifier: workspace:*
+        version: link:../authoring
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
@@ -425,6 +428,9 @@ importers:
       fengari:
         specifier: 0.1.5
         version: 0.1.5
+      js-tokens:
+        specifier: 10.0.3
+        version: 10.0.3
       oxc-resolver:
         specifier: 11.25.0
         version: 11.25.0
@@ -435,9 +441,6 @@ importers:
         specifier: 3.0.0
         version: 3.0.0
     devDependencies:
-      '@barksim/authoring':
-        specifier: workspace:*
-        version: link:../authoring
       '@hono/node-server':
         specifier: 2.1.13
         version: 2.1.13(hono@5.0.3)
@@ -2773,6 +2776,9 @@ packages:
 
   js-base64@3.9.10:
     resolution: {integrity: sha512-XDQbwx7/EfGJwLTer+lFIA0OD38pZ/VtRcII4KgeflAP4IwQyB7raVMF6I0f3ai+w28D9do97ggR6ARG0627Mw==}
+
+  js-tokens@10.0.3:
+    resolution: {integrity: sha512-hnxC4JqFGFv1VxK/R5b7j+0IrrwQlaGkMk/QDe6Ft3J58/5EPrsIMuvjwoxGwtemG98IKH0XtgE1nBOxfImggA==}
 
   jsesc@3.1.0:
     resolution: {integrity: sha512-/sM3dO2FOzXjKQhJuo0Q173wf2KOo8t4I8vHy6lF9poUp7bKT0/NHE8fPX23PwfhnykfqnC2xRxOnVw5XuGIaA==}
@@ -6102,6 +6108,8 @@ snapshots:
   isomorphic.js@0.2.5: {}
 
   js-base64@3.9.10: {}
+
+  js-tokens@10.0.3: {}
 
   jsesc@3.1.0: {}
 

@@ -1,9 +1,13 @@
 /** Scenarios as a short description of a cluster: its nodes, faults and properties. */
 import {
+  checkArguments,
   ContractError,
+  isRuleOn,
+  rememberCaller,
   QUIET_LINK,
   SECOND,
   SeededStreams,
+  type DisabledRule,
   type DiskOptions,
   type LinkOptions,
   type Micros,
@@ -11,6 +15,7 @@ import {
   type PlantedBug,
   type RandomStream,
   type RandomStreams,
+  type Rule,
   type Scenario,
   type SearchBounds,
   type SmallScope,
@@ -19,8 +24,9 @@ import { toMicros, type Duration } from './duration.ts';
 import { FaultPlan, type FaultChoice } from './faults.ts';
 import { Cluster, type GroupProgram, type Groups, type NodeCounts, type NodeView, type ViewsOf } from './groups.ts';
 import { learnTimeouts } from './learn-timeouts.ts';
-import { COMPLETED_OPERATION, deadlinesOf, observeProperties } from './properties/observe-properties.ts';
-import type { Check, Property } from './properties/property.ts';
+import { deadlinesOf, observeProperties } from './properties/observe-properties.ts';
+import type { Check, Property, RunRules } from './properties/property.ts';
+import { checkGroupNames, checkOptions, readProperties } from './scenario-options.ts';
 import { clusterSimplifications, type ClusterSettings } from './simplifications.ts';
 
 /** The description of a cluster, for `defineScenario`. */
@@ -33,12 +39,14 @@ export interface ScenarioOptions<G extends Groups, Settings> {
   readonly settings?: (random: RandomStream) => Settings;
   /** The nodes by group: a program, or `[count, program]`. A function gets the settings of the run. */
   readonly nodes: G | ((settings: Settings) => G);
-  /** Conditions that must hold after every event. A check gets the nodes by group, and returns what is wrong. */
+  /** Conditions that must hold after every event. A check gets the nodes by group. */
   readonly always?: Readonly<Record<string, Check<ViewsOf<G>>>>;
   /** Conditions that must hold at the end of a run, when all faults have been over for some time. */
   readonly atTheEnd?: Readonly<Record<string, Check<ViewsOf<G>>>>;
   /** Ready-made properties, such as `linearizable()`. */
   readonly properties?: readonly Property[];
+  /** Built-in rules to turn off, such as `process/answers`, or `process/answers:feed` for one group. */
+  readonly disable?: readonly DisabledRule[];
   /** Default: no faults. */
   readonly faults?: FaultChoice<Extract<keyof G, string>>;
   /** Finds nodes by what they do, such as the leader. Faults then often affect them. */
@@ -71,20 +79,24 @@ export interface ProveOptions<Name extends string, Views> extends Partial<Search
 const DEFAULT_DURATION: Micros = 10 * SECOND;
 const DEFAULT_DISK: DiskOptions = { syncMinMicros: 100, syncMaxMicros: 500 };
 
-/** Returns a scenario for `simTest`, `assertHolds` and the command line. Throws ContractError if an option is invalid. */
+/** Returns a scenario for `simTest`, `assertHolds` and the command line. Throws ScenarioError if an option is invalid. */
 export function defineScenario<const G extends Groups, Settings = undefined>(
   options: ScenarioOptions<G, Settings>,
 ): Scenario {
-  return createScenario(options as unknown as ScenarioOptions<Groups, any>);
+  const locate = rememberCaller(defineScenario);
+  return checkArguments(locate, () => createScenario(options as unknown as ScenarioOptions<Groups, any>, locate));
 }
 
-function createScenario(options: ScenarioOptions<Groups, any>): Scenario {
-  const { name, settings, nodes, bugs = {}, roles = {}, network, disk = DEFAULT_DISK } = options;
+/** `locate` returns the file and line of the definition. */
+function createScenario(options: ScenarioOptions<Groups, any>, locate: () => string | undefined): Scenario {
+  checkOptions(options);
+  const { name, settings, nodes, bugs = {}, roles = {}, disable = [], network, disk = DEFAULT_DISK } = options;
   const durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
   const faultsEndMicros = Math.floor(durationMicros * 0.6);
   const quietMicros = durationMicros - faultsEndMicros;
   const faults = new FaultPlan(options.faults ?? []);
-  const properties = allProperties(options);
+  const properties = readProperties(options, locate);
+  const isOn: RunRules['isOn'] = (rule, subject) => isRuleOn(disable, rule, subject);
   const fixedCluster = typeof nodes === 'function' ? undefined : new Cluster(nodes);
   const clusterFor = ({ drawn, counts }: ClusterSettings): Cluster =>
     counts === undefined && fixedCluster !== undefined
@@ -98,18 +110,22 @@ function createScenario(options: ScenarioOptions<Groups, any>): Scenario {
     faultsEndMicros,
   });
 
-  const { hasProcesses } = fixedCluster ?? clusterFor(drawSettings(new SeededStreams('')));
+  const sampleCluster = fixedCluster ?? clusterFor(drawSettings(new SeededStreams('')));
+  const { hasProcesses, hasClients } = sampleCluster;
+  if (fixedCluster !== undefined) checkGroupNames(options, faults.on, Object.keys(fixedCluster.programs));
 
   const scenario: Scenario = {
     name,
     summary: options.summary ?? fixedCluster?.description ?? '',
     description: options.summary ?? fixedCluster?.description ?? '',
     hasProcesses,
+    hasClients,
+    disabledRules: disable,
     // Faults that every run has say exactly what is lost.
     losesMessages: (faults.isDrawn && faults.losesMessages) || (network?.lossPpm ?? 0) > 0,
     durationMicros,
     bugs: Object.keys(bugs).map((id) => plantedBug(id, properties)),
-    expectedCoverage: [...(fixedCluster?.hasClients === true ? [COMPLETED_OPERATION] : []), ...faults.expectedCoverage],
+    expectedCoverage: faults.expectedCoverage,
     draw(streams) {
       const drawn = drawSettings(streams);
       if (faults.isDrawn) {
@@ -119,6 +135,10 @@ function createScenario(options: ScenarioOptions<Groups, any>): Scenario {
       const cluster = { ...targets, roles: Object.keys(roles), endMicros: faultsEndMicros };
       return { settings: drawn, faults: faults.draw(streams, cluster, timeouts ?? []) };
     },
+    drawWithoutFaults: (streams) => ({
+      settings: { ...drawSettings(streams), drawsNoFaults: true },
+      faults: faults.fixed,
+    }),
     simplifications: clusterSimplifications(clusterFor, faults.leastServers),
     ...(!hasProcesses && {
       smallScope: () => ({
@@ -131,9 +151,14 @@ function createScenario(options: ScenarioOptions<Groups, any>): Scenario {
       const planned = plan.settings as ClusterSettings;
       const cluster = clusterFor(planned);
       const replaced = bug === undefined ? {} : programsWithBug(name, bugs, bug);
-      const specs = (cluster === fixedCluster ? compiled.get(bug) : undefined) ?? cluster.specify(replaced);
-      if (cluster === fixedCluster) compiled.set(bug, specs);
+      // Faults that every run has may end a process too.
+      const rules = { isOn, hasDrawnFaults: planned.drawsNoFaults !== true || plan.faults.length > 0 };
+      const isShared = cluster === fixedCluster && rules.hasDrawnFaults;
+      const specs = (isShared ? compiled.get(bug) : undefined) ?? cluster.specify(replaced, rules);
+      if (isShared) compiled.set(bug, specs);
+      const checked = [...properties, ...cluster.builtInProperties.filter((each) => isOn(each.name as Rule))];
       const run = {
+        ...rules,
         programs: { ...cluster.programs, ...replaced },
         faultsEndMicros: planned.faultsEndMicros,
         durationMicros: planned.faultsEndMicros + quietMicros,
@@ -144,8 +169,8 @@ function createScenario(options: ScenarioOptions<Groups, any>): Scenario {
         disk,
         budget: faults.budget(cluster.faultTargets(faults.on).servers),
         roles: cluster.roles(roles),
-        observer: observeProperties(cluster, properties, run),
-        deadlines: deadlinesOf(cluster, properties, run),
+        observer: observeProperties(cluster, checked, run),
+        deadlines: deadlinesOf(cluster, checked, run),
         quietFromMicros: run.faultsEndMicros,
       };
     },
@@ -193,23 +218,6 @@ function smallScope(
       relevantState: (node, state) => relevant[cluster.groupOf(node)]?.(state) ?? state,
     }),
   };
-}
-
-function allProperties({ always = {}, atTheEnd = {}, properties = [] }: ScenarioOptions<Groups, any>): Property[] {
-  const fromChecks = (checks: Readonly<Record<string, Check>>, isChecked: Property['isChecked']): Property[] =>
-    Object.entries(checks).map(([name, check]) => ({
-      name,
-      isChecked,
-      check(nodes, moment) {
-        const seen = check(nodes, moment);
-        return typeof seen === 'string' ? { seen } : undefined;
-      },
-    }));
-  return [
-    ...fromChecks(always, 'always'),
-    ...fromChecks(atTheEnd, ({ durationMicros }) => durationMicros),
-    ...properties,
-  ];
 }
 
 function plantedBug(id: string, properties: readonly Property[]): PlantedBug {

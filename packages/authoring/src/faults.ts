@@ -1,5 +1,7 @@
 /** The faults of a scenario: kinds that each run draws from its seed, and faults that every run has. */
 import {
+  checkName,
+  checkOptionNames,
   ContractError,
   FAULT_KINDS,
   findFaultDefinition,
@@ -9,6 +11,7 @@ import {
   type FaultKind,
   type Micros,
   type NodeId,
+  type OptionNames,
   type RandomStreams,
   type SwarmCluster,
 } from '@barksim/sim-core';
@@ -49,6 +52,9 @@ export interface FaultLimits {
   readonly impaired?: number;
 }
 
+const OPTION_NAMES: OptionNames<FaultOptions> = { kinds: true, except: true, on: true, atMost: true, timeouts: true };
+const LIMIT_NAMES: OptionNames<FaultLimits> = { damaged: true, impaired: true };
+
 const RECOVERY_MICROS: Micros = SECOND;
 
 /** Partitions lose messages too. */
@@ -64,24 +70,26 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
 export class FaultPlan {
   readonly timeouts: readonly Micros[] | undefined;
   readonly on: readonly string[] | undefined;
+  /** The faults that every run has. */
+  readonly fixed: readonly Fault[];
   /** The kinds that the user named. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
-  readonly #fixed: readonly Fault[];
   readonly #limits: FaultLimits;
 
-  /** Throws ContractError if a kind is unknown. */
+  /** Throws ContractError if a kind or an option is unknown. */
   constructor(choice: FaultChoice) {
-    const options: FaultOptions = typeof choice === 'string' ? {} : 'length' in choice ? { kinds: choice } : choice;
+    if (typeof choice !== 'object' && choice !== 'all')
+      throw new ContractError(`invalid faults ${JSON.stringify(choice)}: expected 'all', or a list such as ['crash']`);
+    const options: FaultOptions = choice === 'all' ? {} : 'length' in choice ? { kinds: choice } : choice;
+    checkOptionNames(options, OPTION_NAMES, '`faults`');
     const { kinds, except = [], on, atMost = {}, timeouts } = options;
+    checkOptionNames(atMost, LIMIT_NAMES, '`faults.atMost`');
     const named = kinds?.filter((kind) => typeof kind === 'string');
-    for (const kind of [...(named ?? []), ...except]) {
-      if (findFaultDefinition(kind) === undefined)
-        throw new ContractError(`unknown fault '${kind}': expected one of ${FAULT_KINDS.join(', ')}`);
-    }
+    for (const kind of [...(named ?? []), ...except]) checkName(kind, FAULT_KINDS, `fault '${kind}'`);
     this.#named = named;
     this.#except = except;
-    this.#fixed = kinds?.filter((kind) => typeof kind === 'object') ?? [];
+    this.fixed = kinds?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     this.on = on;
     this.timeouts = timeouts?.map((timeout) => toMicros(timeout, 'timeout of `faults`'));
@@ -106,7 +114,7 @@ export class FaultPlan {
   /** Whether runs can have faults of this kind. */
   allows(kind: FaultKind): boolean {
     if (this.#except.includes(kind)) return false;
-    return this.#named === undefined || this.#named.includes(kind) || this.#fixed.some((fault) => fault.kind === kind);
+    return this.#named === undefined || this.#named.includes(kind) || this.fixed.some((fault) => fault.kind === kind);
   }
 
   /** Whether faults can lose messages. */
@@ -126,7 +134,7 @@ export class FaultPlan {
           exceptions: Object.fromEntries(FAULT_KINDS.map((kind) => [kind, this.#exceptionFor(kind, targets)])),
         })
       : [];
-    return [...this.#fixed, ...drawn];
+    return [...this.fixed, ...drawn];
   }
 
   budget(servers: readonly NodeId[]): FaultBudget {

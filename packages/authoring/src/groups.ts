@@ -1,5 +1,6 @@
 /** The nodes of a scenario. A group is one node, or several nodes with the same program. */
 import {
+  checkOptionNames,
   ContractError,
   type AnyProgram,
   type DurableView,
@@ -8,15 +9,19 @@ import {
   type NodeId,
   type NodeProgram,
   type NodeSpec,
+  type OptionNames,
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
 import type { FaultTargets } from './faults.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
+import type { Property, RunRules } from './properties/property.ts';
 
 /** A program that depends on the names of the nodes, such as a Node.js process. */
 export interface PlacedProgram {
-  createProgram(group: string, cluster: Roster): AnyProgram;
+  createProgram(group: string, cluster: Roster, rules: RunRules): AnyProgram;
+  /** Properties of built-in rules that a scenario with such a program has. */
+  readonly properties?: readonly Property[];
   readonly narrator?: Narrator;
 }
 
@@ -45,6 +50,16 @@ export interface DetailedGroup<P extends GroupProgram = GroupProgram> {
 }
 
 type OptionsOf<P> = P extends NodeProgram<any, any, any, infer Options> ? Options : undefined;
+
+const DETAIL_NAMES: OptionNames<GroupDetails> = {
+  count: true,
+  options: true,
+  versions: true,
+  clock: true,
+  disk: true,
+  capacity: true,
+  narrator: true,
+};
 
 /** A group with its own clocks, disks, capacity or program versions. */
 export function group<P extends GroupProgram>(program: P, details: GroupDetails<OptionsOf<P>>): DetailedGroup<P> {
@@ -103,8 +118,10 @@ export class Cluster {
   constructor(groups: Groups, counts: NodeCounts = {}) {
     const names: string[] = [];
     this.#groups = Object.entries(groups).map(([name, given]) => {
-      const isSingle = !Array.isArray(given) && !isDetailed(given);
       const { program, details } = detailed(given);
+      checkProgram(program, name);
+      checkOptionNames(details, DETAIL_NAMES, `group() of ${name}`);
+      const isSingle = !Array.isArray(given) && !isDetailed(given);
       const count = counts[name] ?? details.count ?? 1;
       if (!Number.isInteger(count) || count < 1)
         throw new ContractError(`group ${name} has ${count} nodes: expected an integer >= 1`);
@@ -134,7 +151,7 @@ export class Cluster {
   }
 
   /** Returns the nodes of the world. `replaced` has the programs of a known bug. */
-  specify(replaced: Programs): NodeSpec[] {
+  specify(replaced: Programs, rules: RunRules): NodeSpec[] {
     const programs = { ...this.programs, ...replaced };
     const all = [
       ...Object.values(programs),
@@ -142,7 +159,7 @@ export class Cluster {
     ];
     const messageTypes = [...new Set(all.flatMap(messageTypesOf))];
     const compile = (program: GroupProgram, group: string): AnyProgram => {
-      if (isPlaced(program)) return program.createProgram(group, this.roster);
+      if (isPlaced(program)) return program.createProgram(group, this.roster, rules);
       return isOnContract(program) ? program : compileProgram(program, group, this.roster, messageTypes);
     };
     return this.#groups.flatMap(({ name: group, ids, details }): NodeSpec[] => {
@@ -168,6 +185,10 @@ export class Cluster {
 
   get hasProcesses(): boolean {
     return this.#groups.some(({ program }) => isPlaced(program));
+  }
+
+  get builtInProperties(): Property[] {
+    return [...new Set(this.#groups.flatMap(({ program }) => (isPlaced(program) ? (program.properties ?? []) : [])))];
   }
 
   /** Whether clients record operations. */
@@ -241,7 +262,19 @@ class LiveNodeView implements NodeView {
 }
 
 function isDetailed(group: Group): group is DetailedGroup {
-  return 'details' in group;
+  return typeof group === 'object' && group !== null && 'details' in group;
+}
+
+const HANDLER_NAMES: OptionNames<Program<any, any>> = { start: true, on: true, timers: true, records: true };
+
+/** Throws ContractError unless this is a program. */
+export function checkProgram(program: GroupProgram, group: string): void {
+  if (typeof program !== 'object' || program === null) {
+    throw new ContractError(
+      `invalid group ${group}: expected nodeProcess('./file.js'), program({ … }), or [count, one of these]`,
+    );
+  }
+  if (!isPlaced(program) && !isOnContract(program)) checkOptionNames(program, HANDLER_NAMES, `the program of ${group}`);
 }
 
 function detailed(group: Group): DetailedGroup {

@@ -20,7 +20,7 @@ export type {
 } from './clients/client-program.ts';
 
 // Properties
-export type { Check, Finding, Moment, Property, RunFacts } from './properties/property.ts';
+export type { Check, Finding, Moment, Property, RunFacts, RunRules } from './properties/property.ts';
 export {
   linearizable,
   mutualExclusion,
@@ -31,7 +31,6 @@ export {
   serializable,
   uniqueResults,
 } from './properties/history-properties.ts';
-export { COMPLETED_OPERATION } from './properties/observe-properties.ts';
 
 // The swarm, for scenarios that draw their faults themselves
 export {

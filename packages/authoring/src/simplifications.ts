@@ -10,6 +10,8 @@ export interface ClusterSettings {
   readonly counts?: NodeCounts;
   /** All faults have ended by then. */
   readonly faultsEndMicros: Micros;
+  /** Set for the seed `no-faults`. */
+  readonly drawsNoFaults?: true;
 }
 
 /** Servers are simplified only to `leastServers`, so that faults never affect a majority of them. */

@@ -150,11 +150,11 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
     await parser.parseAsync([...line.args]);
     return status;
   } catch (error) {
-    if (error instanceof UsageError) {
+    // Compares names, because importing the classes would load the engine for every command.
+    if (error instanceof UsageError || (error instanceof Error && error.name === 'ScenarioError')) {
       printError(terminal, `barksim: ${printable(error.message)}`);
       return EXIT.usage;
     }
-    // Compares the name, because importing the class would load the engine for every command.
     if (error instanceof Error && error.name === 'DivergenceError')
       printError(terminal, `barksim: ${error.message}; run \`${PROGRAM} verify\` to find the cause`);
     else printHarnessError(terminal, 'internal error', error);

@@ -6,7 +6,7 @@ export const EXIT = {
   usage: 2,
   /** A harness error, a nondeterministic seed, or incomplete output. */
   harness: 3,
-  /** No property was violated, but a check could not be decided. */
+  /** No property was violated, but too little was tested, or a check could not be decided. */
   inconclusive: 4,
   interrupted: 130,
 } as const;

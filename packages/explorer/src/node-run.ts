@@ -12,6 +12,7 @@ import {
   type RandomStream,
   type TimerId,
   type Typed,
+  readAlways,
 } from '@barksim/sim-core';
 import { SearchDisk, type DiskData } from './search-disk.ts';
 
@@ -190,7 +191,8 @@ export class NodeRun implements Host {
 
   readonly probe: Probe = {
     always: (condition, property, _expected, seen) => {
-      if (!condition) this.finding ??= { property, seen };
+      const wrong = readAlways(condition, property, seen);
+      if (wrong !== undefined) this.finding ??= { property, seen: wrong };
     },
     sometimes() {},
     note() {},

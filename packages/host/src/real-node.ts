@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import type http from 'node:http';
 import path from 'node:path';
 import { inspect } from 'node:util';
-import { ContractError, SeededStreams } from '@barksim/sim-core';
+import { ContractError, readAlways, SeededStreams } from '@barksim/sim-core';
 import type { AnyProgram, Host, Micros, NodeId, OperationRecorder, Probe, Typed } from '@barksim/sim-core';
 import { listen, nodeIdOf } from './cluster-file.ts';
 import { RealDisk } from './disk/real-disk.ts';
@@ -179,7 +179,8 @@ export class RealNode<State = unknown> {
   #createProbe(): Probe {
     return {
       always(condition, name, expected, seen) {
-        if (!condition) throw new Error(`${name} is violated: expected ${expected}, seen ${seen}`);
+        const wrong = readAlways(condition, name, seen);
+        if (wrong !== undefined) throw new Error(`${name} is violated: expected ${expected}, seen ${wrong}`);
       },
       sometimes: (name) => this.metrics.reached(name),
       note: (text, isDetail) => {

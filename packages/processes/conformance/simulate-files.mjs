@@ -33,7 +33,7 @@ function findFailure(file) {
       hostNames: ['node'],
       substitutes: { test: createNodeTest() },
     },
-    'report',
+    (isUncaught) => (isUncaught ? 'process/no-crash' : undefined),
   );
   /** @type {string | undefined} */
   let exit;

@@ -2,12 +2,12 @@
  * For clients and test code that run as simulated processes: `import { history } from 'barksim/inside'`. Outside of a
  * simulation, these functions do nothing.
  */
-import type { OperationRecorder } from '@barksim/sim-core';
+import type { CheckResult, OperationRecorder } from '@barksim/sim-core';
 
 /** The functions of a simulated process. The exports below explain each function. */
 export interface Inside {
   readonly history: OperationRecorder;
-  readonly always: (condition: boolean, name: string, seen?: string) => void;
+  readonly always: (condition: CheckResult, name: string, seen?: string) => void;
   readonly sometimes: (name: string) => void;
   readonly expose: (name: string, read: () => unknown) => void;
 }
@@ -15,18 +15,30 @@ export interface Inside {
 /** The `process` object of a simulated process has the functions under this symbol. */
 export const INSIDE: unique symbol = Symbol.for('barksim.inside');
 
+/** Does nothing in production. During a run, doing nothing would let every check pass. */
+function outside(): 0 {
+  const isRunning = Reflect.get(globalThis, Symbol.for('barksim.isRunning')) as (() => boolean) | undefined;
+  if (isRunning?.() !== true) return 0;
+  throw new Error(
+    'barksim/inside works only in a nodeProcess(): expected `node.probe` in a handler, or a result in a check',
+  );
+}
+
 const OUTSIDE: Inside = {
-  history: { invoke: () => 0, ok() {}, fail() {}, unknown() {} },
-  always() {},
-  sometimes() {},
-  expose() {},
+  history: { invoke: outside, ok: outside, fail: outside, unknown: outside },
+  always: outside,
+  sometimes: outside,
+  expose: outside,
 };
 
 const inside = (process as { [INSIDE]?: Inside })[INSIDE] ?? OUTSIDE;
 
 /** Records the operations of this client, for the properties of the scenario. */
 export const history = inside.history;
-/** Reports a violation of the property `name` if the condition is false. */
+/**
+ * Checks the property `name`. It holds if the condition is true or undefined. It is violated if the condition is a text
+ * that says what is wrong, or false, for which `seen` says it. Any other condition is a usage error.
+ */
 export const always = inside.always;
 /** Counts that an interesting state was reached. */
 export const sometimes = inside.sometimes;

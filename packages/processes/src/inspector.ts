@@ -31,6 +31,10 @@ export function createInspector(lifeOf: (state: ProcessState) => Life | undefine
     whenSet: (state, { type }) =>
       type === 'setTimeout' ? lifeOf(state)?.guest.timers.list()[0]?.setAtMicros : undefined,
     filesOf,
+    statusOf(state) {
+      const { guest, tcp } = lifeOf(state)!;
+      return { waitsFor: guest.waitsFor, isLoading: guest.isLoading, ports: tcp.listeningAddresses };
+    },
   };
 }
 

@@ -2,11 +2,23 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ContractError, withoutGuards, type Narrator, type NodeProgram } from '@barksim/sim-core/internal';
+import type { Property, RunRules } from '@barksim/authoring';
+import {
+  checkArguments,
+  checkName,
+  checkOptionNames,
+  ContractError,
+  rememberCaller,
+  withoutGuards,
+  type Narrator,
+  type NodeProgram,
+  type OptionNames,
+} from '@barksim/sim-core/internal';
+import { ANSWERS } from './answers.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
 import { findReplacements } from './loader/replacements.ts';
 import { processNarrator } from './narrator.ts';
-import { createProcessProgram, type ErrorPolicy, type ProcessState } from './process-program.ts';
+import { createProcessProgram, type ErrorPolicy, type JudgeEnd, type ProcessState } from './process-program.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
 export interface ProcessCluster {
@@ -37,9 +49,9 @@ export interface ProcessOptions {
    */
   readonly waitFor?: readonly string[] | ((context: ProcessContext) => readonly string[]);
   /**
-   * After an error that the process does not catch: `report` ends the run with a violation, `restart` starts the process
-   * again. After errors of a failing disk, it always starts again. `report-exits` also reports exit codes other than 0.
-   * Default: `report`.
+   * Which ends of the process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
+   * `report`: only the error. `restart`: none. Otherwise, and after errors of a failing disk, the process starts again.
+   * Default: `report-exits`.
    */
   readonly onError?: ErrorPolicy;
   /**
@@ -58,19 +70,39 @@ export interface ProcessOptions {
 /** A process as a group of a scenario. */
 export interface NodeProcess {
   /** Returns the program of a group. Scenarios call this. */
-  createProgram(group: string, cluster: ProcessCluster): NodeProgram<ProcessState, any, any, unknown>;
+  createProgram(group: string, cluster: ProcessCluster, rules: RunRules): NodeProgram<ProcessState, any, any, unknown>;
   readonly narrator: Narrator;
+  /** The properties that every scenario with processes has. */
+  readonly properties: readonly Property[];
 }
+
+const OPTION_NAMES: OptionNames<ProcessOptions> = {
+  env: true,
+  args: true,
+  waitFor: true,
+  onError: true,
+  replace: true,
+  patch: true,
+};
+const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'restart'];
 
 /**
  * Runs a program file, in TypeScript or JavaScript, as it is: with its packages from `node_modules`, and with simulated
  * clocks, network and disk. `file` is relative to the nearest directory with a `package.json` above the file that calls
- * this. Throws ContractError if it does not exist.
+ * this. Throws ScenarioError if it does not exist, or if an option is invalid.
  */
 export function nodeProcess(file: string | URL, options: ProcessOptions = {}): NodeProcess {
-  const { env = {}, args = [], waitFor = [], onError = 'report', replace = {}, patch = {} } = options;
   withoutGuards(() => checkNodeVersion());
+  const locate = rememberCaller(nodeProcess);
   const caller = findCaller();
+  const { createProgram, ...described } = checkArguments(locate, () => describeProcess(file, options, caller));
+  return { ...described, createProgram: (...args) => checkArguments(locate, () => createProgram(...args)) };
+}
+
+function describeProcess(file: string | URL, options: ProcessOptions, caller: string | undefined): NodeProcess {
+  checkOptionNames(options, OPTION_NAMES, 'nodeProcess()');
+  const { env = {}, args = [], waitFor = [], onError = 'report-exits', replace = {}, patch = {} } = options;
+  checkName(onError, ERROR_POLICIES, `value '${onError}' of onError`);
   // A scenario may call this while it builds a run, when real files are forbidden.
   const base = withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());
   const absolute = file instanceof URL ? fileURLToPath(file) : path.resolve(base, file);
@@ -80,7 +112,8 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
   const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
   return {
     narrator: processNarrator,
-    createProgram(group, { names, groups }) {
+    properties: [ANSWERS],
+    createProgram(group, { names, groups }, rules) {
       const hosts = Object.fromEntries(
         Object.entries(groups).map(([name, ids]) => [name, ids.map((id) => names[id]!)]),
       );
@@ -91,12 +124,28 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
         packageDirectory,
         env: { NODE_ENV: 'production', ...variables },
         args,
-        waitFor: typeof waitFor === 'function' ? waitFor(context) : waitFor,
+        waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
         hostNames: names,
         replacements,
+        reportsBusyLoops: rules.isOn('process/no-busy-loop', group),
       };
-      return createProcessProgram(group, guestOptions, onError);
+      return createProcessProgram(group, guestOptions, judgeEnds(group, onError, rules));
     },
+  };
+}
+
+function checkServers(servers: readonly string[], names: readonly string[]): readonly string[] {
+  if (!Array.isArray(servers) || !servers.every((server) => /^[^:]+:\d+$/.test(server)))
+    throw new ContractError(`invalid waitFor ${JSON.stringify(servers)}: expected a list such as ['server:80']`);
+  for (const server of servers) checkName(server.split(':')[0]!, names, `node in waitFor '${server}'`);
+  return servers;
+}
+
+function judgeEnds(group: string, onError: ErrorPolicy, { isOn, hasDrawnFaults }: RunRules): JudgeEnd {
+  return (isUncaught) => {
+    const isReported = onError === 'report-exits' || (onError === 'report' && isUncaught);
+    if (isReported && isOn('process/no-crash', group)) return 'process/no-crash';
+    return !hasDrawnFaults && isOn('process/stays-up', group) ? 'process/stays-up' : undefined;
   };
 }
 

@@ -1,6 +1,12 @@
 /** The node program of all simulated processes. It passes messages and timers on to the process. */
-import { DiskError, type Host, type Micros, type NodeId, type NodeProgram } from '@barksim/sim-core';
-import { Guest, type DurabilityTimer, type GuestOptions, type SystemCallTimer } from './guest/guest.ts';
+import { DiskError, type Host, type Micros, type NodeId, type NodeProgram, type Rule } from '@barksim/sim-core';
+import {
+  Guest,
+  UNSETTLED_AWAIT,
+  type DurabilityTimer,
+  type GuestOptions,
+  type SystemCallTimer,
+} from './guest/guest.ts';
 import { createInspector } from './inspector.ts';
 import { createGlobals } from './guest/guest-globals.ts';
 import type { Life } from './guest/life.ts';
@@ -27,10 +33,18 @@ export type ProcessTimer =
   | TcpTimer;
 
 /**
- * What happens after an error that a process does not catch. `report`: the run ends with a violation, unless a disk fault
- * caused the error. `report-exits`: so it does after an exit with a code other than 0.
+ * Which ends of a process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
+ * `report`: only the error. `restart`: none. The process starts again after other ends than exit code 0.
  */
-export type ErrorPolicy = 'report' | 'report-exits' | 'restart';
+export type ErrorPolicy = 'report-exits' | 'report' | 'restart';
+
+/** Returns the rule that this end of a process violates, if any. `isUncaught`: whether an error ended it. */
+export type JudgeEnd = (isUncaught: boolean) => keyof typeof EXPECTED | undefined;
+
+const EXPECTED = {
+  'process/no-crash': 'no error ends the process',
+  'process/stays-up': 'without faults, no error ends the process',
+} satisfies Partial<Record<Rule, string>>;
 
 const lives = new WeakMap<ProcessState, Life>();
 
@@ -46,7 +60,7 @@ export function findUnansweredRequest(
 export function createProcessProgram(
   kind: string,
   options: GuestOptions,
-  onError: ErrorPolicy,
+  judgeEnd: JudgeEnd,
 ): NodeProgram<ProcessState, Segment | Datagram, ProcessTimer, unknown> {
   /** Lets the process handle an event. Then ends the program if the process has ended. */
   function handle({ guest, tcp }: Life, state: ProcessState, host: Host, body: () => void): void {
@@ -55,10 +69,12 @@ export function createProcessProgram(
     if (guest.exitCode === undefined) return;
     tcp.closeAll(host);
     const { uncaught, exitCode } = guest;
-    const isReported = uncaught === undefined ? exitCode !== 0 && onError === 'report-exits' : onError !== 'restart';
-    if (isReported && !isFromDiskFault(uncaught?.error)) {
-      const seen = uncaught?.description ?? `exit with code ${exitCode}`;
-      host.probe.always(false, 'process/no-crash', 'no error ends the process', seen);
+    // As for other programs, a process may stop because of a failing disk. It starts again later.
+    const isFromDiskFault = uncaught === undefined ? guest.hasDiskFault : isDiskFault(uncaught.error);
+    const hasFailed = (uncaught !== undefined || exitCode !== 0) && !isFromDiskFault;
+    const rule = hasFailed ? judgeEnd(uncaught !== undefined) : undefined;
+    if (rule !== undefined) {
+      host.probe.always(false, rule, EXPECTED[rule], uncaught?.description ?? describeExit(guest));
       // Test runners show its stack.
       if (uncaught !== undefined) throw uncaught.error;
     }
@@ -89,6 +105,7 @@ export function createProcessProgram(
     onMessage(state, message, from: NodeId, host) {
       const life = lives.get(state)!;
       life.guest.busyLoops.reset();
+      life.guest.countTransfer(message);
       const receive = (): void =>
         message.type === 'udp' ? life.udp.receive(from, message) : life.tcp.receive(from, message);
       handle(life, state, host as Host, receive);
@@ -119,8 +136,12 @@ export function createProcessProgram(
   };
 }
 
-/** As for other programs, a process may stop because of a failing disk. It starts again later. */
-function isFromDiskFault(error: unknown): boolean {
+function describeExit({ hostName, exitCode, isLoading, lastOutput }: Guest): string {
+  const reason = isLoading && exitCode === UNSETTLED_AWAIT ? ', because its top-level await can never end' : '';
+  return `${hostName} exits with code ${exitCode}${reason}; ${lastOutput.describe()}`;
+}
+
+function isDiskFault(error: unknown): boolean {
   return error instanceof Error && error.cause instanceof DiskError;
 }
 

@@ -8,6 +8,7 @@ const RETRY_MILLIS = 10;
 /** Calls `start` once a connection to each server has succeeded. `servers` has texts such as `server1:8080`. */
 export function waitForServers(guest: Guest, tcp: TcpStack, servers: readonly string[], start: () => void): void {
   const [server, ...others] = servers;
+  guest.waitsFor = server;
   if (server === undefined) {
     start();
     return;
@@ -30,4 +31,6 @@ export function waitForServers(guest: Guest, tcp: TcpStack, servers: readonly st
     onData() {},
     onEnd() {},
   });
+  // The program has not made this request.
+  connection.requests = undefined;
 }

@@ -7,14 +7,27 @@ export type * from './run.ts';
 export type * from './narrator.ts';
 export { NO_EXCEPTION, runSeed } from './run-seed.ts';
 export { callFromEventLoop } from './engine/event-loop.ts';
-export { usualEndMicros } from './engine/build-world.ts';
+export { NO_FAULTS, usualEndMicros } from './engine/build-world.ts';
 export { NO_RUNAWAY } from './engine/runaway.ts';
-export { ContractError } from './engine/contract-error.ts';
+export { ContractError, ScenarioError } from './engine/contract-error.ts';
+export { checkArguments, rememberCaller } from './engine/call-site.ts';
+export { didYouMean, similarNames } from './did-you-mean.ts';
+export { checkName, checkOptionNames, type OptionNames } from './option-names.ts';
 export { DiskError, type DiskErrorCode, type DiskOperation } from './disk/disk-error.ts';
 export * from './network/network-options.ts';
 
 // Properties
 export type * from './properties/observer.ts';
+export { readAlways, runCheck, type CheckResult } from './properties/check-result.ts';
+export * from './properties/rules.ts';
+export {
+  addCounts,
+  NO_RESPONSE,
+  NOTHING_TESTED,
+  type Counts,
+  type NodeActivity,
+  type Tested,
+} from './properties/tested.ts';
 export type { History, OperationRecord, Outcome } from './history/history.ts';
 export type { LivenessCore, LivenessDemand, LivenessPhase } from './liveness/liveness.ts';
 export type { NodeCycle, Starvation, UndeliveredMessages, UnfiredTimer } from './liveness/starvation.ts';

@@ -262,6 +262,16 @@ export interface Probe {
   note(text: string | (() => string), isDetail?: boolean): void;
 }
 
+/** The probe that the simulator gives to programs with a runtime. It also counts what their processes do. */
+export interface RuntimeProbe extends Probe {
+  /** Says that the program contains this check. A campaign in which it never runs is not a pass. */
+  declareCheck(name: string): void;
+  /** Counts a request to a node, or to a host that does not exist. Call the result once, with the outcome. */
+  countRequest(target: NodeId | string): (outcome: string) => void;
+  /** Counts that the process has done something that others can see. */
+  countAction(): void;
+}
+
 /** Records the operations of a client. */
 export interface OperationRecorder {
   /** Records that an operation starts. `operation` is plain data, such as `{ f: 'put', key: 'a', value: 3 }`. */

@@ -16,6 +16,17 @@ export interface ProcessInspector<State = any> {
    */
   whenSet(state: State, timer: Typed): Micros | undefined;
   filesOf(disk: DiskSave): readonly NamedFile[];
+  statusOf(state: State): ProcessStatus;
+}
+
+/** How far a running process has come. */
+export interface ProcessStatus {
+  /** The server that must accept connections before the program starts, such as `db:5432`. */
+  readonly waitsFor: string | undefined;
+  /** Whether the top-level code of the program has not ended. */
+  readonly isLoading: boolean;
+  /** Such as `80`, or `localhost:80` if other hosts cannot connect. */
+  readonly ports: readonly string[];
 }
 
 export interface NamedFile {

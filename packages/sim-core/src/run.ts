@@ -1,10 +1,12 @@
 /** Options and report of a run, and the lines of its trace. `runSeed` in `run-seed.ts` executes the run. */
 import type { Fault } from './faults/fault.ts';
 import type { Starvation } from './liveness/starvation.ts';
+import type { ProcessStatus } from './process-inspector.ts';
+import type { Tested } from './properties/tested.ts';
 import type { Plan } from './scenario.ts';
 import type { Micros } from './time.ts';
 
-/** The result of a run. `inconclusive`: there was no violation, but a check gave up. */
+/** The result of a run. `inconclusive`: there was no violation, but a check gave up or was skipped. */
 export type Verdict = 'pass' | 'violation' | 'inconclusive';
 
 /** Options of a run. */
@@ -82,6 +84,10 @@ export interface RunReport {
   readonly exception: unknown;
   /** Checks that gave up, each with the reason. */
   readonly inconclusive: readonly string[];
+  /** What the nodes did, how often each check ran, and which checks were skipped because the run was cut short. */
+  readonly tested: Tested;
+  /** The processes that were running at the end, by name. */
+  readonly processes: Readonly<Record<string, ProcessStatus>>;
   readonly events: number;
   readonly simulatedMicros: Micros;
   /** 16 hexadecimal digits. */

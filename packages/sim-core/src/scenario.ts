@@ -14,6 +14,7 @@ import type { Intervention } from './interventions/intervention.ts';
 import type { LivenessDemand, LivenessPhase } from './liveness/liveness.ts';
 import type { DelayShape, NetworkOptions } from './network/network-options.ts';
 import type { Deadline, ObserverFactory, WorldView } from './properties/observer.ts';
+import type { DisabledRule } from './properties/rules.ts';
 import type { RandomStreams } from './random/seeded-streams.ts';
 import type { NodeInput, Schedule } from './recording/recording.ts';
 import type { Micros } from './time.ts';
@@ -200,7 +201,16 @@ export interface Scenario {
   readonly bugs: readonly PlantedBug[];
   /** Coverage that a campaign of a few hundred seeds should reach: fault kinds and `sometimes` names. */
   readonly expectedCoverage: readonly string[];
+  /** Whether nodes are meant to record operations in the history. */
+  readonly hasClients?: boolean;
+  /** Built-in rules that do not apply. */
+  readonly disabledRules?: readonly DisabledRule[];
   draw(streams: RandomStreams): Plan;
+  /**
+   * Draws the plan of the seed `no-faults`, which campaigns run first. It has only the faults that every run has.
+   * Default: the settings of `draw`, and no faults.
+   */
+  drawWithoutFaults?(streams: RandomStreams): Plan;
   /** Adds a liveness phase to a plan that has none. Absent if the scenario does not support one. */
   withLiveness?(plan: Plan, streams: RandomStreams): Plan;
   /**

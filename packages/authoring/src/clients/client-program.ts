@@ -3,7 +3,16 @@
  * and give up after some attempts.
  */
 import type { Specification } from '@barksim/checkers';
-import { MILLISECOND, type Micros, type NodeId, type RandomStream, type TimerId, type Typed } from '@barksim/sim-core';
+import {
+  checkOptionNames,
+  MILLISECOND,
+  type OptionNames,
+  type Micros,
+  type NodeId,
+  type RandomStream,
+  type TimerId,
+  type Typed,
+} from '@barksim/sim-core';
 import { toMicros, type Duration } from '../duration.ts';
 import { program, type MessageOf, type Node, type Program } from '../program.ts';
 
@@ -62,6 +71,13 @@ export interface ClientState {
   last: LastOperation | null;
 }
 
+const OPTION_NAMES: OptionNames<ClientOptions<any, any>> = {
+  request: true,
+  answers: true,
+  timeout: true,
+  attempts: true,
+};
+
 const DEFAULT_TIMEOUT: Micros = 50 * MILLISECOND;
 const DEFAULT_ATTEMPTS = 10;
 /** Probability that a client pauses for a while, in parts per million. */
@@ -72,6 +88,7 @@ export function createClient<Request extends ClientRequest, Message extends Type
   workload: Workload<Request>,
   options: ClientOptions<Request, Message>,
 ): Program<ClientState, Message> {
+  checkOptionNames(options, OPTION_NAMES, 'the clients');
   const { request, answers, attempts = DEFAULT_ATTEMPTS } = options;
   const timeoutMicros = toMicros(options.timeout ?? DEFAULT_TIMEOUT, '`timeout` of the clients');
 

@@ -10,6 +10,7 @@ import {
   type Transaction,
 } from '@barksim/checkers';
 import {
+  checkOptionNames,
   ContractError,
   formatMicros,
   type EventPosition,
@@ -21,7 +22,7 @@ import {
 import { holdsLock } from '../clients/clients.ts';
 import { toMicros, type Duration } from '../duration.ts';
 import type { NodeView } from '../groups.ts';
-import type { Finding, Property, RunFacts } from './property.ts';
+import type { Finding, Moment, Property, RunFacts } from './property.ts';
 
 /** Number of search steps after which a check gives up. */
 const MAX_STEPS = 1_000_000;
@@ -83,6 +84,7 @@ export function serializable(): Property {
     name: 'serializable',
     expected: 'the transactions have the same effect as if they ran one after the other',
     isChecked: 'at the end',
+    applies: hasCompleted(),
     check(_nodes, { history }) {
       const report = checkListAppend(history.operations.map(transactionOf), { model: 'serializable' });
       if (report.verdict === 'unknown') return { seen: report.reason ?? '', isUndecided: true };
@@ -98,6 +100,7 @@ export function mutualExclusion(): Property {
   return {
     name: 'at most one client holds the lock',
     isChecked: 'always',
+    applies: ({ history }) => history.operations.some(({ operation }) => operation.f === 'acquire'),
     check(nodes) {
       const all = Object.values(nodes as Record<string, NodeView | readonly NodeView[]>).flat();
       const holders = all.filter(({ isUp, state }) => isUp && state?.last !== undefined && holdsLock(state));
@@ -115,6 +118,7 @@ export function uniqueResults(f?: string): Property {
     name: 'results are unique',
     expected: `no two ${f === undefined ? 'operations' : `operations '${f}'`} get the same result`,
     isChecked: 'at the end',
+    applies: hasCompleted(f),
     check(_nodes, { history, view }) {
       const firsts = new Map<string, OperationRecord>();
       for (const record of history.operations.toSorted(byReturn)) {
@@ -140,12 +144,15 @@ export function uniqueResults(f?: string): Property {
 }
 
 /** After all faults have ended, each client completes an operation within this time. Default: 2 s. */
-export function progress({ within = '2s' }: { readonly within?: Duration } = {}): Property {
+export function progress(options: { readonly within?: Duration } = {}): Property {
+  checkOptionNames(options, { within: true }, 'progress()');
+  const { within = '2s' } = options;
   const withinMicros = toMicros(within, '`within` of progress()');
   return {
     name: 'clients make progress',
     expected: `each client completes an operation within ${formatMicros(withinMicros)} after the last fault`,
     isChecked: ({ faultsEndMicros }) => faultsEndMicros + withinMicros,
+    applies: ({ history }) => history.operations.length > 0,
     check(_nodes, { history, view }, { faultsEndMicros }) {
       const { operations } = history;
       const served = new Set(
@@ -165,6 +172,12 @@ export function progress({ within = '2s' }: { readonly within?: Duration } = {})
   };
 }
 
+/** Only results can contradict each other. `f` restricts this to operations of one kind. */
+function hasCompleted(f?: string): (moment: Moment) => boolean {
+  return ({ history }) =>
+    history.operations.some(({ outcome, operation }) => outcome === 'ok' && (f === undefined || operation.f === f));
+}
+
 type Verdict =
   | { readonly verdict: 'ok' }
   | { readonly verdict: 'unknown'; readonly reason: string }
@@ -179,6 +192,7 @@ function historyProperty(
     name,
     ...(expected !== undefined && { expected }),
     isChecked: 'at the end',
+    applies: hasCompleted(),
     check(_nodes, { history, view }, run): Finding | undefined {
       const specification = model ?? recordedModel(name, run);
       const operations = operationsOf(history);

@@ -8,14 +8,12 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import type { Cluster, NodeView } from '../groups.ts';
-import type { Finding, Property, RunFacts } from './property.ts';
-
-/** Counts the operations that clients completed. A run without any tests nothing. */
-export const COMPLETED_OPERATION = 'operation/completed';
+import type { Finding, Moment, Property, RunFacts } from './property.ts';
 
 /** Returns the properties that are checked at a virtual time. */
 export function deadlinesOf(cluster: Cluster, properties: readonly Property[], run: RunFacts): Deadline[] {
-  return properties.flatMap(({ name, expected = name, isChecked, check }) => {
+  return properties.flatMap((property): Deadline | [] => {
+    const { name, expected = name, isChecked } = property;
     if (typeof isChecked === 'string') return [];
     const atMicros = isChecked(run);
     if (atMicros > run.durationMicros) {
@@ -24,11 +22,14 @@ export function deadlinesOf(cluster: Cluster, properties: readonly Property[], r
           'expected a longer `duration` of the scenario',
       );
     }
-    const seen = (view: WorldView): string | undefined => {
-      const moment = { node: undefined, history: view.history, memory: new Map(), view };
-      return check(cluster.view(view), moment, run)?.seen;
+    const momentOf = (view: WorldView): Moment => ({ node: undefined, history: view.history, memory: new Map(), view });
+    return {
+      property: name,
+      atMicros,
+      expected,
+      applies: (view) => property.applies?.(momentOf(view), run) ?? true,
+      check: (view) => property.check(cluster.view(view), momentOf(view), run)?.seen,
     };
-    return [{ property: name, atMicros, expected, check: seen }];
   });
 }
 
@@ -43,11 +44,14 @@ export function observeProperties(cluster: Cluster, properties: readonly Propert
         .map((node) => [node.id, node]),
     );
     let memories = new Map(properties.map(({ name }) => [name, new Map<unknown, unknown>()]));
+    const counts = new Map([...atOnce, ...inTheEnd].map(({ name }) => [name, 0]));
     const { history } = view;
 
     function check(property: Property, node: NodeId): void {
       const { name, expected = name } = property;
       const moment = { node: nodes.get(node), history, memory: memories.get(name)!, view };
+      if (property.applies?.(moment, run) === false) return;
+      counts.set(name, counts.get(name)! + 1);
       const finding = property.check(groups, moment, run);
       if (finding === undefined) return;
       if (finding.isUndecided === true) report.inconclusive(name, finding.seen);
@@ -66,9 +70,9 @@ export function observeProperties(cluster: Cluster, properties: readonly Propert
         for (const property of atOnce) check(property, node);
       },
       atEnd() {
-        if (history.operations.some(({ outcome }) => outcome === 'ok')) report.sometimes(COMPLETED_OPERATION);
         for (const property of inTheEnd) check(property, -1);
       },
+      countChecks: () => Object.fromEntries(counts),
       save: () => memories,
       load(saved: typeof memories) {
         memories = saved;

@@ -1,9 +1,12 @@
 /** Properties as functions that look at the nodes and the history. */
-import type { EventPosition, History, Micros, NodeId, WorldView } from '@barksim/sim-core';
+import type { CheckResult, EventPosition, History, Micros, NodeId, Rule, WorldView } from '@barksim/sim-core';
 import type { NodeView, Programs } from '../groups.ts';
 
-/** A function that gets the nodes by group. Returns what is wrong, or undefined or false if the property holds. */
-export type Check<Views = any> = (nodes: Views, moment: Moment) => string | false | undefined;
+/**
+ * A function that gets the nodes by group. The property holds if it returns true or nothing. It is violated if the
+ * function returns false or a text that says what is wrong, or if it throws, as `assert` and `expect` do.
+ */
+export type Check<Views = any> = (nodes: Views, moment: Moment) => CheckResult;
 
 /** The history and the last event, for checks that need more than the nodes. */
 export interface Moment {
@@ -26,11 +29,24 @@ export interface Property {
    * reach.
    */
   readonly isChecked: 'always' | 'at the end' | ((run: RunFacts) => Micros);
+  /**
+   * Whether there is anything to check, such as a completed operation. Default: true. A campaign in which a property
+   * never applies is not a pass.
+   */
+  applies?(moment: Moment, run: RunFacts): boolean;
   check(nodes: any, moment: Moment, run: RunFacts): Finding | undefined;
 }
 
+/** The built-in rules that apply to a run. */
+export interface RunRules {
+  /** Whether the rule applies to the subject, such as a group. */
+  readonly isOn: (rule: Rule, subject?: string) => boolean;
+  /** False for the seed `no-faults`. */
+  readonly hasDrawnFaults: boolean;
+}
+
 /** Facts about the scenario that properties need. */
-export interface RunFacts {
+export interface RunFacts extends RunRules {
   /** By group. */
   readonly programs: Programs;
   readonly faultsEndMicros: Micros;

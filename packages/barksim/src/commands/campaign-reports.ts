@@ -22,6 +22,7 @@ import { describeDivergence } from '../output/divergence-text.ts';
 import { checkWritable, describeFileError } from '../output/out-directory.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
 import { flagOption, listOption, valueOption, type TypedOptions } from './command.ts';
+import { DETAILS_OPTION } from './shared-options.ts';
 
 const REPORTERS: Readonly<Record<string, CampaignReporter>> = {
   text: textReporter,
@@ -38,6 +39,7 @@ export const REPORT_OPTIONS = {
     { defaultDescription: 'text' },
   ),
   json: { type: 'boolean', describe: 'Print the result as one JSON object, like --reporter json' },
+  ...DETAILS_OPTION,
 } as const;
 
 /** A report, and the file that it is written to. Without a file, it is printed. */
@@ -50,10 +52,12 @@ interface Destination {
 export class CampaignReports {
   readonly #terminal: Terminal;
   readonly #destinations: readonly Destination[];
+  readonly #showsDetails: boolean;
 
   /** The text is always printed, unless standard output has a document. Throws UsageError if an option is invalid. */
   constructor(terminal: Terminal, options: TypedOptions) {
     this.#terminal = terminal;
+    this.#showsDetails = flagOption(options, 'details');
     const names = new Set([...listOption(options, 'reporter'), ...(flagOption(options, 'json') ? ['json'] : [])]);
     const destinations = [...names].map(parseDestination);
     const printed = destinations.filter(({ file }) => file === undefined);
@@ -69,12 +73,13 @@ export class CampaignReports {
   }
 
   /** Returns the exit status of the campaign. */
-  report(scenario: Scenario, campaign: Omit<CampaignReport, 'bug' | 'uncovered'>): ExitStatus {
+  report(scenario: Scenario, campaign: Omit<CampaignReport, 'bug' | 'uncovered' | 'showsDetails'>): ExitStatus {
     const { result, options } = campaign;
     const report: CampaignReport = {
       ...campaign,
       bug: bugOf(scenario, options.bug),
       uncovered: uncoveredNames(scenario, options, result),
+      showsDetails: this.#showsDetails,
     };
     // Before the violations, which it may have caused.
     const [first] = result.nondeterministic;
@@ -143,6 +148,7 @@ const STATUS: Readonly<Record<CampaignVerdict, ExitStatus>> = {
   nondeterministic: EXIT.harness,
   broken: EXIT.harness,
   violation: EXIT.violation,
+  untested: EXIT.inconclusive,
   inconclusive: EXIT.inconclusive,
   pass: EXIT.pass,
 };

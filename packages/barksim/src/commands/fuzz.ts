@@ -112,6 +112,7 @@ async function fuzz({ catalog, terminal }: CommandContext, typed: TypedOptions):
     recorded = await replayRecorded(terminal, plan);
     if (recorded === 'interrupted') return EXIT.interrupted;
     result = await runPlan(terminal, plan, files);
+    if (result.broken?.isUsageError === true) throw new UsageError(result.broken.message);
   } catch (error) {
     if (error instanceof UsageError) throw error;
     reports.reportError(scenario.name, printHarnessError(terminal, `cannot fuzz ${scenario.name}`, error));
@@ -172,6 +173,7 @@ async function runPlan(terminal: Terminal, plan: FuzzPlan, files: Map<string, st
       runCampaign({
         scenario,
         seeds,
+        isShard: shard !== undefined,
         run: plan.options,
         returnsBroken: true,
         bail,

@@ -1,5 +1,5 @@
 /** `barksim merge <directories..>`: reports the shards of a campaign as one campaign. */
-import { InputFileError, mergeShards, readShardFiles } from '@barksim/fuzzer';
+import { InputFileError, mergeShards, readShardFiles, withCampaignGaps } from '@barksim/fuzzer';
 import { findScenario } from '../catalog.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { UsageError } from '../usage-error.ts';
@@ -20,7 +20,14 @@ async function merge({ catalog, terminal }: CommandContext, typed: TypedOptions)
   const reports = new CampaignReports(terminal, typed);
   const { campaign, ...merged } = readShards(listOption(typed, 'directories'));
   const { scenario } = await findScenario(catalog, campaign.scenario);
-  return reports.report(scenario, { ...merged, recorded: [], smallFiles: new Map(), options: campaign.options });
+  const result = withCampaignGaps(scenario, merged.result);
+  return reports.report(scenario, {
+    ...merged,
+    result,
+    recorded: [],
+    smallFiles: new Map(),
+    options: campaign.options,
+  });
 }
 
 function readShards(directories: readonly string[]): ReturnType<typeof mergeShards> {

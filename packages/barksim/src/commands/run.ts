@@ -2,22 +2,28 @@
 import { performance } from 'node:perf_hooks';
 import {
   callFromEventLoop,
+  NO_FAULTS,
   runSeed,
+  ScenarioError,
   WorldSource,
   type RunReport,
   type Scenario,
   type TraceLine,
+  type Verdict,
 } from '@barksim/sim-core/internal';
 import {
   describeFailure,
   failureOf,
   findDivergence,
+  findRunGaps,
+  findSkippedChecks,
   LAST_EVENTS_KEPT,
   nodeNamesOf,
   storyInLines,
   withStory,
   type Divergence,
   type Failure,
+  type Gap,
   type ReportOptions,
   type SeedOptions,
 } from '@barksim/fuzzer';
@@ -42,6 +48,7 @@ import {
   type TypedOptions,
 } from './command.ts';
 import {
+  DETAILS_OPTION,
   EVENTS_OPTION,
   JSON_OPTION,
   OUT_OPTION,
@@ -57,7 +64,7 @@ import { runTraced } from './traced-run.ts';
 export const runCommand: Command = {
   positional: SCENARIO_ARGUMENT,
   options: {
-    seed: valueOption('Any text or number', { default: '0' }),
+    seed: valueOption('Any text or number. The seed no-faults draws no faults', { default: '0' }),
     ...RUN_OPTIONS,
     ...SEED_TIME_OPTION,
     trace: valueOption('Write every event to this file, as JSON lines'),
@@ -67,6 +74,7 @@ export const runCommand: Command = {
       defaultDescription: 'only for narrated scenarios',
     },
     ...EVENTS_OPTION,
+    ...DETAILS_OPTION,
     ...OUT_OPTION,
     ...JSON_OPTION,
   },
@@ -84,6 +92,7 @@ interface RunPlan {
   readonly options: SeedOptions;
   readonly isJson: boolean;
   readonly isNarrated: boolean;
+  readonly showsDetails: boolean;
   readonly out: string;
   readonly trace: TraceFile | undefined;
   readonly limitMillis: number;
@@ -93,6 +102,7 @@ interface RunPlan {
 interface RunOutcome {
   readonly report: RunReport;
   readonly wallMillis: number;
+  readonly gaps: readonly Gap[];
   /** The violation and the events before it. */
   readonly failure: Failure | undefined;
   /** The failure file, if it could be written. */
@@ -122,6 +132,7 @@ async function run({ catalog, terminal }: CommandContext, typed: TypedOptions): 
     limitMillis,
     shown,
     isNarrated: notes && !isJson,
+    showsDetails: flagOption(typed, 'details'),
     out: out ?? failures,
     trace: trace === undefined ? undefined : new TraceFile(trace),
   });
@@ -139,6 +150,7 @@ async function runPlan(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   for (const text of narration) print(terminal, text);
   if (ended === 'interrupted') return EXIT.interrupted;
   if ('error' in ended) {
+    if (ended.error instanceof ScenarioError) throw ended.error;
     const error = printHarnessError(terminal, `cannot run ${scenario.name}, seed ${seed}`, ended.error);
     if (isJson) print(terminal, JSON.stringify({ ...identity(plan), verdict: 'error', error, violations: [] }));
     return EXIT.harness;
@@ -155,7 +167,7 @@ async function runPlan(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
     }
     return EXIT.harness;
   }
-  const status = EXIT[outcome.report.verdict];
+  const status = EXIT[verdictOfRun(outcome)];
   return ended.isTraced || status === EXIT.violation ? status : EXIT.harness;
 }
 
@@ -183,23 +195,37 @@ function traceOptions(
 function examine(terminal: Terminal, plan: RunPlan, report: RunReport, wallMillis: number): RunOutcome {
   const { scenario, seed, options, out } = plan;
   const isFailing = report.verdict === 'violation';
+  const gaps = isFailing ? [] : gapsOf(plan, report);
   if (!isFailing && options.strict !== true)
-    return { report, wallMillis, failure: undefined, file: undefined, divergence: undefined };
+    return { report, wallMillis, gaps, failure: undefined, file: undefined, divergence: undefined };
   const second = runSeed(scenario, seed, isFailing ? { ...options, lastEvents: LAST_EVENTS_KEPT } : options);
   const found = isFailing ? failureOf(scenario, second) : undefined;
   const failure = found && withStory(scenario, found);
   return {
     report,
     wallMillis,
+    gaps,
     failure,
     file: failure === undefined ? undefined : saveFailure(terminal, out, failure),
     divergence: second.fingerprint === report.fingerprint ? undefined : findDivergence(scenario, seed, options),
   };
 }
 
-function printOutcome(terminal: Terminal, { scenario, seed, options, shown }: RunPlan, outcome: RunOutcome): void {
-  const { report, wallMillis, failure, file } = outcome;
-  if (report.verdict !== 'violation') print(terminal, describeRun(terminal, report, wallMillis));
+/** With faults, a single run may well have no successful request. */
+function gapsOf({ scenario, seed, options }: RunPlan, report: RunReport): Gap[] {
+  const skipped = findSkippedChecks(report.tested);
+  if (skipped.length > 0 || (seed !== NO_FAULTS && report.faultsFired.length > 0)) return skipped;
+  return findRunGaps(scenario, report, (more) => runSeed(scenario, seed, { ...options, ...more }));
+}
+
+function verdictOfRun({ report, gaps }: RunOutcome): Verdict {
+  return gaps.length > 0 ? 'inconclusive' : report.verdict;
+}
+
+function printOutcome(terminal: Terminal, plan: RunPlan, outcome: RunOutcome): void {
+  const { scenario, seed, options, shown, showsDetails } = plan;
+  const { report, failure, file } = outcome;
+  if (report.verdict !== 'violation') print(terminal, describeRun(terminal, outcome, showsDetails));
   if (failure === undefined) return;
   const reproduce = file === undefined ? runLine(terminal, scenario.name, seed, options) : replayLine(terminal, file);
   print(terminal, describeFailure(failure, reproduce, { ...terminal, ...shown }));
@@ -207,17 +233,20 @@ function printOutcome(terminal: Terminal, { scenario, seed, options, shown }: Ru
   if (unexpected !== '') print(terminal, unexpected);
 }
 
-function asJson(plan: RunPlan, { report, wallMillis, failure, file, divergence }: RunOutcome): object {
+function asJson(plan: RunPlan, outcome: RunOutcome): object {
+  const { report, wallMillis, gaps, failure, file, divergence } = outcome;
   const { violations, inconclusive, events, simulatedMicros, fingerprint, strict, coverage } = report;
   return {
     ...identity(plan),
-    verdict: divergence === undefined ? report.verdict : 'nondeterministic',
+    verdict: divergence === undefined ? verdictOfRun(outcome) : 'nondeterministic',
     violations,
     inconclusive,
     events,
     simulatedMicros,
     fingerprint,
     strict,
+    tested: report.tested,
+    gaps,
     coverage,
     wallMillis,
     story: failure?.story === undefined ? null : storyInLines(failure.story),

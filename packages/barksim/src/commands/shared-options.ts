@@ -13,6 +13,10 @@ export const SCENARIO_ARGUMENT = [
   'A name from `barksim list`, or a file such as sim/store.sim.ts',
 ] as const;
 
+export const DETAILS_OPTION = {
+  details: { type: 'boolean', describe: 'Also print the tables of faults and coverage' },
+} as const;
+
 export const JSON_OPTION = {
   json: { type: 'boolean', describe: 'Print the result as one JSON object' },
 } as const;

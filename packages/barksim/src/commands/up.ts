@@ -24,6 +24,7 @@ export const upCommand: Command = {
     }),
     env: valueOption('Environment variable of all processes, such as PEERS=n1,n2,n3. Can be repeated'),
     until: valueOption('Virtual time of each run, such as 30s', { defaultDescription: '10s' }),
+    disable: valueOption('Turn off a built-in rule, such as process/answers. Can be repeated'),
     seed: valueOption('Run only this seed, and print what the processes print'),
     ...fuzzOptions,
     seeds: valueOption('Number of seeds, starting at 0, or a range such as 100..199', { default: DEFAULT_SEEDS }),
@@ -37,7 +38,7 @@ export const upCommand: Command = {
 
 async function up(context: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
   const { until: _until, ...others } = typed;
-  const described = ['env', 'faults', 'until'].flatMap((name) =>
+  const described = ['env', 'faults', 'until', 'disable'].flatMap((name) =>
     listOption(typed, name).map((value) => `--${name}=${value}`),
   );
   const options = { ...others, scenario: nameOfUpScenario([...listOption(typed, 'processes'), ...described]) };

@@ -3,6 +3,7 @@ import module from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { describeError } from '@barksim/fuzzer';
+import { ScenarioError } from '@barksim/sim-core';
 import { UsageError } from '../usage-error.ts';
 
 /** Undefined in Node.js 20. */
@@ -22,7 +23,7 @@ export async function importUserModule(file: string, directory: string): Promise
   } catch (error) {
     const line = error instanceof Error ? innermostLine(error.stack ?? '', directory) : undefined;
     const place = line === undefined ? '' : ` (${line})`;
-    const [message] = describeError(error).split('\n');
+    const [message] = (error instanceof ScenarioError ? error.problem : describeError(error)).split('\n');
     throw new UsageError(`cannot load ${path.relative('', file)}: ${message}${place}`);
   }
 }

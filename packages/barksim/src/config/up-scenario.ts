@@ -6,10 +6,10 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { defineScenario, type NodeView, type Property } from '@barksim/authoring';
+import { defineScenario } from '@barksim/authoring';
 import { didYouMean } from '@barksim/fuzzer';
-import { findUnansweredRequest, nodeProcess, type NodeProcess, type ProcessState } from '@barksim/processes';
-import { FAULT_DEFINITIONS, formatMicros, type FaultKind, type Scenario } from '@barksim/sim-core';
+import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { FAULT_DEFINITIONS, RULES, type DisabledRule, type FaultKind, type Scenario } from '@barksim/sim-core';
 import { parseDuration } from '../input/option-values.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -39,7 +39,7 @@ export function findScenario(name: string): Scenario {
     ),
     faults: faults === undefined ? (DEFAULT_FAULTS as FaultKind[]) : readFaults(faults),
     duration: parseDuration('--until', until),
-    properties: [ANSWERS],
+    disable: valuesOf('disable').map(readRule),
   });
 }
 
@@ -56,7 +56,7 @@ function readProcesses(words: readonly string[], env: Readonly<Record<string, st
         throw new UsageError(`invalid name ${JSON.stringify(name)} in ${word}: expected a host name such as n1`);
       if (processes.has(name))
         throw new UsageError(`two processes are named ${name}: expected a different name for each`);
-      processes.set(name, nodeProcess(path.resolve(file), { env, onError: 'report-exits' }));
+      processes.set(name, nodeProcess(path.resolve(file), { env }));
     }
   }
   return Object.fromEntries(processes);
@@ -72,6 +72,14 @@ function readEnvironment(definitions: readonly string[]): Record<string, string>
   );
 }
 
+function readRule(typed: string): DisabledRule {
+  const [rule = ''] = typed.split(':');
+  if ((RULES as readonly string[]).includes(rule)) return typed as DisabledRule;
+  throw new UsageError(
+    `unknown rule ${JSON.stringify(rule)}${didYouMean(rule, RULES) || `: expected one of ${RULES.join(', ')}`}`,
+  );
+}
+
 function readFaults(typed: string): FaultKind[] {
   if (typed === 'none') return [];
   const kinds = typed.split(',');
@@ -80,20 +88,3 @@ function readFaults(typed: string): FaultKind[] {
   const hint = didYouMean(unknown, AVAILABLE) || `: expected none, or some of ${AVAILABLE.join(', ')}`;
   throw new UsageError(`unknown fault ${JSON.stringify(unknown)}${hint}`);
 }
-
-const ANSWERS: Property = {
-  name: 'process/answers',
-  expected: 'when all faults are over, each process answers its HTTP requests',
-  isChecked: 'at the end',
-  check(nodes: Readonly<Record<string, NodeView<ProcessState>>>, _moment, { faultsEndMicros, durationMicros }) {
-    // Requests from the last moments may still be in progress.
-    const untilMicros = (faultsEndMicros + durationMicros) / 2;
-    for (const { id, name, state, isUp, clockMicros } of Object.values(nodes)) {
-      const request = isUp ? findUnansweredRequest(state, faultsEndMicros, untilMicros) : undefined;
-      if (request === undefined) continue;
-      const waited = formatMicros(clockMicros - request.receivedMicros);
-      return { seen: `${name} has not answered ${request.name} for ${waited}`, nodes: [id] };
-    }
-    return undefined;
-  },
-};

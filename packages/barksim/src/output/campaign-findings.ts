@@ -1,6 +1,12 @@
 /** The findings of a campaign, for reports that CI services show: violated properties, and whatever makes it fail. */
 import { describeFailure, printable, storyInLines, type CampaignFailure, type Failure } from '@barksim/fuzzer';
-import { failuresByProperty, reproduceLine, type CampaignReport, type RecordedFailure } from './campaign-report.ts';
+import {
+  failuresByProperty,
+  gapsLine,
+  reproduceLine,
+  type CampaignReport,
+  type RecordedFailure,
+} from './campaign-report.ts';
 import { brokenSeedLine, replayLine, runLine } from './command-lines.ts';
 import { counted, grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
@@ -45,6 +51,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Finding[
   if (result.endedBy === 'interrupted') {
     add('error', 'interrupted', 'the campaign was interrupted', `only ${counted(seedsRun, 'seed')} ran`);
   }
+  for (const { rule, text } of result.gaps) add('inconclusive', rule, 'not tested', text, gapsLine(terminal, report));
   const [open] = undecided;
   if (open !== undefined) {
     const what = `a check could not be decided for ${grouped(undecided.length)} of ${counted(seedsRun, 'seed')}`;

@@ -1,5 +1,5 @@
 /** Reports a campaign as one JSON object. */
-import { storyInLines } from '@barksim/fuzzer';
+import { storyInLines, verdictOf } from '@barksim/fuzzer';
 import type { CampaignReporter } from './campaign-report.ts';
 import { unexpectedProperties } from './unexpected-text.ts';
 
@@ -10,6 +10,7 @@ export const jsonReporter: CampaignReporter = {
     return JSON.stringify({
       scenario: result.scenario,
       bug: options.bug ?? null,
+      verdict: verdictOf(result),
       seedsRun: result.seedsRun,
       recorded: recorded.map(({ file, failure }) => ({ file, property: failure?.violation.property ?? null })),
       failures: failures.map(({ seed, property, failure }) => ({
@@ -25,6 +26,8 @@ export const jsonReporter: CampaignReporter = {
       events,
       simulatedMicros: result.simulatedMicros,
       eventsPerSecond: Math.round((1_000 * events) / Math.max(wallMillis, 1)),
+      tested: result.tested,
+      gaps: result.gaps,
       coverage: result.coverage,
       faults: result.faults,
       uncovered,

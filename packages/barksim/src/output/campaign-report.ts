@@ -1,6 +1,6 @@
 /** The result of a campaign, and the interface of the formats that report it. */
 import type { CampaignFailure, CampaignResult, Failure, SeedOptions } from '@barksim/fuzzer';
-import type { PlantedBug } from '@barksim/sim-core';
+import { NO_FAULTS, type PlantedBug } from '@barksim/sim-core';
 import { replayLine, runLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -24,6 +24,8 @@ export interface CampaignReport {
   readonly workers: number;
   /** Coverage that the scenario expects and the campaign did not reach. */
   readonly uncovered: readonly string[];
+  /** Whether the text has the tables of faults and coverage. */
+  readonly showsDetails: boolean;
 }
 
 /** An output format of `barksim fuzz` and `barksim merge`. To add one, write a reporter and list it in `REPORTERS`. */
@@ -55,4 +57,9 @@ export function reproduceLine(
 ): string {
   const file = smallFiles.get(seed) ?? files.get(seed);
   return file === undefined ? runLine(terminal, result.scenario, seed, options) : replayLine(terminal, file);
+}
+
+/** Returns the command that shows the gaps again, if they are those of a single run. */
+export function gapsLine(terminal: Terminal, { result, options }: CampaignReport): string | undefined {
+  return result.endedBy === 'first-run' ? runLine(terminal, result.scenario, NO_FAULTS, options) : undefined;
 }

@@ -1,11 +1,18 @@
-/** Reports a campaign as text: the first failure, figures, coverage, and all failures by property. */
+/** Reports a campaign as text: the first failure, figures, what was tested, and all failures by property. */
 import { describeFailure, wrapped, type CampaignFailure, type CampaignResult } from '@barksim/fuzzer';
-import { failuresByProperty, reproduceLine, type CampaignReport, type CampaignReporter } from './campaign-report.ts';
+import {
+  failuresByProperty,
+  gapsLine,
+  reproduceLine,
+  type CampaignReport,
+  type CampaignReporter,
+} from './campaign-report.ts';
 import { brokenSeedLine, replayLine } from './command-lines.ts';
 import { faultTable, withoutFaults } from './fault-table.ts';
 import { counted, grouped, rate, span } from './numbers.ts';
 import { alignedRows, coverageTable } from './tables.ts';
 import type { Terminal } from './terminal.ts';
+import { describeGaps, describeTested } from './tested-text.ts';
 import { describeUnexpected } from './unexpected-text.ts';
 
 export const SHOWN_PER_PROPERTY = 3;
@@ -13,14 +20,14 @@ export const SHOWN_PER_PROPERTY = 3;
 export const textReporter: CampaignReporter = {
   isDocument: false,
   report(report, terminal) {
-    const { options, bug, result } = report;
+    const { bug, result } = report;
     const sections = [
       brokenSeed(terminal, report),
       firstFailure(terminal, report),
+      ...gaps(terminal, report),
       recordedFailures(terminal, report),
       describeTotals(terminal, report),
-      // A planted bug ends runs early, so their coverage means nothing.
-      ...(options.bug === undefined && result.seedsRun > 0 ? coverage(terminal, report) : []),
+      ...whatWasTested(terminal, report),
       ...failureGroups(terminal, report),
       describeUnexpected(terminal, bug, result.failures),
       inconclusiveSeeds(terminal, report),
@@ -29,13 +36,32 @@ export const textReporter: CampaignReporter = {
   },
 };
 
-function coverage({ style, width }: Terminal, { result, uncovered }: CampaignReport): string[] {
-  const { faults } = result;
-  const table = coverageTable(withoutFaults(result.coverage, faults), width);
+function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
+  const { result, uncovered, showsDetails } = report;
+  if (result.seedsRun === 0) return [];
+  // Failures end runs early, so what these have not reached means little.
+  const hasFailed = result.failures.length > 0;
+  const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
+  return [
+    hasFailed && !showsDetails ? '' : describeTested(terminal, result.tested),
+    ...(showsDetails ? details(terminal, result) : []),
+    isMissing ? wrapped(`Not covered: ${uncovered.join(', ')}`, terminal.width, '', '  ') : '',
+  ];
+}
+
+function details({ style, width }: Terminal, { faults, coverage }: CampaignResult): string[] {
   return [
     Object.keys(faults).length === 0 ? '' : `${style.strong('Faults')} (number of runs)\n${faultTable(faults, width)}`,
-    `${style.strong('Coverage')} (total of all runs)\n${table}`,
-    uncovered.length === 0 ? '' : wrapped(`Not covered: ${uncovered.join(', ')}`, width, '', '  '),
+    `${style.strong('Coverage')} (total of all runs)\n${coverageTable(withoutFaults(coverage, faults), width)}`,
+  ];
+}
+
+function gaps(terminal: Terminal, report: CampaignReport): string[] {
+  if (report.result.gaps.length === 0) return [];
+  const command = gapsLine(terminal, report);
+  return [
+    describeGaps(terminal, report.result.gaps),
+    command === undefined ? '' : `${terminal.style.strong('Reproduce:')} ${command}`,
   ];
 }
 
@@ -57,8 +83,11 @@ function describeVerdict(style: Terminal['style'], result: CampaignResult): stri
   const seeds = counted(result.seedsRun, 'seed');
   if (nondeterministic.length > 0)
     return style.bad(`two runs differ for ${grouped(nondeterministic.length)} of ${seeds}`);
+  if (result.endedBy === 'first-run')
+    return style.bad(failures.length > 0 ? 'fails even without faults' : 'does not work even without faults');
   if (failures.length > 0) return style.bad(`${grouped(failures.length)} of ${seeds} failed`);
   if (broken !== undefined) return style.bad(`stopped at seed ${broken.seed}, after ${seeds}`);
+  if (result.gaps.length > 0 || result.undecided.length > 0) return style.bad(`${seeds}, inconclusive`);
   return style.strong(`${seeds}, no failures`);
 }
 

@@ -1,27 +1,41 @@
 /** The text output of `barksim run`, except for violations. */
-import { describeTraceLine, printable, wrapped } from '@barksim/fuzzer';
+import { describeTraceLine, printable, wrapped, type Gap } from '@barksim/fuzzer';
 import { formatMicros, type RunReport, type TraceLine } from '@barksim/sim-core';
 import { grouped, span } from './numbers.ts';
 import { coverageTable } from './tables.ts';
 import type { Terminal } from './terminal.ts';
+import { describeGaps, describeTested } from './tested-text.ts';
 
-/** Describes a run without a violation. */
-export function describeRun({ style, width }: Terminal, report: RunReport, wallMillis: number): string {
-  const { verdict, scenario, seed, bug, events, simulatedMicros, fingerprint, strict, inconclusive, coverage } = report;
+/** A run without a violation. */
+export interface FinishedRun {
+  readonly report: RunReport;
+  readonly gaps: readonly Gap[];
+  readonly wallMillis: number;
+}
+
+export function describeRun(
+  terminal: Terminal,
+  { report, gaps, wallMillis }: FinishedRun,
+  showsDetails: boolean,
+): string {
+  const { style, width } = terminal;
+  const { scenario, seed, bug, events, simulatedMicros, fingerprint, strict, inconclusive, coverage } = report;
   const undecided = [
     'No property was violated, but some checks could not be decided:',
     ...inconclusive.map((reason) => wrapped(reason, width, '  ', '    ')),
     '',
   ];
+  const verdict = inconclusive.length + gaps.length === 0 ? 'Pass' : 'Inconclusive';
   const times = `${formatMicros(simulatedMicros)} of virtual time, ${span(wallMillis * 1_000)} of wall-clock time`;
   return [
-    `${style.strong(verdict === 'pass' ? 'Pass' : 'Inconclusive')}  ${scenario}, seed ${seed}${bug === undefined ? '' : `, bug ${bug} planted`}`,
-    ...(verdict === 'pass' ? [] : undecided),
+    `${style.strong(verdict)}  ${scenario}, seed ${seed}${bug === undefined ? '' : `, bug ${bug} planted`}`,
+    ...(inconclusive.length === 0 ? [] : undecided),
     `  ${grouped(events)} events in ${times}`,
     `  fingerprint ${fingerprint}${strict ? ' (strict)' : ''}`,
+    ...(gaps.length === 0 ? [] : ['', describeGaps(terminal, gaps)]),
     '',
-    style.strong('Coverage'),
-    coverageTable(coverage, width),
+    describeTested(terminal, report.tested),
+    ...(showsDetails ? ['', style.strong('Coverage'), coverageTable(coverage, width)] : []),
   ].join('\n');
 }
 

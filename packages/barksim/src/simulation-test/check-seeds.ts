@@ -10,9 +10,10 @@ import {
   type CampaignVerdict,
   type Failure,
 } from '@barksim/fuzzer';
-import { callFromEventLoop, runSeed, type RunOptions } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, runSeed, type RunOptions } from '@barksim/sim-core';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
+import { describeGaps } from '../output/tested-text.ts';
 import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
 import { chooseSeeds, runOptions, type SeedChoice, type SimulationTest } from './options.ts';
 import { explainUsage, SimulationError } from './simulation-error.ts';
@@ -54,7 +55,8 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
     throw new SimulationError(`${text}\n\nReplay: ${howToRepeat(seed)}`);
   },
   async broken(test) {
-    const { seed, message, isEndless = false, needsStrict = false } = test.result.broken!;
+    const { seed, message, isEndless = false, needsStrict = false, isUsageError = false } = test.result.broken!;
+    if (isUsageError) throw new SimulationError(message);
     const what = isEndless ? `does not end with seed ${seed}` : `cannot run seed ${seed}`;
     const cause = isEndless ? undefined : await exceptionOf(test, seed, { ...test.run, strict: needsStrict });
     throw new SimulationError(`${test.scenario.name} ${what}: ${message}\n\nReplay: ${test.howToRepeat(seed)}`, cause);
@@ -66,6 +68,14 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
     const cause = await exceptionOf(test, failure.seed, replayOptions(failure));
     const progress = { passed: result.seedsRun - 1, count: choice.seeds.count };
     throw new SimulationError(await describeFailingSeed(test, failure, progress), cause);
+  },
+  untested({ result, howToRepeat }) {
+    const gaps = describeGaps({ style: PLAIN, width: TEXT_WIDTH }, result.gaps);
+    throw new SimulationError(
+      result.endedBy === 'first-run'
+        ? `${result.scenario} does not work even without faults\n\n${gaps}\n\nReplay: ${howToRepeat(NO_FAULTS)}`
+        : `${result.scenario} ran ${counted(result.seedsRun, 'seed')} without a violation, but tested too little\n\n${gaps}`,
+    );
   },
   inconclusive(test) {
     if (test.options.allowsUndecided !== true) throw new SimulationError(describeUndecided(test.result));

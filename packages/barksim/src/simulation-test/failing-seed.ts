@@ -1,5 +1,6 @@
 /** Explains a failing seed to the user, and saves it. */
 import { describeFailure, shrinkFailure, writeFailureFile, writeShrunkFailure, type Failure } from '@barksim/fuzzer';
+import { NO_FAULTS } from '@barksim/sim-core';
 import { quoted } from '../output/command-lines.ts';
 import { describeFileError } from '../output/out-directory.ts';
 import type { SimulationTest } from './options.ts';
@@ -23,7 +24,9 @@ export async function describeFailingSeed(test: SimulationTest, failure: Failure
   const { violates, shrink = true, failures } = test.options;
   const shrunk = shrink === false ? undefined : await shrinkFailure(scenario, failure, shrink === true ? {} : shrink);
   return [
-    `${failure.scenario} fails with seed ${failure.seed}${describeProgress(progress)}`,
+    failure.seed === NO_FAULTS
+      ? `${failure.scenario} fails even without faults`
+      : `${failure.scenario} fails with seed ${failure.seed}${describeProgress(progress)}`,
     ...(violates === undefined ? [] : [`The test expects a violation of ${violates}.`]),
     '',
     describeFailure(shrunk ?? failure, howToRepeat(failure.seed), { width: TEXT_WIDTH }),

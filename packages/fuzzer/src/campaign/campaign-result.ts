@@ -1,12 +1,17 @@
 /** Adds up the results of the batches of a campaign. */
+import { addCounts, NOTHING_TESTED, type Tested } from '@barksim/sim-core';
+import type { Gap } from '../rules/gap.ts';
 import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
 import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
 import type { BatchResult, FailedSeed, UndecidedSeed } from '../seeds/run-batch.ts';
 import type { Failure } from '../failure/failure.ts';
 import type { Divergence } from '../divergence/compare-trails.ts';
 
-/** Why a campaign ended. Sorted: if the shards of a campaign ended for different reasons, the last one counts. */
-export const CAMPAIGN_ENDS = ['seeds', 'time', 'bail', 'interrupted', 'broken'] as const;
+/**
+ * Why a campaign ended. `first-run`: the run without faults has a violation or a gap. Sorted: if the shards of a campaign
+ * ended for different reasons, the last one counts.
+ */
+export const CAMPAIGN_ENDS = ['seeds', 'time', 'bail', 'first-run', 'interrupted', 'broken'] as const;
 export type CampaignEnd = (typeof CAMPAIGN_ENDS)[number];
 
 export interface CampaignFailure {
@@ -36,13 +41,23 @@ export interface CampaignResult {
   readonly simulatedMicros: number;
   readonly coverage: Readonly<Record<string, number>>;
   readonly faults: FaultTallies;
+  readonly tested: Tested;
+  /** What was not tested. Empty if a seed has failed, because that explains more. */
+  readonly gaps: readonly Gap[];
   /** Depends on the fingerprints of all seeds, but not on their order. 16 hexadecimal digits. */
   readonly fingerprint: string;
   readonly wallMillis: number;
 }
 
 /** What the result of a campaign means. */
-export type CampaignVerdict = 'interrupted' | 'nondeterministic' | 'broken' | 'violation' | 'inconclusive' | 'pass';
+export type CampaignVerdict =
+  | 'interrupted'
+  | 'nondeterministic'
+  | 'broken'
+  | 'violation'
+  | 'untested'
+  | 'inconclusive'
+  | 'pass';
 
 /**
  * Returns the verdict that the command line and the test runners report. Nondeterminism comes before errors and
@@ -53,13 +68,23 @@ export function verdictOf(result: CampaignResult): CampaignVerdict {
   if (result.nondeterministic.length > 0) return 'nondeterministic';
   if (result.broken !== undefined) return 'broken';
   if (result.failures.length > 0) return 'violation';
+  if (result.gaps.length > 0) return 'untested';
   return result.undecided.length > 0 ? 'inconclusive' : 'pass';
 }
 
 /** The fields that a batch and a shard share. */
 type BatchTotals = Pick<
   BatchResult & CampaignResult,
-  'seedsRun' | 'events' | 'simulatedMicros' | 'undecided' | 'broken' | 'coverage' | 'faults' | 'fingerprint'
+  | 'seedsRun'
+  | 'events'
+  | 'simulatedMicros'
+  | 'undecided'
+  | 'broken'
+  | 'coverage'
+  | 'faults'
+  | 'tested'
+  | 'gaps'
+  | 'fingerprint'
 >;
 
 export class CampaignTotals {
@@ -67,6 +92,8 @@ export class CampaignTotals {
   events = 0;
   simulatedMicros = 0;
   broken: FailedSeed | undefined = undefined;
+  tested = NOTHING_TESTED;
+  readonly gaps: Gap[] = [];
   readonly failures: CampaignFailure[] = [];
   readonly undecided: UndecidedSeed[] = [];
   readonly nondeterministic: NondeterministicSeed[] = [];
@@ -79,6 +106,8 @@ export class CampaignTotals {
     this.events += batch.events;
     this.simulatedMicros += batch.simulatedMicros;
     this.undecided.push(...batch.undecided);
+    this.tested = addCounts(this.tested, batch.tested);
+    this.gaps.push(...batch.gaps);
     this.broken ??= batch.broken;
     for (const [name, count] of Object.entries(batch.coverage)) {
       this.#coverage.set(name, (this.#coverage.get(name) ?? 0) + count);
@@ -101,6 +130,8 @@ export class CampaignTotals {
       // Sorted, so that the result does not depend on the order of the seeds.
       coverage: Object.fromEntries([...this.#coverage].sort(([left], [right]) => (left < right ? -1 : 1))),
       faults: this.#faults.result(),
+      tested: this.tested,
+      gaps: this.gaps,
       fingerprint: this.#fingerprint.result(),
       wallMillis,
     };

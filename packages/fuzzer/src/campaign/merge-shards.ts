@@ -55,6 +55,9 @@ function checkComplete(shards: ReadonlyMap<string, ShardResult>, total: number):
 
 /** The wall-clock time is that of the slowest shard. */
 function mergeResults(shards: readonly CampaignResult[]): CampaignResult {
+  // All shards have the same first run.
+  const stopped = shards.find(({ endedBy }) => endedBy === 'first-run');
+  if (stopped !== undefined) return stopped;
   const totals = new CampaignTotals();
   for (const shard of shards) {
     totals.add(shard);

@@ -2,14 +2,17 @@
  * Runs a scenario with many seeds, without a trace. A failing seed runs again to record its last events. A
  * sample of the seeds also runs twice in strict mode. Both detect nondeterminism.
  *
+ * The seed `no-faults` runs first. It counts only if it ends the campaign, with a violation or a gap.
+ *
  * The result depends only on the seeds, not on the number or speed of the workers: batches are added up in seed order.
  * A time budget or an interruption changes only the number of seeds.
  */
 import { performance } from 'node:perf_hooks';
-import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, type Scenario } from '@barksim/sim-core';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import { examineFailure } from '../failure/examine-failure.ts';
+import { withCampaignGaps } from '../rules/campaign-gaps.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
 import { rejectFailedSeed, type BatchResult, type BatchTask, type FailingSeed } from '../seeds/run-batch.ts';
 import { checkSeeds, isSampled, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
@@ -22,6 +25,8 @@ const DEFAULT_EXAMINED_PER_PROPERTY = 200;
 export interface CampaignOptions {
   readonly scenario: Scenario;
   readonly seeds: SeedSequence;
+  /** Whether these seeds are only a part of the campaign. The merged result then decides what was not tested. */
+  readonly isShard?: boolean;
   /** With a plan, every seed runs its settings and faults. */
   readonly run?: BatchTask['options'];
   /** Starts no new seeds after this wall-clock time. The first batch always runs. */
@@ -62,7 +67,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   checkSeeds(options.seeds);
   const result = await new Campaign(options).run();
   if (options.returnsBroken !== true) rejectFailedSeed(options.scenario, result.broken);
-  return result;
+  return options.isShard === true ? result : withCampaignGaps(options.scenario, result);
 }
 
 class Campaign {
@@ -87,13 +92,26 @@ class Campaign {
 
   async run(): Promise<CampaignResult> {
     try {
-      const haveFinished = await runLanes(this.#runner, () => this.#lane(), this.#options.signal);
+      const firstRun = this.#runWithoutFaults();
+      const haveFinished = await runLanes(this.#runner, () => firstRun.then(() => this.#lane()), this.#options.signal);
       if (!haveFinished) this.#endedBy ??= 'interrupted';
       await callFromEventLoop(() => this.#addRemaining());
     } finally {
       await this.#runner.close();
     }
     return this.#totals.result(this.#options.scenario.name, this.#endedBy ?? 'seeds', this.#wallMillis());
+  }
+
+  async #runWithoutFaults(): Promise<void> {
+    const { bug, plan } = this.#options.run ?? {};
+    // A planted bug is meant to break the system, and a plan has its own faults.
+    if (bug !== undefined || plan !== undefined) return;
+    const batch = await this.#runBatch([NO_FAULTS]);
+    if (batch === undefined) return;
+    const { failing, gaps, nondeterministic, broken } = batch;
+    if (failing.length + gaps.length + nondeterministic.length === 0 && broken === undefined) return;
+    await callFromEventLoop(() => this.#add(batch));
+    this.#endedBy = broken === undefined ? 'first-run' : 'broken';
   }
 
   /** Runs one batch after the other. Several lanes run concurrently. */
@@ -119,7 +137,9 @@ class Campaign {
   /** Returns undefined if the campaign has ended in the meantime. */
   async #runBatch(seeds: readonly string[]): Promise<BatchResult | undefined> {
     const { scenario, run = {}, bail = false, checksSample = true } = this.#options;
-    const sample = checksSample ? { sample: seeds.filter((seed) => isSampled(this.#options.seeds, seed)) } : {};
+    const sample = checksSample
+      ? { sample: seeds.filter((seed) => seed === NO_FAULTS || isSampled(this.#options.seeds, seed)) }
+      : {};
     try {
       return await this.#runner.run({ scenario: scenario.name, seeds, options: run, bail, ...sample });
     } catch (error) {

@@ -1,7 +1,7 @@
 /** Reads and writes the result of a shard. The failure files of the shard are in the same directory. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { runSeed, type Scenario } from '@barksim/sim-core';
+import { RULES, runSeed, type Scenario } from '@barksim/sim-core';
 import {
   anything,
   count,
@@ -68,6 +68,10 @@ export function identifyCampaign(scenario: Scenario, seeds: SeedSequence, option
 
 const tally = fields({ drawn: count, fired: count, mattered: count });
 
+const counts = recordOf(count);
+const activity = fields({ boots: count, operations: counts, requests: recordOf(counts) }, { actions: count });
+const tested = fields({ nodes: recordOf(recordOf(activity)), events: count, checks: counts, skipped: counts });
+
 const shardFile = fields({
   format: text,
   version: count,
@@ -91,10 +95,17 @@ const shardFile = fields({
       simulatedMicros: count,
       coverage: recordOf(count),
       faults: recordOf(tally),
+      tested,
+      gaps: listOf(fields({ rule: oneOf(RULES), text }, { subject: text, output: recordOf(listOf(text)) })),
       fingerprint,
       wallMillis: count,
     },
-    { broken: fields({ seed: text, message: text }, { isEndless: trueOrFalse, needsStrict: trueOrFalse }) },
+    {
+      broken: fields(
+        { seed: text, message: text },
+        { isEndless: trueOrFalse, isUsageError: trueOrFalse, needsStrict: trueOrFalse },
+      ),
+    },
   ),
 });
 

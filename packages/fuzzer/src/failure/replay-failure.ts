@@ -56,9 +56,10 @@ export function replayFailure(scenario: Scenario, failure: Failure, trace?: (lin
   return { outcome: outcomeOf(failure, report), report, failure: told, isSameRun, divergence: undefined };
 }
 
-function outcomeOf({ violation }: Failure, { violations: [found], verdict }: RunReport): ReplayOutcome {
+function outcomeOf({ violation }: Failure, { violations: [found], inconclusive }: RunReport): ReplayOutcome {
   if (found !== undefined) return found.property === violation.property ? 'reproduced' : 'different';
-  return verdict === 'inconclusive' ? 'inconclusive' : 'gone';
+  // A shrunk failure is cut short, so skipped checks do not count.
+  return inconclusive.length > 0 ? 'inconclusive' : 'gone';
 }
 
 /** A run that may show a recorded failure. */

@@ -2,7 +2,21 @@
  * Runs a batch of seeds without a trace, and adds up the results. The size of the batches does not change a campaign.
  */
 import { performance } from 'node:perf_hooks';
-import { ContractError, runSeed, trapModules, type RunOptions, type RunReport, type Scenario } from '@barksim/sim-core';
+import {
+  addCounts,
+  ContractError,
+  NO_FAULTS,
+  NOTHING_TESTED,
+  runSeed,
+  ScenarioError,
+  trapModules,
+  type RunOptions,
+  type RunReport,
+  type Scenario,
+  type Tested,
+} from '@barksim/sim-core';
+import type { Gap } from '../rules/gap.ts';
+import { findRunGaps } from '../rules/run-gaps.ts';
 import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
 import { SeedTimeoutError } from './seed-watch.ts';
@@ -44,6 +58,8 @@ export interface FailedSeed {
   readonly isEndless?: true;
   /** The error may occur only in a strict run. */
   readonly needsStrict?: true;
+  /** An option or a check of the scenario is invalid. */
+  readonly isUsageError?: true;
 }
 
 /** Throws if `failed` is defined. */
@@ -58,6 +74,9 @@ export interface BatchResult {
   readonly simulatedMicros: number;
   readonly coverage: Readonly<Record<string, number>>;
   readonly faults: FaultTallies;
+  readonly tested: Tested;
+  /** Those of the seed `no-faults`. */
+  readonly gaps: readonly Gap[];
   /** See `FingerprintSum`. */
   readonly fingerprint: string;
   readonly failing: readonly FailingSeed[];
@@ -88,6 +107,8 @@ export function runBatch(
   const undecided: UndecidedSeed[] = [];
   const nondeterministic: string[] = [];
   let broken: FailedSeed | undefined;
+  let tested = NOTHING_TESTED;
+  let gaps: readonly Gap[] = [];
   let seedsRun = 0;
   let events = 0;
   let simulatedMicros = 0;
@@ -96,6 +117,8 @@ export function runBatch(
     try {
       const runWith = (chosen: RunOptions): RunReport => run(scenario, seed, chosen, position);
       runs = runChecked(runWith, options, sample?.includes(seed) === true);
+      if (seed === NO_FAULTS && runs.judged.verdict !== 'violation' && !runs.isMismatch)
+        gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
     } catch (error) {
       broken = failedSeed(seed, error);
       break;
@@ -108,6 +131,7 @@ export function runBatch(
     fingerprint.addRun(report);
     for (const [name, count] of Object.entries(report.coverage)) coverage.set(name, (coverage.get(name) ?? 0) + count);
     faults.addRun(report);
+    tested = addCounts(tested, report.tested);
     const [violation] = judged.violations;
     if (violation !== undefined) {
       failing.push({
@@ -117,7 +141,7 @@ export function runBatch(
         fingerprint: judged.fingerprint,
         isStrict: judged.strict,
       });
-    } else if (report.verdict === 'inconclusive') {
+    } else if (report.inconclusive.length > 0) {
       undecided.push({ seed, reasons: report.inconclusive });
     }
     if (bail && (violation !== undefined || isMismatch)) break;
@@ -128,6 +152,8 @@ export function runBatch(
     simulatedMicros,
     coverage: Object.fromEntries(coverage),
     faults: faults.result(),
+    tested,
+    gaps,
     fingerprint: fingerprint.result(),
     failing,
     undecided,
@@ -161,6 +187,7 @@ function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions
 
 function failedSeed(seed: string, error: unknown): FailedSeed {
   if (error instanceof SeedTimeoutError) return { seed, message: error.message, isEndless: true };
+  if (error instanceof ScenarioError) return { seed, message: error.message, isUsageError: true };
   return { seed, message: describeError(error), ...(error instanceof ContractError ? { needsStrict: true } : {}) };
 }
 

@@ -143,7 +143,7 @@ export function runDurabilityCase({ process, findStore }: DurabilitySubject, fau
   };
 
   checkNodeVersion();
-  const program = createProcessProgram('store', { ...process, fileCallHook, onLoaded }, 'restart');
+  const program = createProcessProgram('store', { ...process, fileCallHook, onLoaded }, () => undefined);
   const scenario = scenarioOf(
     {
       ...program,

@@ -28,7 +28,7 @@ export class BusyLoops {
   /** Reports a violation and ends the process if it is busy. */
   countTurn(kind: 'immediates' | 'microtasks' | 'ticks'): void {
     this.#turns += 1;
-    if (this.#turns <= MAX_TURNS) return;
+    if (this.#turns <= MAX_TURNS || !this.#isOn) return;
     this.#report(`${MAX_TURNS} ${kind} in a row, set at`);
     throw new ProcessEnded();
   }
@@ -36,10 +36,14 @@ export class BusyLoops {
   /** The same for promises. An error would not stop code that awaits in a loop. */
   countPromise(): void {
     this.#promises += 1;
-    if (this.#promises <= MAX_PROMISES || this.#guest.isDead) return;
+    if (this.#promises <= MAX_PROMISES || this.#guest.isDead || !this.#isOn) return;
     this.#report(`${MAX_PROMISES} promises in a row, created at`);
     this.#hasStoppedReaction = true;
     stopReactions();
+  }
+
+  get #isOn(): boolean {
+    return this.#guest.options.reportsBusyLoops !== false;
   }
 
   #report(seen: string): void {

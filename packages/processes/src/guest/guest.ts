@@ -5,7 +5,7 @@
  * is left that could run at once, so the code of two processes never mixes.
  */
 import { inspect } from 'node:util';
-import type { DiskError, Host, NodeId, Typed } from '@barksim/sim-core';
+import type { DiskError, Host, NodeId, RuntimeProbe, Typed } from '@barksim/sim-core';
 import type { FileCallHook } from '../modules/fs/system-calls.ts';
 import { currentStack, inOneLine, locateCaller, withPlace } from '../loader/source-positions.ts';
 import { fileError } from '../modules/system-error.ts';
@@ -15,6 +15,7 @@ import { BusyLoops } from './busy-loops.ts';
 import { createConsole } from './console.ts';
 import type { GuestGlobals } from './guest-globals.ts';
 import { GuestTimers } from './guest-timers.ts';
+import { LastOutput } from './last-output.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { createProcess, WORKING_DIRECTORY, type GuestProcess } from './process-object.ts';
 
@@ -29,6 +30,8 @@ export interface GuestOptions {
   readonly waitFor: readonly string[];
   /** The names of all nodes, which are their host names, by node id. */
   readonly hostNames: readonly string[];
+  /** Whether a program that never waits is a violation. Default: true. */
+  readonly reportsBusyLoops?: boolean;
   /** Can make system calls on files fail. */
   readonly fileCallHook?: FileCallHook;
   /** Modules that the program gets instead of the installed ones, by specifier. */
@@ -61,7 +64,7 @@ export interface GuestHandle {
 /** Size of Node's thread pool. */
 const THREADS = 4;
 /** Exit code of a process whose top-level await cannot end, as in Node.js. */
-const UNSETTLED_AWAIT = 13;
+export const UNSETTLED_AWAIT = 13;
 
 let current: Guest | null = null;
 
@@ -119,6 +122,7 @@ export class Guest {
   /** Everything that keeps the process running besides timers. */
   readonly handles = new Set<GuestHandle>();
   readonly unansweredRequests = new UnansweredRequests();
+  readonly lastOutput = new LastOutput();
   readonly busyLoops = new BusyLoops(this);
   readonly settings = new ProcessSettings();
   /** Functions that return what the program shows to the scenario, by name. */
@@ -130,6 +134,10 @@ export class Guest {
   uncaught: { readonly error: unknown; readonly description: string } | undefined = undefined;
   /** Whether the program file is still being evaluated, for example because of a top-level await. */
   isLoading = false;
+  /** The server that must accept connections before the program starts. */
+  waitsFor: string | undefined = undefined;
+  /** Whether a fault of the disk has made a system call fail. */
+  hasDiskFault = false;
   #isExiting = false;
   readonly #bootMicros: number;
   /** The host of the current event. It changes while a crash at one of its calls is armed. */
@@ -165,6 +173,10 @@ export class Guest {
 
   get resolvesNames(): boolean {
     return this.#host.resolvesNames !== false;
+  }
+
+  get probe(): RuntimeProbe {
+    return this.#host.probe as RuntimeProbe;
   }
 
   get nodeId(): number {
@@ -353,6 +365,7 @@ export class Guest {
   }
 
   onSyncFailed(error: DiskError): void {
+    this.hasDiskFault = true;
     const callbacks = [...this.#durabilityWaits.values()];
     this.#durabilityWaits.clear();
     for (const callback of callbacks) this.enter(() => callback(error));
@@ -372,7 +385,13 @@ export class Guest {
   }
 
   send(to: NodeId, message: Typed): void {
+    this.countTransfer(message);
     this.use((host) => (this.#synchronousSyncs > 0 ? host.sendWhenDurable(to, message) : host.send(to, message)));
+  }
+
+  /** Counts a message that the process sends or receives, unless only the operating system sees it. */
+  countTransfer({ type }: Typed): void {
+    if (type === 'data' || type === 'udp') this.probe.countAction();
   }
 
   // Output.
@@ -384,6 +403,7 @@ export class Guest {
 
   /** Adds output to the trace, with the line of the program that wrote it. */
   print(text: string, isDetail = false): void {
+    if (!isDetail) this.lastOutput.add(text);
     this.note(() => {
       const line = locateCaller(currentStack());
       return line === undefined ? text : `${text} (${line})`;

@@ -1,20 +1,46 @@
 /** What `barksim/inside` does in a simulated process. */
+import { readAlways, ScenarioError } from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
+import { currentStack, locateCaller } from '../loader/source-positions.ts';
 import type { Guest } from './guest.ts';
+
+const locate = (): string | undefined => locateCaller(currentStack());
 
 export function createInside(guest: Guest): Inside {
   // The engine keeps operations, and the program may change its objects later.
   const copy = <Value>(value: Value): Value => structuredClone(value);
+  /** Ends the run with a usage error. The program cannot catch it. */
+  const refuse = (problem: string): never =>
+    guest.use(() => {
+      throw new ScenarioError(problem, locate());
+    });
   return {
     history: {
-      invoke: (operation) => guest.use(({ history }) => history.invoke(copy(operation))),
+      invoke(operation) {
+        guest.probe.countAction();
+        return guest.use(({ history }) => history.invoke(copy(operation)));
+      },
       ok: (id, result) => guest.use(({ history }) => history.ok(id, copy(result))),
       fail: (id, reason) => guest.use(({ history }) => history.fail(id, reason)),
       unknown: (id, reason) => guest.use(({ history }) => history.unknown(id, reason)),
     },
-    always: (condition, name, seen = 'false') =>
-      guest.use(({ probe }) => probe.always(condition, name, name, `${seen} on ${guest.hostName}`)),
-    sometimes: (name) => guest.use(({ probe }) => probe.sometimes(name)),
-    expose: (name, read) => void guest.exposed.set(name, read),
+    always(condition, name, seen) {
+      guest.probe.countAction();
+      guest.use(({ probe }) => {
+        const wrong = readAlways(condition, name, seen, locate);
+        probe.always(wrong === undefined, name, name, `${wrong} on ${guest.hostName}`);
+      });
+    },
+    sometimes(name, ...others: unknown[]) {
+      if (typeof name !== 'string' || others.length > 0)
+        refuse("sometimes() takes only a name: expected `if (condition) sometimes('name')`");
+      guest.use(({ probe }) => probe.sometimes(name));
+    },
+    expose(name, read) {
+      if (typeof name !== 'string' || typeof read !== 'function')
+        refuse("expose() takes a name and a function: expected expose('name', () => value)");
+      guest.probe.countAction();
+      guest.exposed.set(name, read);
+    },
   };
 }

@@ -16,6 +16,7 @@ import {
 } from 'oxc-transform';
 import { outsideOfGuests } from '../guest/guest.ts';
 import type { ModuleFormat } from './resolve-module.ts';
+import { findDeclaredChecks } from './declared-checks.ts';
 import { inlineSourceMap } from './inline-source-map.ts';
 import { registerSource } from './source-positions.ts';
 
@@ -60,13 +61,20 @@ export interface CompileOptions {
   readonly replace?: Readonly<Record<string, string>> | undefined;
 }
 
-const compiled = new Map<string, CompiledModule>();
+/** A compiled file. */
+export interface Compiled {
+  readonly module: CompiledModule;
+  /** The names of the checks in it. */
+  readonly checks: readonly string[];
+}
+
+const compiled = new Map<string, Compiled>();
 
 /**
  * The function of an ES module is async, unless it `isRequired` by CommonJS code, which cannot wait. Throws SyntaxError if
  * the file has errors, or if it has a top-level await although it is required.
  */
-export function compileModule(file: string, format: ModuleFormat, options: CompileOptions = {}): CompiledModule {
+export function compileModule(file: string, format: ModuleFormat, options: CompileOptions = {}): Compiled {
   // Only debuggers need source maps in the code.
   const isDebugged = inspector.url() !== undefined;
   const key = `${file} ${JSON.stringify(options)} ${isDebugged}`;
@@ -80,7 +88,7 @@ function compile(
   format: ModuleFormat,
   { isRequired = false, replace }: CompileOptions,
   isDebugged: boolean,
-): CompiledModule {
+): Compiled {
   const maps: SourceMapPayload[] = [];
   const apply = ({ code, map, errors }: { code: string; map?: SourceMap; errors: OxcError[] }): string => {
     if (errors.length > 0)
@@ -93,6 +101,7 @@ function compile(
   const isEsModule = format === 'module';
   const sourceType = isEsModule ? 'module' : 'commonjs';
   if (/\.[cm]?tsx?$/.test(file)) source = apply(transformSync(file, source, { ...TYPESCRIPT, sourceType }));
+  const checks = findDeclaredChecks(source);
   // CommonJS code runs unchanged, unless it calls `import()`, which scripts cannot.
   if (isEsModule || /\bimport\s*\(/.test(source)) {
     const name = isEsModule ? 'module.mjs' : 'module.cjs';
@@ -108,5 +117,5 @@ function compile(
   const start = `(function (${GUEST_GLOBALS.join(', ')}) { return ${head}`;
   const map = isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, source, start.length)) : '';
   const code = `${start}${source}\n}; })\n${map}`;
-  return new vm.Script(code, { filename: file }).runInThisContext() as CompiledModule;
+  return { module: new vm.Script(code, { filename: file }).runInThisContext() as CompiledModule, checks };
 }

@@ -203,7 +203,10 @@ export class ModuleLoader {
   }
 
   #compile(file: string, format: ModuleFormat, isRequired = false): CompiledModule {
-    return compileModule(file, format, { isRequired, replace: this.#guest.options.replacements?.[file] });
+    const { options, probe } = this.#guest;
+    const { module, checks } = compileModule(file, format, { isRequired, replace: options.replacements?.[file] });
+    for (const name of checks) probe.declareCheck(name);
+    return module;
   }
 
   /** Returns what ES modules see of a CommonJS module. Reads its exports lazily, since some of them are getters. */

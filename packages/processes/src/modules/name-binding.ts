@@ -35,6 +35,7 @@ function answer(request: Request, failure: string | number, results: readonly un
 
 function getaddrinfo(request: Request, name: string, family: number): number {
   const address = family === 6 && name === 'localhost' ? '::1' : new HostNames(currentGuest()).find(name);
+  if (address === undefined) currentGuest().probe.countRequest(name)('unknown host');
   const isFound = address !== undefined && (family === 0 || isIP(address) === family);
   const results = isFound ? [null, [address]] : [errnoOf('ENOTFOUND')];
   if (name === 'localhost') process.nextTick(() => request.oncomplete(...(results as [null])));

@@ -4,6 +4,7 @@
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
 import { MILLISECOND, SECOND, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
+import type { RequestCounter } from './request-counter.ts';
 import { otherSide, type Data, type Port, type Segment, type Side } from './segment.ts';
 import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
 
@@ -57,6 +58,8 @@ export class TcpConnection {
   readonly key: string;
   /** Undefined once the process has closed the connection. */
   events: ConnectionEvents | undefined = undefined;
+  /** Only at the client. */
+  requests: RequestCounter | undefined = undefined;
   isOpen = false;
   isClosed = false;
   /** The last data in each direction, for the debugger. */
@@ -124,6 +127,7 @@ export class TcpConnection {
 
   /** Calls `onAccepted` once all bytes fit in the send buffer, which may be at once. */
   write(bytes: string, onAccepted: () => void): void {
+    this.requests?.onSent(bytes);
     this.#unsent += bytes;
     this.#writtenBytes += bytes.length;
     this.#pendingWrites.push({ end: this.#writtenBytes, onAccepted });
@@ -279,7 +283,10 @@ export class TcpConnection {
   #deliver(): void {
     let bytes = '';
     for (let next = this.#takeNext('data'); next !== undefined; next = this.#takeNext('data')) bytes += next.bytes;
-    if (bytes !== '') this.#stack.enter(() => this.events?.onData(bytes));
+    if (bytes !== '') {
+      this.requests?.onReceived(bytes);
+      this.#stack.enter(() => this.events?.onData(bytes));
+    }
     if (this.isClosed) return;
     if (this.#takeNext('fin') !== undefined) {
       this.#hasPeerEnded = true;
@@ -411,6 +418,7 @@ export class TcpConnection {
   }
 
   #fail(code: ConnectionError): void {
+    if (code === 'ECONNREFUSED') this.requests?.onConnectFailed(`refused at port ${this.endpoints.remotePort}`);
     this.#forget();
     this.#stack.enter(() => this.events?.onError(code));
   }

@@ -1,6 +1,7 @@
 /** The TCP of one life of a process: its connections and the ports that it listens on. */
 import type { Host, Micros, NodeId, TimerId, Typed } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
+import { RequestCounter } from './request-counter.ts';
 import { replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
 import { TcpConnection, type ConnectionEvents } from './tcp-connection.ts';
 
@@ -46,6 +47,11 @@ export class TcpStack {
     return [...this.#listeners.keys()];
   }
 
+  /** The ports that it listens on, such as `80` and `localhost:81`. */
+  get listeningAddresses(): string[] {
+    return [...this.#listeners].map(([port, { isLocal }]) => (isLocal ? `localhost:${port}` : String(port)));
+  }
+
   get connections(): TcpConnection[] {
     return [...this.#connections.values()];
   }
@@ -66,6 +72,7 @@ export class TcpStack {
     const id = this.#guest.randomUint32();
     const connection = this.#open(peer, id, 'client', localPort, port);
     connection.events = events;
+    connection.requests = new RequestCounter(() => this.#guest.probe.countRequest(peer));
     connection.startConnecting();
     return connection;
   }

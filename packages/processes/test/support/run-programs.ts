@@ -62,7 +62,11 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
   const groups = Object.fromEntries(names.map((name, id) => [name, [id]]));
   const nodes = Object.entries(programs).map(([name, program]) => {
     const process = typeof program === 'string' ? processOf(name, program, options, folder) : program;
-    return { name, program: process.createProgram(name, { names, groups }), options: null };
+    return {
+      name,
+      program: process.createProgram(name, { names, groups }, { isOn: () => true, hasDrawnFaults: true }),
+      options: null,
+    };
   });
   return {
     name: 'test/programs',

@@ -10,6 +10,9 @@ import { withGuards } from './guards.ts';
 import { trapModules } from './traps.ts';
 import { World, type WorldOptions } from './world.ts';
 
+/** The seed that draws no faults. Campaigns run it first. */
+export const NO_FAULTS = 'no-faults';
+
 /** The plan of a run. Creates any number of worlds from it. */
 export class WorldSource {
   readonly scenario: Scenario;
@@ -57,6 +60,8 @@ export class WorldSource {
 /** Draws the plan. Its random streams are separate from those of the world, which start from the beginning. */
 function drawPlan(scenario: Scenario, seed: string, withLiveness: boolean): Plan {
   const streams = new SeededStreams(seed);
+  if (seed === NO_FAULTS)
+    return scenario.drawWithoutFaults?.(streams) ?? { settings: scenario.draw(streams).settings, faults: [] };
   const plan = scenario.draw(streams);
   if (!withLiveness || plan.liveness !== undefined) return plan;
   if (scenario.withLiveness === undefined) {

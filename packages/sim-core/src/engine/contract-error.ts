@@ -3,5 +3,19 @@
  * This is an error of the harness, not a violation.
  */
 export class ContractError extends Error {
-  override readonly name = 'ContractError';
+  override readonly name: string = 'ContractError';
+}
+
+/** An option or a check of a scenario is invalid. This is a usage error, and its message names the file and line. */
+export class ScenarioError extends ContractError {
+  override readonly name = 'ScenarioError';
+
+  /** The message without the place. */
+  readonly problem: string;
+
+  /** `place` is a file and a line, such as `shop.sim.ts:12`. */
+  constructor(problem: string, place: string | undefined) {
+    super(place === undefined ? problem : `${problem} (${place})`);
+    this.problem = problem;
+  }
 }

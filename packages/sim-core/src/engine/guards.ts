@@ -36,6 +36,12 @@ export function areGuardsInstalled(): boolean {
   return installedDepth > 0 && installedRealm === undefined;
 }
 
+// `barksim/inside` imports nothing, and asks this to find calls from a run that are outside of any process.
+Object.defineProperty(globalThis, Symbol.for('barksim.isRunning'), {
+  value: () => installedDepth > 0,
+  configurable: true,
+});
+
 function refuse({ instead }: GuardedCall, name: string, members: readonly string[]): (...args: unknown[]) => never {
   // Not an arrow function, so that `new Date()` throws this error too.
   const guarded = function guarded(): never {

@@ -3,8 +3,8 @@ import { formatMicros, type Micros } from '../time.ts';
 import type { NodeId, Typed } from '../node-contract.ts';
 import { MESSAGE, TIMER } from './event-kind.ts';
 import type { EventQueue } from './event-queue.ts';
+import { callSite } from './call-site.ts';
 import { ContractError } from './contract-error.ts';
-import { withoutGuards } from './guards.ts';
 import { takePromise } from './promise-watch.ts';
 import type { SimNode } from './sim-node.ts';
 
@@ -41,18 +41,6 @@ function describeMoment(world: Execution): string | undefined {
   if (queue.kind === MESSAGE)
     return `in onMessage ${whose}, on '${type}' from ${(world.nodes[queue.source] as SimNode).name}, ${at}`;
   return `in onTimer ${whose}${queue.kind === TIMER ? `, on '${type}'` : ''}, ${at}`;
-}
-
-/** Returns the file and line of the first stack frame outside of the engine's guards and Node itself. */
-function callSite(stack: string | undefined): string | undefined {
-  return withoutGuards(() => {
-    const frames = (stack ?? '').split('\n').filter((line) => /^\s+at /.test(line));
-    const frame = frames.find(
-      (line) =>
-        !/engine\/(guards|traps|promise-watch)\.[jt]s|node:internal|<anonymous>\)?$|at Array\.|node:vm/.test(line),
-    );
-    return /([^/\\(]+:\d+):\d+\)?$/.exec(frame ?? '')?.[1];
-  });
 }
 
 /** Throws ContractError if a handler of a strict run has created a promise. */

@@ -7,6 +7,7 @@ import type {
   OperationId,
   OperationRecorder,
   Probe,
+  RuntimeProbe,
   RandomStream,
   TimerId,
   Typed,
@@ -17,6 +18,9 @@ import type { InterventionController } from '../interventions/intervention-contr
 import type { Micros } from '../time.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import { ContractError } from './contract-error.ts';
+import { readAlways } from '../properties/check-result.ts';
+import { increase, type Tally } from '../properties/tested.ts';
+import { rememberCaller } from './call-site.ts';
 import { ExitSignal } from './exit-signal.ts';
 import { SYNC, TIMER } from './event-kind.ts';
 import type { EventQueue } from './event-queue.ts';
@@ -34,6 +38,8 @@ interface Surroundings {
   readonly codes: TypeCodes;
   readonly sealing: Sealing;
   readonly history: SimHistory;
+  readonly tally: Tally;
+  readonly nodes: readonly SimNode[];
   readonly tracer: Tracer | null;
   readonly interventions: InterventionController | null;
   transmit(from: NodeId, to: NodeId, code: number, message: Typed): void;
@@ -206,7 +212,7 @@ class HostClock implements NodeClock {
   }
 }
 
-class HostProbe implements Probe {
+class HostProbe implements RuntimeProbe {
   readonly #world: Surroundings;
   readonly #node: SimNode;
 
@@ -216,7 +222,24 @@ class HostProbe implements Probe {
   }
 
   always(condition: boolean, name: string, expected: string, seen: string): void {
-    if (!condition) this.#world.violation(name, expected, seen, [this.#node.id]);
+    this.#world.tally.countCheck(name);
+    if (condition === true && typeof name === 'string') return;
+    // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
+    const wrong = readAlways(condition, name, seen, () => rememberCaller(this.always)());
+    if (wrong !== undefined) this.#world.violation(name, expected ?? name, wrong, [this.#node.id]);
+  }
+
+  declareCheck(name: string): void {
+    this.#world.tally.countCheck(name, 0);
+  }
+
+  countRequest(target: NodeId | string): (outcome: string) => void {
+    const { tally, nodes } = this.#world;
+    return tally.countRequest(this.#node.id, typeof target === 'string' ? target : nodes[target]!.program.kind);
+  }
+
+  countAction(): void {
+    increase(this.#world.tally.actions, this.#node.id);
   }
 
   sometimes(name: string): void {

@@ -129,6 +129,8 @@ export interface Observer {
   onBoot?(node: NodeId): void;
   /** Runs at the end of a run without a violation. */
   atEnd?(): void;
+  /** Returns how often each of its checks ran, by name. A check that never ran has 0. */
+  countChecks?(): Readonly<Record<string, number>>;
   /** Returns the observer's state as plain data. The caller copies it. */
   save(): unknown;
   /** Restores a saved state, in a new world. The observer may keep and change `saved`. */
@@ -145,6 +147,8 @@ export interface Deadline {
   readonly atMicros: Micros;
   /** Description of the condition that must hold. */
   readonly expected: string;
+  /** Whether there is anything to check, such as an operation in the history. Default: true. */
+  readonly applies?: (view: WorldView) => boolean;
   /** Returns undefined if the property holds, otherwise what was observed instead. */
   readonly check: (view: WorldView) => string | undefined;
 }

@@ -7,6 +7,7 @@ import { ContractError } from '../engine/contract-error.ts';
 import { deepFreeze } from '../fingerprint/deep-freeze.ts';
 import { SimHistory, type OperationRecord } from '../history/history.ts';
 import type { Host, NodeClock, NodeId, OperationRecorder, Probe, TimerId, Typed } from '../node-contract.ts';
+import { readAlways } from '../properties/check-result.ts';
 import type { Micros } from '../time.ts';
 import { ScriptedDisk } from './scripted-disk.ts';
 import { ScriptedRandom } from './scripted-random.ts';
@@ -129,7 +130,8 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
 
   readonly probe: Probe = {
     always: (condition, name, expected, seen) => {
-      if (!condition) throw new Error(`violation of ${name}: expected ${expected}; seen: ${seen}`);
+      const wrong = readAlways(condition, name, seen);
+      if (wrong !== undefined) throw new Error(`violation of ${name}: expected ${expected}; seen: ${wrong}`);
     },
     sometimes: (name) => void this.reached.push(name),
     note: (text) => void this.notes.push(typeof text === 'string' ? text : text()),

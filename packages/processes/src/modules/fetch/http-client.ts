@@ -132,7 +132,7 @@ class HttpConnection implements ConnectionEvents, BodySource {
       this.#connectTimer = guest.timers.setTimer(expire, CONNECT_TIMEOUT_MILLIS, []);
       const peer = hostNames.nodeAt(address);
       // Nobody answers at an unknown address.
-      if (peer === undefined) return;
+      if (peer === undefined) return guest.probe.countRequest(address)('unknown host');
       this.#tcp = tcp.connect(peer, portNumber, this);
       this.#tcp.setNoDelay(true);
       this.#tcp.startReading();

@@ -157,6 +157,7 @@ export class ConnectionHandle extends BaseHandle implements GuestHandle {
       return 0;
     }
     const peer = isPath ? guest.nodeId : hostNames.nodeAt(address);
+    if (peer === undefined) guest.probe.countRequest(address)('unknown host');
     if (peer === undefined) guest.timers.setTimer(() => this.#completeConnect(errnoOf('EHOSTUNREACH')), 3_000, []);
     else this.#connection = tcp.connect(peer, port, this.#events, this.#localPort);
     return 0;

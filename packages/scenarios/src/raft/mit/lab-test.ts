@@ -47,6 +47,8 @@ export function labScenario(test: LabTest): Scenario {
     bugs: raftZoo.filter(({ id }) => bugs.includes(id)).map(withAgreement),
     expectedCoverage,
     draw: (streams) => drawPlan(test, streams.stream('script')),
+    // The checks of a test expect the faults of its script.
+    drawWithoutFaults: (streams) => drawPlan(test, streams.stream('script')),
     build: buildLabWorld,
   };
 }

@@ -1,0 +1,139 @@
+/** Validates the options of `defineScenario`. An option that nothing reads would let a scenario pass untested. */
+import {
+  checkName,
+  checkOptionNames,
+  ContractError,
+  RULES,
+  runCheck,
+  type DiskOptions,
+  type LinkOptions,
+  type OptionNames,
+} from '@barksim/sim-core';
+import type { ProveOptions, ScenarioOptions } from './define-scenario.ts';
+import { checkProgram, type Groups } from './groups.ts';
+import type { Check, Property } from './properties/property.ts';
+
+type Options = ScenarioOptions<Groups, any>;
+
+const SCENARIO: OptionNames<Options> = {
+  name: true,
+  summary: true,
+  settings: true,
+  nodes: true,
+  always: true,
+  atTheEnd: true,
+  properties: true,
+  disable: true,
+  faults: true,
+  roles: true,
+  bugs: true,
+  prove: true,
+  duration: true,
+  network: true,
+  disk: true,
+};
+
+const PROVE: OptionNames<ProveOptions<string, unknown>> = {
+  nodes: true,
+  within: true,
+  relevant: true,
+  symmetric: true,
+  stopClocks: true,
+  messages: true,
+  timers: true,
+  crashes: true,
+  duplicates: true,
+  operations: true,
+};
+
+const NETWORK: OptionNames<LinkOptions> = {
+  delay: true,
+  lossPpm: true,
+  duplicatePpm: true,
+  duplicateSpreadMicros: true,
+  reorderPpm: true,
+  reorderWindowMicros: true,
+  fifo: true,
+  burstLoss: true,
+  corruptPpm: true,
+  checksummed: true,
+  bytesPerSecond: true,
+  queueLimit: true,
+};
+
+const DISK: OptionNames<DiskOptions> = {
+  syncMinMicros: true,
+  syncMaxMicros: true,
+  syncDelay: true,
+  readDelay: true,
+  restartMicros: true,
+};
+
+/** Throws ContractError if an option is unknown or missing. */
+export function checkOptions(options: Options): void {
+  checkOptionNames(options, SCENARIO, 'defineScenario()');
+  const { name, nodes, prove = {}, network = {}, disk = {}, disable = [] } = options;
+  if (typeof name !== 'string' || name === '') throw new ContractError('the scenario has no name: expected `name`');
+  if (nodes === undefined || Array.isArray(nodes))
+    throw new ContractError('invalid `nodes`: expected programs by group, such as { server, client: [2, client] }');
+  checkOptionNames(prove, PROVE, '`prove`');
+  checkOptionNames(network, NETWORK, '`network`');
+  checkOptionNames(disk, DISK, '`disk`');
+  if (!Array.isArray(disable))
+    throw new ContractError("invalid `disable`: expected a list such as ['process/answers']");
+  for (const rule of disable) checkName(String(rule).split(':')[0]!, RULES, `rule '${rule}' to disable`);
+}
+
+/** Throws ContractError if an option names a group that the scenario does not have. */
+export function checkGroupNames(
+  { bugs = {} }: Options,
+  faultsOn: readonly string[] = [],
+  groups: readonly string[],
+): void {
+  for (const group of faultsOn) checkName(group, groups, `group '${group}' in \`faults.on\``);
+  for (const [bug, programs] of Object.entries(bugs)) {
+    for (const [group, program] of Object.entries(programs)) {
+      checkName(group, groups, `group '${group}' in the bug '${bug}'`);
+      checkProgram(program!, group);
+    }
+  }
+}
+
+/** Returns the properties of `always`, `atTheEnd` and `properties`. Throws ContractError if one is invalid. */
+export function readProperties(options: Options, locate: () => string | undefined): Property[] {
+  const fromChecks = (option: 'always' | 'atTheEnd', isChecked: Property['isChecked']): Property[] =>
+    readChecks(option, options[option] ?? {}).map(([name, check]) => ({
+      name,
+      isChecked,
+      check(nodes, moment) {
+        const seen = runCheck(name, () => check(nodes, moment), locate);
+        return seen === undefined ? undefined : { seen };
+      },
+    }));
+  const { properties = [] } = options;
+  if (!Array.isArray(properties) || !properties.every(isProperty))
+    throw new ContractError('invalid `properties`: expected a list such as [linearizable()]; put checks into `always`');
+  return [
+    ...fromChecks('always', 'always'),
+    ...fromChecks('atTheEnd', ({ durationMicros }) => durationMicros),
+    ...properties,
+  ];
+}
+
+function readChecks(option: string, checks: Readonly<Record<string, Check>>): [name: string, check: Check][] {
+  if (Object.prototype.toString.call(checks) !== '[object Object]' || !Object.values(checks).every(isFunction))
+    throw new ContractError(
+      `invalid \`${option}\`: expected functions by name, such as { 'all are done': (nodes) => … }`,
+    );
+  return Object.entries(checks);
+}
+
+function isFunction(value: unknown): boolean {
+  return typeof value === 'function';
+}
+
+function isProperty(property: Partial<Property> | undefined): boolean {
+  const { name, isChecked, check } = property ?? {};
+  const hasTime = isChecked === 'always' || isChecked === 'at the end' || isFunction(isChecked);
+  return typeof name === 'string' && hasTime && isFunction(check);
+}

@@ -1,0 +1,317 @@
+/** A scenario that tests nothing does not pass, and the message says why. */
+import assert from 'node:assert';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { keyValue } from '../src/checkers.ts';
+import {
+  assertHolds,
+  defineScenario,
+  linearizable,
+  nodeProcess,
+  program,
+  progress,
+  runSeed,
+  uniqueResults,
+  type ProcessOptions,
+  type SimulationOptions,
+} from '../src/index.ts';
+import { always } from '../src/inside.ts';
+
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-empty-'));
+fs.mkdirSync(path.join(directory, 'node_modules'));
+fs.symlinkSync(path.resolve(import.meta.dirname, '..'), path.join(directory, 'node_modules/barksim'), 'junction');
+afterAll(() => fs.rmSync(directory, { recursive: true }));
+
+const IMPORTS = `
+  import assert from 'node:assert'; import http from 'node:http'; import net from 'node:net';
+  import { setTimeout as sleep } from 'node:timers/promises';
+  import { always, expose, history, sometimes } from 'barksim/inside';
+`.replaceAll('\n', '');
+
+/** Returns a process whose text is on line 2 of `program.mjs`. */
+function run(text: string, options?: ProcessOptions): ReturnType<typeof nodeProcess> {
+  const file = path.join(fs.mkdtempSync(path.join(directory, 'program-')), 'program.mjs');
+  fs.writeFileSync(file, `${IMPORTS}\n${text}`);
+  return nodeProcess(file, options);
+}
+
+const serve = (handler = 'response.end()', address = '80'): string =>
+  `http.createServer((request, response) => { ${handler} }).listen(${address});`;
+const ask = (url = 'http://server/'): string =>
+  `await fetch('${url}', { signal: AbortSignal.timeout(500) }).catch(() => {});`;
+const forever = (text: string): string => `for (;;) { ${text} await sleep(1000); }`;
+
+const [server, client] = [run(serve()), run(forever(ask()))];
+const withServer = (text: string, options?: ProcessOptions): object => ({
+  nodes: { server: run(text, options), client },
+});
+const withClient = (text: string, options?: ProcessOptions): object => ({
+  nodes: { server, client: run(text, options) },
+});
+
+/** Returns the message of the test in one line, or `pass`. */
+async function verdictOf(scenario: object, options: SimulationOptions = {}): Promise<string> {
+  try {
+    const defined = defineScenario({ name: 'shop', nodes: { server, client }, faults: ['pause'], ...scenario });
+    await assertHolds(defined, { seeds: 1, shrink: false, failures: fs.mkdtempSync(`${directory}/out-`), ...options });
+    return 'pass';
+  } catch (error) {
+    return (error as Error).message.replaceAll(/\s+/g, ' ');
+  }
+}
+
+type Case = readonly [what: string, scenario: object, rule: string, message: string];
+
+const EXITS = `console.error('DATABASE_URL is not set'); process.exit(1);`;
+const EMPTY_PASSES: readonly Case[] = [
+  [
+    'a server that exits later',
+    { nodes: { server, client, cron: run(`${ask()} await sleep(2000); ${EXITS}`, { onError: 'restart' }) } },
+    'process/stays-up:cron',
+    'cron exits with code 1; its last output: DATABASE_URL is not set',
+  ],
+  [
+    'a server at another port',
+    withServer(serve(undefined, '3000')),
+    'requests/succeed:server',
+    'server listens on 3000.',
+  ],
+  [
+    'a server at localhost',
+    withServer(serve(undefined, `80, 'localhost'`)),
+    'requests/succeed:server',
+    'cannot connect to localhost',
+  ],
+  [
+    'a server that always fails',
+    withServer(serve(`console.error('no table'); response.writeHead(500).end()`)),
+    'requests/succeed:server',
+    'Last output of server: no table',
+  ],
+  [
+    'a route that does not exist',
+    withServer(serve('response.writeHead(404).end()')),
+    'requests/succeed:server',
+    '(4xx: 10)',
+  ],
+  [
+    'a misspelled host beside one that works',
+    withClient(forever(ask() + ask('http://bnak/'))),
+    'requests/succeed:bnak',
+    'The hosts are server, client.',
+  ],
+  [
+    'a TCP server that says nothing',
+    {
+      nodes: {
+        server: run('net.createServer((socket) => socket.resume()).listen(80)'),
+        client: run(`net.connect(80, 'server').on('error', () => {}).write('PING')`),
+      },
+    },
+    'requests/succeed:server',
+    '(no response: 1)',
+  ],
+  [
+    'a client that waits for another port',
+    withClient(ask(), { waitFor: ['server:81'] }),
+    'process/starts:client',
+    'it waits for server:81. server listens on 80.',
+  ],
+  [
+    'an assertion after the end of the run',
+    withClient(`${ask()} await sleep(11_000); assert.equal(1, 2);`),
+    'process/finishes:client',
+    'it would violate process/no-crash',
+  ],
+  [
+    'a client that needs more time',
+    withClient(`for (let n = 0; n < 20; n++) { ${ask()} await sleep(1000); }`),
+    'process/finishes:client',
+    'Its last lines never run',
+  ],
+  [
+    'a client whose main function is never called',
+    { nodes: { server, client, checker: run('function main() {}') } },
+    'process/takes-part:checker',
+    'In no seed has checker',
+  ],
+  [
+    'a check in a route that nobody asks for',
+    withServer(
+      serve(`if (request.url === '/pay') always(request.method === 'POST', 'orders are posted'); response.end()`),
+    ),
+    'checks/run:orders are posted',
+    "The check 'orders are posted' never ran.",
+  ],
+  [
+    'linearizability without operations',
+    { properties: [linearizable(keyValue())] },
+    'checks/run:linearizable',
+    'no node has recorded an operation',
+  ],
+  ['progress without operations', { properties: [progress()] }, 'checks/run:clients make progress', 'never ran'],
+  [
+    'a property of an operation that does not occur',
+    { ...withClient(`${ask()} history.ok(history.invoke({ f: 'take' }), 1);`), properties: [uniqueResults('tkae')] },
+    'checks/run:results are unique',
+    'never ran',
+  ],
+  [
+    'operations that never succeed',
+    withClient(`${ask()} history.unknown(history.invoke({ f: 'take' }), 'lost');`),
+    'operations/succeed',
+    '(unknown: 1)',
+  ],
+  [
+    'state machines that do nothing',
+    { nodes: { idle: program({ start: () => ({}) }) }, atTheEnd: { holds: () => true } },
+    'run/has-events',
+    'Nothing happens',
+  ],
+];
+
+describe('a scenario that tests too little', () => {
+  it.each(EMPTY_PASSES)('does not pass with %s', async (_what, scenario, rule, message) => {
+    const verdict = await verdictOf(scenario);
+    expect(verdict).toContain(rule.split(':')[0]);
+    expect(verdict).toContain(message);
+    expect(await verdictOf({ ...scenario, disable: [rule] })).not.toContain(` ${rule.split(':')[0]} `);
+  });
+
+  it('reports an exit code with the last output, without any option', async () => {
+    expect(await verdictOf(withServer(EXITS))).toMatch(/fails even without faults.*process\/no-crash.*DATABASE_URL/);
+    expect(await verdictOf(withServer('await new Promise(() => {});'))).toContain('its top-level await can never end');
+  });
+
+  it('reports a request without a response, unless that rule is off for the group', async () => {
+    const longPolling = {
+      nodes: {
+        server: run(serve(`if (request.url === '/') response.end()`)),
+        client: run(`${ask()} await fetch('http://server/feed');`),
+      },
+    };
+    expect(await verdictOf(longPolling)).toContain('server has not answered GET /feed');
+    expect(await verdictOf({ ...longPolling, disable: ['process/answers:server'] })).toBe('pass');
+  });
+
+  it('names the checks that a shorter run skips', async () => {
+    const scenario = { atTheEnd: { 'all are paid': () => 'no' } };
+    expect(await verdictOf(scenario, { untilMicros: 5e6 })).toContain("skipped these checks: 'all are paid'");
+  });
+
+  it.each<[string, object]>([
+    ['a client in an endless loop', {}],
+    ['a client that ends with a timer left', withClient(`${ask()} setTimeout(() => {}, 30_000);`)],
+    [
+      'a line that is not meant to be reached',
+      withClient(`${ask()} if (Date.now() < 0) always(false, 'time is positive');`),
+    ],
+    [
+      'the loser of a race',
+      {
+        nodes: {
+          server: run(`let status = 201; ${serve('response.writeHead(status).end(); status = 409')}`),
+          first: run(ask(), { waitFor: ['server:80'] }),
+          second: run(`await sleep(900); ${ask()}`),
+        },
+      },
+    ],
+  ])('passes with %s', async (_what, scenario) => {
+    expect(await verdictOf(scenario)).toBe('pass');
+  });
+});
+
+describe('a check', () => {
+  it.each<[unknown, string]>([
+    [true, 'pass'],
+    [undefined, 'pass'],
+    [false, 'Violation rule'],
+    ['it is wrong', 'seen it is wrong'],
+    [0, "the check 'rule' gives 0"],
+    [null, "the check 'rule' gives null"],
+    [[], "the check 'rule' gives an object"],
+  ])('that gives %j means the same in a scenario, a handler and a process', async (result, verdict) => {
+    const inHandler = program({
+      start: (node) => node.after('1s', 'check'),
+      timers: { check: (_state, node) => node.probe.always(result as boolean, 'rule', 'it holds', 'it does not') },
+    });
+    expect(await verdictOf({ always: { rule: () => result } })).toContain(verdict);
+    expect(await verdictOf({ atTheEnd: { rule: () => result } })).toContain(verdict);
+    expect(await verdictOf({ nodes: { inHandler } })).toContain(verdict);
+    expect(await verdictOf(withClient(`${ask()} always(${JSON.stringify(result)}, 'rule');`))).toContain(verdict);
+  });
+
+  it.each([
+    ['assert', () => assert(Number('1') === 2)],
+    ['assert.deepEqual', () => assert.deepEqual({ paid: 1 }, { paid: 2 })],
+    ['expect', () => expect({ paid: 1 }).toEqual({ paid: 2 })],
+  ])('is violated if %s throws', async (_name, rule) => {
+    const report = /Violation rule .* seen AssertionError: .* \(empty-passes\.test\.ts:\d+\) .* What happened/;
+    const ticks = program({ start: (node) => node.after('1s', 'tick'), timers: { tick() {} } });
+    expect(await verdictOf({ atTheEnd: { rule } })).toMatch(report);
+    expect(await verdictOf({ nodes: { ticks }, atTheEnd: { rule } })).toContain('seen AssertionError');
+  });
+
+  it('cannot be called from barksim/inside in a scenario, where it would do nothing', async () => {
+    expect(await verdictOf({ atTheEnd: { rule: () => always(false, 'rule') } })).toContain('only in a nodeProcess()');
+  });
+
+  it.each([
+    ['always(() => false, "rule")', 'is a function that nothing calls'],
+    ['always(Promise.resolve(false), "rule")', 'gives a promise'],
+    ['always("rule", false)', 'has its arguments in the wrong order'],
+    ['always(false)', 'has no name'],
+    ['expose("count", 1)', 'takes a name and a function'],
+    ['sometimes(false, "reached")', 'takes only a name'],
+  ])('is a usage error that the program cannot catch: %s', async (call, message) => {
+    const verdict = await verdictOf(withClient(`try { ${call}; } catch {} ${ask()}`));
+    expect(verdict).toContain(message);
+    expect(verdict).toMatch(/program\.mjs:2\)$/);
+  });
+});
+
+describe('an invalid option', () => {
+  it.each<[string, () => object]>([
+    ['gives a promise', () => ({ atTheEnd: { rule: async () => 'wrong' } })],
+    ['invalid `atTheEnd`', () => ({ atTheEnd: () => 'wrong' })],
+    ["unknown option 'atEnd'", () => ({ atEnd: {} })],
+    ['invalid `properties`', () => ({ properties: [linearizable] })],
+    ['invalid faults "crash"', () => ({ faults: 'crash' })],
+    ['did you mean kinds?', () => ({ faults: { kind: ['crash'] } })],
+    ["unknown group 'sever' in `faults.on`", () => ({ faults: { on: ['sever'] } })],
+    ["unknown group 'sever' in the bug", () => ({ bugs: { slow: { sever: server } } })],
+    ["unknown option 'loss' of `network`", () => ({ network: { loss: 0.5 } })],
+    ['invalid group server', () => ({ nodes: { server: './server.js' } })],
+    ["unknown rule 'process/answer'", () => ({ disable: ['process/answer'] })],
+    ["unknown node in waitFor 'sever:80'", () => withClient('', { waitFor: ['sever:80'] })],
+  ])('is refused with its file and line: %s', async (message, scenario) => {
+    const verdict = await verdictOf(scenario());
+    expect(verdict).toContain(message);
+    expect(verdict).toMatch(/\(empty-passes\.test\.ts:\d+\)$/);
+  });
+
+  it('of a process is refused too', () => {
+    expect(() => run('', { evn: {} } as ProcessOptions)).toThrow(
+      "unknown option 'evn' of nodeProcess(); did you mean env?",
+    );
+  });
+});
+
+describe('the report of a run', () => {
+  it('counts boots, requests by outcome, and the runs of each check', async () => {
+    const statuses = `always(true, 'inside'); response.writeHead(Number(request.url.slice(1))).end()`;
+    const asks = [200, 204, 404, 503].map((status) => ask(`http://server/${status}`)).join('');
+    const nodes = {
+      server: run(serve(statuses)),
+      client: run(asks + ask('http://server:81/'), { waitFor: ['server:80'] }),
+    };
+    const { tested } = await runSeed(defineScenario({ name: 'shop', nodes, atTheEnd: { outside: () => true } }), '0');
+    expect(tested.nodes['client']!['client']).toMatchObject({ boots: 1 });
+    expect(tested.nodes['client']!['client']!.requests).toEqual({
+      server: { '2xx': 2, '4xx': 1, '5xx': 1, 'refused at port 81': 1 },
+    });
+    expect(tested.checks).toEqual({ inside: 4, outside: 1, 'process/answers': 1 });
+  });
+});

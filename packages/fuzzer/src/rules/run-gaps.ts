@@ -1,0 +1,149 @@
+/** Examines a run without faults. If the system does not work even then, runs with faults test nothing. */
+import {
+  formatMicros,
+  MINUTE,
+  type Counts,
+  type NodeActivity,
+  type RunOptions,
+  type RunReport,
+  type Scenario,
+  type TraceLine,
+} from '@barksim/sim-core';
+import {
+  activityOfGroups,
+  describeOutcomes,
+  findFailedOperations,
+  isIdleProcess,
+  withoutDisabled,
+  type Gap,
+} from './gap.ts';
+
+/** Outcomes of a request that show that the server works. */
+const SUCCESSES = ['2xx', '3xx', 'answered'];
+/** Number of lines of output for each node. */
+const OUTPUT_LINES = 5;
+/** A second run is this many times as long, and may have this many times as many events. */
+const LONGER = 6;
+/** Further events for the second run, because the first one may have had none. */
+const SPARE_EVENTS = 10_000;
+
+/** Runs the same seed again, with these options in addition. */
+export type RunAgain = (options: RunOptions) => RunReport;
+
+interface NodeGap extends Gap {
+  /** The nodes whose output may explain it. */
+  readonly nodes?: readonly string[];
+}
+
+/** Returns the reasons why this run, which had neither faults nor a violation, has tested too little. */
+export function findRunGaps(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
+  // Later rules would only repeat the consequences of an earlier one.
+  const rules: readonly (() => NodeGap[])[] = [
+    () => findUnfinished(report, runAgain),
+    () => findUnstarted(report),
+    () => findFailedRequests(report),
+    () => findFailedOperations(report.tested),
+    () => findEmptyRun(report),
+  ];
+  for (const find of rules) {
+    const gaps = withoutDisabled(scenario, find());
+    if (gaps.length > 0) return withOutput(gaps, runAgain);
+  }
+  return [];
+}
+
+interface NamedActivity extends NodeActivity {
+  readonly name: string;
+  readonly group: string;
+}
+
+function nodesOf({ tested }: RunReport): NamedActivity[] {
+  return Object.entries(tested.nodes).flatMap(([group, members]) =>
+    Object.entries(members).map(([name, activity]) => ({ ...activity, name, group })),
+  );
+}
+
+/** Finds clients whose last lines, often their checks, come after the end of the run. An endless loop is no gap. */
+function findUnfinished(report: RunReport, runAgain: RunAgain): NodeGap[] {
+  const clients = nodesOf(report).filter(({ name }) => report.processes[name]?.ports.length === 0);
+  if (clients.length === 0 || Object.keys(report.tested.skipped).length > 0) return [];
+  const longer = runAgain({
+    untilMicros: Math.max(LONGER * report.untilMicros, report.untilMicros + MINUTE),
+    maxEvents: LONGER * report.events + SPARE_EVENTS,
+  });
+  const [violation] = longer.violations;
+  return clients.flatMap(({ name, group, actions }): NodeGap[] => {
+    const hasWorked = report.processes[name]!.isLoading || longer.tested.nodes[group]![name]!.actions !== actions;
+    const isViolated = violation?.nodes.includes(name) === true;
+    if (!isViolated && !(hasWorked && longer.processes[name] === undefined)) return [];
+    const later = isViolated
+      ? `At ${formatMicros(violation.atMicros)}, it would violate ${violation.property}: ${violation.seen}`
+      : 'Its last lines never run';
+    const text = `${name} has not finished when the run ends at ${formatMicros(report.untilMicros)}. ${later}. Give the scenario a longer \`duration\`.`;
+    return [{ rule: 'process/finishes', subject: group, text, nodes: [name] }];
+  });
+}
+
+function findUnstarted(report: RunReport): NodeGap[] {
+  return nodesOf(report).flatMap((node): NodeGap[] => {
+    const { name, group } = node;
+    const { waitsFor, isLoading = false, ports = [] } = report.processes[name] ?? {};
+    const gap = { rule: 'process/starts', subject: group } as const;
+    if (waitsFor !== undefined) {
+      const server = waitsFor.split(':')[0]!;
+      const text = `${name} never starts, because it waits for ${waitsFor}. ${describePorts(report, server)}`;
+      return [{ ...gap, text, nodes: [server] }];
+    }
+    if (!isLoading || ports.length > 0 || !isIdleProcess(node)) return [];
+    return [{ ...gap, text: `${name} never finishes starting: its top-level await does not end.`, nodes: [name] }];
+  });
+}
+
+function findFailedRequests(report: RunReport): NodeGap[] {
+  const groups = activityOfGroups(report.tested);
+  const succeeds = (outcomes: Counts = {}): boolean => SUCCESSES.some((outcome) => Object.hasOwn(outcomes, outcome));
+  const namesIn = (group: string): string[] =>
+    nodesOf(report).flatMap((node) => (node.group === group ? [node.name] : []));
+  return groups.flatMap(([group, { requests }]) =>
+    Object.entries(requests).flatMap(([target, outcomes]): NodeGap[] => {
+      // Such as the loser of a race, which gets status 409.
+      const isTurnedDown =
+        outcomes['4xx'] !== undefined && groups.some(([, other]) => succeeds(other.requests[target]));
+      if (succeeds(outcomes) || isTurnedDown) return [];
+      const [server] = namesIn(target);
+      const hosts = nodesOf(report).map(({ name }) => name);
+      const hint = server === undefined ? `The hosts are ${hosts.join(', ')}.` : describePorts(report, server);
+      const text = `No request of ${group} to ${target} succeeds (${describeOutcomes(outcomes)}). ${hint}`;
+      const nodes = [...namesIn(target).slice(0, 1), ...namesIn(group).slice(0, 1)];
+      return [{ rule: 'requests/succeed', subject: target, text, nodes }];
+    }),
+  );
+}
+
+function describePorts({ processes }: RunReport, server: string): string {
+  const ports = processes[server]?.ports;
+  if (ports === undefined) return `${server} has exited.`;
+  if (ports.length === 0) return `${server} listens on no port.`;
+  const isLocal = ports.some((port) => port.startsWith('localhost:'));
+  return `${server} listens on ${ports.join(', ')}.${isLocal ? ' Other hosts cannot connect to localhost.' : ''}`;
+}
+
+function findEmptyRun(report: RunReport): NodeGap[] {
+  const nodes = nodesOf(report);
+  if (report.tested.events > 0 || nodes.some(({ actions = 0 }) => actions > 0)) return [];
+  const text = 'Nothing happens: no node gets a message, and no timer fires. Add a client that uses the system.';
+  return [{ rule: 'run/has-events', text, nodes: nodes.map(({ name }) => name) }];
+}
+
+function withOutput(gaps: readonly NodeGap[], runAgain: RunAgain): Gap[] {
+  const printed = new Map<string, string[]>();
+  const trace = ({ kind, type, node = '', data }: TraceLine): void => {
+    if (kind === 'note' && type !== 'detail')
+      printed.set(node, [...(printed.get(node) ?? []), String(data)].slice(-OUTPUT_LINES));
+  };
+  runAgain({ trace });
+  return gaps.map(({ nodes = [], ...gap }) => ({
+    ...gap,
+    output: Object.fromEntries([...printed].filter(([node]) => nodes.includes(node))),
+  }));
+}

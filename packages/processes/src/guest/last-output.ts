@@ -1,0 +1,19 @@
+/** The end of what a process has printed. It usually says why the process has exited. */
+import { inOneLine } from '../loader/source-positions.ts';
+
+const KEPT_WRITES = 3;
+const MAX_CHARACTERS = 400;
+
+export class LastOutput {
+  readonly #writes: string[] = [];
+
+  add(text: string): void {
+    if (this.#writes.push(text) > KEPT_WRITES) this.#writes.shift();
+  }
+
+  /** Returns one line. */
+  describe(): string {
+    const lines = this.#writes.map((text) => inOneLine(text).slice(0, MAX_CHARACTERS));
+    return lines.length === 0 ? 'it has printed nothing' : `its last output: ${lines.join(' | ')}`;
+  }
+}

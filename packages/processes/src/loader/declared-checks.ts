@@ -1,0 +1,41 @@
+/** Finds the checks in the source of a program, so that a campaign notices a check that never runs. */
+import jsTokens, { type Token } from 'js-tokens';
+
+const IGNORED = /Comment$|^WhiteSpace$|^LineTerminatorSequence$/;
+const TEXTS: readonly Token['type'][] = ['StringLiteral', 'NoSubstitutionTemplate'];
+
+/**
+ * Returns the names in calls such as `always(condition, 'name')`. Leaves out computed names, and names of a call
+ * `always(false, 'name')`, which a correct program never reaches.
+ */
+export function findDeclaredChecks(source: string): string[] {
+  if (!source.includes('barksim/inside')) return [];
+  const tokens = [...jsTokens(source)].filter(({ type }) => !IGNORED.test(type));
+  const names = new Set<string>();
+  const unreachable = new Set<string>();
+  for (const [at, { value }] of tokens.entries()) {
+    // The TypeScript compiler writes `(0, inside.always)(…)` for CommonJS.
+    const open = tokens[at + 1]?.value === ')' ? at + 2 : at + 1;
+    if (value !== 'always' || tokens[open]?.value !== '(') continue;
+    const [condition = [], [name, ...rest] = []] = argumentsAfter(tokens, open);
+    if (name === undefined || rest.length > 0 || !TEXTS.includes(name.type) || name.value.includes('\\')) continue;
+    const isFalse = condition.length === 1 && condition[0]!.value === 'false';
+    (isFalse ? unreachable : names).add(name.value.slice(1, -1));
+  }
+  return [...names].filter((name) => !unreachable.has(name));
+}
+
+/** Returns the tokens of each argument of the call whose parenthesis is at `open`. */
+function argumentsAfter(tokens: readonly Token[], open: number): Token[][] {
+  const all: Token[][] = [[]];
+  let depth = 0;
+  for (const token of tokens.slice(open + 1)) {
+    const mark = token.type === 'Punctuator' ? token.value : '';
+    if (/^[([{]$/.test(mark) || token.type === 'TemplateHead') depth += 1;
+    if (/^[)\]}]$/.test(mark) || token.type === 'TemplateTail') depth -= 1;
+    if (depth < 0) break;
+    if (depth === 0 && mark === ',') all.push([]);
+    else all.at(-1)!.push(token);
+  }
+  return all;
+}

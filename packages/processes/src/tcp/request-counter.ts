@@ -1,0 +1,44 @@
+/**
+ * Counts the requests that a process makes on one connection, by outcome. It reads the bytes, so it works for every
+ * client library. Other protocols than HTTP count as one request, which the first bytes of the server answer.
+ */
+import { readStartLine } from '../http-text.ts';
+
+/** A final response. Others with a status 1xx are followed by one. */
+const STATUS_LINE = /HTTP\/1\.[01] (?:101|([2-5])\d\d)\b/g;
+
+type Settle = (outcome: string) => void;
+
+export class RequestCounter {
+  readonly #countRequest: () => Settle;
+  /** The requests without an outcome, oldest first. */
+  readonly #pending: Settle[] = [];
+  /** Undefined until one side sends data. */
+  #isHttp: boolean | undefined = undefined;
+
+  constructor(countRequest: () => Settle) {
+    this.#countRequest = countRequest;
+  }
+
+  onSent(bytes: string): void {
+    if (bytes === '' || this.#isHttp === false) return;
+    const isRequest = readStartLine(bytes) !== undefined;
+    this.#isHttp ??= isRequest;
+    if (isRequest || !this.#isHttp) this.#pending.push(this.#countRequest());
+  }
+
+  onReceived(bytes: string): void {
+    if (this.#isHttp === undefined) {
+      this.#isHttp = false;
+      this.#pending.push(this.#countRequest());
+    }
+    if (this.#pending.length === 0) return;
+    if (!this.#isHttp) return this.#pending.shift()!('answered');
+    for (const [, hundreds] of bytes.matchAll(STATUS_LINE))
+      this.#pending.shift()?.(hundreds === undefined ? 'answered' : `${hundreds}xx`);
+  }
+
+  onConnectFailed(outcome: string): void {
+    (this.#pending.shift() ?? this.#countRequest())(outcome);
+  }
+}

@@ -1,0 +1,34 @@
+/** Finds lines of the user's code in stack traces. */
+import { ContractError, ScenarioError } from './contract-error.ts';
+import { withoutGuards } from './guards.ts';
+
+/** Frames of the engine's guards, and of Node.js. */
+const PLATFORM = /engine\/(guards|traps|promise-watch)\.[jt]s|[( ]node:|<anonymous>\)?$|at Array\./;
+
+/** Returns the file and line of the first frame outside of the engine's guards and Node.js, such as `server.ts:12`. */
+export function callSite(stack: string | undefined): string | undefined {
+  const frames = (stack ?? '').split('\n').filter((line) => /^\s+at /.test(line) && !PLATFORM.test(line));
+  // An assertion library throws from its own files.
+  const frame = frames.find((line) => !line.includes('node_modules')) ?? frames[0];
+  return /([^/\\(]+?)(?:\?[^:]*)?(:\d+):\d+\)?$/
+    .exec(frame ?? '')
+    ?.slice(1)
+    .join('');
+}
+
+/** Remembers who calls `callee` now. The result returns that file and line, which takes longer to find. */
+export function rememberCaller(callee: Function): () => string | undefined {
+  const trace: { stack?: string } = {};
+  withoutGuards(() => Error.captureStackTrace?.(trace, callee));
+  return () => withoutGuards(() => callSite(trace.stack));
+}
+
+/** Runs `check`, which validates the arguments of a call. Turns its ContractError into a ScenarioError. */
+export function checkArguments<Result>(locate: () => string | undefined, check: () => Result): Result {
+  try {
+    return check();
+  } catch (error) {
+    if (error instanceof ScenarioError || !(error instanceof ContractError)) throw error;
+    throw new ScenarioError(error.message, locate());
+  }
+}

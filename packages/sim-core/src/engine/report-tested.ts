@@ -1,0 +1,50 @@
+/** Collects what a finished run has tested. */
+import type { ProcessStatus } from '../process-inspector.ts';
+import { increase, type NodeActivity, type Tested } from '../properties/tested.ts';
+import type { SimNode } from './sim-node.ts';
+import type { World } from './world.ts';
+
+/** Stands for the properties of an observer that does not count them itself. */
+const OBSERVER = 'all properties of the observer';
+
+/** `isCutShort`: whether the run was told to end before its usual end. */
+export function testedBy(world: World, isCutShort: boolean): Tested {
+  const { tally, observer, liveness, eventCount } = world;
+  const checks = new Map(tally.checks);
+  const observed = observer === null ? {} : (observer.countChecks?.() ?? { [OBSERVER]: eventCount });
+  for (const [name, count] of Object.entries(observed)) increase(checks, name, count);
+  const skipped = isCutShort ? [...checks].filter(([, count]) => count === 0).map(([name]) => name) : [];
+  if (isCutShort && liveness !== null) skipped.push(liveness.property);
+  return {
+    nodes: activityByGroup(world),
+    events: eventCount - tally.engineEvents,
+    checks: Object.fromEntries(checks),
+    skipped: Object.fromEntries(skipped.map((name) => [name, 1])),
+  };
+}
+
+function activityByGroup({ nodes, history, tally }: World): Tested['nodes'] {
+  const operations = nodes.map(() => new Map<string, number>());
+  for (const { client, outcome } of history.operations) increase(operations[client]!, outcome);
+  const groups = new Map<string, Record<string, NodeActivity>>();
+  for (const { id, name, program, bootCount, disk } of nodes) {
+    const group = groups.get(program.kind) ?? {};
+    groups.set(program.kind, group);
+    group[name] = {
+      boots: bootCount,
+      operations: Object.fromEntries(operations[id]!),
+      requests: tally.requestsOf(id),
+      ...(program.runtime !== undefined && { actions: (tally.actions.get(id) ?? 0) + disk.writtenCount }),
+    };
+  }
+  return Object.fromEntries(groups);
+}
+
+/** Returns the processes that are running, by name. */
+export function runningProcesses(nodes: readonly SimNode[]): Record<string, ProcessStatus> {
+  return Object.fromEntries(
+    nodes.flatMap(({ name, program: { runtime }, state, isUp }) =>
+      runtime === undefined || !isUp || state === undefined ? [] : [[name, runtime.inspector.statusOf(state)]],
+    ),
+  );
+}

@@ -1,0 +1,58 @@
+/** The meaning of a check. It is the same in scenarios, in handlers and inside processes. */
+import { callSite } from '../engine/call-site.ts';
+import { ContractError, ScenarioError } from '../engine/contract-error.ts';
+import { withoutGuards } from '../engine/guards.ts';
+
+/** `true` or no result: the property holds. `false`, or a text that says what is wrong: it is violated. */
+export type CheckResult = boolean | string | undefined | void;
+
+/** Returns the file and line of a check, for an error message. */
+type Locate = () => string | undefined;
+
+/** Calls a check, and returns what is wrong. A thrown error is a violation too. Throws like `readCheckResult`. */
+export function runCheck(name: string, check: () => unknown, locate: Locate): string | undefined {
+  let result: unknown;
+  try {
+    result = check();
+  } catch (error) {
+    if (error instanceof ContractError) throw error;
+    return describeThrown(error);
+  }
+  return readCheckResult(name, result, 'the check returned false', locate);
+}
+
+/** Returns what is wrong, given the arguments of a call of `always`. Throws ScenarioError if they are invalid. */
+export function readAlways(condition: unknown, name: unknown, seen: unknown, locate?: Locate): string | undefined {
+  if (typeof name !== 'string' || name === '') {
+    const problem = typeof condition === 'string' ? 'has its arguments in the wrong order' : 'has no name';
+    throw new ScenarioError(`always() ${problem}: expected always(condition, 'name of the property')`, locate?.());
+  }
+  return readCheckResult(name, condition, String(seen ?? 'the condition is false'), locate);
+}
+
+/** Returns what is wrong, or undefined if the property holds. Throws ScenarioError if this is no `CheckResult`. */
+function readCheckResult(name: string, result: unknown, seenIfFalse: string, locate?: Locate): string | undefined {
+  if (result === true || result === undefined) return undefined;
+  if (result === false) return seenIfFalse;
+  if (typeof result === 'string') return result === '' ? 'an empty text' : result;
+  throw new ScenarioError(`the check '${name}' ${describeInvalid(result)}`, locate?.());
+}
+
+function describeInvalid(result: unknown): string {
+  if (typeof result === 'function') return 'is a function that nothing calls: expected its result';
+  const { then } = (result ?? {}) as Partial<PromiseLike<unknown>>;
+  if (typeof then !== 'function') {
+    const value = typeof result === 'object' && result !== null ? 'an object' : String(result);
+    return `gives ${value}: expected true or no result if it holds, and false or a text if it does not`;
+  }
+  // Otherwise its rejection ends the process before this error is shown.
+  if (result instanceof Promise) void result.catch(() => {});
+  return 'gives a promise, which nothing waits for: expected a result without async, or await it inside a process';
+}
+
+function describeThrown(error: unknown): string {
+  if (!(error instanceof Error)) return `the check threw ${String(error)}`;
+  const place = withoutGuards(() => callSite(error.stack));
+  const message = error.message.replaceAll(/\s*\n\s*/g, ' ').trim();
+  return `${error.name}: ${message}${place === undefined ? '' : ` (${place})`}`;
+}

@@ -1,0 +1,78 @@
+/** Counts what a run has tested: what the nodes did, and how often each check ran. None of it affects the run. */
+import type { NodeId } from '../node-contract.ts';
+
+export type Counts = Readonly<Record<string, number>>;
+
+/** What one or more runs have tested. */
+export interface Tested {
+  /** By group, and then by name. */
+  readonly nodes: Readonly<Record<string, Readonly<Record<string, NodeActivity>>>>;
+  /** Number of events that nodes have handled. */
+  readonly events: number;
+  /** How often each check ran. A check that was declared but never ran has 0. */
+  readonly checks: Counts;
+  /** Number of runs that were cut short before this check ran. */
+  readonly skipped: Counts;
+}
+
+export interface NodeActivity {
+  readonly boots: number;
+  /** The operations that it recorded in the history, by outcome. */
+  readonly operations: Counts;
+  /** The requests that a process made: by the group or host that it asked, and then by outcome. */
+  readonly requests: Readonly<Record<string, Counts>>;
+  /** Only for processes: how often they exchanged data, changed a file, ran a check or exposed a value. */
+  readonly actions?: number;
+}
+
+export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skipped: {} };
+
+/** The outcome of a request until it has another one. */
+export const NO_RESPONSE = 'no response';
+
+/** Adds two objects whose leaves are counts, such as two `Tested`. */
+export function addCounts<Tree extends object>(left: Tree, right: Tree): Tree {
+  const sums = new Map<string, number | object>(Object.entries(left));
+  for (const [key, value] of Object.entries(right) as [string, any][]) {
+    const before: any = sums.get(key);
+    if (before === undefined) sums.set(key, value);
+    else sums.set(key, typeof value === 'number' ? before + value : addCounts(before, value));
+  }
+  return Object.fromEntries(sums) as Tree;
+}
+
+/** The counts of a run in progress. */
+export class Tally {
+  readonly checks = new Map<string, number>();
+  /** Number of events of faults, deadlines and the liveness phase. */
+  engineEvents = 0;
+  readonly actions = new Map<NodeId, number>();
+  readonly #requests = new Map<NodeId, Map<string, Map<string, number>>>();
+
+  /** With a count of 0, this only declares the check. */
+  countCheck(name: string, count = 1): void {
+    increase(this.checks, name, count);
+  }
+
+  /** Counts a request without a response. Call the result once, when the request has an outcome. */
+  countRequest(from: NodeId, target: string): (outcome: string) => void {
+    const targets = this.#requests.get(from) ?? new Map<string, Map<string, number>>();
+    const outcomes = targets.get(target) ?? new Map<string, number>();
+    this.#requests.set(from, targets.set(target, outcomes));
+    increase(outcomes, NO_RESPONSE);
+    return (outcome) => {
+      increase(outcomes, NO_RESPONSE, -1);
+      increase(outcomes, outcome);
+    };
+  }
+
+  requestsOf(node: NodeId): NodeActivity['requests'] {
+    const occurred = (outcomes: ReadonlyMap<string, number>): Counts =>
+      Object.fromEntries([...outcomes].filter(([, count]) => count > 0));
+    return Object.fromEntries([...(this.#requests.get(node) ?? [])].map(([target, all]) => [target, occurred(all)]));
+  }
+}
+
+export function increase<Key>(counts: Map<Key, number>, key: Key, by = 1): void {
+  counts.set(key, (counts.get(key) ?? 0) + by);
+}
