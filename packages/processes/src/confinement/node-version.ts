@@ -1,16 +1,17 @@
 import process from 'node:process';
-import { ContractError } from '@barksim/sim-core';
+import { ScenarioError } from '@barksim/sim-core';
 
 /** The major versions of Node.js for which the tables in this folder are complete, and on which the tests run. */
 export const TESTED_MAJORS = [20, 22, 24, 26];
 
 const VARIABLE = 'BARKSIM_ALLOW_UNTESTED_NODE';
 
-/** Throws ContractError on an untested major version of Node.js, unless the user insists. */
+/** Throws ScenarioError on an untested major version of Node.js, unless the user insists. */
 export function checkNodeVersion(version = process.versions.node, env = process.env): void {
   if (TESTED_MAJORS.includes(Number.parseInt(version)) || env[VARIABLE] === '1') return;
-  throw new ContractError(
+  throw new ScenarioError(
     `simulated processes are not tested on Node.js ${version}, where they might reach the real disk or network: ` +
       `use Node.js ${TESTED_MAJORS.slice(0, -1).join(', ')} or ${TESTED_MAJORS.at(-1)}, or set ${VARIABLE}=1 to try anyway`,
+    undefined,
   );
 }
