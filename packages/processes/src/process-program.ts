@@ -64,8 +64,12 @@ export function createProcessProgram(
 ): NodeProgram<ProcessState, Segment | Datagram, ProcessTimer, unknown> {
   /** Lets the process handle an event. Then ends the program if the process has ended. */
   function handle({ guest, tcp }: Life, state: ProcessState, host: Host, body: () => void): void {
-    guest.handleEvent(host, body);
-    if (guest.exposed.size > 0) state.exposed = guest.readExposed();
+    try {
+      guest.handleEvent(host, body);
+      if (guest.exposed.size > 0) state.exposed = guest.readExposed();
+    } finally {
+      guest.changes.endEvent();
+    }
     if (guest.exitCode === undefined) return;
     tcp.closeAll(host);
     const { uncaught, exitCode } = guest;
@@ -149,7 +153,7 @@ function createLoader(life: Life): ModuleLoader {
   const { guest } = life;
   const globals = createGlobals(life, (name) => builtins.get(name));
   const builtins: BuiltinModules = new BuiltinModules(life, globals, (file) => loader.createRequire(file));
-  const loader: ModuleLoader = new ModuleLoader(guest, builtins, globals);
+  const loader: ModuleLoader = new ModuleLoader(guest, builtins);
   return loader;
 }
 

@@ -38,13 +38,9 @@ it.each(Object.entries(SEEDED))('runs do not depend on %s', async (_what, expres
 
 /** Programs whose runs differ, and what the diagnosis says. */
 const LEAKS: Readonly<Record<string, [program: string, suspect: RegExp]>> = {
-  'a changed prototype': [
-    `\nArray.prototype.served = (Array.prototype.served ?? 0) + 1;`,
-    /^Array\.prototype\.served is shared .*main\.ts:2\)$/,
-  ],
-  'a changed module of Node.js': [
-    `import url from 'node:querystring';\nurl.calls = (url.calls ?? 0) + 1;`,
-    /^node:querystring\.calls is shared .*main\.ts:2\)$/,
+  'a property of a built-in function': [
+    `\nArray.prototype.map.served = (Array.prototype.map.served ?? 0) + 1;`,
+    /^all processes and runs share the change of Array\.prototype\.map\.served \(.*main\.ts:2\)$/,
   ],
   'a random signature': [
     `import crypto from 'node:crypto';\n\ncrypto.createECDH('prime256v1').generateKeys();`,

@@ -84,6 +84,8 @@ export interface Realm {
   install(): void;
   /** Restores the platform. */
   remove(): void;
+  /** Throws an error if the events since its last call cannot be trusted. Runs after the last `remove`. */
+  checkRun?(): void;
   /** Cleans up after a run whose execution was terminated. `remove` follows. */
   endTerminatedRun(): void;
   /** Starts to watch programs for behavior that does not follow from the seed. Slows runs down. */

@@ -1,6 +1,6 @@
 /** Classifies the global variables. */
-import { findCurrentGuest } from '../guest/guest.ts';
-import { findDenials, findUnclassified, namesIn, refusalOf, type Classification } from './classification.ts';
+import { findCurrentGlobals } from '../guest/guest.ts';
+import { findDenials, namesIn, refusalOf, type Classification } from './classification.ts';
 
 export const GLOBALS: Classification = {
   passed: `
@@ -34,30 +34,17 @@ const WAYS_OUT: Readonly<Record<string, string>> = {
 
 const REFUSED: ReadonlySet<string> = new Set(namesIn(GLOBALS.refused));
 
-let denied: ReadonlyMap<string, unknown> = new Map();
-
-/** Returns what processes get for the denied globals of this run, by name. */
-export function deniedGlobals(): ReadonlyMap<string, unknown> {
-  return denied;
-}
-
-/** Names that programs have added to the real global object. They are not parts of Node.js. */
-const addedByPrograms = new Set<string>();
-
 /** Hides the denied globals during a run. Returns a function that undoes this. */
 export function denyGlobals(): () => void {
   const refusals = new Map<string, unknown>();
   for (const denial of findDenials(globalThis, GLOBALS)) {
     const { name } = denial;
-    if (addedByPrograms.has(name)) continue;
     refusals.set(name, refusalOf(`the global ${name}`, { ...denial, wayOut: WAYS_OUT[name] ?? denial.wayOut }));
   }
   // As in Node.js without `--localstorage-file`.
   if ('localStorage' in globalThis) refusals.set('localStorage', undefined);
-  denied = refusals;
   const originals = [...refusals].map(([name, refusal]) => [name, hide(name, refusal)] as const);
   return () => {
-    for (const name of findUnclassified(globalThis, GLOBALS)) if (!refusals.has(name)) addedByPrograms.add(name);
     for (const [name, original] of originals) Object.defineProperty(globalThis, name, original);
   };
 }
@@ -66,12 +53,12 @@ export function denyGlobals(): () => void {
 function hide(name: string, refusal: unknown): PropertyDescriptor {
   const original = Object.getOwnPropertyDescriptor(globalThis, name)!;
   const get = (): unknown => {
-    const globals = findCurrentGuest()?.globals;
+    const globals = findCurrentGlobals();
     if (globals !== undefined) return Object.hasOwn(globals, name) ? Reflect.get(globals, name) : refusal;
     return REFUSED.has(name) ? refusal : (original.get?.call(globalThis) ?? original.value);
   };
   const set = (value: unknown): void => {
-    const globals = findCurrentGuest()?.globals;
+    const globals = findCurrentGlobals();
     if (globals !== undefined) Reflect.defineProperty(globals, name, { value, writable: true, configurable: true });
     else if ('value' in original) original.value = value;
   };

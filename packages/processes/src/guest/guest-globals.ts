@@ -1,25 +1,24 @@
-/** The global object of a simulated process. */
-import { deniedGlobals } from '../confinement/globals.ts';
+/** The globals that differ between processes. During a run, the global object has the values of the running process. */
 import { DECORATOR_HELPERS } from '../loader/decorators.ts';
 import { createFetch } from '../modules/fetch/fetch.ts';
 import { createPerformance } from '../modules/performance.ts';
 import type { Life } from './life.ts';
 
+export const OWN_GLOBALS = 'process console crypto fetch navigator performance PerformanceObserver babelHelpers'.split(
+  ' ',
+);
+
 export interface GuestGlobals extends Pick<
   typeof globalThis,
   'console' | 'crypto' | 'fetch' | 'navigator' | 'performance' | 'PerformanceObserver'
 > {
-  readonly process: unknown;
+  readonly [name: string]: unknown;
 }
 
 export function createGlobals(life: Life, getBuiltin: (name: string) => any): GuestGlobals {
   const { guest } = life;
-  // Looks everything else up in the real one. What the program adds is gone in its next life.
-  const globals = Object.create(globalThis) as Record<string, unknown>;
-  const watched = guest.settings.addedGlobals.watch(globals);
+  const globals = Object.create(null) as GuestGlobals;
   const values = {
-    globalThis: watched,
-    global: watched,
     process: guest.process,
     console: guest.console,
     ...createPerformance(guest),
@@ -29,12 +28,8 @@ export function createGlobals(life: Life, getBuiltin: (name: string) => any): Gu
   };
   for (const [name, value] of Object.entries(values)) define(globals, name, { value, writable: true });
   define(globals, 'crypto', { get: () => getBuiltin('crypto').webcrypto });
-  for (const [name, value] of deniedGlobals()) define(globals, name, { value, writable: true });
-  // Packages find each other by registered symbols: undici would find the dispatcher of Node's own `fetch`.
-  for (const symbol of Object.getOwnPropertySymbols(globalThis))
-    if (Symbol.keyFor(symbol) !== undefined) define(globals, symbol, { value: undefined, writable: true });
-  guest.globals = watched as GuestGlobals;
-  return guest.globals;
+  guest.globals = globals;
+  return globals;
 }
 
 function define(target: object, name: PropertyKey, descriptor: PropertyDescriptor): void {

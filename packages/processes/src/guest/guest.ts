@@ -10,7 +10,7 @@ import type { FileCallHook } from '../modules/fs/system-calls.ts';
 import { currentStack, inOneLine, locateCaller, withPlace } from '../loader/source-positions.ts';
 import { fileError } from '../modules/system-error.ts';
 import { UnansweredRequests } from '../modules/unanswered-requests.ts';
-import { ProcessSettings } from '../realm/process-settings.ts';
+import { OwnChanges } from '../realm/own-changes.ts';
 import { BusyLoops } from './busy-loops.ts';
 import { createConsole } from './console.ts';
 import type { GuestGlobals } from './guest-globals.ts';
@@ -73,6 +73,14 @@ export function findCurrentGuest(): Guest | null {
   return current;
 }
 
+/** The process whose exposed values are being read. Its functions may use its globals, but no clock or timer. */
+let exposing: Guest | null = null;
+
+/** Returns the globals of the process whose code is running. */
+export function findCurrentGlobals(): GuestGlobals | undefined {
+  return (current ?? exposing)?.globals;
+}
+
 /** Runs code of barksim that needs the real platform, while a process is running. */
 export function outsideOfGuests<Result>(body: () => Result): Result {
   const before = current;
@@ -106,6 +114,7 @@ const handleFatalError = (
 
 /** Ends the code that is running if its execution was terminated, which skips the ends of all calls. */
 export function endTerminatedCode(): void {
+  exposing = null;
   if (current === null) return;
   // Resets Node's stack of async ids. Otherwise, Node.js aborts.
   handleFatalError(new ProcessEnded(), false);
@@ -124,7 +133,7 @@ export class Guest {
   readonly unansweredRequests = new UnansweredRequests();
   readonly lastOutput = new LastOutput();
   readonly busyLoops = new BusyLoops(this);
-  readonly settings = new ProcessSettings();
+  readonly changes = new OwnChanges();
   /** Functions that return what the program shows to the scenario, by name. */
   readonly exposed = new Map<string, () => unknown>();
   workingDirectory = WORKING_DIRECTORY;
@@ -203,7 +212,7 @@ export class Guest {
     const before = current;
     // oxlint-disable-next-line typescript/no-this-alias -- not an alias: says whose code is running
     current = this;
-    this.settings.apply();
+    if (!this.isDead) this.changes.show();
     try {
       if (!this.isDead) body();
     } catch (error) {
@@ -275,6 +284,7 @@ export class Guest {
   /** Ends the process without its `exit` listeners, because its node has crashed or the run is over. */
   dispose(): void {
     this.exitCode ??= 137;
+    this.changes.dispose();
     for (const handle of this.handles) handle.dispose?.();
     this.handles.clear();
   }
@@ -398,7 +408,14 @@ export class Guest {
 
   /** Returns a copy of the exposed values. */
   readExposed(): Readonly<Record<string, unknown>> {
-    return Object.fromEntries([...this.exposed].map(([name, read]) => [name, structuredClone(read())]));
+    // oxlint-disable-next-line typescript/no-this-alias -- not an alias: says whose code is running
+    exposing = this;
+    this.changes.show();
+    try {
+      return Object.fromEntries([...this.exposed].map(([name, read]) => [name, structuredClone(read())]));
+    } finally {
+      exposing = null;
+    }
   }
 
   /** Adds output to the trace, with the line of the program that wrote it. */

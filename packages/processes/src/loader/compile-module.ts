@@ -15,24 +15,12 @@ import {
   type TransformOptions,
 } from 'oxc-transform';
 import { outsideOfGuests } from '../guest/guest.ts';
+import { findNamedObjects } from '../realm/own-changes.ts';
+import type { SharedObject } from '../realm/shared-object.ts';
 import type { ModuleFormat } from './resolve-module.ts';
 import { findDeclaredChecks } from './declared-checks.ts';
 import { inlineSourceMap } from './inline-source-map.ts';
 import { registerSource } from './source-positions.ts';
-
-/** Globals that differ between processes. Modules get them as parameters. */
-export const GUEST_GLOBALS = [
-  'globalThis',
-  'global',
-  'process',
-  'console',
-  'crypto',
-  'performance',
-  'PerformanceObserver',
-  'fetch',
-  'navigator',
-  'babelHelpers',
-] as const;
 
 const TYPESCRIPT: TransformOptions = {
   sourcemap: true,
@@ -52,8 +40,16 @@ const ES_MODULE_PARAMETERS = [
   '__vite_ssr_import_meta__',
 ];
 
-/** Gets the globals of a process. Returns the function of the module, which gets its parameters. */
-export type CompiledModule = (...globals: readonly unknown[]) => (...parameters: readonly unknown[]) => unknown;
+export type ModuleFunction = (...parameters: readonly unknown[]) => unknown;
+
+export interface CompiledModule {
+  /** Returns a new function for the module. */
+  readonly instantiate: () => ModuleFunction;
+  /** The shared objects that its code names. */
+  readonly named: readonly SharedObject[];
+  /** The names of the checks in it. */
+  readonly checks: readonly string[];
+}
 
 export interface CompileOptions {
   readonly isRequired?: boolean;
@@ -61,20 +57,13 @@ export interface CompileOptions {
   readonly replace?: Readonly<Record<string, string>> | undefined;
 }
 
-/** A compiled file. */
-export interface Compiled {
-  readonly module: CompiledModule;
-  /** The names of the checks in it. */
-  readonly checks: readonly string[];
-}
-
-const compiled = new Map<string, Compiled>();
+const compiled = new Map<string, CompiledModule>();
 
 /**
  * The function of an ES module is async, unless it `isRequired` by CommonJS code, which cannot wait. Throws SyntaxError if
  * the file has errors, or if it has a top-level await although it is required.
  */
-export function compileModule(file: string, format: ModuleFormat, options: CompileOptions = {}): Compiled {
+export function compileModule(file: string, format: ModuleFormat, options: CompileOptions = {}): CompiledModule {
   // Only debuggers need source maps in the code.
   const isDebugged = inspector.url() !== undefined;
   const key = `${file} ${JSON.stringify(options)} ${isDebugged}`;
@@ -88,7 +77,7 @@ function compile(
   format: ModuleFormat,
   { isRequired = false, replace }: CompileOptions,
   isDebugged: boolean,
-): Compiled {
+): CompiledModule {
   const maps: SourceMapPayload[] = [];
   const apply = ({ code, map, errors }: { code: string; map?: SourceMap; errors: OxcError[] }): string => {
     if (errors.length > 0)
@@ -113,9 +102,9 @@ function compile(
   const head = isEsModule
     ? `${isRequired ? '' : 'async '}function (${ES_MODULE_PARAMETERS.join(', ')}) { 'use strict';`
     : `function (${COMMONJS_PARAMETERS.join(', ')}) {`;
-  // Two functions, because a module may declare `const process` itself.
-  const start = `(function (${GUEST_GLOBALS.join(', ')}) { return ${head}`;
+  const start = `(function () { return ${head}`;
   const map = isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, source, start.length)) : '';
   const code = `${start}${source}\n}; })\n${map}`;
-  return { module: new vm.Script(code, { filename: file }).runInThisContext() as CompiledModule, checks };
+  const instantiate = new vm.Script(code, { filename: file }).runInThisContext() as () => ModuleFunction;
+  return { instantiate, named: findNamedObjects(source, file), checks };
 }

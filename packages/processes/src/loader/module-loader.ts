@@ -6,7 +6,7 @@ import { outsideOfGuests, type Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import type { BuiltinModules } from '../modules/builtin-modules.ts';
 import { toSimulatedPath } from '../modules/fs/paths.ts';
-import { compileModule, GUEST_GLOBALS, type CompiledModule } from './compile-module.ts';
+import { compileModule, type ModuleFunction } from './compile-module.ts';
 import { resolveModule, type ModuleFormat, type ResolvedModule } from './resolve-module.ts';
 
 type Namespace = object;
@@ -39,18 +39,15 @@ export interface Require {
 export class ModuleLoader {
   readonly #guest: Guest;
   readonly #builtins: BuiltinModules;
-  /** The values of `GUEST_GLOBALS`. */
-  readonly #globals: readonly unknown[];
   readonly #commonJsModules = new Map<string, CommonJsModule>();
   readonly #esModules = new Map<string, EsModule>();
   readonly #namespaces = new Map<unknown, Namespace>();
   #main: CommonJsModule | undefined = undefined;
   #mainFile: string | undefined = undefined;
 
-  constructor(guest: Guest, builtins: BuiltinModules, globals: object) {
+  constructor(guest: Guest, builtins: BuiltinModules) {
     this.#guest = guest;
     this.#builtins = builtins;
-    this.#globals = GUEST_GLOBALS.map((name) => (globals as Record<string, unknown>)[name]);
   }
 
   /** Runs the program file. */
@@ -114,10 +111,7 @@ export class ModuleLoader {
     if (file === this.#mainFile) this.#main = module;
     module.require = this.createRequire(file);
     try {
-      this.#compile(
-        file,
-        format,
-      )(...this.#globals).call(
+      this.#compile(file, format).call(
         module.exports,
         module.exports,
         module.require,
@@ -187,7 +181,7 @@ export class ModuleLoader {
     isRequired: boolean,
     importStatically: (specifier: string) => unknown,
   ): unknown {
-    return this.#compile(file, 'module', isRequired)(...this.#globals)(
+    return this.#compile(file, 'module', isRequired)(
       namespace,
       importStatically,
       (specifier: string) => this.#import(specifier, file, undefined),
@@ -202,11 +196,12 @@ export class ModuleLoader {
     );
   }
 
-  #compile(file: string, format: ModuleFormat, isRequired = false): CompiledModule {
-    const { options, probe } = this.#guest;
-    const { module, checks } = compileModule(file, format, { isRequired, replace: options.replacements?.[file] });
+  #compile(file: string, format: ModuleFormat, isRequired = false): ModuleFunction {
+    const { options, probe, changes } = this.#guest;
+    const { instantiate, named, checks } = compileModule(file, format, { isRequired, replace: options.replacements?.[file] });
     for (const name of checks) probe.declareCheck(name);
-    return module;
+    changes.startModule(named);
+    return instantiate();
   }
 
   /** Returns what ES modules see of a CommonJS module. Reads its exports lazily, since some of them are getters. */

@@ -58,6 +58,9 @@ class ServerResponse extends http.ServerResponse {
   }
 }
 
+/** The class `ServerResponse` of all processes. */
+export const SimulatedResponse = callableClass(ServerResponse);
+
 /** Closes connections whose requests do not arrive within `headersTimeout` and `requestTimeout`, in virtual time. */
 function checkTimeouts(server: http.Server, guest: Guest): void {
   const connections = findInternal(server, 'http.server.connections') as { active(): Parser[] };
@@ -140,7 +143,7 @@ export function createHttp(guest: Guest, { module: simulatedNet, simulateServer 
     /** Programs may replace it. */
     globalAgent: new Agent({ keepAlive: true, scheduling: 'lifo', timeout: KEEP_ALIVE_MILLIS }) as http.Agent,
     Server: callableClass(Server, initializeServer),
-    ServerResponse: callableClass(ServerResponse),
+    ServerResponse: SimulatedResponse,
     ClientRequest: callableClass(ClientRequest),
     createServer: (...args: any[]) => new Server(...args),
     request,

@@ -8,20 +8,26 @@ import type { Realm } from '@barksim/sim-core';
 import { denySharedFunctions } from '../confinement/bindings.ts';
 import { denyGlobals } from '../confinement/globals.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
-import { currentGuest, endTerminatedCode, findCurrentGuest, type Guest } from '../guest/guest.ts';
-import { restoreOriginalSettings, saveOriginalSettings } from './process-settings.ts';
+import { currentGuest, endTerminatedCode, findCurrentGlobals, findCurrentGuest, type Guest } from '../guest/guest.ts';
+import { OWN_GLOBALS } from '../guest/guest-globals.ts';
+import { Immediate, Timeout } from '../guest/guest-timers.ts';
 import { WORKING_DIRECTORY } from '../guest/process-object.ts';
+import { DECORATOR_HELPERS } from '../loader/decorators.ts';
 import { SIMULATED_COMPRESSORS } from '../modules/compression.ts';
 import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../modules/diagnostics-channel.ts';
 import { fileBinding, SIMULATED_FILE_CALLS } from '../modules/fs/file-binding.ts';
 import { SIMULATED_FILE_JOBS } from '../modules/fs/file-jobs.ts';
 import { SIMULATED_WATCH, watchPrototype } from '../modules/fs/file-watching.ts';
+import { SimulatedResponse } from '../modules/http.ts';
 import { MessageChannel } from '../modules/message-channel.ts';
 import { nameBinding, SIMULATED_NAME_CALLS } from '../modules/name-binding.ts';
 import { cloneInPlace, streamBlob } from './event-loop-work.ts';
 import { languageClocks, platformClocks, valueProperties, type Property } from './hidden-clocks.ts';
+import { simulatedSubtle } from '../modules/web-crypto.ts';
 import { languageReplacements } from './locale.ts';
+import { abandonIsolation, checkIsolation, DEFINING_FUNCTIONS, endIsolation, startIsolation } from './own-changes.ts';
 import { unwatchPromises, watchPromises } from './promise-reactions.ts';
+import { SharedObjects } from './shared-objects.ts';
 import { endDiagnosis, startDiagnosis } from './suspects.ts';
 import { drawFloat, drawUuid, fillWithRandomBytes } from './randomness.ts';
 import { abortAfter, TIMER_FUNCTIONS } from './timer-functions.ts';
@@ -51,8 +57,12 @@ const clearedBuffers = {
 
 const { promises: _promises, ...globalTimers } = TIMER_FUNCTIONS;
 
+/** The frames of barksim come before those of asynchronous callers, which would be cut off. */
+const STACK_TRACE_LIMIT = 50;
+
 const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<string, unknown>>])[] = [
   [globalThis, { MessageChannel, queueMicrotask: queueGuestMicrotask, ...globalTimers }],
+  [Error, { stackTraceLimit: STACK_TRACE_LIMIT }],
   [Math, { random: drawFloat }],
   [performance, { now: () => currentGuest().uptimeMicros / 1_000 }],
   [Buffer, clearedBuffers],
@@ -76,6 +86,7 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   [activeChannelPrototype, { ...SIMULATED_SUBSCRIPTIONS }],
   ...SIMULATED_COMPRESSORS,
   [WebAssembly, { compile: compileNow, instantiate: instantiateNow }],
+  ...DEFINING_FUNCTIONS,
 ];
 
 /** Undefined until the first run, because Node.js takes long to load its languages. */
@@ -93,22 +104,26 @@ function collectReplacements(): Property[] {
   ];
 }
 
-/**
- * Code that finds the real global object, for example with `Function('return this')()`, gets these values of its process.
- * Modules get them as parameters.
- */
-const OWN_GLOBALS = [
-  'process',
-  'console',
-  'crypto',
-  'fetch',
-  'navigator',
-  'performance',
-  'PerformanceObserver',
-] as const;
-
 /** The `fetch` of the checks of a scenario. Node's own function would send the request after the run. */
 const REFUSED_FETCH = notSimulated('fetch in a check of the scenario', 'send the request from a process');
+
+/** Returns the objects of barksim that all processes get, by the name under which they get them. */
+function listSimulatedObjects(): Record<string, object> {
+  allReplacements ??= collectReplacements();
+  const globals = allReplacements.flatMap(([owner, key, { value }]) => (owner === globalThis ? [[key, value]] : []));
+  return {
+    ...Object.fromEntries(globals),
+    ServerResponse: SimulatedResponse,
+    Timeout,
+    Immediate,
+    timers: TIMER_FUNCTIONS,
+    subtle: simulatedSubtle,
+    babelHelpers: DECORATOR_HELPERS,
+  };
+}
+
+/** Undefined until the first run, because the list loads all of Node's classes. */
+let sharedObjects: SharedObjects | undefined;
 
 interface Replaced {
   readonly owner: object;
@@ -139,10 +154,28 @@ function replace(owner: object, key: string, replacement: PropertyDescriptor): R
   return { owner, key, original };
 }
 
-function replaceOwnGlobal(name: (typeof OWN_GLOBALS)[number]): Replaced {
-  const real: unknown = name === 'fetch' ? REFUSED_FETCH : globalThis[name];
-  const get = (): unknown => findCurrentGuest()?.globals?.[name] ?? real;
-  return replace(globalThis, name, { get });
+/** Each process has its own value of this global. Other code gets the real one. */
+function replaceOwnGlobal(name: string): Replaced {
+  const original = Object.getOwnPropertyDescriptor(globalThis, name);
+  let real: PropertyDescriptor = name === 'fetch' ? { value: REFUSED_FETCH } : (original ?? {});
+  const accessors = {
+    get(): unknown {
+      const globals = findCurrentGlobals();
+      if (globals !== undefined) return globals[name];
+      if (real.get !== undefined) {
+        real = { value: real.get.call(globalThis) };
+        // Some getters of Node.js replace themselves.
+        Object.defineProperty(globalThis, name, accessors);
+      }
+      return real.value;
+    },
+    set(value: unknown): void {
+      const globals = findCurrentGlobals();
+      if (globals === undefined) real = { value };
+      else Object.defineProperty(globals, name, { value });
+    },
+  };
+  return replace(globalThis, name, accessors);
 }
 
 let otherListeners: readonly (readonly [event: string, listeners: readonly Function[]])[] = [];
@@ -163,12 +196,14 @@ export const processRealm: Realm = {
     );
   },
 
-  startDiagnosis,
+  checkRun: checkIsolation,
+
+  startDiagnosis: () => startDiagnosis(listSimulatedObjects()),
   endDiagnosis,
 
   install() {
-    saveOriginalSettings();
     allReplacements ??= collectReplacements();
+    sharedObjects ??= new SharedObjects(listSimulatedObjects());
     originalTimeZone = process.env['TZ'];
     setTimeZone(TIME_ZONE);
     allowGlobals = denyGlobals();
@@ -185,15 +220,19 @@ export const processRealm: Realm = {
     process.on('unhandledRejection', onRejection);
     process.on('uncaughtException', onException);
     watchPromises(() => findCurrentGuest()?.busyLoops.countPromise());
+    startIsolation(sharedObjects);
     // A trace sink runs outside of the realm, in the middle of an event.
-    findCurrentGuest()?.settings.apply();
+    findCurrentGuest()?.changes.show();
   },
 
-  endTerminatedRun: endTerminatedCode,
+  endTerminatedRun() {
+    abandonIsolation();
+    endTerminatedCode();
+  },
 
   remove() {
+    endIsolation();
     unwatchPromises();
-    restoreOriginalSettings();
     setTimeZone(originalTimeZone);
     allowGlobals?.();
     for (const { owner, key, original } of replaced) {

@@ -1,70 +1,153 @@
-/** Finds changes of objects that all processes share: the real global object, prototypes, and modules of Node.js. */
-import { createRequire } from 'node:module';
-import { findAssignment } from '../loader/source-positions.ts';
+/** Lists the objects that all processes use: the global object, classes, prototypes, and the modules of Node.js. */
+import { isBuiltin } from 'node:module';
+import { MODULES, realModule } from '../confinement/modules.ts';
+import { SharedObject } from './shared-object.ts';
 
-const require = createRequire(import.meta.url);
+/** Modules that print a warning when they load, or that hold the state of Node.js. Each life gets a copy. */
+export const UNLISTED_MODULES = ['_http_common', '_http_incoming', '_http_outgoing', 'punycode'];
 
-/** Modules that processes share, or that export classes which they share. */
-const MODULES = ['assert', 'buffer', 'dgram', 'events', 'http', 'net', 'path', 'querystring', 'stream', 'url', 'util'];
+/** Prototypes that no global leads to. */
+const UNNAMED = {
+  ArrayIterator: [].values(),
+  MapIterator: new Map().values(),
+  SetIterator: new Set().values(),
+  StringIterator: ''[Symbol.iterator](),
+  AsyncFunction: async () => {},
+  GeneratorFunction: function* () {},
+  AsyncGeneratorFunction: async function* () {},
+};
 
-type Properties = ReadonlyMap<PropertyKey, unknown>;
+/** Matches `Readable` and `URL`, but not `F_OK`. Getters with other names may print warnings. */
+const CLASS_NAME = /^(?:[A-Z]+[a-z]|URL$|JSON$)/;
 
-/** By name, such as `Array.prototype`. */
-type SharedObjects = ReadonlyMap<string, object>;
+const isObject = (value: unknown): value is object =>
+  typeof value === 'function' || (typeof value === 'object' && value !== null);
 
-function findSharedObjects(): SharedObjects {
-  const objects = new Map<string, object>([['globalThis', globalThis]]);
-  const addMembers = (owner: object, prefix: string): void => {
-    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
-      if (typeof value !== 'function' || typeof value.prototype !== 'object' || value.prototype === null) continue;
-      objects.set(`${prefix}${name}`, value);
-      objects.set(`${prefix}${name}.prototype`, value.prototype as object);
+const isPlain = (value: object): boolean => [null, Object.prototype].includes(Object.getPrototypeOf(value) as object);
+
+function isClass(value: Function): boolean {
+  const { prototype } = value as { prototype?: unknown };
+  return isObject(prototype) && (CLASS_NAME.test(value.name) || Reflect.ownKeys(prototype).length > 1);
+}
+
+export class SharedObjects {
+  readonly global = new SharedObject('globalThis', globalThis);
+  readonly #byObject = new Map<object, SharedObject>([[globalThis, this.global]]);
+  /** By the word with which programs refer to them. A class and its prototype have the same word. */
+  readonly #byWord = new Map<string, Set<SharedObject>>();
+  readonly #isThorough: boolean;
+  readonly #usesInPrograms: RegExp;
+  readonly #usesInPackages: RegExp;
+  readonly all: readonly SharedObject[];
+
+  /**
+   * `simulated` has what barksim gives to all processes, by name. A thorough list also has each function, array and table
+   * of constants.
+   */
+  constructor(simulated: Readonly<Record<string, object>>, isThorough = false) {
+    this.#isThorough = isThorough;
+    for (const word of ['globalThis', 'global']) this.#byWord.set(word, new Set([this.global]));
+    this.#register('Function.prototype', 'Function', Function.prototype);
+    for (const name of Object.getOwnPropertyNames(globalThis)) {
+      const isBuiltIn = CLASS_NAME.test(name) && !Object.prototype.propertyIsEnumerable.call(globalThis, name);
+      if (isBuiltIn) this.#add(name, name, Reflect.get(globalThis, name));
     }
-  };
-  addMembers(globalThis, '');
-  for (const name of ['Math', 'JSON', 'Reflect', 'Intl'] as const) objects.set(name, globalThis[name]);
-  for (const name of MODULES) {
-    const module = require(`node:${name}`) as object;
-    objects.set(`node:${name}`, module);
-    addMembers(module, `${name}.`);
+    for (const [name, value] of Object.entries(UNNAMED)) this.#addPrototypes(name, Object.getPrototypeOf(value));
+    for (const [name, members] of Object.entries(MODULES)) {
+      if (members.passed === undefined || UNLISTED_MODULES.includes(name) || !isBuiltin(name)) continue;
+      // Each life has its own copy of a module with simulated members, but not of the classes in it.
+      if (members.simulated !== undefined) this.#addMembers(`node:${name}`, realModule(name) as object);
+      else this.#add(`node:${name}`, name.replace(/.*\//, ''), realModule(name));
+    }
+    for (const [name, value] of Object.entries(simulated)) this.#add(name, name, value);
+    this.all = [...this.#byObject.values()];
+    this.#usesInPrograms = findUses([...this.#byWord.keys()], false);
+    this.#usesInPackages = findUses([...this.#byWord.keys()], true);
   }
-  return objects;
-}
 
-const GETTER = Symbol('getter');
+  /** Not a method of `Map`, which a process may have replaced. */
+  readonly find: (object: object) => SharedObject | undefined = Map.prototype.get.bind(this.#byObject);
 
-/** Does not call getters, which may load modules. */
-function propertiesOf(object: object): Properties {
-  const properties = new Map<PropertyKey, unknown>();
-  for (const key of Reflect.ownKeys(object)) {
-    const descriptor = Object.getOwnPropertyDescriptor(object, key)!;
-    properties.set(key, 'value' in descriptor ? descriptor.value : GETTER);
+  /**
+   * Returns the objects that this code may change: it assigns to a member, or passes the object on. In packages, only
+   * assignments count, because some pass on every class of the language.
+   */
+  findNamedIn(source: string, file: string): SharedObject[] {
+    const uses = /[\\/]node_modules[\\/]/.test(file) ? this.#usesInPackages : this.#usesInPrograms;
+    const named = new Set<SharedObject>();
+    for (const [use, word, assignment] of source.matchAll(uses)) {
+      if (use.startsWith('return') || (assignment !== undefined && word! in globalThis)) named.add(this.global);
+      for (const shared of this.#byWord.get(word!) ?? []) named.add(shared);
+    }
+    return [...named];
   }
-  return properties;
-}
 
-let before: readonly (readonly [name: string, object: object, properties: Properties])[] = [];
+  /** Returns whether the object is new. */
+  #register(name: string, word: string, object: object): boolean {
+    const isNew = !this.#byObject.has(object);
+    if (isNew) this.#byObject.set(object, new SharedObject(name, object));
+    if (/^\w+$/.test(word)) this.#byWord.set(word, (this.#byWord.get(word) ?? new Set()).add(this.find(object)!));
+    return isNew;
+  }
 
-export function rememberSharedObjects(): void {
-  before = [...findSharedObjects()].map(([name, object]) => [name, object, propertiesOf(object)]);
-}
+  #add(name: string, word: string, value: unknown): void {
+    if (!isObject(value) || (isPlain(value) && Object.isFrozen(value))) return;
+    if (this.#register(name, word, value)) this.#addMembers(name, value);
+    if (typeof value !== 'function') return;
+    const { prototype } = value as { prototype?: unknown };
+    if (isObject(prototype) && (CLASS_NAME.test(word) || isClass(value))) {
+      this.#register(`${name}.prototype`, word, prototype);
+      this.#addPrototypes(name, prototype);
+    }
+    // For example, the real `Date` under the simulated one.
+    const parent = Object.getPrototypeOf(value) as Function | null;
+    if (parent !== null && !this.#byObject.has(parent)) this.#add(parent.name, parent.name, parent);
+  }
 
-/** Returns a sentence for each property that a program has changed since the call of `rememberSharedObjects`. */
-export function findSharedChanges(): string[] {
-  const seen = new Set<object>();
-  const changes: string[] = [];
-  for (const [name, object, properties] of before) {
-    if (seen.has(object)) continue;
-    seen.add(object);
-    for (const [key, value] of propertiesOf(object)) {
-      // Node.js replaces some getters by their value when they are first read.
-      if (properties.get(key) === GETTER || (properties.has(key) && Object.is(properties.get(key), value))) continue;
-      const place = findAssignment(String(key));
-      // Node.js adds properties too.
-      if (place !== undefined)
-        changes.push(`${name}.${String(key)} is shared by all processes and runs, but was changed (${place})`);
+  #addPrototypes(name: string, first: object | null): void {
+    for (let each = first; each !== null; each = Object.getPrototypeOf(each) as object | null) {
+      const owner = (Object.getOwnPropertyDescriptor(each, 'constructor')?.value as Function | undefined)?.name ?? name;
+      this.#register(`${owner}.prototype`, owner, each);
+      if (this.#isThorough) this.#addMethods(`${owner}.prototype`, each);
     }
   }
-  before = [];
-  return changes;
+
+  #addMethods(name: string, prototype: object): void {
+    for (const [key, { value }] of Object.entries(Object.getOwnPropertyDescriptors(prototype)))
+      if (typeof value === 'function') this.#register(`${name}.${key}`, key, value as Function);
+  }
+
+  #addMembers(name: string, owner: object): void {
+    for (const key of Object.getOwnPropertyNames(owner)) {
+      const property = Object.getOwnPropertyDescriptor(owner, key)!;
+      const isRead = 'value' in property || CLASS_NAME.test(key) || key === 'defaultOptions';
+      const value: unknown = isRead && key !== 'prototype' ? Reflect.get(owner, key) : undefined;
+      if (isObject(value) && this.#isListed(key, value)) this.#add(`${name}.${key}`, key, value);
+    }
+  }
+
+  /** Instances are not listed: they hold the state of Node.js itself. */
+  #isListed(key: string, value: object): boolean {
+    if (typeof value === 'function') return this.#isThorough || isClass(value) || Object.keys(value).length > 0;
+    if (this.#isThorough) return isPlain(value) || Array.isArray(value);
+    return isPlain(value) && key !== 'constants';
+  }
+}
+
+/**
+ * Returns an expression that matches comment lines, `return this` in a string, and these words where they may lead to a
+ * change. Its groups are the word and an assignment to the word itself.
+ */
+function findUses(words: readonly string[], isPackage: boolean): RegExp {
+  const comment = String.raw`^[ \t]*(?:\/\/|\* ).*`;
+  const word = String.raw`(?<![\w$])(${words.join('|')})(?![\w$])`;
+  const member = String.raw`(?:\.prototype)?\??\.(?!prototype\b)[\w$]+(?![\w$])`;
+  const change = String.raw`\s*(?:[-+*/|&?]*=(?![=>])|\+\+|--)`;
+  const isChanged = String.raw`(?<=(?:delete |\+\+|--)[\w$.]+)|(?=(?:${member}|(?:\.prototype)?\[[^\]\n]*\])${change})`;
+  const isPassedOn = String.raw`(?<!(?:new|instanceof|extends|typeof) \w+)(?!\(|${member})`;
+  if (isPackage) return new RegExp(`${comment}|${word}(?:${isChanged})`, 'gm');
+  return new RegExp(
+    String.raw`${comment}|return this(?=;?['"\x60])|${word}(?:${isChanged}|${isPassedOn})(\s*=(?!=))?`,
+    'gm',
+  );
 }

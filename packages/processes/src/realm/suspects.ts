@@ -1,12 +1,13 @@
 /**
- * Finds what may make two runs of a seed differ: calls whose results do not follow from the seed, and changes of objects
- * that all processes share. Only `verify` uses this, because it slows runs down.
+ * Finds what may make two runs of a seed differ: calls whose results do not follow from the seed, and changes that
+ * `own-changes.ts` does not undo. Only `verify` uses this, because it slows runs down.
  */
 import crypto from 'node:crypto';
 import asyncHooks from 'node:async_hooks';
 import { findCurrentGuest } from '../guest/guest.ts';
 import { currentStack, locateCall } from '../loader/source-positions.ts';
-import { findSharedChanges, rememberSharedObjects } from './shared-objects.ts';
+import { describeProperty } from './own-changes.ts';
+import { SharedObjects } from './shared-objects.ts';
 
 interface SuspectCalls {
   readonly module: string;
@@ -54,9 +55,20 @@ function watch({ module, owner, names, why }: SuspectCalls): void {
   }
 }
 
-export function startDiagnosis(): void {
-  rememberSharedObjects();
+let everything: SharedObjects | undefined;
+
+/** `simulated` has the objects of barksim that all processes get. */
+export function startDiagnosis(simulated: Readonly<Record<string, object>>): void {
+  everything ??= new SharedObjects(simulated, true);
+  for (const shared of everything.all) if (!shared.isUnchanged()) shared.takeSnapshot();
   for (const calls of CALLS) watch(calls);
+}
+
+function findSharedChanges(): string[] {
+  return (everything?.all ?? []).flatMap((shared) => {
+    const keys = shared.isUnchanged() ? [] : shared.findChangedKeys().filter((key) => !shared.isLoadedLazily(key));
+    return keys.map((key) => `all processes and runs share the change of ${describeProperty(shared, key)}`);
+  });
 }
 
 /** Returns a sentence for each place in the code. */

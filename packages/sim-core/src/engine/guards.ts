@@ -165,7 +165,10 @@ export function withGuards<T>(body: () => T, isStrict = false, realm?: Realm): T
   try {
     return body();
   } finally {
-    if (--installedDepth === 0) lift();
+    if (--installedDepth === 0) {
+      lift();
+      realm?.checkRun?.();
+    }
   }
 }
 

@@ -1,0 +1,308 @@
+/**
+ * Keeps the changes that a process makes to shared objects, such as `Array.prototype` or `Date.now`. They are in place
+ * while the process handles an event, and are undone after it. docs/internals/determinism.md says why, and when objects are
+ * compared.
+ *
+ * Like `shared-object.ts`, the code that undoes changes uses nothing that a process can replace.
+ */
+import { EventEmitter } from 'node:events';
+import stream from 'node:stream';
+import { ContractError } from '@barksim/sim-core';
+import { notSimulated } from '../guest/not-simulated.ts';
+import { findAssignment } from '../loader/source-positions.ts';
+import type { Property, SharedObject } from './shared-object.ts';
+import type { SharedObjects } from './shared-objects.ts';
+
+const { apply, getOwnPropertyDescriptor, ownKeys } = Reflect;
+const { create } = Object;
+const { getDefaultHighWaterMark, setDefaultHighWaterMark } = stream;
+
+interface Setting {
+  read(): unknown;
+  write(value: any): void;
+}
+
+/** Takes the accessors at once, because a process may replace them. */
+function settingOf(owner: object, key: string): Setting[] {
+  const { get, set } = getOwnPropertyDescriptor(owner, key) ?? {};
+  return get === undefined || set === undefined ? [] : [{ read: get.bind(owner), write: set.bind(owner) }];
+}
+
+/** Values that Node.js keeps in variables of its own. */
+const SETTINGS: readonly Setting[] = [
+  ...settingOf(EventEmitter, 'defaultMaxListeners'),
+  ...settingOf(EventEmitter, 'captureRejections'),
+  ...settingOf(globalThis, 'Buffer'),
+  ...[false, true].map((isForObjects) => ({
+    read: () => getDefaultHighWaterMark(isForObjects),
+    write: (value: number) => setDefaultHighWaterMark(isForObjects, value),
+  })),
+];
+
+interface Change {
+  readonly shared: SharedObject;
+  readonly key: PropertyKey;
+  property: Property;
+}
+
+let objects: SharedObjects;
+let originalSettings: readonly unknown[] = [];
+/** The process whose changes are in place. */
+let shown: OwnChanges | undefined;
+/** Objects that are compared after each event of any process, with the number of lives that need this. */
+const watchers = new Map<SharedObject, number>();
+let watched: readonly SharedObject[] = [];
+/** Objects that the current event has passed to `defineProperty`. */
+let redefined: SharedObject[] = [];
+/** Whether a process has run since all objects were last compared. */
+let mayHaveLeaks = false;
+/** Properties whose changes other processes may have seen. */
+let leaks: { readonly shared: SharedObject; readonly key: PropertyKey }[] = [];
+
+function has(list: readonly SharedObject[], shared: SharedObject): boolean {
+  for (let at = 0; at < list.length; at += 1) if (list[at] === shared) return true;
+  return false;
+}
+
+/** Undoes all changes of an object, and passes each on. */
+function undoChanges(shared: SharedObject, onChange: (change: Change) => void): void {
+  const keys = shared.findChangedKeys();
+  if (keys.length === 0) return;
+  for (let at = 0; at < keys.length; at += 1) {
+    const key = keys[at]!;
+    if (!has(redefined, shared) && shared.isLoadedLazily(key)) continue;
+    const change = { shared, key, property: shared.read(key) };
+    if (shared.restore(key)) onChange(change);
+    else noteLeak(change);
+  }
+  shared.takeSnapshot();
+}
+
+function noteLeak({ shared, key }: Change): void {
+  leaks[leaks.length] = { shared, key };
+}
+
+/** The scenario may have global variables too. */
+function acceptGlobalVariables(): void {
+  if (!objects.global.areVariablesUnchanged()) objects.global.takeSnapshot();
+}
+
+/** Undoes the changes that no comparison after an event has found. */
+function undoLeaks(): void {
+  if (!mayHaveLeaks) return;
+  mayHaveLeaks = false;
+  acceptGlobalVariables();
+  const { all } = objects;
+  for (let at = 0; at < all.length; at += 1) if (!all[at]!.isUnchanged()) undoChanges(all[at]!, noteLeak);
+}
+
+/** Takes the objects as they are now for the originals. */
+export function startIsolation(sharedObjects: SharedObjects): void {
+  objects = sharedObjects;
+  for (const shared of objects.all) if (!shared.isUnchanged()) shared.takeSnapshot();
+  originalSettings = SETTINGS.map((setting) => setting.read());
+}
+
+/** Restores the originals. */
+export function endIsolation(): void {
+  shown?.hide();
+  undoLeaks();
+}
+
+/** Restores the originals after a run that has no result. */
+export function abandonIsolation(): void {
+  endIsolation();
+  leaks = [];
+}
+
+/** Throws an error that names the changes which other processes may have seen. */
+export function checkIsolation(): void {
+  if (leaks.length === 0) return;
+  const names = leaks.map(({ shared, key }) => describeProperty(shared, key));
+  leaks = [];
+  throw new ContractError(
+    `${names.join(', ')} changed during the run, and other nodes may have seen the change. In a process, change a ` +
+      `built-in object while modules load, or refer to it by its name, as in \`Array.prototype\`. In a scenario, ` +
+      `change it before the run`,
+  );
+}
+
+/** Returns for example `Date.now (main.js:3)`. */
+export function describeProperty({ name }: SharedObject, key: PropertyKey): string {
+  if (typeof key === 'symbol') return `${name}[${String(key)}]`;
+  const place = findAssignment(String(key));
+  return `${name}.${key}${place === undefined ? '' : ` (${place})`}`;
+}
+
+/** The changes of one life of a process. */
+export class OwnChanges {
+  #changes: Change[] = [];
+  #settings: unknown[] | undefined = undefined;
+  #watched: SharedObject[] = [];
+  /** Whether the current event has loaded a module. */
+  #isLoading = false;
+
+  /** Puts the changes in place. */
+  show(): void {
+    if (shown === this) return;
+    shown?.hide();
+    acceptGlobalVariables();
+    this.#settings ??= this.#start();
+    // oxlint-disable-next-line typescript/no-this-alias -- not an alias: says whose changes are in place
+    shown = this;
+    for (let at = 0; at < SETTINGS.length; at += 1)
+      if (this.#settings[at] !== originalSettings[at]) SETTINGS[at]!.write(this.#settings[at]);
+    for (let at = 0; at < this.#changes.length; at += 1) {
+      const { shared, key, property } = this.#changes[at]!;
+      shared.write(key, property);
+    }
+  }
+
+  /** Returns the first settings. */
+  #start(): unknown[] {
+    // Packages find each other by registered symbols: undici would find the dispatcher of Node's own `fetch`.
+    for (const key of Object.getOwnPropertySymbols(globalThis)) {
+      const property = objects.global.read(key)!;
+      if (property.writable !== true || (Symbol.keyFor(key)?.startsWith('barksim.') ?? true)) continue;
+      property.value = undefined;
+      this.#changes.push({ shared: objects.global, key, property });
+    }
+    return [...originalSettings];
+  }
+
+  /** Undoes the changes, with the new ones. */
+  hide(): void {
+    if (shown !== this) return;
+    shown = undefined;
+    const changes = this.#changes;
+    const knownCount = changes.length;
+    // Backwards, because V8 slows an object down if it loses another property than its last one.
+    for (let at = knownCount - 1; at >= 0; at -= 1) {
+      const change = changes[at]!;
+      change.property = change.shared.read(change.key);
+      change.shared.restore(change.key);
+    }
+    const keep = (change: Change): void => void (changes[changes.length] = change);
+    for (let at = 0; at < redefined.length; at += 1) undoChanges(redefined[at]!, keep);
+    const compared = this.#isLoading ? objects.all : watched;
+    for (let at = 0; at < compared.length; at += 1) if (!compared[at]!.isUnchanged()) undoChanges(compared[at]!, keep);
+    if (!objects.global.areVariablesUnchanged()) undoChanges(objects.global, keep);
+    for (let at = 0; at < SETTINGS.length; at += 1) {
+      this.#settings![at] = SETTINGS[at]!.read();
+      if (this.#settings![at] !== originalSettings[at]) SETTINGS[at]!.write(originalSettings[at]);
+    }
+    if (redefined.length > 0) redefined = [];
+    mayHaveLeaks = !this.#isLoading;
+    for (let at = knownCount; at < changes.length; at += 1) this.#watch(changes[at]!.shared);
+  }
+
+  endEvent(): void {
+    this.hide();
+    this.#isLoading = false;
+  }
+
+  /** Call this before a module is evaluated, with the objects that its code names. */
+  startModule(named: readonly SharedObject[]): void {
+    if (!this.#isLoading && mayHaveLeaks) {
+      // The comparison after this event must not take the leaks of other processes for changes of this one.
+      this.hide();
+      undoLeaks();
+      this.show();
+    }
+    this.#isLoading = true;
+    for (let at = 0; at < named.length; at += 1) this.#watch(named[at]!);
+  }
+
+  #watch(shared: SharedObject): void {
+    if (has(this.#watched, shared)) return;
+    this.#watched[this.#watched.length] = shared;
+    watchers.set(shared, (watchers.get(shared) ?? 0) + 1);
+    if (!has(watched, shared)) watched = [...watched, shared];
+  }
+
+  dispose(): void {
+    this.endEvent();
+    for (const shared of this.#watched) watchers.set(shared, watchers.get(shared)! - 1);
+    watched = watched.filter((shared) => watchers.get(shared)! > 0);
+    this.#watched = [];
+    this.#changes = [];
+  }
+}
+
+/** Returns the objects that this code may change. */
+export function findNamedObjects(source: string, file: string): readonly SharedObject[] {
+  return objects.findNamedIn(source, file);
+}
+
+function findTarget(target: unknown): SharedObject | undefined {
+  return shown === undefined ? undefined : objects.find(target as object);
+}
+
+/** Returns a descriptor for a property that can be removed again. */
+function removable({ object }: SharedObject, key: PropertyKey, property: object): object {
+  if (getOwnPropertyDescriptor(object, key)?.configurable === false) return property;
+  return create(property, { configurable: { __proto__: null, value: true } as PropertyDescriptor }) as object;
+}
+
+/** Wraps a function that defines properties. `adapt` changes its arguments if it gets a shared object. */
+function defining(original: Function, adapt?: (shared: SharedObject, args: any[]) => void): Function {
+  return new Proxy(original, {
+    __proto__: null,
+    apply(target, self: unknown, args: any[]): unknown {
+      // Only the methods of `Object.prototype` need no other arguments.
+      const shared = findTarget(adapt === undefined ? self : args[0]);
+      if (shared !== undefined) {
+        if (!has(redefined, shared)) redefined[redefined.length] = shared;
+        adapt?.(shared, args);
+      }
+      return apply(target, self, args);
+    },
+  } as ProxyHandler<Function>);
+}
+
+function adaptProperty(shared: SharedObject, args: any[]): void {
+  if (typeof args[2] === 'object' && args[2] !== null) args[2] = removable(shared, args[1], args[2]);
+}
+
+function adaptProperties(shared: SharedObject, args: any[]): void {
+  const properties = { ...args[1] } as Record<PropertyKey, object>;
+  for (const key of ownKeys(properties)) properties[key] = removable(shared, key, properties[key]!);
+  args[1] = properties;
+}
+
+function refusing(original: Function): Function {
+  return defining(original, ({ name, object }) => {
+    if (!Object.isExtensible(object)) return;
+    notSimulated(`${original.name} of ${name}`, 'it cannot be undone for other nodes, so skip it in the simulation')();
+  });
+}
+
+const legacy = Object.prototype as Record<string, Function>;
+
+/** The functions that can make a change permanent, or that a comparison of values does not notice. By owner. */
+export const DEFINING_FUNCTIONS = [
+  [
+    Object,
+    {
+      defineProperty: defining(Object.defineProperty, adaptProperty),
+      defineProperties: defining(Object.defineProperties, adaptProperties),
+      freeze: refusing(Object.freeze),
+      seal: refusing(Object.seal),
+      preventExtensions: refusing(Object.preventExtensions),
+    },
+  ],
+  [
+    Reflect,
+    {
+      defineProperty: defining(Reflect.defineProperty, adaptProperty),
+      preventExtensions: refusing(Reflect.preventExtensions),
+    },
+  ],
+  [
+    Object.prototype,
+    {
+      __defineGetter__: defining(legacy['__defineGetter__']!),
+      __defineSetter__: defining(legacy['__defineSetter__']!),
+    },
+  ],
+] as const;

@@ -1,0 +1,174 @@
+/**
+ * An object that all processes use, with a snapshot of its properties.
+ *
+ * This code runs while the changes of a process are in place. So it uses no iterators and no methods of arrays, and takes
+ * its functions before any run.
+ */
+const { getOwnPropertyNames, getOwnPropertySymbols, hasOwn, is, keys: enumerableNames } = Object;
+const {
+  apply,
+  defineProperty,
+  deleteProperty,
+  get,
+  getOwnPropertyDescriptor,
+  getPrototypeOf,
+  ownKeys,
+  setPrototypeOf,
+} = Reflect;
+
+/** Undefined if the object does not have the property. */
+export type Property = PropertyDescriptor | undefined;
+
+/** Stands for the prototype of an object, as if it were a property. */
+const PROTOTYPE = Symbol('[[Prototype]]');
+
+function isSame(one: Property, other: Property): boolean {
+  if (one === undefined || other === undefined) return one === other;
+  return (
+    is(one.value, other.value) &&
+    one.get === other.get &&
+    one.set === other.set &&
+    one.writable === other.writable &&
+    one.enumerable === other.enumerable &&
+    one.configurable === other.configurable
+  );
+}
+
+/** Removes the prototype, because a process may have added `get` or `value` to `Object.prototype`. */
+function bare<Bare extends object>(object: Bare): Bare {
+  setPrototypeOf(object, null);
+  return object;
+}
+
+/** Keys with the values that they had. */
+class Values {
+  readonly #keys: PropertyKey[] = [];
+  readonly #values: unknown[] = [];
+
+  add(key: PropertyKey, value: unknown): void {
+    this.#keys[this.#keys.length] = key;
+    this.#values[this.#values.length] = value;
+  }
+
+  areIn(object: object): boolean {
+    // Unlike `object[key]`, `get` does not flood the caches of V8.
+    for (let at = 0; at < this.#keys.length; at += 1)
+      if (!is(get(object, this.#keys[at]!), this.#values[at])) return false;
+    return true;
+  }
+
+  areGettersIn(object: object): boolean {
+    for (let at = 0; at < this.#keys.length; at += 1)
+      if (getOwnPropertyDescriptor(object, this.#keys[at]!)?.get !== this.#values[at]) return false;
+    return true;
+  }
+}
+
+export class SharedObject {
+  /** For example `Array.prototype`. */
+  readonly name: string;
+  readonly object: object;
+  #properties: Record<PropertyKey, Property> = bare({});
+  #keys: readonly PropertyKey[] = [];
+  #prototype: object | null = null;
+  #nameCount = -1;
+  #enumerableCount = -1;
+  #symbolCount = -1;
+  #enumerableValues = new Values();
+  #otherValues = new Values();
+  #getters = new Values();
+
+  constructor(name: string, object: object) {
+    this.name = name;
+    this.object = object;
+  }
+
+  takeSnapshot(): void {
+    const { object } = this;
+    const keys = ownKeys(object);
+    this.#keys = keys;
+    this.#prototype = getPrototypeOf(object);
+    this.#properties = bare({ [PROTOTYPE]: this.read(PROTOTYPE) });
+    this.#nameCount = getOwnPropertyNames(object).length;
+    this.#enumerableCount = enumerableNames(object).length;
+    this.#symbolCount = keys.length - this.#nameCount;
+    this.#enumerableValues = new Values();
+    this.#otherValues = new Values();
+    this.#getters = new Values();
+    for (let at = 0; at < keys.length; at += 1) {
+      const key = keys[at]!;
+      const property = this.read(key)!;
+      this.#properties[key] = property;
+      // Some setters of Node.js replace their property. Those of prototypes change instances.
+      if (property.set !== undefined && !hasOwn(object, 'constructor')) this.#getters.add(key, property.get);
+      if (property.writable !== true) continue;
+      (property.enumerable === true ? this.#enumerableValues : this.#otherValues).add(key, property.value);
+    }
+  }
+
+  /** Whether the object matches its snapshot. Leaves out what only `defineProperty` can change. */
+  isUnchanged(): boolean {
+    const { object } = this;
+    return (
+      getOwnPropertyNames(object).length === this.#nameCount &&
+      getOwnPropertySymbols(object).length === this.#symbolCount &&
+      getPrototypeOf(object) === this.#prototype &&
+      this.#enumerableValues.areIn(object) &&
+      this.#otherValues.areIn(object) &&
+      this.#getters.areGettersIn(object)
+    );
+  }
+
+  /** The same for the kind of property that an assignment adds. Much faster for the global object. */
+  areVariablesUnchanged(): boolean {
+    const { object } = this;
+    return (
+      enumerableNames(object).length === this.#enumerableCount &&
+      getOwnPropertySymbols(object).length === this.#symbolCount &&
+      this.#enumerableValues.areIn(object)
+    );
+  }
+
+  /** Returns the keys whose properties differ from the snapshot. */
+  findChangedKeys(): PropertyKey[] {
+    const changed: PropertyKey[] = [];
+    const keys = ownKeys(this.object);
+    keys[keys.length] = PROTOTYPE;
+    for (let at = 0; at < keys.length; at += 1)
+      if (!isSame(this.read(keys[at]!), this.#properties[keys[at]!])) changed[changed.length] = keys[at]!;
+    for (let at = 0; at < this.#keys.length; at += 1)
+      if (!hasOwn(this.object, this.#keys[at]!)) changed[changed.length] = this.#keys[at]!;
+    return changed;
+  }
+
+  /** Whether Node.js has made this change: it replaces some getters by their value when they are first read. */
+  isLoadedLazily(key: PropertyKey): boolean {
+    const getter = this.#properties[key]?.get;
+    const now = this.read(key);
+    if (getter === undefined || now === undefined || !hasOwn(now, 'value')) return false;
+    try {
+      return is(apply(getter, this.object, []), now.value);
+    } catch {
+      return false;
+    } finally {
+      this.write(key, now);
+    }
+  }
+
+  read(key: PropertyKey): Property {
+    if (key === PROTOTYPE) return bare({ value: getPrototypeOf(this.object) });
+    const property = getOwnPropertyDescriptor(this.object, key);
+    return property === undefined ? undefined : bare(property);
+  }
+
+  /** Returns false if the object does not allow it. */
+  write(key: PropertyKey, property: Property): boolean {
+    if (key === PROTOTYPE) return setPrototypeOf(this.object, property!.value as object | null);
+    return property === undefined ? deleteProperty(this.object, key) : defineProperty(this.object, key, property);
+  }
+
+  /** Writes the property of the snapshot. Returns false if the object does not allow it. */
+  restore(key: PropertyKey): boolean {
+    return this.write(key, this.#properties[key]);
+  }
+}
