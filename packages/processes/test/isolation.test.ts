@@ -7,6 +7,8 @@ import { callFromEventLoop, runSeed, SECOND, type Observer } from '@barksim/sim-
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 
 const IMPORTS = `
+  import buffer from 'node:buffer';
+  import { channel } from 'node:diagnostics_channel';
   import { EventEmitter } from 'node:events';
   import http from 'node:http';
   import path from 'node:path';
@@ -54,6 +56,9 @@ const CHANGES: readonly (readonly [change: string, isChanged: string])[] = [
   [`path.mark = 1`, `path.mark === 1`],
   [`stream.setDefaultHighWaterMark(true, 3)`, `stream.getDefaultHighWaterMark(true) === 3`],
   [`zlib.gzipSync = 1`, `zlib.gzipSync === 1`],
+  [`buffer.mark = 1`, `buffer.mark === 1`],
+  [`http.METHODS[99] = 'FETCH'`, `http.METHODS.length === 100`],
+  [`channel('orders').subscribe(() => {})`, `channel('orders').hasSubscribers`],
   [`timers.mark = 1`, `timers.mark === 1`],
 ];
 
@@ -134,7 +139,9 @@ const KEEPERS: Readonly<Record<string, string>> = {
   'an HTTP server': `
     http.createServer((_request, response) => kept && response.write('x')).listen(80);
     http.get('http://localhost/', (response) => kept && response.resume());`,
-  'an AsyncLocalStorage': `new AsyncLocalStorage().enterWith(kept);`,
+  'an AsyncLocalStorage': `Object.assign(new AsyncLocalStorage(), { kept }).enterWith(kept);`,
+  'an async hook': `createHook({ init: () => kept }).enable();`,
+  'the store of a diagnostics channel': `channel('orders').bindStore(new AsyncLocalStorage(), () => kept);`,
   'a diagnostics channel': `channel('orders').subscribe(() => kept);`,
 };
 
@@ -143,8 +150,7 @@ const collectGarbage = vm.runInNewContext('gc') as () => void;
 
 it.each(Object.entries(KEEPERS))('the memory of a process with %s is freed after its run', async (_what, keep) => {
   const main = `${IMPORTS}
-    import { AsyncLocalStorage } from 'node:async_hooks';
-    import { channel } from 'node:diagnostics_channel';
+    import { AsyncLocalStorage, createHook } from 'node:async_hooks';
     const kept = {};
     Math.abs.references.push(new WeakRef(kept));
     setInterval(() => kept, 1_000);

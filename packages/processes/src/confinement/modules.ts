@@ -65,8 +65,8 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   assert: { passed: ASSERT },
   'assert/strict': { passed: ASSERT },
   async_hooks: {
-    passed: 'AsyncLocalStorage AsyncResource asyncWrapProviders executionAsyncId executionAsyncResource triggerAsyncId',
-    simulated: 'createHook',
+    passed: 'AsyncResource asyncWrapProviders executionAsyncId executionAsyncResource triggerAsyncId',
+    simulated: 'AsyncLocalStorage createHook',
   },
   buffer: {
     passed: 'Blob Buffer INSPECT_MAX_BYTES SlowBuffer atob btoa constants isAscii isUtf8 resolveObjectURL transcode',

@@ -58,7 +58,7 @@ export function createProcess(guest: Guest): GuestProcess {
     version,
     versions: { ...versions },
     release: { name: 'node' },
-    features,
+    features: Object.create(Object.prototype, Object.getOwnPropertyDescriptors(features)) as object,
     config: { variables: {} },
     [INSIDE]: createInside(guest),
     allowedNodeEnvironmentFlags: new Set(),

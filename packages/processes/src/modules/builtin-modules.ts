@@ -16,7 +16,7 @@ import { notSimulated } from '../guest/not-simulated.ts';
 import { INSIDE, type Inside } from '../inside.ts';
 import type { Require } from '../loader/module-loader.ts';
 import { builtinName } from '../loader/resolve-module.ts';
-import { UNLISTED_MODULES } from '../realm/shared-objects.ts';
+import { isSharedModule } from '../realm/shared-objects.ts';
 import { TIMER_FUNCTIONS } from '../realm/timer-functions.ts';
 import { createAsyncHooks } from './async-hooks.ts';
 import { createCrypto } from './crypto.ts';
@@ -116,7 +116,7 @@ export class BuiltinModules {
     if (!Object.hasOwn(MODULES, name)) return notSimulated(`node:${name}`)();
     if (Object.hasOwn(this.#create, name)) return denyMembers(name, this.#create[name]!());
     if (MODULES[name]!.passed === undefined) return denyMembers(name, {});
-    if (UNLISTED_MODULES.includes(name)) return denyMembers(name, copyModule(realModule(name) as object));
+    if (!isSharedModule(name)) return denyMembers(name, copyModule(realModule(name) as object));
     return name === 'path' ? passModule(name, path.posix) : passModule(name);
   }
 }

@@ -1,16 +1,14 @@
 /**
- * Subscribers of `node:diagnostics_channel` belong to one life of a process. Node.js has one list for all, and would call
- * them in later runs too.
+ * Subscribers and stores of `node:diagnostics_channel` belong to one life of a process. Node.js has one list for all, so
+ * they are in it only while their process handles an event.
  */
 import { channel } from 'node:diagnostics_channel';
-import { findCurrentGuest, type Guest, type GuestHandle } from '../guest/guest.ts';
+import { findShownChanges } from '../realm/own-changes.ts';
 
-type Listener = (message: unknown, name: string | symbol) => void;
-
-interface ActiveChannel {
-  subscribe(listener: Listener): void;
-  unsubscribe(listener: Listener): boolean;
-}
+type ActiveChannel = Record<
+  'subscribe' | 'unsubscribe' | 'bindStore' | 'unbindStore',
+  (entry: object, ...rest: unknown[]) => unknown
+>;
 
 /** The class of channels that have subscribers. Node.js does not export it. */
 function findActivePrototype(): ActiveChannel {
@@ -23,40 +21,26 @@ function findActivePrototype(): ActiveChannel {
 }
 
 export const activeChannelPrototype = findActivePrototype();
-const { subscribe, unsubscribe } = activeChannelPrototype;
 
-class Subscription implements GuestHandle {
-  readonly keepsRunning = false;
-  readonly channel: ActiveChannel;
-  readonly listener: Listener;
-  readonly #listenerInProcess: Listener;
-
-  constructor(guest: Guest, subscribed: ActiveChannel, listener: Listener) {
-    this.channel = subscribed;
-    this.listener = listener;
-    this.#listenerInProcess = (message, name) => {
-      if (findCurrentGuest() === guest) listener(message, name);
-    };
-    subscribe.call(subscribed, this.#listenerInProcess);
-  }
-
-  dispose(): void {
-    unsubscribe.call(this.channel, this.#listenerInProcess);
-  }
+/** Returns the two methods that add an entry to a channel, and remove it. */
+function registering(add: keyof ActiveChannel, remove: keyof ActiveChannel): Partial<ActiveChannel> {
+  const { [add]: addEntry, [remove]: removeEntry } = activeChannelPrototype;
+  return {
+    [add](this: ActiveChannel, entry: object, ...rest: unknown[]): void {
+      addEntry.call(this, entry, ...rest);
+      const changes = findShownChanges();
+      // A second transform for a store replaces the first.
+      if (add === 'bindStore') changes?.unregister(this, entry);
+      changes?.register({ list: this, entry, add: () => this[add](entry, ...rest), remove: () => this[remove](entry) });
+    },
+    [remove](this: ActiveChannel, entry: object): unknown {
+      findShownChanges()?.unregister(this, entry);
+      return removeEntry.call(this, entry);
+    },
+  };
 }
 
-export const SIMULATED_SUBSCRIPTIONS: ActiveChannel = {
-  subscribe(listener) {
-    const guest = findCurrentGuest();
-    if (guest === null) subscribe.call(this, listener);
-    else guest.handles.add(new Subscription(guest, this, listener));
-  },
-  unsubscribe(listener) {
-    for (const handle of findCurrentGuest()?.handles ?? []) {
-      if (!(handle instanceof Subscription) || handle.channel !== this || handle.listener !== listener) continue;
-      handle.dispose();
-      return findCurrentGuest()!.handles.delete(handle);
-    }
-    return unsubscribe.call(this, listener);
-  },
+export const SIMULATED_SUBSCRIPTIONS = {
+  ...registering('subscribe', 'unsubscribe'),
+  ...registering('bindStore', 'unbindStore'),
 };

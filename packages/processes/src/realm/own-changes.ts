@@ -5,6 +5,7 @@
  *
  * Like `shared-object.ts`, the code that undoes changes uses nothing that a process can replace.
  */
+import buffer from 'node:buffer';
 import { EventEmitter } from 'node:events';
 import stream from 'node:stream';
 import { ContractError } from '@barksim/sim-core';
@@ -33,6 +34,7 @@ const SETTINGS: readonly Setting[] = [
   ...settingOf(EventEmitter, 'defaultMaxListeners'),
   ...settingOf(EventEmitter, 'captureRejections'),
   ...settingOf(globalThis, 'Buffer'),
+  ...settingOf(buffer, 'INSPECT_MAX_BYTES'),
   ...[false, true].map((isForObjects) => ({
     read: () => getDefaultHighWaterMark(isForObjects),
     write: (value: number) => setDefaultHighWaterMark(isForObjects, value),
@@ -43,6 +45,14 @@ interface Change {
   readonly shared: SharedObject;
   readonly key: PropertyKey;
   property: Property;
+}
+
+/** An entry that a process has added to a list of Node.js, such as a subscriber of a channel. */
+interface Registration {
+  readonly list: object;
+  readonly entry: object;
+  add(): void;
+  remove(): void;
 }
 
 let objects: SharedObjects;
@@ -134,9 +144,15 @@ export function describeProperty({ name }: SharedObject, key: PropertyKey): stri
   return `${name}.${key}${place === undefined ? '' : ` (${place})`}`;
 }
 
+/** Returns the changes that are in place. */
+export function findShownChanges(): OwnChanges | undefined {
+  return shown;
+}
+
 /** The changes of one life of a process. */
 export class OwnChanges {
   #changes: Change[] = [];
+  #registrations: Registration[] = [];
   #settings: unknown[] | undefined = undefined;
   #watched: SharedObject[] = [];
   /** Whether the current event has loaded a module. */
@@ -148,6 +164,7 @@ export class OwnChanges {
     shown?.hide();
     acceptGlobalVariables();
     this.#settings ??= this.#start();
+    for (let at = 0; at < this.#registrations.length; at += 1) this.#registrations[at]!.add();
     // oxlint-disable-next-line typescript/no-this-alias -- not an alias: says whose changes are in place
     shown = this;
     for (let at = 0; at < SETTINGS.length; at += 1)
@@ -191,9 +208,19 @@ export class OwnChanges {
       this.#settings![at] = SETTINGS[at]!.read();
       if (this.#settings![at] !== originalSettings[at]) SETTINGS[at]!.write(originalSettings[at]);
     }
+    for (let at = 0; at < this.#registrations.length; at += 1) this.#registrations[at]!.remove();
     if (redefined.length > 0) redefined = [];
     mayHaveLeaks = !this.#isLoading;
     for (let at = knownCount; at < changes.length; at += 1) this.#watch(changes[at]!.shared);
+  }
+
+  register(registration: Registration): void {
+    this.#registrations.push(registration);
+  }
+
+  unregister(list: object, entry: object): void {
+    const at = this.#registrations.findIndex((each) => each.list === list && each.entry === entry);
+    if (at >= 0) this.#registrations.splice(at, 1);
   }
 
   endEvent(): void {
@@ -226,6 +253,7 @@ export class OwnChanges {
     watched = watched.filter((shared) => watchers.get(shared)! > 0);
     this.#watched = [];
     this.#changes = [];
+    this.#registrations = [];
   }
 }
 

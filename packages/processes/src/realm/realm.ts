@@ -2,7 +2,11 @@
  * Replaces the clocks, timers and randomness of this realm during a run. The replacements answer for the process whose
  * code is running. They affect its packages and Node's own library too.
  */
+import { Console } from 'node:console';
 import { webcrypto } from 'node:crypto';
+import dgram from 'node:dgram';
+import { SourceMap } from 'node:module';
+import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import type { Realm } from '@barksim/sim-core';
 import { denySharedFunctions } from '../confinement/bindings.ts';
@@ -83,7 +87,7 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   ...SIMULATED_FILE_JOBS,
   [watchPrototype, SIMULATED_WATCH],
   [nameBinding, SIMULATED_NAME_CALLS],
-  [activeChannelPrototype, { ...SIMULATED_SUBSCRIPTIONS }],
+  [activeChannelPrototype, SIMULATED_SUBSCRIPTIONS],
   ...SIMULATED_COMPRESSORS,
   [WebAssembly, { compile: compileNow, instantiate: instantiateNow }],
   ...DEFINING_FUNCTIONS,
@@ -107,13 +111,17 @@ function collectReplacements(): Property[] {
 /** The `fetch` of the checks of a scenario. Node's own function would send the request after the run. */
 const REFUSED_FETCH = notSimulated('fetch in a check of the scenario', 'send the request from a process');
 
-/** Returns the objects of barksim that all processes get, by the name under which they get them. */
+/** Returns the objects that all processes get from simulated modules and globals, by name. */
 function listSimulatedObjects(): Record<string, object> {
   allReplacements ??= collectReplacements();
   const globals = allReplacements.flatMap(([owner, key, { value }]) => (owner === globalThis ? [[key, value]] : []));
   return {
     ...Object.fromEntries(globals),
     ServerResponse: SimulatedResponse,
+    Console,
+    SourceMap,
+    Socket: dgram.Socket,
+    performance,
     Timeout,
     Immediate,
     timers: TIMER_FUNCTIONS,

@@ -3,8 +3,13 @@ import { isBuiltin } from 'node:module';
 import { MODULES, realModule } from '../confinement/modules.ts';
 import { SharedObject } from './shared-object.ts';
 
-/** Modules that print a warning when they load, or that hold the state of Node.js. Each life gets a copy. */
-export const UNLISTED_MODULES = ['_http_common', '_http_incoming', '_http_outgoing', 'punycode'];
+/** Prints a warning when it is loaded. */
+const UNLISTED_MODULE = 'punycode';
+
+/** Whether processes get Node's own object for a module. Otherwise, each life has a copy with the same classes. */
+export function isSharedModule(name: string): boolean {
+  return name !== UNLISTED_MODULE && MODULES[name]!.simulated === undefined;
+}
 
 /** Prototypes that no global leads to. */
 const UNNAMED = {
@@ -41,12 +46,12 @@ export class SharedObjects {
   readonly all: readonly SharedObject[];
 
   /**
-   * `simulated` has what barksim gives to all processes, by name. A thorough list also has each function, array and table
-   * of constants.
+   * `simulated` has what barksim gives to all processes, by name. A thorough list also has each function.
    */
   constructor(simulated: Readonly<Record<string, object>>, isThorough = false) {
     this.#isThorough = isThorough;
     for (const word of ['globalThis', 'global']) this.#byWord.set(word, new Set([this.global]));
+    this.#register('the prototype of globalThis', '', Object.getPrototypeOf(globalThis) as object);
     this.#register('Function.prototype', 'Function', Function.prototype);
     for (const name of Object.getOwnPropertyNames(globalThis)) {
       const isBuiltIn = CLASS_NAME.test(name) && !Object.prototype.propertyIsEnumerable.call(globalThis, name);
@@ -54,10 +59,9 @@ export class SharedObjects {
     }
     for (const [name, value] of Object.entries(UNNAMED)) this.#addPrototypes(name, Object.getPrototypeOf(value));
     for (const [name, members] of Object.entries(MODULES)) {
-      if (members.passed === undefined || UNLISTED_MODULES.includes(name) || !isBuiltin(name)) continue;
-      // Each life has its own copy of a module with simulated members, but not of the classes in it.
-      if (members.simulated !== undefined) this.#addMembers(`node:${name}`, realModule(name) as object);
-      else this.#add(`node:${name}`, name.replace(/.*\//, ''), realModule(name));
+      if (members.passed === undefined || name === UNLISTED_MODULE || !isBuiltin(name)) continue;
+      if (isSharedModule(name)) this.#add(`node:${name}`, name.replace(/.*\//, ''), realModule(name));
+      else this.#addMembers(`node:${name}`, realModule(name) as object);
     }
     for (const [name, value] of Object.entries(simulated)) this.#add(name, name, value);
     this.all = [...this.#byObject.values()];
@@ -122,15 +126,14 @@ export class SharedObjects {
       const property = Object.getOwnPropertyDescriptor(owner, key)!;
       const isRead = 'value' in property || CLASS_NAME.test(key) || key === 'defaultOptions';
       const value: unknown = isRead && key !== 'prototype' ? Reflect.get(owner, key) : undefined;
-      if (isObject(value) && this.#isListed(key, value)) this.#add(`${name}.${key}`, key, value);
+      if (isObject(value) && this.#isListed(value)) this.#add(`${name}.${key}`, key, value);
     }
   }
 
-  /** Instances are not listed: they hold the state of Node.js itself. */
-  #isListed(key: string, value: object): boolean {
+  /** Instances are not listed, except lists of names: they hold the state of Node.js itself. */
+  #isListed(value: object): boolean {
     if (typeof value === 'function') return this.#isThorough || isClass(value) || Object.keys(value).length > 0;
-    if (this.#isThorough) return isPlain(value) || Array.isArray(value);
-    return isPlain(value) && key !== 'constants';
+    return isPlain(value) || (Array.isArray(value) && typeof value[0] === 'string');
   }
 }
 
