@@ -52,7 +52,14 @@ export function processOf(
 }
 
 export function scenarioOf(programs: Programs, options: Options = {}): Scenario {
-  const { faults = [], files = {}, durationMicros = 10 * SECOND } = options;
+  const {
+    faults = [],
+    files = {},
+    durationMicros = 10 * SECOND,
+    strict: _strict,
+    handlers: _handlers,
+    ...ofProcess
+  } = options;
   const folder = fs.mkdtempSync(path.join(directory, 'programs-'));
   for (const [name, text] of Object.entries(files)) {
     fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
@@ -61,7 +68,7 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
   const names = Object.keys(programs);
   const groups = Object.fromEntries(names.map((name, id) => [name, [id]]));
   const nodes = Object.entries(programs).map(([name, program]) => {
-    const process = typeof program === 'string' ? processOf(name, program, options, folder) : program;
+    const process = typeof program === 'string' ? processOf(name, program, ofProcess, folder) : program;
     return {
       name,
       program: process.createProgram(name, { names, groups }, { isOn: () => true, hasDrawnFaults: true }),
