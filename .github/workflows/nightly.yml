@@ -1,4 +1,5 @@
-# Runs the built-in swarms with seeds that no earlier night has used, and measures how fast known bugs are found.
+# Runs what takes too long for a pull request: the tests at their full size, the built-in swarms with seeds that no
+# earlier night has used, the search for known bugs, and the tests of Node.js itself.
 name: Nightly
 
 on:
@@ -15,6 +16,52 @@ defaults:
     shell: bash
 
 jobs:
+  long-tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 22, 24, 26]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm run install-test-tools
+      - run: npm run fetch-oracles
+      - run: npm run test:long
+        env:
+          BARKSIM_SKIP_NOTHING: 1
+
+  tests-of-node:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        # The versions of the table in docs/reference/node-support.md.
+        include:
+          - { node: 20, tests: v20.11.0 }
+          - { node: 22, tests: v23.9.0 }
+          - { node: 24, tests: v24.12.0 }
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          path: barksim
+      - uses: actions/checkout@v6
+        with:
+          repository: nodejs/node
+          ref: ${{ matrix.tests }}
+          sparse-checkout: test
+          path: node
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm run build
+        working-directory: barksim
+      - run: node barksim/packages/processes/conformance/run.mjs node
+
   fuzz:
     runs-on: ubuntu-latest
     timeout-minutes: 60

@@ -135,7 +135,7 @@ function packageProblem(owner, file, specifier, allowed, allowedImports, rootMan
   const name = specifier.startsWith('@') ? `${first}/${second}` : first;
   if (name in allowedImports) {
     // The project that tests run vitest in imports the package as users do.
-    if (name === owner.name && file.includes('/vitest-project/')) return undefined;
+    if (name === owner.name && file.split(path.sep).includes('vitest-project')) return undefined;
     if (name === owner.name) return 'import the file, not the package';
     if (!allowed.includes(name)) return mayImport(owner.name, allowed);
     if (!['', '/inside', '/internal', '/servers', '/simulator', '/testing'].includes(specifier.slice(name.length)))

@@ -68,7 +68,8 @@ beforeAll(() => {
     encoding: 'utf8',
   });
   for (const { filename, code } of JSON.parse(stdout).diagnostics) {
-    violations.set(filename, [...(violations.get(filename) ?? []), code]);
+    const file = filename.replaceAll(path.sep, '/');
+    violations.set(file, [...(violations.get(file) ?? []), code]);
   }
 });
 

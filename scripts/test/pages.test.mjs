@@ -1,20 +1,21 @@
 /** Checks the links between the pages of the repository, and the pages that comments cite. */
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { skipForMissing } from '../../test-kit.ts';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
 const REPOSITORY = 'https://github.com/barksim/barksim/blob/main/';
 
+/** @type {(...args: string[]) => string} the output, which is empty without git or outside of a clone */
+const git = (...args) => spawnSync('git', args, { cwd: WORKSPACE_ROOT, encoding: 'utf8' }).stdout ?? '';
+
 /** @type {(...patterns: string[]) => string[]} */
 const tracked = (...patterns) =>
-  execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard', ...patterns], {
-    cwd: WORKSPACE_ROOT,
-    encoding: 'utf8',
-  })
-    .trimEnd()
+  git('ls-files', '--cached', '--others', '--exclude-standard', ...patterns)
     .split('\n')
+    .filter((file) => file !== '')
     .filter((file) => fs.existsSync(path.join(WORKSPACE_ROOT, file)));
 
 /** @type {(file: string) => string} */
@@ -47,11 +48,15 @@ const linksOf = (file) =>
     .map((link) => {
       const [to, anchor] = /** @type {[string, string?]} */ (link.replace(REPOSITORY, '/').split('#'));
       const isAbsolute = to.startsWith('/');
-      const target = to === '' ? file : path.join(isAbsolute ? '' : path.dirname(file), isAbsolute ? to.slice(1) : to);
+      const target = to === '' ? file : path.posix.join(isAbsolute ? '.' : path.dirname(file), to);
       return { target, anchor };
     });
 
 const pages = tracked('*.md');
+
+beforeEach((context) => {
+  if (pages.length === 0) skipForMissing(context, 'git', 'install it, and run the tests in a clone');
+});
 
 it.each(pages)('%s links to pages and headings that exist', (file) => {
   const broken = linksOf(file).filter(({ target, anchor }) => {

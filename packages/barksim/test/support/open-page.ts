@@ -13,7 +13,7 @@ afterAll(() => browser?.close());
 export async function openPage(context: TestContext, file: string, options: BrowserContextOptions = {}): Promise<Page> {
   const executablePath = findBrowser();
   if (executablePath === undefined)
-    skipForMissing(context, 'Chromium', 'run `npm run install-browser`, or set CHROMIUM to the path of Chrome');
+    skipForMissing(context, 'Chromium', 'run `npm run install-test-tools`, or set CHROMIUM to the path of Chrome');
   browser ??= await chromium.launch({ executablePath, args: ['--no-sandbox'] });
   const session = await browser.newContext({ offline: true, ...options });
   const page = await session.newPage();

@@ -17,7 +17,7 @@ import { nodeProcess, type NodeProcess, type ProcessOptions } from '../../src/in
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-processes-'));
 // Programs may import the packages that this one depends on.
-fs.symlinkSync(path.resolve('node_modules'), path.join(directory, 'node_modules'));
+fs.symlinkSync(path.resolve('node_modules'), path.join(directory, 'node_modules'), 'junction');
 afterAll(() => fs.rmSync(directory, { recursive: true }));
 
 export interface ProgramRun {
