@@ -1,6 +1,6 @@
 /** Test settings of all packages. */
 import { fileURLToPath } from 'node:url';
-import { defaultExclude, defineConfig, type ViteUserConfig } from 'vitest/config';
+import { defaultExclude, defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 import { sized } from './test-kit.ts';
 
 const config: ViteUserConfig = defineConfig({
@@ -19,3 +19,6 @@ const config: ViteUserConfig = defineConfig({
 });
 
 export default config;
+
+/** For packages whose tests leave no global state behind. Their files share processes, and so loaded and compiled code. */
+export const inSharedProcesses: ViteUserConfig = mergeConfig(config, { test: { isolate: false } });

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { transformSync } from 'oxc-transform';
 import { beforeEach, expect, it } from 'vitest';
+import { sampled, sized } from '../../../test-kit.ts';
 import { skeletonOf, solutionOf, withHolesOf } from '../src/course/holes.ts';
 import { LADDER, type Exercise } from '../src/course/ladder.ts';
 import { exercisePrograms, readExerciseFile } from '../src/templates.ts';
@@ -31,7 +32,7 @@ function attemptsOf(exercise: Exercise): Attempt[] {
   return [
     { name: 'solution', text: solutionOf(solution), violates: 'none' },
     { name: 'skeleton', text: skeletonOf(solution), violates: 'any' },
-    ...wrong,
+    ...sampled(wrong, 2),
   ];
 }
 
@@ -42,8 +43,9 @@ const JUDGE = `
   const judged = {};
   for (const name of fs.readdirSync('attempts')) {
     judged[name] = 'none';
+    const seeds = name === 'solution' ? ${sized(10, 300)} : 300;
     for (const scenario of Object.values(await import('./attempts/' + name + '/exercise.sim.js'))) {
-      for (let seed = 0; seed < 300 && judged[name] === 'none'; seed += 1)
+      for (let seed = 0; seed < seeds && judged[name] === 'none'; seed += 1)
         judged[name] = (await runSeed(scenario, String(seed), { strict: seed < 3 })).violations[0]?.property ?? 'none';
     }
   }

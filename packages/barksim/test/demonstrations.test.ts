@@ -1,9 +1,10 @@
 /** `barksim show`: each demonstration shows its point with any seed. */
 import { expect, it } from 'vitest';
+import { sampled } from '../../../test-kit.ts';
 import { compare, DEMONSTRATIONS } from '../src/demonstrations/index.ts';
 import { barksim } from './support/spawn-barksim.ts';
 
-const SEEDS = ['0', '1', '2', '3', '4'];
+const SEEDS = sampled(['0', '1', '2', '3', '4'], 1);
 
 it.each(Object.entries(DEMONSTRATIONS))('%s: the switch changes the result with each seed', (_name, demonstration) => {
   for (const seed of SEEDS) {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../test-kit.ts';
 import {
   casRegister,
   checkLinearizability,
@@ -20,7 +21,7 @@ import {
 import { isLinearizableByBruteForce } from './brute-force-linearizability.ts';
 import { randomOperations, type OperationRecipe } from './random-operations.ts';
 
-const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? 10_000);
+const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(1_000, 10_000));
 
 /** A specification that a user might write: the largest number written so far. */
 const MAXIMUM: Specification<number> = {

@@ -1,12 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../test-kit.ts';
 import { checkReadWriteRegister, type ConsistencyModel, type IsolationLevel, type Transaction } from '../src/index.ts';
 import { atomicHistory } from '../src/transactions/atomic-history.ts';
 import { hasSerialOrder } from '../src/transactions/serial-order.ts';
 import { hasLevelByBruteForce } from './brute-force-isolation.ts';
 import { randomTransactions } from './random-transactions.ts';
 
-const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? 5_000);
+const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(1_000, 5_000));
 
 /** The isolation levels respect sessions. The weaker consistency models do not. */
 const MODELS: readonly (readonly [ConsistencyModel, IsolationLevel, 'sessions' | 'no sessions'])[] = [

@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../test-kit.ts';
 import { consistencyTable, register, SESSION_MODELS, type Operation } from '../src/index.ts';
 import { hasModelByBruteForce } from './brute-force-sessions.ts';
 import { digitsOf } from './random-operations.ts';
 
-const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? 20_000);
+const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(2_000, 20_000));
 const KEYS = ['x', 'y'];
 
 /** Reads and writes of up to three sequential clients. Values are unique, and most reads return one of them. */

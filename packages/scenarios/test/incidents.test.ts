@@ -1,5 +1,6 @@
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../test-kit.ts';
 import { incidents } from '../src/index.ts';
 
 describe.each(incidents)('$id', ({ scenario, bug }) => {
@@ -10,6 +11,6 @@ describe.each(incidents)('$id', ({ scenario, bug }) => {
   });
 
   it('passes other seeds too without its bug', () => {
-    for (let seed = 0; seed < 10; seed += 1) expect(runSeed(scenario, String(seed)).violations).toEqual([]);
+    for (let seed = 0; seed < sized(2, 10); seed += 1) expect(runSeed(scenario, String(seed)).violations).toEqual([]);
   });
 });

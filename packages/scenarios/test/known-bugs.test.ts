@@ -6,6 +6,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { runSeed, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { afterAll, describe, expect, it } from 'vitest';
+import { sampled } from '../../../test-kit.ts';
 import { findScenario, scenarios } from '../src/catalog.ts';
 
 interface KnownSeed {
@@ -51,6 +52,7 @@ describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name,
       if (known === undefined) throw new Error(`${id} has no seed: run this test with BARKSIM_REWRITE_GOLDEN=1`);
       const report = runSeed(findScenario(known.scenario)!, `${known.seed}`, { bug: id });
       expect(bug.expectedProperties).toContain(report.violations[0]?.property);
+      if (!sampled(swarm.bugs, 10).includes(bug)) return;
       // The report's plan reproduces the violation.
       const again = runSeed(findScenario(known.scenario)!, `${known.seed}`, {
         bug: id,

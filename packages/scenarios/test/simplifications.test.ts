@@ -1,6 +1,7 @@
 /** The shrinker must not turn a correct run into a failing one. */
 import { runSeed, SeededStreams, targetsOf, type Plan, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sampled, sized } from '../../../test-kit.ts';
 import { scenarios } from '../src/catalog.ts';
 
 const SEED = '1';
@@ -23,7 +24,7 @@ describe.each(scenarios.filter(({ name }) => name.endsWith('/swarm')).map((swarm
   (_name, swarm) => {
     it('has no violation, with each simplification alone and with all of them', () => {
       const { plan } = runSeed(swarm, SEED, { maxEvents: 1 });
-      const alone = swarm.simplifications!.map((simplify) => simplify(plan, swarm.durationMicros) ?? plan);
+      const alone = sampled(swarm.simplifications!, 3).map((simplify) => simplify(plan, swarm.durationMicros) ?? plan);
       const all = swarm.simplifications!.reduce(
         (simpler, next) => next(simpler, swarm.durationMicros) ?? simpler,
         plan,
@@ -33,7 +34,7 @@ describe.each(scenarios.filter(({ name }) => name.endsWith('/swarm')).map((swarm
     });
 
     it('has no violation with other seeds and random simplifications', () => {
-      const failures = Array.from({ length: 30 }, (_, number) => String(number)).flatMap((seed) => {
+      const failures = Array.from({ length: sized(2, 30) }, (_, number) => String(number)).flatMap((seed) => {
         const random = new SeededStreams(seed).stream('simplifications');
         let { plan } = runSeed(swarm, seed, { maxEvents: 1 });
         for (const simplify of swarm.simplifications!) {

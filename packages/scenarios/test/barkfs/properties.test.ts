@@ -3,6 +3,7 @@ import type { BarkfsOptions } from '@barksim/barkfs-nodes';
 import { MINUTE, runSeed } from '@barksim/sim-core';
 import type { Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../../test-kit.ts';
 import { assembleBarkfsWorld } from '../../src/barkfs/cluster.ts';
 import type { ProgramChanges } from '../../src/barkfs/programs.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
@@ -108,7 +109,7 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
 ];
 
 describe('properties of BarkFS', () => {
-  it.each(MUTATIONS)('%s', (_what, changes, property) => {
+  it.each(sampled(MUTATIONS, 4))('%s', (_what, changes, property) => {
     const programs = makeBarkfsPrograms(changes);
     const scenario: Scenario = { ...barkfsSwarm, build: (plan) => assembleBarkfsWorld(plan, programs) };
     const seen: string[] = [];

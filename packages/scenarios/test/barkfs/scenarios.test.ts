@@ -1,5 +1,6 @@
 import { SECOND, WorldSource, loadWorld, runSeed, saveWorld } from '@barksim/sim-core/internal';
 import { describe, expect, it } from 'vitest';
+import { IS_LONG_RUN, sampled, sized } from '../../../../test-kit.ts';
 import { barkfsScenarios } from '../../src/barkfs/index.ts';
 import { REPLICATION_RESTORED } from '../../src/barkfs/properties/property-names.ts';
 import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
@@ -38,7 +39,7 @@ describe('barkfs/tour', () => {
   });
 
   it('keeps the file for any seed', () => {
-    for (let seed = 0; seed < 50; seed += 1) {
+    for (let seed = 0; seed < sized(5, 50); seed += 1) {
       expect(runSeed(barkfsTour, String(seed)).violations).toEqual([]);
     }
   });
@@ -48,25 +49,25 @@ const named = barkfsScenarios.filter((scenario) => scenario !== barkfsSwarm && s
 
 describe.each(named)('$name', (scenario) => {
   it('reaches its expected coverage without a violation', () => {
-    const covered = new Set<string>();
-    for (let seed = 0; seed < 6; seed += 1) {
+    const missing = new Set(scenario.expectedCoverage);
+    for (let seed = 0; seed < sized(1, 6) || (seed < 6 && missing.size > 0); seed += 1) {
       const report = runSeed(scenario, String(seed));
       expect(report.violations).toEqual([]);
-      for (const name of Object.keys(report.coverage)) covered.add(name);
+      for (const name of Object.keys(report.coverage)) missing.delete(name);
     }
-    expect(scenario.expectedCoverage.filter((name) => !covered.has(name))).toEqual([]);
+    expect([...missing]).toEqual([]);
   });
 });
 
 describe('barkfs/swarm', () => {
-  it('finds no violation in the correct BarkFS, and reaches its expected coverage', () => {
+  it('finds no violation in the correct BarkFS, and in the long run reaches its expected coverage', () => {
     const covered = new Set<string>();
-    for (let seed = 0; seed < 300; seed += 1) {
+    for (let seed = 0; seed < sized(10, 300); seed += 1) {
       const report = runSeed(barkfsSwarm, String(seed));
       expect({ seed, violations: report.violations }).toEqual({ seed, violations: [] });
       for (const name of Object.keys(report.coverage)) covered.add(name);
     }
-    expect(barkfsSwarm.expectedCoverage.filter((name) => !covered.has(name))).toEqual([]);
+    if (IS_LONG_RUN) expect(barkfsSwarm.expectedCoverage.filter((name) => !covered.has(name))).toEqual([]);
   });
 
   it('rejects an unknown bug, and lists the known ones', () => {
@@ -85,10 +86,10 @@ describe('barkfs/swarm', () => {
 });
 
 describe('every BarkFS scenario', () => {
-  it.each(barkfsScenarios.map((scenario) => [scenario.name, scenario] as const))(
+  it.each(sampled(barkfsScenarios, 1).map((scenario) => [scenario.name, scenario] as const))(
     '%s gives the same strict fingerprint again, and through Immer',
     (_name, scenario) => {
-      const seeds = scenario === barkfsSwarm ? 30 : 1;
+      const seeds = scenario === barkfsSwarm ? sized(1, 30) : 1;
       for (let seed = 0; seed < seeds; seed += 1) {
         const options = { strict: true, untilMicros: 5 * SECOND };
         const direct = runSeed(scenario, String(seed), options);
@@ -104,7 +105,7 @@ describe('every BarkFS scenario', () => {
     ['a correct BarkFS', undefined],
     ['one with B47', 'B47'],
   ])('continues from a checkpoint in a new world with the same result: %s', (_what, bug) => {
-    for (let seed = 2; seed < 5; seed += 1) {
+    for (let seed = 2; seed < sized(3, 5); seed += 1) {
       const source = new WorldSource(barkfsSwarm, String(seed), bug === undefined ? {} : { bug });
       const first = source.create({ strict: true });
       first.bootAll();

@@ -1,6 +1,7 @@
 import { checkKeyValueHistory, type KeyValueOperation } from '@barksim/checkers';
 import { runSeed, type Observer, type Scenario, type WorldView } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../../test-kit.ts';
 import { raftCrashStorm } from '../../src/raft/crash-storm.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 
@@ -27,7 +28,7 @@ function recordHistory(scenario: Scenario, onHistory: (operations: KeyValueOpera
 
 describe('the linearizability checker, which does not use the Raft log', () => {
   it.each([raftSwarm, raftCrashStorm])('accepts the histories of $name', (scenario) => {
-    for (let seed = 0; seed < 25; seed += 1) {
+    for (let seed = 0; seed < sized(5, 25); seed += 1) {
       const histories: KeyValueOperation[][] = [];
       runSeed(
         recordHistory(scenario, (operations) => histories.push(operations)),

@@ -1,11 +1,12 @@
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../../test-kit.ts';
 import { driftBoundPpm } from '../../src/raft/drift-bound.ts';
 import { makeRaftLeaseReads } from '../../src/raft/lease-reads.ts';
 
 const withSkew = makeRaftLeaseReads(true);
 const withoutSkew = makeRaftLeaseReads(false);
-const SEEDS = 200;
+const SEEDS = sized(20, 200);
 const MAX_VIOLATIONS = 3;
 
 /** Returns the violated properties, up to `MAX_VIOLATIONS`. Runs end when the faults do. */
@@ -23,7 +24,7 @@ const findViolations = (scenario: Scenario, seeds: number, bug?: string): string
 
 describe('lease reads (dissertation 6.4.1)', () => {
   it('fail on drifting clocks if leases do not allow for drift (Q7)', () => {
-    const found = findViolations(withSkew, SEEDS, 'Q7');
+    const found = findViolations(withSkew, 200, 'Q7');
     expect(found).toHaveLength(MAX_VIOLATIONS);
     // The lease overlaps the next leader's term, even if no read is stale.
     expect(['raft/C3-lease-exclusive', 'raft/C3-reads-confirmed']).toEqual(expect.arrayContaining([...new Set(found)]));

@@ -1,6 +1,7 @@
 import { correctRaftRules, makeRaftProgram, type RaftRules, type RaftState } from '@barksim/barkfs-nodes';
 import { type Fault, runSeed, type RunReport, type Scenario, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../../test-kit.ts';
 import { findScenario } from '../../src/index.ts';
 import { raftSteady } from '../../src/raft/steady.ts';
 import type { RaftSettings } from '../../src/raft/settings.ts';
@@ -20,7 +21,7 @@ function swarmWith(rules: RaftRules): Scenario {
 }
 
 function runs(scenario: Scenario): RunReport[] {
-  return SEEDS.map((seed) => runSeed(scenario, seed, { liveness: true }));
+  return sampled(SEEDS, 5).map((seed) => runSeed(scenario, seed, { liveness: true }));
 }
 
 describe('the liveness phase of Raft', () => {

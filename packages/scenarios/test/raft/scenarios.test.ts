@@ -1,26 +1,29 @@
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../../test-kit.ts';
 import { raftScenarios } from '../../src/raft/index.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 
-const SEEDS = 20;
+const MAX_SEEDS = 20;
+const SEEDS = sized(3, MAX_SEEDS);
 
 describe.each(raftScenarios.map((scenario) => [scenario.name, scenario] as const))('%s', (_name, scenario) => {
   it(`passes ${SEEDS} seeds, and reaches its expected coverage`, () => {
     const covered = new Set<string>();
-    for (let seed = 0; seed < SEEDS; seed += 1) {
+    // The swarm needs a few hundred seeds; see below.
+    const expected = scenario === raftSwarm ? [] : scenario.expectedCoverage;
+    const missing = (): string[] => expected.filter((name) => !covered.has(name));
+    for (let seed = 0; seed < SEEDS || (seed < MAX_SEEDS && missing().length > 0); seed += 1) {
       const report = runSeed(scenario, `quiet ${seed}`);
       expect(report.violations, `seed 'quiet ${seed}'`).toEqual([]);
       expect(report.verdict).toBe('pass');
       for (const name of Object.keys(report.coverage)) covered.add(name);
     }
-    // The swarm needs a few hundred seeds; see below.
-    const expected = scenario === raftSwarm ? [] : scenario.expectedCoverage;
-    expect(expected.filter((name) => !covered.has(name))).toEqual([]);
+    expect(missing()).toEqual([]);
   });
 
   it('gives the same strict fingerprint directly and through Immer', () => {
-    for (let seed = 0; seed < 4; seed += 1) {
+    for (let seed = 0; seed < sized(1, 4); seed += 1) {
       const options = { strict: true, untilMicros: 1_500_000 };
       const direct = runSeed(scenario, `parity ${seed}`, options);
       const recorded = runSeed(scenario, `parity ${seed}`, { ...options, handlers: 'immer' });
@@ -44,7 +47,7 @@ describe('raft/swarm', () => {
   });
 
   it('does not require progress in runs that end before the deadlines', () => {
-    for (let seed = 0; seed < 10; seed += 1) {
+    for (let seed = 0; seed < sized(3, 10); seed += 1) {
       expect(runSeed(raftSwarm, `short ${seed}`, { untilMicros: 6_500_000 }).violations).toEqual([]);
     }
   });

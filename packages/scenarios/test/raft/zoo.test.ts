@@ -1,6 +1,7 @@
 import { correctClientRules, correctRaftRules } from '@barksim/barkfs-nodes';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../../test-kit.ts';
 import * as propertyNames from '../../src/raft/properties/property-names.ts';
 import { replacedRules } from '../support/replaced-rules.ts';
 import { raftScenarios } from '../../src/raft/index.ts';
@@ -38,7 +39,7 @@ describe('the Raft zoo', () => {
 
   it('contains every bug that a scenario lists', () => {
     for (const scenario of raftScenarios) {
-      for (const { id } of scenario.bugs) {
+      for (const { id } of sampled(scenario.bugs, 10)) {
         expect(() => runSeed(scenario, '1', { bug: id, untilMicros: 1_000 })).not.toThrow();
       }
     }

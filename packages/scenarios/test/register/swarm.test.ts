@@ -1,6 +1,7 @@
 import { correctRegisterRules } from '@barksim/barkfs-nodes';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { IS_LONG_RUN, sized } from '../../../../test-kit.ts';
 import { registerSwarm } from '../../src/register/index.ts';
 import { registerZoo } from '../../src/register/zoo.ts';
 import { replacedRules } from '../support/replaced-rules.ts';
@@ -8,11 +9,12 @@ import { replacedRules } from '../support/replaced-rules.ts';
 describe('register/swarm', () => {
   it('finds no violation with one unreliable disk', () => {
     const effects = new Set<string>();
-    for (let seed = 0; seed < 120; seed += 1) {
+    for (let seed = 0; seed < sized(15, 120); seed += 1) {
       const report = runSeed(registerSwarm, `register ${seed}`);
       expect([report.seed, report.verdict, report.violations]).toEqual([report.seed, 'pass', []]);
       for (const name of Object.keys(report.coverage)) effects.add(name);
     }
+    if (!IS_LONG_RUN) return;
     const forgets = [
       'crash-and-wipe',
       'wipe-disk',

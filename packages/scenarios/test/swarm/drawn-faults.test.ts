@@ -9,6 +9,7 @@ import {
   type Plan,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../../test-kit.ts';
 import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 import { registerSwarm } from '../../src/register/index.ts';
@@ -42,7 +43,7 @@ describe.each([raftSwarm, barkfsSwarm, registerSwarm].map((scenario) => [scenari
     });
 
     it("damage no more disks than the scenario's budget allows", () => {
-      for (let seed = 0; seed < 12; seed += 1) {
+      for (let seed = 0; seed < sized(3, 12); seed += 1) {
         const report = runSeed(scenario, `budget ${seed}`);
         const { budget } = scenario.build(report.plan);
         const damaging = FAULT_DEFINITIONS.filter(({ damagesDurable }) => damagesDurable?.({} as never) === true).map(

@@ -25,7 +25,7 @@ export interface Command {
 }
 
 /** Returns the file with the expected output replaced by the results of `run`. */
-function rewrite(text: string, run: (command: Command) => string): string {
+export function rewrite(text: string, run: (command: Command) => string): string {
   const lines = text.split('\n');
   const written: string[] = [];
   for (let at = 0; at < lines.length; at += 1) {

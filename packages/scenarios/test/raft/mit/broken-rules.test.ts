@@ -4,6 +4,7 @@ import { NOBODY, correctRaftRules, lastLogIndex, makeRaftProgram } from '@barksi
 import type { Scenario } from '@barksim/sim-core';
 import { MILLISECOND, runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
+import { sized } from '../../../../../test-kit.ts';
 import { mitScenarios } from '../../../src/raft/mit/index.ts';
 import { AGREEMENT, LEADER, MESSAGE_BUDGET, STORAGE_BUDGET } from '../../../src/raft/mit/property-names.ts';
 import {
@@ -13,7 +14,7 @@ import {
 } from '../../../src/raft/properties/property-names.ts';
 import { afterBoot, changesSent, withHost, type RaftWrapper } from '../../../src/raft/zoo/wrappers.ts';
 
-const SEEDS = 3;
+const SEEDS = sized(1, 3);
 
 interface BrokenRaft {
   /** What is wrong, as a clause. */

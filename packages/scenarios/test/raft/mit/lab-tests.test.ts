@@ -1,6 +1,7 @@
 /** Runs all lab tests with the correct Raft. */
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../../../test-kit.ts';
 import { mitScenarios } from '../../../src/raft/mit/index.ts';
 
 /** The tests of MIT 6.5840, 2025. */
@@ -67,7 +68,8 @@ const TESTS = {
   ],
 };
 
-const SEEDS = 3;
+const MAX_SEEDS = 3;
+const SEEDS = sized(1, MAX_SEEDS);
 
 it('there is a scenario for every test of labs 3 and 4', () => {
   const names = Object.entries(TESTS).flatMap(([lab, tests]) => tests.map((test) => `mit/${lab}-${test}`));
@@ -75,9 +77,9 @@ it('there is a scenario for every test of labs 3 and 4', () => {
 });
 
 describe.each(mitScenarios.map((scenario) => [scenario.name, scenario] as const))('%s', (_name, scenario) => {
-  it(`passes ${SEEDS} seeds, and reaches its expected coverage`, () => {
+  it('passes, and reaches its expected coverage', () => {
     const missing = new Set(scenario.expectedCoverage);
-    for (let seed = 0; seed < SEEDS; seed += 1) {
+    for (let seed = 0; seed < SEEDS || (seed < MAX_SEEDS && missing.size > 0); seed += 1) {
       const report = runSeed(scenario, `lab ${seed}`);
       expect(report.violations, `seed 'lab ${seed}'`).toEqual([]);
       expect(report.verdict).toBe('pass');
