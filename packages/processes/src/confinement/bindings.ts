@@ -4,7 +4,7 @@
  * class. It then fails here.
  */
 import process from 'node:process';
-import { findCurrentGuest } from '../guest/guest.ts';
+import { isProgramRunning } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import { SIMULATED_FILE_CALLS } from '../modules/fs/file-binding.ts';
 import { findDenials, type Classification } from './classification.ts';
@@ -108,8 +108,8 @@ type Replacement = readonly [owner: object, values: Readonly<Record<string, unkn
 /** Returns a function or class that works as before, except in a process. */
 function outsideOfProcessesOnly(original: Function, refuse: () => never): Function {
   return new Proxy(original, {
-    apply: (target, self, args) => (findCurrentGuest() === null ? Reflect.apply(target, self, args) : refuse()),
-    construct: (target, args) => (findCurrentGuest() === null ? Reflect.construct(target, args) : refuse()),
+    apply: (target, self, args) => (isProgramRunning() ? refuse() : Reflect.apply(target, self, args)),
+    construct: (target, args) => (isProgramRunning() ? refuse() : Reflect.construct(target, args)),
   });
 }
 

@@ -81,14 +81,20 @@ export function findCurrentGlobals(): GuestGlobals | undefined {
   return (current ?? exposing)?.globals;
 }
 
+/** Whether code of a program is running: that of the current process, or a function that it has passed to `expose`. */
+export function isProgramRunning(): boolean {
+  return (current ?? exposing) !== null;
+}
+
 /** Runs code of barksim that needs the real platform, while a process is running. */
 export function outsideOfGuests<Result>(body: () => Result): Result {
-  const before = current;
-  current = null;
+  const [before, exposingBefore] = [current, exposing];
+  current = exposing = null;
   try {
     return body();
   } finally {
     current = before;
+    exposing = exposingBefore;
   }
 }
 

@@ -198,7 +198,10 @@ export class ModuleLoader {
 
   #compile(file: string, format: ModuleFormat, isRequired = false): ModuleFunction {
     const { options, probe, changes } = this.#guest;
-    const { instantiate, named, checks } = compileModule(file, format, { isRequired, replace: options.replacements?.[file] });
+    const { instantiate, named, checks } = compileModule(file, format, {
+      isRequired,
+      replace: options.replacements?.[file],
+    });
     for (const name of checks) probe.declareCheck(name);
     changes.startModule(named);
     return instantiate();

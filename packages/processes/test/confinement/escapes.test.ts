@@ -85,6 +85,15 @@ it.for(['fetch', 'WebSocket', 'BroadcastChannel'].filter((name) => name in globa
   },
 );
 
+it('does not give the real files to a function of expose()', async () => {
+  const main = `
+    import fs from 'node:fs';
+    import { expose } from 'barksim/inside';
+    expose('size', () => fs.readFileSync('package.json').length);`;
+  const { report } = await runPrograms({ main });
+  expect(report.violations[0]?.seen).toContain('using files in a function of expose(): not available');
+});
+
 it('lets a program replace a refused global', async () => {
   const main = `globalThis.BroadcastChannel = class { name = 'own' }; console.log(new BroadcastChannel().name);`;
   expect(await outputOf(main)).toEqual(['own']);

@@ -4,7 +4,8 @@
  */
 import { AsyncResource } from 'node:async_hooks';
 import fs from 'node:fs';
-import { findCurrentGuest, type Guest } from '../../guest/guest.ts';
+import { findCurrentGuest, isProgramRunning, type Guest } from '../../guest/guest.ts';
+import { notSimulated } from '../../guest/not-simulated.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
 import { isPath } from './paths.ts';
 import { SystemCalls } from './system-calls.ts';
@@ -49,6 +50,14 @@ export function systemCallsOf(guest: Guest): SystemCalls {
   let calls = callsByGuest.get(guest);
   if (calls === undefined) callsByGuest.set(guest, (calls = new SystemCalls(guest)));
   return calls;
+}
+
+const refuseInExpose = notSimulated('using files in a function of expose()', 'expose a value in memory');
+
+/** Returns the process whose files a call uses, or null for the real files. */
+export function findFileOwner(): Guest | null {
+  const guest = findCurrentGuest();
+  return guest === null && isProgramRunning() ? refuseInExpose() : guest;
 }
 
 /** Runs `call` like a thread of Node's pool. */
@@ -109,7 +118,7 @@ export function finishReadFile(
 function simulate(name: string): Call {
   const original = fileBinding[name]!;
   return (...args) => {
-    const guest = findCurrentGuest();
+    const guest = findFileOwner();
     if (guest === null) return original(...args);
     // Lets the native function throw its error. It gets no path, in case it accepts the other arguments.
     if (!areValid(name, args))

@@ -3,9 +3,9 @@
  * versions instead, so that a seed gives the same run on all of them.
  */
 import fs from 'node:fs';
-import { findCurrentGuest } from '../../guest/guest.ts';
+import { currentGuest } from '../../guest/guest.ts';
 import { notSimulated } from '../../guest/not-simulated.ts';
-import { fileBinding, finishReadFile, type ReadFileContext } from './file-binding.ts';
+import { fileBinding, findFileOwner, finishReadFile, type ReadFileContext } from './file-binding.ts';
 
 type AnyFunction = (...args: any[]) => any;
 
@@ -42,7 +42,7 @@ export function functionsWithJobs(): object {
 }
 
 function runRead(job: Job, file: string, { options }: NonNullable<typeof starting>): void {
-  finishReadFile(findCurrentGuest()!, [file, options.flag], job.context);
+  finishReadFile(currentGuest(), [file, options.flag], job.context);
 }
 
 function runWrite(job: Job, file: string, { data, options }: NonNullable<typeof starting>): void {
@@ -105,11 +105,11 @@ export const SIMULATED_FILE_JOBS = JOBS.flatMap(({ name, run, create }) => {
   if (Native === undefined) return [];
   const nativeRun = Native.prototype.run as AnyFunction;
   const Simulated = new Proxy(Native, {
-    construct: (target, args) => (findCurrentGuest() === null ? new target(...args) : create(...args)),
+    construct: (target, args) => (findFileOwner() === null ? new target(...args) : create(...args)),
   });
   const methods = {
     run(this: Job, file: string): unknown {
-      if (findCurrentGuest() === null) return nativeRun.call(this, file);
+      if (findFileOwner() === null) return nativeRun.call(this, file);
       return starting === undefined ? notSimulated(`Node's native ${name}`)() : run(this, file, starting);
     },
   };
