@@ -88,12 +88,12 @@ ${describeStory(failure)}
 </details>`;
 }
 
-function describeDefect(id, { foundIn }) {
+function describeDefect(id, { failingSeed }) {
   return `\`\`\`sh
 npx barksim gallery ${id}
 \`\`\`
 
-A seed is a number that decides all faults and timings of a run. barksim tried seeds from 0, and seed ${foundIn.seed} was the
+A seed is a number that decides all faults and timings of a run. barksim tried seeds from 0, and seed ${failingSeed.seed} was the
 first to fail. The picture shows the shortest failing run that it then found. With the fix, that run passes.
 
 [Source of the scenario](../../packages/gallery/entries/${id}) · [All entries](README.md)`;

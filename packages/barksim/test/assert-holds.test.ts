@@ -60,7 +60,7 @@ Violation dice/fair
   at        event 1, at 0.001000s of virtual time
   nodes     player
   run       dice, seed 0, bug loaded planted, fingerprint F
-  size      1 events, 0 faults; found with seed 0 in 1 events
+  size      1 events, 0 faults; 1 events before shrinking
 
 What happened
   #1  0.001000s  player handles roll: rolls changes from 0 to 1

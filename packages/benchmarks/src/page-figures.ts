@@ -50,7 +50,7 @@ export async function measurePage(): Promise<PageFigures> {
 /** Writes a failure file of a run that does not fail. The page shows it all the same. */
 function writeLongRun(directory: string): string {
   const scenario = findScenario('raft/swarm') as Scenario;
-  const failing = failureOf(scenario, runSeed(scenario, '0', { bug: 'E9' })) as Failure;
+  const failing = failureOf(scenario, runSeed(scenario, '0', { bug: 'E9' }), { bug: 'E9' }) as Failure;
   const { plan, simulatedMicros: untilMicros } = runSeed(scenario, '0', { untilMicros: 1e9, maxEvents: EVENTS });
   const nodeNames = nodeNamesOf(scenario, plan);
   const options = { ...failing.options, bug: null, untilMicros };

@@ -6,7 +6,7 @@ export { drawRisk, summarizeDecision, tellDecision } from './decision/describe-d
 export { findDecision, findDecisionInSteps, type Decision } from './decision/find-decision.ts';
 export type { DecisionProgress, RiskPoint } from './decision/risk-meter.ts';
 export { failureIn } from './failure-in.ts';
-export { targetAsFound, targetOfFailure, type DebugTarget } from './target.ts';
+export { nameTarget, targetOfFailure, targetOfSeed, type DebugTarget } from './target.ts';
 export { DebugCursor, type DebugNode } from './cursor/debug-cursor.ts';
 export type { EventCriterion, EventVocabulary } from './cursor/event-criterion.ts';
 export { DebugSession, type Answer } from './session/debug-session.ts';

@@ -1,11 +1,13 @@
 /** The run to debug. */
-import type { Failure } from '@barksim/fuzzer';
+import { nameRun, type Failure, type SeedOptions } from '@barksim/fuzzer';
 import type { Micros, Plan, ReportedViolation, Scenario } from '@barksim/sim-core';
 import { WorldSource } from '@barksim/sim-core/internal';
 
 export interface DebugTarget {
   readonly scenario: Scenario;
   readonly seed: string;
+  /** The name of the run, if it does not follow from the seed and the bug. */
+  readonly name?: string;
   /** A known bug of the scenario to plant. */
   readonly bug?: string;
   /** The plan of a failure file. By default, the seed determines the plan. */
@@ -23,6 +25,7 @@ export function targetOfFailure(scenario: Scenario, failure: Failure): DebugTarg
   return {
     scenario,
     seed: failure.seed,
+    name: nameRun(failure),
     plan: failure.plan,
     untilMicros,
     recorded: failure.violation,
@@ -31,12 +34,17 @@ export function targetOfFailure(scenario: Scenario, failure: Failure): DebugTarg
   };
 }
 
-/** Returns the run that the shrinker started with, or undefined if the failure is not shrunk. */
-export function targetAsFound(scenario: Scenario, { foundIn, plan, options }: Failure): DebugTarget | undefined {
-  // A recording does not follow from a seed.
-  if (foundIn === undefined || plan.inputs !== undefined) return undefined;
-  const { seed } = foundIn;
-  const bug = options.bug === null ? {} : { bug: options.bug };
-  const drawn = new WorldSource(scenario, seed, { ...bug, liveness: plan.liveness !== undefined });
-  return { scenario, seed, plan: drawn.plan, ...bug };
+/** Returns the run that `barksim run` executes with this seed and these options. */
+export function targetOfSeed(scenario: Scenario, seed: string, options: SeedOptions): DebugTarget {
+  const { strict: _strict, liveness, ...others } = options;
+  if (liveness !== true) return { scenario, seed, ...others };
+  const { bug = null, ...needed } = others;
+  const failingSeed = { seed, liveness, ...needed };
+  const name = nameRun({ scenario: scenario.name, failingSeed, options: { bug, strict: false } });
+  return { scenario, seed, name, plan: new WorldSource(scenario, seed, options).plan, ...others };
+}
+
+export function nameTarget({ name, scenario, seed, bug, untilMicros }: DebugTarget): string {
+  const failingSeed = { seed, ...(untilMicros !== undefined && { untilMicros }) };
+  return name ?? nameRun({ scenario: scenario.name, failingSeed, options: { bug: bug ?? null, strict: false } });
 }

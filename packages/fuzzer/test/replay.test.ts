@@ -99,7 +99,12 @@ describe('the runs after a change', () => {
   });
 
   it('last as long as usual, although a shrunk run ends with its violation', () => {
-    const short = { ...failure, options: { ...failure.options, untilMicros: 1 }, foundIn: { seed: '7', events: 9 } };
+    const short = {
+      ...failure,
+      options: { ...failure.options, untilMicros: 1 },
+      failingSeed: { seed: '7' },
+      foundIn: { events: 9 },
+    };
     const [longer, found, ...others] = runsAfterChange(tokenRing, short);
     expect(longer).toMatchObject({ seed: '0', options: { untilMicros: tokenRing.durationMicros, plan: failure.plan } });
     expect(found).toEqual({ seed: '7', options: { bug: 'D1', strict: false } });

@@ -6,7 +6,8 @@ import { PLAIN } from '../src/report/style.ts';
 import { describeFailure } from '../src/report/violation-report.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
-const failure = failureOf(tokenRing, runSeed(tokenRing, '0', { bug: 'D1', lastEvents: 60 }))!;
+const options = { bug: 'D1', lastEvents: 60 };
+const failure = failureOf(tokenRing, runSeed(tokenRing, '0', options), options)!;
 
 describe('the report of a violation', () => {
   it('shows the violation, the last events and the command that reproduces it', () => {

@@ -23,6 +23,12 @@ export function parseMicros(text: string): Micros {
   return match === null ? NaN : Math.round(Number(match[1]) * UNITS[match[2] as TimeUnit]);
 }
 
+/** Formats a duration for `parseMicros`, in the largest unit that keeps it exact: `1500ms`, `30d`. */
+export function formatDuration(micros: Micros): string {
+  const [unit, size] = Object.entries(UNITS).findLast(([, each]) => micros % each === 0)!;
+  return `${micros / size}${unit}`;
+}
+
 /** Formats a time in seconds, with six decimals: `12.000345s`. */
 export function formatMicros(micros: Micros): string {
   const sign = micros < 0 ? '-' : '';

@@ -1,6 +1,13 @@
 /** `barksim debug <scenario | file>`: steps forward and back through a run. */
 import fs from 'node:fs';
-import { startDebugSession, startScreen, targetOfFailure, type DebugTarget, type ScreenRun } from '@barksim/debugger';
+import {
+  nameTarget,
+  startDebugSession,
+  startScreen,
+  targetOfFailure,
+  targetOfSeed,
+  type ScreenRun,
+} from '@barksim/debugger';
 import { printable, shrunkFileOf } from '@barksim/fuzzer';
 import { findScenario, isScenarioFile, type Catalog } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
@@ -22,7 +29,7 @@ import { RUN_OPTIONS, SEED_TIME_OPTION, seedOptions, seedTime } from './shared-o
 import { runTraced } from './traced-run.ts';
 
 /** Options of a scenario. A failure file has values of its own. */
-const SCENARIO_OPTIONS = ['seed', 'until', 'bug'] as const;
+const SCENARIO_OPTIONS = ['seed', 'until', 'bug', 'liveness'] as const;
 
 export const debugCommand: Command = {
   positional: ['target', 'A scenario, a failure file, or the folder with a recording'],
@@ -30,6 +37,7 @@ export const debugCommand: Command = {
     seed: valueOption('Any text or number', { defaultDescription: '0' }),
     until: RUN_OPTIONS.until,
     bug: RUN_OPTIONS.bug,
+    liveness: RUN_OPTIONS.liveness,
     lines: { type: 'boolean', describe: 'Type commands line by line, instead of using the whole terminal' },
     ...SEED_TIME_OPTION,
   },
@@ -46,7 +54,7 @@ async function debug({ catalog, terminal }: CommandContext, typed: TypedOptions)
   const isScreen = terminal.hasScreen && !flagOption(typed, 'lines');
   const runs = await findRuns(catalog, argument(typed, 'target'), typed, isScreen);
   const { target, catalogUrl } = runs[0];
-  const { scenario, seed, recorded: _recorded, ...options } = target;
+  const { scenario, seed, name: _name, recorded: _recorded, ...options } = target;
   // The session starts by running the seed to its end. This part is synchronous, and has a time limit.
   const work = async (): Promise<number> => {
     if (!isScreen) return startDebugSession({ target, input, output, hasColor });
@@ -64,7 +72,7 @@ async function debug({ catalog, terminal }: CommandContext, typed: TypedOptions)
   });
   if (started === 'interrupted') return EXIT.interrupted;
   if ('error' in started) {
-    printHarnessError(terminal, `cannot run ${scenario.name}, seed ${seed}`, started.error);
+    printHarnessError(terminal, `cannot run ${nameTarget(target)}`, started.error);
     return EXIT.harness;
   }
   return (await started.result) === 0 ? EXIT.pass : EXIT.usage;
@@ -83,13 +91,19 @@ export async function findRuns(
 ): Promise<[FoundRun, ...FoundRun[]]> {
   if (isRecordingFolder(name)) {
     const { scenario, seed, options, catalogUrl } = await readRecording(catalog, name);
-    return [{ target: { scenario, seed, ...options }, description: printable(name), catalogUrl }];
+    return [
+      {
+        target: { scenario, seed, name: `${scenario.name}, recorded`, ...options },
+        description: printable(name),
+        catalogUrl,
+      },
+    ];
   }
   if (!isFailureFile(name)) {
     const { scenario, catalogUrl } = await findScenario(catalog, name);
     const seed = textOption(typed, 'seed');
-    const target = { scenario, seed: seed === undefined ? '0' : parseSeed(seed), ...seedOptions(scenario, typed) };
-    return [{ target, description: describeTarget(target), catalogUrl }];
+    const target = targetOfSeed(scenario, seed === undefined ? '0' : parseSeed(seed), seedOptions(scenario, typed));
+    return [{ target, description: printable(nameTarget(target)), catalogUrl }];
   }
   const given = SCENARIO_OPTIONS.find((option) => typed[option] !== undefined);
   if (given !== undefined)
@@ -97,15 +111,11 @@ export async function findRuns(
   const open = async (file: string, suffix = ''): Promise<FoundRun> => {
     const { failure, scenario, catalogUrl } = await readFailure(catalog, file);
     const target = targetOfFailure(scenario, failure);
-    return { target, description: `${describeTarget(target)}${suffix}`, catalogUrl };
+    return { target, description: `${printable(nameTarget(target))}${suffix}`, catalogUrl };
   };
   const small = shrunkFileOf(name);
   if (!isScreen || !fs.existsSync(small)) return [await open(name)];
   return [await open(small, ': smallest run'), await open(name, ': run as found')];
-}
-
-function describeTarget({ scenario, seed, bug }: DebugTarget): string {
-  return printable(`${scenario.name}, seed ${seed}${bug === undefined ? '' : `, bug ${bug} planted`}`);
 }
 
 function isFailureFile(name: string): boolean {

@@ -3,15 +3,15 @@ import {
   drawRisk,
   findDecision,
   summarizeDecision,
-  targetAsFound,
   targetOfFailure,
+  targetOfSeed,
   tellDecision,
   type Decision,
 } from '@barksim/debugger';
-import { formatStory, printable, wrapped, type Failure } from '@barksim/fuzzer';
+import { formatStory, printable, runAsFound, wrapped, type Failure } from '@barksim/fuzzer';
 import { callFromEventLoop, Timeline, type Scenario } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { debugLine, quoted } from '../output/command-lines.ts';
+import { debugLine, fileLine } from '../output/command-lines.ts';
 import { grouped } from '../output/numbers.ts';
 import { createDecisionProgress } from '../output/progress.ts';
 import { print, type Terminal } from '../output/terminal.ts';
@@ -38,15 +38,16 @@ async function explain({ catalog, terminal }: CommandContext, typed: TypedOption
     return EXIT.pass;
   }
   const story = await callFromEventLoop(() => tellDecision(timeline, decision));
-  const { seed, totalEvents: events } = timeline;
+  const { totalEvents: events } = timeline;
+  const seed = isAsFound || failure.foundIn === undefined ? (failure.failingSeed?.seed ?? null) : null;
   if (isJson) {
-    print(terminal, JSON.stringify({ seed, events, ...decision, story: story.map(({ text }) => text) }));
+    print(terminal, JSON.stringify({ seed, command, events, ...decision, story: story.map(({ text }) => text) }));
     return EXIT.violation;
   }
   const { style, width } = terminal;
   const lines = [
     style.strong(summarizeDecision(decision)),
-    ...(isAsFound ? [`In the run as found, with seed ${printable(seed)} and ${grouped(events)} events`] : []),
+    ...(isAsFound ? [`In the run as found, with seed ${printable(timeline.seed)} and ${grouped(events)} events`] : []),
     '',
     ...formatStory({ lines: story, nodes: [] }, style, width),
     '',
@@ -69,14 +70,14 @@ interface ExplainedRun {
 
 /** In a shrunk run, the plan decides nearly everything. So this explains the run as found, if it still fails. */
 function openRun(terminal: Terminal, scenario: Scenario, failure: Failure, file: string): ExplainedRun {
-  const found = targetAsFound(scenario, failure);
+  const found = runAsFound(failure);
   if (found !== undefined) {
-    const timeline = new Timeline(scenario, found.seed, found);
-    const command = debugLine(terminal, scenario.name, found.seed, found.bug === undefined ? {} : { bug: found.bug });
+    const timeline = new Timeline(scenario, found.seed, targetOfSeed(scenario, found.seed, found.options));
+    const command = debugLine(terminal, scenario.name, found.seed, found.options);
     if (timeline.violation?.property === failure.violation.property) return { timeline, command, isAsFound: true };
   }
   const target = targetOfFailure(scenario, failure);
-  const command = `${terminal.commandName} debug ${quoted(file)}`;
+  const command = fileLine(terminal, 'debug', file);
   return { timeline: new Timeline(scenario, target.seed, target), command, isAsFound: false };
 }
 

@@ -1,6 +1,6 @@
 /** `barksim export <file>`: writes a failing run for other tools, and for issues and READMEs. */
 import { EXPORT_FORMATS, exportFailure, MAX_EXPORTED_EVENTS, type ExportFormat } from '@barksim/debugger';
-import { failureOf, replayOptions } from '@barksim/fuzzer';
+import { failureOf, originOf, replayOptions } from '@barksim/fuzzer';
 import { runSeed } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { print, printHarnessError } from '../output/terminal.ts';
@@ -39,7 +39,6 @@ async function exportRun({ catalog, terminal }: CommandContext, typed: TypedOpti
   const isComplete = flagOption(typed, 'all');
   const { failure: recorded, scenario, catalogUrl } = await readFailure(catalog, file);
   const { seed } = recorded;
-  const foundIn = recorded.foundIn === undefined ? {} : { foundIn: recorded.foundIn };
   const options = replayOptions(recorded);
   const ended = await runTraced(terminal, {
     work: () => {
@@ -52,7 +51,7 @@ async function exportRun({ catalog, terminal }: CommandContext, typed: TypedOpti
         throw new UsageError(
           `cannot export all ${eventIndex} events: expected at most ${MAX_EXPORTED_EVENTS}; omit --all, or run \`barksim shrink\` first`,
         );
-      return exportFailure(scenario, { ...failure, ...foundIn }, { format, isComplete });
+      return exportFailure(scenario, { ...failure, ...originOf(recorded) }, { format, isComplete });
     },
     trace: undefined,
     limitMillis: seedTime(typed),

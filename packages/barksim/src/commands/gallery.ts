@@ -99,14 +99,15 @@ async function showDefect(terminal: Terminal, defect: Defect): Promise<ExitStatu
     return callFromEventLoop(() => show(terminal, exhibit, command, control));
   }
   print(terminal, 'This is a recording. To run it, you need a copy of the scenario with its packages.\n');
-  print(terminal, describeFailure(recordedFailureOf(defect), `${command} --copy`, terminal));
+  print(terminal, describeFailure(recordedFailureOf(defect), undefined, terminal));
+  print(terminal, `\n${terminal.style.strong('Copy:')} ${command} --copy`);
   return EXIT.pass;
 }
 
 function show(terminal: Terminal, exhibit: Exhibit, command: string, change: string): ExitStatus {
   const failure = reproduce(exhibit);
   if (failure === undefined) {
-    print(terminal, `Seed ${exhibit.seed} does not fail any more. Add --hunt to try other seeds.`);
+    print(terminal, 'This run does not fail any more. Add --hunt to try other seeds.');
     return EXIT.violation;
   }
   print(terminal, `${describeFailure(withStory(exhibit.broken, failure), command, terminal)}\n`);

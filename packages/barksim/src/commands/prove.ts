@@ -89,7 +89,7 @@ async function prove({ catalog, terminal }: CommandContext, typed: TypedOptions)
   if (flagOption(typed, 'json')) print(terminal, JSON.stringify(asJson(scenario, result, wallMillis, failure, file)));
   else {
     if (failure !== undefined)
-      print(terminal, `${describeFailure(failure, replayLine(terminal, file ?? ''), terminal)}\n`);
+      print(terminal, `${describeFailure(failure, file && replayLine(terminal, file), terminal)}\n`);
     else if (result.violation !== undefined)
       print(terminal, `${describeUnconfirmed(terminal, scenario, result.violation)}\n`);
     print(terminal, describeSearch(terminal, scenario, options.bug, result, wallMillis));

@@ -105,8 +105,8 @@ async function replay({ catalog, terminal }: CommandContext, typed: TypedOptions
     ended = await runReplay(terminal, plan);
   } catch (reason) {
     const error = printHarnessError(terminal, `cannot replay ${file}`, reason);
-    const { scenario: name, seed } = failure;
-    if (isJson) print(terminal, JSON.stringify({ scenario: name, seed, outcome: 'error', error }));
+    const seed = failure.failingSeed?.seed ?? null;
+    if (isJson) print(terminal, JSON.stringify({ scenario: failure.scenario, seed, outcome: 'error', error }));
     return EXIT.harness;
   }
   if (ended === 'interrupted') return EXIT.interrupted;
@@ -153,7 +153,7 @@ async function replayAfterChange(
   if (isSameRun || report.violations.length > 0 || divergence !== undefined) return undefined;
   for (const { seed, options } of runsAfterChange(scenario, failure)) {
     const ended = await runTraced(terminal, {
-      work: () => failureOf(scenario, runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT })),
+      work: () => failureOf(scenario, runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT }), options),
       trace: undefined,
       limitMillis,
       scenario,

@@ -199,7 +199,7 @@ function examine(terminal: Terminal, plan: RunPlan, report: RunReport, wallMilli
   if (!isFailing && options.strict !== true)
     return { report, wallMillis, gaps, failure: undefined, file: undefined, divergence: undefined };
   const second = runSeed(scenario, seed, isFailing ? { ...options, lastEvents: LAST_EVENTS_KEPT } : options);
-  const found = isFailing ? failureOf(scenario, second) : undefined;
+  const found = isFailing ? failureOf(scenario, second, options) : undefined;
   const failure = found && withStory(scenario, found);
   return {
     report,

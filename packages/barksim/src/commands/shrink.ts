@@ -1,5 +1,6 @@
 /** `barksim shrink <file>`: finds a smaller run that violates the same property. */
 import {
+  countFaults,
   describeFailure,
   printable,
   shrinkFailure,
@@ -60,11 +61,17 @@ async function shrink({ catalog, terminal }: CommandContext, typed: TypedOptions
     return isInterrupted ? EXIT.interrupted : EXIT.pass;
   }
   const smallFile = saveShrunk(terminal, file, shrunk);
-  const { seed, events, plan, foundIn } = shrunk;
+  const { failingSeed, events, plan, foundIn } = shrunk;
   print(
     terminal,
     isJson
-      ? JSON.stringify({ seed, events, faults: plan.faults.length, foundIn, file: smallFile ?? null })
+      ? JSON.stringify({
+          seed: failingSeed?.seed ?? null,
+          events,
+          faults: countFaults(plan),
+          foundIn,
+          file: smallFile ?? null,
+        })
       : describeFailure(shrunk, replayLine(terminal, smallFile ?? file), terminal),
   );
   if (smallFile === undefined) return EXIT.harness;

@@ -1,5 +1,5 @@
 /** A defect or an outage in the gallery: a run that fails, and a control in which the same run passes. */
-import { failureOf, firstSeeds, runCampaign, type Failure } from '@barksim/fuzzer';
+import { failureOf, firstSeeds, originOf, runCampaign, type Failure } from '@barksim/fuzzer';
 import type { Incident } from '@barksim/scenarios';
 import { callFromEventLoop, runSeed, usualEndMicros, type Plan, type Scenario } from '@barksim/sim-core';
 import { counted, span } from '../output/numbers.ts';
@@ -26,11 +26,9 @@ export function exhibitOfIncident({ scenario, bug }: Incident): Exhibit {
 }
 
 export function reproduce({ broken, planted, seed, recorded }: Exhibit): Failure | undefined {
-  const failure = failureOf(
-    broken,
-    runSeed(broken, seed, { ...planted, ...(recorded && wholeRun(broken, recorded.plan)) }),
-  );
-  return failure && { ...failure, ...(recorded?.foundIn && { foundIn: recorded.foundIn }) };
+  const options = { ...planted, ...(recorded && wholeRun(broken, recorded.plan)) };
+  const failure = failureOf(broken, runSeed(broken, seed, options), options);
+  return failure && { ...failure, ...(recorded && originOf(recorded)) };
 }
 
 /** The control must not pass only because its run ends at the time of the violation. */
@@ -43,14 +41,19 @@ export function passesControl({ control }: Exhibit, { seed, plan }: Failure): bo
   return runSeed(control, seed, wholeRun(control, plan)).verdict === 'pass';
 }
 
+/** The seed of a recorded run fails only together with its plan. */
+function nameExhibit({ seed, recorded }: Exhibit): string {
+  return recorded === undefined ? `seed ${seed}` : 'the recorded run';
+}
+
 export function check(exhibit: Exhibit): Outcome {
   const failure = reproduce(exhibit);
-  if (failure === undefined) return { isGood: false, text: `seed ${exhibit.seed} does not fail any more` };
+  if (failure === undefined) return { isGood: false, text: `${nameExhibit(exhibit)} does not fail any more` };
   const expected = exhibit.recorded?.violation.property;
   const { property } = failure.violation;
   if (expected !== undefined && property !== expected)
-    return { isGood: false, text: `seed ${failure.seed} violates "${property}" instead of "${expected}"` };
-  return withControl(exhibit, failure, `violates "${property}"`);
+    return { isGood: false, text: `${nameExhibit(exhibit)} violates "${property}" instead of "${expected}"` };
+  return withControl(exhibit, failure, `${nameExhibit(exhibit)} violates "${property}"`);
 }
 
 /** Searches from seed 0, without the recorded run. */
@@ -66,10 +69,10 @@ export async function hunt(exhibit: Exhibit): Promise<Outcome> {
   const effort = `${counted(seedsRun, 'seed')} in ${span(wallMillis * 1_000)}`;
   const failure = failures[0]?.failure;
   if (failure === undefined) return { isGood: false, text: `no failure (${effort})` };
-  return callFromEventLoop(() => withControl(exhibit, failure, `fails (${effort})`));
+  return callFromEventLoop(() => withControl(exhibit, failure, `seed ${failure.seed} fails (${effort})`));
 }
 
 function withControl(exhibit: Exhibit, failure: Failure, finding: string): Outcome {
   const isGood = passesControl(exhibit, failure);
-  return { isGood, text: `seed ${failure.seed} ${finding}, control ${isGood ? 'passes' : 'fails too'}` };
+  return { isGood, text: `${finding}, control ${isGood ? 'passes' : 'fails too'}` };
 }

@@ -1,11 +1,12 @@
 /** Reports a campaign as one JSON object. */
 import { storyInLines, verdictOf } from '@barksim/fuzzer';
 import type { CampaignReporter } from './campaign-report.ts';
+import { runLine } from './command-lines.ts';
 import { unexpectedProperties } from './unexpected-text.ts';
 
 export const jsonReporter: CampaignReporter = {
   isDocument: true,
-  report({ result, recorded, files, smallFiles, options, bug, workers, uncovered }) {
+  report({ result, recorded, files, smallFiles, options, bug, workers, uncovered }, terminal) {
     const { failures, events, wallMillis } = result;
     return JSON.stringify({
       scenario: result.scenario,
@@ -16,6 +17,7 @@ export const jsonReporter: CampaignReporter = {
       failures: failures.map(({ seed, property, failure }) => ({
         seed,
         property,
+        command: runLine(terminal, result.scenario, seed, options),
         file: files.get(seed) ?? null,
         smallFile: smallFiles.get(seed) ?? null,
         story: failure?.story === undefined ? null : storyInLines(failure.story),

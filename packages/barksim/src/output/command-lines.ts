@@ -1,5 +1,6 @@
 /** Command lines that users can copy from the output into a shell. */
 import { printable, type FailedSeed, type SeedOptions } from '@barksim/fuzzer';
+import { formatDuration } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
 export function runLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
@@ -21,19 +22,27 @@ export function endlessSeedLine(terminal: Terminal, scenario: string, seed: stri
 }
 
 function withOptions(parts: string[], options: SeedOptions): string {
-  if (options.untilMicros !== undefined) parts.push('--until', `${options.untilMicros}us`);
-  if (options.bug !== undefined) parts.push('--bug', options.bug);
+  if (options.untilMicros !== undefined) parts.push('--until', formatDuration(options.untilMicros));
+  if (options.bug !== undefined) parts.push('--bug', quoted(options.bug));
   if (options.liveness === true) parts.push('--liveness');
   if (options.strict === true) parts.push('--strict');
   return parts.join(' ');
 }
 
 export function debugLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
-  return withOptions([terminal.commandName, 'debug', quoted(scenario), '--seed', quoted(seed)], options);
+  return withOptions([terminal.commandName, 'debug', quoted(scenario), '--seed', quoted(seed)], {
+    ...options,
+    strict: false,
+  });
 }
 
 export function replayLine(terminal: Terminal, file: string): string {
-  return `${terminal.commandName} replay ${quoted(file)}`;
+  return fileLine(terminal, 'replay', file);
+}
+
+/** A command that reads a failure file. */
+export function fileLine(terminal: Terminal, command: string, file: string): string {
+  return `${terminal.commandName} ${command} ${quoted(file)}`;
 }
 
 export function quoted(word: string): string {

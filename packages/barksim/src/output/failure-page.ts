@@ -1,5 +1,5 @@
 /** Writes the page of a failure beside its file. */
-import { adaptFailure, readFailureFile, withStory, writeAtomically } from '@barksim/fuzzer';
+import { adaptFailure, nameRun, readFailureFile, withStory, writeAtomically } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { recordFailure, renderPage, type FailureRun } from '@barksim/view';
 import type { FoundScenario } from '../catalog.ts';
@@ -22,6 +22,7 @@ export async function writeFailurePage(
     const told = needsStory ? await callFromEventLoop(() => withStory(scenario, failure)) : failure;
     runs.push({
       title: failure.foundIn === undefined ? 'Run as found' : 'Smallest run',
+      name: nameRun(failure),
       // The page shows all events.
       failure: { ...told, lastEvents: [] },
       command: replayLine(terminal, files[position]!),

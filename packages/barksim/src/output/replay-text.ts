@@ -47,8 +47,7 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
   const { property, eventIndex } = recorded.violation;
   const { outcome, report, isSameRun } = replay;
   const [found] = report.violations;
-  if (other !== undefined)
-    return `Reproduced: the recorded run does not fail any more, but a similar one with seed ${other.failure.seed} does.`;
+  if (other !== undefined) return 'Reproduced: the recorded run does not fail any more, but a similar one does.';
   switch (outcome) {
     case 'reproduced':
       if (found!.eventIndex !== eventIndex)
@@ -76,7 +75,7 @@ export function replayAsJson(replayReport: ReplayReport, wallMillis: number): ob
     replay.report;
   return {
     scenario: recorded.scenario,
-    seed: recorded.seed,
+    seed: recorded.failingSeed?.seed ?? null,
     bug: recorded.options.bug,
     outcome: outcomeOf(replayReport),
     recorded: { ...recorded.violation, fingerprint: recorded.fingerprint },
@@ -92,7 +91,11 @@ export function replayAsJson(replayReport: ReplayReport, wallMillis: number): ob
     otherSeed:
       other === undefined
         ? null
-        : { seed: other.failure.seed, violation: other.failure.violation, file: other.file ?? null },
+        : {
+            seed: other.failure.failingSeed?.seed ?? null,
+            violation: other.failure.violation,
+            file: other.file ?? null,
+          },
     wallMillis,
     ...(replay.divergence === undefined ? {} : { divergence: replay.divergence }),
   };

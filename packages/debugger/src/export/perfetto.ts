@@ -2,7 +2,7 @@
  * Writes a trace for ui.perfetto.dev, in Chrome's trace event format. Nodes are threads. Messages are arrows between
  * events. Faults and operations are spans.
  */
-import { toPlainJson, type RunStep } from '@barksim/fuzzer';
+import { nameRun, toPlainJson, type RunStep } from '@barksim/fuzzer';
 import type { Fault, Micros, OperationId } from '@barksim/sim-core';
 import type { ExportedRun } from './exported-run.ts';
 
@@ -23,12 +23,12 @@ interface Bar {
 }
 
 export function toPerfetto({ failure, steps, allSteps }: ExportedRun): string {
-  const { nodeNames, violation, scenario, seed } = failure;
+  const { nodeNames, violation } = failure;
   // Thread 0 has the events without a node, such as faults.
   const threads = ['simulator', ...nodeNames];
   const bars = placeBars(steps, (node) => Math.max(0, threads.indexOf(node)));
   const traceEvents: TraceEvent[] = [
-    { ph: 'M', name: 'process_name', args: { name: `${scenario}, seed ${seed}` } },
+    { ph: 'M', name: 'process_name', args: { name: nameRun(failure) } },
     ...threads.flatMap((name, tid) => [
       { ph: 'M', name: 'thread_name', tid, args: { name } },
       { ph: 'M', name: 'thread_sort_index', tid, args: { sort_index: tid } },

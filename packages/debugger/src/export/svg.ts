@@ -2,7 +2,7 @@
  * Draws a run as an SVG picture. Time runs down, each node has a lane, and each event has a row with its sentences. The
  * colors follow the theme of the reader.
  */
-import { wrapped, type RunStep } from '@barksim/fuzzer';
+import { nameRun, wrapped, type RunStep } from '@barksim/fuzzer';
 import { formatMicros, targetsOf, type Fault } from '@barksim/sim-core';
 import { shownNodes, type ExportedRun } from './exported-run.ts';
 
@@ -132,8 +132,7 @@ export function toSvg(run: ExportedRun): string {
       ),
     );
   }
-  const bug = failure.options.bug === null ? '' : `, bug ${failure.options.bug} planted`;
-  const origin = `${failure.scenario}, seed ${failure.seed}${bug}: event ${violation.eventIndex} violates ${violation.property}`;
+  const origin = `${nameRun(failure)}: event ${violation.eventIndex} violates ${violation.property}`;
   parts.push(textAt(MARGIN, height - MARGIN, 'small', origin));
   return `${tag(
     'svg',

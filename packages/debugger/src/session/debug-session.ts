@@ -6,6 +6,7 @@ import type { ReportedViolation } from '@barksim/sim-core';
 import { BranchList } from '../branches/branch-list.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
+import { nameTarget, type DebugTarget } from '../target.ts';
 import { CommandError, type CommandContext } from './command.ts';
 import { COMMANDS, findCommand, quit } from './commands/command-table.ts';
 import { describeViolation, showPosition } from './commands/show-position.ts';
@@ -27,16 +28,15 @@ export class DebugSession {
     this.#context = { cursor, style, branches: new BranchList(cursor.timeline) };
   }
 
-  /** Returns the lines to print before the first command. `recorded` is the violation in the failure file. */
-  greet(recorded?: ReportedViolation): string[] {
-    const { scenario, seed, bug, totalEvents, violation } = this.#context.cursor.timeline;
-    const planted = bug === undefined ? '' : `, bug ${bug} planted`;
+  /** Returns the lines to print before the first command. */
+  greet(target: DebugTarget): string[] {
+    const { totalEvents, violation } = this.#context.cursor.timeline;
     return [
-      `${scenario.name}, seed ${printable(seed)}${planted}: ${totalEvents} events.`,
+      `${printable(nameTarget(target))}: ${totalEvents} events.`,
       ...(violation === undefined
         ? ['No property was violated in this run.']
         : describeViolation(violation, this.#context)),
-      ...this.#describeDifference(recorded),
+      ...this.#describeDifference(target.recorded),
       ...showPosition(this.#context),
     ];
   }

@@ -32,7 +32,7 @@ export async function startDebugSession(options: DebugSessionOptions): Promise<n
   const isTerminal = options.isTerminal ?? (isTty(input) && isTty(output));
   const width = options.width ?? (isTerminal ? terminalWidth(output) : DEFAULT_WIDTH);
   const { session } = openSession(target, hasColor, () => width);
-  print(output, session.greet(target.recorded));
+  print(output, session.greet(target));
   return isTerminal ? await runInteractively(session, input, output) : await runScript(session, input, output);
 }
 

@@ -11,7 +11,7 @@ import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import { withStory } from '../story/tell-story.ts';
 import { failureOf, LAST_EVENTS_KEPT } from './examine-failure.ts';
-import type { Failure } from './failure.ts';
+import { originOf, type Failure } from './failure.ts';
 
 export type ReplayOutcome =
   /** The same property is violated, at the same event or another one. */
@@ -47,8 +47,9 @@ export function replayFailure(scenario: Scenario, failure: Failure, trace?: (lin
   const recording = { lastEvents: LAST_EVENTS_KEPT, ...(trace === undefined ? {} : { trace }) };
   const report = runSeed(scenario, failure.seed, { ...options, ...recording });
   const found = failureOf(scenario, report);
-  const told = found && withStory(scenario, found);
   const isSameRun = report.fingerprint === failure.fingerprint;
+  // After a change of the code or of the file, the seed may pass by itself.
+  const told = found && withStory(scenario, { ...found, ...(isSameRun && originOf(failure)) });
   if (!isSameRun && runSeed(scenario, failure.seed, options).fingerprint !== report.fingerprint) {
     const divergence = findDivergence(scenario, failure.seed, options);
     return { outcome: 'nondeterministic', report, failure: told, isSameRun, divergence };
@@ -68,6 +69,14 @@ export interface ReplayRun {
   readonly options: RunOptions;
 }
 
+/** Returns the run that the shrinker started with. Undefined if the failure is not shrunk, or if no seed gives that run. */
+export function runAsFound(failure: Failure): ReplayRun | undefined {
+  if (failure.foundIn === undefined || failure.failingSeed === undefined) return undefined;
+  const { plan: _plan, untilMicros: _until, ...others } = replayOptions(failure);
+  const { seed, ...options } = failure.failingSeed;
+  return { seed, options: { ...others, ...options } };
+}
+
 /** Number of other seeds that run with the plan of a recorded failure. */
 export const OTHER_SEEDS = 20;
 
@@ -83,12 +92,12 @@ export function runsAfterChange(scenario: Scenario, failure: Failure): ReplayRun
   const recorded = replayOptions(failure);
   const untilMicros = Math.max(failure.options.untilMicros, usualEndMicros(scenario, failure.plan));
   const options = { ...recorded, untilMicros };
-  const { plan: _plan, untilMicros: _until, ...drawn } = recorded;
+  const found = runAsFound(failure);
   // Depends on the failure, so that the files of other seeds do not replace those of another failure.
   const first = BigInt(`0x${failure.fingerprint.slice(0, 8)}`);
   return [
     { seed: failure.seed, options },
-    ...(failure.foundIn === undefined ? [] : [{ seed: failure.foundIn.seed, options: drawn }]),
+    ...(found === undefined ? [] : [found]),
     ...Array.from({ length: OTHER_SEEDS }, (_, position) => ({ seed: String(first + BigInt(position)), options })),
   ];
 }

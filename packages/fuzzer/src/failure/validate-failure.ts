@@ -52,7 +52,12 @@ const failure = fields(
     fingerprint,
     lastEvents: listOf(traceLine),
   },
-  { foundIn: fields({ seed: text, events: count }), starvation: anything, story },
+  {
+    failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse }),
+    foundIn: fields({ events: count }),
+    starvation: anything,
+    story,
+  },
 );
 
 /** Returns an error message that follows the name of the file, or undefined if the content is valid. */

@@ -1,7 +1,8 @@
 /** Describes a failure: the violated property, its story, and the command that reproduces it. */
 import { formatMicros } from '@barksim/sim-core';
-import type { Failure } from '../failure/failure.ts';
+import { countFaults, type Failure } from '../failure/failure.ts';
 import { withPrintableTexts } from './printable.ts';
+import { nameRun } from './run-name.ts';
 import { describeStarvation } from './starvation-text.ts';
 import { formatStory } from './story-text.ts';
 import { PLAIN, type Style } from './style.ts';
@@ -20,8 +21,12 @@ const DEFAULT_WIDTH = 100;
 const DEFAULT_EVENTS = 8;
 const LABEL_WIDTH = 10;
 
-/** Describes a failure in words. `replayCommand` is the command that reproduces the run. */
-export function describeFailure(given: Failure, replayCommand: string, options: ReportOptions = {}): string {
+/** Describes a failure in words. `replayCommand` reproduces the run. Undefined: no command does. */
+export function describeFailure(
+  given: Failure,
+  replayCommand: string | undefined,
+  options: ReportOptions = {},
+): string {
   const failure = withPrintableTexts(given);
   const { violation, story } = failure;
   const { style = PLAIN, width = DEFAULT_WIDTH, events = story === undefined ? DEFAULT_EVENTS : 0 } = options;
@@ -32,13 +37,12 @@ export function describeFailure(given: Failure, replayCommand: string, options: 
     labelled('seen', violation.seen, width),
     labelled('at', at, width),
     ...(violation.nodes.length === 0 ? [] : [labelled('nodes', violation.nodes.join(', '), width)]),
-    labelled('run', describeRun(failure), width),
+    labelled('run', `${nameRun(failure)}, fingerprint ${failure.fingerprint}`, width),
     ...(failure.foundIn === undefined ? [] : [labelled('size', describeSize(failure, failure.foundIn), width)]),
     ...starvationLines(failure, style, width),
     ...(story === undefined ? [] : ['', ...formatStory(story, style, width)]),
     ...lastEvents(failure, events, style, width),
-    '',
-    `${style.strong('Replay:')} ${replayCommand}`,
+    ...(replayCommand === undefined ? [] : ['', `${style.strong('Replay:')} ${replayCommand}`]),
   ];
   return lines.join('\n');
 }
@@ -52,14 +56,9 @@ function starvationLines({ starvation }: Failure, style: Style, width: number): 
   ];
 }
 
-function describeRun(failure: Failure): string {
-  const bug = failure.options.bug === null ? '' : `, bug ${failure.options.bug} planted`;
-  return `${failure.scenario}, seed ${failure.seed}${bug}, fingerprint ${failure.fingerprint}`;
-}
-
 function describeSize({ events, plan }: Failure, found: NonNullable<Failure['foundIn']>): string {
-  const { length: faults } = plan.faults;
-  return `${events} events, ${faults} ${faults === 1 ? 'fault' : 'faults'}; found with seed ${found.seed} in ${found.events} events`;
+  const faults = countFaults(plan);
+  return `${events} events, ${faults} ${faults === 1 ? 'fault' : 'faults'}; ${found.events} events before shrinking`;
 }
 
 function lastEvents({ lastEvents: lines, nodeNames }: Failure, count: number, style: Style, width: number): string[] {

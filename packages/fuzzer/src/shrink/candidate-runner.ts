@@ -9,7 +9,7 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { failureOf, LAST_EVENTS_KEPT } from '../failure/examine-failure.ts';
-import type { Failure } from '../failure/failure.ts';
+import { originOf, type Failure } from '../failure/failure.ts';
 import { replayOptions } from '../failure/replay-failure.ts';
 import { runStoppable } from '../seeds/stoppable.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
@@ -73,8 +73,7 @@ export class CandidateRunner {
     const shorter = runSeed(this.#scenario, seed, { ...options, untilMicros });
     const isSame = shorter.violations[0]?.eventIndex === eventIndex;
     const failure = failureOf(this.#scenario, isSame ? shorter : report) as Failure;
-    const { seed: foundSeed, events, foundIn = { seed: foundSeed, events } } = this.#failure;
-    return { ...failure, foundIn };
+    return { ...failure, foundIn: { events: this.#failure.events }, ...originOf(this.#failure) };
   }
 
   #optionsFor(plan: Plan | undefined): Pick<RunOptions, 'plan' | 'untilMicros'> {

@@ -1,5 +1,12 @@
 /** Chooses and describes the faults that may have led to a violation. */
-import { findFaultDefinition, targetsOf, type Fault, type Micros, type NodeId } from '@barksim/sim-core';
+import {
+  findFaultDefinition,
+  targetsOf,
+  type Fault,
+  type Intervention,
+  type Micros,
+  type NodeId,
+} from '@barksim/sim-core';
 import { faultStatuses, type World } from '@barksim/sim-core/internal';
 import { describeFault } from '../report/fault-text.ts';
 import type { RecordedEvent } from './recorded-events.ts';
@@ -7,6 +14,7 @@ import type { StoryLine } from './story.ts';
 import { describeValue } from './values.ts';
 
 const MAX_FAULTS = 3;
+const MAX_INTERVENTIONS = 4;
 
 /** Families of faults that stop nodes, lose data or cut links. The others slow the cluster down. */
 const HARMFUL: readonly string[] = ['disks', 'partitions', 'processes'];
@@ -35,6 +43,36 @@ export function describeFaults(
     if (event === undefined) return [];
     return [{ eventIndex: event.index, atMicros: fault.at, text: faultInWords(fault, nameOf) }];
   });
+}
+
+/**
+ * Returns a line for each action among the interventions of a plan. The line of `drop` stands at the first message that an
+ * intervention loses, and the others at the start.
+ */
+export function describeInterventions(all: readonly Intervention[], events: readonly RecordedEvent[]): StoryLine[] {
+  const firstDrop = events.find(({ lines }) =>
+    lines.some(({ kind, data }) => kind === 'drop' && (data as { readonly reason: string }).reason === 'intervention'),
+  );
+  // These only choose an order of events, which needs no fault.
+  const actions = new Set(all.map(({ action }) => action).filter((action) => action !== 'at' && action !== 'never'));
+  return [...actions].map((action) => {
+    const names = all.filter((each) => each.action === action).map(({ on }) => targetInWords(on));
+    const more = names.length > MAX_INTERVENTIONS ? `; and ${names.length - MAX_INTERVENTIONS} more` : '';
+    const { index = 0, atMicros = 0 } = (action === 'drop' && firstDrop) || {};
+    return {
+      eventIndex: index,
+      atMicros,
+      text: `Fault ${action}: ${names.slice(0, MAX_INTERVENTIONS).join('; ')}${more}`,
+    };
+  });
+}
+
+/** Such as `every fin from n1 to n2` for `n1>n2 fin *`. */
+function targetInWords(on: string): string {
+  const [, from, to, type, occurrence] = /^([^\s>]+)(?:>(\S+))? (?:(.+) )?(\S+)$/.exec(on)!;
+  const what = occurrence === '*' ? `every ${type ?? 'message'}` : `${type} number ${occurrence!.slice(1)}`;
+  if (to !== undefined) return `${what} from ${from} to ${to}`;
+  return occurrence === '*' ? `${what} from and to ${from}` : `${what} of ${from}`;
 }
 
 function isRelevant(fault: Fault, relevant: RelevantFaults | undefined): boolean {

@@ -3,7 +3,7 @@ import { Timeline, type Scenario } from '@barksim/sim-core';
 import type { Failure } from '../failure/failure.ts';
 import { describeError } from '../seeds/run-batch.ts';
 import { chooseSentences } from './choose-sentences.ts';
-import { describeFaults } from './describe-faults.ts';
+import { describeFaults, describeInterventions } from './describe-faults.ts';
 import { describeSilence } from './describe-silence.ts';
 import { RunNarrator } from './narrate-run.ts';
 import { recordEvents, type RecordedEvent } from './recorded-events.ts';
@@ -99,7 +99,10 @@ function tell(scenario: Scenario, failure: FailingRun, maxEvents: number): ToldF
   const sinceMicros = chosen[(chosen.length - 1) >> 1]?.atMicros ?? 0;
   // A shrunk failure needs all its faults. A single fault is worth a line, even if it has long ended.
   const tellsAll = foundIn !== undefined || plan.faults.length === 1;
-  const faults = describeFaults(world, events, tellsAll ? undefined : { nodes: involved, sinceMicros });
+  const faults = [
+    ...describeFaults(world, events, tellsAll ? undefined : { nodes: involved, sinceMicros }),
+    ...describeInterventions(plan.interventions ?? [], events),
+  ];
   const running = involved.filter((id) => world.view.isUp(id)).map((id) => nodeNames[id] as string);
   const silence = isDeadline ? describeSilence(events, running, atMicros) : [];
   const lines: ToldLine[] = [...faults, ...chosen, ...silence.map((text) => ({ eventIndex, atMicros, text }))].sort(

@@ -16,8 +16,8 @@ export interface PageParts {
 
 /** Without scripts, the page shows the violation and its story. */
 export function renderPage(content: PageContent, { styles, program, simulator, notices }: PageParts): string {
-  const { failure, command } = content.runs[0]!;
-  const { violation, scenario, seed, story } = failure;
+  const { failure, name, command } = content.runs[0]!;
+  const { violation, scenario, story } = failure;
   const lines = story?.lines.map(
     ({ eventIndex, atMicros, text }) =>
       `<li><b>#${eventIndex}</b> <time>${formatMicros(atMicros)}</time> ${escapeHtml(text)}</li>`,
@@ -40,7 +40,7 @@ export function renderPage(content: PageContent, { styles, program, simulator, n
 <body>
 <div id="${APP_ID}"><main class="plain">
 <h1><small>Must hold</small> <span>${escapeHtml(violation.expected)}</span> <small>Seen</small> <b class="bad">${escapeHtml(violation.seen)}</b></h1>
-<p class="meta">${escapeHtml(`${violation.property} · ${scenario}, seed ${seed}`)} · <code>${escapeHtml(command)}</code></p>
+<p class="meta">${escapeHtml(`${violation.property} · ${name}`)} · <code>${escapeHtml(command)}</code></p>
 <ol>
 ${lines?.join('\n') ?? ''}
 </ol>

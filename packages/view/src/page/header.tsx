@@ -17,9 +17,8 @@ interface HeaderProps {
 
 export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Element {
   const { source, sentence } = state.tab.value;
-  const { failure, command } = source;
+  const { failure, name, command } = source;
   const { violation } = state.run.value;
-  const { bug } = failure.options;
   const { property, expected } = violation ?? failure.violation;
   return (
     <header>
@@ -35,8 +34,7 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
       </h1>
       <p class="meta">
         {property !== expected && `${property} · `}
-        {failure.scenario}, seed {failure.seed}
-        {bug !== null && `, bug ${bug} planted`}
+        {name}
         <span class="command">
           {' '}
           · <code>{command}</code>

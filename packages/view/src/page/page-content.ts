@@ -9,6 +9,8 @@ export interface PageContent {
 export interface FailureRun {
   /** Such as `Smallest run`. */
   readonly title: string;
+  /** The scenario, and the seed that fails by itself. */
+  readonly name: string;
   readonly failure: Failure;
   /** The command that runs the failure again. */
   readonly command: string;

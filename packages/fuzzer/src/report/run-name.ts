@@ -1,0 +1,24 @@
+/** Names a run in reports. A name has a seed only if that seed fails by itself, so that every printed seed reproduces. */
+import { formatDuration } from '@barksim/sim-core';
+import type { Failure } from '../failure/failure.ts';
+
+export type NamedRun = Pick<Failure, 'scenario' | 'failingSeed' | 'foundIn'> & {
+  readonly options: Pick<Failure['options'], 'bug' | 'strict'>;
+};
+
+/** Such as `counter, seed 19 with --until 20s, bug R1 planted`, or `counter, shrunk from seed 19`. */
+export function nameRun({ scenario, failingSeed, foundIn, options: { bug, strict } }: NamedRun): string {
+  const parts = [scenario];
+  if (failingSeed !== undefined) {
+    const { seed, untilMicros, liveness } = failingSeed;
+    const flags = [
+      ...(untilMicros === undefined ? [] : [`--until ${formatDuration(untilMicros)}`]),
+      ...(liveness === true ? ['--liveness'] : []),
+      ...(strict ? ['--strict'] : []),
+    ];
+    const needs = flags.length === 0 ? '' : ` with ${flags.join(' ')}`;
+    parts.push(`${foundIn === undefined ? '' : 'shrunk from '}seed ${seed}${needs}`);
+  }
+  if (bug !== null) parts.push(`bug ${bug} planted`);
+  return parts.join(', ');
+}
