@@ -1,19 +1,16 @@
 /**
  * Copies all data that a program exchanges with its host, as a real network and a real disk do. A program can therefore
- * send and store parts of its state, and change messages that it has received.
+ * send and store parts of its state, and change messages that it has received. Anything but plain data is refused.
  */
-import type { Cell, Disk, Host, Log, OperationRecorder, Typed } from '@barksim/sim-core';
-
-/** Copies plain data: objects, arrays, Map and Set. */
-export function copyData<T>(value: T): T {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(copyData) as T;
-  if (value instanceof Map) return new Map([...value].map(([key, item]) => [copyData(key), copyData(item)])) as T;
-  if (value instanceof Set) return new Set([...value].map(copyData)) as T;
-  const copy: Record<string, unknown> = {};
-  for (const key of Object.keys(value)) copy[key] = copyData((value as Record<string, unknown>)[key]);
-  return copy as T;
-}
+import {
+  copyData,
+  type Cell,
+  type Disk,
+  type Host,
+  type Log,
+  type OperationRecorder,
+  type Typed,
+} from '@barksim/sim-core';
 
 export function copyingHost(host: Host): Host {
   const { id, clock, random, probe } = host;
@@ -24,10 +21,10 @@ export function copyingHost(host: Host): Host {
     probe,
     disk: copyingDisk(host.disk),
     history: copyingRecorder(host.history),
-    send: (to, message) => host.send(to, copyData(message)),
-    sendWhenDurable: (to, message) => host.sendWhenDurable(to, copyData(message)),
-    notifyWhenDurable: (timer: Typed) => host.notifyWhenDurable(copyData(timer)),
-    setTimer: (timer: Typed, delay) => host.setTimer(copyData(timer), delay),
+    send: (to, message) => host.send(to, copyData(message, 'message')),
+    sendWhenDurable: (to, message) => host.sendWhenDurable(to, copyData(message, 'message')),
+    notifyWhenDurable: (timer: Typed) => host.notifyWhenDurable(copyData(timer, 'timer')),
+    setTimer: (timer: Typed, delay) => host.setTimer(copyData(timer, 'timer'), delay),
     resetTimer: (timer, delay) => host.resetTimer(timer, delay),
     cancelTimer: (timer) => host.cancelTimer(timer),
     exit: (code) => host.exit(code),
@@ -36,8 +33,8 @@ export function copyingHost(host: Host): Host {
 
 function copyingRecorder(history: OperationRecorder): OperationRecorder {
   return {
-    invoke: (operation) => history.invoke(copyData(operation)),
-    ok: (id, result) => history.ok(id, copyData(result)),
+    invoke: (operation) => history.invoke(copyData(operation, 'operation')),
+    ok: (id, result) => history.ok(id, copyData(result, 'result')),
     fail: (id, reason) => history.fail(id, reason),
     unknown: (id, reason) => history.unknown(id, reason),
   };
@@ -72,7 +69,7 @@ function copyingLog<Record>(log: Log<Record>): Log<Record> {
       return log.lastIndex;
     },
     get: (index) => copyData(log.get(index)),
-    append: (record) => log.append(copyData(record)),
+    append: (record) => log.append(copyData(record, 'record')),
     rewrite: (index) => log.rewrite(index),
     truncateFrom: (index) => log.truncateFrom(index),
     compactTo: (index) => log.compactTo(index),

@@ -4,9 +4,17 @@
  * A program is a layer over the node contract of `@barksim/sim-core`. Its handlers get a `Node`, which is the host of
  * the contract with names for the other nodes.
  */
-import { ContractError, type AnyProgram, type Host, type NodeId, type TimerId, type Typed } from '@barksim/sim-core';
+import {
+  ContractError,
+  copyData,
+  type AnyProgram,
+  type Host,
+  type NodeId,
+  type TimerId,
+  type Typed,
+} from '@barksim/sim-core';
 import type { Specification } from '@barksim/checkers';
-import { copyData, copyingHost } from './copying-host.ts';
+import { copyingHost } from './copying-host.ts';
 import { toMicros, type Duration } from './duration.ts';
 
 /** The node of a handler: sends messages, sets timers, and gives access to the clock, the disk and random numbers of its node. */

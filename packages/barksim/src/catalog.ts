@@ -2,14 +2,17 @@
 import path from 'node:path';
 import { didYouMean } from '@barksim/fuzzer';
 import type { PlantedBug, Scenario } from '@barksim/sim-core';
-import { findProject } from './config/project.ts';
+import { findProject, type Project } from './config/project.ts';
 import { loadScenarioFile, loadScenarioFiles } from './config/scenario-files.ts';
+import { quoted } from './output/command-lines.ts';
 import { DEFAULT_OUT_DIRECTORY } from './output/out-directory.ts';
 import { UsageError } from './usage-error.ts';
 
 export interface Catalog {
   /** The user's project is searched here and in the directories above. */
   readonly directory: string;
+  /** The scenario that the user has named on the command line. */
+  readonly named?: string;
   /** Takes time. Tests pass scenarios of their own. */
   loadBuiltIn(): Promise<BuiltInScenarios>;
 }
@@ -29,32 +32,56 @@ export interface FoundScenario {
 }
 
 /**
- * Finds a scenario by its name, by the path of a file that exports only this one, or by the processes of `barksim up`. The
- * user's scenarios take precedence over the built-in ones.
+ * Finds a scenario by its name, by the path of a file that exports only this one, or by the processes of `barksim up`.
+ * This may run any file, so `wanted` must come from the user. `preferred` chooses among the scenarios of a file.
  */
-export async function findScenario(catalog: Catalog, wanted: string): Promise<FoundScenario> {
+export async function findScenario(catalog: Catalog, wanted: string, preferred?: string): Promise<FoundScenario> {
   const project = await findProject(catalog.directory);
   const failures = path.relative('', project.failures);
-  if (wanted.startsWith('up ')) {
-    const { findScenario: findUpScenario } = await import('./config/up-scenario.ts');
-    return { scenario: findUpScenario(wanted), catalogUrl: import.meta.resolve('./config/up-scenario.js'), failures };
+  if (isUpScenario(wanted)) {
+    const { createUpScenario } = await import('./config/up-scenario.ts');
+    return { scenario: createUpScenario(wanted), catalogUrl: catalogUrlOf('up', wanted), failures };
   }
   if (isScenarioFile(wanted)) {
     const file = path.resolve(wanted);
     const { scenarios } = await loadScenarioFile(file, project.directory);
-    return { scenario: onlyScenario(scenarios, wanted), catalogUrl: catalogUrlOf(file), failures };
+    const scenario = scenarios.find(({ name }) => name === preferred) ?? onlyScenario(scenarios, wanted);
+    return { scenario, catalogUrl: catalogUrlOf('file', file), failures };
   }
+  return findByName(catalog, project, wanted, '; run `barksim list` to see all scenarios');
+}
+
+/**
+ * Finds the scenario of a failure file, a shard or a recording. Such a file may come from anybody, so its `name` never
+ * chooses a file to run. It is a scenario of the project or a built-in one, unless the user has named another.
+ */
+export async function findRecordedScenario(catalog: Catalog, name: string): Promise<FoundScenario> {
+  if (catalog.named !== undefined) return findScenario(catalog, catalog.named, name);
+  if (isUpScenario(name))
+    throw new UsageError(`it names programs to run. If you trust them, add --scenario ${quoted(name)}`);
+  const remedy = '; expected one from `barksim list`, or name its file with --scenario';
+  return findByName(catalog, await findProject(catalog.directory), name, remedy);
+}
+
+/** The scenarios of the project take precedence over the built-in ones. */
+async function findByName(catalog: Catalog, project: Project, wanted: string, remedy: string): Promise<FoundScenario> {
+  const failures = path.relative('', project.failures);
   const files = await loadScenarioFiles(project, wanted);
   for (const { file, scenarios } of files) {
     const scenario = scenarios.find(({ name }) => name === wanted);
-    if (scenario !== undefined) return { scenario, catalogUrl: catalogUrlOf(file), failures };
+    if (scenario !== undefined) return { scenario, catalogUrl: catalogUrlOf('file', file), failures };
   }
   const builtIn = await catalog.loadBuiltIn();
   const scenario = builtIn.scenarios.find(({ name }) => name === wanted);
   if (scenario !== undefined) return { scenario, catalogUrl: builtIn.url, failures: DEFAULT_OUT_DIRECTORY };
   const names = [...files, builtIn].flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
-  const hint = didYouMean(wanted, names) || '; run `barksim list` to see all scenarios';
+  const hint = didYouMean(wanted, names) || remedy;
   throw new UsageError(`unknown scenario ${JSON.stringify(wanted)}${hint}`);
+}
+
+/** Whether an argument describes the processes of `barksim up`. */
+export function isUpScenario(argument: string): boolean {
+  return argument.startsWith('up ');
 }
 
 /** Whether an argument is the path of a scenario file, not the name of a scenario. */
@@ -69,10 +96,10 @@ function onlyScenario(scenarios: readonly Scenario[], file: string): Scenario {
   throw new UsageError(`${file} has ${scenarios.length} scenarios: expected one of their names, ${names}`);
 }
 
-/** The module reads the file from the query. */
-function catalogUrlOf(file: string): string {
+/** The module reads the file or the processes from the query. */
+function catalogUrlOf(source: 'file' | 'up', value: string): string {
   const url = new URL(import.meta.resolve('./config/scenario-file-catalog.js'));
-  url.searchParams.set('file', file);
+  url.searchParams.set(source, value);
   return url.href;
 }
 

@@ -2,7 +2,13 @@
 import yargs from 'yargs';
 import { printable } from '@barksim/fuzzer';
 import type { Catalog } from './catalog.ts';
-import { nameOfCommand, type CommandEntry, type ListedCommand, type TypedOptions } from './commands/command.ts';
+import {
+  nameOfCommand,
+  textOption,
+  type CommandEntry,
+  type ListedCommand,
+  type TypedOptions,
+} from './commands/command.ts';
 import { EXIT, type ExitStatus } from './exit-status.ts';
 import { explainUsage } from './input/explain-usage.ts';
 import { withCheckedOutput } from './output/checked-output.ts';
@@ -145,7 +151,13 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
   try {
     const commands = await Promise.all(COMMANDS.map((entry) => loadIfNamed(entry, args)));
     const parser = createParser(line, commands, async ({ execute }, options) => {
-      status = (await execute?.({ catalog, terminal }, options)) ?? status;
+      const named = textOption(options, 'scenario');
+      const given = { catalog, terminal };
+      const context =
+        named === undefined
+          ? given
+          : await (await import('./commands/named-scenario.ts')).withNamedScenario(given, named);
+      status = (await execute?.(context, options)) ?? status;
     });
     await parser.parseAsync([...line.args]);
     return status;

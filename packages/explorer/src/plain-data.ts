@@ -1,11 +1,15 @@
 /** Converts plain data to text and back. Equal data gives equal text. The order of keys counts, because programs see it. */
+import { checkPlainData, containerOf } from '@barksim/sim-core';
 
 /** Marks values that JSON does not have. */
 const TAG = '\u0001';
 const TAG_IN_JSON = JSON.stringify(TAG);
 
+/** Throws ContractError if the value is not plain data. */
 export function encode(value: unknown): string {
-  return JSON.stringify(isJson(value) ? value : toJson(value));
+  if (isJson(value)) return JSON.stringify(value);
+  checkPlainData(value, 'value');
+  return JSON.stringify(toJson(value));
 }
 
 /** Returns a new copy of the data. */
@@ -16,9 +20,10 @@ export function decode(text: string): any {
 /** Whether the value needs no tags. Most do not, and this is faster than a copy. */
 function isJson(value: unknown): boolean {
   if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
-  if (typeof value !== 'object' || value === null) return value !== undefined;
+  if (typeof value !== 'object' || value === null)
+    return value === null || typeof value === 'string' || typeof value === 'boolean';
   if (Array.isArray(value)) return value.every(isJson);
-  return !(value instanceof Map || value instanceof Set) && Object.values(value).every(isJson);
+  return containerOf(value) === 'object' && Object.values(value).every(isJson);
 }
 
 function toJson(value: unknown): unknown {

@@ -1,7 +1,8 @@
 /** Describes processes for the debugger. */
 import path from 'node:path';
-import type { DiskSave, NamedFile, ProcessInspector } from '@barksim/sim-core/internal';
+import { maskVariable, type DiskSave, type NamedFile, type ProcessInspector } from '@barksim/sim-core/internal';
 import type { GuestTimers } from './guest/guest-timers.ts';
+import type { Guest } from './guest/guest.ts';
 import type { Life } from './guest/life.ts';
 import { summarizeText } from './http-text.ts';
 import type { Table } from './modules/fs/volume.ts';
@@ -17,14 +18,14 @@ export function createInspector(lifeOf: (state: ProcessState) => Life | undefine
       if (life === undefined) return state;
       const { guest, tcp } = life;
       const { file, args, env, hostNames } = guest.options;
-      return {
+      return guest.mask({
         program: [path.relative(process.cwd(), file), ...args].join(' '),
-        env,
+        env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, maskVariable(name, value)])),
         listening: tcp.listeningPorts,
-        connections: tcp.connections.map((connection) => describeConnection(connection, hostNames)),
+        connections: tcp.connections.map((connection) => describeConnection(connection, hostNames, guest.mask)),
         timers: describeTimers(guest.timers),
         ...(guest.exposed.size > 0 && { exposed: state.exposed }),
-      };
+      });
     },
     describe: (payload) => describe(payload as Segment | Datagram | ProcessTimer),
     isRoutine: ({ type }) => type !== 'data' && type !== 'udp' && type !== 'setTimeout',
@@ -56,15 +57,15 @@ function describe(payload: Segment | Datagram | ProcessTimer): string {
   }
 }
 
-function describeConnection(connection: TcpConnection, hostNames: readonly string[]): object {
+function describeConnection(connection: TcpConnection, hostNames: readonly string[], mask: Guest['mask']): object {
   const { endpoints, isOpen, lastSent, lastReceived } = connection;
   const { peer, side, localPort, remotePort } = endpoints;
   return {
     [side === 'client' ? 'to' : 'from']: `${hostNames[peer]}:${remotePort}`,
     port: localPort,
     ...(!isOpen && { status: 'connecting' }),
-    ...(lastSent && { sent: summarizeText(lastSent.bytes) }),
-    ...(lastReceived && { received: summarizeText(lastReceived.bytes) }),
+    ...(lastSent && { sent: summarizeText(mask(lastSent).bytes) }),
+    ...(lastReceived && { received: summarizeText(mask(lastReceived).bytes) }),
   };
 }
 

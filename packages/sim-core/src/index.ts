@@ -62,7 +62,11 @@ export { SeededStreams, type RandomStreams } from './random/seeded-streams.ts';
 export { Stream } from './random/stream.ts';
 export { digest } from './fingerprint/digest.ts';
 export { deepFreeze } from './fingerprint/deep-freeze.ts';
+export { checkPlainData, containerOf, copyData } from './plain-data.ts';
 export { setTraps, trapModules } from './engine/traps.ts';
+
+// Credentials
+export { maskText, maskVariable, STREAM_PIECES } from './trace/secrets.ts';
 
 // Recordings of real clusters
 export * from './recording/recording.ts';

@@ -262,6 +262,8 @@ export interface Probe {
    * details.
    */
   note(text: string | (() => string), isDetail?: boolean): void;
+  /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
+  maskSecrets?(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
 }
 
 /** The probe that the simulator gives to programs with a runtime. It also counts what their processes do. */

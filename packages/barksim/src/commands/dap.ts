@@ -23,13 +23,18 @@ async function dap({ catalog, terminal }: CommandContext): Promise<ExitStatus> {
     input,
     output,
     async findTarget(given) {
-      const { target } = given;
+      const { target, scenario } = given;
       if (typeof target !== 'string' || target === '')
         throw new UsageError('missing "target" in the launch configuration: expected a failure file or a scenario');
       const typed = Object.fromEntries(
         LAUNCH_ARGUMENTS.flatMap((name) => (given[name] === undefined ? [] : [[name, String(given[name])]])),
       );
-      const [run] = await findRuns(catalog, target, typed, true);
+      const [run] = await findRuns(
+        { ...catalog, ...(typeof scenario === 'string' && { named: scenario }) },
+        target,
+        typed,
+        true,
+      );
       return run.target;
     },
   });

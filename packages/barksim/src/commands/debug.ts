@@ -25,7 +25,7 @@ import {
   type TypedOptions,
 } from './command.ts';
 import { readFailure } from './replay.ts';
-import { RUN_OPTIONS, SEED_TIME_OPTION, seedOptions, seedTime } from './shared-options.ts';
+import { RUN_OPTIONS, SCENARIO_OPTION, SEED_TIME_OPTION, seedOptions, seedTime } from './shared-options.ts';
 import { runTraced } from './traced-run.ts';
 
 /** Options of a scenario. A failure file has values of its own. */
@@ -39,6 +39,7 @@ export const debugCommand: Command = {
     bug: RUN_OPTIONS.bug,
     liveness: RUN_OPTIONS.liveness,
     lines: { type: 'boolean', describe: 'Type commands line by line, instead of using the whole terminal' },
+    ...SCENARIO_OPTION,
     ...SEED_TIME_OPTION,
   },
   examples: [
@@ -100,6 +101,8 @@ export async function findRuns(
     ];
   }
   if (!isFailureFile(name)) {
+    if (catalog.named !== undefined)
+      throw new UsageError(`--scenario needs a failure file or a recording: ${name} is a scenario itself`);
     const { scenario, catalogUrl } = await findScenario(catalog, name);
     const seed = textOption(typed, 'seed');
     const target = targetOfSeed(scenario, seed === undefined ? '0' : parseSeed(seed), seedOptions(scenario, typed));

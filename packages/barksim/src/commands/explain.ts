@@ -17,11 +17,11 @@ import { createDecisionProgress } from '../output/progress.ts';
 import { print, type Terminal } from '../output/terminal.ts';
 import { argument, flagOption, type Command, type CommandContext, type TypedOptions } from './command.ts';
 import { readFailure } from './replay.ts';
-import { JSON_OPTION } from './shared-options.ts';
+import { JSON_OPTION, SCENARIO_OPTION } from './shared-options.ts';
 
 export const explainCommand: Command = {
   positional: ['file', 'A failure file'],
-  options: { ...JSON_OPTION },
+  options: { ...SCENARIO_OPTION, ...JSON_OPTION },
   examples: [['$0 explain sim/failures/FILE.json', 'Show when it was decided, and what followed']],
   execute: explain,
 };

@@ -15,7 +15,7 @@ import {
   type TypedOptions,
 } from './command.ts';
 import { readFailure } from './replay.ts';
-import { SEED_TIME_OPTION, seedTime } from './shared-options.ts';
+import { SCENARIO_OPTION, SEED_TIME_OPTION, seedTime } from './shared-options.ts';
 import { runTraced } from './traced-run.ts';
 
 export const exportCommand: Command = {
@@ -23,6 +23,7 @@ export const exportCommand: Command = {
   options: {
     format: valueOption(`One of ${EXPORT_FORMATS.join(', ')}`, { default: 'mermaid' }),
     all: { type: 'boolean', describe: 'Export all events up to the violation, not only those of the story' },
+    ...SCENARIO_OPTION,
     ...SEED_TIME_OPTION,
   },
   examples: [

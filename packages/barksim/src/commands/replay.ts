@@ -20,7 +20,7 @@ import {
   type Stoppable,
 } from '@barksim/fuzzer';
 import { callFromEventLoop, runSeed, WorldSource, type Scenario } from '@barksim/sim-core/internal';
-import { findBug, findScenario, type Catalog, type FoundScenario } from '../catalog.ts';
+import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseInteger } from '../input/option-values.ts';
 import { isRecordingFolder } from '../input/recording-folder.ts';
@@ -41,7 +41,14 @@ import {
   type TypedOptions,
 } from './command.ts';
 import { replayRecording } from './replay-recording.ts';
-import { EVENTS_OPTION, JSON_OPTION, SEED_TIME_OPTION, seedTime, shownEvents } from './shared-options.ts';
+import {
+  EVENTS_OPTION,
+  JSON_OPTION,
+  SCENARIO_OPTION,
+  SEED_TIME_OPTION,
+  seedTime,
+  shownEvents,
+} from './shared-options.ts';
 import { runTraced } from './traced-run.ts';
 
 /** Time limit for building a world, which normally takes some milliseconds. */
@@ -55,6 +62,7 @@ export const replayCommand: Command = {
       type: 'string',
       describe: 'Wait for a debugger such as Chrome or VS Code. Stop before the first event, or before =EVENT',
     },
+    ...SCENARIO_OPTION,
     ...SEED_TIME_OPTION,
     ...EVENTS_OPTION,
     ...JSON_OPTION,
@@ -182,7 +190,7 @@ export async function readFailure(catalog: Catalog, file: string): Promise<Failu
 async function readWithScenario(catalog: Catalog, file: string): Promise<FailureWithScenario> {
   try {
     const failure = readFailureFile(file);
-    const found = await findScenario(catalog, failure.scenario);
+    const found = await findRecordedScenario(catalog, failure.scenario);
     if (failure.options.bug !== null) findBug(found.scenario, failure.options.bug);
     return { failure, ...found };
   } catch (error) {

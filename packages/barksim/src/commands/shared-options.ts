@@ -17,6 +17,11 @@ export const DETAILS_OPTION = {
   details: { type: 'boolean', describe: 'Also print the tables of faults and coverage' },
 } as const;
 
+/** For commands that read a file. The file itself can name only scenarios of the project, and built-in ones. */
+export const SCENARIO_OPTION = {
+  scenario: valueOption("Scenario that the project does not have: its file, or programs such as 'up a.js b.js'"),
+} as const;
+
 export const JSON_OPTION = {
   json: { type: 'boolean', describe: 'Print the result as one JSON object' },
 } as const;

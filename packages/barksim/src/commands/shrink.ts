@@ -26,7 +26,7 @@ import {
 } from './command.ts';
 import { untilInterrupted } from './interruption.ts';
 import { readFailure } from './replay.ts';
-import { JSON_OPTION } from './shared-options.ts';
+import { JSON_OPTION, SCENARIO_OPTION } from './shared-options.ts';
 
 export const shrinkCommand: Command = {
   positional: ['file', 'A failure file'],
@@ -34,6 +34,7 @@ export const shrinkCommand: Command = {
     'max-events': valueOption('Stop after about this many events, in all runs together', {
       defaultDescription: '10 million, or 200,000 with Node.js processes',
     }),
+    ...SCENARIO_OPTION,
     ...JSON_OPTION,
   },
   examples: [['$0 shrink sim/failures/FILE.json', 'Write sim/failures/FILE.small.json']],

@@ -10,6 +10,7 @@ import {
   type TypedOptions,
 } from './command.ts';
 import { fuzzCommand } from './fuzz.ts';
+import { withNamedScenario } from './named-scenario.ts';
 import { runCommand } from './run.ts';
 
 const DEFAULT_SEEDS = '100';
@@ -42,6 +43,7 @@ async function up(context: CommandContext, typed: TypedOptions): Promise<ExitSta
     listOption(typed, name).map((value) => `--${name}=${value}`),
   );
   const options = { ...others, scenario: nameOfUpScenario([...listOption(typed, 'processes'), ...described]) };
-  if (textOption(typed, 'seed') === undefined) return fuzzCommand.execute(context, options);
-  return runCommand.execute(context, { ...options, notes: true });
+  const named = await withNamedScenario(context, options.scenario);
+  if (textOption(typed, 'seed') === undefined) return fuzzCommand.execute(named, options);
+  return runCommand.execute(named, { ...options, notes: true });
 }

@@ -8,10 +8,11 @@ import { print, printHarnessError } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import { argument, flagOption, type Command, type CommandContext, type TypedOptions } from './command.ts';
 import { readFailure } from './replay.ts';
+import { SCENARIO_OPTION } from './shared-options.ts';
 
 export const viewCommand: Command = {
   positional: ['file', 'A failure file'],
-  options: { open: { type: 'boolean', describe: 'Open the page in the browser' } },
+  options: { open: { type: 'boolean', describe: 'Open the page in the browser' }, ...SCENARIO_OPTION },
   examples: [['$0 view sim/failures/FILE.json --open', 'Write sim/failures/FILE.html, and open it']],
   execute: view,
 };

@@ -14,17 +14,22 @@ export interface ScenarioFile {
   readonly scenarios: readonly Scenario[];
 }
 
+/** Returns the absolute paths of the files that the configuration of the project matches. */
+export async function findScenarioFiles({ directory, scenarios }: Project): Promise<string[]> {
+  const files = await glob(scenarios, { cwd: directory, absolute: true, ignore: ['**/node_modules/**'] });
+  return files.sort().map((file) => path.normalize(file));
+}
+
 /**
  * Loads all scenario files of the project. Throws UsageError if two scenarios have the same name, or if a file is broken.
  * Skips broken files if another one has the scenario `wanted`.
  */
-export async function loadScenarioFiles({ directory, scenarios }: Project, wanted?: string): Promise<ScenarioFile[]> {
-  const files = await glob(scenarios, { cwd: directory, absolute: true, ignore: ['**/node_modules/**'] });
+export async function loadScenarioFiles(project: Project, wanted?: string): Promise<ScenarioFile[]> {
   const loaded: ScenarioFile[] = [];
   const fileOf = new Map<string, string>();
   const errors: unknown[] = [];
-  for (const file of files.sort()) {
-    const next = await loadScenarioFile(path.normalize(file), directory).catch((error) => void errors.push(error));
+  for (const file of await findScenarioFiles(project)) {
+    const next = await loadScenarioFile(file, project.directory).catch((error) => void errors.push(error));
     if (next === undefined) continue;
     for (const { name } of next.scenarios) {
       const other = fileOf.get(name);

@@ -1,15 +1,20 @@
 /**
  * Scenarios without a file: processes as `barksim up` describes them. The name of such a scenario is its description, so
- * that all commands can run it: `up n1,n2=src/server.ts --faults=crash`.
- *
- * The workers of a campaign import this module as a catalog.
+ * that all commands can run it: `up n1,n2=src/server.ts --faults=crash`. The name has masks in place of credentials.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
 import { didYouMean } from '@barksim/fuzzer';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
-import { FAULT_DEFINITIONS, RULES, type DisabledRule, type FaultKind, type Scenario } from '@barksim/sim-core';
+import {
+  FAULT_DEFINITIONS,
+  maskVariable,
+  RULES,
+  type DisabledRule,
+  type FaultKind,
+  type Scenario,
+} from '@barksim/sim-core';
 import { parseDuration } from '../input/option-values.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -24,15 +29,30 @@ export function nameOfUpScenario(words: readonly string[]): string {
   return ['up', ...words.map((word) => word.replaceAll('%', '%25').replaceAll(' ', '%20'))].join(' ');
 }
 
+function wordsOf(description: string): string[] {
+  const [, ...words] = description.split(' ');
+  return words.map((word) => word.replaceAll('%20', ' ').replaceAll('%25', '%'));
+}
+
+/** Masks the credentials in `--env`. The result is a description too, in which the masks are the values. */
+export function maskUpScenario(description: string): string {
+  const maskWord = (word: string): string =>
+    word.replace(
+      /^--env=([^=]+)=(.*)$/s,
+      (_, name: string, value: string) => `--env=${name}=${maskVariable(name, value)}`,
+    );
+  return nameOfUpScenario(wordsOf(description).map(maskWord));
+}
+
 /** Throws UsageError if the description is invalid. */
-export function findScenario(name: string): Scenario {
-  const [, ...words] = name.split(' ').map(decodeURIComponent);
+export function createUpScenario(description: string): Scenario {
+  const words = wordsOf(description);
   const valuesOf = (option: string): string[] =>
     words.flatMap((word) => (word.startsWith(`--${option}=`) ? [word.slice(option.length + 3)] : []));
   const [faults] = valuesOf('faults');
   const [until = '10s'] = valuesOf('until');
   return defineScenario({
-    name,
+    name: maskUpScenario(description),
     nodes: readProcesses(
       words.filter((word) => !word.startsWith('--')),
       readEnvironment(valuesOf('env')),

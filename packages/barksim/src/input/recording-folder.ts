@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { mergeRecordings, RECORDING_FORMAT, SeededStreams } from '@barksim/sim-core';
 import type { MergedRecording, Micros, Plan, RecordedBoot, RecordingHeader } from '@barksim/sim-core';
-import { findBug, findScenario, type Catalog, type FoundScenario } from '../catalog.ts';
+import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../catalog.ts';
 import { UsageError } from '../usage-error.ts';
 
 const FILE_NAME = /\.\d+\.jsonl$/;
@@ -23,7 +23,9 @@ export function isRecordingFolder(name: string): boolean {
 /** Throws UsageError if the recording is incomplete, or does not fit its scenario. */
 export async function readRecording(catalog: Catalog, folder: string): Promise<RecordedRun> {
   const [header, { untilMicros, omittedCount, ...recorded }] = readFolder(folder);
-  const found = await findScenario(catalog, header.scenario);
+  const found = await findRecordedScenario(catalog, header.scenario).catch((error: unknown) => {
+    throw error instanceof UsageError ? new UsageError(`cannot run ${folder}: ${error.message}`) : error;
+  });
   const { scenario } = found;
   const plan = { settings: header.settings ?? scenario.draw(new SeededStreams('0')).settings, ...recorded };
   const names = scenario

@@ -4,7 +4,10 @@ import { formatDuration } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
 export function runLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
-  return withOptions([terminal.commandName, 'run', quoted(scenario), '--seed', quoted(seed)], options);
+  return withOptions(
+    [terminal.commandName, 'run', quoted(terminal.namedScenario ?? scenario), '--seed', quoted(seed)],
+    options,
+  );
 }
 
 /** Returns the command that shows again why a seed cannot run. */
@@ -16,7 +19,15 @@ export function brokenSeedLine(terminal: Terminal, scenario: string, broken: Fai
 /** Runs only this seed, and stops it after 5 seconds. */
 export function endlessSeedLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
   return withOptions(
-    [terminal.commandName, 'fuzz', quoted(scenario), '--seeds', `${seed}..${seed}`, '--seed-time', '5s'],
+    [
+      terminal.commandName,
+      'fuzz',
+      quoted(terminal.namedScenario ?? scenario),
+      '--seeds',
+      `${seed}..${seed}`,
+      '--seed-time',
+      '5s',
+    ],
     options,
   );
 }
@@ -30,10 +41,13 @@ function withOptions(parts: string[], options: SeedOptions): string {
 }
 
 export function debugLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
-  return withOptions([terminal.commandName, 'debug', quoted(scenario), '--seed', quoted(seed)], {
-    ...options,
-    strict: false,
-  });
+  return withOptions(
+    [terminal.commandName, 'debug', quoted(terminal.namedScenario ?? scenario), '--seed', quoted(seed)],
+    {
+      ...options,
+      strict: false,
+    },
+  );
 }
 
 export function replayLine(terminal: Terminal, file: string): string {
@@ -42,7 +56,9 @@ export function replayLine(terminal: Terminal, file: string): string {
 
 /** A command that reads a failure file. */
 export function fileLine(terminal: Terminal, command: string, file: string): string {
-  return `${terminal.commandName} ${command} ${quoted(file)}`;
+  const { commandName, namedScenario } = terminal;
+  const option = namedScenario === undefined ? '' : ` --scenario ${quoted(namedScenario)}`;
+  return `${commandName} ${command} ${quoted(file)}${option}`;
 }
 
 export function quoted(word: string): string {

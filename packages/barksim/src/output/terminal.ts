@@ -22,6 +22,8 @@ export interface Terminal {
   readonly hasScreen: boolean;
   /** The command that started this program, for command lines that users can copy. */
   readonly commandName: string;
+  /** The scenario file or the programs that those command lines must name, because the project does not have them. */
+  readonly namedScenario?: string | undefined;
 }
 
 export function createTerminal(

@@ -1,14 +1,15 @@
 /** Chooses the program of the page's worker. */
 import vm from 'node:vm';
 import type { Failure } from '@barksim/fuzzer';
+import { maskText } from '@barksim/sim-core';
 import type { OpenRun, SimulatorAnswer, SimulatorCall, WorkerScope } from '@barksim/view/simulator';
 import type { FoundScenario } from '../catalog.ts';
 import { packScenario } from './pack-scenario.ts';
 import { readPagePart } from './page-parts.ts';
 
 /**
- * Returns undefined if the page cannot execute the failure, because the scenario needs Node.js. `catalogUrl` names the
- * scenario file of the user, if there is one.
+ * Returns undefined if the page cannot execute the failure, because the scenario needs Node.js or contains a
+ * credential. `catalogUrl` names the scenario file of the user, if there is one.
  */
 export async function findSimulator(
   { scenario, catalogUrl }: Pick<FoundScenario, 'scenario' | 'catalogUrl'>,
@@ -18,7 +19,10 @@ export async function findSimulator(
   const file = URL.canParse(catalogUrl) ? new URL(catalogUrl).searchParams.get('file') : null;
   if (file === null) return readPagePart('built-in-simulator.js');
   try {
-    const program = packScenario(file) + readPagePart('packed-simulator.js');
+    const packed = packScenario(file);
+    // Masked code may not run, and the page would show the credentials that the code computes.
+    if (maskText(packed) !== packed) return undefined;
+    const program = packed + readPagePart('packed-simulator.js');
     const { violation } = (await openLikeBrowser(program, failure)).run;
     const { property, eventIndex } = failure.violation;
     return violation?.property === property && violation.eventIndex === eventIndex ? program : undefined;

@@ -1,6 +1,6 @@
-/** Returns a deep copy that can be written as JSON. A Map or Set becomes an array, and a bigint becomes a string. */
+/** Returns a deep copy to show as JSON. A Map or Set becomes an array. A bigint, NaN and Infinity become strings. */
 export function toPlainJson(value: unknown): unknown {
-  if (typeof value === 'bigint') return String(value);
+  if (typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value))) return String(value);
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof Map) return [...value].map(toPlainJson);
   if (value instanceof Set) return [...value].map(toPlainJson);

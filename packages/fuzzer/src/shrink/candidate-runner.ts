@@ -1,6 +1,7 @@
 /** Runs the candidates of the shrinker, and decides which of them count. */
 import {
   runSeed,
+  usualEndMicros,
   type Plan,
   type ReportedViolation,
   type RunOptions,
@@ -79,7 +80,10 @@ export class CandidateRunner {
   #optionsFor(plan: Plan | undefined): Pick<RunOptions, 'plan' | 'untilMicros'> {
     if (plan === undefined) return {};
     const { untilMicros } = this.#failure.options;
-    return { plan, untilMicros: Math.min(untilMicros, this.#scenario.earliestEndMicros?.(plan) ?? Infinity) };
+    // The failure may need the time that `--until` has added.
+    const addedMicros = Math.max(0, untilMicros - usualEndMicros(this.#scenario, this.#failure.plan));
+    const endMicros = (this.#scenario.earliestEndMicros?.(plan) ?? Infinity) + addedMicros;
+    return { plan, untilMicros: Math.min(untilMicros, endMicros) };
   }
 
   /** Returns undefined if the scenario does not accept the plan, or if the run does not end. */

@@ -15,9 +15,11 @@ export class RunNarrator {
   readonly #messages: MessageFates;
   /** The latest state of each node. */
   readonly #states: Map<string, unknown>;
+  readonly #mask: RecordedRun['mask'];
   readonly #memory = new Map<unknown, unknown>();
 
-  constructor(nodes: readonly NodeSpec[], { events, firstStates }: RecordedRun) {
+  constructor(nodes: readonly NodeSpec[], { events, firstStates, mask }: RecordedRun) {
+    this.#mask = mask;
     const lines = events.flatMap((event) => event.lines);
     const clients = new Set(lines.filter(({ kind }) => kind === 'invoke').map(({ node }) => node));
     const hasNarrators = nodes.some(({ narrator }) => narrator?.event !== undefined);
@@ -48,7 +50,7 @@ export class RunNarrator {
       const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost === '' ? [] : [loss])];
       return sentences.map((sentence, place) => ({
         ...sentence,
-        text: place === 0 ? remarks.reduce(withRemark, sentence.text) : sentence.text,
+        text: (place === 0 ? remarks : []).reduce(withRemark, this.#mask(sentence.text)),
         eventIndex,
         atMicros,
         node,
@@ -134,7 +136,7 @@ export class RunNarrator {
   /** Returns an empty string if there is nothing to tell. */
   describeNode(name: string, state: unknown): string {
     const [narrator, plain] = [this.#narrators.get(name), this.#plain.get(name)];
-    return narrator?.node?.(state, this.#nodeNames) ?? plain?.node(state) ?? '';
+    return this.#mask(narrator?.node?.(state, this.#nodeNames) ?? plain?.node(state) ?? '');
   }
 }
 

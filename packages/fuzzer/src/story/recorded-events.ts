@@ -18,6 +18,8 @@ export interface RecordedRun {
   readonly events: readonly RecordedEvent[];
   /** The states of all nodes before the first event. */
   readonly firstStates: ReadonlyMap<string, unknown>;
+  /** Masks credentials in a text about states. The lines of the events are masked already. */
+  readonly mask: (text: string) => string;
 }
 
 /** Returns the events from `first` on. `finalWorld` is the world after the last one. */
@@ -42,7 +44,7 @@ export function recordEvents(timeline: Timeline, first: number, finalWorld: Worl
     for (const { node, after } of changes) states.set(node, after);
     return { ...event, changes };
   });
-  return { events: recorded, firstStates };
+  return { events: recorded, firstStates, mask: finalWorld.secrets.mask };
 }
 
 function statesOf({ nodes }: World): Map<string, unknown> {

@@ -5,7 +5,7 @@
  * is left that could run at once, so the code of two processes never mixes.
  */
 import { inspect } from 'node:util';
-import type { DiskError, Host, NodeId, RuntimeProbe, Typed } from '@barksim/sim-core';
+import { copyData, type DiskError, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
 import type { FileCallHook } from '../modules/fs/system-calls.ts';
 import { currentStack, inOneLine, locateCaller, withPlace } from '../loader/source-positions.ts';
 import { fileError } from '../modules/system-error.ts';
@@ -131,6 +131,8 @@ export class Guest {
   readonly options: GuestOptions;
   readonly timers: GuestTimers;
   readonly process: GuestProcess;
+  /** Masks credentials in data that a report shows. */
+  readonly mask: <T>(value: T) => T;
   readonly console: Console;
   /** Set once the builtin modules exist. */
   globals: GuestGlobals | undefined = undefined;
@@ -175,6 +177,7 @@ export class Guest {
     this.#bootMicros = host.clock.monotonic();
     this.timers = new GuestTimers(this);
     this.process = createProcess(this);
+    this.mask = host.probe.maskSecrets?.(this.process.env) ?? ((value) => value);
     this.console = createConsole(this);
   }
 
@@ -418,7 +421,7 @@ export class Guest {
     exposing = this;
     this.changes.show();
     try {
-      return Object.fromEntries([...this.exposed].map(([name, read]) => [name, structuredClone(read())]));
+      return Object.fromEntries([...this.exposed].map(([name, read]) => [name, copyData(read(), `exposed.${name}`)]));
     } finally {
       exposing = null;
     }

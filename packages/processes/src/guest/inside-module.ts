@@ -1,5 +1,5 @@
 /** What `barksim/inside` does in a simulated process. */
-import { readAlways, ScenarioError } from '@barksim/sim-core';
+import { copyData, readAlways, ScenarioError } from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
 import { currentStack, locateCaller } from '../loader/source-positions.ts';
 import type { Guest } from './guest.ts';
@@ -7,20 +7,19 @@ import type { Guest } from './guest.ts';
 const locate = (): string | undefined => locateCaller(currentStack());
 
 export function createInside(guest: Guest): Inside {
-  // The engine keeps operations, and the program may change its objects later.
-  const copy = <Value>(value: Value): Value => structuredClone(value);
   /** Ends the run with a usage error. The program cannot catch it. */
   const refuse = (problem: string): never =>
     guest.use(() => {
       throw new ScenarioError(problem, locate());
     });
   return {
+    // The engine keeps operations, and the program may change its objects later.
     history: {
       invoke(operation) {
         guest.probe.countAction();
-        return guest.use(({ history }) => history.invoke(copy(operation)));
+        return guest.use(({ history }) => history.invoke(copyData(operation, 'operation')));
       },
-      ok: (id, result) => guest.use(({ history }) => history.ok(id, copy(result))),
+      ok: (id, result) => guest.use(({ history }) => history.ok(id, copyData(result, 'result'))),
       fail: (id, reason) => guest.use(({ history }) => history.fail(id, reason)),
       unknown: (id, reason) => guest.use(({ history }) => history.unknown(id, reason)),
     },

@@ -20,6 +20,7 @@ interface WarningOptions {
 export type GuestProcess = EventEmitter & {
   emitWarning(warning: string | Error, type?: string | WarningOptions, code?: string): void;
   readonly argv: readonly string[];
+  readonly env: Record<string, string | undefined>;
   readonly stdout: Writable;
   readonly stderr: Writable;
   exitCode: number | string | undefined;

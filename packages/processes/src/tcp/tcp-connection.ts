@@ -3,7 +3,7 @@
  *
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
-import { MILLISECOND, SECOND, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
 import type { RequestCounter } from './request-counter.ts';
 import { otherSide, type Data, type Port, type Segment, type Side } from './segment.ts';
 import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
@@ -11,6 +11,8 @@ import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
 /** Maximum number of bytes in a segment, as on Ethernet, and within a host. */
 const SEGMENT_BYTES = 1_400;
 const LOCAL_SEGMENT_BYTES = 65_483;
+/** Maximum length of a header that is masked completely. Node.js accepts no longer ones. */
+const MAX_LINE_BYTES = 16 * 1_024;
 /** Maximum number of segments that await an acknowledgement. */
 const WINDOW = 64;
 /** Maximum number of bytes that the operating system takes from a process before they are acknowledged. */
@@ -76,6 +78,8 @@ export class TcpConnection {
   readonly #inFlight: Data[] = [];
   /** Written, but not sent yet. */
   #unsent = '';
+  /** The part of the current line that has been sent. */
+  #sentLine = '';
   readonly #pendingWrites: PendingWrite[] = [];
   /** Number of bytes that the process has written, and that the other end has acknowledged. */
   #writtenBytes = 0;
@@ -189,15 +193,31 @@ export class TcpConnection {
       bytes: bytes.slice(0, cut?.length),
     };
     this.#nextSequence += 1;
-    if (type === 'data') this.lastSent = segment;
+    if (type === 'data') {
+      this.lastSent = segment;
+      this.#notePiece(segment);
+    }
     this.#inFlight.push(segment);
     this.#stopTimer('ack');
     this.#send(segment);
     if (!this.#timers.has('retransmit')) this.#startTimer('retransmit', this.#timeoutMicros);
   }
 
+  /** Records the text around a segment, so that reports can mask a credential that is split across segments. */
+  #notePiece(segment: Data): void {
+    const { bytes } = segment;
+    const after = this.#unsent.slice(bytes.length, bytes.length + SEGMENT_BYTES);
+    STREAM_PIECES.set(segment, { before: this.#sentLine, after });
+    const lineStart = bytes.lastIndexOf('\n') + 1;
+    this.#sentLine = lineStart > 0 ? bytes.slice(lineStart) : (this.#sentLine + bytes).slice(-MAX_LINE_BYTES);
+  }
+
   #resend(segment: Data | undefined): void {
-    if (segment !== undefined) this.#send({ ...segment, ack: this.#expected });
+    if (segment === undefined) return;
+    const copy = { ...segment, ack: this.#expected };
+    const piece = STREAM_PIECES.get(segment);
+    if (piece !== undefined) STREAM_PIECES.set(copy, piece);
+    this.#send(copy);
   }
 
   // Receiving.

@@ -1,5 +1,6 @@
 /** Builds the world of a run from a scenario and a seed. The same arguments give the same world. */
 import type { Plan, Scenario, WorldSpec } from '../scenario.ts';
+import { checkPlainData } from '../plain-data.ts';
 import type { RunOptions } from '../run.ts';
 import { SeededStreams } from '../random/seeded-streams.ts';
 import { arrivalsOf, withInputs, withSchedule } from '../recording/replay-world.ts';
@@ -63,6 +64,7 @@ function drawPlan(scenario: Scenario, seed: string, withLiveness: boolean): Plan
   if (seed === NO_FAULTS)
     return scenario.drawWithoutFaults?.(streams) ?? { settings: scenario.draw(streams).settings, faults: [] };
   const plan = scenario.draw(streams);
+  checkPlainData(plan.settings, `the drawn plan of ${scenario.name} is invalid: settings`, { isJson: true });
   if (!withLiveness || plan.liveness !== undefined) return plan;
   if (scenario.withLiveness === undefined) {
     throw new ContractError(`the scenario ${scenario.name} has no liveness phase: expected one with withLiveness()`);

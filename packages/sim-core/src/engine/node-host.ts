@@ -16,6 +16,7 @@ import type { SimClock } from '../clock/sim-clock.ts';
 import type { SimHistory } from '../history/history.ts';
 import type { InterventionController } from '../interventions/intervention-controller.ts';
 import type { Micros } from '../time.ts';
+import type { Secrets, Variables } from '../trace/secrets.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import { ContractError } from './contract-error.ts';
 import { readAlways } from '../properties/check-result.ts';
@@ -41,6 +42,7 @@ interface Surroundings {
   readonly tally: Tally;
   readonly nodes: readonly SimNode[];
   readonly tracer: Tracer | null;
+  readonly secrets: Secrets;
   readonly interventions: InterventionController | null;
   transmit(from: NodeId, to: NodeId, code: number, message: Typed): void;
   /** Throws ContractError if the node does not exist. */
@@ -251,6 +253,12 @@ class HostProbe implements RuntimeProbe {
     if (tracer === null) return;
     const data = typeof text === 'string' ? text : text();
     tracer.within('note', { node: this.#node.name, ...(isDetail && { type: 'detail' }), data });
+  }
+
+  maskSecrets(variables: Variables): <T>(value: T) => T {
+    const { secrets } = this.#world;
+    secrets.watch(this.#node.name, variables);
+    return secrets.mask;
   }
 }
 

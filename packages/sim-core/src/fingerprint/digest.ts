@@ -5,6 +5,7 @@
  * The digest of an object combines the digests of its parts. Strict runs hash the state after every event, and reuse
  * the digests of frozen parts, such as log entries.
  */
+import { checkPlainData, containerOf, NOT_PLAIN } from '../plain-data.ts';
 import { FROZEN, NO_DIGEST } from './deep-freeze.ts';
 
 const START = 0x51ed270b;
@@ -26,18 +27,16 @@ const bits = new DataView(new ArrayBuffer(8));
 const nameDigests = new Map<string, number>();
 const MAX_NAMES = 10_000;
 
-/** Returns the digest of plain data. Throws TypeError with the path to anything else. */
-export function digest(value: unknown): number {
+/** Returns the digest of plain data. Throws ContractError with the path to anything else, which starts with `name`. */
+export function digest(value: unknown, name = 'value'): number {
   try {
     return digestOf(value);
   } catch (error) {
-    if (error !== NOT_PLAIN) throw error;
-    throw new TypeError(findNonPlain(value, '') ?? 'the value is not plain data');
+    // A cycle overflows the stack.
+    if (error === NOT_PLAIN || error instanceof RangeError) checkPlainData(value, name);
+    throw error;
   }
 }
-
-/** Thrown without a path, which is searched only after an error. */
-const NOT_PLAIN = new TypeError('not plain data');
 
 function mix(hash: number, word: number): number {
   let h = Math.imul(hash ^ word, 0x85ebca6b);
@@ -96,57 +95,29 @@ function digestObject(value: object): number {
   return computed;
 }
 
-function digestParts(value: object): number {
-  if (Array.isArray(value)) {
-    let h = mix(START, ARRAY + (value.length << 4));
-    for (let i = 0; i < value.length; i += 1) h = mix(h, digestOf(value[i]));
-    return h;
+function digestParts(value: any): number {
+  switch (containerOf(value)) {
+    case 'object': {
+      let h = mix(START, OBJECT);
+      for (const key in value) h = mix(mix(h, digestName(key)), digestOf(value[key]));
+      return mix(h, OBJECT);
+    }
+    case 'array': {
+      let h = mix(START, ARRAY + (value.length << 4));
+      for (let i = 0; i < value.length; i += 1) h = mix(h, digestOf(value[i]));
+      return h;
+    }
+    case 'map': {
+      let h = mix(START, MAP + (value.size << 4));
+      for (const [key, item] of value) h = mix(mix(h, digestOf(key)), digestOf(item));
+      return h;
+    }
+    case 'set': {
+      let h = mix(START, SET + (value.size << 4));
+      for (const item of value) h = mix(h, digestOf(item));
+      return h;
+    }
+    case undefined:
+      throw NOT_PLAIN;
   }
-  if (value instanceof Map) {
-    let h = mix(START, MAP + (value.size << 4));
-    for (const [key, item] of value) h = mix(mix(h, digestOf(key)), digestOf(item));
-    return h;
-  }
-  if (value instanceof Set) {
-    let h = mix(START, SET + (value.size << 4));
-    for (const item of value) h = mix(h, digestOf(item));
-    return h;
-  }
-  if (!isPlain(value)) throw NOT_PLAIN;
-  let h = mix(START, OBJECT);
-  for (const key in value) h = mix(mix(h, digestName(key)), digestOf((value as Record<string, unknown>)[key]));
-  return mix(h, OBJECT);
-}
-
-function isPlain(value: object): boolean {
-  const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === Object.prototype || prototype === null;
-}
-
-/** Describes the first part that is not plain data. Returns undefined if there is none. */
-function findNonPlain(value: unknown, path: string): string | undefined {
-  const what = path || 'the value';
-  if (typeof value === 'function' || typeof value === 'symbol' || typeof value === 'bigint') {
-    return `${what} is a ${typeof value}: expected plain data`;
-  }
-  if (typeof value !== 'object' || value === null) return undefined;
-  if (Array.isArray(value) || value instanceof Set) return findNonPlainItem([...value], path);
-  if (value instanceof Map) return findNonPlainItem([...value].flat(), path);
-  if (!isPlain(value)) {
-    const name = (value as { constructor?: { name?: string } }).constructor?.name ?? 'object';
-    return `${what} is a ${name}: expected plain objects, arrays, Map or Set`;
-  }
-  for (const [key, item] of Object.entries(value)) {
-    const found = findNonPlain(item, path === '' ? key : `${path}.${key}`);
-    if (found !== undefined) return found;
-  }
-  return undefined;
-}
-
-function findNonPlainItem(items: readonly unknown[], path: string): string | undefined {
-  for (const item of items) {
-    const found = findNonPlain(item, path);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }

@@ -157,7 +157,7 @@ class TrailRecorder {
   }
 
   #describeEvent(index: number, node: SimNode | undefined, before: readonly unknown[], streams: number): RecordedEvent {
-    const { nodes, nowMicros } = this.#world;
+    const { nodes, nowMicros, secrets } = this.#world;
     const byName = (states: readonly unknown[]): unknown =>
       Object.fromEntries(nodes.map(({ name }, id) => [name, states[id]]));
     return {
@@ -168,8 +168,8 @@ class TrailRecorder {
       node: node?.name,
       program: node?.program.kind,
       cause: this.#cause,
-      before: node === undefined ? byName(before) : before[node.id],
-      after: node === undefined ? byName(nodes.map(({ state }) => copyOf(state))) : copyOf(node.state),
+      before: secrets.mask(node === undefined ? byName(before) : before[node.id]),
+      after: secrets.mask(node === undefined ? byName(nodes.map(({ state }) => copyOf(state))) : copyOf(node.state)),
       timers: this.#timersOf(node),
       streams,
     };

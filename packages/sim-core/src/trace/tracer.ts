@@ -1,6 +1,7 @@
 /** Passes trace lines to a sink. A world without a trace has no tracer, and then only checks for null. */
 import type { EventPosition } from '../properties/observer.ts';
 import type { TraceLine } from '../run.ts';
+import type { Secrets } from './secrets.ts';
 
 /** Kinds of the trace lines that show an event. All other lines show what happened during one. */
 export const EVENT_KINDS: ReadonlySet<string> = new Set([
@@ -21,16 +22,20 @@ export type LineDetails = Pick<TraceLine, 'node' | 'from' | 'to' | 'type' | 'dat
 export class Tracer {
   readonly #sink: (line: TraceLine) => void;
   readonly #position: () => EventPosition;
+  readonly #secrets: Secrets;
 
-  constructor(sink: (line: TraceLine) => void, position: () => EventPosition) {
+  constructor(sink: (line: TraceLine) => void, position: () => EventPosition, secrets: Secrets) {
     this.#sink = sink;
     this.#position = position;
+    this.#secrets = secrets;
   }
 
-  /** Adds a line for the current event. */
+  /** Adds a line for the current event, with its credentials masked. */
   within(kind: string, details: LineDetails): void {
     const { eventIndex, atMicros } = this.#position();
-    this.#sink({ i: eventIndex, atMicros, kind, ...details });
+    const line = { i: eventIndex, atMicros, kind, ...details };
+    if (details.data !== undefined) line.data = this.#secrets.mask(details.data);
+    this.#sink(line);
   }
 }
 

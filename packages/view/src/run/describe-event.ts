@@ -41,7 +41,7 @@ export class EventDescriber {
     const { header, change } = this.#cursor.event;
     const { world } = this.#cursor;
     const node = world.nodes.find(({ name }) => name === header.node);
-    return {
+    return world.secrets.mask({
       index,
       changes: change === undefined ? [] : describeChange(change).filter(({ path }) => !TIMER.test(path)),
       reasons: this.#findReasons(index),
@@ -49,7 +49,7 @@ export class EventDescriber {
       nodes: this.#describeNodes(world),
       disk: node === undefined ? [] : this.#session.execute(`disk "${node.name}"`).lines,
       ...(node?.isUp === true && { state: toPlainJson(shownState(node)) }),
-    };
+    });
   }
 
   #findReasons(index: number): Reason[] {

@@ -1,0 +1,102 @@
+import vm from 'node:vm';
+import { copyData, runSeed, type RunOptions } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { defineScenario, program, type Node } from '../src/index.ts';
+
+class Point {
+  x = 1;
+}
+class Tally extends Map {}
+
+const cycle: Record<string, unknown> = {};
+cycle['next'] = cycle;
+
+const PLAIN = {
+  numbers: [NaN, -0, Infinity],
+  missing: undefined,
+  nothing: null,
+  map: new Map([[{ id: 1 }, new Set(['a'])]]),
+  ...(JSON.parse('{"__proto__":1}') as object),
+};
+
+const NOT_PLAIN: readonly (readonly [string, unknown])[] = [
+  [' is a Buffer', Buffer.from('hi')],
+  [' is a Uint8Array', new Uint8Array(2)],
+  [' is a Date', new Date(0)],
+  [' is a Point', new Point()],
+  [' is a Tally', new Tally()],
+  [' is an Error', new Error('no')],
+  [' is a bigint', 1n],
+  [' is a function', () => 1],
+  [' is a symbol', Symbol('a')],
+  ['.get("a")[1] is a RegExp', new Map([['a', [0, /a/]]])],
+  ['.next is an object that contains itself', cycle],
+];
+
+/** Passes a value to the host, and calls `receive` with what comes back. */
+type Crossing = (node: Node, value: unknown, receive: (value: unknown) => void) => void;
+
+const CROSSINGS: Readonly<Record<string, Crossing>> = {
+  'message.data': (node, data) => node.send(node.id, { type: 'echo', data }),
+  'timer.data': (node, data) => void node.after(1, 'echo', data),
+  'value.data'({ disk }, data, receive) {
+    disk.cell('cell').write({ data });
+    receive(disk.cell<{ data: unknown }>('cell').read()!.data);
+  },
+  'record.data'({ disk }, data, receive) {
+    const log = disk.log<{ data: unknown }>('log');
+    log.append({ data });
+    receive(log.get(log.lastIndex).data);
+  },
+};
+
+function cross(crossing: Crossing, value: unknown, options: RunOptions = {}): unknown[] {
+  const received: unknown[] = [];
+  const receive = (data: unknown): void => void received.push(data);
+  const echo = program({
+    start: (node: Node) => (crossing(node, value, receive), {}),
+    on: { echo: (_state, { data }) => receive(data) },
+    timers: { echo: (_state, _node, data) => receive(data) },
+  });
+  runSeed(defineScenario({ name: 'echo', nodes: { echo } }), '0', options);
+  return received;
+}
+
+describe.each(Object.entries(CROSSINGS))('%s', (path, crossing) => {
+  it('keeps plain data', () => {
+    for (const strict of [false, true]) expect(cross(crossing, PLAIN, { strict })).toStrictEqual([PLAIN]);
+  });
+
+  it('refuses everything else with its path', () => {
+    for (const [problem, value] of NOT_PLAIN)
+      expect(() => cross(crossing, value)).toThrow(`${path}${problem}: expected`);
+  });
+});
+
+describe('other data than plain data is refused with its path', () => {
+  it.each(NOT_PLAIN)('in a history, and in the state of a strict run: %s', (problem, data) => {
+    expect(() => cross(({ history }) => void history.invoke({ data }), data)).toThrow(`operation.data${problem}`);
+    expect(() => cross(({ history }) => history.ok(history.invoke({}), data), data)).toThrow(`result${problem}`);
+    const keeper = program({ start: (node: Node) => (node.after(1, 'tick'), { data }), timers: { tick() {} } });
+    const scenario = defineScenario({ name: 'keeper', nodes: { keeper } });
+    expect(() => runSeed(scenario, '0', { strict: true })).toThrow(`state.data${problem}`);
+  });
+
+  it.each([
+    ['a Map', new Map()],
+    ['NaN', NaN],
+    ['Infinity', Infinity],
+    ['undefined', undefined],
+    ['a Date', new Date(0)],
+  ])('in settings, and so is %s, which a failure file would change', (what, limit) => {
+    const idle = program({ start: () => ({}) });
+    const scenario = defineScenario({ name: 'drawn', settings: () => ({ limit }), nodes: { idle } });
+    expect(() => runSeed(scenario, '0')).toThrow(`settings.drawn.limit is ${what}: expected what a failure file`);
+  });
+});
+
+it('data from another realm is plain', () => {
+  expect(copyData(vm.runInNewContext('({ list: [new Map([[1, new Set([2])]])] })'))).toEqual({
+    list: [new Map([[1, new Set([2])]])],
+  });
+});

@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest';
+import { maskText, maskVariable, Secrets, STREAM_PIECES } from '../src/trace/secrets.ts';
+
+/** Each `<…>` is a credential. Returns the text, and the text with its masks. */
+function marked(text: string): [string, string] {
+  const credential = /<([^>]*)>/g;
+  return [text.replaceAll(credential, '$1'), text.replaceAll(credential, (_, part: string) => '*'.repeat(part.length))];
+}
+
+function secretsOf(variables: Record<string, string>): Secrets {
+  const secrets = new Secrets();
+  secrets.watch('n1', variables);
+  return secrets;
+}
+
+describe('a credential in its usual place', () => {
+  it.each([
+    'GET / HTTP/1.1\r\nAuthorization: Bearer <abc>\r\nHost: a\r\n',
+    'proxy-authorization: Basic <YTpi>\r\n',
+    'Cookie: <a=1; b=2>\r\nSet-Cookie: <session=x; HttpOnly>\r\n',
+    'X-Api-Key: <abc>\r\nX-Auth-Token:<abc>\r\napikey: <abc>',
+    "{ authorization: 'Bearer <abc>', host: 'a' }",
+    '{"user":"a","password":"<b\\"c>","accessToken":"<abc>"}',
+    String.raw`"{\"client_secret\":\"<abc>\",\"user\":\"a\"}"`,
+    'GET /a?page=2&access_token=<abc>&X-Amz-Signature=<f00>&token=<abc> HTTP/1.1',
+    'postgres://app:<p@ss>@db:5432/shop and https://<ghp_0123456789abcdef>@github.com',
+  ])('is masked: %j', (example) => {
+    const [text, masked] = marked(example);
+    expect(maskText(text)).toBe(masked);
+  });
+
+  it.each([
+    'GET /lock?key=a&token=17 HTTP/1.1\r\nIdempotency-Key: order-7\r\nX-Fencing-Token: 3\r\n',
+    '{"token":"lease-of-n1","key":"x","token_type":"bearer"}',
+    'the token: lost; http://server:80/a@b; redis://app@cache',
+  ])('is not found in %j', (text) => {
+    expect(maskText(text)).toBe(text);
+  });
+
+  it('is masked in data, which keeps its identity where it has none', () => {
+    const { mask } = new Secrets();
+    const message = { type: 'get', headers: { cookie: 'a=1' }, sent: new Map([[1, '?secret=abc']]), body: { a: 1 } };
+    expect(mask(message)).toEqual({ ...message, headers: { cookie: '***' }, sent: new Map([[1, '?secret=***']]) });
+    expect(mask(message)).toBe(mask(message));
+    expect(mask(message).body).toBe(message.body);
+  });
+});
+
+describe('an environment variable', () => {
+  it.each([
+    ['API_TOKEN', '<abc>'],
+    ['PGPASSWORD', '<hunter2>'],
+    ['STRIPE_KEY', '<sk_live_0123456789>'],
+    ['DATABASE_URL', 'postgres://app:<hunter2>@db'],
+    ['LOCK_KEY', 'jobs'],
+    ['TOKEN_TTL', '3600000'],
+    ['PASSWORD_FILE', '/run/password'],
+    ['PWD', '/home/app'],
+  ])('%s=%s has a mask only for its credential', (name, example) => {
+    const [value, masked] = marked(example);
+    expect(maskVariable(name, value)).toBe(masked);
+  });
+
+  const SECRET = 'zq7/Xk+ü"9vW2m?Lp4Rt';
+  const { mask } = secretsOf({ API_TOKEN: SECRET });
+
+  it.each([
+    ['text', SECRET],
+    ['JSON', JSON.stringify(SECRET).slice(1, -1)],
+    ['a URL', encodeURIComponent(SECRET)],
+    ['bytes', Buffer.from(SECRET).toString('latin1')],
+  ])('is masked wherever it reappears in %s', (_name, spelling) => {
+    expect(mask(`a ${spelling} b`)).toBe(`a ${'*'.repeat(spelling.length)} b`);
+  });
+
+  it.each(['', 'a', 'ab'])('is masked in base64 after %j', (before) => {
+    for (const encoding of ['base64', 'base64url'] as const)
+      expect(mask(Buffer.from(`${before}${SECRET}...`).toString(encoding))).toMatch(/^[^*]{0,3}\*{27,}[^*]{4,8}$/);
+  });
+
+  it('is masked if a report has cut it off', () => {
+    expect(mask(`a "${SECRET.slice(0, 6)}" …`)).toBe('a "******" …');
+  });
+
+  it('is masked if the process sets it later', () => {
+    const variables: Record<string, string> = {};
+    const secrets = secretsOf(variables);
+    secrets.mask('');
+    variables['DB_PASSWORD'] = 'hunter2';
+    expect(secrets.mask('is hunter2')).toBe('is *******');
+  });
+
+  it('is masked in an error', () => {
+    const error = Object.assign(new Error(SECRET, { cause: new Error(SECRET) }), { actual: [SECRET] });
+    secretsOf({ API_TOKEN: SECRET }).maskError(error);
+    expect([error.message, error.stack, error.actual, (error.cause as Error).stack].join()).not.toContain('zq7');
+  });
+});
+
+it('a credential is masked wherever a stream is split', () => {
+  const [text, masked] = marked('GET / HTTP/1.1\r\nCookie: <a=abcdef>\r\n\r\n{"note":"<hunter2>"}');
+  const { mask } = secretsOf({ PASSWORD: 'hunter2' });
+  for (let at = 0; at <= text.length; at += 1) {
+    const [first, second] = [{ bytes: text.slice(0, at) }, { bytes: text.slice(at) }];
+    STREAM_PIECES.set(first, { before: '', after: second.bytes });
+    STREAM_PIECES.set(second, { before: first.bytes, after: '' });
+    expect(mask(first).bytes + mask(second).bytes).toBe(masked);
+  }
+});
