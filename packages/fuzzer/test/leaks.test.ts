@@ -75,8 +75,7 @@ const CONTRACT_ERRORS: Record<string, RegExp> = {
   'options that two nodes share':
     /\(n1 \(leaky\) changed options.seen of state: it is part of the options that n1 was booted with; /,
   'a getter in a state': /^ContractError: value in the state of n\d \(leaky\) is a getter: expected plain data$/,
-  'a class in a state':
-    /^ContractError: in the state of n1 \(leaky\), value is a URL: expected plain objects, arrays, Map or Set/,
+  'a class in a state': /^ContractError: in n1 \(leaky\), state.value is a URL: expected plain data/,
 };
 
 describe('a strict run detects', () => {

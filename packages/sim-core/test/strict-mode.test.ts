@@ -124,7 +124,7 @@ describe('a strict run', () => {
     const offender = program((host) => host.send(0, { type: 'Note' }), {
       onMessage: (state) => void (state.a = { f: () => {} }),
     });
-    expect(() => run(offender, { strict: true })).toThrow('in the state of n1 (recorder), a.f is a function');
+    expect(() => run(offender, { strict: true })).toThrow('in n1 (recorder), state.a.f is a function');
     expect(run(offender, {}).verdict).toBe('pass');
   });
 });
