@@ -262,8 +262,6 @@ export interface Probe {
    * details.
    */
   note(text: string | (() => string), isDetail?: boolean): void;
-  /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
-  maskSecrets?(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
 }
 
 /** The probe that the simulator gives to programs with a runtime. It also counts what their processes do. */
@@ -274,6 +272,8 @@ export interface RuntimeProbe extends Probe {
   countRequest(target: NodeId | string): (outcome: string) => void;
   /** Counts that the process has done something that others can see. */
   countAction(): void;
+  /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
+  maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
 }
 
 /** Records the operations of a client. */

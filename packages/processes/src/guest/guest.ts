@@ -177,7 +177,7 @@ export class Guest {
     this.#bootMicros = host.clock.monotonic();
     this.timers = new GuestTimers(this);
     this.process = createProcess(this);
-    this.mask = host.probe.maskSecrets?.(this.process.env) ?? ((value) => value);
+    this.mask = this.probe.maskSecrets(this.process.env);
     this.console = createConsole(this);
   }
 

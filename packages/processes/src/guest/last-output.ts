@@ -13,7 +13,9 @@ export class LastOutput {
 
   /** Returns one line. */
   describe(): string {
-    const lines = this.#writes.map((text) => inOneLine(text).slice(0, MAX_CHARACTERS));
+    const lines = this.#writes
+      .map(inOneLine)
+      .map((line) => (line.length > MAX_CHARACTERS ? `${line.slice(0, MAX_CHARACTERS)}…` : line));
     return lines.length === 0 ? 'it has printed nothing' : `its last output: ${lines.join(' | ')}`;
   }
 }
