@@ -163,7 +163,7 @@ importers:
         specifier: 2.2.0
         version: 2.2.0
       vitest:
-        specifier: ^3.0.0 || ^4.0.0
+        specifier: '>=3.0.0'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43))
       yargs:
         specifier: 18.2.0

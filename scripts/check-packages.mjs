@@ -20,6 +20,9 @@ import { packPackages, publicPackages } from './packages/pack-packages.mjs';
  */
 const IGNORED_RESOLUTIONS = ['node10', 'node16-cjs'];
 
+/** Node.js loads the ES module `barksim` for `require` too, so its types are right. Only jest gets the CommonJS file. */
+const IGNORED_MESSAGE = 'EXPORTS_TYPES_INVALID_FORMAT';
+
 /**
  * @param {string} tarball
  * @returns {Promise<string[]>} a line for each problem
@@ -39,7 +42,9 @@ async function problemsOf(tarball) {
   );
   return [
     ...missing.map((file) => `${file} is missing`),
-    ...messages.map((message) => `publint: ${formatMessage(message, pkg, { color: false })}`),
+    ...messages
+      .filter(({ code, path: at }) => code !== IGNORED_MESSAGE || at[1] !== '.')
+      .map((message) => `publint: ${formatMessage(message, pkg, { color: false })}`),
     ...relevant.map(({ kind, ...details }) => `arethetypeswrong: ${kind} ${JSON.stringify(details)}`),
   ];
 }

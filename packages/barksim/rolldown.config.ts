@@ -96,6 +96,7 @@ const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDepende
 export const code: BuildOptions = {
   input: {
     main: fileAt('dist/main.js') + TRACEABLE,
+    'jest-child': fileAt('dist/jest-child.js') + TRACEABLE,
     ...Object.fromEntries(ENTRIES.map((name) => [name, fileAt(`dist/${name}.js`)])),
   },
   platform: 'node',
@@ -167,4 +168,22 @@ const declarations: BuildOptions = {
   },
 };
 
-export default [code, ...page, declarations];
+/** What jest can `require` without flags. `inside` is among them, because programs with unit tests import it. */
+const COMMON_JS_ENTRIES = ['jest', 'jest-refusal', 'inside'];
+
+/** Build these after `code`, which empties the directory. */
+export const commonJs: readonly BuildOptions[] = COMMON_JS_ENTRIES.map((name) => ({
+  input: fileAt(`dist/${name}.js`),
+  platform: 'node',
+  checks: { pluginTimings: false },
+  output: { file: fileAt(`bundle/${name}.cjs`), format: 'cjs' },
+}));
+
+const commonJsDeclarations: BuildOptions = {
+  ...declarations,
+  input: { jest: fileAt('dist/jest.d.ts') },
+  plugins: [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })],
+  output: { dir: fileAt('types'), entryFileNames: '[name].d.cts' },
+};
+
+export default [code, ...page, ...commonJs, declarations, commonJsDeclarations];

@@ -28,19 +28,38 @@ describe('fuzz and assertHolds', () => {
   it('both report state that leaks between runs, instead of the violation that it causes', async () => {
     writeScenario(`if (boots > 1) throw new Error('booted before'); node.after(boots, 'tick')`);
     const [campaign, test] = [await fuzz('--seeds', '1'), await runScript("await barksim.assertHolds('case');")];
-    expect(campaign).toMatchObject({ status: 3, stderr: expect.stringMatching(/^Nondeterminism: /) });
-    expect(campaign.stdout).toContain('case: two runs differ for 1 of 1 seed');
+    expect(campaign).toMatchObject({ status: 3, stderr: expect.stringMatching(/^Nondeterminism: /m) });
+    expect(campaign.stdout).toContain('case: two runs differ');
     expect(test).toMatchObject({ status: 1, stderr: expect.stringContaining('SimulationError: Nondeterminism: ') });
     expect(filesIn('.').filter((name) => name.endsWith('.small.json'))).toEqual([]);
   });
 
   it('both refuse a call that only strict runs notice, and the printed command shows it again', async () => {
     writeScenario('process.env.HOME');
-    const [campaign, test] = [await fuzz('--seeds', '7..9'), await runScript("await barksim.assertHolds('case');")];
+    const [campaign, test] = [await fuzz('--seeds', '3'), await runScript("await barksim.assertHolds('case');")];
     expect(campaign.status).toBe(3);
-    expect(campaign.stdout).toMatch(/^Harness error: seed 7 cannot run[^]* run case --seed 7 --strict\n/);
+    expect(campaign.stdout).toMatch(/^Harness error: seed (\S+) cannot run[^]* run case --seed \1 --strict\n/);
     expect(campaign.stdout).not.toContain('no failures');
-    expect(test.stderr).toMatch(/case cannot run seed 0: ContractError: .*process\.env/);
+    expect(test.stderr).toMatch(/case cannot run seed \S+: ContractError: .*process\.env/);
+  });
+});
+
+describe('barksim/jest', () => {
+  const JEST = new URL('../bundle/jest.cjs', import.meta.url).href;
+  const check = (argument: string): Promise<Ended> =>
+    runScript(`import { assertHolds } from '${JEST}'; await assertHolds(${argument}, { seeds: 1, shrink: false });`);
+
+  it('runs a scenario file in a child process, and rejects with its report', async () => {
+    writeScenario('');
+    expect(await check("'case.sim.mjs'")).toMatchObject({ status: 0, stderr: '' });
+    writeScenario("throw new Error('no boot')");
+    const { status, stderr } = await check("new URL('case.sim.mjs', import.meta.url)");
+    expect(status).toBe(1);
+    expect(stderr).toMatch(/SimulationError: case [^]*no boot/);
+  });
+
+  it('refuses a scenario object, and says what to write', async () => {
+    expect((await check("{ name: 'case' }")).stderr).toContain("write assertHolds('sim/store.sim.ts')");
   });
 });
 

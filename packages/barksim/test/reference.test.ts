@@ -55,7 +55,7 @@ function declarationsOf(file: string): Map<string, Declaration> {
 }
 
 function readTypes(file: string): string {
-  return fs.readFileSync(new URL(`../types/${file}.d.ts`, import.meta.url), 'utf8');
+  return fs.readFileSync(new URL(`../types/${file}.d.${file === 'jest' ? 'cts' : 'ts'}`, import.meta.url), 'utf8');
 }
 
 /** Returns the first sentence of the comment. Constants without a comment have their type instead. */

@@ -15,7 +15,7 @@ export interface Project {
 
 const CONFIG_FILES = ['barksim.config.ts', 'barksim.config.js', 'barksim.config.mjs'];
 
-const DEFAULT_SCENARIOS = '{*,{sim,src,test,tests}/**/*}.sim.{ts,mts,js,mjs}';
+const DEFAULT_SCENARIOS = '{*,{sim,src,test,tests}/**/*}.sim.{ts,mts,js,mjs,cjs}';
 const DEFAULT_FAILURES = 'sim/failures';
 
 /**
@@ -29,7 +29,7 @@ export async function findProject(start: string): Promise<Project> {
   if (marker === undefined)
     return {
       directory: start,
-      scenarios: ['*.sim.{ts,mts,js,mjs}'],
+      scenarios: ['*.sim.{ts,mts,js,mjs,cjs}'],
       failures: path.resolve(start, DEFAULT_OUT_DIRECTORY),
     };
   const directory = path.dirname(marker);

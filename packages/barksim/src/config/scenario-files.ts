@@ -51,7 +51,9 @@ export async function loadScenarioFiles(project: Project, wanted?: string): Prom
 export async function loadScenarioFile(file: string, directory: string): Promise<ScenarioFile> {
   if (!fs.existsSync(file)) throw new UsageError(`cannot load ${path.relative('', file)}: no such file`);
   const exported = await importUserModule(file, directory);
-  const scenarios = [...new Set(Object.values(exported))].filter(isScenario);
+  // The default export of a CommonJS module is its `module.exports`.
+  const values = [...Object.values(exported), ...Object.values(exported['default'] ?? {})];
+  const scenarios = [...new Set(values)].filter(isScenario);
   if (scenarios.length > 0) return { file, scenarios };
   throw new UsageError(
     `no scenario in ${path.relative('', file)}: expected an export such as \`export default defineScenario({ … })\``,

@@ -8,7 +8,7 @@ import { checkFields, parseDuration, parseSeeds, type Fields } from '../input/op
 import { UsageError } from '../usage-error.ts';
 
 /** Options of `simTest` and `assertHolds`. */
-export interface SimulationOptions extends Pick<SeedOptions, 'bug' | 'untilMicros' | 'liveness'> {
+export interface SimulationOptions {
   /** Number of seeds, starting at 0. Default: 100. */
   readonly seeds?: number;
   /** Coverage that the seeds must reach: fault kinds such as `fault/crash`, and `sometimes` names. */
@@ -29,6 +29,12 @@ export interface SimulationOptions extends Pick<SeedOptions, 'bug' | 'untilMicro
   readonly failures?: string;
   /** Wall-clock limit for one run. Default: one minute. */
   readonly seedLimitMillis?: number;
+  /** Plants this known bug of the scenario. */
+  readonly bug?: string;
+  /** End of each run, in virtual time. Default: set by the scenario. */
+  readonly untilMicros?: number;
+  /** Adds a liveness phase to each run. */
+  readonly liveness?: boolean;
 }
 
 /** A test of a scenario, in any test runner. */
@@ -70,6 +76,10 @@ export function checkArguments(scenario: unknown, options: unknown, failures: st
     const found = inspect(scenario, { depth: 0, breakLength: Infinity });
     throw new UsageError(`the scenario is ${found}; expected a scenario, such as the result of defineScenario()`);
   }
+  if (!((scenario as unknown) instanceof Object))
+    throw new UsageError(
+      `${scenario.name} was created in another context of node:vm: pass the path of its file instead`,
+    );
   if (typeof options !== 'object' || options === null || Array.isArray(options))
     throw new UsageError(`invalid options: expected an object such as { seeds: 100 }, not ${inspect(options)}`);
   checkFields(options, OPTIONS, (name) => `option ${name}`);

@@ -3,8 +3,10 @@ import {
   describeError,
   describeFailure,
   failureOf,
+  findDivergence,
   findRecordedFailures,
   LAST_EVENTS_KEPT,
+  PLAIN,
   replayOptions,
   runsAfterChange,
   runSeedWithin,
@@ -14,6 +16,7 @@ import {
 } from '@barksim/fuzzer';
 import { callFromEventLoop, type RunOptions, type RunReport } from '@barksim/sim-core';
 import { readRecordedFile } from '../input/recorded-file.ts';
+import { describeDivergence } from '../output/divergence-text.ts';
 import { debugLine, saveFailure, TEXT_WIDTH } from './failing-seed.ts';
 import type { SimulationTest } from './options.ts';
 import { explainUsage, SimulationError } from './simulation-error.ts';
@@ -47,9 +50,14 @@ export async function checkRecordedFailure(test: SimulationTest, file: string): 
     throw new SimulationError(message, report.exception);
   };
   const recorded = await run(failure.seed, replayOptions(failure));
+  const isSameRun = recorded.fingerprint === failure.fingerprint;
+  if (!isSameRun && (await run(failure.seed, replayOptions(failure))).fingerprint !== recorded.fingerprint) {
+    const divergence = await callFromEventLoop(() => findDivergence(scenario, failure.seed, replayOptions(failure)));
+    throw new SimulationError(describeDivergence({ errorStyle: PLAIN, width: TEXT_WIDTH }, divergence));
+  }
   if (recorded.violations.length > 0) await fail(recorded, () => debugLine(file));
   // The same run cannot hide the bug.
-  const runs = recorded.fingerprint === failure.fingerprint ? [] : runsAfterChange(scenario, failure);
+  const runs = isSameRun ? [] : runsAfterChange(scenario, failure);
   for (const { seed, options } of runs) {
     const report = await run(seed, options);
     if (report.violations[0]?.property === failure.violation.property)

@@ -67,12 +67,15 @@ const undecided = {
   },
 };
 
+/** Taken now, because a campaign forbids the functions of `fs` during a run. */
+const { writeFileSync } = fs;
+
 /** Writes a file, then never ends. */
 const endless = {
   ...steady,
   name: 'odd/endless',
   build() {
-    fs.writeFileSync('begun', '');
+    writeFileSync('begun', '');
     for (;;);
   },
 };

@@ -36,7 +36,7 @@ const MAX_ATTEMPTS = 6;
 export function findDivergence(scenario: Scenario, seed: string, options: DivergenceOptions): Divergence {
   const again = (window?: EventWindow): EventTrail => recordTrail(scenario, seed, options, window);
   const runs = comparedRuns(scenario, seed, options, ['one run', 'the other']);
-  const none = `seed ${seed} gave different fingerprints, but two traced runs matched: the mismatch is intermittent`;
+  const none = `seed ${seed} gave different fingerprints, but two traced runs matched: the mismatch is intermittent, or only the first run leaves state behind`;
   return divergenceOf([again, again], runs) ?? unrecordedDivergence(none, runs);
 }
 

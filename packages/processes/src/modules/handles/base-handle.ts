@@ -72,4 +72,12 @@ function hide(prototype: object, name: string, value: unknown): void {
   Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
 }
 
+// In another context, the modules of Node.js use other globals than those that a run replaces. A process would then
+// reach the real clock and network.
+if (!(NativeTcp.prototype instanceof Object))
+  throw new Error(
+    "barksim cannot be loaded in a context of node:vm, in which jest and vitest's vmThreads run their tests. " +
+      "Do not import the scenario in the test. Import { assertHolds } from 'barksim/jest', and pass the name or the file " +
+      "of the scenario: assertHolds('sim/store.sim.ts')",
+  );
 inheritFromNativeTcp();

@@ -1,0 +1,21 @@
+/** The child process of `barksim/jest`. Reads the arguments of `assertHolds`, and writes its error, or null, as JSON. */
+import fs from 'node:fs';
+import { buffer } from 'node:stream/consumers';
+import { deserialize } from 'node:v8';
+import { assertHolds, type SimulationOptions } from './assert-holds.ts';
+
+/** The scenario may write to standard output. */
+const RESULT_DESCRIPTOR = 3;
+
+const { scenario, isUrl, options } = deserialize(await buffer(process.stdin)) as {
+  scenario: string;
+  isUrl: boolean;
+  options: SimulationOptions;
+};
+const failure = await assertHolds(isUrl ? new URL(scenario) : scenario, options).then(
+  () => null,
+  ({ message, stack }: Error) => ({ message, stack }),
+);
+fs.writeFileSync(RESULT_DESCRIPTOR, JSON.stringify(failure));
+// The scenario file may have started a timer.
+process.exit();
