@@ -18,7 +18,7 @@ import { UsageError } from './usage-error.ts';
 const COMMANDS: readonly CommandEntry[] = [
   {
     usage: 'init',
-    summary: 'Write a first scenario and its test into this directory',
+    summary: 'Add a first scenario, its test and a CI workflow to this project',
     load: async () => (await import('./commands/init.ts')).initCommand,
   },
   {

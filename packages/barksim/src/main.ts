@@ -9,6 +9,8 @@ import { createTerminal, printHarnessError } from './output/terminal.ts';
 /** Returns the command that starts this program again. */
 function commandName(): string {
   if (process.env['npm_lifecycle_event'] === 'barksim') return 'npm run -s barksim --';
+  if (process.env['npm_command'] === 'exec' && process.env['npm_config_user_agent']?.startsWith('pnpm/') === true)
+    return 'pnpm exec barksim';
   const started = process.argv[1] ?? 'barksim';
   if (path.basename(started) !== 'barksim') return `node ${path.relative(process.cwd(), started)}`;
   // Shells do not find programs of a project.

@@ -18,8 +18,8 @@ jobs:
   fuzz:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
       - run: npm ci
@@ -27,7 +27,7 @@ jobs:
         env:
           TIME: ${{ github.event_name == 'pull_request' && '1m' || '30m' }}
       # To run a failure again, download its file and pass it to `barksim replay`.
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: barksim-failures

@@ -2,24 +2,21 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
+import { firstTestOf } from '../src/init/first-test.ts';
+import type { UserProject } from '../src/init/user-project.ts';
+import { installPackages } from './support/install-packages.ts';
+import { barksim, filesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
 const at = (file: string): string => path.join(workingDirectory(), file);
 const read = (file: string): string => fs.readFileSync(at(file), 'utf8');
 
-function linkPackage(name: string, url: string): void {
-  fs.mkdirSync(at('node_modules'), { recursive: true });
-  fs.symlinkSync(fileURLToPath(new URL(url, import.meta.url)), at(`node_modules/${name}`), 'junction');
-}
-
 describe('init', () => {
   it('writes a test that passes, and a scenario with a bug that a campaign finds', async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
-    linkPackage('barksim', '..');
-    linkPackage('vitest', '../../../node_modules/vitest');
-    expect(await barksim(['init'])).toMatchObject({ status: 0, stderr: '' });
+    installPackages();
+    const stdout = expect.stringContaining('npx vitest run sim/counter.test.ts');
+    expect(await barksim(['init'])).toMatchObject({ status: 0, stdout, stderr: '' });
     const test = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', 'sim'], {
       cwd: workingDirectory(),
       encoding: 'utf8',
@@ -37,18 +34,57 @@ describe('init', () => {
       env: { PATH: `${at('bin')}${path.delimiter}${process.env['PATH']}` },
     });
     expect(read('installed')).toMatch(/^add .*-D barksim\n$/);
-    expect(read('sim/counter.test.ts')).toContain("from 'node:test'");
+    expect(read('sim/counter.test.js')).toContain("require('node:test')");
     expect(read('.github/workflows/barksim.yml')).toMatch(
-      /pnpm i --frozen-lockfile\n.* pnpm exec barksim fuzz counter /,
+      /npm install --global pnpm@10\.0\.0 && pnpm i --frozen-lockfile\n.* pnpm exec barksim fuzz counter /,
     );
-    expect(stdout).toMatch(/ node --test sim\/counter\.test\.ts .*\n +pnpm exec barksim fuzz counter --bug /);
+    expect(stdout).toMatch(/ node --test sim\/counter\.test\.js .*\n +pnpm exec barksim fuzz counter --bug /);
+  });
+
+  it('writes JavaScript into a JavaScript project, with the same runs as in TypeScript', async () => {
+    const fingerprint = async (): Promise<string> => {
+      await barksim(['init']);
+      return parsed(await barksim(['run', 'counter', '--seed', '1', '--strict', '--json'])).fingerprint;
+    };
+    fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"},"scripts":{"test":"node --test"}}');
+    const inTypeScript = await fingerprint();
+    expect(filesIn('sim')).toEqual(['counter.sim.ts', 'counter.test.js']);
+    fs.rmSync(at('sim'), { recursive: true });
+    fs.writeFileSync(at('index.js'), '');
+    expect(await fingerprint()).toBe(inTypeScript);
+    expect(filesIn('sim')).toEqual(['counter.sim.mjs', 'counter.test.js']);
+  });
+
+  it('prints a command that works if the test runner would not find the test', async () => {
+    fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
+    fs.writeFileSync(at('vitest.config.mjs'), "export default { test: { include: ['src/*.spec.ts'] } };");
+    installPackages();
+    const { stdout } = await barksim(['init']);
+    expect(stdout).toContain('does not match sim/counter.test.mjs');
+    expect(stdout).toMatch(/Next:\n +npx barksim fuzz counter --seeds 200 /);
   });
 
   it('does not change existing files', async () => {
-    fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
-    fs.writeFileSync(at('barksim.config.ts'), 'export default {};');
+    fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"},"scripts":{"test":"node --test"}}');
+    fs.mkdirSync(at('sim'));
+    fs.writeFileSync(at('sim/counter.sim.ts'), 'mine');
     const { stdout } = await barksim(['init']);
-    expect(stdout).toMatch(/barksim\.config\.ts +exists, not changed\n +sim\/counter\.sim\.ts +written\n/);
-    expect(read('barksim.config.ts')).toBe('export default {};');
+    expect(stdout).toMatch(/counter\.sim\.ts +exists, not changed\n +sim\/counter\.test\.js +written\n/);
+    expect(read('sim/counter.sim.ts')).toBe('mine');
+  });
+});
+
+describe('the first test', () => {
+  it.each([
+    ['jest', { jest: '30' }, false, 'sim/counter.test.js', "require('barksim/jest')"],
+    ['jest', { jest: '30', vitest: '4' }, true, 'sim/counter.test.cjs', "require('barksim/jest')"],
+    ['node --experimental-vm-modules jest.js', {}, true, 'sim/counter.test.js', "from 'barksim/jest'"],
+    ['jest', { 'ts-jest': '29', '@types/jest': '30' }, false, 'sim/counter.test.ts', "from 'barksim/jest'"],
+    ['vitest', { jsdom: '27' }, true, 'sim/counter.test.ts', '@vitest-environment node'],
+    ['mocha', {}, true, 'sim/counter.test.js', '.timeout(0)'],
+    ['ava', { ava: '6' }, true, 'sim/check-counter.js', "from 'node:test'"],
+  ])('fits the test script %s with %j', (testScript, packages, isModule, file, text) => {
+    const project = { testScript, packages, isModule, scenarioFile: 'sim/counter.sim.ts', agent: 'npm' };
+    expect(firstTestOf(project as UserProject)).toMatchObject({ file, text: expect.stringContaining(text) });
   });
 });

@@ -1,11 +1,13 @@
-/** `barksim init`: writes a first scenario, its test, a config file and a CI workflow. */
+/** `barksim init`: writes a first scenario, its test and a CI workflow, in the style of the project. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { detect, getUserAgent, resolveCommand, type Agent } from 'package-manager-detector';
+import { glob } from 'tinyglobby';
 import { makeDirectory } from '@barksim/fuzzer';
-import { findUpwards } from '../config/project.ts';
+import { findProject, findUpwards } from '../config/project.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
+import { firstTestOf, type FirstTest } from '../init/first-test.ts';
+import { commandLine, examineProject, type UserProject } from '../init/user-project.ts';
 import { describeFileError } from '../output/out-directory.ts';
 import { alignedRows } from '../output/tables.ts';
 import { print, printError } from '../output/terminal.ts';
@@ -15,112 +17,83 @@ import type { Command, CommandContext } from './command.ts';
 
 export const initCommand: Command = { options: {}, examples: [], execute: init };
 
-interface Manifest {
-  readonly dependencies?: Readonly<Record<string, string>>;
-  readonly devDependencies?: Readonly<Record<string, string>>;
-  readonly scripts?: Readonly<Record<string, string>>;
-}
-
-interface TestRunner {
-  readonly template: string;
-  /** Runs the test. `exec` is the command of the package manager, such as `npx`. */
-  command(exec: string): string;
-}
-
-const VITEST: TestRunner = { template: 'sim/counter.test.ts', command: (exec) => `${exec} vitest run sim` };
-
-/** The test runner of a project that does not use vitest. */
-const OTHER_RUNNERS: readonly (TestRunner & { isUsed(packages: object, testScript: string): boolean })[] = [
-  {
-    isUsed: (packages) => 'jest' in packages,
-    template: 'sim/counter.globals.test.ts',
-    // Without this option, Jest cannot load ES modules such as barksim.
-    command: (exec) => `NODE_OPTIONS=--experimental-vm-modules ${exec} jest sim`,
-  },
-  {
-    isUsed: (packages) => 'mocha' in packages,
-    template: 'sim/counter.globals.test.ts',
-    command: (exec) => `${exec} mocha sim/counter.test.ts`,
-  },
-  {
-    isUsed: (_packages, testScript) => testScript.includes('--test'),
-    template: 'sim/counter.node.test.ts',
-    command: () => 'node --test sim/counter.test.ts',
-  },
-];
-
 async function init({ terminal }: CommandContext): Promise<ExitStatus> {
-  const { dependencies, devDependencies, scripts } = readManifest();
-  const packages = { ...dependencies, ...devDependencies };
-  const runner =
-    'vitest' in packages
-      ? VITEST
-      : (OTHER_RUNNERS.find((each) => each.isUsed(packages, scripts?.['test'] ?? '')) ?? VITEST);
-  const agent = (await detect())?.agent ?? getUserAgent() ?? 'npm';
-  const exec = commandOf(agent, 'execute-local', []).join(' ');
-
+  const project = await examineProject();
+  const { directory, packages, scenarioFile } = project;
+  const test = firstTestOf(project);
+  const repository = path.dirname(findUpwards(directory, ['.git']) ?? path.join(directory, '.git'));
   const files = {
-    'barksim.config.ts': readTemplate('barksim.config.ts'),
-    'sim/counter.sim.ts': readTemplate('sim/counter.sim.ts'),
-    'sim/counter.test.ts': readTemplate(runner.template),
-    ...workflow(agent, exec),
+    [path.join(directory, scenarioFile)]: readTemplate(`sim/counter.sim.${project.isTypeScript ? 'ts' : 'js'}`),
+    [path.join(directory, test.file)]: test.text,
+    // GitHub reads workflows only at the top of the repository.
+    [path.join(repository, '.github/workflows/barksim.yml')]: await workflow(project, repository),
   };
-  const rows = Object.entries(files).map(([file, text]) => [
-    file,
-    writeNewFile(file, text) ? 'written' : 'exists, not changed',
-  ]);
+  const rows = Object.entries(files).map(([absolute, text]) => {
+    const file = path.relative('', absolute);
+    return [file, writeNewFile(file, text) ? 'written' : 'exists, not changed'];
+  });
   print(terminal, alignedRows(rows));
 
-  const missing = ['barksim', ...(runner === VITEST ? ['vitest'] : [])].filter((name) => !(name in packages));
+  const missing = ['barksim' in packages ? [] : 'barksim', test.runnerToInstall ?? []].flat();
   if (missing.length > 0) {
-    const [program, ...args] = commandOf(agent, 'add', ['-D', ...missing]);
-    const line = [program, ...args].join(' ');
+    const line = commandLine(project, 'add', '-D', ...missing);
     printError(terminal, `\nRunning \`${line}\``);
-    const { status } = spawnSync(program, args, { stdio: ['ignore', 2, 2], shell: process.platform === 'win32' });
-    if (status !== 0) {
+    if (spawnSync(line, { cwd: directory, stdio: ['ignore', 2, 2], shell: true }).status !== 0) {
       printError(terminal, `barksim: \`${line}\` failed: install ${missing.join(' and ')} before you run the test`);
       return EXIT.harness;
     }
   }
 
+  if (!(await isFound(path.join(directory, scenarioFile)))) {
+    printError(terminal, `\nbarksim: the config file does not match ${scenarioFile}: add it to \`scenarios\``);
+    return EXIT.usage;
+  }
+
+  const fuzz = commandLine(project, 'execute-local', 'barksim', 'fuzz', 'counter');
+  const runsTest = !isLeftOut(project, test);
+  if (!runsTest)
+    print(terminal, `\nThe configuration of your test runner does not match ${test.file}. Add the file to it.`);
   const next = [
-    [runner.command(exec), 'runs the test'],
-    [`${exec} barksim fuzz counter --bug answers-before-saving`, 'plants a bug in the counter, and finds it'],
+    ...(directory === process.cwd() ? [] : [[`cd ${path.relative('', directory)}`, 'goes to the project']]),
+    runsTest ? [test.command, 'runs the test'] : [`${fuzz} --seeds 200`, 'runs the seeds of the test'],
+    [`${fuzz} --bug answers-before-saving`, 'plants a bug in the counter, and finds it'],
   ];
   print(terminal, `\nNext:\n${alignedRows(next)}`);
   return EXIT.pass;
 }
 
-function readManifest(): Manifest {
-  const file = findUpwards('', ['package.json']);
-  if (file === undefined) return {};
-  try {
-    return JSON.parse(fs.readFileSync(file, 'utf8')) as Manifest;
-  } catch (error) {
-    throw new UsageError(`cannot read ${path.relative('', file)}: ${(error as Error).message}`);
-  }
+/** Whether commands find the scenario of a file by its name. */
+async function isFound(file: string): Promise<boolean> {
+  const { directory, scenarios } = await findProject(path.dirname(file));
+  const files = await glob(scenarios, { cwd: directory, absolute: true, ignore: ['**/node_modules/**'] });
+  return files.some((each) => path.normalize(each) === file);
 }
 
-function commandOf(agent: Agent, command: 'add' | 'execute-local' | 'frozen', args: string[]): [string, ...string[]] {
-  const resolved = resolveCommand(agent, command, args, { ignoreWorkspaceRootCheck: true });
-  return resolved === null ? ['npx', ...args] : [resolved.command, ...resolved.args];
+/** Asks the test runner whether its configuration leaves out the test. */
+function isLeftOut({ directory }: UserProject, { file, listCommand, runnerToInstall }: FirstTest): boolean {
+  if (listCommand === undefined || runnerToInstall !== undefined) return false;
+  const { status, stdout } = spawnSync(listCommand, { cwd: directory, encoding: 'utf8', shell: true });
+  return status === 0 && !stdout.includes(path.basename(file));
 }
 
-/** GitHub reads workflows only at the top of the repository. */
-function workflow(agent: Agent, exec: string): Record<string, string> {
-  const repository = path.dirname(findUpwards('', ['.git']) ?? path.resolve('.git'));
-  const directory = path.relative(repository, '').replaceAll(path.sep, '/') || '.';
-  const [manager = 'npm'] = agent.split('@');
-  const setup =
-    { npm: '', pnpm: 'corepack enable && ', yarn: 'corepack enable && ' }[manager] ??
-    `npm install --global ${manager} && `;
-  const install = setup + commandOf(agent, 'frozen', []).join(' ');
-  const text = readTemplate('workflow.yml')
-    .replace('working-directory: .', `working-directory: ${directory}`)
-    .replace('path: sim/failures', `path: ${path.posix.join(directory, 'sim/failures')}`)
-    .replace('npm ci', install)
-    .replace('npx barksim', `${exec} barksim`);
-  return { [path.relative('', path.join(repository, '.github/workflows/barksim.yml'))]: text };
+async function workflow(project: UserProject, repository: string): Promise<string> {
+  const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
+  const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
+  const failures = hasManifest ? (await findProject(project.directory)).failures : path.resolve('sim/failures');
+  return readTemplate('workflow.yml')
+    .replace('working-directory: .', `working-directory: ${inRepository(project.directory)}`)
+    .replace('path: sim/failures', `path: ${inRepository(failures)}`)
+    .replace('node-version: 24', `node-version: ${process.versions.node.split('.')[0]}`)
+    .replace('npm ci', setupOf(project) + commandLine(project, 'frozen'))
+    .replace('npx barksim', commandLine(project, 'execute-local', 'barksim'));
+}
+
+/** Returns the start of a command line that installs the package manager. Node.js 26 does not come with corepack. */
+function setupOf({ agent, agentVersion = 'latest' }: UserProject): string {
+  const [manager] = agent.split('@');
+  if (manager === 'npm') return '';
+  if (manager === 'yarn') return 'npm install --global --force corepack && corepack enable && ';
+  return `npm install --global ${manager}@${agentVersion} && `;
 }
 
 /** Returns false if the file exists. */
