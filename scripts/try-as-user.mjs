@@ -1,89 +1,222 @@
 // @ts-check
 /**
- * `npm run try-as-user`: packs the packages, installs barksim in an empty folder, and does what a new user does. Then it
- * imports every other package. `-- --nodes 20,24` does this on other versions of Node.js.
+ * `npm run try-as-user`: packs the packages, installs barksim from its tarball, and does what a new user does: in an empty
+ * folder, and in a project with jest. `-- --nodes 20,24` does this on other versions of Node.js.
+ *
+ * `-- --tools all` tries all combinations of tools instead, and prints the table of docs/guides/testing.md.
+ * `-- --tools 2,5` tries only these rows.
  */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { runChild } from './bootstrap/child.mjs';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 import { nodeBinary } from './node-versions/node-binary.mjs';
 import { packPackages, publicPackages } from './packages/pack-packages.mjs';
+import {
+  COMBINATIONS,
+  packagesOf,
+  projectFiles,
+  serviceFiles,
+  serviceScenario,
+  TYPESCRIPT,
+} from './user-projects/tools.mjs';
+import { UserFolder } from './user-projects/user-folder.mjs';
+
+/** @import { Tools } from './user-projects/tools.mjs' */
 
 const COURSE = path.join(WORKSPACE_ROOT, 'packages/barksim/course');
 const TYPESCRIPT_FLAGS =
   '--noEmit --strict --skipLibCheck --allowImportingTsExtensions --module preserve --target es2023';
-const tarballs = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-packages-'));
+const PNPM = 'pnpm@12';
+/** Has the tarballs, and pnpm. */
+const downloads = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-packages-'));
 
 /**
- * Does what a new user does, in an empty folder. Runs the commands that barksim prints.
+ * Starts in an empty folder. Then imports every other package.
  *
- * @param {string} node program
- * @param {string} barksim tarball
- * @param {string[]} libraries tarballs
+ * @param {UserFolder} folder
+ * @param {string[]} tarballs barksim first
  */
-async function tryAsUser(node, barksim, libraries) {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-user-'));
-  // npm sets this variable for its scripts. Other calls of npm would then install into this repository.
-  const { npm_config_local_prefix: _prefix, ...env } = process.env;
-  env.PATH = [path.dirname(node), env.PATH].join(path.delimiter);
-  /**
-   * @param {string} line
-   * @param {number} [expected] exit status
-   */
-  const run = async (line, expected = 0) => {
-    console.log(`  ${line.replaceAll(tarballs, '…')}`);
-    const { status, output } = await runChild(line, [], { cwd: folder, env, shell: true, output: 'keep' });
-    if (status !== expected) throw new Error(`${output}\n${line}: status ${status}, expected ${expected}`);
-    return output;
-  };
-  try {
-    await run('npm init --yes');
-    await run(`npm install --save-dev ${barksim}`);
-    const [test, campaign] = printedCommands(await run('npx barksim init'), /^ *(npx .*?) {2}/gm);
-    await run(test);
-    const [replay] = printedCommands(await run(`${campaign} --bail`, 1), /^Replay: (.*)$/gm);
-    await run(replay, 1);
+async function tryEmptyFolder(folder, [barksim, ...libraries]) {
+  await folder.run('npm init --yes');
+  await folder.run(`npm install --save-dev ${barksim}`);
+  await followInit(folder, 'npx');
 
-    // Most users have an older version of TypeScript than this repository.
-    await run('npm install --save-dev typescript@5.9.3');
-    fs.cpSync(COURSE, path.join(folder, 'course'), { recursive: true });
-    await run(`npx tsc ${TYPESCRIPT_FLAGS} course/*/exercise.sim.ts`);
+  await folder.run(`npm install ${TYPESCRIPT} ${libraries.join(' ')}`);
+  fs.cpSync(COURSE, path.join(folder.path, 'course'), { recursive: true });
+  await folder.run(`npx tsc ${TYPESCRIPT_FLAGS} course/*/exercise.sim.ts`);
+  const imports = publicPackages(WORKSPACE_ROOT).map((name) => `await import('${name}');`);
+  await folder.run(`node --input-type=module --eval "${imports.join(' ')}"`);
+}
 
-    await run(`npm install ${libraries.join(' ')}`);
-    const imports = publicPackages(WORKSPACE_ROOT).map((name) => `await import('${name}');`);
-    await run(`node --input-type=module --eval "${imports.join(' ')}"`);
-  } finally {
-    fs.rmSync(folder, { recursive: true });
+/**
+ * Runs `barksim init`, and the commands that barksim prints.
+ *
+ * @param {UserFolder} folder
+ * @param {string} exec runs a program of the project
+ * @returns {Promise<string[]>} the files that were written
+ */
+async function followInit(folder, exec) {
+  const output = await folder.run(`${exec} barksim init`);
+  const [test, campaign] = matches(output.slice(output.indexOf('Next:')), /^ +(\S.*?) {2}/gm);
+  await folder.run(test);
+  const [replay] = matches(await folder.run(`${campaign} --bail --no-shrink`, 1), /^Replay: (.*)$/gm);
+  await folder.run(replay, 1);
+  return matches(output, /^ *(\S+) +written$/gm);
+}
+
+/**
+ * Adds barksim to a project whose tests pass. Then tests a correct service and a broken one.
+ *
+ * @param {UserFolder} folder
+ * @param {Tools} tools
+ * @param {string} barksim tarball
+ * @returns {Promise<string>} a row of the table, with the versions that were installed
+ */
+async function tryTools(folder, tools, barksim) {
+  const { manager, runner, modules, language } = tools;
+  if (manager === 'pnpm' && !fs.existsSync(path.join(downloads, 'node_modules')))
+    await folder.run(`npm install --prefix ${downloads} ${PNPM}`);
+  folder.write(projectFiles(tools));
+  // pnpm refuses to install packages with build scripts, such as those of jest, until the user decides about them.
+  if (manager === 'pnpm') folder.write({ 'pnpm-workspace.yaml': 'strictDepBuilds: false' });
+  const packages = packagesOf(tools);
+  if (packages.length > 0) await folder.run(`${manager} add --save-dev ${packages.join(' ')}`);
+  await folder.run(`${manager} add --save-dev ${barksim}`);
+  const [scenario, test] = await followInit(folder, manager === 'npm' ? 'npx' : 'pnpm exec');
+
+  const serviceTest = folder
+    .read(test)
+    .replaceAll('counter', 'service')
+    .replace('seeds: 200', 'seeds: 5, shrink: false');
+  folder.write({
+    ...serviceFiles(tools, false),
+    [scenario.replace('counter', 'service')]: serviceScenario(tools),
+    [test.replace('counter', 'service')]: serviceTest,
+  });
+  await folder.run(`${manager} test`);
+  folder.write(serviceFiles(tools, true));
+  fs.rmSync(path.join(folder.path, test));
+  matches(await folder.run(`${manager} test`, 1), /(Violation the first request counts once)/g);
+
+  if (runner === 'jest@30') await tryMistakesInJest(folder, tools, test);
+
+  /** @param {string} name */
+  const installed = (name) => JSON.parse(folder.read(`node_modules/${name}/package.json`)).version;
+  const name = runner.replace(/@.*/, '');
+  const cells = [
+    (await folder.run('node --version')).trim().slice(1),
+    `${manager} ${(await folder.run(`${manager} --version`)).trim()}`,
+    runner === 'node:test' ? runner : `${name} ${installed(name)}`,
+    modules,
+    language === 'TypeScript' ? `TypeScript ${installed('typescript')}` : language,
+  ];
+  if (packages.includes('ts-jest')) cells[4] += `, ts-jest ${installed('ts-jest')}`;
+  return `| ${cells.join(' | ')} |`;
+}
+
+/**
+ * Checks that jest fails, with advice, if a test loads barksim itself or forgets `await`.
+ *
+ * @param {UserFolder} folder
+ * @param {Tools} tools
+ * @param {string} test path of the test of `init`, which is deleted
+ */
+async function tryMistakesInJest(folder, { manager, modules, language }, test) {
+  if (language === 'TypeScript') return;
+  const [load, start] =
+    modules === 'ESM'
+      ? ['import', "import { assertHolds } from 'barksim/jest';"]
+      : ['require', "const { assertHolds } = require('barksim/jest');"];
+  const mistakes = [
+    [`test('loads', async () => { await ${load}('barksim'); });`, /(barksim cannot be loaded)/g],
+    [`${start} test('forgets', () => { assertHolds('counter'); });`, /(assertHolds was not awaited)/g],
+  ];
+  for (const [text, advice] of /** @type {[string, RegExp][]} */ (mistakes)) {
+    folder.write({ [test]: text });
+    matches(await folder.run(`${manager} test ${test}`, 1), advice);
   }
 }
 
 /**
  * @param {string} output
  * @param {RegExp} pattern
- * @returns {string[]}
+ * @returns {string[]} the first group of each match. Throws if there is none.
  */
-function printedCommands(output, pattern) {
-  const commands = [...output.matchAll(pattern)].map(([, command]) => /** @type {string} */ (command));
-  if (commands.length === 0) throw new Error(`${output}\nThe output has no command that matches ${pattern}.`);
-  return commands;
+function matches(output, pattern) {
+  const found = [...output.matchAll(pattern)].map(([, group]) => /** @type {string} */ (group));
+  if (found.length === 0) throw new Error(`${output}\nNothing in the output matches ${pattern}.`);
+  return found;
 }
 
-const { values } = parseArgs({ options: { nodes: { type: 'string', default: process.versions.node.split('.')[0] } } });
+/**
+ * Runs steps in a new folder. If they fail, prints why, and sets the exit status.
+ *
+ * @template Result
+ * @param {number} major version of Node.js
+ * @param {string} title
+ * @param {(folder: UserFolder) => Promise<Result>} steps
+ * @returns {Promise<Result | undefined>}
+ */
+async function attempt(major, title, steps) {
+  console.log(`Node.js ${major}, ${title}`);
+  const { file, problem } = await nodeBinary(WORKSPACE_ROOT, major);
+  if (problem !== undefined) throw new Error(problem);
+  const folder = new UserFolder([path.dirname(file), path.join(downloads, 'node_modules/.bin')]);
+  try {
+    return await steps(folder);
+  } catch (error) {
+    console.error(/** @type {Error} */ (error).message);
+    process.exitCode = 1;
+    return undefined;
+  } finally {
+    folder.remove();
+  }
+}
+
+/**
+ * @param {Tools} tools
+ * @param {string} barksim tarball
+ */
+async function rowOf(tools, barksim) {
+  const { node, manager, runner, modules, language } = tools;
+  const title = [manager, runner, modules, language].join(', ');
+  const row = await attempt(node, title, (folder) => tryTools(folder, tools, barksim));
+  return row ?? `FAILED: Node.js ${node}, ${title}`;
+}
+
+/** @param {string} rows `all`, or numbers from 1 */
+function chooseTools(rows) {
+  if (rows === 'all') return COMBINATIONS;
+  return rows.split(',').map((row) => {
+    const tools = COMBINATIONS[Number(row) - 1];
+    if (tools !== undefined) return tools;
+    throw new Error(`invalid --tools ${rows}: expected all, or numbers from 1 to ${COMBINATIONS.length}`);
+  });
+}
+
 try {
-  const libraries = publicPackages(WORKSPACE_ROOT).filter((name) => name !== 'barksim');
-  const [barksim, ...others] = await packPackages(WORKSPACE_ROOT, ['barksim', ...libraries], tarballs);
-  for (const major of values.nodes.split(',').map(Number)) {
-    const { file, problem } = await nodeBinary(WORKSPACE_ROOT, major);
-    if (problem !== undefined) throw new Error(problem);
-    console.log(`Node.js ${major}`);
-    await tryAsUser(file, barksim, others);
+  const { nodes, tools } = parseArgs({
+    options: { nodes: { type: 'string', default: process.versions.node.split('.')[0] }, tools: { type: 'string' } },
+  }).values;
+  if (tools === undefined) {
+    const libraries = publicPackages(WORKSPACE_ROOT).filter((name) => name !== 'barksim');
+    const tarballs = await packPackages(WORKSPACE_ROOT, ['barksim', ...libraries], downloads);
+    for (const node of nodes.split(',').map(Number)) {
+      await attempt(node, 'an empty folder', (folder) => tryEmptyFolder(folder, tarballs));
+      await rowOf({ ...COMBINATIONS[0], node }, tarballs[0]);
+    }
+  } else {
+    const chosen = chooseTools(tools);
+    const [barksim] = await packPackages(WORKSPACE_ROOT, ['barksim'], downloads);
+    const rows = ['| Node.js | package manager | test runner | modules | language |', '|---|---|---|---|---|'];
+    for (const each of chosen) rows.push(await rowOf(each, barksim));
+    console.log(`\n${rows.join('\n')}`);
   }
 } catch (error) {
   console.error(/** @type {Error} */ (error).message);
   process.exitCode = 1;
 } finally {
-  fs.rmSync(tarballs, { recursive: true });
+  fs.rmSync(downloads, { recursive: true });
 }

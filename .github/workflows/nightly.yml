@@ -111,6 +111,16 @@ jobs:
       - run: npm run build
       - run: npm run -s barksim -- merge results/* --reporter github
 
+  tools:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm run -s try-as-user -- --tools all
+
   zoo:
     runs-on: ubuntu-latest
     timeout-minutes: 120
