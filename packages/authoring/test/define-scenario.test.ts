@@ -158,7 +158,7 @@ describe('a mistake in a scenario is one clear error', () => {
     expect(run(() => withStart((node) => node.group('x')))).toMatch(/unknown group 'x': expected one of server, other/);
     expect(run(() => withStart((node) => node.after(1, 'tick')))).toMatch(/unknown timer 'tick': expected one of none/);
     expect(run(() => defineScenario({ name: 'x', nodes: { idle }, faults: ['crsh' as 'crash'] }))).toMatch(
-      /unknown fault 'crsh': expected one of/,
+      /unknown fault 'crsh'; did you mean crash/,
     );
   });
 

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Scenario } from '@barksim/sim-core';
+import { SeededStreams, type Scenario } from '@barksim/sim-core';
 import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
 import { verdictOf, type CampaignResult } from '../src/campaign/campaign-result.ts';
 import { firstSeeds, isSampled, seedsAt, seedsOfShard, type SeedSequence } from '../src/seeds/seed-sequence.ts';
@@ -215,6 +215,7 @@ describe('a campaign', () => {
         if (streams.stream('break').int(1, 10) === 1) throw new RangeError('cluster of size 0');
         return tokenRing.draw(streams);
       },
+      drawWithoutFaults: tokenRing.draw,
     };
     const result = await runCampaign({ scenario: broken, seeds: firstSeeds(1_000), returnsBroken: true });
     expect(result.endedBy).toBe('broken');
@@ -224,7 +225,7 @@ describe('a campaign', () => {
   it('throws if no seed can run, instead of returning an empty list of failures', async () => {
     const options = { scenario: clockReader(), seeds: firstSeeds(5) };
     await expect(runCampaign(options)).rejects.toThrow(
-      /^cannot run test\/clock-reader, seed 0: ContractError: Date\.now was called/,
+      /^cannot run test\/clock-reader, seed no-faults: ContractError: Date\.now was called/,
     );
     expect(await runCampaign({ ...options, returnsBroken: true })).toMatchObject({
       endedBy: 'broken',
@@ -254,7 +255,13 @@ describe('a campaign', () => {
   });
 
   it('with `strict`, runs every seed twice, and finds nondeterminism without a violation', async () => {
-    const result = await runCampaign({ scenario: nondeterministicRing(), seeds: firstSeeds(3), run: { strict: true } });
+    // A plan leaves out the first run, which would end the campaign.
+    const plan = tokenRing.draw(new SeededStreams('0'));
+    const result = await runCampaign({
+      scenario: nondeterministicRing(),
+      seeds: firstSeeds(3),
+      run: { strict: true, plan },
+    });
     expect(result.failures).toEqual([]);
     expect(result.nondeterministic.map(({ seed }) => seed)).toEqual(['0', '1', '2']);
     expect(
@@ -286,7 +293,7 @@ describe('a campaign', () => {
   it('throws if a worker cannot find the scenario', async () => {
     const options = { scenario: { ...tokenRing, name: 'test/unknown' }, seeds: firstSeeds(5), workers: workers(1)! };
     await expect(runCampaign(options)).rejects.toThrow(
-      /a worker failed on seeds 0 to 0: .*has no scenario test\/unknown/,
+      /a worker failed on seeds no-faults to no-faults: .*has no scenario test\/unknown/,
     );
   });
 });
@@ -312,7 +319,7 @@ describe('the sample of a campaign', () => {
 
   it('shows nondeterminism in seeds that pass, and ends a campaign that bails', async () => {
     const result = await runCampaign({ scenario: nondeterministicRing(), seeds: firstSeeds(20), bail: true });
-    expect(result).toMatchObject({ seedsRun: 1, endedBy: 'bail', failures: [] });
+    expect(result).toMatchObject({ seedsRun: 1, endedBy: 'first-run', failures: [] });
     expect(verdictOf(result)).toBe('nondeterministic');
   });
 });

@@ -127,9 +127,12 @@ export const sometimesEndless = {
   },
 };
 
+/** Taken before a run refuses it. */
+const Channel = BroadcastChannel;
+
 /** Notifies the thread of the test, and then never returns. */
 function spin() {
-  new BroadcastChannel('spinning').postMessage('started');
+  new Channel('spinning').postMessage('started');
   for (;;);
 }
 

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { findDeclaredChecks } from '../src/loader/declared-checks.ts';
+
+it.each([
+  ["always(sum(a, [b, c]) > 0, 'positive', `it is ${f(a, b)}`)", ['positive']],
+  ['inside.always(ok, "first"); (0, inside.always)(ok, `second`)', ['first', 'second']],
+  ["// always(ok, 'in a comment')\n'always(ok, \"in a text\")'", []],
+  ["always(ok, name); always(ok, 'a' + b); always(ok, `${a}`)", []],
+  ["if (late) always(false, 'unreachable'); else always(true, 'unreachable')", []],
+])('finds the checks with literal names in %s', (source, names) => {
+  expect(findDeclaredChecks(`import { always } from 'barksim/inside';\n${source}`)).toEqual(names);
+});
+
+it('ignores a function `always` of another module', () => {
+  expect(findDeclaredChecks("import { always } from 'ramda'; always(ok, 'text')")).toEqual([]);
+});
