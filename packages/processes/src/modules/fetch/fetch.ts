@@ -1,5 +1,6 @@
 /** `fetch`, on the simulated network. Node's own `fetch` opens real sockets. */
 import type { Life } from '../../guest/life.ts';
+import { notSimulated } from '../../guest/not-simulated.ts';
 import { createResponse } from './fetch-response.ts';
 import { HttpClient, type HttpRequest } from './http-client.ts';
 
@@ -8,6 +9,8 @@ const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 
 /** Handles URLs that need no network. */
 const { fetch: realFetch } = globalThis;
+/** Node.js 26 wants a dispatcher even for these URLs. Processes do not see its own. */
+const WITHOUT_NETWORK = { dispatcher: { dispatch: notSimulated("Node's own fetch") } };
 
 export function createFetch(life: Life): typeof fetch {
   const client = new HttpClient(life);
@@ -31,7 +34,8 @@ export function createFetch(life: Life): typeof fetch {
   }
 
   return async function fetch(input, init = {}) {
-    if (/^(?:data|blob):/.test(input instanceof Request ? input.url : String(input))) return realFetch(input, init);
+    if (/^(?:data|blob):/.test(input instanceof Request ? input.url : String(input)))
+      return realFetch(input, { ...init, ...WITHOUT_NETWORK });
     try {
       const request = prepareSimple(input, init) ?? (await prepare(createRequest(input, init)));
       return await follow(request, init.redirect ?? (input instanceof Request ? input.redirect : 'follow'));
