@@ -30,6 +30,7 @@ const CHANGES: readonly (readonly [change: string, isChanged: string])[] = [
   [`Number.__defineGetter__('EPSILON2', () => 1)`, `Number.EPSILON2 === 1`],
   [`Object.setPrototypeOf(Atomics, { inherited: 1 })`, `Atomics.inherited === 1`],
   [`delete Array.prototype.copyWithin`, `[].copyWithin === undefined`],
+  [`delete Intl.Locale.prototype.script`, `!('script' in Intl.Locale.prototype)`],
   [`Reflect.getMetadata = () => 1`, `Reflect.getMetadata !== undefined`],
   [`Date.now = () => 42`, `Date.now() === 42`],
   [`Math.random = () => 2`, `Math.random() === 2`],

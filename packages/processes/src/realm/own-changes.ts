@@ -109,7 +109,7 @@ function undoLeaks(): void {
 /** Takes the objects as they are now for the originals. */
 export function startIsolation(sharedObjects: SharedObjects): void {
   objects = sharedObjects;
-  for (const shared of objects.all) if (!shared.isUnchanged()) shared.takeSnapshot();
+  for (const shared of objects.all) if (!shared.isUnchangedInDetail()) shared.takeSnapshot();
   originalSettings = SETTINGS.map((setting) => setting.read());
 }
 

@@ -57,6 +57,11 @@ class Values {
     return true;
   }
 
+  areKeysIn(object: object): boolean {
+    for (let at = 0; at < this.#keys.length; at += 1) if (!hasOwn(object, this.#keys[at]!)) return false;
+    return true;
+  }
+
   areGettersIn(object: object): boolean {
     for (let at = 0; at < this.#keys.length; at += 1)
       if (getOwnPropertyDescriptor(object, this.#keys[at]!)?.get !== this.#values[at]) return false;
@@ -77,6 +82,7 @@ export class SharedObject {
   #enumerableValues = new Values();
   #otherValues = new Values();
   #getters = new Values();
+  #readOnly = new Values();
 
   constructor(name: string, object: object) {
     this.name = name;
@@ -95,14 +101,16 @@ export class SharedObject {
     this.#enumerableValues = new Values();
     this.#otherValues = new Values();
     this.#getters = new Values();
+    this.#readOnly = new Values();
     for (let at = 0; at < keys.length; at += 1) {
       const key = keys[at]!;
       const property = this.read(key)!;
       this.#properties[key] = property;
       // Some setters of Node.js replace their property. Those of prototypes change instances.
       if (property.set !== undefined && !hasOwn(object, 'constructor')) this.#getters.add(key, property.get);
-      if (property.writable !== true) continue;
-      (property.enumerable === true ? this.#enumerableValues : this.#otherValues).add(key, property.value);
+      if (property.writable === true)
+        (property.enumerable === true ? this.#enumerableValues : this.#otherValues).add(key, property.value);
+      else if (property.configurable === true && key !== 'name' && key !== 'length') this.#readOnly.add(key, undefined);
     }
   }
 
@@ -110,16 +118,20 @@ export class SharedObject {
   isUnchanged(): boolean {
     const { object } = this;
     return (
-      getOwnPropertyNames(object).length === this.#nameCount &&
-      getOwnPropertySymbols(object).length === this.#symbolCount &&
+      this.areVariablesUnchanged() &&
       getPrototypeOf(object) === this.#prototype &&
-      this.#enumerableValues.areIn(object) &&
       this.#otherValues.areIn(object) &&
-      this.#getters.areGettersIn(object)
+      this.#getters.areGettersIn(object) &&
+      this.#readOnly.areKeysIn(object)
     );
   }
 
-  /** The same for the kind of property that an assignment adds. Much faster for the global object. */
+  /** The same, but also notices what `defineProperty` has added. Slower. */
+  isUnchangedInDetail(): boolean {
+    return getOwnPropertyNames(this.object).length === this.#nameCount && this.isUnchanged();
+  }
+
+  /** Compares only the kind of property that an assignment adds. Much faster for the global object. */
   areVariablesUnchanged(): boolean {
     const { object } = this;
     return (

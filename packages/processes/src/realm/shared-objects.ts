@@ -46,7 +46,8 @@ export class SharedObjects {
   readonly all: readonly SharedObject[];
 
   /**
-   * `simulated` has what barksim gives to all processes, by name. A thorough list also has each function.
+   * `simulated` has what barksim gives to all processes, by name. A thorough list also has each function, and the
+   * long tables of constants.
    */
   constructor(simulated: Readonly<Record<string, object>>, isThorough = false) {
     this.#isThorough = isThorough;
@@ -126,12 +127,13 @@ export class SharedObjects {
       const property = Object.getOwnPropertyDescriptor(owner, key)!;
       const isRead = 'value' in property || CLASS_NAME.test(key) || key === 'defaultOptions';
       const value: unknown = isRead && key !== 'prototype' ? Reflect.get(owner, key) : undefined;
-      if (isObject(value) && this.#isListed(value)) this.#add(`${name}.${key}`, key, value);
+      if (isObject(value) && this.#isListed(key, value)) this.#add(`${name}.${key}`, key, value);
     }
   }
 
   /** Instances are not listed, except lists of names: they hold the state of Node.js itself. */
-  #isListed(value: object): boolean {
+  #isListed(key: string, value: object): boolean {
+    if (key === 'constants') return this.#isThorough;
     if (typeof value === 'function') return this.#isThorough || isClass(value) || Object.keys(value).length > 0;
     return isPlain(value) || (Array.isArray(value) && typeof value[0] === 'string');
   }

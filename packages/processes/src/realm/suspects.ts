@@ -60,13 +60,13 @@ let everything: SharedObjects | undefined;
 /** `simulated` has the objects of barksim that all processes get. */
 export function startDiagnosis(simulated: Readonly<Record<string, object>>): void {
   everything ??= new SharedObjects(simulated, true);
-  for (const shared of everything.all) if (!shared.isUnchanged()) shared.takeSnapshot();
+  for (const shared of everything.all) if (!shared.isUnchangedInDetail()) shared.takeSnapshot();
   for (const calls of CALLS) watch(calls);
 }
 
 function findSharedChanges(): string[] {
   return (everything?.all ?? []).flatMap((shared) => {
-    const keys = shared.isUnchanged() ? [] : shared.findChangedKeys().filter((key) => !shared.isLoadedLazily(key));
+    const keys = shared.isUnchangedInDetail() ? [] : shared.findChangedKeys().filter((key) => !shared.isLoadedLazily(key));
     return keys.map((key) => `all processes and runs share the change of ${describeProperty(shared, key)}`);
   });
 }
