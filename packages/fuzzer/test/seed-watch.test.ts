@@ -20,3 +20,16 @@ it('a slow seed is not terminated if it ends while its call stack is read', asyn
   };
   expect(await runWatched(pool as unknown as Tinypool, {}, 30)).toBe('result');
 });
+
+it('a thread that runs out of memory is reported with the position of its seed', async () => {
+  const pool = {
+    run({ begun }: { begun: SeedsBegun }) {
+      reportSeedStart(begun, 2);
+      return Promise.reject(Object.assign(new Error('terminated'), { code: 'ERR_WORKER_OUT_OF_MEMORY' }));
+    },
+  };
+  await expect(runWatched(pool as unknown as Tinypool, {})).rejects.toMatchObject({
+    position: 2,
+    message: expect.stringMatching(/^the heap is full/),
+  });
+});

@@ -54,7 +54,7 @@ export interface UndecidedSeed {
 export interface FailedSeed {
   readonly seed: string;
   readonly message: string;
-  /** The run exceeded its time limit. */
+  /** The run exceeded its time limit or the heap. */
   readonly isEndless?: true;
   /** The error may occur only in a strict run. */
   readonly needsStrict?: true;

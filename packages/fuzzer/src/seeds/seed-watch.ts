@@ -34,9 +34,18 @@ export class SeedTimeoutError extends Error {
   }
 }
 
+/** Ends a seed like a timeout: its thread is lost, and it must not run again in the main thread. */
+export class SeedMemoryError extends SeedTimeoutError {
+  constructor(position: number) {
+    const cause = 'a process or a check may keep more and more data';
+    super(position, `the heap is full; ${cause}. If the run needs this memory, raise --max-old-space-size of Node.js`);
+    this.name = 'SeedMemoryError';
+  }
+}
+
 /**
  * Runs a task in the pool, with the shared memory as an additional field `begun`. If a seed exceeds the time limit,
- * terminates its thread and throws SeedTimeoutError.
+ * terminates its thread and throws SeedTimeoutError. If it exhausts the heap, throws SeedMemoryError.
  */
 export async function runWatched<Result>(
   pool: Tinypool,
@@ -45,7 +54,11 @@ export async function runWatched<Result>(
 ): Promise<Result> {
   const begun: SeedsBegun = new Int32Array(new SharedArrayBuffer(12));
   const termination = new AbortController();
-  const running = pool.run({ ...task, begun }, { signal: termination.signal }) as Promise<Result>;
+  const running = (pool.run({ ...task, begun }, { signal: termination.signal }) as Promise<Result>).catch((error) => {
+    const position = Atomics.load(begun, 0) - 1;
+    const isOutOfMemory = (error as NodeJS.ErrnoException | undefined)?.code === 'ERR_WORKER_OUT_OF_MEMORY';
+    throw isOutOfMemory && position >= 0 ? new SeedMemoryError(position) : error;
+  });
   let hasEnded = false;
   void running.finally(() => (hasEnded = true)).catch(() => undefined);
   for (;;) {
