@@ -1,6 +1,6 @@
 /** Command lines that users can copy from the output into a shell. */
 import { printable, type FailedSeed, type SeedOptions } from '@barksim/fuzzer';
-import { formatDuration } from '@barksim/sim-core';
+import { formatDuration, NO_FAULTS } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
 export function runLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
@@ -24,7 +24,8 @@ export function endlessSeedLine(terminal: Terminal, scenario: string, seed: stri
       'fuzz',
       quoted(terminal.namedScenario ?? scenario),
       '--seeds',
-      `${seed}..${seed}`,
+      // Every campaign starts with the run without faults.
+      seed === NO_FAULTS ? '1' : `${seed}..${seed}`,
       '--seed-time',
       '5s',
     ],
