@@ -83,7 +83,7 @@ describe('the end of a process', () => {
   it('is a failure if the program waits for something that cannot happen', async () => {
     const { report, output } = await runPrograms({ main: `await new Promise(() => {});` });
     expect(output['main']![0]).toContain('top-level await');
-    expect(report.coverage['node/exited']).toBeGreaterThan(1);
+    expect(report.violations[0]?.seen).toContain('its top-level await can never end');
   });
 
   it('stops everything that the process has started', async () => {

@@ -16,6 +16,7 @@ import { createConsole } from './console.ts';
 import type { GuestGlobals } from './guest-globals.ts';
 import { GuestTimers } from './guest-timers.ts';
 import { LastOutput } from './last-output.ts';
+import { printRefusalsWith } from './not-simulated.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { createProcess, WORKING_DIRECTORY, type GuestProcess } from './process-object.ts';
 
@@ -67,6 +68,8 @@ const THREADS = 4;
 export const UNSETTLED_AWAIT = 13;
 
 let current: Guest | null = null;
+
+printRefusalsWith((line) => current?.print(line));
 
 /** Returns the process whose code is running, or null if the code does not belong to one. */
 export function findCurrentGuest(): Guest | null {

@@ -1,7 +1,13 @@
 import { currentStack, findCallingPackage } from '../loader/source-positions.ts';
-import { findCurrentGuest } from './guest.ts';
 
 const USE_SUBSTITUTE = 'use a substitute in the simulation, for example if an environment variable is set';
+
+let print: ((line: string) => void) | undefined;
+
+/** Sets the function that gets a line for each refused call. */
+export function printRefusalsWith(printLine: (line: string) => void): void {
+  print = printLine;
+}
 
 /**
  * Returns a function or class that says that a simulated process cannot do this. `what` names the call, and `wayOut` says
@@ -13,7 +19,7 @@ export function notSimulated(what: string, wayOut = USE_SUBSTITUTE): () => never
     const caller = findCallingPackage(currentStack());
     const call = caller === undefined ? what : `${what}, called by the package ${caller}`;
     // The program may catch the error.
-    findCurrentGuest()?.print(`barksim refused ${call}`);
+    print?.(`barksim refused ${call}`);
     throw new Error(`${call}: not available in a simulated process; ${wayOut}`);
   };
 }
