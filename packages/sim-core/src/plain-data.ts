@@ -53,11 +53,14 @@ function copyOf(value: unknown): unknown {
     case 'object': {
       // A spread keeps a key named `__proto__`, which an assignment to an empty object would lose.
       const copy: Record<string, unknown> = { ...value };
-      for (const key in copy) copy[key] = copyOf(copy[key]);
+      for (const key in copy) {
+        const item = copy[key];
+        if (typeof item !== 'string' && typeof item !== 'number') copy[key] = copyOf(item);
+      }
       return copy;
     }
     case 'array':
-      return Array.prototype.map.call(value, copyOf);
+      return (value as unknown[]).map(copyOf);
     case 'map':
       return new Map(Array.from(value as Map<unknown, unknown>, ([key, item]) => [copyOf(key), copyOf(item)]));
     case 'set':

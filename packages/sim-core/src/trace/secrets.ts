@@ -37,7 +37,7 @@ function isSecretName(name: string): boolean {
 
 /** Switches and small numbers, such as fencing tokens, are not credentials. */
 function isTrivial(value: string): boolean {
-  return /^(\d{0,5}|true|false|null|undefined)$/.test(value);
+  return /^(\d{0,5}|true|false|none|null|undefined)$/.test(value);
 }
 
 function isHeader(name: string): boolean {
