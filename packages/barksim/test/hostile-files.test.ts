@@ -52,7 +52,7 @@ describe('control characters from a file are escaped', () => {
     const violation = { ...failure.violation, expected: HOSTILE, seen: HOSTILE, nodes: [HOSTILE] };
     const { status, stdout, stderr } = await runWith(
       'replay',
-      JSON.stringify({ ...failure, seed: HOSTILE, violation }),
+      JSON.stringify({ ...failure, failingSeed: { seed: HOSTILE }, violation }),
     );
     expect(status).toBe(1);
     expect(stdout).toContain(String.raw`seed \u001b[2J\u000aPass  raft/steady`);

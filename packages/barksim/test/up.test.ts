@@ -51,7 +51,8 @@ describe('barksim up', () => {
     const { status, stdout } = await barksim(['up', 'n1,n2=server.ts', 'client.ts', ...options]);
     expect(stdout).toMatch(/seen {6}uncaught TypeError: fetch failed: .+ \(client\.ts:5\)/);
     expect(status).toBe(1);
-    const replay = await barksim(['replay', `found/${failureFilesIn('found')[0]}`]);
+    const named = ['--scenario', 'up n1,n2=server.ts client.ts --faults=crash'];
+    const replay = await barksim(['replay', `found/${failureFilesIn('found')[0]}`, ...named]);
     expect(replay.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
   });
 

@@ -34,7 +34,7 @@ export function recordedFailuresOf({ scenario, options }: Pick<SimulationTest, '
 
 /** Rejects with SimulationError if the bug is not fixed, or if the file is broken or outdated. */
 export async function checkRecordedFailure(test: SimulationTest, file: string): Promise<void> {
-  const { scenario } = test;
+  const { scenario, howToRepeat } = test;
   const { failure, checkNames } = explainUsage(() => readRecordedFile(scenario, file));
   const { failures, seedLimitMillis = SEED_LIMIT_MILLIS } = test.options;
   const runSeed = runSeedWithin(seedLimitMillis);
@@ -44,9 +44,8 @@ export async function checkRecordedFailure(test: SimulationTest, file: string): 
     });
   const fail = async (report: RunReport, debug: (found: Failure) => string): Promise<never> => {
     const found = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, report) as Failure));
-    // The seed fails only with the plan of the file, so the test itself is the way to repeat the run.
-    const description = describeFailure(found, undefined, { width: TEXT_WIDTH });
-    const message = `${scenario.name} still fails in the run of ${file}\n\n${description}\n\n${debug(found)}`;
+    const description = describeFailure(found, howToRepeat(found.seed), { width: TEXT_WIDTH });
+    const message = `${scenario.name} still fails in the run of ${file}\n\n${description}\n${debug(found)}`;
     throw new SimulationError(message, report.exception);
   };
   const recorded = await run(failure.seed, replayOptions(failure));

@@ -66,7 +66,9 @@ export function startDiagnosis(simulated: Readonly<Record<string, object>>): voi
 
 function findSharedChanges(): string[] {
   return (everything?.all ?? []).flatMap((shared) => {
-    const keys = shared.isUnchangedInDetail() ? [] : shared.findChangedKeys().filter((key) => !shared.isLoadedLazily(key));
+    const keys = shared.isUnchangedInDetail()
+      ? []
+      : shared.findChangedKeys().filter((key) => !shared.isLoadedLazily(key));
     return keys.map((key) => `all processes and runs share the change of ${describeProperty(shared, key)}`);
   });
 }
