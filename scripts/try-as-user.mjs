@@ -100,7 +100,7 @@ async function tryTools(folder, tools, barksim) {
   fs.rmSync(path.join(folder.path, test));
   matches(await folder.run(`${manager} test`, 1), /(Violation the first request counts once)/g);
 
-  if (runner === 'jest@30') await tryMistakesInJest(folder, tools, test);
+  if (runner === 'jest@30') await tryImportsInJest(folder, tools, test);
 
   /** @param {string} name */
   const installed = (name) => JSON.parse(folder.read(`node_modules/${name}/package.json`)).version;
@@ -117,18 +117,20 @@ async function tryTools(folder, tools, barksim) {
 }
 
 /**
- * Checks that jest fails, with advice, if a test loads barksim itself or forgets `await`.
+ * Checks that jest can load `barksim/inside`. It must fail with advice if a test loads `barksim` or forgets `await`.
  *
  * @param {UserFolder} folder
  * @param {Tools} tools
  * @param {string} test path of the test of `init`, which is deleted
  */
-async function tryMistakesInJest(folder, { manager, modules, language }, test) {
+async function tryImportsInJest(folder, { manager, modules, language }, test) {
   if (language === 'TypeScript') return;
   const [load, start] =
     modules === 'ESM'
       ? ['import', "import { assertHolds } from 'barksim/jest';"]
       : ['require', "const { assertHolds } = require('barksim/jest');"];
+  folder.write({ [test]: `test('is inert', async () => (await ${load}('barksim/inside')).always(false, 'never'));` });
+  await folder.run(`${manager} test ${test}`);
   const mistakes = [
     [`test('loads', async () => { await ${load}('barksim'); });`, /(barksim cannot be loaded)/g],
     [`${start} test('forgets', () => { assertHolds('counter'); });`, /(assertHolds was not awaited)/g],
