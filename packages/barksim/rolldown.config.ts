@@ -168,7 +168,7 @@ const declarations: BuildOptions = {
   },
 };
 
-/** What jest can `require` without flags. `inside` is among them, because programs with unit tests import it. */
+/** The entries that jest can `require` without flags. `inside` is among them, because programs with unit tests import it. */
 const COMMON_JS_ENTRIES = ['jest', 'jest-refusal', 'inside'];
 
 /** Build these after `code`, which empties the directory. */

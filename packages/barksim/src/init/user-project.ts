@@ -1,4 +1,4 @@
-/** What `barksim init` finds out about a project: its packages, module system, language and package manager. */
+/** Examines a project for `barksim init`: its packages, module system, language and package manager. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { detect, getUserAgent, resolveCommand, type Agent } from 'package-manager-detector';

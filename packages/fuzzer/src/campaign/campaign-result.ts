@@ -49,7 +49,7 @@ export interface CampaignResult {
   readonly wallMillis: number;
 }
 
-/** What the result of a campaign means. */
+/** The meaning of the result of a campaign. */
 export type CampaignVerdict =
   | 'interrupted'
   | 'nondeterministic'
