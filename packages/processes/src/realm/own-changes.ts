@@ -9,13 +9,10 @@ import buffer from 'node:buffer';
 import { EventEmitter } from 'node:events';
 import stream from 'node:stream';
 import { ContractError } from '@barksim/sim-core';
-import { notSimulated } from '../guest/not-simulated.ts';
 import { findAssignment } from '../loader/source-positions.ts';
 import type { Property, SharedObject } from './shared-object.ts';
 import type { SharedObjects } from './shared-objects.ts';
 
-const { apply, getOwnPropertyDescriptor, ownKeys } = Reflect;
-const { create } = Object;
 const { getDefaultHighWaterMark, setDefaultHighWaterMark } = stream;
 
 interface Setting {
@@ -25,7 +22,7 @@ interface Setting {
 
 /** Takes the accessors at once, because a process may replace them. */
 function settingOf(owner: object, key: string): Setting[] {
-  const { get, set } = getOwnPropertyDescriptor(owner, key) ?? {};
+  const { get, set } = Object.getOwnPropertyDescriptor(owner, key) ?? {};
   return get === undefined || set === undefined ? [] : [{ read: get.bind(owner), write: set.bind(owner) }];
 }
 
@@ -262,75 +259,9 @@ export function findNamedObjects(source: string, file: string): readonly SharedO
   return objects.findNamedIn(source, file);
 }
 
-function findTarget(target: unknown): SharedObject | undefined {
-  return shown === undefined ? undefined : objects.find(target as object);
+/** Call this before properties of `target` are defined. Returns it if a process is about to change a shared object. */
+export function noteRedefinition(target: unknown): SharedObject | undefined {
+  const shared = shown === undefined ? undefined : objects.find(target as object);
+  if (shared !== undefined && !has(redefined, shared)) redefined[redefined.length] = shared;
+  return shared;
 }
-
-/** Returns a descriptor for a property that can be removed again. */
-function removable({ object }: SharedObject, key: PropertyKey, property: object): object {
-  if (getOwnPropertyDescriptor(object, key)?.configurable === false) return property;
-  return create(property, { configurable: { __proto__: null, value: true } as PropertyDescriptor }) as object;
-}
-
-/** Wraps a function that defines properties. `adapt` changes its arguments if it gets a shared object. */
-function defining(original: Function, adapt?: (shared: SharedObject, args: any[]) => void): Function {
-  return new Proxy(original, {
-    __proto__: null,
-    apply(target, self: unknown, args: any[]): unknown {
-      // Only the methods of `Object.prototype` need no other arguments.
-      const shared = findTarget(adapt === undefined ? self : args[0]);
-      if (shared !== undefined) {
-        if (!has(redefined, shared)) redefined[redefined.length] = shared;
-        adapt?.(shared, args);
-      }
-      return apply(target, self, args);
-    },
-  } as ProxyHandler<Function>);
-}
-
-function adaptProperty(shared: SharedObject, args: any[]): void {
-  if (typeof args[2] === 'object' && args[2] !== null) args[2] = removable(shared, args[1], args[2]);
-}
-
-function adaptProperties(shared: SharedObject, args: any[]): void {
-  const properties = { ...args[1] } as Record<PropertyKey, object>;
-  for (const key of ownKeys(properties)) properties[key] = removable(shared, key, properties[key]!);
-  args[1] = properties;
-}
-
-function refusing(original: Function): Function {
-  return defining(original, ({ name, object }) => {
-    if (!Object.isExtensible(object)) return;
-    notSimulated(`${original.name} of ${name}`, 'it cannot be undone for other nodes, so skip it in the simulation')();
-  });
-}
-
-const legacy = Object.prototype as Record<string, Function>;
-
-/** The functions that can make a change permanent, or that a comparison of values does not notice. By owner. */
-export const DEFINING_FUNCTIONS = [
-  [
-    Object,
-    {
-      defineProperty: defining(Object.defineProperty, adaptProperty),
-      defineProperties: defining(Object.defineProperties, adaptProperties),
-      freeze: refusing(Object.freeze),
-      seal: refusing(Object.seal),
-      preventExtensions: refusing(Object.preventExtensions),
-    },
-  ],
-  [
-    Reflect,
-    {
-      defineProperty: defining(Reflect.defineProperty, adaptProperty),
-      preventExtensions: refusing(Reflect.preventExtensions),
-    },
-  ],
-  [
-    Object.prototype,
-    {
-      __defineGetter__: defining(legacy['__defineGetter__']!),
-      __defineSetter__: defining(legacy['__defineSetter__']!),
-    },
-  ],
-] as const;

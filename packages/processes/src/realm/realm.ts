@@ -25,11 +25,12 @@ import { SIMULATED_WATCH, watchPrototype } from '../modules/fs/file-watching.ts'
 import { SimulatedResponse } from '../modules/http.ts';
 import { MessageChannel } from '../modules/message-channel.ts';
 import { nameBinding, SIMULATED_NAME_CALLS } from '../modules/name-binding.ts';
+import { DEFINING_FUNCTIONS } from './defining-functions.ts';
 import { cloneInPlace, streamBlob } from './event-loop-work.ts';
 import { languageClocks, platformClocks, valueProperties, type Property } from './hidden-clocks.ts';
 import { simulatedSubtle } from '../modules/web-crypto.ts';
 import { languageReplacements } from './locale.ts';
-import { abandonIsolation, checkIsolation, DEFINING_FUNCTIONS, endIsolation, startIsolation } from './own-changes.ts';
+import { abandonIsolation, checkIsolation, endIsolation, startIsolation } from './own-changes.ts';
 import { unwatchPromises, watchPromises } from './promise-reactions.ts';
 import { SharedObjects } from './shared-objects.ts';
 import { endDiagnosis, startDiagnosis } from './suspects.ts';
