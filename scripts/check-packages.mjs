@@ -20,7 +20,10 @@ import { packPackages, publicPackages } from './packages/pack-packages.mjs';
  */
 const IGNORED_RESOLUTIONS = ['node10', 'node16-cjs'];
 
-/** Node.js loads the ES module `barksim` for `require` too, so its types are right. Only jest gets the CommonJS file. */
+/**
+ * Node.js loads ES modules for `require` too, so their types are right. Only jest gets these CommonJS files instead.
+ */
+const FOR_JEST = /\/bundle\/(jest-refusal|inside)\.cjs$/;
 const IGNORED_MESSAGE = 'EXPORTS_TYPES_INVALID_FORMAT';
 
 /**
@@ -37,9 +40,11 @@ async function problemsOf(tarball) {
 
   const analysis = await checkPackage(contents);
   const types = analysis.types ? analysis.problems : [{ kind: 'no types' }];
-  const relevant = types.filter(
-    (problem) => !('resolutionKind' in problem) || !IGNORED_RESOLUTIONS.includes(problem.resolutionKind),
-  );
+  const relevant = types
+    .filter((problem) => !('resolutionKind' in problem) || !IGNORED_RESOLUTIONS.includes(problem.resolutionKind))
+    .filter(
+      (problem) => !('implementationFileName' in problem) || !FOR_JEST.test(String(problem.implementationFileName)),
+    );
   return [
     ...missing.map((file) => `${file} is missing`),
     ...messages
