@@ -64,6 +64,12 @@ describe('init', () => {
     expect(stdout).toMatch(/Next:\n +npx barksim fuzz counter --seeds 200 /);
   });
 
+  it('says that the workflow cannot install a tarball from outside of the repository', async () => {
+    const manifest = { devDependencies: { barksim: 'file:../barksim.tgz' }, scripts: { test: 'node --test' } };
+    fs.writeFileSync(at('package.json'), JSON.stringify(manifest));
+    expect((await barksim(['init'])).stdout).toContain('The workflow cannot install ../barksim.tgz.');
+  });
+
   it('does not change existing files', async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"},"scripts":{"test":"node --test"}}');
     fs.mkdirSync(at('sim'));

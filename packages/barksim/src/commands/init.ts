@@ -34,6 +34,13 @@ async function init({ terminal }: CommandContext): Promise<ExitStatus> {
   });
   print(terminal, alignedRows(rows));
 
+  const [, tarball] = /^file:(.*)/.exec(packages['barksim'] ?? '') ?? [];
+  if (tarball !== undefined && !path.resolve(directory, tarball).startsWith(repository + path.sep))
+    print(
+      terminal,
+      `\nThe workflow cannot install ${tarball}. Copy it into the repository, and install it from there.`,
+    );
+
   const missing = ['barksim' in packages ? [] : 'barksim', test.runnerToInstall ?? []].flat();
   if (missing.length > 0) {
     const line = commandLine(project, 'add', '-D', ...missing);
