@@ -26,7 +26,7 @@ function errorOf(scenario: Scenario, options: SimulationOptions = {}): Promise<E
   );
 }
 
-/** Returns the number of seeds that a test runs. */
+/** Returns the number of seeds that a test runs, not counting the run without faults. */
 async function seedsRun(options: SimulationOptions = {}): Promise<number> {
   const seeds = new Set<number>();
   const scenario = dice();
@@ -38,7 +38,7 @@ async function seedsRun(options: SimulationOptions = {}): Promise<number> {
     },
   };
   await assertHolds(counting, options);
-  return seeds.size;
+  return seeds.size - 1;
 }
 
 describe('a simulation test', () => {
@@ -102,7 +102,7 @@ Debug:  npx barksim debug ${file}`.trim(),
     };
     const { message, stack } = await errorOf({ ...dice(), build });
     expect(message).toBe(
-      'dice cannot run seed 0: RangeError: a cluster of size 0\n\nReplay: run this test again with BARKSIM_SEED=0',
+      'dice cannot run seed no-faults: RangeError: a cluster of size 0\n\nReplay: run this test again with BARKSIM_SEED=no-faults',
     );
     expect(stack).toMatch(/\n\s+at \S*build \(.*assert-holds\.test\.ts:\d+:\d+\)/);
   });
@@ -112,14 +112,16 @@ Debug:  npx barksim debug ${file}`.trim(),
       while (clock.monotonic() === 2_000);
     };
     const { message } = await errorOf(dice({ onRoll: waitForTwo }), { seedLimitMillis: 500 });
-    expect(message).toContain('dice does not end with seed 0: no result after 0.5 s of wall-clock time');
+    expect(message).toContain('dice does not end with seed no-faults: no result after 0.5 s of wall-clock time');
     expect(message).toContain('\n  #2  0.002000s  player  timer roll\n\nReplay: ');
   });
 
   it('fails if two runs of a seed differ', async () => {
     let rolls = 0;
     const leaky = dice({ onRoll: (_roll, host) => void host.setTimer({ type: 'roll' }, (rolls += 1)) });
-    expect((await errorOf(leaky)).message).toMatch(/^Nondeterminism: two runs of seed 0 differ from event 1 on/);
+    expect((await errorOf(leaky)).message).toMatch(
+      /^Nondeterminism: two runs of seed no-faults differ from event 1 on/,
+    );
   });
 
   it('fails if no seed reached a name of mustCover', async () => {

@@ -50,11 +50,11 @@ describe('simTest and durabilityTest in a terminal', () => {
     const again = runVitest('dice', '-t', 'handler');
     expect(again).toContain('1 failed | 5 skipped (6)');
     expect(again).toMatch(
-      /FAIL {2}dice\.spec\.ts > shows where a handler throws > failure dice\.seed-0\.small\nSimulationError: dice still fails/,
+      /FAIL {2}dice\.spec\.ts > shows where a handler throws > failure dice\.seed-no-faults\.small\nSimulationError: dice still fails/,
     );
     expect(again).toContain('[a recorded failure does not pass]');
     expect(again).toContain(
-      String.raw`Replay: npx vitest run dice.spec.ts -t 'shows where a handler throws failure dice\.seed-0\.small'`,
+      String.raw`Replay: npx vitest run dice.spec.ts -t 'shows where a handler throws failure dice\.seed-no-faults\.small'`,
     );
   });
 
