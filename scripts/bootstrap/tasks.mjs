@@ -8,7 +8,6 @@ import { runChild } from './child.mjs';
 import { install, isInstalled } from './install.mjs';
 import { withLock } from './lock.mjs';
 import { PNPM_VERSION, runWithPnpm } from './pnpm.mjs';
-import { SetupError } from './setup-error.mjs';
 import { removeTestResults, formatTestSummary, readTestResults } from './test-summary.mjs';
 import { scratchFile, WORKSPACE_ROOT as root } from './workspace.mjs';
 
