@@ -21,7 +21,7 @@ export function sampled<T>(items: readonly T[], count: number): readonly T[] {
  * Skips a test because a program or a file is missing. `npm test` ends with each `what` and its `remedy`. In `.ci/run`,
  * which sets `BARKSIM_SKIP_NOTHING`, the test fails instead.
  *
- * @example if (!hasStrace) skipForMissing(context, 'strace', 'run `apt-get install strace`');
+ * @example if (!hasStrace) skipForMissing(context, 'strace', 'run `npm run install-test-tools`');
  */
 export function skipForMissing(context: TestContext, what: string, remedy: string): never {
   if (process.env['BARKSIM_SKIP_NOTHING'] === '1') throw new Error(`missing ${what}: ${remedy}`);

@@ -72,7 +72,7 @@ const file = `${OUT}/${name}`;
 barksim(`replay ${file}`, VIOLATION, /^Reproduced/);
 
 chapter('4. Test the correct Raft', 'Each seed is a cluster with other faults.');
-barksim(`fuzz raft/swarm --seeds 500 --out ${OUT}`, PASS);
+barksim(`fuzz raft/swarm --seeds 200 --out ${OUT}`, PASS, /^raft\/swarm|virtual time|events\/s/);
 
 chapter(
   '5. Watch BarkFS keep a file',

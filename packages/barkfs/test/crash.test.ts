@@ -8,12 +8,14 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
+import { sized } from '../../../test-kit.ts';
 import { ignoring } from '../src/gateway/http-error.ts';
 import { mapInParallel } from '../src/in-parallel.ts';
 import { isComplete, type ClusterStatus } from '../src/index.ts';
 import { CHUNK_BYTES, startCluster, until } from './test-cluster.ts';
 
-const KILLS = Number(process.env['BARKSIM_KILLS'] ?? 2);
+/** The last round kills all nodes. */
+const KILLS = Number(process.env['BARKSIM_KILLS'] ?? sized(1, 4));
 const SEED = Number(process.env['BARKSIM_SEED'] ?? 1);
 
 const ROUND = fc.record({

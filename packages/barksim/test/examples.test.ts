@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
+import { sampled, sized } from '../../../test-kit.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, failureFilesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
@@ -20,10 +21,10 @@ function copyExample(name: string): void {
 }
 
 function runVitest(
-  file: string,
+  args: readonly string[],
   env: Readonly<Record<string, string>> = {},
 ): { status: number | null; output: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['node_modules/.bin/vitest', 'run', file], {
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['node_modules/.bin/vitest', 'run', ...args], {
     cwd: workingDirectory(),
     env: { PATH: process.env['PATH'], NO_COLOR: '1', ...env },
     encoding: 'utf8',
@@ -40,16 +41,22 @@ interface Run {
   readonly fingerprint: string;
 }
 
-it.each(['counter', 'protocols'])('%s survives all faults, and its bugs are found', (name) => {
+it.each([
+['counter', 'if it is not on disk'],
+['protocols', '^paxos'],
+])('%s survives all faults, and its bugs are found', (name, sample) => {
   copyExample(name);
-  expect(runVitest(`${name}.test.ts`)).toMatchObject({ status: 0 });
+  const ended = runVitest([`${name}.test.ts`, ...sized(['--testNamePattern', sample], [])]);
+  expect(ended).toMatchObject({ status: 0, output: expect.stringMatching(/Tests +\d+ passed/) });
 });
 
-it.each([
+const SEARCHES = [
+  ['two-phase-commit', 'answers-before-saving', 12],
   ['paxos', 'ignores-votes', 13],
   ['lamport-mutex', 'ignores-ties', 13],
-  ['two-phase-commit', 'answers-before-saving', 12],
-])('an exhaustive search of %s finds %s after %i events', async (name, bug, events) => {
+] as const;
+
+it.each(sampled(SEARCHES, 1))('an exhaustive search of %s finds %s after %i events', async (name, bug, events) => {
   copyExample('protocols');
   const result = parsed(await barksim(['prove', `sim/${name}.sim.ts`, '--bug', bug, '--json']));
   expect(result).toMatchObject({ violation: { events, isConfirmed: true } });
@@ -72,6 +79,6 @@ it('counter gives the same run with fuzz, run, replay and vitest', async () => {
     simTest('fails', counter, { bug: 'ignores-votes', shrink: false, failures: 'vitest' });
   `;
   fs.writeFileSync(path.join(workingDirectory(), 'sim/fails.test.ts'), test);
-  expect(runVitest('fails.test.ts', { BARKSIM_SEED: SEED })).toMatchObject({ status: 1 });
+  expect(runVitest(['fails.test.ts'], { BARKSIM_SEED: SEED })).toMatchObject({ status: 1 });
   expect([fingerprintIn('fuzz'), replay.fingerprint, fingerprintIn('vitest')]).toEqual(Array(3).fill(run.fingerprint));
 });

@@ -13,6 +13,8 @@
  * | `mermaid` | must be what the last command printed |
  * | `text` | nothing: a picture, or an excerpt |
  *
+ * `npm test` follows the first two pages. `.ci/run` follows all, with `npm run test:long -- guides`.
+ *
  * To update the output on the pages: BARKSIM_REWRITE_DOCS=1 npx vitest run test/guides.test.ts
  */
 import { spawnSync } from 'node:child_process';
@@ -20,6 +22,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { IS_LONG_RUN } from '../../../test-kit.ts';
 import { installPackages } from './support/install-packages.ts';
 import { workingDirectory } from './support/spawn-barksim.ts';
 
@@ -31,6 +34,8 @@ const FAKE_TERMINAL = fileURLToPath(new URL('support/fake-terminal.mjs', import.
 // oxlint-disable-next-line eslint/no-control-regex -- escape codes are control characters
 const DRAWN_LINE = /\u001B\[\d+;1H(.*?)\u001B\[K/g;
 const PROMPT = /^\(\d+\) (.*\n)/gm;
+const IS_REWRITING = process.env['BARKSIM_REWRITE_DOCS'] === '1';
+const FIRST_PAGES = ['README.md', 'docs/start/quick-start.md'];
 const PAGES = [
   'README.md',
   ...['docs/start', 'docs/guides'].flatMap((folder) =>
@@ -166,7 +171,7 @@ function copyProtocols(): void {
 }
 
 describe('each block works as written', () => {
-  it.each(PAGES)('%s', (name) => {
+  it.each(IS_LONG_RUN || IS_REWRITING ? PAGES : FIRST_PAGES)('%s', (name) => {
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     writeShop(SHOP_FILES[name] ?? []);
@@ -174,7 +179,7 @@ describe('each block works as written', () => {
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
     const followed = text.replace(BLOCK, followBlock);
-    if (process.env['BARKSIM_REWRITE_DOCS'] === '1') fs.writeFileSync(page, followed);
+    if (IS_REWRITING) fs.writeFileSync(page, followed);
     else expect(text).toBe(followed);
     if (text.includes('\n```ts ') || name === EXAMPLES_PAGE) expect(typeErrors()).toBe('');
   });

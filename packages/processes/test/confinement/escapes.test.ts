@@ -43,7 +43,7 @@ function observe(args: readonly string[]): { readonly stdout: string; readonly e
 
 it('opens no socket, changes no file and starts no program during the attacks, as strace sees it', (context) => {
   if (spawnSync('strace', ['-o', os.devNull, 'true']).status !== 0)
-    skipForMissing(context, 'strace', 'run `apt-get install strace`, on Linux');
+    skipForMissing(context, 'strace', 'run `npm run install-test-tools`, on Linux');
   const control = observe(['-e', `fs.writeFileSync('control', ''); net.connect(9, '127.0.0.1').on('error', () => {})`]);
   expect(control.effects.join('\n')).toMatch(/"control", O_WRONLY[^]*socket\(AF_INET/);
 
