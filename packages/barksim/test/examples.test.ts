@@ -42,8 +42,8 @@ interface Run {
 }
 
 it.each([
-['counter', 'if it is not on disk'],
-['protocols', '^paxos'],
+  ['counter', '^every increment'],
+  ['protocols', '^paxos'],
 ])('%s survives all faults, and its bugs are found', (name, sample) => {
   copyExample(name);
   const ended = runVitest([`${name}.test.ts`, ...sized(['--testNamePattern', sample], [])]);

@@ -13,7 +13,7 @@
  * | `mermaid` | must be what the last command printed |
  * | `text` | nothing: a picture, or an excerpt |
  *
- * `npm test` follows the first two pages. `.ci/run` follows all, with `npm run test:long -- guides`.
+ * `npm test` follows only the quick start. `.ci/run` follows all, with `npm run test:long -- guides`.
  *
  * To update the output on the pages: BARKSIM_REWRITE_DOCS=1 npx vitest run test/guides.test.ts
  */
@@ -35,7 +35,6 @@ const FAKE_TERMINAL = fileURLToPath(new URL('support/fake-terminal.mjs', import.
 const DRAWN_LINE = /\u001B\[\d+;1H(.*?)\u001B\[K/g;
 const PROMPT = /^\(\d+\) (.*\n)/gm;
 const IS_REWRITING = process.env['BARKSIM_REWRITE_DOCS'] === '1';
-const FIRST_PAGES = ['README.md', 'docs/start/quick-start.md'];
 const PAGES = [
   'README.md',
   ...['docs/start', 'docs/guides'].flatMap((folder) =>
@@ -171,7 +170,7 @@ function copyProtocols(): void {
 }
 
 describe('each block works as written', () => {
-  it.each(IS_LONG_RUN || IS_REWRITING ? PAGES : FIRST_PAGES)('%s', (name) => {
+  it.each(IS_LONG_RUN || IS_REWRITING ? PAGES : ['docs/start/quick-start.md'])('%s', (name) => {
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     writeShop(SHOP_FILES[name] ?? []);

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../test-kit.ts';
 import { findGarbageCollector, measureHeap, measureProcesses } from '../src/index.ts';
 
 const collectGarbage = findGarbageCollector();
 
 describe('runs with Node.js processes', () => {
   // A connection that is open at the end of a run once kept 0.5 MiB. The first runs compile code.
-  it.each(['http', 'ws'] as const)('free their memory: %s', async (kind) => {
+  it.each(sampled(['http', 'ws'] as const, 1))('free their memory: %s', async (kind) => {
     const { heapMiB } = await measureHeap(kind, [50, 150], collectGarbage);
     expect(heapMiB[1]! - heapMiB[0]!).toBeLessThan(1);
   });

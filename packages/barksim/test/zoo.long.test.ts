@@ -112,8 +112,11 @@ describe('run and fuzz with a planted bug', () => {
       parsed(await barksim(['run', 'odd/swarm', '--bug', 'E3', '--json'], { main: ODD_MAIN })).unexpectedProperties,
     ).toEqual(['raft/S18-durable-before-send']);
     expect(
-      parsed(await barksim(['fuzz', 'odd/swarm', '--bug', 'E3', '--seeds', '2', '--no-shrink', '--json'], { main: ODD_MAIN }))
-        .unexpectedProperties,
+      parsed(
+        await barksim(['fuzz', 'odd/swarm', '--bug', 'E3', '--seeds', '2', '--no-shrink', '--json'], {
+          main: ODD_MAIN,
+        }),
+      ).unexpectedProperties,
     ).toEqual(['raft/S18-durable-before-send']);
   });
 
