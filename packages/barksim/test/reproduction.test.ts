@@ -66,8 +66,9 @@ function expectToReproduce(commands: readonly string[], property: string): void 
   expect(commands).not.toEqual([]);
   for (const args of commands) {
     const { stdout } = inShell(`$BARKSIM ${args} < /dev/null`);
-    expect(stdout, args).toMatch(new RegExp(`^(Violation|VIOLATION of) ${property}`, 'm'));
-    if (args.startsWith('replay')) expect(stdout, args).toContain('same violation, same event, same fingerprint');
+    expect(`${args}\n${stdout}`).toMatch(new RegExp(`^(Violation|VIOLATION of) ${property}`, 'm'));
+    if (args.startsWith('replay'))
+      expect(`${args}\n${stdout}`).toContain('same violation, same event, same fingerprint');
   }
 }
 

@@ -38,7 +38,7 @@ describe.each([
       ['merge', inDirectory('shard')],
     ]) {
       const { status, stderr } = await inThisProcess(args);
-      expect(stderr, args[0]).toMatch(refusal);
+      expect(`${args[0]} ${stderr}`).toMatch(refusal);
       expect(status).toBe(2);
     }
     const launch = JSON.stringify({ seq: 1, type: 'request', command: 'launch', arguments: { target: file } });
@@ -97,7 +97,7 @@ describe('credentials', () => {
     const found = await barksim(['up', 'server.mjs', 'client.mjs', ...env, ...options, ...reporters], {
       env: { GITHUB_STEP_SUMMARY: 'out/summary.md' },
     });
-    expect(found.status, found.stderr).toBe(1);
+    expect(found.status).toBe(1);
     const [, args] = /^Replay: .* replay (.*)$/m.exec(found.stdout)!;
     const replayed = inShell(`$BARKSIM replay ${args} --trace out/trace.jsonl --events 60`);
     expect(replayed.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
@@ -116,7 +116,7 @@ describe('credentials', () => {
     expect(filesIn('out').map((name) => path.extname(name))).toContain('.html');
     for (const name of filesIn('out')) {
       const text = name.endsWith('.html') ? contentOfPage(read(`out/${name}`)) : read(`out/${name}`);
-      expect(`${name} ${text}`.match(new RegExp(`.{0,80}(${PIECES.source}).{0,20}`))?.[0], name).toBeUndefined();
+      expect(`${name} ${text}`.match(new RegExp(`.{0,80}(${PIECES.source}).{0,20}`))?.[0]).toBeUndefined();
     }
   });
 

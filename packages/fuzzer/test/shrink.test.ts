@@ -3,6 +3,7 @@ import { runSeed, type Fault, type NodeProgram, type Plan, type Scenario, type W
 import { failureOf } from '../src/failure/examine-failure.ts';
 import type { Failure } from '../src/failure/failure.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
+import { describeFailure } from '../src/report/violation-report.ts';
 import { shrinkFailure, type ShrinkProgress } from '../src/shrink/shrink-failure.ts';
 
 const TICK_MICROS = 1_000;
@@ -111,11 +112,15 @@ describe('the shrinker', () => {
     expect(replayFailure(scenario, shrunk)).toMatchObject({ outcome: 'reproduced', isSameRun: true });
   });
 
-  it('loses the messages that the failure does not need', async () => {
+  it('loses the messages that the failure does not need; its report counts and tells these faults', async () => {
     const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 3;
     const scenario = scenarioOf({ settings: { size: 4 }, faults: [] }, { 'heard-three': heard });
-    const { plan, lastEvents } = (await shrinkFailure(scenario, find(scenario), LIMIT))!;
+    const shrunk = (await shrinkFailure(scenario, find(scenario), LIMIT))!;
+    const { plan, lastEvents } = shrunk;
     expect(plan.interventions?.length).toBeGreaterThan(0);
+    const report = describeFailure(shrunk, undefined);
+    expect(report).toContain(`events, ${plan.interventions!.length} fault`);
+    expect(report).toContain('Fault drop: every message from');
     expect(lastEvents.filter(({ kind }) => kind === 'message').map(({ node }) => node)).toEqual(['n1', 'n1', 'n1']);
   });
 

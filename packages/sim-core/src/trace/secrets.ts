@@ -151,6 +151,7 @@ function findValue(text: string, value: string, isOpen: boolean): Span[] {
 
 /** Read once, because a run cannot read the real environment. Browsers have none. */
 const REAL_VALUES = spellingsIn(
+  // oxlint-disable-next-line no-restricted-globals -- Only reports depend on it, and browsers have no `process`.
   (globalThis as { process?: { env?: Variables } }).process?.env ?? {},
   MIN_REAL_VALUE_LENGTH,
 );
