@@ -1,4 +1,4 @@
-/** What the tests of all packages share: the size of a test, and programs and data from outside of the repository. */
+/** Functions for the tests of all packages: sizes of tests, and programs and data from outside of the repository. */
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { TestContext } from 'vitest';
@@ -30,10 +30,18 @@ export function skipForMissing(context: TestContext, what: string, remedy: strin
 
 /** Like `skipForMissing`, for what CI cannot get. */
 export function skipEvenInCi(context: TestContext, what: string, remedy: string): never {
-  const missing = `missing ${what}: ${remedy}`;
+  return skipWithReason(context, `missing ${what}: ${remedy}`);
+}
+
+/** Skips a slow test in `npm test`, in a file whose other tests are fast. */
+export function skipUnlessLongRun(context: TestContext): void {
+  if (!IS_LONG_RUN) skipWithReason(context, 'too slow for npm test: run `npm run test:long`');
+}
+
+function skipWithReason(context: TestContext, reason: string): never {
   // The result file has the metadata of a test, but not the note of `skip`.
-  Object.assign(context.task.meta, { missing });
-  return context.skip(missing);
+  Object.assign(context.task.meta, { reason });
+  return context.skip(reason);
 }
 
 /** The folder of `npm run fetch-oracles`, and one beside the clone for machines that cannot reach GitHub. */

@@ -9,7 +9,7 @@ const RESULTS = path.join('.test-results', 'results.json');
 /** Statuses of skipped tests in vitest. */
 const NOT_RUN = new Set(['pending', 'skipped', 'todo']);
 
-/** The reason of a test that is skipped without `skipForMissing`. */
+/** The reason of a test that is skipped without a function of test-kit.ts. */
 const OTHER_SYSTEM = 'not for this operating system or this version of Node.js';
 
 /**
@@ -48,7 +48,7 @@ export function readTestResults(root, status) {
     for (const test of assertionResults) {
       if (test.status === 'failed') failures.push(`${file}: ${test.fullName.trim()}`);
       if (NOT_RUN.has(test.status) && fileStatus !== 'failed')
-        skipped.push({ file, reason: test.meta?.missing ?? OTHER_SYSTEM });
+        skipped.push({ file, reason: test.meta?.reason ?? OTHER_SYSTEM });
     }
     if (fileStatus === 'failed' && failures.length === earlier) failures.push(`${file} cannot be loaded`);
   }

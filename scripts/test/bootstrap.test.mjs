@@ -229,7 +229,7 @@ describe('the test summary', () => {
   });
 
   it('names what skipped tests are missing, and how to supply it', () => {
-    const missing = { status: 'skipped', meta: { missing: 'missing Chromium: install it' } };
+    const missing = { status: 'skipped', meta: { reason: 'missing Chromium: install it' } };
     const assertionResults = [missing, missing, { status: 'skipped', meta: {} }];
     expect(summary({ 'test/a.test.ts': { status: 'passed', assertionResults } }, 0)).toEqual([
       'Skipped, missing Chromium: install it',

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN } from '../../../test-kit.ts';
+import { skipUnlessLongRun } from '../../../test-kit.ts';
 import {
   barksim,
   failureFilesIn,
@@ -113,18 +113,18 @@ describe('exit status 3', () => {
     expect(fuzz.stdout).toContain('Reproduce: barksim run odd/broken --seed 0');
   });
 
-  if (IS_LONG_RUN)
-    it('if a second run of a seed differs; the message names the first event that differs', async () => {
-      for (const args of [
-        ['run', 'odd/leaky', '--bug', 'E3'],
-        ['run', 'odd/leaky', '--strict'],
-        ['fuzz', 'odd/leaky', '--bug', 'E3', '--seeds', '2'],
-      ]) {
-        const ended = await barksim(args, { main: ODD_MAIN });
-        expect(ended.status).toBe(3);
-        expect(ended.stderr).toMatch(/^Nondeterminism: .*seed \d.* event \d+/m);
-      }
-    });
+  it('if a second run of a seed differs; the message names the first event that differs', async (context) => {
+    skipUnlessLongRun(context);
+    for (const args of [
+      ['run', 'odd/leaky', '--bug', 'E3'],
+      ['run', 'odd/leaky', '--strict'],
+      ['fuzz', 'odd/leaky', '--bug', 'E3', '--seeds', '2'],
+    ]) {
+      const ended = await barksim(args, { main: ODD_MAIN });
+      expect(ended.status).toBe(3);
+      expect(ended.stderr).toMatch(/^Nondeterminism: .*seed \d.* event \d+/m);
+    }
+  });
 
   it('if the run differs when the debugger repeats it; the message names the event', async () => {
     const { status, stderr } = await barksim(['debug', 'odd/drifting'], { main: ODD_MAIN, input: 'step\n' });

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN } from '../../../test-kit.ts';
+import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
 describe('--json prints only one object, on one line', () => {
@@ -58,19 +58,19 @@ describe('--json prints only one object, on one line', () => {
     expect(result.coverage).toBeTypeOf('object');
   });
 
-  if (IS_LONG_RUN)
-    it('for a campaign with liveness phases', async () => {
-      const result = parsed(await barksim(['fuzz', 'raft/steady', '--liveness', '--seeds', '3', '--json']));
-      expect(result).toMatchObject({ seedsRun: 3, failures: [], coverage: { 'liveness/phase': 3 } });
-    });
+  it('for a campaign with liveness phases', async (context) => {
+    skipUnlessLongRun(context);
+    const result = parsed(await barksim(['fuzz', 'raft/steady', '--liveness', '--seeds', '3', '--json']));
+    expect(result).toMatchObject({ seedsRun: 3, failures: [], coverage: { 'liveness/phase': 3 } });
+  });
 
-  if (IS_LONG_RUN)
-    it('for a campaign, with the number of runs in which each kind of fault fired', async () => {
-      const { faults } = parsed(await barksim(['fuzz', 'raft/leader-isolated', '--seeds', '2', '--json']));
-      const [[kind, counts]] = Object.entries(faults) as [[string, object]];
-      expect(kind).toMatch(/^[a-z-]+$/);
-      expect(counts).toEqual({ drawn: 2, fired: 2, mattered: 2 });
-    });
+  it('for a campaign, with the number of runs in which each kind of fault fired', async (context) => {
+    skipUnlessLongRun(context);
+    const { faults } = parsed(await barksim(['fuzz', 'raft/leader-isolated', '--seeds', '2', '--json']));
+    const [[kind, counts]] = Object.entries(faults) as [[string, object]];
+    expect(kind).toMatch(/^[a-z-]+$/);
+    expect(counts).toEqual({ drawn: 2, fired: 2, mattered: 2 });
+  });
 
   it('for a replay', async () => {
     const { file, fingerprint, violations } = parsed(await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']));
@@ -136,38 +136,38 @@ describe('the same seed gives the same result', () => {
     expect(right).toEqual(left);
   });
 
-  if (IS_LONG_RUN)
-    it('with one and with two workers, including failure files', async () => {
-      const campaign = async (workers: number): Promise<unknown> => {
-        const args = [
-          'fuzz',
-          'raft/swarm',
-          '--bug',
-          'R1',
-          '--seeds',
-          '40',
-          '--workers',
-          String(workers),
-          '--out',
-          `by-${workers}`,
-          '--json',
-        ];
-        const {
-          wallMillis: _wall,
-          eventsPerSecond: _rate,
-          workers: _workers,
-          failures,
-          ...rest
-        } = parsed(await barksim(args));
-        const files = failures.map(({ file }: { file: string }) =>
-          fs.readFileSync(path.join(workingDirectory(), file), 'utf8'),
-        );
-        return { rest, files };
-      };
-      const [one, two] = [await campaign(1), await campaign(2)];
-      expect(two).toEqual(one);
-      expect((one as { files: string[] }).files.length).toBeGreaterThan(0);
-    });
+  it('with one and with two workers, including failure files', async (context) => {
+    skipUnlessLongRun(context);
+    const campaign = async (workers: number): Promise<unknown> => {
+      const args = [
+        'fuzz',
+        'raft/swarm',
+        '--bug',
+        'R1',
+        '--seeds',
+        '40',
+        '--workers',
+        String(workers),
+        '--out',
+        `by-${workers}`,
+        '--json',
+      ];
+      const {
+        wallMillis: _wall,
+        eventsPerSecond: _rate,
+        workers: _workers,
+        failures,
+        ...rest
+      } = parsed(await barksim(args));
+      const files = failures.map(({ file }: { file: string }) =>
+        fs.readFileSync(path.join(workingDirectory(), file), 'utf8'),
+      );
+      return { rest, files };
+    };
+    const [one, two] = [await campaign(1), await campaign(2)];
+    expect(two).toEqual(one);
+    expect((one as { files: string[] }).files.length).toBeGreaterThan(0);
+  });
 
   it('with and without --strict, except for the fingerprint', async () => {
     const [plain, strict] = [

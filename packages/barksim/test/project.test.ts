@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN } from '../../../test-kit.ts';
+import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { checkConfig } from '../src/config/config.ts';
 import { barksim, filesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
@@ -73,16 +73,16 @@ function withProperty(check: string): Record<string, string> {
 const scenarioText = (name: string): string => `{ name: '${name}', summary: '', bugs: [], draw() {}, build() {} }`;
 
 describe("the user's scenarios", () => {
-  if (IS_LONG_RUN)
-    it('run by name and by path, in this thread, in workers and in the child process of verify', async () => {
-      writeProject(PAIR_PROJECT);
-      const run = parsed(await barksim(['run', 'pair', '--json']));
-      expect(run).toMatchObject({ verdict: 'pass', events: 2 });
-      const fuzz = parsed(await barksim(['fuzz', 'sim/pair.sim.ts', '--seeds', '3', '--workers', '2', '--json']));
-      expect(fuzz).toMatchObject({ scenario: 'pair', seedsRun: 3, failures: [] });
-      const verify = parsed(await barksim(['verify', 'pair', '--seeds', '2', '--processes', '1', '--json']));
-      expect(verify).toMatchObject({ seeds: 2, mismatches: [], error: null, checks: { otherProcess: 2 } });
-    });
+  it('run by name and by path, in this thread, in workers and in the child process of verify', async (context) => {
+    skipUnlessLongRun(context);
+    writeProject(PAIR_PROJECT);
+    const run = parsed(await barksim(['run', 'pair', '--json']));
+    expect(run).toMatchObject({ verdict: 'pass', events: 2 });
+    const fuzz = parsed(await barksim(['fuzz', 'sim/pair.sim.ts', '--seeds', '3', '--workers', '2', '--json']));
+    expect(fuzz).toMatchObject({ scenario: 'pair', seedsRun: 3, failures: [] });
+    const verify = parsed(await barksim(['verify', 'pair', '--seeds', '2', '--processes', '1', '--json']));
+    expect(verify).toMatchObject({ seeds: 2, mismatches: [], error: null, checks: { otherProcess: 2 } });
+  });
 
   it('have TypeScript lines in their stack traces', async () => {
     writeProject(withProperty('check'));

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { Host, Scenario } from '@barksim/sim-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { IS_LONG_RUN } from '../../../test-kit.ts';
+import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { assertHolds, type SimulationOptions } from '../src/assert-holds.ts';
 import { dice } from './support/dice.ts';
 import { barksim, filesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
@@ -120,30 +120,30 @@ export default defineScenario({
 });
 `;
 
-  if (IS_LONG_RUN)
-    it('runs recorded failures first, and reports those that are not fixed', async () => {
-      const file = path.join(workingDirectory(), 'sim/dice.sim.ts');
-      fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
-      fs.mkdirSync(path.dirname(file));
-      fs.writeFileSync(file, PLAYER);
-      const first = parsed(await barksim(['fuzz', 'dice', '--seeds', '1', '--json']));
-      expect(first).toMatchObject({ recorded: [], failures: [{ property: 'no six' }] });
-      const { smallFile } = first.failures[0];
+  it('runs recorded failures first, and reports those that are not fixed', async (context) => {
+    skipUnlessLongRun(context);
+    const file = path.join(workingDirectory(), 'sim/dice.sim.ts');
+    fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
+    fs.mkdirSync(path.dirname(file));
+    fs.writeFileSync(file, PLAYER);
+    const first = parsed(await barksim(['fuzz', 'dice', '--seeds', '1', '--json']));
+    expect(first).toMatchObject({ recorded: [], failures: [{ property: 'no six' }] });
+    const { smallFile } = first.failures[0];
 
-      const again = await barksim(['fuzz', 'dice', '--seeds', '1']);
-      expect(again.status).toBe(1);
-      expect(again.stdout).toContain(
-        ` replay ${smallFile}\n\nRecorded failures: 1 of 1 not fixed\n  no six  ${smallFile}\n`,
-      );
+    const again = await barksim(['fuzz', 'dice', '--seeds', '1']);
+    expect(again.status).toBe(1);
+    expect(again.stdout).toContain(
+      ` replay ${smallFile}\n\nRecorded failures: 1 of 1 not fixed\n  no six  ${smallFile}\n`,
+    );
 
-      fs.writeFileSync(file, PLAYER.replace('int(1, 6)', 'int(1, 5)'));
-      const fixed = await barksim(['fuzz', 'dice', '--seeds', '1']);
-      expect(fixed).toMatchObject({ status: 0, stdout: expect.stringMatching(/^Recorded failures: 1 fixed\n\n/) });
+    fs.writeFileSync(file, PLAYER.replace('int(1, 6)', 'int(1, 5)'));
+    const fixed = await barksim(['fuzz', 'dice', '--seeds', '1']);
+    expect(fixed).toMatchObject({ status: 0, stdout: expect.stringMatching(/^Recorded failures: 1 fixed\n\n/) });
 
-      fs.writeFileSync(path.join(workingDirectory(), smallFile), '');
-      expect(await barksim(['fuzz', 'dice'])).toMatchObject({
-        status: 2,
-        stderr: `barksim: ${smallFile} is not a failure file: it is empty. Restore the file, or delete it.\n`,
-      });
+    fs.writeFileSync(path.join(workingDirectory(), smallFile), '');
+    expect(await barksim(['fuzz', 'dice'])).toMatchObject({
+      status: 2,
+      stderr: `barksim: ${smallFile} is not a failure file: it is empty. Restore the file, or delete it.\n`,
     });
+  });
 });

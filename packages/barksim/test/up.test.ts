@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { IS_LONG_RUN } from '../../../test-kit.ts';
+import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { barksim, failureFilesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
 const PROGRAMS: Readonly<Record<string, string>> = {
@@ -47,16 +47,16 @@ describe('barksim up', () => {
     expect(status).toBe(0);
   });
 
-  if (IS_LONG_RUN)
-    it('saves an error that no program catches as a failure to replay', async () => {
-      const options = ['--faults', 'crash', '--seeds', '20', '--bail', '--no-shrink', '--out', 'found'];
-      const { status, stdout } = await barksim(['up', 'n1,n2=server.ts', 'client.ts', ...options]);
-      expect(stdout).toMatch(/seen {6}uncaught TypeError: fetch failed: .+ \(client\.ts:5\)/);
-      expect(status).toBe(1);
-      const named = ['--scenario', 'up n1,n2=server.ts client.ts --faults=crash'];
-      const replay = await barksim(['replay', `found/${failureFilesIn('found')[0]}`, ...named]);
-      expect(replay.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
-    });
+  it('saves an error that no program catches as a failure to replay', async (context) => {
+    skipUnlessLongRun(context);
+    const options = ['--faults', 'crash', '--seeds', '20', '--bail', '--no-shrink', '--out', 'found'];
+    const { status, stdout } = await barksim(['up', 'n1,n2=server.ts', 'client.ts', ...options]);
+    expect(stdout).toMatch(/seen {6}uncaught TypeError: fetch failed: .+ \(client\.ts:5\)/);
+    expect(status).toBe(1);
+    const named = ['--scenario', 'up n1,n2=server.ts client.ts --faults=crash'];
+    const replay = await barksim(['replay', `found/${failureFilesIn('found')[0]}`, ...named]);
+    expect(replay.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
+  });
 
   it.each([
     ['an exit code other than 0', ['exits.ts'], 'process/no-crash'],

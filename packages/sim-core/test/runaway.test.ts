@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN } from '../../../test-kit.ts';
+import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { runSeed, Timeline, type Scenario } from '../src/index.ts';
 import { recorder, scenarioOf } from './support/recorder.ts';
 
@@ -37,22 +37,22 @@ describe('a runaway', () => {
     expect(simulatedMicros).toBe(100);
   });
 
-  if (IS_LONG_RUN)
-    it('ends if the event queue is too long', () => {
-      const avalanche = scenarioWith(
-        (host, from) => {
-          host.send(from, { type: 'Ping' });
-          host.send(from, { type: 'Ping' });
-        },
-        100,
-        10_000,
-      );
-      const [violation] = runSeed(avalanche, '1').violations;
-      expect(violation).toMatchObject({
-        property: 'run/no-runaway',
-        expected: expect.stringMatching(/^at most 1000000 /),
-      });
+  it('ends if the event queue is too long', (context) => {
+    skipUnlessLongRun(context);
+    const avalanche = scenarioWith(
+      (host, from) => {
+        host.send(from, { type: 'Ping' });
+        host.send(from, { type: 'Ping' });
+      },
+      100,
+      10_000,
+    );
+    const [violation] = runSeed(avalanche, '1').violations;
+    expect(violation).toMatchObject({
+      property: 'run/no-runaway',
+      expected: expect.stringMatching(/^at most 1000000 /),
     });
+  });
 
   it('ends at the same event in a timeline', () => {
     const endless = scenarioWith((host) => host.send(host.id, { type: 'Ping' }), 100);
