@@ -26,7 +26,7 @@ import { Cluster, type GroupProgram, type Groups, type NodeCounts, type NodeView
 import { learnTimeouts } from './learn-timeouts.ts';
 import { deadlinesOf, observeProperties } from './properties/observe-properties.ts';
 import type { Check, Property, RunRules } from './properties/property.ts';
-import { checkGroupNames, checkOptions, readProperties } from './scenario-options.ts';
+import { checkFaultTimes, checkGroupNames, checkOptions, exposedValuesIn, readProperties } from './scenario-options.ts';
 import { clusterSimplifications, type ClusterSettings } from './simplifications.ts';
 
 /** The description of a cluster, for `defineScenario`. */
@@ -95,6 +95,7 @@ function createScenario(options: ScenarioOptions<Groups, any>, locate: () => str
   const faultsEndMicros = Math.floor(durationMicros * 0.6);
   const quietMicros = durationMicros - faultsEndMicros;
   const faults = new FaultPlan(options.faults ?? []);
+  checkFaultTimes(faults, durationMicros);
   const properties = readProperties(options, locate);
   const isOn: RunRules['isOn'] = (rule, subject) => isRuleOn(disable, rule, subject);
   const fixedCluster = typeof nodes === 'function' ? undefined : new Cluster(nodes);
@@ -125,7 +126,7 @@ function createScenario(options: ScenarioOptions<Groups, any>, locate: () => str
     losesMessages: (faults.isDrawn && faults.losesMessages) || (network?.lossPpm ?? 0) > 0,
     durationMicros,
     bugs: Object.keys(bugs).map((id) => plantedBug(id, properties)),
-    expectedCoverage: faults.expectedCoverage,
+    expectedCoverage: [...faults.expectedCoverage, ...exposedValuesIn(options)],
     draw(streams) {
       const drawn = drawSettings(streams);
       if (faults.isDrawn) {
@@ -170,7 +171,7 @@ function createScenario(options: ScenarioOptions<Groups, any>, locate: () => str
         budget: faults.budget(cluster.faultTargets(faults.on).servers),
         roles: cluster.roles(roles),
         observer: observeProperties(cluster, checked, run),
-        deadlines: deadlinesOf(cluster, checked, run),
+        deadlines: checkArguments(locate, () => deadlinesOf(cluster, checked, run)),
         quietFromMicros: run.faultsEndMicros,
       };
     },

@@ -85,6 +85,8 @@ export class FaultPlan {
     checkOptionNames(options, OPTION_NAMES, '`faults`');
     const { kinds, except = [], on, atMost = {}, timeouts } = options;
     checkOptionNames(atMost, LIMIT_NAMES, '`faults.atMost`');
+    if (on?.length === 0)
+      throw new ContractError('`faults.on` is empty: expected at least one group, or no such option');
     const named = kinds?.filter((kind) => typeof kind === 'string');
     for (const kind of [...(named ?? []), ...except]) checkName(kind, FAULT_KINDS, `fault '${kind}'`);
     this.#named = named;

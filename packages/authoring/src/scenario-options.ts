@@ -1,15 +1,22 @@
 /** Validates the options of `defineScenario`. An option that nothing reads would let a scenario pass untested. */
 import {
+  checkLinkOptions,
   checkName,
   checkOptionNames,
   ContractError,
+  EXPOSED,
+  formatMicros,
+  MILLISECOND,
+  QUIET_LINK,
   RULES,
   runCheck,
   type DiskOptions,
   type LinkOptions,
+  type Micros,
   type OptionNames,
 } from '@barksim/sim-core';
 import type { ProveOptions, ScenarioOptions } from './define-scenario.ts';
+import type { FaultPlan } from './faults.ts';
 import { checkProgram, type Groups } from './groups.ts';
 import type { Check, Property } from './properties/property.ts';
 
@@ -78,10 +85,35 @@ export function checkOptions(options: Options): void {
     throw new ContractError('invalid `nodes`: expected programs by group, such as { server, client: [2, client] }');
   checkOptionNames(prove, PROVE, '`prove`');
   checkOptionNames(network, NETWORK, '`network`');
+  checkLinkOptions({ ...QUIET_LINK, ...network }, '`network`');
   checkOptionNames(disk, DISK, '`disk`');
   if (!Array.isArray(disable))
     throw new ContractError("invalid `disable`: expected a list such as ['process/answers']");
   for (const rule of disable) checkName(String(rule).split(':')[0]!, RULES, `rule '${rule}' to disable`);
+}
+
+/** Drawn faults need some time to start and to end. */
+const MIN_DURATION: Micros = 200 * MILLISECOND;
+
+/** Throws ContractError if faults cannot happen within a run. */
+export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: Micros): void {
+  const run = `a run lasts ${formatMicros(durationMicros)}`;
+  if (isDrawn && durationMicros < MIN_DURATION)
+    throw new ContractError(
+      `${run}, which is too short for faults: expected a \`duration\` such as '30s'; a number means microseconds`,
+    );
+  const late = fixed.find(({ at }) => at > durationMicros);
+  if (late !== undefined)
+    throw new ContractError(
+      `the fault ${late.kind} starts at ${formatMicros(late.at)}, but ${run}: expected a longer \`duration\``,
+    );
+}
+
+/** Returns coverage such as `exposed/orders`, for each value that the source of a check reads by its name. */
+export function exposedValuesIn({ always = {}, atTheEnd = {} }: Options): string[] {
+  const source = [...Object.values(always), ...Object.values(atTheEnd)].join('\n');
+  const reads = source.matchAll(/\.exposed(?:\??\.([\w$]+)\b(?!\()|(?:\?\.)?\[['"]([^'"]+)['"]\])/g);
+  return [...new Set([...reads].map(([, member, key]) => `${EXPOSED}${member ?? key}`))];
 }
 
 /** Throws ContractError if an option names a group that the scenario does not have. */
@@ -125,7 +157,18 @@ function readChecks(option: string, checks: Readonly<Record<string, Check>>): [n
     throw new ContractError(
       `invalid \`${option}\`: expected functions by name, such as { 'all are done': (nodes) => … }`,
     );
+  const [name] = Object.entries(checks).find(([, check]) => dropsComparison(check)) ?? [];
+  if (name !== undefined)
+    throw new ContractError(
+      `the check '${name}' compares values, but has no result: expected \`return\` in its braces`,
+    );
   return Object.entries(checks);
+}
+
+/** Recognizes `(nodes) => { a === b; }`, which can never fail: its body neither returns, throws nor calls anything. */
+function dropsComparison(check: Check): boolean {
+  const [, body = ''] = /(?:=>|\))\s*\{([^(){}]*)\}$/.exec(String(check)) ?? [];
+  return /[=!]=|[<>]/.test(body) && !/\b(?:return|throw)\b/.test(body);
 }
 
 function isFunction(value: unknown): boolean {

@@ -17,6 +17,7 @@ import {
   type ProcessOptions,
   type SimulationOptions,
 } from '../src/index.ts';
+import { redisServer } from '../src/servers.ts';
 import { always } from '../src/inside.ts';
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-empty-'));
@@ -66,6 +67,45 @@ type Case = readonly [what: string, scenario: object, rule: string, message: str
 
 const EXITS = `console.error('DATABASE_URL is not set'); process.exit(1);`;
 const EMPTY_PASSES: readonly Case[] = [
+  [
+    'a server that stops after one request',
+    withServer(`const server = ${serve(`response.setHeader('connection', 'close').end(); server.close();`)}`),
+    'process/stays-up:server',
+    'server stops serving',
+  ],
+  [
+    'a main function that waits forever',
+    withClient(`async function main() { ${ask()} await new Promise(() => {}); assert.fail(); } main();`),
+    'process/finishes:client',
+    'program.mjs:2 still waits',
+  ],
+  [
+    'a console.assert that fails',
+    withClient(`${ask()} console.assert(false, 'wrong total');`),
+    'process/console-assert:client',
+    'wrong total on client',
+  ],
+  [
+    'a check of a value that is not exposed',
+    {
+      ...withClient(`${ask()} expose('paid', () => 1);`),
+      atTheEnd: { paid: (nodes: any) => nodes.client.state.exposed.payed },
+    },
+    'checks/read-exposed:payed',
+    'They expose paid.',
+  ],
+  [
+    'reads whose results are never recorded',
+    withClient(forever(`${ask()} history.ok(history.invoke({ f: 'put' })); history.invoke({ f: 'get' });`)),
+    'operations/succeed:get',
+    "No operation 'get' gets a result",
+  ],
+  [
+    'a server that only writes its log',
+    { nodes: { server: run(`process.getBuiltinModule('fs').writeFileSync('log', 'up'); ${serve()}`) } },
+    'run/has-events',
+    'no node makes a request',
+  ],
   [
     'a server that exits later',
     { nodes: { server, client, cron: run(`${ask()} await sleep(2000); ${EXITS}`, { onError: 'restart' }) } },
@@ -196,6 +236,13 @@ describe('a scenario that tests too little', () => {
     expect(await verdictOf({ ...longPolling, disable: ['process/answers:server'] })).toBe('pass');
   });
 
+  it.each([
+    ['No fault had any effect (disk-full)', ['disk-full']],
+    ['No fault has started (crash)', { kinds: ['crash'], on: ['server'], atMost: { impaired: 0 } }],
+  ])('says: %s', async (message, faults) => {
+    expect(await verdictOf({ faults }, { seeds: 5 })).toContain(message);
+  });
+
   it('names the checks that a shorter run skips', async () => {
     const scenario = { atTheEnd: { 'all are paid': () => 'no' } };
     expect(await verdictOf(scenario, { untilMicros: 5e6 })).toContain("skipped these checks: 'all are paid'");
@@ -203,6 +250,21 @@ describe('a scenario that tests too little', () => {
 
   it.each<[string, object]>([
     ['a client in an endless loop', {}],
+    [
+      'a route that always takes three seconds',
+      {
+        nodes: {
+          server: run(serve('setTimeout(() => response.end(), 3000)')),
+          client: run(`setInterval(() => fetch('http://server/'), 500)`),
+        },
+      },
+    ],
+    [
+      'a main function that returns, beside a promise that does not',
+      withClient(
+        `function never() { return new Promise(() => {}); } never(); async function main() { ${ask()} } main();`,
+      ),
+    ],
     ['a client that ends with a timer left', withClient(`${ask()} setTimeout(() => {}, 30_000);`)],
     [
       'a line that is not meant to be reached',
@@ -264,6 +326,7 @@ describe('a check', () => {
     ['always("rule", false)', 'has its arguments in the wrong order'],
     ['always(false)', 'has no name'],
     ['expose("count", 1)', 'takes a name and a function'],
+    ['expose("count", async () => 1)', 'exposed.count'],
     ['sometimes(false, "reached")', 'takes only a name'],
   ])('is a usage error that the program cannot catch: %s', async (call, message) => {
     const verdict = await verdictOf(withClient(`try { ${call}; } catch {} ${ask()}`));
@@ -277,6 +340,15 @@ describe('an invalid option', () => {
     ['gives a promise', () => ({ atTheEnd: { rule: async () => 'wrong' } })],
     ['invalid `atTheEnd`', () => ({ atTheEnd: () => 'wrong' })],
     ["unknown option 'atEnd'", () => ({ atEnd: {} })],
+    ['compares values, but has no result', () => ({ always: { rule: new Function('nodes', 'nodes.count === 1;') } })],
+    ['too short for faults', () => ({ duration: 30_000 })],
+    [
+      'starts at 30.000000s, but a run lasts',
+      () => ({ faults: [{ kind: 'crash', nodes: ['server'], at: 30e6, until: 31e6 }] }),
+    ],
+    ['`faults.on` is empty', () => ({ faults: { on: [] } })],
+    ['parts per million', () => ({ network: { lossPpm: 0.5 } })],
+    ['after the end of the run', () => ({ properties: [progress({ within: '30s' })] })],
     ['invalid `properties`', () => ({ properties: [linearizable] })],
     ['invalid faults "crash"', () => ({ faults: 'crash' })],
     ['did you mean kinds?', () => ({ faults: { kind: ['crash'] } })],
@@ -292,11 +364,21 @@ describe('an invalid option', () => {
     expect(verdict).toMatch(/\(empty-passes\.test\.ts:\d+\)$/);
   });
 
-  it('of a process is refused too', () => {
+  it('of a process or a server is refused too', () => {
+    expect(() => redisServer({ persistance: 'never' } as object)).toThrow('did you mean persistence?');
     expect(() => run('', { evn: {} } as ProcessOptions)).toThrow(
       "unknown option 'evn' of nodeProcess(); did you mean env?",
     );
   });
+});
+
+it('a process cannot load a file outside of its project by its absolute path', async () => {
+  const secret = path.join(directory, 'secret.json');
+  fs.writeFileSync(secret, '{}');
+  const file = path.join(fs.mkdtempSync(path.join(directory, 'project-')), 'main.cjs');
+  fs.writeFileSync(path.join(file, '../package.json'), '{}');
+  fs.writeFileSync(file, `require(${JSON.stringify(secret)});`);
+  expect(await verdictOf({ nodes: { main: nodeProcess(file) } })).toContain('no real files outside of its project');
 });
 
 describe('the report of a run', () => {

@@ -7,7 +7,7 @@ const RULE = 'process/answers';
 
 export const ANSWERS: Property = {
   name: RULE,
-  expected: 'when all faults are over, each process answers its HTTP requests',
+  expected: 'when all faults are over, each process answers its HTTP requests (disable this rule for long polling)',
   isChecked: 'at the end',
   applies: ({ view }, { durationMicros }) => view.nowMicros >= durationMicros,
   check(groups: Readonly<Record<string, NodeView<ProcessState> | readonly NodeView<ProcessState>[]>>, _moment, run) {

@@ -13,6 +13,7 @@ import {
   type Narrator,
   type NodeProgram,
   type OptionNames,
+  type Rule,
 } from '@barksim/sim-core/internal';
 import { ANSWERS } from './answers.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
@@ -127,7 +128,8 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
         waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
         hostNames: names,
         replacements,
-        reportsBusyLoops: rules.isOn('process/no-busy-loop', group),
+        // A fault may well keep a function from returning.
+        isOn: (rule: Rule) => rules.isOn(rule, group) && (rule !== 'process/finishes' || !rules.hasDrawnFaults),
       };
       return createProcessProgram(group, guestOptions, judgeEnds(group, onError, rules));
     },

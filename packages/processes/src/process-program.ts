@@ -54,7 +54,8 @@ export function findUnansweredRequest(
   fromMicros: Micros,
   untilMicros: Micros,
 ): UnansweredRequest | undefined {
-  return lives.get(state)?.guest.unansweredRequests.find(fromMicros, untilMicros);
+  const guest = lives.get(state)?.guest;
+  return guest?.unansweredRequests.find(fromMicros, untilMicros, guest.eventMicros);
 }
 
 export function createProcessProgram(
@@ -69,6 +70,7 @@ export function createProcessProgram(
       if (guest.exposed.size > 0) state.exposed = guest.readExposed();
     } finally {
       guest.changes.endEvent();
+      guest.topLevelCalls.isWatching = false;
     }
     if (guest.exitCode === undefined) return;
     tcp.closeAll(host);
@@ -81,6 +83,11 @@ export function createProcessProgram(
       host.probe.always(false, rule, EXPECTED[rule], uncaught?.description ?? describeExit(guest));
       // Test runners show its stack.
       if (uncaught !== undefined) throw uncaught.error;
+    }
+    const pending = exitCode === 0 && guest.hasRunOutOfWork ? guest.topLevelCalls.findPending() : undefined;
+    if (pending !== undefined) {
+      const seen = `${guest.hostName} exits with nothing left to do, but the call at ${pending} still waits`;
+      host.probe.always(false, 'process/finishes', 'without faults, the functions that a program starts return', seen);
     }
     host.exit(exitCode);
   }
@@ -95,7 +102,11 @@ export function createProcessProgram(
       const state: ProcessState = { exposed: {} };
       try {
         const isFirstLife = host.clock.monotonic() === 0;
-        const start = (): void => createLoader(life).runMain(options.file);
+        const start = (): void => {
+          const loader = createLoader(life);
+          guest.topLevelCalls.isWatching = options.isOn?.('process/finishes') === true;
+          loader.runMain(options.file);
+        };
         handle(life, state, host as Host, () =>
           guest.enter(() => waitForServers(guest, life.tcp, isFirstLife ? options.waitFor : [], start)),
         );

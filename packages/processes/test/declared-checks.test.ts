@@ -7,10 +7,11 @@ it.each([
   ["// always(ok, 'in a comment')\n'always(ok, \"in a text\")'", []],
   ["always(ok, name); always(ok, 'a' + b); always(ok, `${a}`)", []],
   ["if (late) always(false, 'unreachable'); else always(true, 'unreachable')", []],
+  ["import { always as check } from 'barksim/inside'; check(ok, 'renamed')", ['renamed']],
 ])('finds the checks with literal names in %s', (source, names) => {
-  expect(findDeclaredChecks(`import { always } from 'barksim/inside';\n${source}`)).toEqual(names);
+  expect(findDeclaredChecks(`import { always } from 'barksim/inside';\n${source}`, false)).toEqual(names);
 });
 
-it('ignores a function `always` of another module', () => {
-  expect(findDeclaredChecks("import { always } from 'ramda'; always(ok, 'text')")).toEqual([]);
+it('ignores a function `always` of a package', () => {
+  expect(findDeclaredChecks("import { always } from 'ramda'; always(ok, 'text')", true)).toEqual([]);
 });

@@ -15,6 +15,7 @@ export { didYouMean, similarNames } from './did-you-mean.ts';
 export { checkName, checkOptionNames, type OptionNames } from './option-names.ts';
 export { DiskError, type DiskErrorCode, type DiskOperation } from './disk/disk-error.ts';
 export * from './network/network-options.ts';
+export { checkLinkOptions } from './network/check-link-options.ts';
 
 // Properties
 export type * from './properties/observer.ts';

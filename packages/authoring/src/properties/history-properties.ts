@@ -67,7 +67,8 @@ export function sequentiallyConsistent(model?: Specification): Property {
  * wrong.
  */
 export function noLostWrites(model?: Specification): Property {
-  return historyProperty({ name: 'no acknowledged write is lost' }, model, (operations, specification) => {
+  const name = 'no acknowledged write is lost';
+  const property = historyProperty({ name }, model, (operations, specification) => {
     const lastReads = new Map<Operation['key'], Operation>();
     for (const read of operations
       .filter((each) => specification.isObserver(each) && !isPending(each))
@@ -76,6 +77,11 @@ export function noLostWrites(model?: Specification): Property {
     const kept = operations.filter((each) => !specification.isObserver(each) || lastReads.get(each.key) === each);
     return checkPrefixes(kept, specification, { maxSteps: MAX_STEPS });
   });
+  return {
+    ...property,
+    applies: ({ history }, run) =>
+      operationsOf(history).some((each) => !isPending(each) && (model ?? recordedModel(name, run)).isObserver(each)),
+  };
 }
 
 /** Transactions have the same effect as if they ran one after the other. For `transactionClients`. */
@@ -100,7 +106,11 @@ export function mutualExclusion(): Property {
   return {
     name: 'at most one client holds the lock',
     isChecked: 'always',
-    applies: ({ history }) => history.operations.some(({ operation }) => operation.f === 'acquire'),
+    // It reads the state of `lockClients`. Operations that other nodes record are not enough.
+    applies: ({ history, view }) =>
+      history.operations.some(
+        ({ operation, client }) => operation.f === 'acquire' && view.stateOf(client)?.last !== undefined,
+      ),
     check(nodes) {
       const all = Object.values(nodes as Record<string, NodeView | readonly NodeView[]>).flat();
       const holders = all.filter(({ isUp, state }) => isUp && state?.last !== undefined && holdsLock(state));

@@ -9,7 +9,7 @@ import {
   type CampaignVerdict,
   type SeedOptions,
 } from '@barksim/fuzzer';
-import type { Scenario } from '@barksim/sim-core';
+import { EXPOSED, type Scenario } from '@barksim/sim-core';
 import { bugOf } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { UsageError } from '../usage-error.ts';
@@ -140,7 +140,9 @@ function prepareFile(file: string): void {
 /** Empty for a planted bug: it ends runs early, so missing coverage means nothing. */
 function uncoveredNames(scenario: Scenario, { bug }: SeedOptions, { coverage }: CampaignResult): string[] {
   if (bug !== undefined) return [];
-  return scenario.expectedCoverage.filter((name) => (coverage[name] ?? coverage[`fault/${name}`] ?? 0) === 0);
+  // A rule reports values that are not exposed.
+  const expected = scenario.expectedCoverage.filter((name) => !name.startsWith(EXPOSED));
+  return expected.filter((name) => (coverage[name] ?? coverage[`fault/${name}`] ?? 0) === 0);
 }
 
 const STATUS: Readonly<Record<CampaignVerdict, ExitStatus>> = {

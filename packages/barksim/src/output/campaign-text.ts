@@ -43,7 +43,7 @@ function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
   const hasFailed = result.failures.length > 0;
   const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
   return [
-    hasFailed && !showsDetails ? '' : describeTested(terminal, result.tested),
+    hasFailed && !showsDetails ? '' : describeTested(terminal, result),
     ...(showsDetails ? details(terminal, result) : []),
     isMissing ? wrapped(`Not covered: ${uncovered.join(', ')}`, terminal.width, '', '  ') : '',
   ];

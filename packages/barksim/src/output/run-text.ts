@@ -34,7 +34,7 @@ export function describeRun(
     `  fingerprint ${fingerprint}${strict ? ' (strict)' : ''}`,
     ...(gaps.length === 0 ? [] : ['', describeGaps(terminal, gaps)]),
     '',
-    describeTested(terminal, report.tested),
+    describeTested(terminal, report),
     ...(showsDetails ? ['', style.strong('Coverage'), coverageTable(coverage, width)] : []),
   ].join('\n');
 }

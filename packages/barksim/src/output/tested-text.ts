@@ -1,15 +1,21 @@
 /** Says what runs have tested, and what they have not. */
-import { describeOutcomes, printable, totalActivity, wrapped, type Gap } from '@barksim/fuzzer';
-import type { NodeActivity, Tested } from '@barksim/sim-core';
-import { grouped } from './numbers.ts';
+import { describeOutcomes, outcomesOfOperations, printable, totalActivity, wrapped, type Gap } from '@barksim/fuzzer';
+import { FAULT_KINDS, REFUSED, type Counts, type NodeActivity, type Tested } from '@barksim/sim-core';
+import { counted, grouped } from './numbers.ts';
 import { alignedRows } from './tables.ts';
 import type { Terminal } from './terminal.ts';
 
 /** A larger group gets one row. */
 const MAX_LISTED_NODES = 5;
 
-/** Returns two tables: boots and requests by node, and how often each check ran. */
-export function describeTested({ style }: Pick<Terminal, 'style'>, { nodes, checks }: Tested): string {
+/** The result of a run or of a campaign. */
+interface Result {
+  readonly tested: Tested;
+  readonly coverage: Counts;
+}
+
+/** Returns boots and requests by node, how often each check ran, and the number of faults. */
+export function describeTested({ style, width }: Terminal, { tested: { nodes, checks }, coverage }: Result): string {
   const nodeRows = Object.entries(nodes).flatMap(([group, members]) => {
     const named = Object.entries(members).sort(byName);
     if (named.length <= MAX_LISTED_NODES) return named.flatMap(([name, activity]) => rowsOf(name, activity));
@@ -23,14 +29,31 @@ export function describeTested({ style }: Pick<Terminal, 'style'>, { nodes, chec
     alignedRows([['node', 'boots', 'requests'], ...nodeRows], [1]),
     '',
     checkRows.length === 0 ? '  no checks' : alignedRows([['check', 'runs'], ...checkRows], [1]),
+    '',
+    ...[describeFaults(coverage), ...describeRefusals(coverage)].map((line) => wrapped(line, width, '  ', '    ')),
   ].join('\n');
+}
+
+function describeFaults(coverage: Counts): string {
+  const kinds = FAULT_KINDS.filter((kind) => coverage[`fault/${kind}`] !== undefined);
+  const started = kinds.reduce((sum, kind) => sum + coverage[`fault/${kind}`]!, 0);
+  const idle = kinds.filter((kind) => coverage[`effect/${kind}`] === undefined);
+  return counted(started, 'fault') + (idle.length === 0 ? '' : `; without any effect: ${idle.join(', ')}`);
+}
+
+/** A program that catches a refusal runs without the feature that needs the call. */
+function describeRefusals(coverage: Counts): string[] {
+  const calls = Object.keys(coverage).flatMap((name) => (name.startsWith(REFUSED) ? [name.slice(REFUSED.length)] : []));
+  return calls.length === 0 ? [] : [`not simulated, and refused: ${printable(calls.join(', '))}`];
 }
 
 function byName([left]: readonly [string, unknown], [right]: readonly [string, unknown]): number {
   return left.localeCompare(right, 'en', { numeric: true });
 }
 
-function rowsOf(name: string, { boots, operations, requests }: NodeActivity): string[][] {
+function rowsOf(name: string, activity: NodeActivity): string[][] {
+  const { boots, requests } = activity;
+  const operations = outcomesOfOperations(activity);
   const [first = '', ...others] = [
     ...Object.entries(requests)
       .sort(byName)

@@ -96,6 +96,9 @@ function operationOf(fields: Fields, line: number, place: number): Draft {
   if (key !== undefined && nameOf(key) === undefined) throw invalid('key', 'a number or a string');
   if (!OUTCOMES.includes(outcome)) throw invalid('outcome', '"ok", "unknown" or "failed"');
   if (!isTime(invoked)) throw invalid('invoked', 'an integer, or a number with at most 15 digits');
+  // With a misspelled `returned`, the operation would count as pending, and any result would be right.
+  if (returned === undefined && fields['result'] !== undefined && (outcome ?? 'ok') === 'ok')
+    throw invalid('returned', 'the time of the result, or null if the operation is pending');
   const isOpen = returned === null || returned === undefined || outcome === 'unknown';
   if (!isOpen && !(isTime(returned) && returned >= invoked))
     throw invalid('returned', `null or a number >= ${invoked}`);

@@ -1,5 +1,5 @@
 /** Finds what none of the seeds of a campaign has tested. */
-import type { Scenario, Tested } from '@barksim/sim-core';
+import { EXPOSED, findFaultDefinition, type Scenario } from '@barksim/sim-core';
 import { verdictOf, type CampaignResult } from '../campaign/campaign-result.ts';
 import {
   activityOfGroups,
@@ -13,10 +13,11 @@ import {
 /** Adds the gaps of a whole campaign. One shard may well miss a check that another one reaches. */
 export function withCampaignGaps(scenario: Scenario, result: CampaignResult): CampaignResult {
   const hasRunAll = ['pass', 'inconclusive'].includes(verdictOf(result));
-  return hasRunAll ? { ...result, gaps: findCampaignGaps(scenario, result.tested) } : result;
+  return hasRunAll ? { ...result, gaps: findCampaignGaps(scenario, result) } : result;
 }
 
-function findCampaignGaps(scenario: Scenario, tested: Tested): Gap[] {
+function findCampaignGaps(scenario: Scenario, result: CampaignResult): Gap[] {
+  const { tested } = result;
   const groups = activityOfGroups(tested);
   const hasOperations = groups.some(([, { operations }]) => Object.keys(operations).length > 0);
   const gaps = [...findSkippedChecks(tested), ...findFailedOperations(tested)];
@@ -32,5 +33,38 @@ function findCampaignGaps(scenario: Scenario, tested: Tested): Gap[] {
     const text = `In no seed has ${group} exchanged data, changed a file or run a check. Does any node call it, and does its main function run?`;
     gaps.push({ rule: 'process/takes-part', subject: group, text });
   }
-  return withoutDisabled(scenario, gaps);
+  return withoutDisabled(scenario, [...gaps, ...findUnexposed(scenario, result), ...findIdleFaults(result)]);
+}
+
+function findUnexposed({ expectedCoverage }: Scenario, { coverage }: CampaignResult): Gap[] {
+  const namesIn = (all: readonly string[]): string[] =>
+    all.flatMap((name) => (name.startsWith(EXPOSED) ? [name.slice(EXPOSED.length)] : []));
+  const exposed = namesIn(Object.keys(coverage));
+  const known = exposed.length === 0 ? '' : ` They expose ${exposed.join(', ')}.`;
+  return namesIn(expectedCoverage)
+    .filter((name) => !exposed.includes(name))
+    .map((name) => ({
+      rule: 'checks/read-exposed',
+      subject: name,
+      text: `A check reads exposed.${name}, but the processes never expose it.${known}`,
+    }));
+}
+
+/** In fewer seeds, faults may have no effect by chance. */
+const FEW_SEEDS = 5;
+/** Faults of networks and processes have an effect only if they meet a message. They get this many runs. */
+const RUNS_TO_MEET_A_MESSAGE = 50;
+
+function findIdleFaults({ faults, seedsRun }: CampaignResult): Gap[] {
+  const kinds = Object.keys(faults);
+  const tallies = Object.values(faults);
+  if (seedsRun < FEW_SEEDS || kinds.length === 0 || tallies.some(({ mattered }) => mattered > 0)) return [];
+  const mayStillMeet = Object.entries(faults).some(
+    ([kind, { fired }]) => fired > 0 && fired < RUNS_TO_MEET_A_MESSAGE && findFaultDefinition(kind)?.family !== 'disks',
+  );
+  if (mayStillMeet) return [];
+  const text = tallies.some(({ fired }) => fired > 0)
+    ? `No fault had any effect (${kinds.join(', ')}). Choose faults that affect what the nodes do.`
+    : `No fault has started (${kinds.join(', ')}). Check its time, its role, and the limits in \`atMost\`.`;
+  return [{ rule: 'faults/take-effect', text }];
 }

@@ -50,12 +50,26 @@ export function describeOutcomes(outcomes: Counts): string {
     .join(', ');
 }
 
-/** Returns a gap if operations were started, and none has succeeded. */
+/** Adds up the outcomes of all kinds of operations. */
+export function outcomesOfOperations({ operations }: NodeActivity): Counts {
+  return Object.values(operations).reduce<Counts>(addCounts, {});
+}
+
+/** This many operations of a kind without any result are no coincidence. */
+const MANY_OPERATIONS = 5;
+
+/** Returns gaps if no operation has succeeded, or if those of one kind never get a result. */
 export function findFailedOperations(tested: Tested): Gap[] {
-  const { operations } = totalActivity(activityOfGroups(tested).map(([, activity]) => activity));
-  if (Object.keys(operations).length === 0 || operations['ok'] !== undefined) return [];
-  const text = `No operation of the history succeeds (${describeOutcomes(operations)}).`;
-  return [{ rule: 'operations/succeed', text }];
+  const rule = 'operations/succeed';
+  const total = totalActivity(activityOfGroups(tested).map(([, activity]) => activity));
+  const all = outcomesOfOperations(total);
+  if (Object.keys(all).length > 0 && all['ok'] === undefined)
+    return [{ rule, text: `No operation of the history succeeds (${describeOutcomes(all)}).` }];
+  return Object.entries(total.operations).flatMap(([kind, outcomes]): Gap[] => {
+    const { ok = 0, failed = 0, unknown = 0, open = 0 } = outcomes;
+    if (ok + failed > 0 || unknown + open < MANY_OPERATIONS) return [];
+    return [{ rule, subject: kind, text: `No operation '${kind}' gets a result (${describeOutcomes(outcomes)}).` }];
+  });
 }
 
 /** Returns a gap if runs were cut short before some checks. */

@@ -14,6 +14,7 @@ import {
   describeOutcomes,
   findFailedOperations,
   isIdleProcess,
+  totalActivity,
   withoutDisabled,
   type Gap,
 } from './gap.ts';
@@ -42,6 +43,7 @@ export function findRunGaps(scenario: Scenario, report: RunReport, runAgain: Run
     () => findUnfinished(report, runAgain),
     () => findUnstarted(report),
     () => findFailedRequests(report),
+    () => findStoppedServers(report),
     () => findFailedOperations(report.tested),
     () => findEmptyRun(report),
   ];
@@ -61,6 +63,10 @@ function nodesOf({ tested }: RunReport): NamedActivity[] {
   return Object.entries(tested.nodes).flatMap(([group, members]) =>
     Object.entries(members).map(([name, activity]) => ({ ...activity, name, group })),
   );
+}
+
+function namesIn(report: RunReport, group: string): string[] {
+  return nodesOf(report).flatMap((node) => (node.group === group ? [node.name] : []));
 }
 
 /** Finds clients whose last lines, often their checks, come after the end of the run. An endless loop is no gap. */
@@ -102,22 +108,37 @@ function findUnstarted(report: RunReport): NodeGap[] {
 function findFailedRequests(report: RunReport): NodeGap[] {
   const groups = activityOfGroups(report.tested);
   const succeeds = (outcomes: Counts = {}): boolean => SUCCESSES.some((outcome) => Object.hasOwn(outcomes, outcome));
-  const namesIn = (group: string): string[] =>
-    nodesOf(report).flatMap((node) => (node.group === group ? [node.name] : []));
   return groups.flatMap(([group, { requests }]) =>
     Object.entries(requests).flatMap(([target, outcomes]): NodeGap[] => {
       // Such as the loser of a race, which gets status 409.
       const isTurnedDown =
         outcomes['4xx'] !== undefined && groups.some(([, other]) => succeeds(other.requests[target]));
       if (succeeds(outcomes) || isTurnedDown) return [];
-      const [server] = namesIn(target);
+      const [server] = namesIn(report, target);
       const hosts = nodesOf(report).map(({ name }) => name);
       const hint = server === undefined ? `The hosts are ${hosts.join(', ')}.` : describePorts(report, server);
       const text = `No request of ${group} to ${target} succeeds (${describeOutcomes(outcomes)}). ${hint}`;
-      const nodes = [...namesIn(target).slice(0, 1), ...namesIn(group).slice(0, 1)];
+      const nodes = [...namesIn(report, target).slice(0, 1), ...namesIn(report, group).slice(0, 1)];
       return [{ rule: 'requests/succeed', subject: target, text, nodes }];
     }),
   );
+}
+
+/** Finds servers that have stopped listening, and refuse most requests. Some refusals are normal while a server starts. */
+function findStoppedServers(report: RunReport): NodeGap[] {
+  return Object.entries(
+    totalActivity(activityOfGroups(report.tested).map(([, activity]) => activity)).requests,
+  ).flatMap(([group, outcomes]): NodeGap[] => {
+    const nodes = namesIn(report, group);
+    const balance = Object.entries(outcomes).reduce(
+      (sum, [outcome, count]) => sum + (outcome.startsWith('refused') ? -count : count),
+      0,
+    );
+    if (balance >= 0 || nodes.length === 0 || nodes.some((name) => report.processes[name]?.ports[0] !== undefined))
+      return [];
+    const text = `${group} stops serving during the run (${describeOutcomes(outcomes)}). ${describePorts(report, nodes[0]!)}`;
+    return [{ rule: 'process/stays-up', subject: group, text, nodes }];
+  });
 }
 
 function describePorts({ processes }: RunReport, server: string): string {
@@ -130,9 +151,15 @@ function describePorts({ processes }: RunReport, server: string): string {
 
 function findEmptyRun(report: RunReport): NodeGap[] {
   const nodes = nodesOf(report);
-  if (report.tested.events > 0 || nodes.some(({ actions = 0 }) => actions > 0)) return [];
-  const text = 'Nothing happens: no node gets a message, and no timer fires. Add a client that uses the system.';
-  return [{ rule: 'run/has-events', text, nodes: nodes.map(({ name }) => name) }];
+  const gap = { rule: 'run/has-events', nodes: nodes.map(({ name }) => name) } as const;
+  const advice = 'Add a client that uses the system.';
+  if (report.tested.events === 0 && nodes.every(({ actions = 0 }) => actions === 0))
+    return [{ ...gap, text: `Nothing happens: no node gets a message, and no timer fires. ${advice}` }];
+  const server = nodes.find(({ name }) => report.processes[name]?.ports[0] !== undefined);
+  const hasRequests = nodes.some(({ requests }) => Object.keys(requests).length > 0);
+  const hasOwnChecks = Object.keys(report.tested.checks).some((name) => !name.startsWith('process/'));
+  if (server === undefined || hasRequests || hasOwnChecks) return [];
+  return [{ ...gap, text: `${describePorts(report, server.name)} But no node makes a request. ${advice}` }];
 }
 
 function withOutput(gaps: readonly NodeGap[], runAgain: RunAgain): Gap[] {

@@ -43,7 +43,7 @@ export class BusyLoops {
   }
 
   get #isOn(): boolean {
-    return this.#guest.options.reportsBusyLoops !== false;
+    return this.#guest.options.isOn?.('process/no-busy-loop') !== false;
   }
 
   #report(seen: string): void {

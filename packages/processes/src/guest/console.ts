@@ -1,6 +1,7 @@
 /** The `console` of a simulated process. Its output goes to the trace. */
 import { Console } from 'node:console';
 import { format } from 'node:util';
+import { currentStack, locateCaller } from '../loader/source-positions.ts';
 import type { Guest } from './guest.ts';
 
 export function createConsole(guest: Guest): Console {
@@ -12,7 +13,14 @@ export function createConsole(guest: Guest): Console {
   const timeLog = (label = 'default', ...details: unknown[]): void => {
     if (startedAt.has(label)) stdout.write(format(elapsed(label), ...details));
   };
+  const printAssertion = console.assert;
   return Object.assign(console, {
+    assert(condition?: boolean, ...details: unknown[]) {
+      printAssertion(condition, ...details);
+      if (condition || guest.options.isOn?.('process/console-assert') !== true) return;
+      const seen = `${format('Assertion failed', ...details)} on ${guest.hostName} (${locateCaller(currentStack())})`;
+      guest.probe.always(false, 'process/console-assert', 'each console.assert() holds', seen);
+    },
     time(label = 'default') {
       startedAt.set(label, guest.monotonicMicros());
     },

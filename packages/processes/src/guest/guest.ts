@@ -5,7 +5,17 @@
  * is left that could run at once, so the code of two processes never mixes.
  */
 import { inspect } from 'node:util';
-import { copyData, type DiskError, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
+import {
+  copyData,
+  type DiskError,
+  type Host,
+  type NodeId,
+  type RuntimeProbe,
+  type Typed,
+  REFUSED,
+  type Rule,
+  checkArguments,
+} from '@barksim/sim-core';
 import type { FileCallHook } from '../modules/fs/system-calls.ts';
 import { currentStack, inOneLine, locateCaller, withPlace } from '../loader/source-positions.ts';
 import { fileError } from '../modules/system-error.ts';
@@ -16,8 +26,9 @@ import { createConsole } from './console.ts';
 import type { GuestGlobals } from './guest-globals.ts';
 import { GuestTimers } from './guest-timers.ts';
 import { LastOutput } from './last-output.ts';
-import { printRefusalsWith } from './not-simulated.ts';
+import { watchRefusals } from './not-simulated.ts';
 import { ProcessEnded } from './process-ended.ts';
+import { TopLevelCalls } from './top-level-calls.ts';
 import { createProcess, WORKING_DIRECTORY, type GuestProcess } from './process-object.ts';
 
 export interface GuestOptions {
@@ -31,8 +42,8 @@ export interface GuestOptions {
   readonly waitFor: readonly string[];
   /** The names of all nodes, which are their host names, by node id. */
   readonly hostNames: readonly string[];
-  /** Whether a program that never waits is a violation. Default: true. */
-  readonly reportsBusyLoops?: boolean;
+  /** Whether a built-in rule applies to this process. Default: only `process/no-busy-loop` does. */
+  readonly isOn?: (rule: Rule) => boolean;
   /** Can make system calls on files fail. */
   readonly fileCallHook?: FileCallHook;
   /** Modules that the program gets instead of the installed ones, by specifier. */
@@ -69,7 +80,10 @@ export const UNSETTLED_AWAIT = 13;
 
 let current: Guest | null = null;
 
-printRefusalsWith((line) => current?.print(line));
+watchRefusals((what, call) => {
+  current?.print(`barksim refused ${call}`);
+  current?.probe.sometimes(REFUSED + what);
+});
 
 /** Returns the process whose code is running, or null if the code does not belong to one. */
 export function findCurrentGuest(): Guest | null {
@@ -143,10 +157,11 @@ export class Guest {
   readonly handles = new Set<GuestHandle>();
   readonly unansweredRequests = new UnansweredRequests();
   readonly lastOutput = new LastOutput();
+  readonly topLevelCalls: TopLevelCalls;
   readonly busyLoops = new BusyLoops(this);
   readonly changes = new OwnChanges();
   /** Functions that return what the program shows to the scenario, by name. */
-  readonly exposed = new Map<string, () => unknown>();
+  readonly exposed = new Map<string, { read(): unknown; locate(): string | undefined }>();
   workingDirectory = WORKING_DIRECTORY;
   /** Undefined while the process runs. */
   exitCode: number | undefined = undefined;
@@ -158,6 +173,8 @@ export class Guest {
   waitsFor: string | undefined = undefined;
   /** Whether a fault of the disk has made a system call fail. */
   hasDiskFault = false;
+  /** Whether the process has ended by itself, without a call of `process.exit`. */
+  hasRunOutOfWork = false;
   #isExiting = false;
   readonly #bootMicros: number;
   /** The host of the current event. It changes while a crash at one of its calls is armed. */
@@ -178,6 +195,7 @@ export class Guest {
     this.#host = host;
     this.options = options;
     this.#bootMicros = host.clock.monotonic();
+    this.topLevelCalls = new TopLevelCalls(options.file);
     this.timers = new GuestTimers(this);
     this.process = createProcess(this);
     this.mask = this.probe.maskSecrets(this.process.env);
@@ -311,6 +329,7 @@ export class Guest {
   #endIdle(): void {
     this.enter(() => this.process.emit('beforeExit', this.process.exitCode ?? 0));
     if (this.#hasWork()) return;
+    this.hasRunOutOfWork = true;
     if (this.isLoading) this.note(() => 'Warning: the program waits for a top-level await that cannot end');
     this.enter(() => this.end(Number(this.process.exitCode ?? (this.isLoading ? UNSETTLED_AWAIT : 0))));
   }
@@ -424,7 +443,12 @@ export class Guest {
     exposing = this;
     this.changes.show();
     try {
-      return Object.fromEntries([...this.exposed].map(([name, read]) => [name, copyData(read(), `exposed.${name}`)]));
+      return Object.fromEntries(
+        [...this.exposed].map(([name, { read, locate }]) => [
+          name,
+          checkArguments(locate, () => copyData(read(), `exposed.${name}`)),
+        ]),
+      );
     } finally {
       exposing = null;
     }

@@ -1,5 +1,5 @@
 /** What `barksim/inside` does in a simulated process. */
-import { copyData, readAlways, ScenarioError } from '@barksim/sim-core';
+import { copyData, EXPOSED, readAlways, ScenarioError } from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
 import { currentStack, locateCaller } from '../loader/source-positions.ts';
 import type { Guest } from './guest.ts';
@@ -39,7 +39,9 @@ export function createInside(guest: Guest): Inside {
       if (typeof name !== 'string' || typeof read !== 'function')
         refuse("expose() takes a name and a function: expected expose('name', () => value)");
       guest.probe.countAction();
-      guest.exposed.set(name, read);
+      guest.probe.sometimes(EXPOSED + name);
+      const stack = guest.exposed.has(name) ? '' : currentStack();
+      guest.exposed.set(name, { read, locate: () => locateCaller(stack) });
     },
   };
 }

@@ -2,11 +2,14 @@ import { currentStack, findCallingPackage } from '../loader/source-positions.ts'
 
 const USE_SUBSTITUTE = 'use a substitute in the simulation, for example if an environment variable is set';
 
-let print: ((line: string) => void) | undefined;
+/** `call` is `what`, with the package that has called it. */
+type OnRefusal = (what: string, call: string) => void;
 
-/** Sets the function that gets a line for each refused call. */
-export function printRefusalsWith(printLine: (line: string) => void): void {
-  print = printLine;
+let onRefusal: OnRefusal | undefined;
+
+/** Sets the function that learns of each refused call. */
+export function watchRefusals(listener: OnRefusal): void {
+  onRefusal = listener;
 }
 
 /**
@@ -19,7 +22,7 @@ export function notSimulated(what: string, wayOut = USE_SUBSTITUTE): () => never
     const caller = findCallingPackage(currentStack());
     const call = caller === undefined ? what : `${what}, called by the package ${caller}`;
     // The program may catch the error.
-    print?.(`barksim refused ${call}`);
+    onRefusal?.(what, call);
     throw new Error(`${call}: not available in a simulated process; ${wayOut}`);
   };
 }

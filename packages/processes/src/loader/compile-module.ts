@@ -90,7 +90,7 @@ function compile(
   const isEsModule = format === 'module';
   const sourceType = isEsModule ? 'module' : 'commonjs';
   if (/\.[cm]?tsx?$/.test(file)) source = apply(transformSync(file, source, { ...TYPESCRIPT, sourceType }));
-  const checks = findDeclaredChecks(source);
+  const checks = findDeclaredChecks(source, file.includes('node_modules'));
   // CommonJS code runs unchanged, unless it calls `import()`, which scripts cannot.
   if (isEsModule || /\bimport\s*\(/.test(source)) {
     const name = isEsModule ? 'module.mjs' : 'module.cjs';

@@ -8,15 +8,17 @@ const TEXTS: readonly Token['type'][] = ['StringLiteral', 'NoSubstitutionTemplat
  * Returns the names in calls such as `always(condition, 'name')`. Leaves out computed names, and names of a call
  * `always(false, 'name')`, which a correct program never reaches.
  */
-export function findDeclaredChecks(source: string): string[] {
-  if (!source.includes('barksim/inside')) return [];
+export function findDeclaredChecks(source: string, isInPackage: boolean): string[] {
+  // A file of the project may get the function from another one.
+  if (!source.includes(isInPackage ? 'barksim/inside' : 'always')) return [];
   const tokens = [...jsTokens(source)].filter(({ type }) => !IGNORED.test(type));
+  const [, alias] = /\{[^{}]*\balways(?: as|:) ([\w$]+)[^{}]*\}[^;]*barksim\/inside/.exec(source) ?? [];
   const names = new Set<string>();
   const unreachable = new Set<string>();
   for (const [at, { value }] of tokens.entries()) {
     // The TypeScript compiler writes `(0, inside.always)(…)` for CommonJS.
     const open = tokens[at + 1]?.value === ')' ? at + 2 : at + 1;
-    if (value !== 'always' || tokens[open]?.value !== '(') continue;
+    if ((value !== 'always' && value !== alias) || tokens[open]?.value !== '(') continue;
     const [condition = [], [name, ...rest] = []] = argumentsAfter(tokens, open);
     if (name === undefined || rest.length > 0 || !TEXTS.includes(name.type) || name.value.includes('\\')) continue;
     const isFalse = condition.length === 1 && condition[0]!.value === 'false';

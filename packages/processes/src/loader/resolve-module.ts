@@ -3,7 +3,9 @@ import { builtinModules } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ResolverFactory, type NapiResolveOptions } from 'oxc-resolver';
+import { outsideOfGuests } from '../guest/guest.ts';
 import { toHostPath } from '../modules/fs/paths.ts';
+import { isInSameProject } from './project-boundary.ts';
 
 export type ModuleFormat = 'module' | 'commonjs' | 'json';
 
@@ -36,11 +38,13 @@ export function resolveModule(specifier: string, importer: string, by: 'import' 
   if (module !== undefined) return module;
   const request = specifier.startsWith('file:') ? fileURLToPath(specifier) : toHostPath(specifier);
   const result = (by === 'import' ? importResolver : requireResolver).sync(path.dirname(importer), request);
-  if (result.path === undefined) {
-    const error = new Error(`Cannot find module '${specifier}' imported from ${importer}: ${result.error}`);
+  const file = result.path;
+  if (file === undefined || (path.isAbsolute(request) && !outsideOfGuests(() => isInSameProject(file, importer)))) {
+    const reason = result.error ?? 'a simulated process sees no real files outside of its project';
+    const error = new Error(`Cannot find module '${specifier}' imported from ${importer}: ${reason}`);
     throw Object.assign(error, { code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND' });
   }
-  module = { file: result.path, format: formatOf(result.path, result.moduleType) };
+  module = { file, format: formatOf(file, result.moduleType) };
   resolved.set(key, module);
   return module;
 }

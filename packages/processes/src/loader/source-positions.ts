@@ -48,11 +48,13 @@ export function mapStack(stack: string): string {
 
 const MAX_FRAMES = 50;
 
-/** Returns the stack trace of this call, even if the program has changed how Node.js writes them. */
-export function currentStack(): string {
+/** Returns the stack trace of the call of `callee`, even if the program has changed how Node.js writes them. */
+export function currentStack(callee: Function = currentStack): string {
   const { stackTraceLimit, prepareStackTrace } = Error;
   Object.assign(Error, { stackTraceLimit: MAX_FRAMES, prepareStackTrace: undefined });
-  const { stack } = new Error();
+  const trace: { stack?: string } = {};
+  Error.captureStackTrace(trace, callee);
+  const { stack } = trace;
   Object.assign(Error, { stackTraceLimit, prepareStackTrace });
   return stack ?? '';
 }
@@ -92,6 +94,15 @@ export function locateCaller(stack: string): string | undefined {
 /** Returns the innermost line of the program, also if it belongs to a package. */
 export function locateCall(stack: string): string | undefined {
   return describeFrame(programFrames(stack)[0]);
+}
+
+/** Given the stack of a new promise: returns the line at the top level of `main` that has called an async function. */
+export function locateTopLevelCall(stack: string, main: string): string | undefined {
+  const [called, caller, ...others] = programFrames(stack);
+  if (caller?.file !== main || others.length > 0 || isInPackage(called!.file)) return undefined;
+  // Otherwise the function has only created the promise, for example with `new Promise` or `fetch`.
+  const [, creator] = stack.split('\n').filter((line) => !line.includes('node:internal/promise_hooks'));
+  return creator === called!.text ? describeFrame(caller) : undefined;
 }
 
 /** Returns the package that has the innermost line of the program, or undefined if that line is not in a package. */

@@ -11,25 +11,30 @@ export interface UnansweredRequest {
 export class UnansweredRequests {
   readonly #received = new Map<http.ServerResponse, Micros>();
   #lastAnswerMicros: Micros = -1;
+  #slowestAnswerMicros: Micros = 0;
 
   add(response: http.ServerResponse, nowMicros: Micros): void {
     this.#received.set(response, nowMicros);
   }
 
   noteAnswer(response: http.ServerResponse, nowMicros: Micros): void {
+    const tookMicros = nowMicros - (this.#received.get(response) ?? nowMicros);
+    this.#slowestAnswerMicros = Math.max(this.#slowestAnswerMicros, tookMicros);
     this.#received.delete(response);
     this.#lastAnswerMicros = nowMicros;
   }
 
   /**
    * Returns a request from before `untilMicros` whose client still waits. If the client has given up, the request must be
-   * from after `fromMicros`, and the process must not have answered any other request since.
+   * from after `fromMicros`, and the process must not have answered any other request since. A request that has
+   * waited little longer than the slowest answer took may still get one.
    */
-  find(fromMicros: Micros, untilMicros: Micros): UnansweredRequest | undefined {
+  find(fromMicros: Micros, untilMicros: Micros, nowMicros: Micros): UnansweredRequest | undefined {
     for (const [response, receivedMicros] of this.#received) {
       const isStuck = !response.closed || receivedMicros > Math.max(fromMicros, this.#lastAnswerMicros);
       const { method, url } = response.req;
-      if (isStuck && receivedMicros < untilMicros) return { name: `${method} ${url}`, receivedMicros };
+      const isOverdue = nowMicros - receivedMicros > 1.5 * this.#slowestAnswerMicros;
+      if (isStuck && isOverdue && receivedMicros < untilMicros) return { name: `${method} ${url}`, receivedMicros };
     }
     return undefined;
   }

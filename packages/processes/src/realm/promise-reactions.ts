@@ -7,8 +7,10 @@ import { promiseHooks } from 'node:v8';
 
 let stopWatching: Function | undefined;
 
-/** Calls `onPromise` for each new promise. */
-export function watchPromises(onPromise: () => void): void {
+/** Calls `onPromise` for each new promise, and the one that it is chained to. */
+export function watchPromises(
+  onPromise: (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => void,
+): void {
   stopWatching = promiseHooks.onInit(onPromise);
 }
 

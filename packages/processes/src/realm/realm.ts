@@ -193,6 +193,12 @@ const onRejection = (reason: unknown, promise: Promise<unknown>): void =>
   currentGuest().fail(reason, 'unhandledRejection', promise);
 const onException = (error: unknown): void => currentGuest().fail(error, 'uncaughtException');
 
+function onPromise(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void {
+  const guest = findCurrentGuest();
+  guest?.busyLoops.countPromise();
+  if (parent === undefined) guest?.topLevelCalls.add(promise, onPromise);
+}
+
 export const processRealm: Realm = {
   checkCaller() {
     let hasRun = false;
@@ -228,7 +234,7 @@ export const processRealm: Realm = {
     for (const [event] of otherListeners) process.removeAllListeners(event);
     process.on('unhandledRejection', onRejection);
     process.on('uncaughtException', onException);
-    watchPromises(() => findCurrentGuest()?.busyLoops.countPromise());
+    watchPromises(onPromise);
     startIsolation(sharedObjects);
     // A trace sink runs outside of the realm, in the middle of an event.
     findCurrentGuest()?.changes.show();

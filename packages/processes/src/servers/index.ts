@@ -2,9 +2,10 @@
  * Servers to test against: groups for `nodes` in a scenario. They speak the protocols of the original servers, and are
  * small enough to start in every run.
  */
+import { checkArguments, checkName, checkOptionNames, rememberCaller, type OptionNames } from '@barksim/sim-core';
 import { nodeProcess, type NodeProcess } from '../node-process.ts';
 import type { ServerFailures } from './failures.ts';
-import type { Persistence } from './journal.ts';
+import { PERSISTENCES, type Persistence } from './journal.ts';
 import type { KafkaSettings } from './kafka/server.ts';
 import type { ListenOptions } from './listen.ts';
 import type { RedisSettings } from './redis/server.ts';
@@ -17,6 +18,19 @@ export type ServerOptions = Partial<ListenOptions>;
 export type RedisOptions = Partial<RedisSettings>;
 export type KafkaOptions = Partial<KafkaSettings>;
 
+const SERVER: OptionNames<ServerOptions> = { port: true, failures: true };
+const REDIS: OptionNames<RedisOptions> = { ...SERVER, persistence: true };
+const KAFKA: OptionNames<KafkaOptions> = { ...REDIS, host: true };
+
+/** Throws ScenarioError if an option of the function `server` is unknown. */
+function checkOptions(server: Function, options: RedisOptions, names: object): void {
+  checkArguments(rememberCaller(server), () => {
+    checkOptionNames(options, names, `${server.name}()`);
+    const { persistence = 'always' } = options;
+    checkName(persistence, PERSISTENCES, `persistence '${persistence}'`);
+  });
+}
+
 // The programs are compiled, also for the tests of this package.
 function serverProcess(program: URL, settings: object): NodeProcess {
   return nodeProcess(program, { env: { [SETTINGS_VARIABLE]: JSON.stringify(settings) } });
@@ -27,18 +41,21 @@ function serverProcess(program: URL, settings: object): NodeProcess {
  * By default, a crash loses nothing that the server has confirmed.
  */
 export function redisServer(options: RedisOptions = {}): NodeProcess {
+  checkOptions(redisServer, options, REDIS);
   const program = new URL('../../dist/servers/redis/main.js', import.meta.url);
   return serverProcess(program, { port: 6379, persistence: 'always', ...options } satisfies RedisSettings);
 }
 
 /** memcached 1.6, with its text protocol and its binary protocol. Port 11211. */
 export function memcachedServer(options: ServerOptions = {}): NodeProcess {
+  checkOptions(memcachedServer, options, SERVER);
   const program = new URL('../../dist/servers/memcached/main.js', import.meta.url);
   return serverProcess(program, { port: 11_211, ...options } satisfies ListenOptions);
 }
 
 /** Core NATS: subjects, queue groups, headers, request and reply, without JetStream. Port 4222. */
 export function natsServer(options: ServerOptions = {}): NodeProcess {
+  checkOptions(natsServer, options, SERVER);
   const program = new URL('../../dist/servers/nats/main.js', import.meta.url);
   return serverProcess(program, { port: 4222, ...options } satisfies ListenOptions);
 }
@@ -48,6 +65,7 @@ export function natsServer(options: ServerOptions = {}): NodeProcess {
  * loses nothing that the broker has confirmed.
  */
 export function kafkaServer(options: KafkaOptions = {}): NodeProcess {
+  checkOptions(kafkaServer, options, KAFKA);
   const program = new URL('../../dist/servers/kafka/main.js', import.meta.url);
   return serverProcess(program, { port: 9092, persistence: 'always', ...options } satisfies KafkaSettings);
 }

@@ -5,7 +5,8 @@ import fs from 'node:fs';
  * When records are durable: `always` before the server replies, `everysec` at most a second later, `never` if the server
  * keeps nothing. With `everysec`, a crash loses the last second.
  */
-export type Persistence = 'always' | 'everysec' | 'never';
+export type Persistence = (typeof PERSISTENCES)[number];
+export const PERSISTENCES = ['always', 'everysec', 'never'] as const;
 
 const FILE = 'journal';
 

@@ -24,8 +24,13 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
 }
 
 function activityByGroup({ nodes, history, tally }: World): Tested['nodes'] {
-  const operations = nodes.map(() => new Map<string, number>());
-  for (const { client, outcome } of history.operations) increase(operations[client]!, outcome);
+  const operations = nodes.map(() => new Map<string, Record<string, number>>());
+  for (const { client, operation, outcome } of history.operations) {
+    const kind = String(operation?.f ?? 'operation');
+    const outcomes = operations[client]!.get(kind) ?? {};
+    outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
+    operations[client]!.set(kind, outcomes);
+  }
   const groups = new Map<string, Record<string, NodeActivity>>();
   for (const { id, name, program, bootCount, disk } of nodes) {
     const group = groups.get(program.kind) ?? {};

@@ -4,6 +4,7 @@ export const RULES = [
   'process/no-crash',
   'process/no-busy-loop',
   'process/answers',
+  'process/console-assert',
   'process/stays-up',
   'process/starts',
   'process/finishes',
@@ -11,6 +12,8 @@ export const RULES = [
   'requests/succeed',
   'operations/succeed',
   'checks/run',
+  'checks/read-exposed',
+  'faults/take-effect',
   'run/has-events',
   'run/complete',
 ] as const;
@@ -24,3 +27,8 @@ export type DisabledRule = Rule | `${Rule}:${string}`;
 export function isRuleOn(disabled: readonly DisabledRule[] | undefined, rule: Rule, subject?: string): boolean {
   return disabled?.some((entry) => entry === rule || entry === `${rule}:${subject}`) !== true;
 }
+
+/** Starts the coverage name that counts the calls of `expose` for a value, such as `exposed/orders`. */
+export const EXPOSED = 'exposed/';
+/** Starts the coverage name that counts the calls which a process was refused, such as `refused/WebSocket`. */
+export const REFUSED = 'refused/';

@@ -17,8 +17,8 @@ export interface Tested {
 
 export interface NodeActivity {
   readonly boots: number;
-  /** The operations that it recorded in the history, by outcome. */
-  readonly operations: Counts;
+  /** The operations that it recorded in the history: by their kind `f`, and then by outcome. */
+  readonly operations: Readonly<Record<string, Counts>>;
   /** The requests that a process made: by the group or host that it asked, and then by outcome. */
   readonly requests: Readonly<Record<string, Counts>>;
   /** Only for processes: how often they exchanged data, changed a file, ran a check or exposed a value. */

@@ -23,9 +23,9 @@ const MAX_DEPTH = 64;
 const CUT = /^["']? ?(…|\.\.\.)/;
 
 const SECRET_WORD =
-  /(token|secret|passw(or)?d|passphrase|credentials?)(_|$)|(^|_)(pass|auth|authorization|cookie|jwt|sig|signature)$|._pwd$|(api|access|private|signing|encryption|master|license|subscription)_?keys?(_|$)/;
+  /(token|secret|passw(or)?d|passphrase|credentials?)(_|$)|(^|_)(pass|auth|authorization|cookie|jwt|pat|dsn|sig|signature)$|._pwd$|(api|access|private|signing|encryption|master|license|subscription)_?keys?(_|$)/;
 /** Part of every secret name. A fast test for the many other names in a trace. */
-const SECRET_HINT = /token|secret|pass|pwd|credential|auth|cookie|jwt|sig|.key/i;
+const SECRET_HINT = /token|secret|pass|pwd|credential|auth|cookie|jwt|pat$|dsn|sig|.key/i;
 /** Endings of names that describe a secret, such as `TOKEN_TTL`. */
 const DESCRIPTION = /_(url|uri|endpoint|host|port|file|path|dir|name|type|header|ttl|timeout|length|count|ms|id)$/;
 
@@ -56,7 +56,8 @@ const SCHEME = /^(Bearer|Basic|Digest|Token) /i;
 const UNNAMED = [
   /:\/\/[^\s:/?#@]{0,256}:([^\s/?#]{1,256})@/dg,
   /:\/\/([^\s:/?#@]{16,256})@/dg,
-  /\bBearer ([\w.~+/=-]{16,})/dg,
+  /\bBearer ([\w.~+/=-]{16,}|(?=[\w.~+/=-]*\d)[\w.~+/=-]{6,})/dg,
+  /--(?:password|token|secret|api-key)[\s,'"]+([^\s,'"-][^\s,'"]*)/dg,
 ];
 
 /** Finds credentials by their place. */
@@ -202,7 +203,7 @@ export class Secrets {
 
   #maskText(text: string, isOpen = false): string {
     if (text.length < MIN_VALUE_LENGTH) return text;
-    const spans = /[:=]|Bearer /.test(text) ? findPlaces(text) : [];
+    const spans = /[:=]|Bearer |--/.test(text) ? findPlaces(text) : [];
     for (const value of this.#values) spans.push(...findValue(text, value, isOpen));
     return spans.length === 0 ? text : withStars(text, spans);
   }

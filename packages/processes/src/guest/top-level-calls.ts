@@ -1,0 +1,28 @@
+/**
+ * Watches the async functions that the program file calls at its top level, as in `main()`. If one waits for something
+ * that never happens, Node.js exits with 0, and the checks at its end never run.
+ */
+import { inspect } from 'node:util';
+import { currentStack, locateTopLevelCall } from '../loader/source-positions.ts';
+
+export class TopLevelCalls {
+  readonly #file: string;
+  readonly #calls: { readonly promise: Promise<unknown>; readonly place: string }[] = [];
+  /** A stack trace for each promise is slow, so only the event that starts the program is watched. */
+  isWatching = false;
+
+  constructor(file: string) {
+    this.#file = file;
+  }
+
+  /** Call this for each new promise that is not chained to another one. `hook` is the function that V8 has called. */
+  add(promise: Promise<unknown>, hook: Function): void {
+    const place = this.isWatching ? locateTopLevelCall(currentStack(hook), this.#file) : undefined;
+    if (place !== undefined) this.#calls.push({ promise, place });
+  }
+
+  /** Returns the line of a call that has not returned. */
+  findPending(): string | undefined {
+    return this.#calls.find(({ promise }) => /^Promise \{\s+<pending>/.test(inspect(promise, { depth: 0 })))?.place;
+  }
+}
