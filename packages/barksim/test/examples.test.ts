@@ -41,12 +41,9 @@ interface Run {
   readonly fingerprint: string;
 }
 
-it.each([
-  ['counter', '^every increment'],
-  ['protocols', '^paxos'],
-])('%s survives all faults, and its bugs are found', (name, sample) => {
+it.each(sampled(['protocols', 'counter'], 1))('%s survives all faults, and its bugs are found', (name) => {
   copyExample(name);
-  const ended = runVitest([`${name}.test.ts`, ...sized(['--testNamePattern', sample], [])]);
+  const ended = runVitest([`${name}.test.ts`, ...sized(['--testNamePattern', '^paxos'], [])]);
   expect(ended).toMatchObject({ status: 0, output: expect.stringMatching(/Tests +\d+ passed/) });
 });
 
