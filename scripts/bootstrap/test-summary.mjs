@@ -10,7 +10,7 @@ const RESULTS = path.join('.test-results', 'results.json');
 const NOT_RUN = new Set(['pending', 'skipped', 'todo']);
 
 /** The reason of a test that is skipped without a function of test-kit.ts. */
-const OTHER_SYSTEM = 'not for this operating system or this version of Node.js';
+const OTHER_SYSTEM = 'by a filter, or not for this operating system or version of Node.js';
 
 /**
  * @typedef {object} TestResults

@@ -234,7 +234,7 @@ describe('the test summary', () => {
     expect(summary({ 'test/a.test.ts': { status: 'passed', assertionResults } }, 0)).toEqual([
       'Skipped, missing Chromium: install it',
       '  2 in test/a.test.ts',
-      'Skipped, not for this operating system or this version of Node.js',
+      'Skipped, by a filter, or not for this operating system or version of Node.js',
       '  1 in test/a.test.ts',
       '3 passed, 0 failed, 3 skipped',
     ]);

@@ -27,7 +27,7 @@ describe.each(raftScenarios.map((scenario) => [scenario.name, scenario] as const
       const options = { strict: true, untilMicros: 1_500_000 };
       const direct = runSeed(scenario, `parity ${seed}`, options);
       const recorded = runSeed(scenario, `parity ${seed}`, { ...options, handlers: 'immer' });
-      expect(direct.verdict).toBe('pass');
+      expect(direct.violations).toEqual([]);
       expect(recorded.fingerprint).toBe(direct.fingerprint);
     }
   });
