@@ -121,6 +121,7 @@ function createScenario(options: ScenarioOptions<Groups, any>, locate: () => str
     description: options.summary ?? fixedCluster?.description ?? '',
     hasProcesses,
     hasClients,
+    locate,
     disabledRules: disable,
     // Faults that every run has say exactly what is lost.
     losesMessages: (faults.isDrawn && faults.losesMessages) || (network?.lossPpm ?? 0) > 0,

@@ -132,6 +132,9 @@ Usage: $0 <command> [options]`;
 const EXIT_STATUSES =
   'Exit status: 0 pass, 1 violation, 2 usage error, 3 harness error or nondeterminism, 4 inconclusive, 130 interrupted.';
 
+/** A credential in the scenario of a printed `up` command. */
+const MASKED_VARIABLE = /^(?:--scenario=)?up .*--env=([^=\s]+)=\S*\*{4}/m;
+
 export interface CommandLine {
   /** The arguments after the program name. */
   readonly args: readonly string[];
@@ -160,7 +163,13 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
       status = (await execute?.(context, options)) ?? status;
     });
     await parser.parseAsync([...line.args]);
-    return status;
+    const [, masked] = MASKED_VARIABLE.exec(args.join('\n')) ?? [];
+    if (status !== EXIT.pass || masked === undefined) return status;
+    printError(
+      terminal,
+      `barksim: ${masked} was masked in this command, so this may be another run. Write its real value`,
+    );
+    return EXIT.inconclusive;
   } catch (error) {
     // Compares names, because importing the classes would load the engine for every command.
     if (error instanceof UsageError || (error instanceof Error && error.name === 'ScenarioError')) {

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from 'vitest';
 import { findDurabilityFailure, findInTestFile, type DurabilityOptions, type Store } from '@barksim/processes';
-import type { Scenario } from '@barksim/sim-core';
+import { trapModules, type Scenario } from '@barksim/sim-core';
 import { findProject } from './config/project.ts';
 import { quoted } from './output/command-lines.ts';
 import { checkSeeds } from './simulation-test/check-seeds.ts';
@@ -12,6 +12,9 @@ import { explainUsage, SimulationError } from './simulation-test/simulation-erro
 
 export type { DurabilityOptions, Store } from '@barksim/processes';
 export type { SimulationOptions } from './simulation-test/options.ts';
+
+// Before a scenario can keep a reference to a function of Node.js.
+trapModules();
 
 const project = await findProject('');
 const failures = path.relative('', project.failures);

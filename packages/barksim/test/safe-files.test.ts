@@ -103,6 +103,13 @@ describe('credentials', () => {
     expect(replayed.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
     expect(read('out/trace.jsonl')).toContain('authorization: Bearer ****');
 
+    fs.writeFileSync(
+      path.join(workingDirectory(), 'job.mjs'),
+      `import fs from 'node:fs'; fs.writeFileSync('done', '');`,
+    );
+    const masked = await barksim(['run', 'up job.mjs --env=API_TOKEN=******** --faults=none']);
+    expect(masked).toMatchObject({ status: 4, stderr: expect.stringContaining('API_TOKEN was masked') });
+
     // These runs have the real values again.
     const real = `${args!.split(' ')[0]} --scenario 'up server.mjs client.mjs --env=${env[1]} --env=${env[3]} --faults=none --until=1s'`;
     const outputs = [

@@ -201,6 +201,8 @@ export interface Scenario {
   readonly bugs: readonly PlantedBug[];
   /** Coverage that a campaign of a few hundred seeds should reach: fault kinds and `sometimes` names. */
   readonly expectedCoverage: readonly string[];
+  /** Returns the file and line that define it, such as `shop.sim.ts:3`. */
+  readonly locate?: () => string | undefined;
   /** Whether nodes are meant to record operations in the history. */
   readonly hasClients?: boolean;
   /** Built-in rules that do not apply. */

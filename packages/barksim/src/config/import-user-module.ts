@@ -3,7 +3,7 @@ import module from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { describeError } from '@barksim/fuzzer';
-import { ScenarioError } from '@barksim/sim-core';
+import { ScenarioError, trapModules } from '@barksim/sim-core';
 import { UsageError } from '../usage-error.ts';
 
 /** Undefined in Node.js 20. */
@@ -15,6 +15,8 @@ let areHooksRegistered = false;
 export async function importUserModule(file: string, directory: string): Promise<Readonly<Record<string, unknown>>> {
   if (!areHooksRegistered) {
     areHooksRegistered = true;
+    // Before a module can keep a reference to a function of Node.js.
+    trapModules();
     if (registerHooks === undefined) module.register(import.meta.resolve('./typescript-hooks.js'));
     else registerHooks(await import('./typescript-hooks.ts'));
   }

@@ -1,6 +1,6 @@
 /** Explains a failing seed to the user, and saves it. */
 import { describeFailure, shrinkFailure, writeFailureFile, writeShrunkFailure, type Failure } from '@barksim/fuzzer';
-import { NO_FAULTS } from '@barksim/sim-core';
+import { NO_FAULTS, type Scenario } from '@barksim/sim-core';
 import { quoted } from '../output/command-lines.ts';
 import { describeFileError } from '../output/out-directory.ts';
 import type { SimulationTest } from './options.ts';
@@ -20,8 +20,8 @@ export interface Progress {
  * violation, its story and what to do next.
  */
 export async function describeFailingSeed(test: SimulationTest, failure: Failure, progress: Progress): Promise<string> {
-  const { scenario, howToRepeat, replaysFailures } = test;
-  const { violates, shrink = true, failures } = test.options;
+  const { scenario, howToRepeat } = test;
+  const { violates, shrink = true } = test.options;
   const shrunk = shrink === false ? undefined : await shrinkFailure(scenario, failure, shrink === true ? {} : shrink);
   return [
     failure.seed === NO_FAULTS
@@ -30,7 +30,7 @@ export async function describeFailingSeed(test: SimulationTest, failure: Failure
     ...(violates === undefined ? [] : [`The test expects a violation of ${violates}.`]),
     '',
     describeFailure(shrunk ?? failure, howToRepeat(failure.seed), { width: TEXT_WIDTH }),
-    saveFailure(failures, failure, shrunk, replaysFailures),
+    saveFailure(test, failure, shrunk),
   ].join('\n');
 }
 
@@ -41,11 +41,13 @@ function describeProgress({ passed, count }: Progress): string {
 }
 
 /** Returns the command that opens the smallest failure. If it cannot be written, returns the reason. */
-export function saveFailure(directory: string, failure: Failure, shrunk?: Failure, replaysFailures = true): string {
+export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Failure): string {
+  const { scenario, replaysFailures = true } = test;
+  const directory = test.options.failures;
   try {
     const file = writeFailureFile(directory, failure);
-    if (shrunk === undefined) return debugLine(file);
-    const lines = [debugLine(writeShrunkFailure(file, shrunk))];
+    if (shrunk === undefined) return debugLine(scenario, file);
+    const lines = [debugLine(scenario, writeShrunkFailure(file, shrunk))];
     // A planted bug is never fixed.
     if (replaysFailures && failure.options.bug === null)
       lines.push('This file is a test from now on. Commit it with the fix.');
@@ -55,6 +57,9 @@ export function saveFailure(directory: string, failure: Failure, shrunk?: Failur
   }
 }
 
-export function debugLine(file: string): string {
+/** The command line cannot load a scenario that a test file defines. */
+export function debugLine(scenario: Scenario, file: string): string {
+  if (/\.(?:test|spec)\.\w+:/.test(scenario.locate?.() ?? ''))
+    return `Saved:  ${file}. To debug it, move the scenario to a file sim/*.sim.ts.`;
   return `Debug:  npx barksim debug ${quoted(file)}`;
 }

@@ -36,7 +36,7 @@ export function recordedFailuresOf({ scenario, options }: Pick<SimulationTest, '
 export async function checkRecordedFailure(test: SimulationTest, file: string): Promise<void> {
   const { scenario, howToRepeat } = test;
   const { failure, checkNames } = explainUsage(() => readRecordedFile(scenario, file));
-  const { failures, seedLimitMillis = SEED_LIMIT_MILLIS } = test.options;
+  const { seedLimitMillis = SEED_LIMIT_MILLIS } = test.options;
   const runSeed = runSeedWithin(seedLimitMillis);
   const run = (seed: string, options: RunOptions): Promise<RunReport> =>
     callFromEventLoop(() => runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT })).catch((error) => {
@@ -54,13 +54,13 @@ export async function checkRecordedFailure(test: SimulationTest, file: string): 
     const divergence = await callFromEventLoop(() => findDivergence(scenario, failure.seed, replayOptions(failure)));
     throw new SimulationError(describeDivergence({ errorStyle: PLAIN, width: TEXT_WIDTH }, divergence));
   }
-  if (recorded.violations.length > 0) await fail(recorded, () => debugLine(file));
+  if (recorded.violations.length > 0) await fail(recorded, () => debugLine(scenario, file));
   // The same run cannot hide the bug.
   const runs = isSameRun ? [] : runsAfterChange(scenario, failure);
   for (const { seed, options } of runs) {
     const report = await run(seed, options);
     if (report.violations[0]?.property === failure.violation.property)
-      await fail(report, (found) => saveFailure(failures, found));
+      await fail(report, (found) => saveFailure(test, found));
   }
   explainUsage(checkNames);
 }
