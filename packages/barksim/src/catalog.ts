@@ -1,7 +1,6 @@
 /** Finds the scenarios that the command line can run: those of the user's project, and the built-in ones. */
 import path from 'node:path';
-import { didYouMean } from '@barksim/fuzzer';
-import type { PlantedBug, Scenario } from '@barksim/sim-core';
+import { didYouMean, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { findProject, type Project } from './config/project.ts';
 import { loadScenarioFile, loadScenarioFiles } from './config/scenario-files.ts';
 import { quoted } from './output/command-lines.ts';

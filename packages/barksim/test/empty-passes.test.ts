@@ -340,6 +340,7 @@ describe('an invalid option', () => {
     ['gives a promise', () => ({ atTheEnd: { rule: async () => 'wrong' } })],
     ['invalid `atTheEnd`', () => ({ atTheEnd: () => 'wrong' })],
     ["unknown option 'atEnd'", () => ({ atEnd: {} })],
+    // oxlint-disable-next-line typescript/no-implied-eval -- the linter refuses this mistake in ordinary code
     ['compares values, but has no result', () => ({ always: { rule: new Function('nodes', 'nodes.count === 1;') } })],
     ['too short for faults', () => ({ duration: 30_000 })],
     [

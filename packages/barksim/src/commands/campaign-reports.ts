@@ -1,7 +1,6 @@
 /** What `fuzz` and `merge` have in common: options for reports, and the exit status of a campaign. */
 import path from 'node:path';
 import {
-  didYouMean,
   makeDirectory,
   verdictOf,
   writeAtomically,
@@ -9,7 +8,7 @@ import {
   type CampaignVerdict,
   type SeedOptions,
 } from '@barksim/fuzzer';
-import { EXPOSED, type Scenario } from '@barksim/sim-core';
+import { didYouMean, EXPOSED, type Scenario } from '@barksim/sim-core';
 import { bugOf } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { UsageError } from '../usage-error.ts';

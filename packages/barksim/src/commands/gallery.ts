@@ -1,8 +1,8 @@
 /** `barksim gallery`: reproduces defects of published packages and well-known outages, each with a control that passes. */
 import path from 'node:path';
-import { describeFailure, didYouMean, withStory, wrapped } from '@barksim/fuzzer';
+import { describeFailure, withStory, wrapped } from '@barksim/fuzzer';
 import { incidents, type Incident } from '@barksim/scenarios';
-import { callFromEventLoop } from '@barksim/sim-core';
+import { callFromEventLoop, didYouMean } from '@barksim/sim-core';
 import { findUpwards } from '../config/project.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import {

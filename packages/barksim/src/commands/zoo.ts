@@ -1,7 +1,7 @@
 /** `barksim zoo`: measures how many seeds of a swarm scenario it takes to find each known bug. */
 import { performance } from 'node:perf_hooks';
-import type { PlantedBug, Scenario } from '@barksim/sim-core';
-import { didYouMean, runHunts, writeAtomically, type Hunt, type HuntResult } from '@barksim/fuzzer';
+import { didYouMean, type PlantedBug, type Scenario } from '@barksim/sim-core';
+import { runHunts, writeAtomically, type Hunt, type HuntResult } from '@barksim/fuzzer';
 import type { BuiltInScenarios } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseInteger } from '../input/option-values.ts';

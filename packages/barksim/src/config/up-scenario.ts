@@ -5,9 +5,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
-import { didYouMean } from '@barksim/fuzzer';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
 import {
+  didYouMean,
   FAULT_DEFINITIONS,
   maskVariable,
   RULES,

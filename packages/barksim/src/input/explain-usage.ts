@@ -1,5 +1,5 @@
 /** Rewrites an error of the argument parser, so that it says what was expected. */
-import { didYouMean } from '@barksim/fuzzer';
+import { didYouMean } from '@barksim/sim-core';
 import { nameOfCommand, type ListedCommand } from '../commands/command.ts';
 
 /** `message` is the parser's own. `args` are the arguments that the user typed. */

@@ -1,7 +1,7 @@
 /** Parses the values of options. */
 import { inspect } from 'node:util';
-import { didYouMean, type SeedSequence, type Shard } from '@barksim/fuzzer';
-import { parseMicros, type Micros } from '@barksim/sim-core';
+import { type SeedSequence, type Shard } from '@barksim/fuzzer';
+import { didYouMean, parseMicros, type Micros } from '@barksim/sim-core';
 import { UsageError } from '../usage-error.ts';
 
 export function parseInteger(option: string, typed: string, low: number, high: number): number {

@@ -1,6 +1,5 @@
 /** Runs the campaign of a simulation test, and turns its verdict into the result of the test. */
 import {
-  didYouMean,
   PLAIN,
   replayOptions,
   runCampaign,
@@ -10,7 +9,7 @@ import {
   type CampaignVerdict,
   type Failure,
 } from '@barksim/fuzzer';
-import { callFromEventLoop, NO_FAULTS, runSeed, type RunOptions } from '@barksim/sim-core';
+import { callFromEventLoop, didYouMean, NO_FAULTS, runSeed, type RunOptions } from '@barksim/sim-core';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
 import { describeGaps } from '../output/tested-text.ts';

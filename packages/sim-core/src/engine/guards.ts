@@ -37,6 +37,7 @@ export function areGuardsInstalled(): boolean {
 }
 
 // `barksim/inside` imports nothing, and asks this to find calls from a run that are outside of any process.
+// oxlint-disable-next-line eslint/no-restricted-globals -- defines a global, and reads none
 Object.defineProperty(globalThis, Symbol.for('barksim.isRunning'), {
   value: () => installedDepth > 0,
   configurable: true,

@@ -46,6 +46,7 @@ function describeInvalid(result: unknown): string {
     return `gives ${value}: expected true or no result if it holds, and false or a text if it does not`;
   }
   // Otherwise its rejection ends the process before this error is shown.
+  // oxlint-disable-next-line eslint/no-restricted-globals -- recognizes a promise in order to refuse it
   if (result instanceof Promise) void result.catch(() => {});
   return 'gives a promise, which nothing waits for: expected a result without async, or await it inside a process';
 }

@@ -1,7 +1,7 @@
 /** Commands that change one thing in the run, and show what would have happened. */
 import fs from 'node:fs';
-import { didYouMean, writeFailureAs } from '@barksim/fuzzer';
-import { FAULT_KINDS, SECOND, type Fault, type Timeline } from '@barksim/sim-core';
+import { writeFailureAs } from '@barksim/fuzzer';
+import { didYouMean, FAULT_KINDS, SECOND, type Fault, type Timeline } from '@barksim/sim-core';
 import type { Branch } from '../../branches/run-branch.ts';
 import { ChangeError, type Change } from '../../branches/change.ts';
 import { failureIn } from '../../failure-in.ts';

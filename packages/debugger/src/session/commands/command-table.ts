@@ -1,5 +1,5 @@
 /** All commands, and `help` and `quit`. */
-import { didYouMean } from '@barksim/fuzzer';
+import { didYouMean } from '@barksim/sim-core';
 import { CommandError, type Command } from '../command.ts';
 import { BRANCHES } from './branches.ts';
 import { CAUSES } from './causes.ts';

@@ -1,6 +1,6 @@
 /** Commands that show the simulation at the current event. */
-import { didYouMean } from '@barksim/fuzzer';
 import {
+  didYouMean,
   faultStatuses,
   formatMicros,
   lookUp,

@@ -1,6 +1,5 @@
 /** Commands that go to another event, and show it. */
-import { didYouMean } from '@barksim/fuzzer';
-import { SECOND } from '@barksim/sim-core';
+import { didYouMean, SECOND } from '@barksim/sim-core';
 import type { EventCriterion } from '../../cursor/event-criterion.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
 import { showPosition } from './show-position.ts';
