@@ -15,7 +15,7 @@ async function countLoadedFiles(args: readonly string[]): Promise<number> {
 describe('the bundled command line', () => {
   it.each([
     { args: ['--help'], mostFiles: 20 },
-    { args: ['run', 'raft/steady', '--until', '10ms'], mostFiles: 60 },
+    { args: ['run', 'raft/steady'], mostFiles: 60 },
   ])('loads at most $mostFiles files for $args', async ({ args, mostFiles }) => {
     const count = await countLoadedFiles(args);
     expect(count).toBeGreaterThan(1);

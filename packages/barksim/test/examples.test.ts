@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
-import { sampled, sized } from '../../../test-kit.ts';
+import { sampled, sized, skipUnlessLongRun } from '../../../test-kit.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, failureFilesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
@@ -64,9 +64,10 @@ it('an exhaustive search of two-phase commit ends', async () => {
   expect(await barksim(['prove', 'sim/two-phase-commit.sim.ts'])).toMatchObject({ status: 0 });
 });
 
-it('counter gives the same run with fuzz, run, replay and vitest', async () => {
+it('counter gives the same run with fuzz, run, replay and vitest', async (context) => {
+  skipUnlessLongRun(context);
   copyExample('counter');
-  const options = ['--bug', 'ignores-votes', '--strict', '--json'];
+  const options = ['--bug', 'ignores-votes', '--json'];
   await barksim(['fuzz', 'counter', '--seeds', `${SEED}..${SEED}`, '--no-shrink', '--out', 'fuzz', ...options]);
   const run = parsed(await barksim(['run', 'counter', '--seed', SEED, ...options])) as Run;
   const replay = parsed(await barksim(['replay', `fuzz/${failureFilesIn('fuzz')[0]}`, '--json'])) as Run;

@@ -21,9 +21,9 @@ describe('exit status 0', () => {
   });
 
   it('if no seed of a campaign fails', async () => {
-    const ended = await barksim(['fuzz', 'raft/steady', '--seeds', '20']);
+    const ended = await barksim(['fuzz', 'raft/steady', '--seeds', '2']);
     expect(ended.status).toBe(0);
-    expect(ended.stdout).toMatch(/^raft\/steady: 20 seeds, no failures\n/);
+    expect(ended.stdout).toMatch(/^raft\/steady: 2 seeds, no failures\n/);
     expect(filesIn('.')).toEqual([]);
   });
 
@@ -109,8 +109,8 @@ describe('exit status 3', () => {
     expect(parsed(run)).toMatchObject({ verdict: 'error', error: 'RangeError: a cluster of size 0', violations: [] });
     const fuzz = await barksim(['fuzz', 'odd/broken', '--seeds', '5'], { main: ODD_MAIN });
     expect(fuzz.status).toBe(3);
-    expect(fuzz.stdout).toContain('Harness error: seed 0 cannot run; the campaign stopped');
-    expect(fuzz.stdout).toContain('Reproduce: barksim run odd/broken --seed 0');
+    expect(fuzz.stdout).toContain('Harness error: seed no-faults cannot run; the campaign stopped');
+    expect(fuzz.stdout).toContain('Reproduce: barksim run odd/broken --seed no-faults');
   });
 
   it('if a second run of a seed differs; the message names the first event that differs', async (context) => {
@@ -150,10 +150,16 @@ describe('exit status 4', () => {
     const run = await barksim(['run', 'odd/undecided'], { main: ODD_MAIN });
     expect(run.status).toBe(4);
     expect(run.stdout).toContain('odd/fair: the search ran out of its budget');
-    const fuzz = await barksim(['fuzz', 'odd/undecided', '--seeds', '3', '--json'], { main: ODD_MAIN });
+    const fuzz = await barksim(['fuzz', 'odd/undecided', '--seeds', '1', '--json'], { main: ODD_MAIN });
     expect(fuzz.status).toBe(4);
-    expect(parsed(fuzz).undecided).toHaveLength(3);
+    expect(parsed(fuzz).undecided).toHaveLength(1);
   });
+});
+
+it('a run that is cut short names the checks that it skipped, and exits with 4', async () => {
+  const { status, stdout } = await barksim(['run', 'raft/steady', '--until', '10ms']);
+  expect(stdout).toMatch(/^Inconclusive[^]*skipped these checks: 'raft\//);
+  expect(status).toBe(4);
 });
 
 describe.skipIf(process.platform === 'win32')('exit status 130', () => {

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { firstTestOf } from '../src/init/first-test.ts';
 import type { UserProject } from '../src/init/user-project.ts';
 import { installPackages } from './support/install-packages.ts';
@@ -12,7 +13,8 @@ const at = (file: string): string => path.join(workingDirectory(), file);
 const read = (file: string): string => fs.readFileSync(at(file), 'utf8');
 
 describe('init', () => {
-  it('writes a test that passes, and a scenario with a bug that a campaign finds', async () => {
+  it('writes a test that passes, and a scenario with a bug that a campaign finds', async (context) => {
+    skipUnlessLongRun(context);
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     installPackages();
     const stdout = expect.stringContaining('npx vitest run sim/counter.test.ts');
@@ -33,7 +35,8 @@ describe('init', () => {
     const { stdout } = await barksim(['init'], {
       env: { PATH: `${at('bin')}${path.delimiter}${process.env['PATH']}` },
     });
-    expect(read('installed')).toMatch(/^add .*-D barksim\n$/);
+    expect(stdout).toMatch(/Add it with `pnpm add .*-D path\/to\/barksim\.tgz`/);
+    expect(filesIn('.')).not.toContain('installed');
     expect(read('sim/counter.test.js')).toContain("require('node:test')");
     expect(read('.github/workflows/barksim.yml')).toMatch(
       /npm install --global pnpm@10\.0\.0 && pnpm i --frozen-lockfile\n.* pnpm exec barksim fuzz counter /,

@@ -86,9 +86,9 @@ describe("the user's scenarios", () => {
 
   it('have TypeScript lines in their stack traces', async () => {
     writeProject(withProperty('check'));
-    const { status, stderr } = await barksim(['run', 'pair']);
-    expect(status).toBe(3);
-    expect(stderr).toMatch(/Error: not written yet.*\n +at .*check \(.*lib\/receive\.ts:7:9\)\n/);
+    const { status, stdout } = await barksim(['run', 'pair']);
+    expect(status).toBe(1);
+    expect(stdout).toMatch(/Error: not written yet.* \(receive\.ts:7\)\n/);
   });
 
   it('are listed before the built-in ones', async () => {

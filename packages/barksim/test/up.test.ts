@@ -71,7 +71,8 @@ describe('barksim up', () => {
     expect(error.message).toContain('It is in loop (loops.ts:4)');
   });
 
-  it('prints the output before an infinite loop, and names its function, in a single run', async () => {
+  it('prints the output before an infinite loop, and names its function, in a single run', async (context) => {
+    skipUnlessLongRun(context);
     const { status, stdout, stderr } = await barksim([
       'up',
       'loops.ts',

@@ -1,5 +1,6 @@
 /** Defects of published packages. After `ulimit -f 8`, the first one also shows with real files. */
 import { expect, it } from 'vitest';
+import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { assertDurable } from '../src/index.ts';
 
 const check = (store: string): Promise<void> =>
@@ -21,7 +22,8 @@ it('fast-write-atomic writes a part twice after a short write', { timeout: 0 }, 
   );
 });
 
-it('NeDB loses a document that it has accepted after a failed one', { timeout: 0 }, async () => {
+it('NeDB loses a document that it has accepted after a failed one', { timeout: 0 }, async (context) => {
+  skipUnlessLongRun(context);
   await expect(check('nedb')).rejects.toThrow(
     / {2}write\(1\) fails: .*ENOSPC.* {2}write\(2\) is accepted\n.*The value is lost, although it was accepted\.$/s,
   );

@@ -41,12 +41,17 @@ async function init({ terminal }: CommandContext): Promise<ExitStatus> {
       `\nThe workflow cannot install ${tarball}. Copy it into the repository, and install it from there.`,
     );
 
-  const missing = ['barksim' in packages ? [] : 'barksim', test.runnerToInstall ?? []].flat();
-  if (missing.length > 0) {
-    const line = commandLine(project, 'add', '-D', ...missing);
+  // barksim is not on npm, where its name may belong to a stranger.
+  if (!('barksim' in packages)) {
+    const line = commandLine(project, 'add', '-D', 'path/to/barksim.tgz');
+    print(terminal, `\nbarksim is not a dependency of this project yet. Add it with \`${line}\`.`);
+  }
+
+  if (test.runnerToInstall !== undefined) {
+    const line = commandLine(project, 'add', '-D', test.runnerToInstall);
     printError(terminal, `\nRunning \`${line}\``);
     if (spawnSync(line, { cwd: directory, stdio: ['ignore', 2, 2], shell: true }).status !== 0) {
-      printError(terminal, `barksim: \`${line}\` failed: install ${missing.join(' and ')} before you run the test`);
+      printError(terminal, `barksim: \`${line}\` failed: install ${test.runnerToInstall} before you run the test`);
       return EXIT.harness;
     }
   }

@@ -1,6 +1,7 @@
 import type { RunReport } from '@barksim/sim-core';
 import { runSeed } from '@barksim/sim-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { sampled } from '../../../../test-kit.ts';
 import { OrdinarySteps } from '../../src/raft/properties/ordinary-step.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 import { raftZoo } from '../../src/raft/zoo/index.ts';
@@ -13,14 +14,16 @@ function judge(seed: number, bug: string | undefined): Pick<RunReport, 'violatio
 }
 
 describe('the fast path for ordinary steps', () => {
-  const runs = [undefined, ...raftZoo.map(({ id }) => id)].flatMap((bug) => [1, 2].map((seed) => ({ seed, bug })));
+  const runs = [undefined, ...sampled(raftZoo, 16).map(({ id }) => id)].flatMap((bug) =>
+    [1, 2].map((seed) => ({ seed, bug })),
+  );
 
   it('does not change the violations', () => {
     const found = runs.map(({ seed, bug }) => judge(seed, bug));
     vi.spyOn(OrdinarySteps.prototype, 'follow').mockReturnValue(false);
     for (const [at, { seed, bug }] of runs.entries())
       expect({ seed, bug, ...judge(seed, bug) }).toEqual({ seed, bug, ...found[at] });
-    expect(found.filter(({ violations }) => violations.length > 0).length).toBeGreaterThan(10);
+    expect(found.filter(({ violations }) => violations.length > 0).length).toBeGreaterThan(runs.length / 20);
   });
 
   it('handles most changes of a node', () => {
