@@ -68,6 +68,18 @@ type Case = readonly [what: string, scenario: object, rule: string, message: str
 const EXITS = `console.error('DATABASE_URL is not set'); process.exit(1);`;
 const EMPTY_PASSES: readonly Case[] = [
   [
+    'an assertion that is only printed',
+    withClient(`${ask()} try { assert.equal(1, 2); } catch (error) { console.error(error); }`),
+    'process/assertions:client',
+    '1 == 2',
+  ],
+  [
+    'an exit code of a process that goes on',
+    withClient(`process.exitCode = 1; ${forever(ask())}`),
+    'process/stays-up:client',
+    'has set its exit code to 1',
+  ],
+  [
     'a server that stops after one request',
     withServer(`const server = ${serve(`response.setHeader('connection', 'close').end(); server.close();`)}`),
     'process/stays-up:server',
@@ -82,8 +94,8 @@ const EMPTY_PASSES: readonly Case[] = [
   [
     'a console.assert that fails',
     withClient(`${ask()} console.assert(false, 'wrong total');`),
-    'process/console-assert:client',
-    'wrong total on client',
+    'process/assertions:client',
+    'client: Assertion failed wrong total',
   ],
   [
     'a check of a value that is not exposed',

@@ -8,7 +8,8 @@ import { expect, it } from 'vitest';
 import manifest from '../package.json' with { type: 'json' };
 import { barksim } from './support/spawn-barksim.ts';
 
-const UPDATE = 'npm run build && cd packages/barksim && BARKSIM_REWRITE_DOCS=1 npx vitest run test/reference.test.ts';
+const UPDATE =
+  'npm run build && cd packages/barksim && BARKSIM_LONG_TESTS=1 BARKSIM_REWRITE_DOCS=1 npx vitest run reference';
 
 async function help(...command: string[]): Promise<string> {
   const { status, stdout } = await barksim([...command, '--help'], { env: { COLUMNS: '100' } });

@@ -34,7 +34,12 @@ export function createInspector(lifeOf: (state: ProcessState) => Life | undefine
     filesOf,
     statusOf(state) {
       const { guest, tcp } = lifeOf(state)!;
-      return { waitsFor: guest.waitsFor, isLoading: guest.isLoading, ports: tcp.listeningAddresses };
+      const {
+        waitsFor,
+        isLoading,
+        process: { exitCode = 0 },
+      } = guest;
+      return { waitsFor, isLoading, exitCode: Number(exitCode), ports: tcp.listeningAddresses };
     },
   };
 }

@@ -8,6 +8,7 @@ it.each([
   ["always(ok, name); always(ok, 'a' + b); always(ok, `${a}`)", []],
   ["if (late) always(false, 'unreachable'); else always(true, 'unreachable')", []],
   ["import { always as check } from 'barksim/inside'; check(ok, 'renamed')", ['renamed']],
+  ["const PAID = 'orders are paid'; always(ok, PAID)", ['orders are paid']],
 ])('finds the checks with literal names in %s', (source, names) => {
   expect(findDeclaredChecks(`import { always } from 'barksim/inside';\n${source}`, false)).toEqual(names);
 });

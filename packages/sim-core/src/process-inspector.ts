@@ -25,6 +25,8 @@ export interface ProcessStatus {
   readonly waitsFor: string | undefined;
   /** Whether the top-level code of the program has not ended. */
   readonly isLoading: boolean;
+  /** The code with which it would exit now: `process.exitCode`. */
+  readonly exitCode: number;
   /** Such as `80`, or `localhost:80` if other hosts cannot connect. */
   readonly ports: readonly string[];
 }

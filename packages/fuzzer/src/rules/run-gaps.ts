@@ -40,6 +40,7 @@ interface NodeGap extends Gap {
 export function findRunGaps(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
   // Later rules would only repeat the consequences of an earlier one.
   const rules: readonly (() => NodeGap[])[] = [
+    () => findExitCodes(report),
     () => findUnfinished(report, runAgain),
     () => findUnstarted(report),
     () => findFailedRequests(report),
@@ -67,6 +68,14 @@ function nodesOf({ tested }: RunReport): NamedActivity[] {
 
 function namesIn(report: RunReport, group: string): string[] {
   return nodesOf(report).flatMap((node) => (node.group === group ? [node.name] : []));
+}
+
+function findExitCodes(report: RunReport): NodeGap[] {
+  return nodesOf(report).flatMap(({ name, group }): NodeGap[] => {
+    const { exitCode = 0 } = report.processes[name] ?? {};
+    const text = `${name} still runs, but has set its exit code to ${exitCode}.`;
+    return exitCode === 0 ? [] : [{ rule: 'process/stays-up', subject: group, text, nodes: [name] }];
+  });
 }
 
 /** Finds clients whose last lines, often their checks, come after the end of the run. An endless loop is no gap. */

@@ -17,9 +17,8 @@ export function createConsole(guest: Guest): Console {
   return Object.assign(console, {
     assert(condition?: boolean, ...details: unknown[]) {
       printAssertion(condition, ...details);
-      if (condition || guest.options.isOn?.('process/console-assert') !== true) return;
-      const seen = `${format('Assertion failed', ...details)} on ${guest.hostName} (${locateCaller(currentStack())})`;
-      guest.probe.always(false, 'process/console-assert', 'each console.assert() holds', seen);
+      if (!condition)
+        guest.reportAssertion(`${format('Assertion failed', ...details)} (${locateCaller(currentStack())})`);
     },
     time(label = 'default') {
       startedAt.set(label, guest.monotonicMicros());

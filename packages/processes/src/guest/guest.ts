@@ -25,7 +25,7 @@ import { BusyLoops } from './busy-loops.ts';
 import { createConsole } from './console.ts';
 import type { GuestGlobals } from './guest-globals.ts';
 import { GuestTimers } from './guest-timers.ts';
-import { LastOutput } from './last-output.ts';
+import { describeOutput, LastOutput } from './last-output.ts';
 import { watchRefusals } from './not-simulated.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { TopLevelCalls } from './top-level-calls.ts';
@@ -461,6 +461,14 @@ export class Guest {
       const line = locateCaller(currentStack());
       return line === undefined ? text : `${text} (${line})`;
     }, isDetail);
+    // As after `main().catch(console.error)`, or in a route of Express.
+    if (text.includes('AssertionError')) this.reportAssertion(text);
+  }
+
+  /** Reports an assertion that has failed without ending the process. */
+  reportAssertion(text: string): void {
+    if (this.options.isOn?.('process/assertions') === true)
+      this.probe.always(false, 'process/assertions', 'no assertion fails', `${this.hostName}: ${describeOutput(text)}`);
   }
 
   note(text: () => string, isDetail = false): void {

@@ -4,6 +4,12 @@ import { inOneLine } from '../loader/source-positions.ts';
 const KEPT_WRITES = 3;
 const MAX_CHARACTERS = 400;
 
+/** Returns printed text as one line of limited length. */
+export function describeOutput(text: string): string {
+  const line = inOneLine(text);
+  return line.length > MAX_CHARACTERS ? `${line.slice(0, MAX_CHARACTERS)}…` : line;
+}
+
 export class LastOutput {
   readonly #writes: string[] = [];
 
@@ -13,9 +19,7 @@ export class LastOutput {
 
   /** Returns one line. */
   describe(): string {
-    const lines = this.#writes
-      .map(inOneLine)
-      .map((line) => (line.length > MAX_CHARACTERS ? `${line.slice(0, MAX_CHARACTERS)}…` : line));
+    const lines = this.#writes.map(describeOutput);
     return lines.length === 0 ? 'it has printed nothing' : `its last output: ${lines.join(' | ')}`;
   }
 }

@@ -19,12 +19,20 @@ export function findDeclaredChecks(source: string, isInPackage: boolean): string
     // The TypeScript compiler writes `(0, inside.always)(…)` for CommonJS.
     const open = tokens[at + 1]?.value === ')' ? at + 2 : at + 1;
     if ((value !== 'always' && value !== alias) || tokens[open]?.value !== '(') continue;
-    const [condition = [], [name, ...rest] = []] = argumentsAfter(tokens, open);
+    const [condition = [], [given, ...rest] = []] = argumentsAfter(tokens, open);
+    const name = given?.type === 'IdentifierName' ? findConstant(tokens, given.value) : given;
     if (name === undefined || rest.length > 0 || !TEXTS.includes(name.type) || name.value.includes('\\')) continue;
     const isFalse = condition.length === 1 && condition[0]!.value === 'false';
     (isFalse ? unreachable : names).add(name.value.slice(1, -1));
   }
   return [...names].filter((name) => !unreachable.has(name));
+}
+
+/** Returns the value in `const name = value;`, if the file has exactly one such declaration. */
+function findConstant(tokens: readonly Token[], name: string): Token | undefined {
+  const places = [...tokens.keys()].filter((at) => tokens[at]!.value === 'const' && tokens[at + 1]?.value === name);
+  const [value, end] = places.length === 1 ? tokens.slice(places[0]! + 3) : [];
+  return end?.value === ';' ? value : undefined;
 }
 
 /** Returns the tokens of each argument of the call whose parenthesis is at `open`. */

@@ -4,7 +4,7 @@ export const RULES = [
   'process/no-crash',
   'process/no-busy-loop',
   'process/answers',
-  'process/console-assert',
+  'process/assertions',
   'process/stays-up',
   'process/starts',
   'process/finishes',
