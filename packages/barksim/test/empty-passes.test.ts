@@ -262,6 +262,8 @@ describe('a scenario that tests too little', () => {
 
   it.each<[string, object]>([
     ['a client in an endless loop', {}],
+    ['a client that sleeps after its check', withClient(`${ask()} always(true, 'rule'); await sleep(30_000);`)],
+    ['a watchdog that fires after the end', withClient(`${ask()} setTimeout(() => always(false, 'in time'), 30_000);`)],
     [
       'a route that always takes three seconds',
       {

@@ -85,6 +85,10 @@ describe('an environment variable', () => {
     expect(mask(`a "${SECRET.slice(0, 6)}" …`)).toBe('a "******" …');
   });
 
+  it('is not masked where it reappears if it is a placeholder', () => {
+    expect(secretsOf({ DB_PASSWORD: 'test' }).mask('test/db.js')).toBe('test/db.js');
+  });
+
   it('is masked if the process sets it later', () => {
     const variables: Record<string, string> = {};
     const secrets = secretsOf(variables);

@@ -12,7 +12,7 @@ import { faultTable, withoutFaults } from './fault-table.ts';
 import { counted, grouped, rate, span } from './numbers.ts';
 import { alignedRows, coverageTable } from './tables.ts';
 import type { Terminal } from './terminal.ts';
-import { describeGaps, describeTested } from './tested-text.ts';
+import { describeFirstRun, describeGaps, describeTested } from './tested-text.ts';
 import { describeUnexpected } from './unexpected-text.ts';
 
 export const SHOWN_PER_PROPERTY = 3;
@@ -83,8 +83,7 @@ function describeVerdict(style: Terminal['style'], result: CampaignResult): stri
   const seeds = counted(result.seedsRun, 'seed');
   if (nondeterministic.length > 0)
     return style.bad(`two runs differ for ${grouped(nondeterministic.length)} of ${seeds}`);
-  if (result.endedBy === 'first-run')
-    return style.bad(failures.length > 0 ? 'fails even without faults' : 'does not work even without faults');
+  if (result.endedBy === 'first-run') return style.bad(describeFirstRun(result));
   if (failures.length > 0) return style.bad(`${grouped(failures.length)} of ${seeds} failed`);
   if (broken !== undefined) return style.bad(`stopped at seed ${broken.seed}, after ${seeds}`);
   if (result.gaps.length > 0 || result.undecided.length > 0) return style.bad(`${seeds}, inconclusive`);

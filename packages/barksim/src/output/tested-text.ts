@@ -1,5 +1,13 @@
 /** Says what runs have tested, and what they have not. */
-import { describeOutcomes, outcomesOfOperations, printable, totalActivity, wrapped, type Gap } from '@barksim/fuzzer';
+import {
+  describeOutcomes,
+  outcomesOfOperations,
+  printable,
+  totalActivity,
+  wrapped,
+  type CampaignResult,
+  type Gap,
+} from '@barksim/fuzzer';
 import { FAULT_KINDS, REFUSED, type Counts, type NodeActivity, type Tested } from '@barksim/sim-core';
 import { counted, grouped } from './numbers.ts';
 import { alignedRows } from './tables.ts';
@@ -78,4 +86,11 @@ export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>
     ].join('\n');
   });
   return paragraphs.join('\n\n');
+}
+
+/** Says how the run without faults has ended a campaign. A scenario may have fixed faults, or a lossy network. */
+export function describeFirstRun({ failures, faults, coverage }: CampaignResult): string {
+  const isHealthy = Object.keys(faults).length === 0 && coverage['network/lost'] === undefined;
+  const conditions = isHealthy ? 'even without faults' : 'even with only the faults that every run has';
+  return `${failures.length > 0 ? 'fails' : 'does not work'} ${conditions}`;
 }

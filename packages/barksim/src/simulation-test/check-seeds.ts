@@ -12,7 +12,7 @@ import {
 import { callFromEventLoop, didYouMean, NO_FAULTS, runSeed, type RunOptions } from '@barksim/sim-core';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
-import { describeGaps } from '../output/tested-text.ts';
+import { describeFirstRun, describeGaps } from '../output/tested-text.ts';
 import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
 import { chooseSeeds, runOptions, type SeedChoice, type SimulationTest } from './options.ts';
 import { explainUsage, SimulationError } from './simulation-error.ts';
@@ -65,14 +65,17 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
     const failure = result.failures[0]!.failure as Failure;
     if (failure.violation.property === options.violates) return;
     const cause = await exceptionOf(test, failure.seed, replayOptions(failure));
-    const progress = { passed: result.seedsRun - 1, count: choice.seeds.count };
-    throw new SimulationError(await describeFailingSeed(test, failure, progress), cause);
+    const how =
+      result.endedBy === 'first-run'
+        ? describeFirstRun(result)
+        : `fails with seed ${failure.seed}${describeProgress(result.seedsRun - 1, choice.seeds.count)}`;
+    throw new SimulationError(await describeFailingSeed(test, failure, how), cause);
   },
   untested({ result, howToRepeat }) {
     const gaps = describeGaps({ style: PLAIN, width: TEXT_WIDTH }, result.gaps);
     throw new SimulationError(
       result.endedBy === 'first-run'
-        ? `${result.scenario} does not work even without faults\n\n${gaps}\n\nReplay: ${howToRepeat(NO_FAULTS)}`
+        ? `${result.scenario} ${describeFirstRun(result)}\n\n${gaps}\n\nReplay: ${howToRepeat(NO_FAULTS)}`
         : `${result.scenario} ran ${counted(result.seedsRun, 'seed')} without a violation, but tested too little\n\n${gaps}`,
     );
   },
@@ -82,6 +85,13 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
   },
   pass: checkExpectations,
 };
+
+/** `count` is undefined if only the time limits the seeds. */
+function describeProgress(passed: number, count: number | undefined): string {
+  if (count === 1) return '';
+  const all = count === undefined ? '' : ` of ${count}`;
+  return passed === 0 ? `, the first${all}` : `, after ${passed}${all} seeds passed`;
+}
 
 /** Runs a seed again, and returns what it throws. The result of a campaign has no stack traces. */
 function exceptionOf({ scenario }: SimulationTest, seed: string, options: RunOptions): Promise<unknown> {

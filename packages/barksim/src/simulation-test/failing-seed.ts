@@ -1,6 +1,6 @@
 /** Explains a failing seed to the user, and saves it. */
 import { describeFailure, shrinkFailure, writeFailureFile, writeShrunkFailure, type Failure } from '@barksim/fuzzer';
-import { NO_FAULTS, type Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/sim-core';
 import { quoted } from '../output/command-lines.ts';
 import { describeFileError } from '../output/out-directory.ts';
 import type { SimulationTest } from './options.ts';
@@ -8,36 +8,21 @@ import type { SimulationTest } from './options.ts';
 /** Maximum number of characters in a line. */
 export const TEXT_WIDTH = 100;
 
-export interface Progress {
-  /** Number of seeds that passed before. */
-  readonly passed: number;
-  /** Number of seeds to run. Undefined if only the time limits it. */
-  readonly count: number | undefined;
-}
-
 /**
  * Shrinks the failure. Writes a failure file for the seed and one for the smaller run. Returns a message with the
- * violation, its story and what to do next.
+ * violation, its story and what to do next. `how` is, for example, `fails with seed 7`.
  */
-export async function describeFailingSeed(test: SimulationTest, failure: Failure, progress: Progress): Promise<string> {
+export async function describeFailingSeed(test: SimulationTest, failure: Failure, how: string): Promise<string> {
   const { scenario, howToRepeat } = test;
   const { violates, shrink = true } = test.options;
   const shrunk = shrink === false ? undefined : await shrinkFailure(scenario, failure, shrink === true ? {} : shrink);
   return [
-    failure.seed === NO_FAULTS
-      ? `${failure.scenario} fails even without faults`
-      : `${failure.scenario} fails with seed ${failure.seed}${describeProgress(progress)}`,
+    `${failure.scenario} ${how}`,
     ...(violates === undefined ? [] : [`The test expects a violation of ${violates}.`]),
     '',
     describeFailure(shrunk ?? failure, howToRepeat(failure.seed), { width: TEXT_WIDTH }),
     saveFailure(test, failure, shrunk),
   ].join('\n');
-}
-
-function describeProgress({ passed, count }: Progress): string {
-  if (count === 1) return '';
-  const all = count === undefined ? '' : ` of ${count}`;
-  return passed === 0 ? `, the first${all}` : `, after ${passed}${all} seeds passed`;
 }
 
 /** Returns the command that opens the smallest failure. If it cannot be written, returns the reason. */

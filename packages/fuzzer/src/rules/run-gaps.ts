@@ -2,6 +2,7 @@
 import {
   formatMicros,
   MINUTE,
+  RULES,
   type Counts,
   type NodeActivity,
   type RunOptions,
@@ -70,6 +71,14 @@ function namesIn(report: RunReport, group: string): string[] {
   return nodesOf(report).flatMap((node) => (node.group === group ? [node.name] : []));
 }
 
+function isBuiltIn(check: string): boolean {
+  return (RULES as readonly string[]).includes(check);
+}
+
+function hasOwnChecks({ tested }: RunReport): boolean {
+  return !Object.keys(tested.checks).every(isBuiltIn);
+}
+
 function findExitCodes(report: RunReport): NodeGap[] {
   return nodesOf(report).flatMap(({ name, group }): NodeGap[] => {
     const { exitCode = 0 } = report.processes[name] ?? {};
@@ -88,8 +97,11 @@ function findUnfinished(report: RunReport, runAgain: RunAgain): NodeGap[] {
   });
   const [violation] = longer.violations;
   return clients.flatMap(({ name, group, actions }): NodeGap[] => {
-    const hasWorked = report.processes[name]!.isLoading || longer.tested.nodes[group]![name]!.actions !== actions;
-    const isViolated = violation?.nodes.includes(name) === true;
+    const { isLoading } = report.processes[name]!;
+    // An assertion that holds leaves no trace. If the scenario has no other check, it may be in the last lines.
+    const hasWorked = longer.tested.nodes[group]![name]!.actions !== actions || (isLoading && !hasOwnChecks(report));
+    // A check in a timer is a watchdog, which may well fire once the workload is over.
+    const isViolated = violation?.nodes.includes(name) === true && (isLoading || isBuiltIn(violation.property));
     if (!isViolated && !(hasWorked && longer.processes[name] === undefined)) return [];
     const later = isViolated
       ? `At ${formatMicros(violation.atMicros)}, it would violate ${violation.property}: ${violation.seen}`
@@ -135,9 +147,8 @@ function findFailedRequests(report: RunReport): NodeGap[] {
 
 /** Finds servers that have stopped listening, and refuse most requests. Some refusals are normal while a server starts. */
 function findStoppedServers(report: RunReport): NodeGap[] {
-  return Object.entries(
-    totalActivity(activityOfGroups(report.tested).map(([, activity]) => activity)).requests,
-  ).flatMap(([group, outcomes]): NodeGap[] => {
+  const { requests } = totalActivity(activityOfGroups(report.tested).map(([, activity]) => activity));
+  return Object.entries(requests).flatMap(([group, outcomes]): NodeGap[] => {
     const nodes = namesIn(report, group);
     const balance = Object.entries(outcomes).reduce(
       (sum, [outcome, count]) => sum + (outcome.startsWith('refused') ? -count : count),
@@ -166,8 +177,7 @@ function findEmptyRun(report: RunReport): NodeGap[] {
     return [{ ...gap, text: `Nothing happens: no node gets a message, and no timer fires. ${advice}` }];
   const server = nodes.find(({ name }) => report.processes[name]?.ports[0] !== undefined);
   const hasRequests = nodes.some(({ requests }) => Object.keys(requests).length > 0);
-  const hasOwnChecks = Object.keys(report.tested.checks).some((name) => !name.startsWith('process/'));
-  if (server === undefined || hasRequests || hasOwnChecks) return [];
+  if (server === undefined || hasRequests || hasOwnChecks(report)) return [];
   return [{ ...gap, text: `${describePorts(report, server.name)} But no node makes a request. ${advice}` }];
 }
 

@@ -22,6 +22,9 @@ const MAX_DEPTH = 64;
 /** Follows a text that was shortened. */
 const CUT = /^["']? ?(…|\.\.\.)/;
 
+/** Values that everybody uses in tests. */
+const PLACEHOLDER = /^(test|secret|password|admin|root|user|guest|example|postgres|redis)$/;
+
 const SECRET_WORD =
   /(token|secret|passw(or)?d|passphrase|credentials?)(_|$)|(^|_)(pass|auth|authorization|cookie|jwt|pat|dsn|sig|signature)$|._pwd$|(api|access|private|signing|encryption|master|license|subscription)_?keys?(_|$)/;
 /** Part of every secret name. A fast test for the many other names in a trace. */
@@ -204,7 +207,11 @@ export class Secrets {
   #maskText(text: string, isOpen = false): string {
     if (text.length < MIN_VALUE_LENGTH) return text;
     const spans = /[:=]|Bearer |--/.test(text) ? findPlaces(text) : [];
-    for (const value of this.#values) spans.push(...findValue(text, value, isOpen));
+    for (const value of this.#values) {
+      // As with `POSTGRES_PASSWORD=postgres`. Masking these words everywhere would garble the report.
+      if (PLACEHOLDER.test(value) || this.#environments.has(value)) continue;
+      spans.push(...findValue(text, value, isOpen));
+    }
     return spans.length === 0 ? text : withStars(text, spans);
   }
 
