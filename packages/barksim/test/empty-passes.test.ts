@@ -3,7 +3,7 @@ import assert from 'node:assert';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { keyValue } from '../src/checkers.ts';
 import {
   assertHolds,
@@ -163,7 +163,7 @@ const EMPTY_PASSES: readonly Case[] = [
       },
     },
     'requests/succeed:server',
-    '(no response: 1)',
+    '(one-way: 1)',
   ],
   [
     'a client that waits for another port',
@@ -262,6 +262,20 @@ describe('a scenario that tests too little', () => {
 
   it.each<[string, object]>([
     ['a client in an endless loop', {}],
+    [
+      'a server that checks what it gets, and does not answer',
+      {
+        nodes: {
+          server: run(`net.createServer((socket) => socket.on('data', () => always(true, 'rule'))).listen(80)`),
+          client: run(`net.connect(80, 'server').on('error', () => {}).end('a line')`),
+        },
+      },
+    ],
+    ['a server that sends a stack trace', withServer(serve('response.end(new Error().stack)'))],
+    [
+      'an exposed value beside a new member of all objects',
+      withClient(`Object.prototype.tap = () => {}; expose('list', () => ({ a: [1] })); ${ask()}`),
+    ],
     ['a client that sleeps after its check', withClient(`${ask()} always(true, 'rule'); await sleep(30_000);`)],
     ['a watchdog that fires after the end', withClient(`${ask()} setTimeout(() => always(false, 'in time'), 30_000);`)],
     [
@@ -297,6 +311,12 @@ describe('a scenario that tests too little', () => {
   ])('passes with %s', async (_what, scenario) => {
     expect(await verdictOf(scenario)).toBe('pass');
   });
+});
+
+it('a test may have fake timers', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  expect(await verdictOf({})).toBe('pass');
 });
 
 describe('a check', () => {

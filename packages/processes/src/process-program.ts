@@ -87,7 +87,12 @@ export function createProcessProgram(
     const pending = exitCode === 0 && guest.hasRunOutOfWork ? guest.topLevelCalls.findPending() : undefined;
     if (pending !== undefined) {
       const seen = `${guest.hostName} exits with nothing left to do, but the call at ${pending} still waits`;
-      host.probe.always(false, 'process/finishes', 'without faults, the functions that a program starts return', seen);
+      host.probe.always(
+        false,
+        'process/finishes',
+        'the functions that a program starts return (disable this rule for a loop in the background)',
+        seen,
+      );
     }
     host.exit(exitCode);
   }

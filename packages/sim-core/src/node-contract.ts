@@ -268,7 +268,7 @@ export interface Probe {
 export interface RuntimeProbe extends Probe {
   /** Says that the program contains this check. A campaign in which it never runs is not a pass. */
   declareCheck(name: string): void;
-  /** Counts a request to a node, or to a host that does not exist. Call the result once, with the outcome. */
+  /** Counts a request to a node, or to a host that does not exist. Call the result with its outcome. */
   countRequest(target: NodeId | string): (outcome: string) => void;
   /** Counts that the process has done something that others can see. */
   countAction(): void;

@@ -55,7 +55,8 @@ function copyOf(value: unknown): unknown {
       const copy: Record<string, unknown> = { ...value };
       for (const key in copy) {
         const item = copy[key];
-        if (typeof item !== 'string' && typeof item !== 'number') copy[key] = copyOf(item);
+        // A process may have added a member to `Object.prototype`.
+        if (typeof item !== 'string' && typeof item !== 'number' && Object.hasOwn(copy, key)) copy[key] = copyOf(item);
       }
       return copy;
     }

@@ -84,7 +84,7 @@ export interface RunReport {
   readonly exception: unknown;
   /** Checks that gave up, each with the reason. */
   readonly inconclusive: readonly string[];
-  /** What the nodes did, how often each check ran, and which checks were skipped because the run was cut short. */
+  /** Counts the activity of the nodes, the runs of each check, and the checks that a shortened run skipped. */
   readonly tested: Tested;
   /** The processes that were running at the end, by name. */
   readonly processes: Readonly<Record<string, ProcessStatus>>;

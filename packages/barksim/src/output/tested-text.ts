@@ -92,5 +92,5 @@ export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>
 export function describeFirstRun({ failures, faults, coverage }: CampaignResult): string {
   const isHealthy = Object.keys(faults).length === 0 && coverage['network/lost'] === undefined;
   const conditions = isHealthy ? 'even without faults' : 'even with only the faults that every run has';
-  return `${failures.length > 0 ? 'fails' : 'does not work'} ${conditions}`;
+  return `${failures.length > 0 ? 'fails' : 'tests too little'} ${conditions}`;
 }

@@ -42,7 +42,7 @@ export interface CampaignResult {
   readonly coverage: Readonly<Record<string, number>>;
   readonly faults: FaultTallies;
   readonly tested: Tested;
-  /** What was not tested. Empty if a seed has failed, because that explains more. */
+  /** The reasons why too little was tested. Empty if a seed has failed, because that explains more. */
   readonly gaps: readonly Gap[];
   /** Depends on the fingerprints of all seeds, but not on their order. 16 hexadecimal digits. */
   readonly fingerprint: string;

@@ -102,7 +102,8 @@ function findUnfinished(report: RunReport, runAgain: RunAgain): NodeGap[] {
     const hasWorked = longer.tested.nodes[group]![name]!.actions !== actions || (isLoading && !hasOwnChecks(report));
     // A check in a timer is a watchdog, which may well fire once the workload is over.
     const isViolated = violation?.nodes.includes(name) === true && (isLoading || isBuiltIn(violation.property));
-    if (!isViolated && !(hasWorked && longer.processes[name] === undefined)) return [];
+    const hasFinished = violation === undefined && longer.processes[name] === undefined;
+    if (!isViolated && !(hasWorked && hasFinished)) return [];
     const later = isViolated
       ? `At ${formatMicros(violation.atMicros)}, it would violate ${violation.property}: ${violation.seen}`
       : 'Its last lines never run';
@@ -128,7 +129,9 @@ function findUnstarted(report: RunReport): NodeGap[] {
 
 function findFailedRequests(report: RunReport): NodeGap[] {
   const groups = activityOfGroups(report.tested);
-  const succeeds = (outcomes: Counts = {}): boolean => SUCCESSES.some((outcome) => Object.hasOwn(outcomes, outcome));
+  // A server may well not answer, as a collector of logs. Then only a check shows that it works.
+  const successes = hasOwnChecks(report) ? [...SUCCESSES, 'one-way'] : SUCCESSES;
+  const succeeds = (outcomes: Counts = {}): boolean => successes.some((outcome) => Object.hasOwn(outcomes, outcome));
   return groups.flatMap(([group, { requests }]) =>
     Object.entries(requests).flatMap(([target, outcomes]): NodeGap[] => {
       // Such as the loser of a race, which gets status 409.

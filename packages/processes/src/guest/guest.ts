@@ -462,13 +462,18 @@ export class Guest {
       return line === undefined ? text : `${text} (${line})`;
     }, isDetail);
     // As after `main().catch(console.error)`, or in a route of Express.
-    if (text.includes('AssertionError')) this.reportAssertion(text);
+    if (/AssertionError( \[\w+\])?: /.test(text)) this.reportAssertion(text);
   }
 
   /** Reports an assertion that has failed without ending the process. */
   reportAssertion(text: string): void {
     if (this.options.isOn?.('process/assertions') === true)
-      this.probe.always(false, 'process/assertions', 'no assertion fails', `${this.hostName}: ${describeOutput(text)}`);
+      this.probe.always(
+        false,
+        'process/assertions',
+        'no assertion fails (disable this rule if the program checks its input with assert)',
+        `${this.hostName}: ${describeOutput(text)}`,
+      );
   }
 
   note(text: () => string, isDetail = false): void {

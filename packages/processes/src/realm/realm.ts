@@ -33,6 +33,7 @@ import { languageReplacements } from './locale.ts';
 import { abandonIsolation, checkIsolation, endIsolation, startIsolation } from './own-changes.ts';
 import { unwatchPromises, watchPromises } from './promise-reactions.ts';
 import { SharedObjects } from './shared-objects.ts';
+import { STACK_TRACES } from './stack-traces.ts';
 import { endDiagnosis, startDiagnosis } from './suspects.ts';
 import { drawFloat, drawUuid, fillWithRandomBytes } from './randomness.ts';
 import { abortAfter, TIMER_FUNCTIONS } from './timer-functions.ts';
@@ -62,12 +63,9 @@ const clearedBuffers = {
 
 const { promises: _promises, ...globalTimers } = TIMER_FUNCTIONS;
 
-/** The frames of barksim come before those of asynchronous callers, which would be cut off. */
-const STACK_TRACE_LIMIT = 50;
-
 const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<string, unknown>>])[] = [
   [globalThis, { MessageChannel, queueMicrotask: queueGuestMicrotask, ...globalTimers }],
-  [Error, { stackTraceLimit: STACK_TRACE_LIMIT }],
+  [Error, STACK_TRACES],
   [Math, { random: drawFloat }],
   [performance, { now: () => currentGuest().uptimeMicros / 1_000 }],
   [Buffer, clearedBuffers],

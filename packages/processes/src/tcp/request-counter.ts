@@ -1,6 +1,6 @@
 /**
  * Counts the requests that a process makes on one connection, by outcome. It reads the bytes, so it works for every
- * client library. Other protocols than HTTP count as one request, which the first bytes of the server answer.
+ * client library. Other protocols than HTTP count as one request, which is one-way until the server sends any bytes.
  */
 import { readStartLine } from '../http-text.ts';
 
@@ -25,6 +25,7 @@ export class RequestCounter {
     const isRequest = readStartLine(bytes) !== undefined;
     this.#isHttp ??= isRequest;
     if (isRequest || !this.#isHttp) this.#pending.push(this.#countRequest());
+    if (!this.#isHttp) this.#pending[0]!('one-way');
   }
 
   onReceived(bytes: string): void {

@@ -1,3 +1,7 @@
+// Taken before a test installs fake timers. Browsers have none, and run no processes.
+// oxlint-disable-next-line eslint/no-restricted-globals -- outside of runs
+const { setImmediate } = globalThis;
+
 /**
  * Calls `body` from the event loop, outside of promise reactions: after `await`, the caller is in one.
  *
@@ -7,7 +11,6 @@
 export function callFromEventLoop<T>(body: () => T): Promise<T> {
   // oxlint-disable-next-line eslint/no-restricted-globals -- outside of runs
   return new Promise((resolve, reject) => {
-    // oxlint-disable-next-line eslint/no-restricted-globals -- outside of runs
     setImmediate(() => {
       try {
         resolve(body());

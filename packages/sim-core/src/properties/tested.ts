@@ -3,7 +3,7 @@ import type { NodeId } from '../node-contract.ts';
 
 export type Counts = Readonly<Record<string, number>>;
 
-/** What one or more runs have tested. */
+/** The counts of one or more runs. */
 export interface Tested {
   /** By group, and then by name. */
   readonly nodes: Readonly<Record<string, Readonly<Record<string, NodeActivity>>>>;
@@ -28,7 +28,7 @@ export interface NodeActivity {
 export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skipped: {} };
 
 /** The outcome of a request until it has another one. */
-export const NO_RESPONSE = 'no response';
+const NO_RESPONSE = 'no response';
 
 /** Adds two objects whose leaves are counts, such as two `Tested`. */
 export function addCounts<Tree extends object>(left: Tree, right: Tree): Tree {
@@ -54,15 +54,16 @@ export class Tally {
     increase(this.checks, name, count);
   }
 
-  /** Counts a request without a response. Call the result once, when the request has an outcome. */
+  /** Counts a request without a response. The result changes its outcome. */
   countRequest(from: NodeId, target: string): (outcome: string) => void {
     const targets = this.#requests.get(from) ?? new Map<string, Map<string, number>>();
     const outcomes = targets.get(target) ?? new Map<string, number>();
     this.#requests.set(from, targets.set(target, outcomes));
-    increase(outcomes, NO_RESPONSE);
+    let counted = NO_RESPONSE;
+    increase(outcomes, counted);
     return (outcome) => {
-      increase(outcomes, NO_RESPONSE, -1);
-      increase(outcomes, outcome);
+      increase(outcomes, counted, -1);
+      increase(outcomes, (counted = outcome));
     };
   }
 

@@ -1,0 +1,30 @@
+/**
+ * Leaves the frames of barksim out of the stack traces of a process. Programs send and store stack traces, so these must
+ * not depend on which part of barksim has started the run.
+ */
+import { fileURLToPath } from 'node:url';
+import { findCurrentGuest } from '../guest/guest.ts';
+import { isProgramFile } from '../loader/source-positions.ts';
+
+/** The frames of barksim come before those of asynchronous callers, which would be cut off. */
+const STACK_TRACE_LIMIT = 100;
+
+// oxlint-disable-next-line typescript/unbound-method -- does not use `this`
+const { prepareStackTrace: formatLikeNode } = Error;
+
+function isOfProgram(call: NodeJS.CallSite): boolean {
+  const file = call.getFileName() ?? '';
+  return isProgramFile(file.startsWith('file:') ? fileURLToPath(file) : file);
+}
+
+function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {
+  if (findCurrentGuest() === null) return formatLikeNode(error, calls);
+  // `Guest.enter` starts all code of a process. Only asynchronous callers come after it.
+  const entry = calls.findIndex((call) => call.getFunctionName() === 'enter' && !isOfProgram(call));
+  const isOfNode = (call: NodeJS.CallSite): boolean => (call.getFileName() ?? 'node:').startsWith('node:');
+  const shown = calls.filter((call, at) => isOfProgram(call) || (isOfNode(call) && (entry < 0 || at < entry)));
+  return formatLikeNode(error, shown);
+}
+
+/** Replaces these members of `Error` during a run. */
+export const STACK_TRACES = { stackTraceLimit: STACK_TRACE_LIMIT, prepareStackTrace };
