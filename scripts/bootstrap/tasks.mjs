@@ -8,7 +8,7 @@ import { runChild } from './child.mjs';
 import { install, isInstalled } from './install.mjs';
 import { withLock } from './lock.mjs';
 import { PNPM_VERSION, runWithPnpm } from './pnpm.mjs';
-import { removeTestResults, formatTestSummary, readTestResults } from './test-summary.mjs';
+import { findLongTests, removeTestResults, formatTestSummary, readTestResults } from './test-summary.mjs';
 import { scratchFile, WORKSPACE_ROOT as root } from './workspace.mjs';
 
 const COMMAND_LINE = path.join('packages', 'barksim', 'bundle', 'main.js');
@@ -51,10 +51,12 @@ export const TASKS = {
  */
 async function test(args, variables) {
   removeTestResults(root);
+  /** @type {NodeJS.ProcessEnv} */
   const env = { ...process.env, ...variables, NODE_ENV: 'test', BARKSIM_IS_BUILT: '1' };
   const { status } = await runChild(process.execPath, [VITEST, 'run', ...args], { cwd: root, env, output: 'inherit' });
   const results = readTestResults(root, status);
-  console.log(formatTestSummary(results));
+  const isWholeShortRun = args.length === 0 && env['BARKSIM_LONG_TESTS'] !== '1';
+  console.log(formatTestSummary(results, isWholeShortRun ? findLongTests(root) : []));
   return status === 0 && results.failures.length > 0 ? 1 : status;
 }
 

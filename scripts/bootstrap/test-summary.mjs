@@ -2,6 +2,7 @@
 /** The summary of all test results at the end of `npm test`. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { packageFolders } from './workspace.mjs';
 
 /** vitest writes this file (see vitest.config.ts). */
 const RESULTS = path.join('.test-results', 'results.json');
@@ -57,11 +58,27 @@ export function readTestResults(root, status) {
 }
 
 /**
+ * @param {string} root
+ * @returns {string[]} the files that only `npm run test:long` loads
+ */
+export function findLongTests(root) {
+  return packageFolders(root).flatMap((folder) =>
+    fs
+      .readdirSync(path.join(root, folder, 'test'), { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.includes('.long.test.'))
+      .map((file) => path.join(folder, 'test', file).replaceAll(path.sep, '/')),
+  );
+}
+
+/**
  * @param {TestResults} results
+ * @param {readonly string[]} longFiles files that were not loaded, so that the totals do not count their tests
  * @returns {string} the failed tests, and the skipped ones by reason; the last line has the totals
  */
-export function formatTestSummary({ passed, failures, skipped }) {
+export function formatTestSummary({ passed, failures, skipped }, longFiles = []) {
   const lines = failures.map((failure) => `Failed: ${failure}`);
+  if (longFiles.length > 0)
+    lines.push('Not loaded, too slow for npm test: run `npm run test:long`', ...longFiles.map((file) => `  ${file}`));
   for (const reason of new Set(skipped.map((test) => test.reason))) {
     const files = skipped.filter((test) => test.reason === reason).map((test) => test.file);
     lines.push(`Skipped, ${reason}`);

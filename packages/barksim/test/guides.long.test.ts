@@ -15,14 +15,13 @@
  *
  * `npm test` follows only the quick start. `.ci/run` follows all, with `npm run test:long -- guides`.
  *
- * To update the output on the pages: BARKSIM_REWRITE_DOCS=1 npx vitest run test/guides.test.ts
+ * To update the output on the pages: BARKSIM_LONG_TESTS=1 BARKSIM_REWRITE_DOCS=1 npx vitest run guides
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN } from '../../../test-kit.ts';
 import { installPackages } from './support/install-packages.ts';
 import { workingDirectory } from './support/spawn-barksim.ts';
 
@@ -170,7 +169,7 @@ function copyProtocols(): void {
 }
 
 describe('each block works as written', () => {
-  it.each(IS_LONG_RUN || IS_REWRITING ? PAGES : ['docs/start/quick-start.md'])('%s', (name) => {
+  it.each(PAGES)('%s', (name) => {
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     writeShop(SHOP_FILES[name] ?? []);
