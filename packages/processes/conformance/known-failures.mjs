@@ -1,5 +1,5 @@
 // @ts-check
-/** The test files that fail in a simulated process, with the reason. This list may only shrink. */
+/** The test files that fail in a simulated process, with the reason. */
 import fs from 'node:fs';
 
 const FILE = new URL('known-failures.json', import.meta.url);

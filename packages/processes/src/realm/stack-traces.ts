@@ -22,7 +22,9 @@ function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {
   // `Guest.enter` starts all code of a process. Only asynchronous callers come after it.
   const entry = calls.findIndex((call) => call.getFunctionName() === 'enter' && !isOfProgram(call));
   const isOfNode = (call: NodeJS.CallSite): boolean => (call.getFileName() ?? 'node:').startsWith('node:');
-  const shown = calls.filter((call, at) => isOfProgram(call) || (isOfNode(call) && (entry < 0 || at < entry)));
+  const shown = calls.filter(
+    (call, at) => isOfProgram(call) || (isOfNode(call) && (entry < 0 || at < entry || call.isAsync())),
+  );
   return formatLikeNode(error, shown);
 }
 
