@@ -35,7 +35,7 @@ export function listSharedObjects(): readonly SharedObject[] {
       simulated: `${Object.keys(SIMULATED_FILE_CALLS).join(' ')} ReadFileJob WriteFileJob`,
       refused: `
         CpDirJob cpSyncCheckPaths cpSyncCopyDir cpSyncOverrideFile getFormatOfExtensionlessFile internalModuleReadJSON
-        legacyMainResolve`,
+        legacyMainResolve mkstemp`,
     }),
     ofClass('fs', 'ReadFileJob', { simulated: 'run' }),
     ofClass('fs', 'WriteFileJob', { simulated: 'run' }),
@@ -51,7 +51,7 @@ export function listSharedObjects(): readonly SharedObject[] {
         getHostByAddr queryA queryAaaa queryAny queryCaa queryCname queryMx queryNaptr queryNs queryPtr querySoa querySrv
         queryTlsa queryTxt setLocalAddress setServers`,
     }),
-    ofBinding('zlib', { passed: 'BrotliDecoder BrotliEncoder Zlib ZstdCompress ZstdDecompress crc32' }),
+    ofBinding('zlib', { passed: 'BrotliDecoder BrotliEncoder Zlib ZstdCompress ZstdDecompress crc32 crc32c' }),
     ofClass('tcp_wrap', 'TCP', {
       passed:
         'getTypeOfService getpeername getsockname owner reset setKeepAlive setNoDelay setSimultaneousAccepts setTypeOfService',

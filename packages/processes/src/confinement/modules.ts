@@ -69,7 +69,8 @@ export const MODULES: Readonly<Record<string, Classification>> = {
     simulated: 'AsyncLocalStorage createHook',
   },
   buffer: {
-    passed: 'Blob Buffer INSPECT_MAX_BYTES SlowBuffer atob btoa constants isAscii isUtf8 resolveObjectURL transcode',
+    passed: `
+      Blob Buffer INSPECT_MAX_BYTES SlowBuffer atob btoa constants isAscii isLatin1 isUtf8 resolveObjectURL transcode`,
     simulated: 'File',
   },
   child_process: {
@@ -116,13 +117,14 @@ export const MODULES: Readonly<Record<string, Classification>> = {
     simulated: `
       FileReadStream FileWriteStream ReadStream WriteStream cp cpSync createReadStream createWriteStream opendir
       opendirSync promises unwatchFile watchFile`,
-    refused: 'Utf8Stream openAsBlob openAsBlobSync',
+    refused: 'Utf8Stream mkstemp mkstempSync openAsBlob openAsBlobSync',
   },
-  'fs/promises': { passed: `${FILE_CALLS} constants watch`, simulated: 'cp opendir' },
+  'fs/promises': { passed: `${FILE_CALLS} constants watch`, simulated: 'cp opendir', refused: 'mkstemp' },
   http: {
     passed: `
       CloseEvent IncomingMessage METHODS MessageEvent OutgoingMessage STATUS_CODES _connectionListener
-      isValidHeaderName isValidHeaderValue maxHeaderSize setMaxIdleHTTPParsers validateHeaderName validateHeaderValue`,
+      isValidHeaderName isValidHeaderValue maxHeaderSize setMaxIdleHTTPParsers validateHeaderName validateHeaderValue
+      websocketMask websocketUnmask`,
     simulated: 'Agent ClientRequest Server ServerResponse createServer get globalAgent request',
     refused: 'WebSocket setGlobalProxyFromEnv',
   },
@@ -254,7 +256,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
     passed: `
       ${withSync('brotliCompress brotliDecompress deflate deflateRaw gunzip gzip inflate inflateRaw unzip zstdCompress zstdDecompress')}
       BrotliCompress BrotliDecompress Deflate DeflateRaw Gunzip Gzip Inflate InflateRaw Unzip ZstdCompress ZstdDecompress
-      codes constants crc32 createBrotliCompress createBrotliDecompress createDeflate createDeflateRaw createGunzip
+      codes constants crc32 crc32c createBrotliCompress createBrotliDecompress createDeflate createDeflateRaw createGunzip
       createGzip createInflate createInflateRaw createUnzip createZstdCompress createZstdDecompress`,
     refused: `
       ZipBuffer ZipEntry ZipFile createZipArchive createZipArchiveSync getMaxZipContentSize setMaxZipContentSize zipFiles`,

@@ -16,7 +16,7 @@ interface Job {
 }
 
 /** The call of `fs.readFile`, `fs.writeFile` or `fs.appendFile` that is starting a job. Native jobs hide their arguments. */
-let starting: { readonly data: any; readonly options: any } | undefined;
+let starting: { readonly file: string; readonly data: any; readonly options: any } | undefined;
 
 /** Returns the functions of `node:fs` that start a native job. They keep their arguments for it. */
 export function functionsWithJobs(): object {
@@ -26,7 +26,7 @@ export function functionsWithJobs(): object {
       apply(target, self, args) {
         const given = args[optionsAt];
         const options = typeof given === 'string' ? { encoding: given } : typeof given === 'object' ? given : {};
-        starting = { data: args[1], options: { ...options, flag: options?.flag || flag } };
+        starting = { file: args[0], data: args[1], options: { ...options, flag: options?.flag || flag } };
         try {
           return Reflect.apply(target, self, args);
         } finally {
@@ -41,11 +41,11 @@ export function functionsWithJobs(): object {
   };
 }
 
-function runRead(job: Job, file: string, { options }: NonNullable<typeof starting>): void {
+function runRead(job: Job, { file, options }: NonNullable<typeof starting>): void {
   finishReadFile(currentGuest(), [file, options.flag], job.context);
 }
 
-function runWrite(job: Job, file: string, { data, options }: NonNullable<typeof starting>): void {
+function runWrite(job: Job, { file, data, options }: NonNullable<typeof starting>): void {
   fs.open(file, options.flag, options.mode, (openError, descriptor) => {
     if (openError !== null) return job.ondone(openError);
     fs.writeFile(descriptor, data, options, (error) =>
@@ -108,9 +108,10 @@ export const SIMULATED_FILE_JOBS = JOBS.flatMap(({ name, run, create }) => {
     construct: (target, args) => (findFileOwner() === null ? new target(...args) : create(...args)),
   });
   const methods = {
-    run(this: Job, file: string): unknown {
-      if (findFileOwner() === null) return nativeRun.call(this, file);
-      return starting === undefined ? notSimulated(`Node's native ${name}`)() : run(this, file, starting);
+    // Earlier releases of Node.js 26 pass the file here too.
+    run(this: Job, ...args: unknown[]): unknown {
+      if (findFileOwner() === null) return nativeRun.apply(this, args);
+      return starting === undefined ? notSimulated(`Node's native ${name}`)() : run(this, starting);
     },
   };
   return [[fileBinding as object, { [name]: Simulated }] as const, [Native.prototype as object, methods] as const];
