@@ -8,7 +8,7 @@ const FULL_DISK = 'ulimit -f 0; ';
 
 describe.skipIf(process.platform !== 'linux')('a full standard output', () => {
   it.each([
-    'run raft/steady --until 10ms',
+    'run raft/steady',
     'run raft/steady --bug E3',
     'list --json',
     '--help',

@@ -79,7 +79,7 @@ describe('barksim verify', () => {
     expect(ended.status).toBe(3);
     const { error, endedBy } = parsed(ended);
     expect(endedBy).toBe('broken');
-    if (command === 'fuzz') expect(error).toMatchObject({ seed: '0', isEndless: true });
+    if (command === 'fuzz') expect(error).toMatchObject({ seed: 'no-faults', isEndless: true });
     expect(JSON.stringify(error)).toMatch(/ 2 s of .*odd-catalog\.mjs:\d+\)/);
   });
 
