@@ -7,6 +7,9 @@ const PROGRAM = fileURLToPath(new URL('../../barksim/bundle/main.js', import.met
 const REPORT =
   'process.on("exit",()=>{const{user,system}=process.cpuUsage();require("fs").writeSync(2,"\\n"+(user+system))})';
 
+/** The exit status of a run that ends before its checks. */
+const CUT_SHORT = 4;
+
 export interface StartUpFigures {
   readonly helpMillis: number;
   /** Of a run that ends after 1 ms of virtual time. */
@@ -31,7 +34,7 @@ function processorMillis(args: readonly string[]): number {
     { encoding: 'utf8' },
   );
   const micros = Number(stderr.trim().split('\n').at(-1));
-  if (status !== 0 || !(micros > 0))
+  if ((status !== 0 && status !== CUT_SHORT) || !(micros > 0))
     throw new Error(`barksim ${args.join(' ')} ended with status ${status}: ${stderr}`);
   return micros / 1_000;
 }
