@@ -17,6 +17,11 @@ export function sampled<T>(items: readonly T[], count: number): readonly T[] {
   return Array.from({ length: count }, (_, index) => items[Math.floor((index * items.length) / count)]!);
 }
 
+/** Whether vitest runs with `-u`, and so updates file snapshots. */
+export function isUpdatingSnapshots({ expect }: TestContext): boolean {
+  return expect.getState().snapshotState.snapshotUpdateState === 'all';
+}
+
 /**
  * Skips a test because a program or a file is missing. `npm test` ends with each `what` and its `remedy`. In `.ci/run`,
  * which sets `BARKSIM_SKIP_NOTHING`, the test fails instead.

@@ -15,7 +15,7 @@
  *
  * `npm test` follows only the quick start. `.ci/run` follows all, with `npm run test:long -- guides`.
  *
- * To update the output on the pages: BARKSIM_LONG_TESTS=1 BARKSIM_REWRITE_DOCS=1 npx vitest run guides
+ * To update the output on the pages: BARKSIM_LONG_TESTS=1 npx vitest run guides -u
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -33,7 +33,6 @@ const FAKE_TERMINAL = fileURLToPath(new URL('support/fake-terminal.mjs', import.
 // oxlint-disable-next-line eslint/no-control-regex -- escape codes are control characters
 const DRAWN_LINE = /\u001B\[\d+;1H(.*?)\u001B\[K/g;
 const PROMPT = /^\(\d+\) (.*\n)/gm;
-const IS_REWRITING = process.env['BARKSIM_REWRITE_DOCS'] === '1';
 const PAGES = [
   'README.md',
   ...['docs/start', 'docs/guides'].flatMap((folder) =>
@@ -169,16 +168,14 @@ function copyProtocols(): void {
 }
 
 describe('each block works as written', () => {
-  it.each(PAGES)('%s', (name) => {
+  it.each(PAGES)('%s', async (name) => {
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     writeShop(SHOP_FILES[name] ?? []);
     if (name === EXAMPLES_PAGE) copyProtocols();
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
-    const followed = text.replace(BLOCK, followBlock);
-    if (IS_REWRITING) fs.writeFileSync(page, followed);
-    else expect(text).toBe(followed);
+    await expect(text.replace(BLOCK, followBlock)).toMatchFileSnapshot(page);
     if (text.includes('\n```ts ') || name === EXAMPLES_PAGE) expect(typeErrors()).toBe('');
   });
 });

@@ -1,15 +1,12 @@
 /**
  * Generates docs/reference/cli.md from the help of the commands, and docs/reference/api.md from the type declarations.
- * The introductions of the pages are written by hand. The message of a failing test says how to update them.
+ * The introductions of the pages are written by hand. `-u` updates the rest.
  */
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import manifest from '../package.json' with { type: 'json' };
 import { barksim } from './support/spawn-barksim.ts';
-
-const UPDATE =
-  'npm run build && cd packages/barksim && BARKSIM_LONG_TESTS=1 BARKSIM_REWRITE_DOCS=1 npx vitest run reference';
 
 async function help(...command: string[]): Promise<string> {
   const { status, stdout } = await barksim([...command, '--help'], { env: { COLUMNS: '100' } });
@@ -103,7 +100,5 @@ it.each([
   const file = fileURLToPath(new URL(`../../../${page}`, import.meta.url));
   const written = fs.readFileSync(file, 'utf8');
   const [introduction] = written.split(/^## /m) as [string];
-  const expected = introduction + (await describeSections());
-  if (process.env['BARKSIM_REWRITE_DOCS'] === '1') fs.writeFileSync(file, expected);
-  else expect(written, `${page} is out of date. To update it: ${UPDATE}`).toBe(expected);
+  await expect(introduction + (await describeSections())).toMatchFileSnapshot(file);
 });

@@ -2,19 +2,20 @@
  * Checks that the same seed always gives the same run. Scenarios run twice in this process, once through Immer, and
  * once in another process. Strict fingerprints cover all messages and states.
  *
- * `golden/fingerprints.json` detects unintended changes of behavior. After an intended change, write it again with
- * `BARKSIM_REWRITE_GOLDEN=1 npx vitest run test/determinism.test.ts`.
+ * `golden/fingerprints.txt` detects unintended changes of behavior. After an intended change, update it with
+ * `npx vitest run determinism -u`.
  */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { MILLISECOND, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, sampled, sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, isUpdatingSnapshots, sampled, sized } from '../../../test-kit.ts';
 import { findScenario, scenarios } from '../src/index.ts';
 
 const SECOND_PROCESS = fileURLToPath(new URL('./support/fingerprints.mjs', import.meta.url));
-const GOLDEN = new URL('./golden/fingerprints.json', import.meta.url);
+const GOLDEN = fileURLToPath(new URL('./golden/fingerprints.txt', import.meta.url));
 
 type Run = readonly [scenario: string, seed: string, untilMicros: number];
 
@@ -61,42 +62,32 @@ describe(`over ${RUNS.length} runs of ${COMPARED.length} scenarios, the same see
   });
 });
 
-const IS_REWRITING = process.env['BARKSIM_REWRITE_GOLDEN'] === '1';
-/** `npm test` compares the first runs of each scenario. */
-const IS_COMPLETE = IS_LONG_RUN || IS_REWRITING;
-const GOLDEN_SEEDS = ['bark', '8812', ...Array.from({ length: 48 }, (_, seed) => `${seed}`)];
+const numbered = (count: number): string[] => Array.from({ length: count }, (_, seed) => `${seed}`);
+const GOLDEN_SEEDS = ['bark', '8812', ...numbered(48)];
 
-function goldenSeedsOf(name: string): readonly string[] {
-  if (!IS_COMPLETE) return GOLDEN_SEEDS.slice(0, name.endsWith('/swarm') ? 4 : 1);
-  if (name.endsWith('/swarm')) return GOLDEN_SEEDS;
-  return GOLDEN_SEEDS.slice(0, name.startsWith('mit/') ? 2 : 8);
+/** Returns one hash of the fingerprints of whole runs, and of the first second of other runs. */
+function hashOfRuns(scenario: Scenario, wholeRuns: number, firstSeconds: number): string {
+  const fingerprints = [
+    ...GOLDEN_SEEDS.slice(0, wholeRuns).map((seed) => runSeed(scenario, seed).fingerprint),
+    ...numbered(firstSeconds).map((seed) => runSeed(scenario, seed, { untilMicros: SECOND }).fingerprint),
+  ];
+  return createHash('sha256').update(fingerprints.join(' ')).digest('hex').slice(0, 16);
 }
 
-/** Returns the fingerprints of complete runs by seed, and those of the first second of 100 seeds, ten per line. */
-function fingerprintsOf(scenario: Scenario): Record<string, string> {
-  const wholeRuns = goldenSeedsOf(scenario.name).map((seed) => [seed, runSeed(scenario, seed).fingerprint] as const);
-  const beginnings = Array.from({ length: IS_COMPLETE ? 10 : Number(scenario.name.endsWith('/swarm')) }, (_, ten) => {
-    const seeds = Array.from({ length: 10 }, (__, one) => String(10 * ten + one));
-    const fingerprints = seeds.map((seed) => runSeed(scenario, seed, { untilMicros: SECOND }).fingerprint);
-    return [`first second of ${seeds[0]} to ${seeds[9]}`, fingerprints.join(' ')] as const;
-  });
-  return Object.fromEntries([...wholeRuns, ...beginnings]);
+function shortHash(scenario: Scenario): string {
+  return scenario.name.endsWith('/swarm') ? hashOfRuns(scenario, 4, 10) : hashOfRuns(scenario, 1, 0);
 }
 
-describe('golden fingerprints', () => {
-  let fingerprints: Record<string, Record<string, string>> = {};
-  let golden: Record<string, Record<string, string>> = {};
-  beforeAll(() => {
-    fingerprints = Object.fromEntries(scenarios.map((scenario) => [scenario.name, fingerprintsOf(scenario)]));
-    if (IS_REWRITING) writeFileSync(GOLDEN, `${JSON.stringify(fingerprints, null, 2)}\n`);
-    golden = JSON.parse(readFileSync(GOLDEN, 'utf8')) as Record<string, Record<string, string>>;
-  });
+function longHash(scenario: Scenario): string {
+  if (scenario.name.endsWith('/swarm')) return hashOfRuns(scenario, GOLDEN_SEEDS.length, 100);
+  return hashOfRuns(scenario, scenario.name.startsWith('mit/') ? 2 : 8, 100);
+}
 
-  it.each(scenarios.map(({ name }) => name))('do not change for %s', (name) => {
-    expect(golden[name]).toMatchObject(fingerprints[name]!);
-  });
-
-  it('exist for current scenarios only', () => {
-    expect(Object.keys(golden)).toEqual(scenarios.map(({ name }) => name));
-  });
+// Each line has a scenario, the hash that `npm test` compares, and the hash that only the long run compares.
+it('golden fingerprints do not change', { timeout: 0 }, async (context) => {
+  const stored = readFileSync(GOLDEN, 'utf8').split('\n');
+  const storedLongHash = ({ name }: Scenario) => stored.find((line) => line.startsWith(`${name} `))?.split(' ')[2];
+  const secondHash = IS_LONG_RUN || isUpdatingSnapshots(context) ? longHash : storedLongHash;
+  const lines = scenarios.map((scenario) => `${scenario.name} ${shortHash(scenario)} ${secondHash(scenario)}\n`);
+  await expect(lines.join('')).toMatchFileSnapshot(GOLDEN);
 });

@@ -1,12 +1,13 @@
 /**
  * Every known bug is found with one fixed seed. `barksim zoo` measures how many seeds it takes.
  *
- * Run with `BARKSIM_REWRITE_GOLDEN=1` to search for the seeds again after a change of behavior. This takes minutes.
+ * Run with `-u` to search for the seeds again after a change of behavior. This takes minutes.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { runSeed, type PlantedBug, type Scenario } from '@barksim/sim-core';
-import { afterAll, describe, expect, it } from 'vitest';
-import { sampled } from '../../../test-kit.ts';
+import { describe, expect, it } from 'vitest';
+import { isUpdatingSnapshots, sampled } from '../../../test-kit.ts';
 import { findScenario, scenarios } from '../src/catalog.ts';
 
 interface KnownSeed {
@@ -14,8 +15,7 @@ interface KnownSeed {
   readonly seed: number;
 }
 
-const GOLDEN = new URL('./golden/known-bugs.json', import.meta.url);
-const isRewriting = process.env['BARKSIM_REWRITE_GOLDEN'] === '1';
+const GOLDEN = fileURLToPath(new URL('./golden/known-bugs.json', import.meta.url));
 const MAX_SEEDS = 5_000;
 
 const seeds: Record<string, KnownSeed> = JSON.parse(readFileSync(GOLDEN, 'utf8'));
@@ -36,31 +36,26 @@ function findSeed(swarm: Scenario, bug: PlantedBug): KnownSeed {
   throw new Error(`no scenario shows ${bug.id} within ${MAX_SEEDS} seeds`);
 }
 
-afterAll(() => {
-  if (!isRewriting) return;
-  const known = swarms.flatMap(({ bugs }) => bugs.filter(({ id }) => id in seeds));
-  const lines = known.map(({ id }) => `  "${id}": ${JSON.stringify(seeds[id])}`);
-  writeFileSync(GOLDEN, `{\n${lines.join(',\n')}\n}\n`);
+describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name, swarm) => {
+  it.for(swarm.bugs.map((bug) => [bug.id, bug] as const))('finds %s', ([id, bug], context) => {
+    if (isUpdatingSnapshots(context)) seeds[id] = findSeed(swarm, bug);
+    const known = seeds[id];
+    if (known === undefined) throw new Error(`${id} has no seed: run this test with -u`);
+    const report = runSeed(findScenario(known.scenario)!, `${known.seed}`, { bug: id });
+    expect(bug.expectedProperties).toContain(report.violations[0]?.property);
+    if (!sampled(swarm.bugs, 10).includes(bug)) return;
+    // The report's plan reproduces the violation.
+    const again = runSeed(findScenario(known.scenario)!, `${known.seed}`, {
+      bug: id,
+      plan: JSON.parse(JSON.stringify(report.plan)),
+    });
+    expect(again.violations).toEqual(report.violations);
+    expect(again.fingerprint).toBe(report.fingerprint);
+  });
 });
 
-describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name, swarm) => {
-  it.each(swarm.bugs.map((bug) => [bug.id, bug] as const))(
-    'finds %s',
-    (id, bug) => {
-      if (isRewriting) seeds[id] = findSeed(swarm, bug);
-      const known = seeds[id];
-      if (known === undefined) throw new Error(`${id} has no seed: run this test with BARKSIM_REWRITE_GOLDEN=1`);
-      const report = runSeed(findScenario(known.scenario)!, `${known.seed}`, { bug: id });
-      expect(bug.expectedProperties).toContain(report.violations[0]?.property);
-      if (!sampled(swarm.bugs, 10).includes(bug)) return;
-      // The report's plan reproduces the violation.
-      const again = runSeed(findScenario(known.scenario)!, `${known.seed}`, {
-        bug: id,
-        plan: JSON.parse(JSON.stringify(report.plan)),
-      });
-      expect(again.violations).toEqual(report.violations);
-      expect(again.fingerprint).toBe(report.fingerprint);
-    },
-    isRewriting ? 600_000 : undefined,
-  );
+it('golden/known-bugs.json has seeds of current bugs only', async () => {
+  const known = swarms.flatMap(({ bugs }) => bugs.filter(({ id }) => id in seeds));
+  const lines = known.map(({ id }) => `  "${id}": ${JSON.stringify(seeds[id])}`);
+  await expect(`{\n${lines.join(',\n')}\n}\n`).toMatchFileSnapshot(GOLDEN);
 });

@@ -1,9 +1,5 @@
-/**
- * Checks that the tables in docs/reference/faults.md match the definitions. To regenerate them:
- *
- * BARKSIM_REWRITE_DOCS=1 npx vitest run test/fault-docs.test.ts
- */
-import { readFileSync, writeFileSync } from 'node:fs';
+/** Checks that the tables in docs/reference/faults.md match the definitions. `-u` regenerates them. */
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { FAULT_DEFINITIONS, type FaultDefinition } from '../src/index.ts';
@@ -32,14 +28,8 @@ function tables(): string {
     .join('');
 }
 
-it('docs/reference/faults.md lists every kind of fault as it is defined', () => {
+it('docs/reference/faults.md lists every kind of fault as it is defined', async () => {
   const page = readFileSync(PAGE, 'utf8');
-  if (process.env['BARKSIM_REWRITE_DOCS'] === '1') {
-    writeFileSync(
-      PAGE,
-      page.replace(TABLES, () => `<!-- kinds -->\n${tables()}<!-- /kinds -->`),
-    );
-  }
-  const written = TABLES.exec(readFileSync(PAGE, 'utf8'))?.[1];
-  expect(written).toBe(tables());
+  expect(page).toMatch(TABLES);
+  await expect(page.replace(TABLES, () => `<!-- kinds -->\n${tables()}<!-- /kinds -->`)).toMatchFileSnapshot(PAGE);
 });

@@ -2,23 +2,13 @@
  * Compares fingerprints and a trace with stored ones. A seed must give the same run on every machine, on every version
  * of Node, and after every refactoring.
  *
- * If you change behavior on purpose, update the files with `BARKSIM_REWRITE_GOLDEN=1 npx vitest run golden`. Commit
- * them only if you can explain each difference.
+ * If you change behavior on purpose, update the files with `npx vitest run golden -u`. Commit them only if you can
+ * explain each difference.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { formatMicros, MILLISECOND, runSeed, type Fault, type Scenario, type TraceLine } from '../src/index.ts';
 import { gossipScenario } from './support/gossip.ts';
 import { ringScenario } from './support/ring.ts';
-
-const isRewriting = process.env['BARKSIM_REWRITE_GOLDEN'] === '1';
-
-/** Returns the contents of a golden file. Writes `seen` to the file first if golden files are being updated. */
-function golden(name: string, seen: string): string {
-  const file = new URL(`golden/${name}`, import.meta.url);
-  if (isRewriting) writeFileSync(file, seen);
-  return readFileSync(file, 'utf8');
-}
 
 const nodeFaults: readonly Fault[] = [
   { kind: 'crash', at: 300_000, until: 500_000, nodes: [1, 2] },
@@ -68,22 +58,20 @@ const variants: Readonly<Record<string, Scenario>> = {
 const seeds = ['1', '2', '8812', 'any text'];
 
 describe('golden runs', () => {
-  it('have the stored fingerprints', () => {
+  it('have the stored fingerprints', async () => {
     const all = new Set<string>();
-    const rows = Object.entries(variants).flatMap(([variant, scenario]) =>
-      seeds.map((seed) => {
-        const { events, fingerprint } = runSeed(scenario, seed);
-        const strictFingerprint = runSeed(scenario, seed, { strict: true }).fingerprint;
-        all.add(fingerprint).add(strictFingerprint);
-        return JSON.stringify({ variant, seed, events, fingerprint, strictFingerprint });
-      }),
-    );
-    const seen = `[\n  ${rows.join(',\n  ')}\n]\n`;
-    expect(JSON.parse(seen)).toEqual(JSON.parse(golden('fingerprints.json', seen)));
-    expect(all.size).toBe(2 * rows.length);
+    const lines = Object.entries(variants).map(([variant, scenario]) => {
+      const fingerprints = seeds.flatMap((seed) =>
+        [false, true].map((strict) => runSeed(scenario, seed, { strict }).fingerprint),
+      );
+      for (const fingerprint of fingerprints) all.add(fingerprint);
+      return `${variant}: ${fingerprints.join(' ')}\n`;
+    });
+    await expect(lines.join('')).toMatchFileSnapshot('golden/fingerprints.txt');
+    expect(all.size).toBe(2 * seeds.length * lines.length);
   });
 
-  it('have the stored trace', () => {
+  it('have the stored trace', async () => {
     const faults: Fault[] = [
       { kind: 'one-way-partition', at: 1_000, until: 3_000, from: [0], to: [1] },
       { kind: 'crash', at: 4_000, until: 9_000, nodes: [1] },
@@ -94,8 +82,7 @@ describe('golden runs', () => {
     const scenario = ringScenario({ tokens: 12, faults });
     runSeed(scenario, '1', { untilMicros: 12 * MILLISECOND, trace: (line) => lines.push(inColumns(line)) });
     expect(lines.length).toBeGreaterThan(200);
-    const seen = `${lines.join('\n')}\n`;
-    expect(seen).toBe(golden('ring-trace.txt', seen));
+    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('golden/ring-trace.txt');
   });
 });
 

@@ -1,9 +1,5 @@
-/**
- * Compares the tables of docs/internals/raft-properties.md with `property-names.ts`.
- *
- * BARKSIM_REWRITE_DOCS=1 npx vitest run test/raft/properties-docs.test.ts   regenerates them.
- */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+/** Compares the tables of docs/internals/raft-properties.md with `property-names.ts`. `-u` regenerates them. */
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import * as names from '../../src/raft/properties/property-names.ts';
@@ -63,16 +59,12 @@ function tables(): string {
 }
 
 describe('docs/internals/raft-properties.md', () => {
-  it('has the definition of every property', () => {
+  it('has the definition of every property', async () => {
     expect(definitions.map(({ name }) => name)).toEqual(Object.values(names));
     const page = readFileSync(PAGE, 'utf8');
-    if (process.env['BARKSIM_REWRITE_DOCS'] === '1') {
-      writeFileSync(
-        PAGE,
-        page.replace(TABLES, () => `<!-- properties -->\n${tables()}<!-- /properties -->`),
-      );
-    }
-    expect(TABLES.exec(readFileSync(PAGE, 'utf8'))?.[1]).toBe(tables());
+    expect(page).toMatch(TABLES);
+    const expected = page.replace(TABLES, () => `<!-- properties -->\n${tables()}<!-- /properties -->`);
+    await expect(expected).toMatchFileSnapshot(PAGE);
   });
 
   it('links every property to the file that checks it', () => {

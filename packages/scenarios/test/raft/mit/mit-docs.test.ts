@@ -1,19 +1,20 @@
 /**
  * Compares the tables of docs/internals/mit-tests.md with the scenarios. The measured values are not compared.
  *
- * `BARKSIM_REWRITE_DOCS=1 npx vitest run test/raft/mit/mit-docs.test.ts` generates the table of tests.
+ * `npx vitest run mit-docs -u` generates the table of tests, and measures again.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
+import { isUpdatingSnapshots } from '../../../../../test-kit.ts';
 import { mitScenarios } from '../../../src/raft/mit/index.ts';
 import { LONGEST_LOG } from '../../../src/raft/mit/lab-observer.ts';
 import type { LabSettings } from '../../../src/raft/mit/lab-settings.ts';
 import * as names from '../../../src/raft/mit/property-names.ts';
 
-const PAGE = new URL('../../../../../docs/internals/mit-tests.md', import.meta.url);
+const PAGE = fileURLToPath(new URL('../../../../../docs/internals/mit-tests.md', import.meta.url));
 const TABLE = /<!-- tests -->\n.*?<!-- end of tests -->/s;
-const SEEDS = process.env['BARKSIM_REWRITE_DOCS'] === '1' ? 20 : 1;
 
 /** Returns `20` or `14 to 20`. */
 function formatRange(counts: readonly number[]): string {
@@ -21,11 +22,11 @@ function formatRange(counts: readonly number[]): string {
   return lowest === highest ? `${lowest}` : `${lowest} to ${highest}`;
 }
 
-function row(scenario: Scenario): string {
+function row(scenario: Scenario, seeds: number): string {
   let reports = [runSeed(scenario, '0')];
   const { budgets, maxLogEntries, maxSnapshotChars } = reports[0]!.plan.settings as LabSettings;
   if (budgets.length > 0 || maxLogEntries !== null) {
-    reports = Array.from({ length: SEEDS }, (_, seed) => runSeed(scenario, `${seed}`));
+    reports = Array.from({ length: seeds }, (_, seed) => runSeed(scenario, `${seed}`));
   }
   const measured = (name: string): string => formatRange(reports.map(({ coverage }) => coverage[name] ?? 0));
   const limits = budgets.map(({ name, atLeast, atMost }) => {
@@ -49,20 +50,18 @@ function withoutMeasured(table: string): string {
   return table.replaceAll(/[^|\n]*\|$/gm, '');
 }
 
-it('docs/internals/mit-tests.md lists all tests with their budgets', () => {
+it('docs/internals/mit-tests.md lists all tests with their budgets', async (context) => {
+  const measures = isUpdatingSnapshots(context);
   const table = [
     '<!-- tests -->',
     '| scenario | test | what it checks | budget | measured |',
     '|---|---|---|---|---|',
-    ...mitScenarios.map(row),
+    ...mitScenarios.map((scenario) => row(scenario, measures ? 20 : 1)),
     '<!-- end of tests -->',
   ].join('\n');
-  if (process.env['BARKSIM_REWRITE_DOCS'] === '1')
-    writeFileSync(
-      PAGE,
-      readFileSync(PAGE, 'utf8').replace(TABLE, () => table),
-    );
-  expect(withoutMeasured(TABLE.exec(readFileSync(PAGE, 'utf8'))![0])).toBe(withoutMeasured(table));
+  const page = readFileSync(PAGE, 'utf8');
+  if (measures) await expect(page.replace(TABLE, () => table)).toMatchFileSnapshot(PAGE);
+  else expect(withoutMeasured(TABLE.exec(page)![0])).toBe(withoutMeasured(table));
 });
 
 it('docs/internals/mit-tests.md documents exactly the properties of the tests', () => {
