@@ -87,6 +87,10 @@ importers:
 
   packages/barkfs-nodes:
     dependencies:
+      '@barksim/authoring':
+        specifier: workspace:*
+        version: link:../authoring
+    devDependencies:
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
@@ -516,6 +520,7 @@ importers:
       '@barksim/checkers':
         specifier: workspace:*
         version: link:../checkers
+    devDependencies:
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core

@@ -9,7 +9,7 @@ export const ALLOWED_IMPORTS = {
   '@barksim/checkers': [],
   '@barksim/authoring': ['@barksim/sim-core', '@barksim/checkers'],
   '@barksim/processes': ['@barksim/sim-core', '@barksim/authoring'],
-  '@barksim/barkfs-nodes': ['@barksim/sim-core'],
+  '@barksim/barkfs-nodes': ['@barksim/sim-core', '@barksim/authoring'],
   '@barksim/scenarios': ['@barksim/sim-core', '@barksim/checkers', '@barksim/authoring', '@barksim/barkfs-nodes'],
   '@barksim/fuzzer': ['@barksim/sim-core'],
   '@barksim/debugger': ['@barksim/sim-core', '@barksim/fuzzer'],

@@ -38,7 +38,7 @@ export type Groups = Readonly<Record<string, Group>>;
 export interface GroupDetails<Options = unknown> extends Pick<NodeSpec, 'clock' | 'disk' | 'capacity' | 'narrator'> {
   /** Default: 1. */
   readonly count?: number;
-  /** Passed to `boot`, for programs on the node contract. */
+  /** Passed to `start`, for programs on the node contract. */
   readonly options?: Options;
   /** Other versions of the program, which the fault `restart-as` can start. */
   readonly versions?: Readonly<Record<string, GroupProgram>>;

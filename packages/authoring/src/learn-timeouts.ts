@@ -59,7 +59,7 @@ function observe(program: AnyProgram, uses: Map<string, TimerUse>): AnyProgram {
   const { onSyncFailed } = program;
   return {
     ...program,
-    boot: (host, options) => program.boot(hostOf(host), options),
+    start: (host, options) => program.start(hostOf(host), options),
     onMessage: (state, message, from, host) => program.onMessage(state, message, from, hostOf(host)),
     onTimer: (state, timer, host) => program.onTimer(state, timer, hostOf(host)),
     ...(onSyncFailed && {
@@ -84,13 +84,13 @@ function observeTimers(host: Host, kind: string, uses: Map<string, TimerUse>): H
     history,
     send: (to, message) => host.send(to, message),
     sendWhenDurable: (to, message) => host.sendWhenDurable(to, message),
-    notifyWhenDurable: (timer) => host.notifyWhenDurable(timer),
-    setTimer(timer: Typed, delay) {
+    whenDurable: (timer) => host.whenDurable(timer),
+    after(delay, timer: Typed) {
       const name = `${kind} ${timer.type}`;
       let use = uses.get(name);
       if (use === undefined) uses.set(name, (use = { delays: [], isTimeout: false }));
       use.delays.push(delay);
-      const timerId = host.setTimer(timer, delay);
+      const timerId = host.after(delay, timer);
       pending.set(timerId, use);
       return timerId;
     },

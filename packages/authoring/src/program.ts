@@ -20,7 +20,7 @@ import { toMicros, type Duration } from './duration.ts';
 /** The node of a handler: sends messages, sets timers, and gives access to the clock, the disk and random numbers of its node. */
 export interface Node<Message extends Typed = any> extends Omit<
   Host<Message>,
-  'send' | 'sendWhenDurable' | 'setTimer' | 'notifyWhenDurable'
+  'send' | 'sendWhenDurable' | 'after' | 'whenDurable'
 > {
   readonly name: string;
   /** The other nodes of its group. */
@@ -115,7 +115,7 @@ export function compileProgram(
     kind: group,
     messageTypes,
     timerTypes: Object.keys(timers),
-    boot: (host: Host) => table.start(nodeOf(host)),
+    start: (host: Host) => table.start(nodeOf(host)),
     onMessage(state: unknown, message: Typed, from: NodeId, host: Host) {
       const handler = on[message.type];
       if (handler === undefined) {
@@ -176,8 +176,8 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
       for (const member of members) host.send(member, message);
     },
     after: (delay, timer, data) =>
-      host.setTimer(timerOf(timer, data), typeof delay === 'string' ? toMicros(delay, 'delay of `after`') : delay),
-    whenDurable: (timer, data) => host.notifyWhenDurable(timerOf(timer, data)),
+      host.after(typeof delay === 'string' ? toMicros(delay, 'delay of `after`') : delay, timerOf(timer, data)),
+    whenDurable: (timer, data) => host.whenDurable(timerOf(timer, data)),
     resetTimer: (timer, delay) => host.resetTimer(timer, delay),
     cancelTimer: (timer) => host.cancelTimer(timer),
     exit: (code) => host.exit(code),

@@ -1,4 +1,5 @@
 /** Each kind of client asks one server, which is correct or has a bug. */
+import type { ClientRequest } from '../src/entries/rpc.ts';
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import {
@@ -17,7 +18,6 @@ import {
   setClients,
   transactionClients,
   uniqueResults,
-  type ClientRequest,
   type Node,
   type Property,
   type TransactionStep,

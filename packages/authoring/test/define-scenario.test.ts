@@ -1,7 +1,8 @@
+import type { FaultChoice } from '../src/entries/faults.ts';
 import { ContractError, MILLISECOND, runSeed, SeededStreams, type RunReport, type Scenario } from '@barksim/sim-core';
 import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
-import { defineScenario, program, progress, type FaultChoice, type Node } from '../src/index.ts';
+import { defineScenario, program, progress, type Node } from '../src/index.ts';
 import { storeScenario } from './support.ts';
 
 const SEEDS = 150;

@@ -1,4 +1,3 @@
-export * from './rpc/index.ts';
 export * from './raft/index.ts';
 export * from './kv/index.ts';
 export * from './barkfs/index.ts';

@@ -1,9 +1,6 @@
 /** Functions and types for writing scenarios, and for running them. */
 export * from '@barksim/authoring';
 
-// Time
-export { DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
-
 // Node programs
 export { CRASH_POINTS, DiskError, joinPayloads, payloadBytes, payloadsAreEqual, payloadText } from '@barksim/sim-core';
 export type {
@@ -17,14 +14,10 @@ export type {
   Host,
   Log,
   NodeClock,
-  NodeId,
   NodeProgram,
-  OperationId,
   OperationRecorder,
   Payload,
   Probe,
-  RandomStream,
-  TimerId,
   Typed,
 } from '@barksim/sim-core';
 
@@ -55,14 +48,13 @@ export type {
   Plan,
   ProgramVersion,
   QueueLimit,
-  Scenario,
   Simplification,
   WorldSpec,
 } from '@barksim/sim-core';
 
 // Faults
 export { FAULT_KINDS } from '@barksim/sim-core';
-export type { DamageLimit, Fault, FaultBudget, FaultKind, SwarmCluster, Target } from '@barksim/sim-core';
+export type { DamageLimit, FaultBudget, SwarmCluster, Target } from '@barksim/sim-core';
 
 // Properties
 export type {

@@ -118,7 +118,7 @@ Debug:  npx barksim debug ${file}`.trim(),
 
   it('fails if two runs of a seed differ', async () => {
     let rolls = 0;
-    const leaky = dice({ onRoll: (_roll, host) => void host.setTimer({ type: 'roll' }, (rolls += 1)) });
+    const leaky = dice({ onRoll: (_roll, host) => void host.after((rolls += 1), { type: 'roll' }) });
     expect((await errorOf(leaky)).message).toMatch(
       /^Nondeterminism: two runs of seed no-faults differ from event 1 on/,
     );
@@ -137,7 +137,7 @@ dice ran 20 seeds, but none reached these names of mustCover:
     const undecided = dice({
       observer: (_view, report) => ({
         afterEvent() {},
-        atEnd: () => report.inconclusive('dice/fair', 'the search ran out of its budget'),
+        atTheEnd: () => report.inconclusive('dice/fair', 'the search ran out of its budget'),
         save: () => null,
         load() {},
       }),

@@ -32,7 +32,7 @@ function scatter(size: number): Scenario {
     kind: 'scatter',
     messageTypes: ['Note'],
     timerTypes: [],
-    boot(host) {
+    start(host) {
       for (let i = 0; host.id === 0 && i < MESSAGES; i += 1) host.send(host.random.int(1, size - 1), { type: 'Note' });
       return {};
     },

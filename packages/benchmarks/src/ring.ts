@@ -20,7 +20,7 @@ const ringProgram: NodeProgram<RingState, Token, never, null> = {
   kind: 'ring',
   messageTypes: ['Token'],
   timerTypes: [],
-  boot(host) {
+  start(host) {
     for (let i = 0; host.id === 0 && i < TOKENS; i += 1) host.send(1, { type: 'Token', hops: 0 });
     return { passed: 0 };
   },

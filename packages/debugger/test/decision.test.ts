@@ -13,8 +13,8 @@ const program: NodeProgram<State, { readonly type: 'none' }, { readonly type: 't
   kind: 'fragile',
   messageTypes: [],
   timerTypes: ['tick'],
-  boot(host) {
-    host.setTimer({ type: 'tick' }, SECOND / 100);
+  start(host) {
+    host.after(SECOND / 100, { type: 'tick' });
     return { isBroken: false, ticks: 0 };
   },
   onTimer(state, _timer, host) {
@@ -24,7 +24,7 @@ const program: NodeProgram<State, { readonly type: 'none' }, { readonly type: 't
       host.probe.note('breaks');
     }
     host.probe.always(state.ticks < 20, 'test/whole', 'the node is whole', 'it is broken');
-    host.setTimer({ type: 'tick' }, SECOND / 100);
+    host.after(SECOND / 100, { type: 'tick' });
   },
   onMessage() {},
 };
@@ -43,7 +43,7 @@ function fragileScenario(isBrokenFromStart = false): Scenario {
         {
           name: 'n1',
           program: isBrokenFromStart
-            ? { ...program, boot: (host) => ({ ...program.boot(host, {}), isBroken: true }) }
+            ? { ...program, start: (host) => ({ ...program.start(host, {}), isBroken: true }) }
             : program,
           options: {},
         },

@@ -8,8 +8,8 @@ const keeper: NodeProgram<object, never, { readonly type: 'tick' }, object> = {
   kind: 'keeper',
   messageTypes: [],
   timerTypes: ['tick'],
-  boot(host) {
-    host.setTimer({ type: 'tick' }, 10_000);
+  start(host) {
+    host.after(10_000, { type: 'tick' });
     if (host.disk.fileNames().length > 0) return {};
     host.disk.log('wal').append('first');
     host.disk.cell('name').write({ text: 'keeper' });

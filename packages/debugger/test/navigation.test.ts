@@ -71,7 +71,7 @@ describe('goto and violation', () => {
         ...scenario.build(plan),
         observer: ({ history }, report) => ({
           afterEvent() {},
-          atEnd() {
+          atTheEnd() {
             const { returnedEventIndex: eventIndex, returnedAtMicros: atMicros } = history.operations[9]!;
             report.violation('relay/quiet', 'at most 9 operations', 'a tenth', [], { at: { eventIndex, atMicros } });
           },

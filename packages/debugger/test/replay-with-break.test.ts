@@ -77,7 +77,7 @@ describe('replayWithBreak', () => {
     expect(JSON.parse(output.trim().split('\n').at(-1)!)).toEqual({
       events: report.events,
       fingerprint: report.fingerprint,
-      stoppedBefore: 'n2 boot',
+      stoppedBefore: 'n2 start',
     });
   });
 });

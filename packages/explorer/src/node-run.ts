@@ -90,8 +90,8 @@ export class NodeRun implements Host {
     return { state: this.#state, disk: data, timers, invokedCount, ...(!isClean && { durable }) };
   }
 
-  boot(): void {
-    this.#attempt(() => (this.#state = this.#spec.program.boot(this, this.#spec.options)));
+  start(): void {
+    this.#attempt(() => (this.#state = this.#spec.program.start(this, this.#spec.options)));
   }
 
   handleMessage(from: NodeId, message: Typed): void {
@@ -121,7 +121,7 @@ export class NodeRun implements Host {
     this.#timers.clear();
     this.#own.length = 0;
     this.#awaitingSync.length = 0;
-    this.boot();
+    this.start();
   }
 
   #attempt(handler: () => void): void {
@@ -148,7 +148,7 @@ export class NodeRun implements Host {
     else this.#whenDurable(() => this.send(to, message));
   }
 
-  notifyWhenDurable(timer: Typed): void {
+  whenDurable(timer: Typed): void {
     this.#whenDurable(() => this.#attempt(() => this.#spec.program.onTimer(this.#state, timer, this)));
   }
 
@@ -158,7 +158,7 @@ export class NodeRun implements Host {
     this.disk.isSyncing = true;
   }
 
-  setTimer(timer: Typed, _delay: number): TimerId {
+  after(_delay: number, timer: Typed): TimerId {
     const first = 1 + this.#spec.program.timerTypes.indexOf(timer.type) * TIMERS_PER_TYPE;
     let id = first;
     while (this.#timers.has(id)) id += 1;

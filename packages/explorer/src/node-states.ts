@@ -194,7 +194,7 @@ export class NodeStates {
     const run = new NodeRun(node, this.#nodes[node]!, this.#nodes.length, choices, snapshot);
     run.nowMicros = nowMicros;
     if (event === BOOT) {
-      run.boot();
+      run.start();
     } else if (event === CRASH) {
       run.crash();
     } else if (event < 0) {

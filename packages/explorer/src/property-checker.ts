@@ -75,7 +75,7 @@ export class PropertyChecker {
     observer.afterEvent(node);
     if (!this.#checkedHistories.has(history)) {
       this.#checkedHistories.add(history);
-      if (this.#finding === undefined) observer.atEnd?.();
+      if (this.#finding === undefined) observer.atTheEnd?.();
     }
     const finding = this.#finding;
     this.#finding = undefined;

@@ -40,7 +40,7 @@ function clockReader(): Scenario {
     build(plan, bugId) {
       const spec = tokenRing.build(plan, bugId);
       const boot = (): object => ({ bootedAt: Date.now() });
-      return { ...spec, nodes: spec.nodes.map((node) => ({ ...node, program: { ...node.program, boot } })) };
+      return { ...spec, nodes: spec.nodes.map((node) => ({ ...node, program: { ...node.program, start: boot } })) };
     },
   };
 }
@@ -277,7 +277,7 @@ describe('a campaign', () => {
           ...tokenRing.build(plan),
           observer: (_view, report) => ({
             afterEvent() {},
-            atEnd: () => report.inconclusive('ring/fair', 'the search ran out of its budget'),
+            atTheEnd: () => report.inconclusive('ring/fair', 'the search ran out of its budget'),
             save: () => null,
             load() {},
           }),

@@ -18,8 +18,8 @@ const chatty: NodeProgram<{ heard: number; size: number }, Tick, Tick, { size: n
   kind: 'chatty',
   messageTypes: ['tick'],
   timerTypes: ['tick'],
-  boot(host, { size }) {
-    host.setTimer({ type: 'tick' }, TICK_MICROS);
+  start(host, { size }) {
+    host.after(TICK_MICROS, { type: 'tick' });
     return { heard: 0, size };
   },
   onMessage(state) {
@@ -27,7 +27,7 @@ const chatty: NodeProgram<{ heard: number; size: number }, Tick, Tick, { size: n
   },
   onTimer(state, _timer, host) {
     host.send((host.id + 1) % state.size, { type: 'tick' });
-    host.setTimer({ type: 'tick' }, TICK_MICROS);
+    host.after(TICK_MICROS, { type: 'tick' });
   },
 };
 
@@ -146,20 +146,20 @@ describe('the shrinker', () => {
   it('does not end a run early if the property must hold at its end', async () => {
     const scenario = scenarioOf({ settings: { size: 2 }, faults: [] }, {});
     const { build } = scenario;
-    const atEnd: Scenario = {
+    const atTheEnd: Scenario = {
       ...scenario,
       build: (plan) => ({
         ...build(plan),
         observer: (_view, report) => ({
           afterEvent() {},
-          atEnd: () => report.violation('silent-at-the-end', 'silence', 'ticks', []),
+          atTheEnd: () => report.violation('silent-at-the-end', 'silence', 'ticks', []),
           save: () => null,
           load() {},
         }),
       }),
     };
-    const shrunk = (await shrinkFailure(atEnd, find(atEnd), LIMIT))!;
-    expect(shrunk.simulatedMicros).toBe(atEnd.durationMicros);
+    const shrunk = (await shrinkFailure(atTheEnd, find(atTheEnd), LIMIT))!;
+    expect(shrunk.simulatedMicros).toBe(atTheEnd.durationMicros);
   });
 
   it('gives the same result again, and stops when its events are spent', async () => {

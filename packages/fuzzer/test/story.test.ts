@@ -17,7 +17,7 @@ const server: AnyProgram = {
   kind: 'server',
   messageTypes: ['write', 'read', 'answer'],
   timerTypes: [],
-  boot: () => ({ value: 0 }),
+  start: () => ({ value: 0 }),
   onMessage(state, message, from, host) {
     if (message.type === 'write') state.value = message.value;
     host.send(from, { type: 'answer', value: state.value });
@@ -30,9 +30,9 @@ const client: AnyProgram = {
   kind: 'client',
   messageTypes: ['write', 'read', 'answer'],
   timerTypes: ['write', 'read'],
-  boot(host) {
-    host.setTimer({ type: 'write' }, 10_000);
-    for (const at of [100_000, 200_000]) host.setTimer({ type: 'read' }, at);
+  start(host) {
+    host.after(10_000, { type: 'write' });
+    for (const at of [100_000, 200_000]) host.after(at, { type: 'read' });
     return { operation: 0 };
   },
   onMessage: (state, message, _from, host) => host.history.ok(state.operation, message.value),
@@ -122,7 +122,7 @@ it('has nothing to tell about a run that fails at boot', () => {
     ...forgetful,
     build(plan) {
       const built = forgetful.build(plan);
-      return { ...built, nodes: built.nodes.map((node) => ({ ...node, program: { ...server, boot } })) };
+      return { ...built, nodes: built.nodes.map((node) => ({ ...node, program: { ...server, start: boot } })) };
     },
   };
   const failure = failureOf(scenario, runSeed(scenario, '1'))!;

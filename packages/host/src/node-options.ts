@@ -9,7 +9,7 @@ export interface NodeOptions<State = any, Options = any> {
   /** Name of this node in the cluster. */
   readonly name: string;
   readonly program: NodeProgram<State, any, any, Options>;
-  /** Passed to `format` and `boot`. */
+  /** Passed to `format` and `start`. */
   readonly options: Options;
   /** The disk of the node. */
   readonly directory: string;

@@ -90,7 +90,7 @@ export class RealNode<State = unknown> {
       // The port is also the lock of the disk: a second process for this node fails here.
       await node.#transport.listen(options.listen ?? address);
       if (metrics !== undefined) await listen(node.#metricsServer, metrics);
-      node.#boot();
+      node.start();
     } catch (error) {
       node.#closeSockets();
       throw error;
@@ -129,7 +129,7 @@ export class RealNode<State = unknown> {
     return this.ended;
   }
 
-  #boot(): void {
+  start(): void {
     const { directory, program, options, recording } = this.#options;
     this.#disk = new RealDisk(directory, {
       onPrefetched: (timer) => this.input(timer),
@@ -146,7 +146,7 @@ export class RealNode<State = unknown> {
     this.#host = this.#createHost();
     this.#isRunning = true;
     this.log('info', 'boot', { program: program.kind, pid: process.pid });
-    this.#handle(() => (this.#state = this.#program.boot(this.#host, options)));
+    this.#handle(() => (this.#state = this.#program.start(this.#host, options)));
   }
 
   #createHost(): Host {
@@ -160,8 +160,8 @@ export class RealNode<State = unknown> {
       send,
       sendWhenDurable: (to, message) =>
         disk.isClean ? send(to, message) : disk.whenDurable(() => this.#handle(() => send(to, message))),
-      notifyWhenDurable: (timer) => disk.whenDurable(() => this.input(timer)),
-      setTimer: (timer, delay) => this.#timers.set(timer, this.#deadlineAfter(delay)),
+      whenDurable: (timer) => disk.whenDurable(() => this.input(timer)),
+      after: (delay, timer) => this.#timers.set(timer, this.#deadlineAfter(delay)),
       resetTimer: (id, delay) => this.#timers.reset(id, this.#deadlineAfter(delay)),
       cancelTimer: (id) => this.#timers.cancel(id),
       exit: (code) => {

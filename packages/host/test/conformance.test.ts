@@ -10,7 +10,7 @@ import { durable, localCluster, openDisk, startTestNode, temporaryDirectory, unt
 
 /** Node 0 runs the script. Node 1 returns every message. A script ends when it has seen `END`. */
 interface Script {
-  boot(host: Host<any, any>, see: (value: unknown) => void): void;
+  start(host: Host<any, any>, see: (value: unknown) => void): void;
   /** Default: sees the value of the message or timer. */
   on?(value: any, host: Host<any, any>, see: (value: unknown) => void): void;
 }
@@ -18,14 +18,14 @@ interface Script {
 const END = 'end';
 const the = (value: unknown): { type: 'value'; value: unknown } => ({ type: 'value', value });
 
-function programOf({ boot, on = (value, _, see) => see(value) }: Script, seen: unknown[]): AnyProgram {
+function programOf({ start: boot, on = (value, _, see) => see(value) }: Script, seen: unknown[]): AnyProgram {
   const see = (value: unknown): void => void seen.push(value);
   return {
     kind: 'script',
     messageTypes: ['value'],
     timerTypes: ['value'],
     format: (disk, id) => disk.cell('format').write(`node ${id}`),
-    boot(host) {
+    start(host) {
       if (host.id === 0) boot(host, see);
       return {};
     },
@@ -69,59 +69,59 @@ const PLAIN_DATA = [new Map([[1, new Set(['ü'])]]), { a: undefined, $: null }, 
 
 const SCRIPTS: Readonly<Record<string, Script & { readonly sees: readonly unknown[] }>> = {
   'plain data crosses the network unchanged': {
-    boot: (host) => host.send(1, the(PLAIN_DATA)),
+    start: (host) => host.send(1, the(PLAIN_DATA)),
     on: (value, _, see) => [value, END].forEach(see),
     sees: [PLAIN_DATA],
   },
   'a message to the node itself arrives after the handler': {
-    boot(host, see) {
+    start(host, see) {
       host.send(0, the(END));
       see('sent');
     },
     sees: ['sent'],
   },
   'a cancelled timer neither fires nor can be reset': {
-    boot(host, see) {
-      const id = host.setTimer(the('cancelled'), 0);
+    start(host, see) {
+      const id = host.after(0, the('cancelled'));
       host.cancelTimer(id);
       host.cancelTimer(0);
       see(host.resetTimer(id, 1));
-      host.setTimer(the(END), 2_000);
+      host.after(2_000, the(END));
     },
     sees: [false],
   },
   'a reset moves a timer to an earlier or a later time': {
-    boot(host, see) {
-      see(host.resetTimer(host.setTimer(the('late'), 0), 40 * 86_400 * SECOND));
-      see(host.resetTimer(host.setTimer(the(END), 3_600 * SECOND), 5_000));
+    start(host, see) {
+      see(host.resetTimer(host.after(0, the('late')), 40 * 86_400 * SECOND));
+      see(host.resetTimer(host.after(3_600 * SECOND, the(END)), 5_000));
     },
     sees: [true, true],
   },
   'timers do not fire early': {
-    boot: (host) => void host.setTimer(the([0, 20]), 0),
+    start: (host) => void host.after(0, the([0, 20])),
     on([deadline, left], host, see) {
       if (host.clock.monotonic() < deadline) see('early');
       if (left === 0) see(END);
-      else host.setTimer(the([host.clock.monotonic() + 997, left - 1]), 997);
+      else host.after(997, the([host.clock.monotonic() + 997, left - 1]));
     },
     sees: [],
   },
   'notifications and messages that await a sync keep their order': {
-    boot(host) {
-      for (const value of [1, 2, 3]) host.notifyWhenDurable(the(host.disk.log('log').append(value)));
+    start(host) {
+      for (const value of [1, 2, 3]) host.whenDurable(the(host.disk.log('log').append(value)));
       host.sendWhenDurable(1, the(END));
     },
     sees: [1, 2, 3],
   },
   'a notification without writes comes after the handler': {
-    boot(host, see) {
-      host.notifyWhenDurable(the(END));
+    start(host, see) {
+      host.whenDurable(the(END));
       see('asked');
     },
     sees: ['asked'],
   },
   'a read after a prefetch shows later writes, and its payload can be sent': {
-    boot({ disk }) {
+    start({ disk }) {
       disk.file('file').write(0, Buffer.from('old'));
       disk.file('file').prefetch(0, 3, the('loaded'));
       disk.file('file').write(1, Uint8Array.of(255));
@@ -133,22 +133,22 @@ const SCRIPTS: Readonly<Record<string, Script & { readonly sees: readonly unknow
     sees: ['oÿd'],
   },
   'an exit loses timers and notifications, but neither writes nor the monotonic time': {
-    boot(host, see) {
+    start(host, see) {
       const time = host.disk.cell<number>('time');
       if (time.read() === undefined) {
         time.write(host.clock.monotonic());
-        host.setTimer(the('timer'), 0);
-        host.notifyWhenDurable(the('durable'));
+        host.after(0, the('timer'));
+        host.whenDurable(the('durable'));
         host.exit(1);
       }
       [host.disk.cell('format').read(), host.clock.monotonic() > time.read()!].forEach(see);
-      host.setTimer(the(END), 2_000);
+      host.after(2_000, the(END));
     },
     sees: ['node 0', true],
   },
   'bad arguments throw': {
-    boot(host, see) {
-      for (const call of [() => host.send(7, the(0)), () => host.setTimer(the(0), 0.5), () => host.random.pick([])]) {
+    start(host, see) {
+      for (const call of [() => host.send(7, the(0)), () => host.after(0.5, the(0)), () => host.random.pick([])]) {
         try {
           call();
         } catch (error) {
@@ -196,15 +196,15 @@ async function onRealDisk(steps: readonly Step[]): Promise<unknown[]> {
 /** The same on the disk of a node in a run. */
 function onSimulatedDisk(steps: readonly Step[]): Promise<unknown[]> {
   const left = [...steps];
-  const proceed: Script['boot'] = (host, see) => {
+  const proceed: Script['start'] = (host, see) => {
     for (let step = left.shift(); step !== undefined; step = left.shift()) {
-      if (step === 'sync') return host.notifyWhenDurable(the('synced'));
+      if (step === 'sync') return host.whenDurable(the('synced'));
       if (step === 'restart') return host.exit(1);
       see(runStep(host.disk, step));
     }
   };
   return simulate({
-    boot(host, see) {
+    start(host, see) {
       // The real disk is not formatted.
       if (left.length === steps.length) host.disk.cell('format').remove();
       else see(contentsOf(host.disk));

@@ -73,7 +73,7 @@ test('the simulator repeats a recording with kills exactly, and notices a change
       nodes: ['n1', 'n2'].map((name) => ({ name, program, options: {} })),
       network: { defaults: QUIET_LINK },
       disk: { syncMinMicros: 1, syncMaxMicros: 1 },
-      observer: (view) => ({ afterEvent() {}, atEnd: () => (clientState = view.stateOf(0)), save() {}, load() {} }),
+      observer: (view) => ({ afterEvent() {}, atTheEnd: () => (clientState = view.stateOf(0)), save() {}, load() {} }),
     });
     return runSeed({ name: 'store', build } as Scenario, '0', { plan: { settings: {}, ...plan }, untilMicros });
   };

@@ -14,7 +14,7 @@ const program: AnyProgram = {
   kind: 'relay',
   messageTypes: ['data'],
   timerTypes: ['data'],
-  boot: () => [],
+  start: () => [],
   onMessage(state, { data }, _, host) {
     host.disk.log('data').append(data);
     state.push(data);

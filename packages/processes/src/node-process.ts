@@ -2,7 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Property, RunRules } from '@barksim/authoring';
+import type { Property } from '@barksim/authoring';
+import type { RunRules } from '@barksim/authoring/internal';
 import {
   checkArguments,
   checkName,

@@ -101,7 +101,7 @@ export function createProcessProgram(
     kind,
     messageTypes: [...SEGMENT_TYPES, 'udp'],
     timerTypes: ['setTimeout', 'setImmediate', 'system-call', 'durable', 'tcp'],
-    boot(host) {
+    start(host) {
       const guest = new Guest(host as Host, options);
       const life = { guest, tcp: new TcpStack(guest), udp: new UdpStack(guest) };
       const state: ProcessState = { exposed: {} };

@@ -1,5 +1,5 @@
 /** All built-in scenarios. Worker threads of a campaign import this module to find their scenario. */
-import type { Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/authoring';
 import { barkfsScenarios } from './barkfs/index.ts';
 import { barkfsRecorded } from './barkfs/recorded.ts';
 import { raftScenarios } from './raft/index.ts';

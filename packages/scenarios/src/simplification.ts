@@ -1,5 +1,6 @@
 /** Common parts of the simplifications of all scenarios. */
-import type { Fault, Micros, Plan, Simplification } from '@barksim/sim-core';
+import type { Fault, Micros } from '@barksim/authoring';
+import type { Plan, Simplification } from '@barksim/authoring/faults';
 
 /** Returns simpler settings, or undefined if they would not suit the plan. */
 export type SettingsChange<Settings> = (settings: Settings, plan: Plan, failedAtMicros: Micros) => Settings | undefined;

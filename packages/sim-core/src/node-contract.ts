@@ -42,7 +42,7 @@ export interface NodeProgram<State, Message extends Typed, Timer extends Typed, 
    */
   format?(disk: Disk, id: NodeId, options: Options): void;
   /** Returns the initial state, from the options and the data on disk. Runs at the first boot and at every restart. */
-  boot(host: Host<Message, Timer>, options: Options): State;
+  start(host: Host<Message, Timer>, options: Options): State;
   onMessage(state: State, message: Message, from: NodeId, host: Host<Message, Timer>): void;
   onTimer(state: State, timer: Timer, host: Host<Message, Timer>): void;
   /**
@@ -111,9 +111,9 @@ export interface Host<Message extends Typed = Typed, Timer extends Typed = Typed
    */
   sendWhenDurable(to: NodeId, message: Message): void;
   /** Like `sendWhenDurable`, but calls `onTimer` with `timer` instead of sending a message. */
-  notifyWhenDurable(timer: Timer): void;
+  whenDurable(timer: Timer): void;
   /** Fires `timer` once, after `delay` on this node's monotonic clock. A crash cancels all timers. */
-  setTimer(timer: Timer, delay: Micros): TimerId;
+  after(delay: Micros, timer: Timer): TimerId;
   /**
    * Moves a pending timer, so that it fires `delay` from now. Returns false if the timer has fired or was cancelled.
    * Much cheaper than cancelling and setting a timer.

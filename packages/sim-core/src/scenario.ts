@@ -91,7 +91,7 @@ export interface NodeSpec {
   /** Unique name, such as `n1`, `c2` or `master`. */
   readonly name: string;
   readonly program: AnyProgram;
-  /** Passed to `boot`. Plain data. */
+  /** Passed to `start`. Plain data. */
   readonly options: unknown;
   readonly clock?: NodeClockOptions;
   readonly disk?: DiskOptions;

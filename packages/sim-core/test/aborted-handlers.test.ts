@@ -16,12 +16,12 @@ import { note, recorder, scenarioOf } from './support/recorder.ts';
 /** Writes and sends every 10 ms. `begun` and `ended` count the handler calls. */
 const worker = (): AnyProgram =>
   recorder({
-    boot: (host) => {
+    start: (host) => {
       host.disk.cell('boots').write((host.disk.cell<number>('boots').read() ?? 0) + 1);
-      host.setTimer({ type: 'Tick' }, 10_000);
+      host.after(10_000, { type: 'Tick' });
     },
     onTimer(state, _timer, host) {
-      host.setTimer({ type: 'Tick' }, 10_000);
+      host.after(10_000, { type: 'Tick' });
       state.begun = (state.begun ?? 0) + 1;
       host.disk.log('wal').append('first');
       host.send(1, note('sent'));

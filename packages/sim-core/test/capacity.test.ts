@@ -99,7 +99,7 @@ describe('a node with limited capacity', () => {
   it('handles timers and messages to itself while overloaded', () => {
     const world = worldWith({});
     burst(world, 0, 5);
-    hostOf(world, 1).setTimer({ type: 'Alarm' }, 2_000);
+    hostOf(world, 1).after(2_000, { type: 'Alarm' });
     hostOf(world, 1).send(1, note('own'));
     world.runUntil(3_000);
     expect([texts(world), fired(world, 1)]).toEqual([['own'], [expect.objectContaining({ atMicros: 2_040 })]]);

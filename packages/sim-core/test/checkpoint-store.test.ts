@@ -7,7 +7,7 @@ import { ringProgram, ringScenario } from './support/ring.ts';
 function checkpointsOf(store: CheckpointStore, stateBytes: number): number[] {
   const program: AnyProgram = {
     ...ringProgram,
-    boot: (host, options) => ({ ...ringProgram.boot(host as never, options), data: 'x'.repeat(stateBytes) }),
+    start: (host, options) => ({ ...ringProgram.start(host as never, options), data: 'x'.repeat(stateBytes) }),
   };
   const nodes = Array.from({ length: 5 }, (_, i) => ({ name: `n${i + 1}`, program, options: { size: 5, tokens: 16 } }));
   const world = new WorldSource(ringScenario({ spec: { nodes } }), '1', {}).create();

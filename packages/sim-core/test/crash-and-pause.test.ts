@@ -37,7 +37,7 @@ describe('a crash', () => {
   it('keeps only durable data', () => {
     const seen: unknown[] = [];
     const program = recorder({
-      boot: (host) =>
+      start: (host) =>
         void seen.push([host.disk.cell('term').read(), host.disk.log('wal').lastIndex, host.disk.cellNames()]),
     });
     const world = worldOf({ programs: [program], faults: [{ kind: 'crash', at: 5_000, until: 6_000, nodes: [0] }] });
@@ -94,7 +94,7 @@ describe('a pause', () => {
   it('delays all events until the node resumes, in order', () => {
     const world = worldWith({ kind: 'pause', at: 5_000, until: 9_000, nodes: [1] });
     for (const [i, at] of [4_500, 5_500, 6_500].entries()) sendAt(world, at, String(i));
-    hostOf(world, 1).setTimer({ type: 'Alarm' }, 100);
+    hostOf(world, 1).after(100, { type: 'Alarm' });
     world.runUntil(8_999);
     expect([notes(world, 1), fired(world, 1)]).toEqual([[], []]);
     world.runUntil(9_000);

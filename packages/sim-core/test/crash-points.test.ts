@@ -15,7 +15,7 @@ function worker(onPing?: (host: any, state: any) => void): AnyProgram {
       host.disk.sync();
       host.send(2, note('first'));
       host.send(0, note('second'));
-      host.setTimer({ type: 'Alarm' }, 10_000);
+      host.after(10_000, { type: 'Alarm' });
       host.disk.log('wal').append('late');
       state.finished = true;
     },
@@ -172,7 +172,7 @@ describe.each([
 
   it('can interrupt a boot', () => {
     const program = recorder({
-      boot: (host) => host.disk.cell('boots').write((host.disk.cell<number>('boots').read() ?? 0) + 1),
+      start: (host) => host.disk.cell('boots').write((host.disk.cell<number>('boots').read() ?? 0) + 1),
     });
     const restart: Fault = { kind: 'restart', at: 6_000, nodes: [0], loss: 'process' };
     const world = worldOf({
@@ -201,7 +201,7 @@ describe('a crash point', () => {
     const touched: number[] = [];
     const observer = (): Observer => ({ afterEvent: (node) => void touched.push(node), save: () => 0, load: () => {} });
     const program = recorder({
-      boot: (host) => void host.setTimer({ type: 'Tick' }, 10),
+      start: (host) => void host.after(10, { type: 'Tick' }),
       onTimer: (_s, _t, host) => host.send(1, note('x')),
     });
     const scenario = scenarioOf({

@@ -13,11 +13,11 @@ import {
 import { fired, hostOf, note, notes, recorder, scenarioOf, worldOf } from './support/recorder.ts';
 
 const link = { delay: { kind: 'constant', micros: 10 } } as const;
-const tick = (host: Host): void => void host.setTimer({ type: 'Tick' }, 1_000);
+const tick = (host: Host): void => void host.after(1_000, { type: 'Tick' });
 
 /** Writes a cell, and then reads it every millisecond. */
 const reader = recorder({
-  boot(host) {
+  start(host) {
     host.disk.cell('count').write(((host.disk.cell<number>('count').read() ?? 0) as number) + 1);
     tick(host);
   },
@@ -44,7 +44,7 @@ describe('a disk error that a handler does not catch', () => {
 
   it('does not stop a program that catches it', () => {
     const careful = recorder({
-      boot: tick,
+      start: tick,
       onTimer(_state, _timer, host) {
         try {
           host.disk.cell('count').read();
@@ -79,12 +79,12 @@ describe('a disk error that a handler does not catch', () => {
 
   it('discards messages that wait for a sync, pending timers and open operations', () => {
     const holder = recorder({
-      boot(host) {
+      start(host) {
         host.disk.log('wal').append('a');
         host.sendWhenDurable(1, note('held'));
         host.history.invoke({ f: 'put' });
-        host.setTimer({ type: 'Tick' }, 500);
-        host.setTimer({ type: 'Alarm' }, 600);
+        host.after(500, { type: 'Tick' });
+        host.after(600, { type: 'Alarm' });
       },
       onTimer: (_state, _timer, host) => void host.disk.log('wal').get(1),
     });
@@ -112,7 +112,7 @@ describe('a failed sync', () => {
     const host = hostOf(world, 0);
     host.disk.log('wal').append('a');
     host.sendWhenDurable(1, note('asserts a'));
-    host.notifyWhenDurable({ type: 'Saved' });
+    host.whenDurable({ type: 'Saved' });
     world.runUntil(10_000);
     expect([errors, notes(world, 1), fired(world, 0)]).toEqual([['EIO on sync'], [], []]);
     expect(world.view.isUp(0)).toBe(true);
@@ -209,7 +209,7 @@ describe('a program on a disk with all faults', () => {
   /** Writes, reads the data back, sends it, and keeps it in its state. */
   const worker = {
     ...recorder({
-      boot: (host) => {
+      start: (host) => {
         const log = host.disk.log('wal');
         for (let index = log.firstIndex; index <= log.lastIndex; index += 1) {
           try {
@@ -237,7 +237,7 @@ describe('a program on a disk with all faults', () => {
           .reduce((a, b) => a + b, 0);
         const cell = host.disk.cell<any>(`cell/${host.random.int(0, 3)}`).read();
         host.sendWhenDurable(1, note(`${sum} ${JSON.stringify(cell)}`));
-        host.setTimer({ type: 'Tick' }, host.random.int(200, 3_000));
+        host.after(host.random.int(200, 3_000), { type: 'Tick' });
       },
     }),
     onSyncFailed: (state: any) => void state.received.push('sync failed'),

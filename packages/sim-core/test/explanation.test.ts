@@ -23,9 +23,9 @@ const program: AnyProgram = {
   kind: 'notebook',
   messageTypes: ['Add', 'Rename', 'Read'],
   timerTypes: ['Add', 'Rename', 'Read'],
-  boot(host: Host): State {
+  start(host: Host): State {
     if (host.id === 0) {
-      for (const [at, type] of ['Add', 'Rename', 'Add', 'Read'].entries()) host.setTimer({ type }, (at + 1) * 10_000);
+      for (const [at, type] of ['Add', 'Rename', 'Add', 'Read'].entries()) host.after((at + 1) * 10_000, { type });
     }
     return { sum: 0, last: { text: '' }, parts: [0, 0], seen: new Map(), unused: 0 };
   },
@@ -69,14 +69,14 @@ describe('the cause of an event', () => {
   it('is found even if it is thousands of events earlier', () => {
     const patient: AnyProgram = {
       ...program,
-      boot(host: Host) {
-        host.setTimer({ type: 'Add' }, 10);
+      start(host: Host) {
+        host.after(10, { type: 'Add' });
         return { ticks: 0 };
       },
       onTimer(state, { type }, host) {
         state.ticks += 1;
-        if (state.ticks === 5) host.setTimer({ type: 'Rename' }, 100_000);
-        if (type === 'Add') host.setTimer({ type: 'Add' }, 10);
+        if (state.ticks === 5) host.after(100_000, { type: 'Rename' });
+        if (type === 'Add') host.after(10, { type: 'Add' });
       },
     };
     const { timeline, index } = locate('timer', 'Rename', { programs: [patient], durationMicros: 101_000 });

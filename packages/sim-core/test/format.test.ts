@@ -9,7 +9,7 @@ const settler: NodeProgram<{ found: unknown }, { type: 'none' }, { type: 'none' 
   messageTypes: ['none'],
   timerTypes: ['none'],
   format: (disk, id, options) => disk.cell('identity').write(`${options} ${id}`),
-  boot: (host: Host) => ({ found: host.disk.cell('identity').read() ?? 'nothing' }),
+  start: (host: Host) => ({ found: host.disk.cell('identity').read() ?? 'nothing' }),
   onMessage: () => undefined,
   onTimer: () => undefined,
 };

@@ -29,9 +29,9 @@ const CALLS: readonly Call[] = [
   ['Math.random', 'host.random', () => Math.random()],
   ['crypto.getRandomValues', 'host.random', () => crypto.getRandomValues(new Uint8Array(1))],
   ['crypto.randomUUID', 'host.random', () => crypto.randomUUID()],
-  ['setTimeout', 'host.setTimer()', () => setTimeout(() => {}, 0)],
-  ['setInterval', 'host.setTimer()', () => setInterval(() => {}, 1)],
-  ['setImmediate', 'host.setTimer()', () => setImmediate(() => {})],
+  ['setTimeout', 'host.after()', () => setTimeout(() => {}, 0)],
+  ['setInterval', 'host.after()', () => setInterval(() => {}, 1)],
+  ['setImmediate', 'host.after()', () => setImmediate(() => {})],
   ['queueMicrotask', 'before they return', () => queueMicrotask(() => {})],
   ['process.nextTick', 'before they return', () => process.nextTick(() => {})],
   ['Promise.then', 'before they return', () => Promise.resolve().then(() => {})],
@@ -61,19 +61,19 @@ function realWorld(): unknown[] {
 
 /** Scenarios that make the call in one place. */
 const PLACES: readonly [place: string, scenario: (attempt: () => unknown) => Scenario][] = [
-  ['boot', (attempt) => scenarioOf({ programs: [recorder({ boot: () => void attempt() })] })],
+  ['boot', (attempt) => scenarioOf({ programs: [recorder({ start: () => void attempt() })] })],
   [
     'a message handler',
     (attempt) => {
       const boot = (host: Host): void => host.send(0, { type: 'Ping' });
-      return scenarioOf({ programs: [recorder({ boot, onMessage: () => void attempt() })] });
+      return scenarioOf({ programs: [recorder({ start: boot, onMessage: () => void attempt() })] });
     },
   ],
   [
     'a timer handler',
     (attempt) => {
-      const boot = (host: Host): void => void host.setTimer({ type: 'Tick' }, 10);
-      return scenarioOf({ programs: [recorder({ boot, onTimer: () => void attempt() })] });
+      const boot = (host: Host): void => void host.after(10, { type: 'Tick' });
+      return scenarioOf({ programs: [recorder({ start: boot, onTimer: () => void attempt() })] });
     },
   ],
   [
@@ -81,7 +81,7 @@ const PLACES: readonly [place: string, scenario: (attempt: () => unknown) => Sce
     (attempt) => {
       const boot = (host: Host): void => host.send(0, { type: 'Ping' });
       const observer = (): Observer => ({ afterEvent: () => void attempt(), save: () => null, load() {} });
-      return scenarioOf({ programs: [recorder({ boot })], spec: { observer } });
+      return scenarioOf({ programs: [recorder({ start: boot })], spec: { observer } });
     },
   ],
   [
@@ -186,16 +186,16 @@ describe('guards', () => {
     const boot = (host: Host): void => host.send(0, { type: 'Ping' });
     const stamps: number[] = [];
     const trace = (_line: TraceLine): void => void stamps.push(Date.now());
-    runSeed(scenarioOf({ programs: [recorder({ boot })] }), '1', { trace });
+    runSeed(scenarioOf({ programs: [recorder({ start: boot })] }), '1', { trace });
     expect(stamps.length).toBeGreaterThan(1);
     const onMessage = (): void => void Date.now();
-    expect(() => runSeed(scenarioOf({ programs: [recorder({ boot, onMessage })] }), '1', { trace })).toThrow(
+    expect(() => runSeed(scenarioOf({ programs: [recorder({ start: boot, onMessage })] }), '1', { trace })).toThrow(
       'Date.now',
     );
   });
 
   it('work in a run that a trace sink starts', () => {
-    const inner = recorder({ boot: () => void Math.random() });
+    const inner = recorder({ start: () => void Math.random() });
     withGuards(() => {
       withoutGuards(() => {
         expect(() => runSeed(scenarioOf({ programs: [inner] }), '1')).toThrow('Math.random was called');

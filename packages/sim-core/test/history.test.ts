@@ -122,7 +122,7 @@ describe('a history', () => {
 
   it('adds invocations and returns to the trace', () => {
     const lines: TraceLine[] = [];
-    const boot = recorder({ boot: ({ history }) => history.fail(history.invoke({ f: 'get' }), 'no leader') });
+    const boot = recorder({ start: ({ history }) => history.fail(history.invoke({ f: 'get' }), 'no leader') });
     runSeed(scenarioOf({ programs: [boot] }), '1', { trace: (line) => lines.push(line) });
     expect(lines.filter(({ kind }) => kind === 'invoke' || kind === 'return')).toEqual([
       { i: 0, atMicros: 0, kind: 'invoke', node: 'n1', data: { id: 1, operation: { f: 'get' } } },

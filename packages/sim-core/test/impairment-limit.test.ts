@@ -19,8 +19,8 @@ const limit: ImpairmentLimit = { nodes: [0, 1, 2], mostImpaired: 1, recoveryMicr
 
 /** A program that handles an event every five milliseconds. */
 const ticking = recorder({
-  boot: (host) => void host.setTimer({ type: 'Tick' }, 5 * MILLISECOND),
-  onTimer: (_state, _timer, host) => void host.setTimer({ type: 'Tick' }, 5 * MILLISECOND),
+  start: (host) => void host.after(5 * MILLISECOND, { type: 'Tick' }),
+  onTimer: (_state, _timer, host) => void host.after(5 * MILLISECOND, { type: 'Tick' }),
 });
 
 function worldWith(faults: readonly Fault[], limits: readonly ImpairmentLimit[]): World {
@@ -161,7 +161,7 @@ describe('an impairment limit', () => {
   it('counts a program that has stopped because of a disk error', () => {
     const stopping = recorder({
       onTimer: (_state, _timer, { disk }) => disk.cell('a').write(1),
-      boot: (host) => void host.setTimer({ type: 'Tick' }, 100_000),
+      start: (host) => void host.after(100_000, { type: 'Tick' }),
     });
     const faults: readonly Fault[] = [
       { kind: 'write-errors', at: 50_000, until: 110_000, nodes: [0], ppm: 1_000_000 },

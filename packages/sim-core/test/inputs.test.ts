@@ -8,7 +8,7 @@ test('a node gets each input at its time, even more than it can have timers, exc
     kind: 'receiver',
     messageTypes: [],
     timerTypes: ['input'],
-    boot: () => ({}),
+    start: () => ({}),
     onMessage() {},
     onTimer: (_state, _timer, host) => void seen.push(host.clock.monotonic()),
   };

@@ -64,9 +64,9 @@ describe('the inspection of a world', () => {
   it('lists pending timers with their current deadlines, without cancelled ones', () => {
     const inside = world();
     const host = hostOf(inside, 2);
-    const pushedBack = host.setTimer({ type: 'Alarm' }, 10);
-    host.setTimer({ type: 'Tick' }, 40);
-    host.cancelTimer(host.setTimer({ type: 'Saved' }, 20));
+    const pushedBack = host.after(10, { type: 'Alarm' });
+    host.after(40, { type: 'Tick' });
+    host.cancelTimer(host.after(20, { type: 'Saved' }));
     host.resetTimer(pushedBack, 90);
     expect(pendingTimers(inside)).toEqual([
       { node: 'n3', firesAtMicros: 1_840, timer: { type: 'Tick' } },
@@ -79,8 +79,8 @@ describe('the inspection of a world', () => {
       faults: [{ kind: 'clock-freeze', at: 500, until: 5_000, nodes: [0], clock: 'monotonic' }],
     });
     inside.runUntil(100);
-    for (const type of ['Alarm', 'Tick']) hostOf(inside, 0).setTimer({ type }, type === 'Tick' ? 2_000 : 3_000);
-    hostOf(inside, 1).setTimer({ type: 'Saved' }, 9_000);
+    for (const type of ['Alarm', 'Tick']) hostOf(inside, 0).after(type === 'Tick' ? 2_000 : 3_000, { type });
+    hostOf(inside, 1).after(9_000, { type: 'Saved' });
     inside.runUntil(1_000);
     const shown = (): unknown[] =>
       pendingTimers(inside).map(({ node, firesAtMicros, timer }) => [node, timer.type, firesAtMicros]);

@@ -103,7 +103,7 @@ describe('an intervention on a timer', () => {
     const world = worldOf(setup, '1', { interventions: [intervention] });
     for (const at of [100, 200, 300]) {
       world.runUntil(at * MILLISECOND);
-      hostOf(world, 0).setTimer({ type: 'Alarm' }, 10 * MILLISECOND);
+      hostOf(world, 0).after(10 * MILLISECOND, { type: 'Alarm' });
     }
     world.runUntil(SECOND);
     return fired(world, 0).map(({ atMicros }) => atMicros / MILLISECOND);
@@ -127,7 +127,7 @@ describe('an intervention on a timer', () => {
 
   it('counts each time that the timer is reset', () => {
     const world = worldOf({}, '1', { interventions: [{ on: 'n1 timer Alarm #3', action: 'now' }] });
-    const timer = hostOf(world, 0).setTimer({ type: 'Alarm' }, 10_000);
+    const timer = hostOf(world, 0).after(10_000, { type: 'Alarm' });
     for (const at of [5_000, 8_000]) {
       world.runUntil(at);
       hostOf(world, 0).resetTimer(timer, 10_000);

@@ -174,14 +174,14 @@ describe('a core without progress', () => {
   /** The first node sends a request to the second every 10 ms. The reply needs the third node, which is cut off. */
   const programs = [
     recorder({
-      boot: (host) => void host.setTimer({ type: 'Tick' }, 10_000),
+      start: (host) => void host.after(10_000, { type: 'Tick' }),
       onTimer: (_state, _timer, host) => {
         host.send(1, { type: 'Ping' });
-        host.setTimer({ type: 'Tick' }, 10_000);
+        host.after(10_000, { type: 'Tick' });
       },
     }),
     recorder({
-      boot: (host) => void host.setTimer({ type: 'Alarm' }, 60_000_000),
+      start: (host) => void host.after(60_000_000, { type: 'Alarm' }),
       onMessage: (_state, _message, _from, host) => host.send(2, { type: 'Pong' }),
     }),
     recorder({ onMessage: (_state, _message, _from, host) => host.send(0, { type: 'Pong' }) }),

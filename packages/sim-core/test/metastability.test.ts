@@ -19,7 +19,7 @@ const server: AnyProgram = {
   kind: 'server',
   messageTypes: ['Request', 'Reply'],
   timerTypes: [],
-  boot: () => ({ answered: 0 }),
+  start: () => ({ answered: 0 }),
   onMessage(state, message, from, host) {
     state.answered += 1;
     host.send(from, { type: 'Reply', attempt: message.attempt });
@@ -35,8 +35,8 @@ const client: AnyProgram = {
   kind: 'client',
   messageTypes: ['Request', 'Reply'],
   timerTypes: ['Begin', 'GiveUp', 'Retry'],
-  boot(host) {
-    host.setTimer({ type: 'Begin' }, host.random.int(0, PERIOD));
+  start(host) {
+    host.after(host.random.int(0, PERIOD), { type: 'Begin' });
     return { attempt: 0, waitsFor: 0, failures: 0, goodput: 0, goodputSince: 0 };
   },
   onMessage(state, message) {
@@ -49,10 +49,10 @@ const client: AnyProgram = {
     const ask = (): void => {
       state.waitsFor = ++state.attempt;
       host.send(0, { type: 'Request', attempt: state.attempt });
-      host.setTimer({ type: 'GiveUp', attempt: state.attempt }, TIMEOUT);
+      host.after(TIMEOUT, { type: 'GiveUp', attempt: state.attempt });
     };
     if (timer.type === 'Begin') {
-      host.setTimer({ type: 'Begin' }, PERIOD);
+      host.after(PERIOD, { type: 'Begin' });
       if (state.waitsFor === 0 && state.failures === 0) ask();
     } else if (timer.type === 'Retry') {
       ask();
@@ -60,7 +60,7 @@ const client: AnyProgram = {
       state.waitsFor = 0;
       state.failures += 1;
       const pause = state.backsOff ? Math.min(PERIOD * 2 ** state.failures, 5 * SECOND) : 0;
-      host.setTimer({ type: 'Retry' }, pause === 0 ? 0 : host.random.int(pause / 2, pause));
+      host.after(pause === 0 ? 0 : host.random.int(pause / 2, pause), { type: 'Retry' });
     }
   },
 };
@@ -70,7 +70,7 @@ const TRIGGER: Fault = { kind: 'slow-service', at: 5 * SECOND, until: 6 * SECOND
 
 /** A server with a capacity of 1,000 requests per second, and clients that send 700. */
 function overload(backsOff: boolean, faults: readonly Fault[]): Scenario {
-  const program: AnyProgram = { ...client, boot: (host, options) => ({ ...client.boot(host, options), backsOff }) };
+  const program: AnyProgram = { ...client, start: (host, options) => ({ ...client.start(host, options), backsOff }) };
   return scenarioOf({
     programs: [server, ...Array.from({ length: CLIENTS }, () => program)],
     nodes: [

@@ -44,7 +44,7 @@ describe('a killed process', () => {
     const world = worldWith([{ kind: 'kill', at: 5_000, until: 8_000, nodes: [0] }]);
     sendAt(world, 0, 'before');
     world.runUntil(4_900);
-    hostOf(world, 0).setTimer({ type: 'Alarm' }, 500);
+    hostOf(world, 0).after(500, { type: 'Alarm' });
     hostOf(world, 0).disk.cell('term').write(1);
     hostOf(world, 0).sendWhenDurable(1, note('held back'));
     world.runUntil(20_000);
@@ -83,7 +83,7 @@ describe('a restart', () => {
     sendAt(world, 4_500, 'arrives after it');
     world.runUntil(4_999);
     hostOf(world, 1).disk.cell('term').write(7);
-    hostOf(world, 1).setTimer({ type: 'Alarm' }, 5);
+    hostOf(world, 1).after(5, { type: 'Alarm' });
     world.runUntil(6_000);
     expect([world.view.bootCountOf(1), hostOf(world, 1).disk.cell('term').read()]).toEqual([2, value]);
     expect([notes(world, 1), fired(world, 1)]).toEqual([['arrives after it'], []]);
@@ -237,7 +237,7 @@ describe('a gray failure', () => {
   it('blocks messages by type and sender, but no timers', () => {
     const world = worldWith([{ kind: 'gray-failure', at: 2_000, nodes: [1], types: ['Note'], from: [0] }]);
     world.runUntil(3_000);
-    hostOf(world, 1).setTimer({ type: 'Alarm' }, 500);
+    hostOf(world, 1).after(500, { type: 'Alarm' });
     hostOf(world, 0).send(1, note('request'));
     hostOf(world, 0).send(1, ping);
     hostOf(world, 2).send(1, note('from another'));
@@ -313,7 +313,7 @@ describe('a slow node', () => {
     const world = worldWith([{ kind: 'slow-node', at: 0, until: 20_000, nodes: [1], handlerMicros: 5_000 }]);
     world.runUntil(0);
     for (const text of ['0', '1', '2']) sendAt(world, world.nowMicros + 10, text);
-    hostOf(world, 1).setTimer({ type: 'Alarm' }, 1_015);
+    hostOf(world, 1).after(1_015, { type: 'Alarm' });
     for (const text of ['3', '4']) sendAt(world, world.nowMicros + 10, text);
     sendAt(world, 25_000, 'afterwards');
     world.runUntil(50_000);
@@ -332,7 +332,7 @@ describe('a slow node', () => {
     const world = worldWith([{ kind: 'slow-node', at: 0, nodes: [1], handlerMicros: 5_000 }]);
     world.runUntil(100);
     const host = hostOf(world, 1);
-    const ids = [host.setTimer({ type: 'Alarm' }, 10), host.setTimer({ type: 'Tick' }, 20)];
+    const ids = [host.after(10, { type: 'Alarm' }), host.after(20, { type: 'Tick' })];
     world.runUntil(1_000);
     host.cancelTimer(ids[0] as number);
     host.resetTimer(ids[1] as number, 29_000);
@@ -358,7 +358,7 @@ describe('a node that is restarted while it is paused', () => {
 
   it('boots when the pause ends, before it handles waiting messages', () => {
     const booted: number[] = [];
-    const program = recorder({ boot: (host) => void booted.push(host.clock.monotonic()) });
+    const program = recorder({ start: (host) => void booted.push(host.clock.monotonic()) });
     const world = worldWith(faults, { programs: [recorder(), program] });
     sendAt(world, 7_000, 'arrived since');
     world.runUntil(8_999);

@@ -7,9 +7,9 @@ const shortLived: NodeProgram<object, Typed, Typed, { readonly code: number }> =
   kind: 'short-lived',
   messageTypes: [],
   timerTypes: ['end'],
-  boot(host, { code }) {
+  start(host, { code }) {
     host.probe.sometimes('boot');
-    host.setTimer({ type: 'end' }, SECOND);
+    host.after(SECOND, { type: 'end' });
     return { code };
   },
   onMessage() {},

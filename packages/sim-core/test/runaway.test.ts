@@ -11,7 +11,7 @@ function scenarioWith(
 ): Scenario {
   const program = {
     ...recorder(),
-    boot: (host: any) => {
+    start: (host: any) => {
       if (host.id === 0) host.send(1, { type: 'Ping' });
       return {};
     },

@@ -15,11 +15,11 @@ const adder: NodeProgram<State, Message, Timer, { readonly start: number }> = {
   messageTypes: ['add', 'total'],
   timerTypes: ['report', 'stored'],
   format: (disk, _id, { start }) => void disk.log<number>('amounts').append(start),
-  boot(host) {
+  start(host) {
     const log = host.disk.log<number>('amounts');
     let total = 0;
     for (let index = log.firstIndex; index <= log.lastIndex; index += 1) total += log.get(index);
-    host.setTimer({ type: 'report' }, 1_000);
+    host.after(1_000, { type: 'report' });
     return { total, storedCount: 0 };
   },
   onMessage(state, message, from, host) {
@@ -27,7 +27,7 @@ const adder: NodeProgram<State, Message, Timer, { readonly start: number }> = {
     host.disk.log<number>('amounts').append(message.amount);
     state.total += message.amount;
     host.sendWhenDurable(from, { type: 'total', total: state.total });
-    host.notifyWhenDurable({ type: 'stored' });
+    host.whenDurable({ type: 'stored' });
   },
   onTimer(state, timer, host) {
     if (timer.type === 'stored') state.storedCount += 1;
@@ -89,7 +89,7 @@ describe('a scripted host', () => {
     host.monotonicMicros = 500;
     host.wallOffsetMicros = 1_000_000;
     expect([host.clock.monotonic(), host.clock.wall()]).toEqual([500, 1_000_500]);
-    const timer = host.setTimer({ type: 'retry' }, 10);
+    const timer = host.after(10, { type: 'retry' });
     host.monotonicMicros = 505;
     host.resetTimer(timer, 10);
     expect(host.timers.get(timer)).toEqual({ timer: { type: 'retry' }, dueMicros: 515 });

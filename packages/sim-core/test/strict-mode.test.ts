@@ -4,7 +4,7 @@ import { recorder, scenarioOf } from './support/recorder.ts';
 
 /** A program with the given handlers. */
 function program(boot: (host: Host<any, any>) => unknown, handlers: Partial<AnyProgram> = {}): AnyProgram {
-  return { ...recorder(), boot: (host) => boot(host) ?? {}, onMessage() {}, onTimer() {}, ...handlers };
+  return { ...recorder(), start: (host) => boot(host) ?? {}, onMessage() {}, onTimer() {}, ...handlers };
 }
 
 /** Programs that change a value after passing it to the host, or a value that they got from the host. */
@@ -37,7 +37,7 @@ const OFFENDERS: Record<string, AnyProgram> = {
   }),
   'changes a timer after setting it': program((host) => {
     const timer = { type: 'Tick', round: 1 };
-    host.setTimer(timer, 5);
+    host.after(5, timer);
     timer.round = 2;
   }),
   'changes a log record that it has read': program((host) => {
@@ -61,8 +61,8 @@ const OFFENDERS: Record<string, AnyProgram> = {
   }),
   'sends an array of its state and changes it later': program(
     (host) => {
-      host.setTimer({ type: 'Tick' }, 5);
-      host.setTimer({ type: 'Tick' }, 10);
+      host.after(5, { type: 'Tick' });
+      host.after(10, { type: 'Tick' });
       return { items: [] };
     },
     {
@@ -74,8 +74,8 @@ const OFFENDERS: Record<string, AnyProgram> = {
   ),
   'writes a Map of its state to disk and changes it later': program(
     (host) => {
-      host.setTimer({ type: 'Tick' }, 5);
-      host.setTimer({ type: 'Tick' }, 10);
+      host.after(5, { type: 'Tick' });
+      host.after(10, { type: 'Tick' });
       return { votes: new Map() };
     },
     {
@@ -132,13 +132,13 @@ describe('a strict run', () => {
 /** Two nodes get the same array in their options, and append to it. */
 function sharedOptions(): ReturnType<typeof scenarioOf> {
   const sharing = program(() => ({}), {
-    boot(host, options) {
-      host.setTimer({ type: 'Tick' }, host.id + 1);
+    start(host, options) {
+      host.after(host.id + 1, { type: 'Tick' });
       return { list: options.list };
     },
     onTimer(state, timer, host) {
       state.list.push(host.id);
-      if (state.list.length < 20) host.setTimer(timer, 10);
+      if (state.list.length < 20) host.after(10, timer);
     },
   });
   const list: number[] = [];
@@ -176,8 +176,8 @@ describe('the explanation of a forbidden change', () => {
   /** `n1` sends its list and keeps it. Then `n2` sends a message, and `n1` runs `onPing`. */
   const explain = (onPing: (state: any, message: any) => void): string | undefined => {
     const sharing = program(() => ({}), {
-      boot(host) {
-        host.setTimer({ type: 'Tick' }, host.id === 0 ? 1 : 50);
+      start(host) {
+        host.after(host.id === 0 ? 1 : 50, { type: 'Tick' });
         return { table: {}, list: [] };
       },
       onTimer: (state, _timer, host) =>

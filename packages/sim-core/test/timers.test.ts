@@ -18,7 +18,7 @@ const alarm = (name: string): { type: 'Alarm'; name: string } => ({ type: 'Alarm
 describe('a timer', () => {
   it('fires once, at its deadline', () => {
     const { world, host, firedAt } = oneNode();
-    host.setTimer(alarm('a'), 500);
+    host.after(500, alarm('a'));
     world.runUntil(499);
     expect(firedAt()).toEqual([]);
     world.runUntil(10_000);
@@ -28,7 +28,7 @@ describe('a timer', () => {
   it('fires at the same virtual time if its delay is 0', () => {
     const { world, host, firedAt } = oneNode();
     world.runUntil(7);
-    host.setTimer(alarm('now'), 0);
+    host.after(0, alarm('now'));
     expect(firedAt()).toEqual([]);
     expect(world.step(7)).toBe(true);
     expect(firedAt()).toEqual([[7, 'now']]);
@@ -36,7 +36,7 @@ describe('a timer', () => {
 
   it('fires only at its new deadline if it is postponed', () => {
     const { world, host, firedAt } = oneNode();
-    const id = host.setTimer(alarm('a'), 500);
+    const id = host.after(500, alarm('a'));
     world.runUntil(400);
     expect(host.resetTimer(id, 500)).toBe(true);
     world.runUntil(899);
@@ -47,7 +47,7 @@ describe('a timer', () => {
 
   it('fires only at its new deadline if it is brought forward', () => {
     const { world, host, firedAt } = oneNode();
-    const id = host.setTimer(alarm('a'), 500);
+    const id = host.after(500, alarm('a'));
     expect(host.resetTimer(id, 100)).toBe(true);
     world.runUntil(10_000);
     expect(firedAt()).toEqual([[100, 'a']]);
@@ -55,8 +55,8 @@ describe('a timer', () => {
 
   it('does not fire after it is cancelled', () => {
     const { world, host, firedAt } = oneNode();
-    const id = host.setTimer(alarm('cancelled'), 500);
-    host.setTimer(alarm('kept'), 500);
+    const id = host.after(500, alarm('cancelled'));
+    host.after(500, alarm('kept'));
     host.cancelTimer(id);
     host.cancelTimer(id);
     host.cancelTimer(0);
@@ -66,13 +66,13 @@ describe('a timer', () => {
 
   it('cannot be reset after it has fired or was cancelled', () => {
     const { world, host, firedAt } = oneNode();
-    const gone = host.setTimer(alarm('cancelled'), 500);
-    const over = host.setTimer(alarm('fired'), 500);
+    const gone = host.after(500, alarm('cancelled'));
+    const over = host.after(500, alarm('fired'));
     host.cancelTimer(gone);
     world.runUntil(600);
     // A new timer reuses the slot. The old ids must not identify it.
-    host.setTimer(alarm('new'), 1_000);
-    host.setTimer(alarm('new'), 1_000);
+    host.after(1_000, alarm('new'));
+    host.after(1_000, alarm('new'));
     for (const id of [gone, over, 0]) {
       expect(host.resetTimer(id, 1)).toBe(false);
       host.cancelTimer(id);
@@ -89,7 +89,7 @@ describe('a timer', () => {
     const answers: boolean[] = [];
     let id: TimerId = 0;
     const program = recorder({
-      boot: (host) => void (id = host.setTimer(alarm('a'), 10)),
+      start: (host) => void (id = host.after(10, alarm('a'))),
       onTimer: (_state, _timer, host) => void answers.push(host.resetTimer(id, 10)),
     });
     oneNode({ programs: [program] }).world.runUntil(1_000);
@@ -98,18 +98,18 @@ describe('a timer', () => {
 
   it.each([-1, 0.5, NaN, Infinity])('with a delay of %s is rejected', (delay) => {
     const { host } = oneNode();
-    expect(() => host.setTimer(alarm('a'), delay)).toThrow(
+    expect(() => host.after(delay, alarm('a'))).toThrow(
       `n1 set a timer with a delay of ${delay}: expected microseconds`,
     );
-    const id = host.setTimer(alarm('a'), 10);
+    const id = host.after(10, alarm('a'));
     expect(() => host.resetTimer(id, delay)).toThrow('expected microseconds');
   });
 
   it('is cancelled by a crash, and its id is invalid after the restart', () => {
     const { world, host, firedAt } = oneNode({ faults: [{ kind: 'crash', at: 100, until: 200, nodes: [0] }] });
-    const id = host.setTimer(alarm('before the crash'), 500);
+    const id = host.after(500, alarm('before the crash'));
     world.runUntil(250);
-    host.setTimer(alarm('after the restart'), 500);
+    host.after(500, alarm('after the restart'));
     expect(host.resetTimer(id, 1)).toBe(false);
     host.cancelTimer(id);
     world.runUntil(10_000);
@@ -122,7 +122,7 @@ describe('a timer that is due during a pause', () => {
 
   it('fires when the node resumes', () => {
     const { world, host, firedAt } = oneNode({ faults });
-    host.setTimer(alarm('a'), 500);
+    host.after(500, alarm('a'));
     world.runUntil(1_999);
     expect(firedAt()).toEqual([]);
     world.runUntil(10_000);
@@ -142,7 +142,7 @@ describe('a timer that is due during a pause', () => {
       faults,
       link: { delay: { kind: 'constant', micros: 450 } },
     });
-    ids = [host.setTimer(alarm('cancelled'), 500), host.setTimer(alarm('reset'), 500)];
+    ids = [host.after(500, alarm('cancelled')), host.after(500, alarm('reset'))];
     hostOf(world, 1).send(0, note('comes up first'));
     world.runUntil(10_000);
     expect(firedAt()).toEqual([[2_300, 'reset']]);
@@ -153,7 +153,7 @@ describe('timers on a drifting clock', () => {
   /** Returns the virtual time at which a timer of 1 s fires. */
   function firesAfter(driftPpm: number): number {
     const world = worldOf({ programs: [recorder()], nodes: [{ clock: { driftPpm } }] });
-    hostOf(world, 0).setTimer(alarm('a'), 1_000_000);
+    hostOf(world, 0).after(1_000_000, alarm('a'));
     world.step(100_000_000);
     return world.nowMicros;
   }
@@ -174,7 +174,7 @@ describe('timers on a drifting clock', () => {
         const host = hostOf(world, 0);
         world.runUntil(startMicros);
         const before = host.clock.monotonic();
-        host.setTimer(alarm('a'), delay);
+        host.after(delay, alarm('a'));
         world.step(1_000_000_000);
         const passed = host.clock.monotonic() - before;
         expect(passed).toBeGreaterThanOrEqual(delay);
@@ -189,7 +189,7 @@ describe('pending timers, when the rate of the clock changes,', () => {
   /** Returns the virtual time at which a timer of 1 s fires. */
   function firesAfter(...faults: Fault[]): number | undefined {
     const world = worldOf({ programs: [recorder()], faults });
-    hostOf(world, 0).setTimer(alarm('a'), 1_000_000);
+    hostOf(world, 0).after(1_000_000, alarm('a'));
     while (world.step(100_000_000)) if (fired(world, 0).length > 0) return world.nowMicros;
     return undefined;
   }
@@ -214,9 +214,9 @@ describe('pending timers, when the rate of the clock changes,', () => {
     ).toBe(5_800_000);
     const { world, host, firedAt } = oneNode({ faults: [{ ...freeze, until: 5_000_000 }] });
     world.runUntil(400_000);
-    const id = host.setTimer(alarm('reset'), 10);
-    host.setTimer(alarm('set'), 50);
-    host.cancelTimer(host.setTimer(alarm('cancelled'), 50));
+    const id = host.after(10, alarm('reset'));
+    host.after(50, alarm('set'));
+    host.cancelTimer(host.after(50, alarm('cancelled')));
     host.resetTimer(id, 20);
     world.runUntil(4_999_999);
     expect(firedAt()).toEqual([]);
@@ -251,7 +251,7 @@ describe('pending timers, when the rate of the clock changes,', () => {
           driftPpm,
         }));
         const { world, host, firedAt } = oneNode({ faults });
-        host.setTimer(alarm('a'), delay);
+        host.after(delay, alarm('a'));
         world.runUntil(60_000_000);
         const late = (firedAt()[0] as [number, string])[0] - delay;
         expect(late).toBeGreaterThanOrEqual(0);
@@ -289,7 +289,7 @@ describe('many timers', () => {
         for (const each of actions) {
           if (each.kind === 'set') {
             pending.set(ids.length, world.nowMicros + each.delay);
-            ids.push(host.setTimer(alarm(String(ids.length)), each.delay));
+            ids.push(host.after(each.delay, alarm(String(ids.length))));
           } else if (each.kind === 'wait') {
             advance(world.nowMicros + each.micros);
           } else if (each.kind === 'cancel') {
@@ -318,14 +318,14 @@ describe('many timers', () => {
 
   it('are limited per node, to detect leaks', () => {
     const { host } = oneNode();
-    const setOne = (): TimerId => host.setTimer(alarm('leaked'), 1_000);
+    const setOne = (): TimerId => host.after(1_000, alarm('leaked'));
     for (let i = 0; i < 4_096; i += 1) setOne();
     expect(setOne).toThrow('a node has 4096 pending timers: expected it to cancel or reset timers');
   });
 
   it('have one queue entry each, even if they are reset often', () => {
     const { world, host } = oneNode();
-    const id = host.setTimer(alarm('election'), 150_000);
+    const id = host.after(150_000, alarm('election'));
     for (let beat = 0; beat < 1_000; beat += 1) {
       world.runUntil(world.nowMicros + 10_000);
       host.resetTimer(id, 150_000);

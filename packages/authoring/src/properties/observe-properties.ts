@@ -69,7 +69,7 @@ export function observeProperties(cluster: Cluster, properties: readonly Propert
       afterEvent(node) {
         for (const property of atOnce) check(property, node);
       },
-      atEnd() {
+      atTheEnd() {
         for (const property of inTheEnd) check(property, -1);
       },
       countChecks: () => Object.fromEntries(counts),

@@ -1,4 +1,4 @@
-import { joinPayloads, type Payload } from '@barksim/sim-core';
+import { joinPayloads, type Payload } from '@barksim/authoring/nodes';
 
 /** Bytes as text, with one character per byte. Every host accepts it as a payload. */
 export type Bytes = string;

@@ -1,4 +1,4 @@
-import type { DiskErrorCode } from '@barksim/sim-core';
+import type { DiskErrorCode } from '@barksim/authoring/nodes';
 
 /** Runs a disk operation. Returns whether it failed with `code`, and rethrows any other error. */
 export function failsWith(code: DiskErrorCode, operation: () => void): boolean {

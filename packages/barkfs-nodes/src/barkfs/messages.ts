@@ -2,8 +2,9 @@
  * All messages of BarkFS, grouped by sender and receiver. Messages between the master and a chunk server carry a
  * session (docs/reference/barkfs.md, Sessions).
  */
-import type { Micros, NodeId, Payload } from '@barksim/sim-core';
-import type { OnceHeader } from '../rpc/reply-table.ts';
+import type { Micros, NodeId } from '@barksim/authoring';
+import type { Payload } from '@barksim/authoring/nodes';
+import type { OnceHeader } from '@barksim/authoring/rpc';
 import type { ChunkOrigin } from './metadata/master-metadata.ts';
 import type { ChunkHandle, Errno, FileId, NamespaceRequest, NamespaceResult } from './metadata/operations.ts';
 

@@ -1,6 +1,5 @@
 /** Options of a BarkFS cluster. All nodes get the same options. */
-import type { Micros, NodeId } from '@barksim/sim-core';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import { isInside } from './metadata/path.ts';
 
 export interface BarkfsOptions {

@@ -1,5 +1,6 @@
 /** A client of BarkFS that gets its operations from outside the cluster. It reports their outcomes to the history. */
-import type { Host, NodeProgram, OperationId } from '@barksim/sim-core';
+import type { OperationId } from '@barksim/authoring';
+import type { Host, NodeProgram } from '@barksim/authoring/nodes';
 import type {
   BarkfsMessage,
   BarkfsOptions,
@@ -27,7 +28,7 @@ export const gatewayProgram: NodeProgram<GatewayState, BarkfsMessage, FileClient
   kind: 'gateway',
   messageTypes: BARKFS_MESSAGE_TYPES,
   timerTypes: ['start-operation', ...FILE_CLIENT_TIMER_TYPES],
-  boot: (host, options) => ({ files: library.boot(options, host), recorded: new Map() }),
+  start: (host, options) => ({ files: library.createState(options, host), recorded: new Map() }),
   onMessage(state, message, from, host) {
     report(state, library.onMessage(state.files, message, from, host), host);
   },

@@ -1,5 +1,5 @@
 /** Options of a key-value client. */
-import type { Micros } from '@barksim/sim-core';
+import type { Micros } from '@barksim/authoring';
 
 export interface KeyValueClientOptions {
   /** The servers are nodes 0 to `serverCount - 1`. */

@@ -11,7 +11,8 @@
  *
  * Left out: several operations in progress, and lost client disks (session numbers would be reused).
  */
-import type { Host, Micros, NodeId, NodeProgram, OperationId, TimerId } from '@barksim/sim-core';
+import type { Micros, NodeId, OperationId, TimerId } from '@barksim/authoring';
+import type { Host, NodeProgram } from '@barksim/authoring/nodes';
 import type { ClientReply, NotLeader, RaftMessage, SessionExpired } from '../raft/messages.ts';
 import { NOBODY, RAFT_MESSAGE_TYPES } from '../raft/messages.ts';
 import type { KeyValueClientOptions } from './client-options.ts';
@@ -90,7 +91,7 @@ export function makeKeyValueClient(rules: KeyValueClientRules = correctClientRul
     kind: 'kv-client',
     messageTypes: RAFT_MESSAGE_TYPES,
     timerTypes: ['session-durable', 'next-operation', 'retry'],
-    boot,
+    start,
     onMessage: (state, message, from, host) => onMessage(rules, state, message, from, host),
     onTimer: (state, timer, host) => onTimer(rules, state, timer, host),
   };
@@ -98,7 +99,7 @@ export function makeKeyValueClient(rules: KeyValueClientRules = correctClientRul
 
 export const keyValueClient: KeyValueClientProgram = makeKeyValueClient();
 
-function boot(host: ClientHost, options: KeyValueClientOptions): KeyValueClientState {
+function start(host: ClientHost, options: KeyValueClientOptions): KeyValueClientState {
   const session = startSession(host);
   const known: null[] = [];
   for (let key = 0; key < options.keyCount; key += 1) known.push(null);
@@ -127,7 +128,7 @@ function startSession(host: ClientHost): number {
   const cell = host.disk.cell<number>(SESSION_CELL);
   const session = (cell.read() ?? 0) + 1;
   cell.write(session);
-  host.notifyWhenDurable(SESSION_DURABLE);
+  host.whenDurable(SESSION_DURABLE);
   return session;
 }
 
@@ -148,7 +149,7 @@ function onTimer(
 }
 
 function think(state: KeyValueClientState, host: ClientHost): void {
-  host.setTimer(NEXT_OPERATION, host.random.int(state.options.thinkMinMicros, state.options.thinkMaxMicros));
+  host.after(host.random.int(state.options.thinkMinMicros, state.options.thinkMaxMicros), NEXT_OPERATION);
 }
 
 function openSession(state: KeyValueClientState, host: ClientHost): void {
@@ -173,7 +174,7 @@ function sendFirst(state: KeyValueClientState, host: ClientHost): void {
   state.tries = 1;
   state.hintsLeft = MAX_HINTS_PER_TRY;
   send(state, host);
-  state.retryTimer = host.setTimer(RETRY, drawRetryDelay(state, host));
+  state.retryTimer = host.after(drawRetryDelay(state, host), RETRY);
 }
 
 function requestTransfer(state: KeyValueClientState, host: ClientHost): void {
@@ -229,7 +230,7 @@ function retry(rules: KeyValueClientRules, state: KeyValueClientState, host: Cli
   state.server = state.turn;
   state.hintsLeft = MAX_HINTS_PER_TRY;
   send(state, host);
-  state.retryTimer = host.setTimer(RETRY, drawRetryDelay(state, host));
+  state.retryTimer = host.after(drawRetryDelay(state, host), RETRY);
 }
 
 function giveUp(rules: KeyValueClientRules, state: KeyValueClientState, host: ClientHost): void {

@@ -1,5 +1,5 @@
 /** The follower's side of log replication (§5.3). */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { commitAndApply } from './commit.ts';
 import type { RaftCore } from './core.ts';
 import { reportLostEntries } from './damaged-log.ts';

@@ -2,7 +2,7 @@
  * Membership changes on the leader (dissertation, chapter 4). A configuration is a log entry that takes effect as soon
  * as it is appended.
  */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
 import type { Configuration } from './membership/configuration.ts';
 import { onConfigurationAppended } from './membership/in-force.ts';

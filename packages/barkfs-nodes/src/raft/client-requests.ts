@@ -1,5 +1,5 @@
 /** Client requests (§8; dissertation 6.2 and 6.3). */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
 import { lastLogIndex } from './log.ts';
 import type { ClientRequest } from './messages.ts';

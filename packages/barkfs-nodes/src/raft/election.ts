@@ -1,5 +1,5 @@
 /** Elections (§5.2, §5.4.1). */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
 import { lastLogIndex, lastLogTerm } from './log.ts';
 import { isVoter } from './membership/configuration.ts';

@@ -2,7 +2,7 @@
  * Reads served by followers (dissertation 6.4). A follower gets the read index from the leader, and replies once it has
  * applied the entries up to it.
  */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
 import type { ReadIndexReply, ReadRequest } from './messages.ts';
 import type { RaftState } from './state.ts';

@@ -8,7 +8,8 @@
  * Removing the node and adding it again under its old name is not safe: votes from before the loss may still be in
  * flight (Vanlightly; etcd raft #197).
  */
-import type { Disk, NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Disk } from '@barksim/authoring/nodes';
 import type { RaftCore } from './core.ts';
 import { readSealed, writeSealed } from './sealed-cell.ts';
 import type { RaftHost } from './storage.ts';

@@ -2,7 +2,7 @@
  * Messages of Raft nodes, clients and operators (Raft paper, figures 2 and 13; dissertation, chapter 6). The host adds
  * the sender. Replies identify their request, so that late and duplicated replies can be recognized.
  */
-import type { Micros, NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
 import type { ChangeStep } from './membership/change.ts';
 import type { Configuration } from './membership/configuration.ts';
 

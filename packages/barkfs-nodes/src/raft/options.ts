@@ -1,6 +1,5 @@
 /** Options of a Raft node. All nodes of a cluster normally have the same. */
-import type { Micros } from '@barksim/sim-core';
-import { MILLISECOND } from '@barksim/sim-core';
+import { MILLISECOND, type Micros } from '@barksim/authoring';
 
 export interface RaftOptions {
   /** The Raft nodes are 0 to `clusterSize - 1`. Clients follow. */

@@ -2,7 +2,7 @@
  * PreVote (dissertation 9.6): before an election, a node asks whether it could win. Otherwise a node that returns from
  * a partition would disrupt the leader with its higher term.
  */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
 import { tally } from './election.ts';
 import { lastLogIndex, lastLogTerm } from './log.ts';

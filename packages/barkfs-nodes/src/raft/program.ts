@@ -6,7 +6,8 @@
  * transfer, linearizable reads, client sessions, and recovery from damaged disks. `docs/reference/raft.md` has an
  * overview.
  */
-import type { NodeId, NodeProgram } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { NodeProgram } from '@barksim/authoring/nodes';
 import { keyValueService } from '../kv/machine.ts';
 import { onAppendEntries } from './append-entries.ts';
 import { onReadIndexReply } from './follower-reads.ts';
@@ -51,14 +52,14 @@ export function makeRaftProgram(
     messageTypes: [...RAFT_MESSAGE_TYPES, ...(leaderProgram?.messageTypes ?? [])],
     timerTypes: [...RAFT_TIMER_TYPES, ...(leaderProgram?.timerTypes ?? [])],
     format: (disk, id) => formatRaftDisk(disk, id),
-    boot: (host, options) => boot(core, host, options),
+    start: (host, options) => start(core, host, options),
     onMessage: (state, message, from, host) => onMessage(core, state, message, from, host),
     onTimer: (state, timer, host) => onTimer(core, state, timer, host),
   };
 }
 
 /** Restores the persistent state from the disk. Throws on invalid options. */
-function boot(core: RaftCore, host: RaftHost, options: RaftOptions): RaftState {
+function start(core: RaftCore, host: RaftHost, options: RaftOptions): RaftState {
   if (options.readMode === 'lease' && !options.checkQuorum) {
     throw new Error(
       "raft: readMode 'lease' needs checkQuorum, without which a new leader may be elected within a lease",

@@ -1,5 +1,5 @@
 /** Reads without a log entry (dissertation 6.4), and replies to the leader's read rounds. */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { requestReadIndex } from './follower-reads.ts';
 import type { RaftCore } from './core.ts';
 import type { ReadRequest, ReadRound } from './messages.ts';

@@ -1,5 +1,5 @@
 /** The leader's side of log replication (§5.3). */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { commitAndApply } from './commit.ts';
 import type { RaftCore } from './core.ts';
 import { lastLogIndex, termAt } from './log.ts';
@@ -40,7 +40,7 @@ export function appendOwn(core: RaftCore, state: RaftState, entry: LogEntry, hos
 function awaitOwnDurability(state: RaftState, host: RaftHost): void {
   if (state.awaitsDurability) return;
   state.awaitsDurability = true;
-  host.notifyWhenDurable({ type: 'log-durable', term: state.currentTerm, index: lastLogIndex(state) });
+  host.whenDurable({ type: 'log-durable', term: state.currentTerm, index: lastLogIndex(state) });
 }
 
 export function broadcastEntries(core: RaftCore, state: RaftState, host: RaftHost): void {
@@ -140,12 +140,12 @@ function sendSnapshot(core: RaftCore, state: RaftState, peer: NodeId, host: Raft
 /** Sends the first heartbeats of a new leader immediately (§5.2). */
 export function startHeartbeats(core: RaftCore, state: RaftState, host: RaftHost): void {
   for (const peer of state.peers) sendProbe(core, state, peer, host);
-  state.heartbeatTimer = host.setTimer(HEARTBEAT, state.options.heartbeatMicros);
+  state.heartbeatTimer = host.after(state.options.heartbeatMicros, HEARTBEAT);
 }
 
 export function onHeartbeatDue(core: RaftCore, state: RaftState, host: RaftHost): void {
   if (state.options.checkQuorum && stepsDownWithoutQuorum(core, state, host)) return;
-  state.heartbeatTimer = host.setTimer(HEARTBEAT, state.options.heartbeatMicros);
+  state.heartbeatTimer = host.after(state.options.heartbeatMicros, HEARTBEAT);
   if (state.transferTarget !== NOBODY) abortTransferIfDue(state, host);
   if (state.options.readMode === 'lease' || state.pendingReads.length > 0) startReadRound(core, state, host);
   const { peers } = state;

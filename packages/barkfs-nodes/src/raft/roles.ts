@@ -1,5 +1,5 @@
 /** Changes of term and role (§5.1, §5.2, figure 4). */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
 import type { ElectionTimeout } from './messages.ts';
 import { NOBODY } from './messages.ts';
@@ -11,7 +11,7 @@ const ELECTION_TIMEOUT: ElectionTimeout = { type: 'election-timeout' };
 
 export function restartElectionTimer(state: RaftState, host: RaftHost): void {
   if (!host.resetTimer(state.electionTimer, state.electionTimeoutMicros)) {
-    state.electionTimer = host.setTimer(ELECTION_TIMEOUT, state.electionTimeoutMicros);
+    state.electionTimer = host.after(state.electionTimeoutMicros, ELECTION_TIMEOUT);
   }
 }
 

@@ -7,8 +7,7 @@
  *
  * Left out: an old value with a valid checksum, whose replacement was written elsewhere.
  */
-import type { Disk } from '@barksim/sim-core';
-import { digest, DiskError } from '@barksim/sim-core';
+import { digest, DiskError, type Disk } from '@barksim/authoring/nodes';
 
 interface Sealed {
   readonly seal: number;

@@ -2,7 +2,8 @@
  * Services on Raft. A service is a state machine on every node. It may have a program that runs only on the leader. The
  * program has no disk: it changes the state machine through the log, and a new leader builds its state again.
  */
-import type { Host, Micros, NodeId, Typed } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
+import type { Host, Typed } from '@barksim/authoring/nodes';
 import type { RaftCore } from './core.ts';
 import { lastLogIndex } from './log.ts';
 import { SERVICE } from './messages.ts';
@@ -93,8 +94,8 @@ export class LeaderHost<Command = unknown, Message extends Typed = Typed, Timer 
   }
 
   /** The timer does not fire if the node steps down first. */
-  setTimer(timer: Timer, delay: Micros): void {
-    this.#host.setTimer({ term: this.#state.currentTerm, ...timer } as Timer, delay);
+  after(delay: Micros, timer: Timer): void {
+    this.#host.after(delay, { term: this.#state.currentTerm, ...timer } as Timer);
   }
 
   /**

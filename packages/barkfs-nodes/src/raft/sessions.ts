@@ -11,7 +11,7 @@
  *
  * Left out: keeping a session open without operations.
  */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
 import type { ClientSession, LogEntry, OpenSession, SessionExpiry } from './messages.ts';
 import type { RaftState } from './state.ts';

@@ -7,7 +7,7 @@
  *
  * Left out: partial snapshots on disk, and several chunks in flight.
  */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
 import type { InstallSnapshotChunk, Snapshot, SnapshotChunkReply } from './messages.ts';
 import { followLeader, moveToTerm, restartElectionTimer } from './roles.ts';

@@ -1,5 +1,5 @@
 /** Snapshots and log compaction (§7). */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { serveAwaitedReads } from './follower-reads.ts';
 import type { RaftCore } from './core.ts';
 import { endRepairIfDone } from './damaged-log.ts';
@@ -44,7 +44,7 @@ export function continueSnapshot(state: RaftState, index: number, durablePieces:
   if (split?.head.lastIndex !== index) return;
   if (durablePieces < split.pieces.length) {
     writePiece(host.disk, split, durablePieces);
-    host.notifyWhenDurable({ type: 'snapshot-durable', index, pieces: durablePieces + 1 });
+    host.whenDurable({ type: 'snapshot-durable', index, pieces: durablePieces + 1 });
     return;
   }
   host.probe.sometimes('raft/snapshot-in-pieces');
@@ -61,7 +61,7 @@ function finishSnapshot(state: RaftState, head: SnapshotHead, host: RaftHost): v
 
 /** Requests a notification when the snapshot up to `index` is durable. */
 export function awaitDurability(index: number, host: RaftHost): void {
-  host.notifyWhenDurable({ type: 'snapshot-durable', index });
+  host.whenDurable({ type: 'snapshot-durable', index });
 }
 
 export function onSnapshotDurable(core: RaftCore, state: RaftState, index: number, host: RaftHost): void {

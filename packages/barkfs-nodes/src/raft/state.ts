@@ -2,7 +2,7 @@
  * The state of a Raft node, with the names of the Raft paper (figure 2). Fields marked "persistent" are also on disk
  * (`storage.ts`). Arrays about peers are indexed by node id.
  */
-import type { Micros, NodeId, TimerId } from '@barksim/sim-core';
+import type { Micros, NodeId, TimerId } from '@barksim/authoring';
 import type { Configuration } from './membership/configuration.ts';
 import type { ClientSession, LogEntry, LoggedConfiguration, SessionExpiry } from './messages.ts';
 import type { RaftOptions } from './options.ts';

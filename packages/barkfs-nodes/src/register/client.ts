@@ -5,7 +5,8 @@
  *
  * The client has one operation in progress at a time. An operation that takes too long has an unknown outcome.
  */
-import type { Host, Micros, NodeId, NodeProgram, OperationId, TimerId } from '@barksim/sim-core';
+import type { Micros, NodeId, OperationId, TimerId } from '@barksim/authoring';
+import type { Host, NodeProgram } from '@barksim/authoring/nodes';
 import type { Answer, RegisterMessage, Stamp } from './messages.ts';
 import { isLater, NEVER, REGISTER_MESSAGE_TYPES } from './messages.ts';
 import type { RegisterRules } from './register-rules.ts';
@@ -60,7 +61,7 @@ export function makeRegisterClientProgram(
     kind: 'register-client',
     messageTypes: REGISTER_MESSAGE_TYPES,
     timerTypes: ['next-operation', 'retry'],
-    boot(host, options) {
+    start(host, options) {
       // Replies to requests from before a restart must not count.
       const lastRequest = host.random.int(0, 1_000_000_000) * 1_000;
       think(options, host);
@@ -72,7 +73,7 @@ export function makeRegisterClientProgram(
 }
 
 function think({ thinkMinMicros, thinkMaxMicros }: RegisterClientOptions, host: ClientHost): void {
-  host.setTimer({ type: 'next-operation' }, host.random.int(thinkMinMicros, thinkMaxMicros));
+  host.after(host.random.int(thinkMinMicros, thinkMaxMicros), { type: 'next-operation' });
 }
 
 function startOperation(state: RegisterClientState, host: ClientHost): void {
@@ -91,7 +92,7 @@ function startPhase(state: RegisterClientState, operation: Operation, host: Clie
   operation.request = state.lastRequest;
   operation.answered = [];
   sendToMissing(state, operation, host);
-  state.retryTimer = host.setTimer({ type: 'retry' }, state.options.retryMicros);
+  state.retryTimer = host.after(state.options.retryMicros, { type: 'retry' });
 }
 
 function sendToMissing({ options }: RegisterClientState, operation: Operation, host: ClientHost): void {
@@ -113,7 +114,7 @@ function retry(state: RegisterClientState, host: ClientHost): void {
   operation.tries += 1;
   if (operation.tries < options.giveUpAfterTries) {
     sendToMissing(state, operation, host);
-    state.retryTimer = host.setTimer({ type: 'retry' }, options.retryMicros);
+    state.retryTimer = host.after(options.retryMicros, { type: 'retry' });
     return;
   }
   host.history.unknown(operation.id, 'too few replicas answered');

@@ -1,5 +1,5 @@
 /** Decisions of the register store. A known bug replaces one of them. */
-import { extendChecksum } from '@barksim/sim-core';
+import { extendChecksum } from '@barksim/authoring/nodes';
 import type { StoredRegister } from './messages.ts';
 
 export function checksumOf({ key, stamp, text }: Omit<StoredRegister, 'checksum'>): number {

@@ -2,7 +2,8 @@
  * A replica of the register store. It keeps the latest value of each register. A value with a wrong checksum counts as
  * never written; quorums are large enough to tolerate this. If the disk cannot be read, the replica does not reply.
  */
-import type { Host, NodeId, NodeProgram } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Host, NodeProgram } from '@barksim/authoring/nodes';
 import type { RegisterMessage, StoredRegister } from './messages.ts';
 import { isLater, NEVER, REGISTER_CELL_PREFIX, REGISTER_MESSAGE_TYPES } from './messages.ts';
 import type { RegisterRules } from './register-rules.ts';
@@ -22,7 +23,7 @@ export function makeReplicaProgram(
     kind: 'register-replica',
     messageTypes: REGISTER_MESSAGE_TYPES,
     timerTypes: [],
-    boot: () => ({ storedCount: 0 }),
+    start: () => ({ storedCount: 0 }),
     onMessage: (state, message, from, host) => onMessage(rules, state, message, from, host),
     onTimer: () => {},
   };

@@ -21,7 +21,7 @@ describe('a chunk server', () => {
   let session: number;
 
   function boot(): void {
-    state = program.boot(host, OPTIONS);
+    state = program.start(host, OPTIONS);
     session = host.monotonicMicros;
     settle(program, state, host);
     host.takeSent();
@@ -278,7 +278,7 @@ describe('a chunk server', () => {
 
   describe('with its master (§4.4, §4.5)', () => {
     it('registers until the master replies', () => {
-      state = program.boot(host, OPTIONS);
+      state = program.start(host, OPTIONS);
       for (let tries = 0; tries < 3; tries += 1) {
         expect(host.takeSent()).toMatchObject([{ to: MASTER, message: { type: 'register' } }]);
         program.onTimer(state, { type: 'tick' }, host);

@@ -16,7 +16,7 @@ describe('a file client', () => {
 
   beforeEach(() => {
     host = new RecordingHost(9);
-    state = files.boot(OPTIONS, host);
+    state = files.createState(OPTIONS, host);
   });
 
   /** Starts an operation, and returns its id and the number of its request. */

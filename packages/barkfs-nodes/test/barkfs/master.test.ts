@@ -42,7 +42,7 @@ describe('a master', () => {
   }
 
   function boot(): void {
-    state = program.boot(host, MASTER_OPTIONS);
+    state = program.start(host, MASTER_OPTIONS);
     settle();
   }
 

@@ -45,9 +45,9 @@ class Server {
     });
   }
 
-  boot(): void {
+  start(): void {
     this.host.monotonicMicros += 1_000_000;
-    this.state = program.boot(this.host, OPTIONS);
+    this.state = program.start(this.host, OPTIONS);
     this.deliver({ type: 'registered', term: 1, session: this.host.monotonicMicros }, MASTER);
   }
 
@@ -141,7 +141,7 @@ describe('a chunk server that crashes before any write', () => {
     let crashes = 0;
     for (let writes = 0; ; writes += 1) {
       const server = new Server();
-      server.boot();
+      server.start();
       server.settle();
       server.writesLeft = writes;
       const { crashedIn, durable } = runSteps(server, stepsPerSync);
@@ -150,7 +150,7 @@ describe('a chunk server that crashes before any write', () => {
       server.writesLeft = Infinity;
       server.host.disk.losePowerDuringSync();
       server.host.crash();
-      server.boot();
+      server.start();
       const expected = STEPS.slice(Math.max(0, durable), crashedIn + 1).map(([, data]) => data);
       if (durable < 0) expected.push('missing');
       const found = server.read(7);
@@ -158,7 +158,7 @@ describe('a chunk server that crashes before any write', () => {
       outcomes.add(found);
       // The files are complete now, and nothing depends on the page cache.
       server.host.crash();
-      server.boot();
+      server.start();
       expect(server.read(7)).toBe(found);
     }
     expect(crashes).toBeGreaterThan(20);

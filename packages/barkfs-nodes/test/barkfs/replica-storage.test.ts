@@ -27,7 +27,7 @@ let serial: number;
 
 function boot(): SentMessage[] {
   host.monotonicMicros += 1_000;
-  state = program.boot(host, OPTIONS);
+  state = program.start(host, OPTIONS);
   settle(program, state, host);
   const sent = host.takeSent();
   deliver({ type: 'registered', term: 1, session: host.monotonicMicros }, MASTER);

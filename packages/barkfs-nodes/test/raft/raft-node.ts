@@ -36,13 +36,13 @@ export class RaftNode {
       for (const term of terms) this.host.disk.log('raft/log').append(entry(term));
     }
     this.host.endSync();
-    this.state = this.#boot();
+    this.state = this.start();
   }
 
   /** Boots, and treats rewritten data as durable. */
-  #boot(): RaftState {
+  start(): RaftState {
     const { isClean } = this.host.disk;
-    const state = this.#program.boot(this.host, this.options);
+    const state = this.#program.start(this.host, this.options);
     if (isClean) this.host.disk.endSync();
     return state;
   }
@@ -51,7 +51,7 @@ export class RaftNode {
   restart(): void {
     this.host.timers.clear();
     this.host.awaitingSync = [];
-    this.state = this.#boot();
+    this.state = this.start();
   }
 
   receive(from: NodeId, message: RaftMessage): void {

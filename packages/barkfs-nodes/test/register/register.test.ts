@@ -12,7 +12,7 @@ describe('a replica of the register store', () => {
     receive(message: RegisterMessage): RegisterMessage[];
   } {
     const host = new ScriptedHost<RegisterMessage, never>(0);
-    const state = program.boot(host, {});
+    const state = program.start(host, {});
     return {
       host,
       receive(message) {
@@ -70,7 +70,7 @@ describe('a client of the register store', () => {
 
   it('writes a later version than a quorum has, and counts each replica once', () => {
     const host = new ScriptedHost<RegisterMessage, RegisterTimer>(5);
-    const state = program.boot(host, options);
+    const state = program.start(host, options);
     program.onTimer(state, { type: 'next-operation' }, host);
     const { request } = state.operation!;
     for (const from of [0, 0, 1, 2])
@@ -88,7 +88,7 @@ describe('a client of the register store', () => {
 
   it('gives up with an unknown outcome if too few replicas reply', () => {
     const host = new ScriptedHost<RegisterMessage, RegisterTimer>(5);
-    const state = program.boot(host, options);
+    const state = program.start(host, options);
     program.onTimer(state, { type: 'next-operation' }, host);
     program.onTimer(state, { type: 'retry' }, host);
     program.onTimer(state, { type: 'retry' }, host);

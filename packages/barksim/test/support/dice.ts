@@ -14,8 +14,8 @@ export function dice({ onRoll = () => undefined, observer }: DiceOptions = {}): 
     kind: 'dice',
     messageTypes: [],
     timerTypes: ['roll'],
-    boot(host) {
-      host.setTimer({ type: 'roll' }, 1_000);
+    start(host) {
+      host.after(1_000, { type: 'roll' });
       return { rolls: 0 };
     },
     onMessage() {},
@@ -25,7 +25,7 @@ export function dice({ onRoll = () => undefined, observer }: DiceOptions = {}): 
       if (roll === 6) host.probe.sometimes('dice/six');
       onRoll(roll, host);
       state.rolls += 1;
-      if (state.rolls < ROLLS) host.setTimer(timer, 1_000);
+      if (state.rolls < ROLLS) host.after(1_000, timer);
     },
   });
   return {

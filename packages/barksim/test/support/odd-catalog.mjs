@@ -31,10 +31,10 @@ const drifting = {
       ...node,
       program: {
         ...node.program,
-        boot(host, options) {
+        start(host, options) {
           boots += 1;
           for (let draw = 0; draw < boots; draw++) host.random.next();
-          return node.program.boot(host, options);
+          return node.program.start(host, options);
         },
       },
     }));
@@ -59,7 +59,7 @@ const undecided = {
       ...steady.build(plan),
       observer: (_view, report) => ({
         afterEvent() {},
-        atEnd: () => report.inconclusive('odd/fair', 'the search ran out of its budget'),
+        atTheEnd: () => report.inconclusive('odd/fair', 'the search ran out of its budget'),
         save: () => null,
         load() {},
       }),

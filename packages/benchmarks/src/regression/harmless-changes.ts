@@ -19,7 +19,7 @@ export const HARMLESS_CHANGES: Readonly<Record<string, Change>> = {
   'a new timer every 20 ms': (program) => everyTick(program, () => {}),
   'timers that are 10 % longer': (program) =>
     withHost(program, (host) => ({
-      setTimer: (timer, delay) => host.setTimer(timer, Math.ceil(delay * 1.1)),
+      after: (delay, timer) => host.after(Math.ceil(delay * 1.1), timer),
       resetTimer: (timer, delay) => host.resetTimer(timer, Math.ceil(delay * 1.1)),
     })),
   'one new message to all nodes at boot': (program, size) => atBoot(program, (host) => sendToAll(host, program, size)),
@@ -57,7 +57,7 @@ function withHost(program: AnyProgram, change: (host: Host) => Partial<Host>): A
   const { onSyncFailed } = program;
   return {
     ...program,
-    boot: (host, options) => program.boot(changed(host), options),
+    start: (host, options) => program.start(changed(host), options),
     onMessage: (state, message, from, host) => program.onMessage(state, message, from, changed(host)),
     onTimer: (state, timer, host) => program.onTimer(state, timer, changed(host)),
     ...(onSyncFailed && {
@@ -77,8 +77,8 @@ function delegate(host: Host): Host {
     history,
     send: (to, message) => host.send(to, message),
     sendWhenDurable: (to, message) => host.sendWhenDurable(to, message),
-    notifyWhenDurable: (timer) => host.notifyWhenDurable(timer),
-    setTimer: (timer, delay) => host.setTimer(timer, delay),
+    whenDurable: (timer) => host.whenDurable(timer),
+    after: (delay, timer) => host.after(delay, timer),
     resetTimer: (timer, delay) => host.resetTimer(timer, delay),
     cancelTimer: (timer) => host.cancelTimer(timer),
     exit: (code) => host.exit(code),
@@ -90,8 +90,8 @@ function atBoot(program: AnyProgram, action: (host: Host, state: any) => void): 
   return {
     ...program,
     messageTypes: [...program.messageTypes, NOTE.type],
-    boot(host, options) {
-      const state: unknown = program.boot(host, options);
+    start(host, options) {
+      const state: unknown = program.start(host, options);
       action(host, state);
       return state;
     },
@@ -102,7 +102,7 @@ function atBoot(program: AnyProgram, action: (host: Host, state: any) => void): 
 }
 
 function everyTick(program: AnyProgram, action: (host: Host) => void): AnyProgram {
-  const booting = atBoot(program, (host) => host.setTimer(TICK, 20 * MILLISECOND));
+  const booting = atBoot(program, (host) => host.after(20 * MILLISECOND, TICK));
   return {
     ...booting,
     timerTypes: [...program.timerTypes, TICK.type],
@@ -112,7 +112,7 @@ function everyTick(program: AnyProgram, action: (host: Host) => void): AnyProgra
         return;
       }
       action(host);
-      host.setTimer(TICK, 20 * MILLISECOND);
+      host.after(20 * MILLISECOND, TICK);
     },
   };
 }
@@ -134,8 +134,8 @@ function sendInReverse(program: AnyProgram): AnyProgram {
   }));
   return {
     ...changed,
-    boot(host, options) {
-      const state: unknown = changed.boot(host, options);
+    start(host, options) {
+      const state: unknown = changed.start(host, options);
       flush();
       return state;
     },

@@ -34,9 +34,9 @@ interface HandlerCall {
   readonly operands: readonly unknown[];
 }
 
-type Handler = 'boot' | 'onMessage' | 'onTimer';
+type Handler = 'start' | 'onMessage' | 'onTimer';
 
-const HANDLERS: readonly Handler[] = ['boot', 'onMessage', 'onTimer'];
+const HANDLERS: readonly Handler[] = ['start', 'onMessage', 'onTimer'];
 
 /** Throws RangeError if the run has no such event. */
 export function replayWithBreak(options: BreakOptions): BreakReport {

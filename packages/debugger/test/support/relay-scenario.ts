@@ -28,11 +28,11 @@ export const relayProgram: NodeProgram<RelayState, RelayMessage, RelayTimer, Rel
   kind: 'relay',
   messageTypes: ['rumor', 'thanks'],
   timerTypes: ['tell'],
-  boot(host) {
+  start(host) {
     const log = host.disk.log<string>('rumors');
     const rumors: string[] = [];
     for (let index = log.firstIndex; index <= log.lastIndex; index += 1) rumors.push(log.get(index));
-    host.setTimer({ type: 'tell' }, TELL_EVERY);
+    host.after(TELL_EVERY, { type: 'tell' });
     return { rumors, heardFrom: new Map(), asked: new Set(), nextRumor: rumors.length };
   },
   onTimer(state, _timer, host) {
@@ -42,7 +42,7 @@ export const relayProgram: NodeProgram<RelayState, RelayMessage, RelayTimer, Rel
     for (let peer = 0; peer < 3; peer += 1) if (peer !== host.id) host.send(peer, { type: 'rumor', text });
     host.history.ok(operation, state.nextRumor);
     host.probe.note(`told ${text}`);
-    host.setTimer({ type: 'tell' }, TELL_EVERY);
+    host.after(TELL_EVERY, { type: 'tell' });
   },
   onMessage(state, message, from, host) {
     if (message.type === 'thanks') {

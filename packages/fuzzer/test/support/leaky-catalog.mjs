@@ -121,8 +121,8 @@ function programOf(name) {
     kind: 'leaky',
     messageTypes: ['Value'],
     timerTypes: ['Tick'],
-    boot(host, given) {
-      host.setTimer({ type: 'Tick' }, 10_000 + host.id);
+    start(host, given) {
+      host.after(10_000 + host.id, { type: 'Tick' });
       const state = { value: null, list: [], options: given };
       if (name === 'a state that two nodes share') state.shared = shared;
       if (name === 'a state that two runs share' && host.id === 0) state.runs = sharedAcrossRuns;
@@ -133,7 +133,7 @@ function programOf(name) {
       state.value = message.value;
     },
     onTimer(state, timer, host) {
-      host.setTimer(timer, 10_000);
+      host.after(10_000, timer);
       const tick = TICKS[name] ?? (() => [1]);
       const value = tick(state, host);
       if (value instanceof Promise) return value;

@@ -15,8 +15,8 @@ function ringProgram(acceptsOldTurns) {
     kind: 'ring',
     messageTypes: ['Token', 'Ack'],
     timerTypes: ['PassOn', 'Resend'],
-    boot(host, options) {
-      if (host.id === 0) host.setTimer({ type: 'PassOn' }, HOLD_MICROS);
+    start(host, options) {
+      if (host.id === 0) host.after(HOLD_MICROS, { type: 'PassOn' });
       return { size: options.size, turn: 0, isHolding: host.id === 0, resendTimer: 0 };
     },
     onMessage(state, message, from, host) {
@@ -32,14 +32,14 @@ function ringProgram(acceptsOldTurns) {
       state.turn = message.turn;
       if (state.isHolding) return;
       state.isHolding = true;
-      host.setTimer({ type: 'PassOn' }, HOLD_MICROS);
+      host.after(HOLD_MICROS, { type: 'PassOn' });
     },
     onTimer(state, timer, host) {
       const next = (host.id + 1) % state.size;
       if (timer.type === 'Resend') host.probe.sometimes('ring/resent');
       state.isHolding = false;
       host.send(next, { type: 'Token', turn: state.turn + 1 });
-      state.resendTimer = host.setTimer({ type: 'Resend' }, RESEND_MICROS);
+      state.resendTimer = host.after(RESEND_MICROS, { type: 'Resend' });
     },
   };
 }

@@ -5,7 +5,7 @@ export const store = {
   kind: 'store',
   messageTypes: ['put', 'stored'],
   timerTypes: ['put'],
-  boot: () => ({ acknowledged: [] }),
+  start: () => ({ acknowledged: [] }),
   onTimer: (_, put, host) => host.send(1, put),
   onMessage(state, { type, number, index }, from, host) {
     if (type === 'stored') return void state.acknowledged.push({ number, index });

@@ -147,12 +147,12 @@ export function runDurabilityCase({ process, findStore }: DurabilitySubject, fau
   const scenario = scenarioOf(
     {
       ...program,
-      boot(host, options) {
+      start(host, options) {
         // The first boot comes before the faults. The second life after the fault means that the first one has failed.
         if (host.clock.monotonic() === 0) host.exit(1);
         life += 1;
         if (life === 2) hasCrashed = host.clock.monotonic() >= REBOOT_MICROS;
-        if (life <= 2) return program.boot(host, options);
+        if (life <= 2) return program.start(host, options);
         outcome = 'does not start';
         return host.exit(0);
       },

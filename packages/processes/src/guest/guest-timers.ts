@@ -166,7 +166,7 @@ export class GuestTimers {
     const immediate: Immediate = new Immediate(() => resource.runInAsyncScope(callback, immediate, ...args));
     this.#immediates.push(immediate);
     if (this.#immediates.length === 1)
-      this.#guest.use((host) => host.setTimer({ type: 'setImmediate' }, IMMEDIATE_MICROS));
+      this.#guest.use((host) => host.after(IMMEDIATE_MICROS, { type: 'setImmediate' }));
     return immediate;
   }
 
@@ -192,7 +192,7 @@ export class GuestTimers {
     this.#hostDeadlineMicros = atMicros;
     const delay = Math.max(0, atMicros - now);
     this.#guest.use((host) => {
-      if (!host.resetTimer(this.#hostTimer, delay)) this.#hostTimer = host.setTimer({ type: 'setTimeout' }, delay);
+      if (!host.resetTimer(this.#hostTimer, delay)) this.#hostTimer = host.after(delay, { type: 'setTimeout' });
     });
   }
 

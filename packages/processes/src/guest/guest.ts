@@ -377,7 +377,7 @@ export class Guest {
       this.#lastStartedCall += 1;
       const timer: SystemCallTimer = { type: 'system-call', call: this.#lastStartedCall };
       const { durationMicros } = this.#waitingCalls.get(timer.call)!;
-      this.use((host) => host.setTimer(timer, durationMicros));
+      this.use((host) => host.after(durationMicros, timer));
     }
   }
 
@@ -396,7 +396,7 @@ export class Guest {
     this.#lastWait += 1;
     this.#durabilityWaits.set(this.#lastWait, callback);
     const timer: DurabilityTimer = { type: 'durable', wait: this.#lastWait };
-    this.use((host) => host.notifyWhenDurable(timer));
+    this.use((host) => host.whenDurable(timer));
   }
 
   onDurable(wait: number): void {

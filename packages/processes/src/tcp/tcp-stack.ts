@@ -152,7 +152,7 @@ export class TcpStack {
 
   setTimer(connection: TcpConnection, purpose: ConnectionTimer, delay: Micros): TimerId {
     const timer: TcpTimer = { type: 'tcp', connection: connection.key, purpose };
-    return this.#guest.use((host) => host.setTimer(timer, delay));
+    return this.#guest.use((host) => host.after(delay, timer));
   }
 
   cancelTimer(timer: TimerId): void {

@@ -1,7 +1,8 @@
 /** Builds the world of a BarkFS scenario from its settings. Nodes are named `m1`…, `cs1`…, `c1`…. */
 import type { BarkfsOptions, MasterOptions } from '@barksim/barkfs-nodes';
 import { DEFAULT_RAFT_OPTIONS, makeBarkfsOptions } from '@barksim/barkfs-nodes';
-import type { NodeClockOptions, NodeId, NodeSpec, Plan, WorldSpec } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { NodeClockOptions, NodeSpec, Plan, WorldSpec } from '@barksim/authoring/faults';
 import { checkCounts } from '../count-limit.ts';
 import { barkfsDeadlines } from './deadlines.ts';
 import { barkfsLivenessDemand } from './liveness.ts';

@@ -1,7 +1,7 @@
 /** Properties that must hold within a time limit after the last fault. */
 import type { BarkfsOptions, ChunkMetadata, ChunkServerState } from '@barksim/barkfs-nodes';
-import type { Deadline, Micros, NodeId, WorldView } from '@barksim/sim-core';
-import { formatMicros } from '@barksim/sim-core';
+import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
+import type { Deadline, WorldView } from '@barksim/authoring/observers';
 import { activeServers, countRacks } from './properties/placement-checks.ts';
 import { findReplica, readIntactReplica } from './properties/replica-view.ts';
 import { findFailedOperation } from './last-operations.ts';

@@ -1,4 +1,4 @@
-import type { Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/authoring';
 import { barkfsBitRot, barkfsDiskFull, barkfsOldDisk } from './named/disks.ts';
 import { barkfsEveryRpc } from './named/every-rpc.ts';
 import { barkfsClockDrift, barkfsLeaderLost, barkfsPrimaryPaused, barkfsSnapshots } from './named/leases.ts';

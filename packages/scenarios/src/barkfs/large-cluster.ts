@@ -10,8 +10,9 @@ import {
   type MasterMetadata,
   type MasterOperation,
 } from '@barksim/barkfs-nodes';
-import type { Deadline, Micros, NodeId, Plan, Scenario, WorldSpec } from '@barksim/sim-core';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Micros, type NodeId, type Scenario } from '@barksim/authoring';
+import type { Plan, WorldSpec } from '@barksim/authoring/faults';
+import type { Deadline } from '@barksim/authoring/observers';
 import { assembleBarkfsWorld, clusterOptions } from './cluster.ts';
 import { newestMetadata } from './masters.ts';
 import { makeBarkfsPrograms } from './programs.ts';
@@ -128,16 +129,16 @@ function makeFilledPrograms(
   return makeBarkfsPrograms({
     wrapMaster: (master) => ({
       ...master,
-      boot(host, options) {
-        const state = master.boot(host, options);
+      start(host, options) {
+        const state = master.start(host, options);
         if (state.lastApplied === 0) addFiles(state.machine, chunkCount, replicationGoal);
         return state;
       },
     }),
     wrapChunkServer: (chunkServer) => ({
       ...chunkServer,
-      boot(host, options) {
-        const state = chunkServer.boot(host, options);
+      start(host, options) {
+        const state = chunkServer.start(host, options);
         if (!state.diskWasEmpty) return state;
         const { session } = state;
         const master = state.master.node;

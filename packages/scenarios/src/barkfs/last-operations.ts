@@ -4,7 +4,8 @@
  */
 import type { BarkfsOptions, FileOperation, ReadResult } from '@barksim/barkfs-nodes';
 import { zeroBytes } from '@barksim/barkfs-nodes';
-import { payloadText, type OperationRecord, type WorldView } from '@barksim/sim-core';
+import { payloadText } from '@barksim/authoring/nodes';
+import type { OperationRecord, WorldView } from '@barksim/authoring/observers';
 import { makeRecord } from './workload/records.ts';
 import type { Workload } from './workload/workload.ts';
 

@@ -6,17 +6,9 @@
  * Full replication is not required, because replicas on faulty servers may count as current.
  */
 import type { BarkfsOptions } from '@barksim/barkfs-nodes';
-import type {
-  LivenessCore,
-  LivenessDemand,
-  Micros,
-  NodeId,
-  Plan,
-  RandomStream,
-  RandomStreams,
-  WorldView,
-} from '@barksim/sim-core';
-import { formatMicros, SECOND } from '@barksim/sim-core';
+import { formatMicros, SECOND, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
+import type { LivenessCore, LivenessDemand, Plan, RandomStreams } from '@barksim/authoring/faults';
+import type { WorldView } from '@barksim/authoring/observers';
 import { findUnregistered } from './deadlines.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';
 import type { BarkfsSettings } from './settings.ts';

@@ -1,6 +1,7 @@
 /** Finds the masters that matter to checks and faults. */
 import type { BarkfsOptions, LeadingState, MasterMetadata, MasterState } from '@barksim/barkfs-nodes';
-import type { NodeId, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/observers';
 
 export interface LeadingMaster {
   readonly node: NodeId;

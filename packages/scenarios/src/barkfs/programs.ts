@@ -10,7 +10,7 @@ import {
   metadataMachine,
   type MasterProgram,
 } from '@barksim/barkfs-nodes';
-import type { AnyProgram } from '@barksim/sim-core';
+import type { AnyProgram } from '@barksim/authoring/nodes';
 import { makeFileClientProgram, type FileClientProgram } from './workload/client-program.ts';
 
 export interface BarkfsPrograms {

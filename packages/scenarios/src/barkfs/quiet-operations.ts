@@ -1,6 +1,7 @@
 /** Operations that started after the last fault. They must succeed, or be refused because of their paths. */
 import type { FileOperation } from '@barksim/barkfs-nodes';
-import { MILLISECOND, type Micros, type OperationRecord, type WorldView } from '@barksim/sim-core';
+import { MILLISECOND, type Micros } from '@barksim/authoring';
+import type { OperationRecord, WorldView } from '@barksim/authoring/observers';
 import { isNamespaceError } from './properties/namespace-model.ts';
 
 const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append', 'stat', 'snapshot', 'truncate'];

@@ -1,7 +1,8 @@
 /** The nodes of a real BarkFS cluster, with the safety properties of the swarm. Recordings name this scenario. */
 import { DEFAULT_RAFT_OPTIONS, gatewayProgram, makeBarkfsOptions } from '@barksim/barkfs-nodes';
 import type { FileOperation, GatewayInput, MasterOptions } from '@barksim/barkfs-nodes';
-import { QUIET_LINK, SECOND, type NodeSpec, type Scenario } from '@barksim/sim-core';
+import { SECOND, type Scenario } from '@barksim/authoring';
+import { QUIET_LINK, type NodeSpec } from '@barksim/authoring/faults';
 import { chunkServerNarrator } from './narrators/chunk-server-narrator.ts';
 import { masterNarrator } from './narrators/master-narrator.ts';
 import { fileClientNarrator } from './narrators/words.ts';

@@ -1,6 +1,7 @@
 /** Roles that faults can target. They are resolved when the fault starts. */
 import type { BarkfsOptions, ChunkServerState } from '@barksim/barkfs-nodes';
-import type { NodeId, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/observers';
 import { findLeadingMaster } from './masters.ts';
 
 export type BarkfsRoleName = 'primary' | 'secondary' | 'leader';

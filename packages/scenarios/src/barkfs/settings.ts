@@ -1,7 +1,7 @@
 /** Settings of a BarkFS scenario. They are part of the plan, and stored in failure files. */
 import type { BarkfsOptions, RaftOptions } from '@barksim/barkfs-nodes';
-import type { DiskOptions, Micros, NetworkOptions, NodeClockOptions } from '@barksim/sim-core';
-import { MICROSECOND, MILLISECOND, QUIET_LINK } from '@barksim/sim-core';
+import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
+import { QUIET_LINK, type DiskOptions, type NetworkOptions, type NodeClockOptions } from '@barksim/authoring/faults';
 import type { Workload } from './workload/workload.ts';
 
 export interface BarkfsSettings {

@@ -1,7 +1,6 @@
 /** How the shrinker may simplify a plan of the BarkFS swarm. All properties still apply to the simplified plan. */
-import { lastFaultEndMicros } from '@barksim/authoring';
-import type { Micros, Plan, Scenario, Simplification } from '@barksim/sim-core';
-import { MILLISECOND, QUIET_LINK } from '@barksim/sim-core';
+import { MILLISECOND, type Micros, type Scenario } from '@barksim/authoring';
+import { lastFaultEndMicros, QUIET_LINK, type Plan, type Simplification } from '@barksim/authoring/faults';
 import { simplifySettings, startFaultsEarlier, startPhaseAt, type SettingsChange } from '../simplification.ts';
 import { EARLIEST_PHASE_MICROS } from './liveness.ts';
 import type { BarkfsSettings } from './settings.ts';

@@ -1,4 +1,5 @@
-import type { Plan, Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/authoring';
+import type { Plan } from '@barksim/authoring/faults';
 import { buildBarkfsWorld, clusterOptions } from './cluster.ts';
 import { withBarkfsLiveness } from './liveness.ts';
 import { barkfsShrinking } from './simplifications.ts';

@@ -4,8 +4,10 @@
  */
 import type { FileOperation, ReadResult } from '@barksim/barkfs-nodes';
 import { readRecords, REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes';
-import type { Deadline, Plan, Scenario, WorldSpec, WorldView } from '@barksim/sim-core';
-import { MILLISECOND, payloadText, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Scenario } from '@barksim/authoring';
+import type { Plan, WorldSpec } from '@barksim/authoring/faults';
+import { payloadText } from '@barksim/authoring/nodes';
+import type { Deadline, WorldView } from '@barksim/authoring/observers';
 import { buildBarkfsWorld } from './cluster.ts';
 import { FILE_WHOLE } from './properties/property-names.ts';
 import type { BarkfsSettings } from './settings.ts';

@@ -1,6 +1,5 @@
 /** Ceph monitors, 2012. The switch: a lease is sent with the time at which it ends, or with its duration. */
-import { defineScenario, program, type Node } from '@barksim/authoring';
-import { SECOND, type NodeId } from '@barksim/sim-core';
+import { defineScenario, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
 
 const LEASE_MICROS = 2 * SECOND;
 

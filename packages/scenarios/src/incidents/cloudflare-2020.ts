@@ -3,9 +3,9 @@
  * leader, and start one election after the other. Each of them deposes the leader of the rest. The switch: PreVote. With it, a
  * server first asks whether others would vote for it.
  */
-import { defineScenario, group } from '@barksim/authoring';
+import { defineScenario, group, SECOND } from '@barksim/authoring';
+import type { Narrator } from '@barksim/authoring/observers';
 import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, type RaftProgram, type RaftState } from '@barksim/barkfs-nodes';
-import { SECOND, type Narrator } from '@barksim/sim-core';
 
 const MOST_TERMS = 10;
 
@@ -13,7 +13,7 @@ const raft = makeRaftProgram();
 
 const withoutPreVote: RaftProgram = {
   ...raft,
-  boot: (host, options) => raft.boot(host, { ...options, preVote: false }),
+  start: (host, options) => raft.start(host, { ...options, preVote: false }),
 };
 
 const narrator: Narrator<RaftState> = {

@@ -1,6 +1,5 @@
 /** Consul, 2014. The switch: the leader answers reads from memory while it has a lease, or asks the others first. */
-import { defineScenario, program, type Node } from '@barksim/authoring';
-import { SECOND } from '@barksim/sim-core';
+import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'read' | 'value' | 'renew' | 'lease'; at: number };
 

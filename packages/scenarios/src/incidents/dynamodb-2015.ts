@@ -1,6 +1,5 @@
 /** DynamoDB, 2015. The switch: storage servers wait longer after each failure, or ask again at once. */
-import { defineScenario, group, program, type Node } from '@barksim/authoring';
-import { SECOND } from '@barksim/sim-core';
+import { defineScenario, group, program, SECOND, type Node } from '@barksim/authoring';
 import { oneWorker } from './workers.ts';
 
 type Message = { type: 'ask' | 'assignment'; askedAt: number };

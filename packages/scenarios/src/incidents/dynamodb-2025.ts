@@ -1,6 +1,5 @@
 /** DynamoDB, 2025. The switch: the store compares the age of a plan again when it is applied, or not. */
-import { defineScenario, program, type Node } from '@barksim/authoring';
-import { SECOND } from '@barksim/sim-core';
+import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'check' | 'newer' | 'apply' | 'delete'; plan: number };
 

@@ -1,6 +1,5 @@
 /** Amazon EBS, 2011. The switch: storage nodes that find no space wait longer after each attempt, or not. */
-import { defineScenario, group, program, type Node } from '@barksim/authoring';
-import { SECOND } from '@barksim/sim-core';
+import { defineScenario, group, program, SECOND, type Node } from '@barksim/authoring';
 import { oneWorker } from './workers.ts';
 
 type Message = { type: 'ping' | 'find-space' | 'space' } | { type: 'create'; askedAt: number };

@@ -1,6 +1,5 @@
 /** etcd 3.5, 2022. The switch: a replica saves its progress and its data in one write, or in two. */
-import { defineScenario, program, type Node } from '@barksim/authoring';
-import { SECOND } from '@barksim/sim-core';
+import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 interface Applied {
   index: number;

@@ -1,6 +1,5 @@
 /** etcd issue 20418, 2025. The switch: a follower retries a read with the same id, or with a new one. */
-import { defineScenario, program, type Node } from '@barksim/authoring';
-import { SECOND } from '@barksim/sim-core';
+import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'read' | 'check' | 'yes'; id: string } | { type: 'elected' };
 

@@ -1,6 +1,5 @@
 /** GitHub, 2018. The switch: the database at the other site is promoted automatically, or not. */
-import { defineScenario, program, type Node } from '@barksim/authoring';
-import { SECOND } from '@barksim/sim-core';
+import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'copy'; rows: string[] };
 

@@ -1,6 +1,5 @@
 /** NATS JetStream 2.12.1, 2025. The switch: a server acknowledges a write before or after its sync. */
-import { defineScenario, program, type Node } from '@barksim/authoring';
-import { SECOND } from '@barksim/sim-core';
+import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 import { describeLostWrites, writer } from './writer.ts';
 
 type Message = { type: 'write' | 'stored' | 'ok'; item: number };

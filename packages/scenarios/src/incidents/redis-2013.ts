@@ -1,6 +1,5 @@
 /** Redis Sentinel, 2013. The switch: the primary acknowledges a write before or after its replica has it. */
-import { defineScenario, program, type Node } from '@barksim/authoring';
-import { SECOND } from '@barksim/sim-core';
+import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 import { describeLostWrites, writer } from './writer.ts';
 
 type Message = { type: 'write' | 'ok'; item: number } | { type: 'copy' | 'copied'; term: number; items: number[] };

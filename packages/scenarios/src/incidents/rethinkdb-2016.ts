@@ -1,6 +1,5 @@
 /** RethinkDB 2.2, 2016. The switch: a server that leaves a table remembers that it has left, or not. */
-import { defineScenario, program, type Node } from '@barksim/authoring';
-import { SECOND, type NodeId } from '@barksim/sim-core';
+import { defineScenario, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
 
 type Message = { type: 'join' | 'leave'; version: number } | { type: 'stand' | 'vote'; term: number };
 

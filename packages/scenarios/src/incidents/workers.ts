@@ -1,5 +1,6 @@
 /** The capacity of a service, for incidents of overload. */
-import { MILLISECOND, type CapacityOptions } from '@barksim/sim-core';
+import { MILLISECOND } from '@barksim/authoring';
+import type { CapacityOptions } from '@barksim/authoring/faults';
 
 /** One worker that needs this long for each message. The other messages wait in a queue. */
 export function oneWorker(millis: number): CapacityOptions {

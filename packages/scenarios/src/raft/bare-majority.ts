@@ -2,8 +2,8 @@
  * Tests liveness when only a bare majority is left. In other scenarios all nodes recover, which can resolve a deadlock
  * and hide it. TigerBeetle's liveness mode has the same idea.
  */
-import type { Fault, Plan, RandomStream, RandomStreams, Scenario, Target } from '@barksim/sim-core';
-import { MILLISECOND, MINUTE, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, MINUTE, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import type { Plan, RandomStreams, Target } from '@barksim/authoring/faults';
 import { buildRaftWorld } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, RUN_MICROS } from './settings.ts';

@@ -1,6 +1,14 @@
 /** The scenario of the benchmarks: a cluster with common faults, of any length. */
-import type { Fault, Micros, Plan, RandomStream, RandomStreams, Scenario, Target } from '@barksim/sim-core';
-import { MILLISECOND, MINUTE, QUIET_LINK, SECOND } from '@barksim/sim-core';
+import {
+  MILLISECOND,
+  MINUTE,
+  SECOND,
+  type Fault,
+  type Micros,
+  type RandomStream,
+  type Scenario,
+} from '@barksim/authoring';
+import { QUIET_LINK, type Plan, type RandomStreams, type Target } from '@barksim/authoring/faults';
 import { buildRaftWorld } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, RUN_MICROS } from './settings.ts';

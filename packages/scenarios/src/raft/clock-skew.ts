@@ -1,6 +1,6 @@
 /** Clocks that drift and jump. Raft uses clocks only for timeouts, so it must stay safe. */
-import type { Fault, NodeClockOptions, Plan, RandomStream, Scenario } from '@barksim/sim-core';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import type { NodeClockOptions, Plan } from '@barksim/authoring/faults';
 import { withRaftLiveness } from './liveness.ts';
 import { buildRaftWorld } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, RUN_MICROS } from './settings.ts';

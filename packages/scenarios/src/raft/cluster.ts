@@ -3,7 +3,8 @@
  */
 import type { KeyValueClientOptions, OperatorOptions, RaftOptions } from '@barksim/barkfs-nodes';
 import { makeKeyValueClient, makeRaftProgram, raftOperator } from '@barksim/barkfs-nodes';
-import type { AnyProgram, NodeSpec, Plan, ProgramVersion, WorldSpec } from '@barksim/sim-core';
+import type { NodeSpec, Plan, ProgramVersion, WorldSpec } from '@barksim/authoring/faults';
+import type { AnyProgram } from '@barksim/authoring/nodes';
 import { checkCounts } from '../count-limit.ts';
 import { raftDeadlines, stableFromMicros } from './deadlines.ts';
 import { raftLivenessDemand } from './liveness.ts';

@@ -1,6 +1,6 @@
 /** Servers and clients lose power continuously, often several at once, often the leader. */
-import type { Fault, RandomStream, Scenario, Target } from '@barksim/sim-core';
-import { MILLISECOND } from '@barksim/sim-core';
+import { MILLISECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import type { Target } from '@barksim/authoring/faults';
 import { withRaftLiveness } from './liveness.ts';
 import { buildRaftWorld } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';

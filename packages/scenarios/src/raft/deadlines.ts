@@ -1,7 +1,8 @@
 /** Checks progress at the end of a Raft run, after all faults have ended. */
 import type { KeyValueClientState, RaftState } from '@barksim/barkfs-nodes';
-import type { Deadline, DelayShape, Micros, NetworkOptions, NodeId, WorldView } from '@barksim/sim-core';
-import { formatMicros } from '@barksim/sim-core';
+import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
+import type { DelayShape, NetworkOptions } from '@barksim/authoring/faults';
+import type { Deadline, WorldView } from '@barksim/authoring/observers';
 import { hasLostDisks } from './properties/disk-state.ts';
 import { LEADER_ELECTED, PROGRESS } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';

@@ -1,6 +1,5 @@
 /** Figure 8 of the Raft paper: an entry of an earlier term is on a majority of the servers, but not committed. */
-import type { Fault, RandomStream, Scenario } from '@barksim/sim-core';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import { withRaftLiveness } from './liveness.ts';
 import { buildRaftWorld } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';

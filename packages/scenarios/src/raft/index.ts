@@ -1,4 +1,4 @@
-import type { Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/authoring';
 import { raftBareMajority } from './bare-majority.ts';
 import { raftBench } from './bench.ts';
 import { raftClockSkew } from './clock-skew.ts';

@@ -1,6 +1,5 @@
 /** The leader is repeatedly partitioned from the other servers. */
-import type { Fault, RandomStream, Scenario } from '@barksim/sim-core';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import { withRaftLiveness } from './liveness.ts';
 import { buildRaftWorld } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, RUN_MICROS } from './settings.ts';

@@ -10,16 +10,9 @@
  */
 import type { KeyValueClientState, RaftState } from '@barksim/barkfs-nodes';
 import { lastLogIndex } from '@barksim/barkfs-nodes';
-import type {
-  LivenessCore,
-  LivenessDemand,
-  NodeId,
-  Plan,
-  RandomStream,
-  RandomStreams,
-  WorldView,
-} from '@barksim/sim-core';
-import { formatMicros, SECOND } from '@barksim/sim-core';
+import { formatMicros, SECOND, type NodeId, type RandomStream } from '@barksim/authoring';
+import type { LivenessCore, LivenessDemand, Plan, RandomStreams } from '@barksim/authoring/faults';
+import type { WorldView } from '@barksim/authoring/observers';
 import { findSilentClient } from './deadlines.ts';
 import { hasDamagedEntry, hasLostDisk, isInRepair } from './properties/disk-state.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';

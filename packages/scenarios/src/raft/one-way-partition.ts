@@ -1,6 +1,5 @@
 /** One-way partitions around the leader, as in the Cloudflare incident of 2 November 2020. */
-import type { Fault, RandomStream, Scenario } from '@barksim/sim-core';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import { withRaftLiveness } from './liveness.ts';
 import { buildRaftWorld } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, RUN_MICROS } from './settings.ts';

@@ -1,6 +1,5 @@
 /** All servers lose power at the same time, repeatedly. */
-import type { Fault, RandomStream, Scenario } from '@barksim/sim-core';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import { withRaftLiveness } from './liveness.ts';
 import { buildRaftWorld } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';

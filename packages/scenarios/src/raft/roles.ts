@@ -1,7 +1,8 @@
 /** Roles that faults of a Raft scenario can target. A role is resolved when the fault starts. */
 import type { RaftState } from '@barksim/barkfs-nodes';
 import { isVoter, lastLogIndex } from '@barksim/barkfs-nodes';
-import type { NodeId, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/observers';
 
 export type RaftRoleName = 'leader' | 'best-follower' | 'worst-follower';
 

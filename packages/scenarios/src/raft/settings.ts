@@ -1,8 +1,14 @@
 /** Settings of a Raft run. They are part of the plan, and so of failure files. */
 import type { KeyValueClientOptions, OperatorOptions, RaftOptions } from '@barksim/barkfs-nodes';
 import { DEFAULT_RAFT_OPTIONS, PLAIN_CLIENT } from '@barksim/barkfs-nodes';
-import type { CapacityOptions, DiskOptions, Micros, NetworkOptions, NodeClockOptions } from '@barksim/sim-core';
-import { MICROSECOND, MILLISECOND, QUIET_LINK, SECOND } from '@barksim/sim-core';
+import { MICROSECOND, MILLISECOND, SECOND, type Micros } from '@barksim/authoring';
+import {
+  QUIET_LINK,
+  type CapacityOptions,
+  type DiskOptions,
+  type NetworkOptions,
+  type NodeClockOptions,
+} from '@barksim/authoring/faults';
 
 export interface RaftSettings {
   readonly raft: RaftOptions;

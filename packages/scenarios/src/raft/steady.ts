@@ -1,5 +1,5 @@
 /** A cluster without faults. */
-import type { Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/authoring';
 import { withRaftLiveness } from './liveness.ts';
 import { buildRaftWorld } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, RUN_MICROS } from './settings.ts';

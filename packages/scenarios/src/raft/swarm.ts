@@ -1,5 +1,6 @@
 /** Draws a whole run from the seed: cluster, network, disks, clocks, workload and faults. Made for large campaigns. */
-import type { Plan, RandomStreams, Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/authoring';
+import type { Plan, RandomStreams } from '@barksim/authoring/faults';
 import { drawBareMajority } from './bare-majority.ts';
 import { buildRaftWorld } from './cluster.ts';
 import { withTrueDriftBound } from './drift-bound.ts';

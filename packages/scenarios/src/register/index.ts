@@ -1,4 +1,4 @@
-import type { Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/authoring';
 import { registerSwarm } from './swarm.ts';
 
 export { registerSwarm } from './swarm.ts';

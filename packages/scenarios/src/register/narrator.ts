@@ -1,6 +1,6 @@
 /** Describes the events of the register store, for the story of a failure. Replicas keep their values on disk only. */
 import type { Answer, RegisterMessage, ReplicaState } from '@barksim/barkfs-nodes';
-import type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
+import type { NarratedEvent, Narrator, Sentence } from '@barksim/authoring/observers';
 
 export const replicaNarrator: Narrator<ReplicaState> = {
   event({ node, hasBooted, header, lines, before, after }: NarratedEvent<ReplicaState>): Sentence[] {

@@ -2,10 +2,14 @@
  * Checks that the history of the register store is linearizable (Herlihy and Wing, 1990), and that operations complete
  * once faults have ended.
  */
-import { contradictionOf } from '@barksim/authoring';
+import { formatMicros } from '@barksim/authoring';
+import {
+  contradictionOf,
+  type Deadline,
+  type ObserverFactory,
+  type OperationRecord,
+} from '@barksim/authoring/observers';
 import { checkPrefixes, keyValue, type Operation } from '@barksim/checkers';
-import type { Deadline, ObserverFactory, OperationRecord } from '@barksim/sim-core';
-import { formatMicros } from '@barksim/sim-core';
 import type { RegisterSettings } from './settings.ts';
 
 export const LINEARIZABLE = 'register/linearizable';
@@ -16,7 +20,7 @@ const MAX_SEARCH_STEPS = 1_000_000;
 
 export const registerObserver: ObserverFactory = (view, report) => ({
   afterEvent: () => {},
-  atEnd() {
+  atTheEnd() {
     const operations = view.history.operations.filter(({ outcome }) => outcome !== 'failed').map(operationOf);
     const verdict = checkPrefixes(operations, keyValue(), { maxSteps: MAX_SEARCH_STEPS });
     if (verdict.verdict === 'unknown') report.inconclusive(LINEARIZABLE, verdict.reason);

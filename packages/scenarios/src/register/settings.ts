@@ -1,7 +1,7 @@
 /** Random settings of a run of the register store. */
 import type { RegisterClientOptions } from '@barksim/barkfs-nodes';
-import type { DelayShape, DiskOptions, LinkOptions, Micros, RandomStream } from '@barksim/sim-core';
-import { MILLISECOND, QUIET_LINK, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/authoring';
+import { QUIET_LINK, type DelayShape, type DiskOptions, type LinkOptions } from '@barksim/authoring/faults';
 
 export interface RegisterSettings {
   readonly clientCount: number;

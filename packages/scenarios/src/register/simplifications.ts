@@ -1,8 +1,7 @@
 /** How the shrinker may simplify a plan of the register store. All properties still apply to the simplified plan. */
-import { lastFaultEndMicros } from '@barksim/authoring';
+import { MILLISECOND, type Micros, type Scenario } from '@barksim/authoring';
+import { lastFaultEndMicros, QUIET_LINK, type Plan, type Simplification } from '@barksim/authoring/faults';
 import type { RegisterClientOptions } from '@barksim/barkfs-nodes';
-import type { Micros, Plan, Scenario, Simplification } from '@barksim/sim-core';
-import { MILLISECOND, QUIET_LINK } from '@barksim/sim-core';
 import { simplifySettings, type SettingsChange } from '../simplification.ts';
 import { RUN_MICROS, type RegisterSettings } from './settings.ts';
 

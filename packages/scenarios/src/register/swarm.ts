@@ -1,6 +1,8 @@
 /** A replicated register store, with every kind of disk fault on one replica. */
 import { makeRegisterClientProgram, makeReplicaProgram, type RegisterRules } from '@barksim/barkfs-nodes';
-import type { AnyProgram, NodeSpec, Plan, Scenario, WorldSpec } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/authoring';
+import type { NodeSpec, Plan, WorldSpec } from '@barksim/authoring/faults';
+import type { AnyProgram } from '@barksim/authoring/nodes';
 import { checkCounts } from '../count-limit.ts';
 import { replicaNarrator } from './narrator.ts';
 import { registerDeadlines, registerObserver } from './properties.ts';

@@ -1,7 +1,7 @@
 /** Known bugs of the register store. */
 import type { RegisterRules } from '@barksim/barkfs-nodes';
 import { correctRegisterRules } from '@barksim/barkfs-nodes';
-import type { PlantedBug } from '@barksim/sim-core';
+import type { PlantedBug } from '@barksim/authoring/faults';
 import { LINEARIZABLE } from './properties.ts';
 
 export interface PlantedRegisterBug extends PlantedBug {

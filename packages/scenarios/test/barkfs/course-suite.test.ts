@@ -227,7 +227,7 @@ describe('GFS course suite', () => {
         filePrefix: 'chunk/',
       })),
       durationMicros: 14 * SECOND,
-      atEnd(view) {
+      atTheEnd(view) {
         const options = clusterOptions({ masterCount: 1, chunkServerCount: 5, options: {} } as never);
         const master: MasterState = view.stateOf(0);
         for (const handle of master.machine.chunks.keys()) {
@@ -257,7 +257,7 @@ describe('GFS course suite', () => {
           perform({ f: 'stat', path: '/.deleted/1' }),
         ],
       ],
-      atEnd(view) {
+      atTheEnd(view) {
         replicas = [1, 2, 3, 4, 5].reduce((sum, server) => sum + view.stateOf(server).replicas.size, 0);
       },
     });

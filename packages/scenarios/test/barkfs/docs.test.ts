@@ -4,7 +4,7 @@ import { barkfsScenarios } from '../../src/barkfs/index.ts';
 import * as propertyNames from '../../src/barkfs/properties/property-names.ts';
 
 const PAGE = readFileSync(new URL('../../../../docs/reference/barkfs.md', import.meta.url), 'utf8');
-const SOURCES = ['../../src/barkfs/', '../../../barkfs-nodes/src/barkfs/', '../../../barkfs-nodes/src/rpc/'];
+const SOURCES = ['../../src/barkfs/', '../../../barkfs-nodes/src/barkfs/', '../../../authoring/src/rpc/'];
 
 /** Returns the headings that comments cite, as in "docs/reference/barkfs.md, Leases, Clocks". */
 function citedHeadings(source: string): string[] {
@@ -22,7 +22,7 @@ describe('docs/reference/barkfs.md', () => {
 
   it('shows every scenario beside a rule or property, with a file that exists', () => {
     const rows = [...PAGE.matchAll(/\| `([\w./-]+\.ts)` \| `([\w-]+)` \|$/gm)];
-    const folders = [`${SOURCES[0]}properties/`, SOURCES[1]];
+    const folders = [`${SOURCES[0]}properties/`, SOURCES[1], '../../../'];
     const exists = (file: string): boolean =>
       folders.some((folder) => existsSync(new URL(folder + file, import.meta.url)));
     expect(rows.map(([, file]) => file!).filter((file) => !exists(file))).toEqual([]);

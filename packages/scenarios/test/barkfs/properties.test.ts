@@ -31,7 +31,7 @@ function withServerOptions(changed: Partial<BarkfsOptions>): ProgramChanges {
   return {
     wrapChunkServer: (server) => ({
       ...server,
-      boot: (host, options) => server.boot(host, { ...options, ...changed }),
+      start: (host, options) => server.start(host, { ...options, ...changed }),
     }),
   };
 }

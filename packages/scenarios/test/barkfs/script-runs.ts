@@ -15,7 +15,7 @@ export interface ScriptRun {
   readonly settings?: Partial<BarkfsSettings>;
   readonly durationMicros?: Micros;
   /** Called with the final state. */
-  readonly atEnd?: (view: WorldView) => void;
+  readonly atTheEnd?: (view: WorldView) => void;
 }
 
 export interface ScriptOutcome {
@@ -61,10 +61,10 @@ export function runScripts(run: ScriptRun, seed = '1'): ScriptOutcome {
         operations = run.scripts.map((_, client) =>
           view.history.operations.filter((record) => record.client === firstClient + client),
         );
-        run.atEnd?.(view);
+        run.atTheEnd?.(view);
       };
-      const atEnd = { property: 'script/end', atMicros: durationMicros, expected: 'the end', check: look };
-      return { ...world, deadlines: [...(world.deadlines ?? []), atEnd] };
+      const atTheEnd = { property: 'script/end', atMicros: durationMicros, expected: 'the end', check: look };
+      return { ...world, deadlines: [...(world.deadlines ?? []), atTheEnd] };
     },
   };
   const report = runSeed(scenario, seed, { strict: true });

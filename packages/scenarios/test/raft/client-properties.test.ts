@@ -49,10 +49,10 @@ describe('state machines', () => {
     cluster.touch(0, { commitIndex: 1, lastApplied: 1 });
     cluster.nowMicros = 1_500;
     cluster.touch(1, { commitIndex: 1, lastApplied: 1 });
-    cluster.observer.atEnd!();
+    cluster.observer.atTheEnd!();
     expect(cluster.properties).toEqual([]);
     cluster.nowMicros = 2_000;
-    cluster.observer.atEnd!();
+    cluster.observer.atTheEnd!();
     expect(new Set(cluster.properties)).toEqual(new Set([names.CATCH_UP]));
   });
 });
@@ -127,10 +127,10 @@ describe('raft/C1-linearizable', () => {
 
   it(`${names.DURABILITY}: at the end, too few disks hold an acknowledged write`, () => {
     const cluster = written();
-    cluster.observer.atEnd!();
+    cluster.observer.atTheEnd!();
     expect(cluster.violations).toEqual([]);
     for (const node of [0, 1]) cluster.disks[node]!.entries = [];
-    cluster.observer.atEnd!();
+    cluster.observer.atTheEnd!();
     expect(cluster.properties).toEqual([names.DURABILITY]);
   });
 

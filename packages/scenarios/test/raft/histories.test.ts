@@ -9,7 +9,7 @@ import { raftSwarm } from '../../src/raft/swarm.ts';
 function recordHistory(scenario: Scenario, onHistory: (operations: KeyValueOperation[]) => void): Scenario {
   const record = (view: WorldView): Observer => ({
     afterEvent: () => undefined,
-    atEnd: () =>
+    atTheEnd: () =>
       onHistory(
         view.history.operations.map(({ id, client, operation, outcome, result, invokedOrder, returnedOrder }) => ({
           ...operation,

@@ -74,7 +74,7 @@ describe('once faults have stopped', () => {
     Object.assign(cluster.states[0]!, { configurationIndex: 2 });
     for (const state of cluster.states) state.lastApplied = 1;
     cluster.nowMicros = 2_000;
-    cluster.observer.atEnd!();
+    cluster.observer.atTheEnd!();
     expect(cluster.properties).toEqual([names.RECONFIGURATION_COMPLETES]);
   });
 
@@ -83,7 +83,7 @@ describe('once faults have stopped', () => {
     for (const state of cluster.states) state.lastApplied = 1;
     cluster.states[2]!.log = Array.from({ length: 1_300 }, () => noOp(1));
     cluster.nowMicros = 2_000;
-    cluster.observer.atEnd!();
+    cluster.observer.atTheEnd!();
     expect(cluster.properties).toEqual([names.BOUNDED_GROWTH]);
   });
 });

@@ -34,7 +34,7 @@ export const CRASH_POINTS = [
 
 /**
  * A send happens when the message enters the network, and a write when it reaches the cache. A sync happens when the
- * program requests it, including by `sendWhenDurable` and `notifyWhenDurable`.
+ * program requests it, including by `sendWhenDurable` and `whenDurable`.
  */
 export type CrashPoint = (typeof CRASH_POINTS)[number];
 
@@ -186,15 +186,15 @@ class WatchedHost implements Host {
     else this.around('sync', () => this.#plain.sendWhenDurable(to, message));
   }
 
-  notifyWhenDurable(timer: Typed): void {
+  whenDurable(timer: Typed): void {
     this.#refuseIfCrashed();
-    if (this.#node.disk.isClean) this.#plain.notifyWhenDurable(timer);
-    else this.around('sync', () => this.#plain.notifyWhenDurable(timer));
+    if (this.#node.disk.isClean) this.#plain.whenDurable(timer);
+    else this.around('sync', () => this.#plain.whenDurable(timer));
   }
 
-  setTimer(timer: Typed, delay: Micros): TimerId {
+  after(delay: Micros, timer: Typed): TimerId {
     this.#refuseIfCrashed();
-    return this.#plain.setTimer(timer, delay);
+    return this.#plain.after(delay, timer);
   }
 
   resetTimer(id: TimerId, delay: Micros): boolean {

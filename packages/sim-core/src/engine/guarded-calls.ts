@@ -15,7 +15,7 @@ export interface GuardedCall {
 }
 
 const VIRTUAL_TIME = 'host.clock.wall() or host.clock.monotonic()';
-const VIRTUAL_TIMER = 'host.setTimer()';
+const VIRTUAL_TIMER = 'host.after()';
 const SEEDED = 'host.random';
 const SYNCHRONOUS = 'handlers that finish before they return';
 const AN_OPTION = "the node's options";

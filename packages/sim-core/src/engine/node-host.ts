@@ -94,7 +94,7 @@ export class NodeHost implements Host {
     disk.sync();
   }
 
-  notifyWhenDurable(timer: Typed): void {
+  whenDurable(timer: Typed): void {
     const world = this.#world;
     const node = this.#node;
     const sealed = world.sealing === null ? timer : world.sealing(timer);
@@ -107,7 +107,7 @@ export class NodeHost implements Host {
     node.disk.sync();
   }
 
-  setTimer(timer: Typed, delay: Micros): TimerId {
+  after(delay: Micros, timer: Typed): TimerId {
     const world = this.#world;
     const sealed = world.sealing === null ? timer : world.sealing(timer);
     return this.#arm(sealed, world.codes.timer(sealed), this.#toVirtual(delay, timer));

@@ -128,7 +128,7 @@ export interface Observer {
   /** Runs after every boot of a node. */
   onBoot?(node: NodeId): void;
   /** Runs at the end of a run without a violation. */
-  atEnd?(): void;
+  atTheEnd?(): void;
   /** Returns how often each of its checks ran, by name. A check that never ran has 0. */
   countChecks?(): Readonly<Record<string, number>>;
   /** Returns the observer's state as plain data. The caller copies it. */

@@ -67,7 +67,7 @@ export function recordProgram(program: AnyProgram, sink: RecordingSink): AnyProg
   return {
     ...program,
     timerTypes: [...program.timerTypes, ...TAP_TIMER_TYPES],
-    boot: (host, options) => record(['boot'], host, (tapped) => program.boot(tapped, options)),
+    start: (host, options) => record(['boot'], host, (tapped) => program.start(tapped, options)),
     onMessage(state, { recordingTag, value }: Tagged, from, host) {
       if (recordingTag === undefined) throw new Error(`node ${from} does not record: expected all nodes to, or none`);
       record(['tag', from, recordingTag], host, (tapped) => program.onMessage(state, value, from, tapped));

@@ -37,7 +37,7 @@ export function withInputs(spec: WorldSpec, inputs: readonly NodeInput[]): World
 function programWithInputs(program: AnyProgram, inputs: readonly NodeInput[]): AnyProgram {
   function setTimersFrom(position: number, host: Host): void {
     const setAt = (atMicros: Micros, timer: Typed | NextInputs): void =>
-      void host.setTimer(timer, Math.max(0, atMicros - host.clock.monotonic()));
+      void host.after(Math.max(0, atMicros - host.clock.monotonic()), timer);
     const end = position + INPUTS_AT_ONCE;
     for (const { atMicros, timer } of inputs.slice(position, end)) setAt(atMicros, timer);
     if (end < inputs.length) setAt(inputs[end - 1]!.atMicros, { type: 'next-inputs', position: end });
@@ -45,10 +45,10 @@ function programWithInputs(program: AnyProgram, inputs: readonly NodeInput[]): A
   return {
     ...program,
     timerTypes: [...program.timerTypes, 'next-inputs'],
-    boot(host, options) {
+    start(host, options) {
       const now = host.clock.monotonic();
       setTimersFrom(inputs.findLastIndex(({ atMicros }) => atMicros < now) + 1, host);
-      return program.boot(host, options);
+      return program.start(host, options);
     },
     onTimer: (state, timer: NextInputs, host) =>
       timer.type === 'next-inputs' ? setTimersFrom(timer.position, host) : program.onTimer(state, timer, host),
@@ -90,7 +90,7 @@ function replayedProgram(program: AnyProgram, events: readonly ScheduledEvent[])
   return {
     ...program,
     timerTypes: [...program.timerTypes, ...TAP_TIMER_TYPES],
-    boot: (host, options) => replayEvent(events, host, (tapped) => program.boot(tapped, options)),
+    start: (host, options) => replayEvent(events, host, (tapped) => program.start(tapped, options)),
     onMessage: (state, message, from, host) =>
       replayEvent(events, host, (tapped) => program.onMessage(state, message, from, tapped)),
     onTimer: (state, timer, host) =>
@@ -122,7 +122,7 @@ function replayEvent<Result>(events: readonly ScheduledEvent[], host: Host, hand
       },
       timer(timer) {
         const [, , id, firesAtMicros] = nextCall('timer', timer.type);
-        if (firesAtMicros !== undefined) host.setTimer(timer, firesAtMicros - now);
+        if (firesAtMicros !== undefined) host.after(firesAtMicros - now, timer);
         return id;
       },
       // A timer that was cancelled has not been set.

@@ -32,19 +32,19 @@ export function onTappedTimer(program: AnyProgram, state: unknown, timer: Typed,
 
 export function tappedHost(host: Host, tap: Tap): Host {
   const { id, probe, history, random } = host;
-  const setTimer = (timer: Typed | MessageTimer, delay: number): TimerId =>
-    tap.timer(timer, (started) => host.setTimer(started, delay));
-  const notifyWhenDurable = (timer: Typed | MessageTimer): void => {
+  const after = (delay: number, timer: Typed | MessageTimer): TimerId =>
+    tap.timer(timer, (started) => host.after(delay, started));
+  const whenDurable = (timer: Typed | MessageTimer): void => {
     host.disk.sync();
-    tap.timer(timer, (started) => host.notifyWhenDurable(started));
+    tap.timer(timer, (started) => host.whenDurable(started));
   };
   const int = (low: number, high: number): number => tap.result('random', () => random.int(low, high));
   return {
     id,
-    send: (to, message) => (to === id ? void setTimer({ type: 'own-message', to, message }, 0) : tap.send(to, message)),
-    sendWhenDurable: (to, message) => notifyWhenDurable({ type: 'durable-message', to, message }),
-    notifyWhenDurable,
-    setTimer,
+    send: (to, message) => (to === id ? void after(0, { type: 'own-message', to, message }) : tap.send(to, message)),
+    sendWhenDurable: (to, message) => whenDurable({ type: 'durable-message', to, message }),
+    whenDurable,
+    after,
     resetTimer: (timer, delay) => tap.result('reset', () => Number(host.resetTimer(timer, delay))) === 1,
     cancelTimer: (timer) => tap.cancelTimer(timer),
     exit: (code) => host.exit(code),

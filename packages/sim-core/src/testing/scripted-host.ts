@@ -34,7 +34,7 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
   /** Names that the program passed to `probe.sometimes`. */
   readonly reached: string[] = [];
   readonly notes: string[] = [];
-  readonly disk = new ScriptedDisk((timer, delay) => void this.setTimer(timer as Timer, delay));
+  readonly disk = new ScriptedDisk((timer, delay) => void this.after(delay, timer as Timer));
   readonly random = new ScriptedRandom();
   monotonicMicros: Micros = 0;
   /** Difference between the wall clock and the monotonic clock. */
@@ -55,7 +55,7 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
     else this.awaitingSync.push({ to, message: deepFreeze(message) });
   }
 
-  notifyWhenDurable(timer: Timer): void {
+  whenDurable(timer: Timer): void {
     this.awaitingSync.push({ timer: deepFreeze(timer) });
   }
 
@@ -89,7 +89,7 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
     throw new Error(`the program exited with status ${code}`);
   }
 
-  setTimer(timer: Timer, delay: Micros): TimerId {
+  after(delay: Micros, timer: Timer): TimerId {
     this.#timerCount += 1;
     this.timers.set(this.#timerCount, { timer: deepFreeze(timer), dueMicros: this.#dueMicros(timer, delay) });
     return this.#timerCount;

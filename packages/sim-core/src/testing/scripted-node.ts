@@ -18,7 +18,7 @@ export class ScriptedNode<State, Message extends Typed, Timer extends Typed, Opt
     this.host = new ScriptedHost(id);
     program.format?.(this.host.disk, id, options);
     this.host.disk.endSync();
-    this.state = program.boot(this.host, options);
+    this.state = program.start(this.host, options);
   }
 
   receive(from: NodeId, message: Message): void {
@@ -45,7 +45,7 @@ export class ScriptedNode<State, Message extends Typed, Timer extends Typed, Opt
   /** Crashes the node and boots it again. */
   restart(): void {
     this.host.crash();
-    this.state = this.#program.boot(this.host, this.#options);
+    this.state = this.#program.start(this.host, this.#options);
   }
 }
 

@@ -128,9 +128,9 @@ export class CauseFinder {
 
   #listenTo(node: SimNode): void {
     const { host, name, timers } = node;
-    const setTimer = host.setTimer.bind(host);
+    const after = host.after.bind(host);
     const resetTimer = host.resetTimer.bind(host);
-    const notifyWhenDurable = host.notifyWhenDurable.bind(host);
+    const whenDurable = host.whenDurable.bind(host);
     const scheduleSyncEnd = host.scheduleSyncEnd.bind(host);
     const scheduleReadEnd = host.scheduleReadEnd.bind(host);
     const note = (id: TimerId): void => {
@@ -138,8 +138,8 @@ export class CauseFinder {
       const on = this.#nameOf(`${name} timer ${timers.timers[slot]?.type}`, 0);
       this.#timers.set(`${name}/${slot}`, { index: this.#world.eventCount, on });
     };
-    host.setTimer = (timer: Typed, delay: Micros): TimerId => {
-      const id = setTimer(timer, delay);
+    host.after = (delay: Micros, timer: Typed): TimerId => {
+      const id = after(delay, timer);
       note(id);
       return id;
     };
@@ -148,9 +148,9 @@ export class CauseFinder {
       if (isPending) note(id);
       return isPending;
     };
-    host.notifyWhenDurable = (timer: Typed): void => {
+    host.whenDurable = (timer: Typed): void => {
       this.#notifications.set(timer, this.#world.eventCount);
-      notifyWhenDurable(timer);
+      whenDurable(timer);
     };
     host.scheduleSyncEnd = (delay: Micros, tie: number): void => {
       this.#syncs.set(name, this.#world.eventCount);

@@ -62,20 +62,20 @@ function spread(state: GossipState, host: Host<GossipMessage, GossipTimer>): voi
   state.operation = host.history.invoke({ f: 'spread', topics: [...state.rumours.keys()] });
   host.disk.log('rounds').append({ topics: [...state.told], versions: state.rumours.get(topic)?.versions.slice() });
   host.disk.cell('rumours').write(allRumours(state));
-  host.notifyWhenDurable({ type: 'Saved', topics: [...state.told] });
+  host.whenDurable({ type: 'Saved', topics: [...state.told] });
   host.sendWhenDurable((host.id + 1) % 4, { type: 'Rumours', rumours: allRumours(state) });
-  host.setTimer({ type: 'Spread' }, 20_000);
+  host.after(20_000, { type: 'Spread' });
 }
 
 export const gossipProgram: NodeProgram<GossipState, GossipMessage, GossipTimer, unknown> = {
   kind: 'gossip',
   messageTypes: ['Rumours', 'Thanks'],
   timerTypes: ['Spread', 'Saved'],
-  boot(host) {
+  start(host) {
     const state: GossipState = { rumours: new Map(), told: new Set(), rounds: [], operation: 0, digestTimer: 0 };
     const saved = host.disk.cell<GossipMessage['rumours']>('rumours').read() ?? [];
     for (const { topic, versions } of saved) for (const version of versions) learn(state, topic, version, host.id);
-    host.setTimer({ type: 'Spread' }, 1_000 * (host.id + 1));
+    host.after(1_000 * (host.id + 1), { type: 'Spread' });
     return state;
   },
   onMessage(state, message, from, host) {

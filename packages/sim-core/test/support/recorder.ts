@@ -40,7 +40,7 @@ export interface RecorderState {
 
 /** Additional handlers of a recorder. */
 export interface Handlers {
-  boot?(host: Host, options: any): void;
+  start?(host: Host, options: any): void;
   onMessage?(state: any, message: any, from: NodeId, host: Host): unknown;
   onTimer?(state: any, timer: any, host: Host): unknown;
 }
@@ -51,8 +51,8 @@ export function recorder(handlers: Handlers = {}): AnyProgram {
     kind: 'recorder',
     messageTypes: ['Note', 'Ping', 'Pong'],
     timerTypes: ['Alarm', 'Tick', 'Saved'],
-    boot(host, options): RecorderState {
-      handlers.boot?.(host, options);
+    start(host, options): RecorderState {
+      handlers.start?.(host, options);
       return { received: [], fired: [] };
     },
     onMessage(state: RecorderState, message: Typed, from, host) {

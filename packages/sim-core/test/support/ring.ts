@@ -29,11 +29,11 @@ export const ringProgram: NodeProgram<RingState, RingMessage, RingTimer, RingOpt
   kind: 'ring',
   messageTypes: ['Token'],
   timerTypes: ['Tick', 'Saved'],
-  boot(host, options) {
+  start(host, options) {
     if (host.id === 0) {
       for (let i = 0; i < options.tokens; i += 1) host.send(1 % options.size, { type: 'Token', hops: 0 });
     }
-    host.setTimer({ type: 'Tick' }, 100_000);
+    host.after(100_000, { type: 'Tick' });
     return { passed: host.disk.cell<number>('passed').read() ?? 0, ticks: 0, bytes: [] };
   },
   onMessage(state, message, _from, host) {
@@ -42,7 +42,7 @@ export const ringProgram: NodeProgram<RingState, RingMessage, RingTimer, RingOpt
     const next = (host.id + 1) % 5;
     if (state.passed % 16 === 0) {
       host.disk.cell<number>('passed').write(state.passed);
-      host.notifyWhenDurable({ type: 'Saved' });
+      host.whenDurable({ type: 'Saved' });
       host.sendWhenDurable(next, { type: 'Token', hops: message.hops + 1 });
     } else {
       host.send(next, { type: 'Token', hops: message.hops + 1 });
@@ -57,7 +57,7 @@ export const ringProgram: NodeProgram<RingState, RingMessage, RingTimer, RingOpt
     state.bytes.push(host.random.int(0, 255));
     if (state.bytes.length > 8) state.bytes.shift();
     host.send((host.id + 1) % 5, { type: 'Token', hops: 0 });
-    host.setTimer({ type: 'Tick' }, 100_000);
+    host.after(100_000, { type: 'Tick' });
   },
 };
 

@@ -9,8 +9,8 @@ const program = {
   kind: 'averager',
   messageTypes: ['Value'],
   timerTypes: ['Share'],
-  boot(host) {
-    host.setTimer({ type: 'Share' }, 1_000 * (host.id + 1));
+  start(host) {
+    host.after(1_000 * (host.id + 1), { type: 'Share' });
     return { average: host.id / 3, ratio: 0, seen: new Map(), last: host.disk.cell('last').read() ?? null };
   },
   onMessage(state, { value }, from) {
@@ -22,7 +22,7 @@ const program = {
     for (let to = 0; to < 5; to++) if (to !== host.id) host.send(to, { type: 'Value', value: state.average });
     host.disk.cell('last').write({ average: state.average });
     host.disk.sync();
-    host.setTimer({ type: 'Share' }, host.random.int(500, 2_000));
+    host.after(host.random.int(500, 2_000), { type: 'Share' });
   },
 };
 

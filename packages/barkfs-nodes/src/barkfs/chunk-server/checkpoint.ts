@@ -6,7 +6,7 @@
  * 2. The files have these changes, and the cells describe the replicas as of that index.
  * 3. The log drops its records up to that index.
  */
-import { DiskError } from '@barksim/sim-core';
+import { DiskError } from '@barksim/authoring/nodes';
 import { failsWith } from '../disk-failures.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { ChunkServerHost, ChunkServerState, Replica } from './chunk-server-state.ts';
@@ -31,7 +31,7 @@ export function startCheckpoint(state: ChunkServerState, host: ChunkServerHost):
   for (const replica of state.replicas.values()) {
     if (replica.changedIndex > state.checkpointedIndex) replicas.push(storedPart(replica));
   }
-  host.notifyWhenDurable({ type: 'checkpoint', index: log.lastIndex, replicas });
+  host.whenDurable({ type: 'checkpoint', index: log.lastIndex, replicas });
 }
 
 function storedPart({ handle, version, serial, file, length, checksums }: Replica): StoredReplica {
@@ -46,7 +46,7 @@ export function writeCheckpoint(
 ): void {
   state.durableIndex = Math.max(state.durableIndex, index);
   const isDone = updateFiles(state, host) && replicas.every((replica) => writeCell(state, replica, index, host));
-  if (isDone) host.notifyWhenDurable({ type: 'checkpoint-durable', index });
+  if (isDone) host.whenDurable({ type: 'checkpoint-durable', index });
   // The disk is full. The next tick tries again.
   else state.isCheckpointing = false;
 }
@@ -100,7 +100,7 @@ export function recoverReplicas(state: ChunkServerState, host: ChunkServerHost):
   for (const file of disk.fileNames()) {
     if (file.startsWith(REPLICA_FILE_PREFIX) && !files.has(file)) state.fileChanges.push({ index, file, deletes: 0 });
   }
-  host.notifyWhenDurable({ type: 'log-durable', index });
+  host.whenDurable({ type: 'log-durable', index });
   return isReadable;
 }
 

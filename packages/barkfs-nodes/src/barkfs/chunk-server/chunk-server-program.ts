@@ -2,9 +2,10 @@
  * A chunk server of BarkFS. It stores replicas, orders mutations as primary, applies them as secondary, and serves
  * reads. A restart after a crash is the same as any other restart.
  */
-import type { NodeId, NodeProgram } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { NodeProgram } from '@barksim/authoring/nodes';
+import { followFirst } from '@barksim/authoring/rpc';
 import { failsWith } from '../disk-failures.ts';
-import { followFirst } from '../../rpc/followed-leader.ts';
 import type { BarkfsMessage } from '../messages.ts';
 import { BARKFS_MESSAGE_TYPES, NO_SESSION } from '../messages.ts';
 import type { BarkfsOptions } from '../options.ts';
@@ -37,7 +38,7 @@ export function makeChunkServerProgram(
     kind: 'chunk-server',
     messageTypes: BARKFS_MESSAGE_TYPES,
     timerTypes: CHUNK_SERVER_TIMER_TYPES,
-    boot: (host, options) => bootChunkServer(rules, options, host),
+    start: (host, options) => bootChunkServer(rules, options, host),
     onMessage: (state, message, from, host) => handleMessage(rules, state, message, from, host),
     onTimer: (state, timer, host) => handleTimer(rules, state, timer, host),
   };
@@ -78,7 +79,7 @@ function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: 
   };
   if (!recoverReplicas(state, host)) state.diskWasEmpty = true;
   if (rules.mustRegister(state)) register(state, host);
-  host.setTimer({ type: 'tick' }, options.heartbeatMicros);
+  host.after(options.heartbeatMicros, { type: 'tick' });
   return state;
 }
 
@@ -172,7 +173,7 @@ function handleTimer(
 }
 
 function tick(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
-  host.setTimer({ type: 'tick' }, state.options.heartbeatMicros);
+  host.after(state.options.heartbeatMicros, { type: 'tick' });
   failTimedOutMutations(state, host);
   updateFiles(state, host);
   startCheckpoint(state, host);

@@ -2,7 +2,8 @@
  * The decisions of a chunk server. A known bug replaces one of these functions. Times are on the server's monotonic
  * clock.
  */
-import type { Micros, Payload } from '@barksim/sim-core';
+import type { Micros } from '@barksim/authoring';
+import type { Payload } from '@barksim/authoring/nodes';
 import { blocksAreIntact } from '../checksum.ts';
 import type { OrderedMutation } from '../messages.ts';
 import { NO_SESSION } from '../messages.ts';

@@ -2,9 +2,9 @@
  * State of a chunk server. The data of a replica stays on the disk. Its length, version and checksums are also in
  * memory.
  */
-import type { Host, Micros, NodeId, Payload } from '@barksim/sim-core';
-import type { FollowedLeader } from '../../rpc/followed-leader.ts';
-import type { RepliesOf } from '../../rpc/reply-table.ts';
+import type { Micros, NodeId } from '@barksim/authoring';
+import type { Host, Payload } from '@barksim/authoring/nodes';
+import type { FollowedLeader, RepliesOf } from '@barksim/authoring/rpc';
 import type {
   BarkfsMessage,
   ChunkReply,

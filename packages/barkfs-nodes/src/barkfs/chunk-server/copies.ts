@@ -2,7 +2,8 @@
  * Copies replicas: from another server for re-replication, or on this server before a shared chunk is written. The pieces
  * go to a new file. The copy becomes a replica once this file is durable.
  */
-import { payloadBytes, type NodeId, type Payload } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import { payloadBytes, type Payload } from '@barksim/authoring/nodes';
 import { overlayBytes } from '../bytes.ts';
 import { blockChecksums } from '../checksum.ts';
 import { failsWith } from '../disk-failures.ts';
@@ -147,7 +148,7 @@ export function onChunkCopy(
   if (clone.isComplete || !storePiece(state, clone, data, length, host) || clone.length === length) return;
   const now = host.clock.monotonic();
   clone.askedAt = Math.max(now, clone.askedAt + cloneMicros(state.options, data.length));
-  if (clone.askedAt > now) host.setTimer({ type: 'piece-due', clone: clone.number }, clone.askedAt - now);
+  if (clone.askedAt > now) host.after(clone.askedAt - now, { type: 'piece-due', clone: clone.number });
   else askForPiece(clone, host);
 }
 
@@ -169,7 +170,7 @@ function storePiece(
   clone.length += data.length;
   clone.progressAt = host.clock.monotonic();
   clone.isComplete = clone.length >= length;
-  if (clone.isComplete) host.notifyWhenDurable({ type: 'copy-durable', clone: clone.number });
+  if (clone.isComplete) host.whenDurable({ type: 'copy-durable', clone: clone.number });
   return true;
 }
 

@@ -1,6 +1,6 @@
 /** Registration, heartbeats and orders of the master. */
-import type { Micros, NodeId } from '@barksim/sim-core';
-import { followOther } from '../../rpc/followed-leader.ts';
+import type { Micros, NodeId } from '@barksim/authoring';
+import { followOther } from '@barksim/authoring/rpc';
 import type {
   BarkfsMessage,
   ChunkVersion,

@@ -4,8 +4,9 @@
  * The primary orders the next mutation before the previous one is complete. If a secondary misses a mutation, it still
  * applies later ones. The client of the missed mutation gets an error, and its retry repairs the replica.
  */
-import type { NodeId, Payload } from '@barksim/sim-core';
-import { admitRequest, type RepliesOf } from '../../rpc/reply-table.ts';
+import type { NodeId } from '@barksim/authoring';
+import type { Payload } from '@barksim/authoring/nodes';
+import { admitRequest, type RepliesOf } from '@barksim/authoring/rpc';
 import { zeroBytes } from '../bytes.ts';
 import type { ChunkRequest, MutationKind, MutationOutcome, OrderedMutation, PeerMessage } from '../messages.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';

@@ -1,5 +1,5 @@
 /** Reads by clients. All data is verified before it is sent (GFS §5.2). */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { ReadRefusal } from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';

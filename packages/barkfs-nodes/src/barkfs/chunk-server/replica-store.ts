@@ -2,7 +2,7 @@
  * Changes replicas, and reads their data. Every change is a log record first. The file follows once the record is
  * durable, so that a crash cannot leave a part of a change in the file (docs/reference/barkfs.md, Replicas on disk).
  */
-import { digest, joinPayloads, payloadBytes, type Disk, type Payload } from '@barksim/sim-core';
+import { digest, joinPayloads, payloadBytes, type Disk, type Payload } from '@barksim/authoring/nodes';
 import { overlayBytes, zeroBytes } from '../bytes.ts';
 import { blockChecksums, extendedChecksums } from '../checksum.ts';
 import { failsWith } from '../disk-failures.ts';
@@ -48,7 +48,7 @@ function change(state: ChunkServerState, record: ReplicaRecord, host: ChunkServe
     state.fileChanges = state.fileChanges.filter(({ file }) => file !== before.file);
     state.fileChanges.push({ index: log.lastIndex, file: before.file, deletes: after === undefined ? handle : 0 });
   }
-  host.notifyWhenDurable({ type: 'log-durable', index: log.lastIndex });
+  host.whenDurable({ type: 'log-durable', index: log.lastIndex });
   return true;
 }
 
@@ -132,7 +132,7 @@ function finishVersionChange(state: ChunkServerState, handle: ChunkHandle, host:
   replica.adoptedAt = host.clock.monotonic();
   state.changeCount += 1;
   endClone(state, handle, host);
-  host.notifyWhenDurable({ type: 'version-durable', handle, version: replica.version });
+  host.whenDurable({ type: 'version-durable', handle, version: replica.version });
 }
 
 /** Tells the master that the replica has adopted its version, once this is durable. */

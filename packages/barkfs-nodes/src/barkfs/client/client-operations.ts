@@ -1,5 +1,6 @@
 /** File operations and their results. The history contains them too. */
-import type { Micros, NodeId, Payload } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
+import type { Payload } from '@barksim/authoring/nodes';
 import type { ChunkHandle, Errno, NamespaceRequest } from '../metadata/operations.ts';
 import { NAMESPACE_CHANGES, type FileId } from '../metadata/operations.ts';
 

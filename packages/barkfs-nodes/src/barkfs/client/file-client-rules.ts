@@ -2,7 +2,7 @@
  * The decisions of a file client. A known bug replaces one of these functions. Times are on the client's monotonic
  * clock.
  */
-import type { Micros } from '@barksim/sim-core';
+import type { Micros } from '@barksim/authoring';
 import { LAST_CHUNK } from '../messages.ts';
 import type { BarkfsOptions } from '../options.ts';
 import type { ClientOperation } from './client-operations.ts';

@@ -1,6 +1,7 @@
 /** State of a file client. It caches locations, but no data. Nothing survives a restart. */
-import type { Host, Micros, Payload, TimerId } from '@barksim/sim-core';
-import type { Caller, CallTimer } from '../../rpc/calls.ts';
+import type { Micros, TimerId } from '@barksim/authoring';
+import type { Host, Payload } from '@barksim/authoring/nodes';
+import type { Caller, CallTimer } from '@barksim/authoring/rpc';
 import type { BarkfsMessage, ChunkLocation } from '../messages.ts';
 import type { ChunkHandle, Errno, FileId, NamespaceResult } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';
@@ -87,5 +88,5 @@ export const FILE_CLIENT_TIMER_TYPES: readonly FileClientTimer['type'][] = ['cal
 
 export type FileClientHost = Pick<
   Host<BarkfsMessage, FileClientTimer>,
-  'id' | 'send' | 'setTimer' | 'cancelTimer' | 'clock' | 'random' | 'probe'
+  'id' | 'send' | 'after' | 'cancelTimer' | 'clock' | 'random' | 'probe'
 >;

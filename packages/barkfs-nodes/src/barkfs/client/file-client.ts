@@ -8,8 +8,8 @@
  * for (const ended of files.onMessage(state.files, message, from, host)) …
  * ```
  */
-import type { NodeId } from '@barksim/sim-core';
-import { newCaller } from '../../rpc/calls.ts';
+import type { NodeId } from '@barksim/authoring';
+import { newCaller, onCallTimer } from '@barksim/authoring/rpc';
 import type { BarkfsMessage } from '../messages.ts';
 import type { BarkfsOptions } from '../options.ts';
 import type { EndedOperation, ClientOperation } from './client-operations.ts';
@@ -18,10 +18,9 @@ import type { FileClientHost, FileClientState, FileClientTimer } from './file-cl
 import { giveUp } from './operation-ends.ts';
 import { onCallFailed, onMessage } from './operation-replies.ts';
 import { onRetry, startOperation } from './operation-steps.ts';
-import { onCallTimer } from '../../rpc/calls.ts';
 
 export interface FileClient {
-  boot(options: BarkfsOptions, host: FileClientHost): FileClientState;
+  createState(options: BarkfsOptions, host: FileClientHost): FileClientState;
   /** Returns the id of the operation. Its outcome is never reported before this function returns. */
   start(state: FileClientState, operation: ClientOperation, host: FileClientHost): number;
   /** Ends an operation early. Returns undefined if it has ended. */
@@ -39,10 +38,10 @@ export interface FileClient {
 
 export function makeFileClient(rules: FileClientRules = correctFileClientRules): FileClient {
   return {
-    boot,
+    createState,
     start(state, operation, host) {
       const id = startOperation(rules, state, operation, host);
-      if (state.ended.length > 0) host.setTimer({ type: 'report-ended' }, 0);
+      if (state.ended.length > 0) host.after(0, { type: 'report-ended' });
       return id;
     },
     cancel(state, id, host) {
@@ -66,7 +65,7 @@ export function makeFileClient(rules: FileClientRules = correctFileClientRules):
   };
 }
 
-function boot(options: BarkfsOptions, host: FileClientHost): FileClientState {
+function createState(options: BarkfsOptions, host: FileClientHost): FileClientState {
   const callerOptions = { service: options.masters, attemptTimeoutMicros: options.requestTimeoutMicros };
   return {
     options,

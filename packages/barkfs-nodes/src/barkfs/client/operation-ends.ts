@@ -1,5 +1,5 @@
 /** Ends operations. */
-import { endCall } from '../../rpc/calls.ts';
+import { endCall } from '@barksim/authoring/rpc';
 import type { Errno } from '../metadata/operations.ts';
 import type { FileResult } from './client-operations.ts';
 import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';

@@ -1,6 +1,6 @@
 /** Sends the requests of an operation, one after the other. */
-import type { Payload } from '@barksim/sim-core';
-import { backoffMicros, LEADER, onceHeader, startCall } from '../../rpc/calls.ts';
+import type { Payload } from '@barksim/authoring/nodes';
+import { backoffMicros, LEADER, onceHeader, startCall } from '@barksim/authoring/rpc';
 import type { BarkfsMessage } from '../messages.ts';
 import { NO_SERVER, type MutationData } from '../messages.ts';
 import { rackOf, type BarkfsOptions } from '../options.ts';
@@ -266,10 +266,10 @@ export function retry(state: FileClientState, active: ActiveOperation, host: Fil
     giveUp(state, active, host);
     return;
   }
-  active.retryTimer = host.setTimer(
-    { type: 'retry-operation', operation: active.id },
-    backoffMicros(active.failures, host.random),
-  );
+  active.retryTimer = host.after(backoffMicros(active.failures, host.random), {
+    type: 'retry-operation',
+    operation: active.id,
+  });
 }
 
 export function onRetry(rules: FileClientRules, state: FileClientState, id: number, host: FileClientHost): void {

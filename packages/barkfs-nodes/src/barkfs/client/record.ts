@@ -2,7 +2,7 @@
  * Records for appended files. Each has an id and a checksum, so that readers can skip padding, fragments and duplicates
  * (GFS §2.7.2). A record is `#<checksum>/<length>/<id>#`, followed by its data.
  */
-import { extendChecksum, joinPayloads, payloadText, type Payload } from '@barksim/sim-core';
+import { extendChecksum, joinPayloads, payloadText, type Payload } from '@barksim/authoring/nodes';
 
 const ID = String.raw`[\w.-]{1,64}`;
 const VALID_ID = new RegExp(`^${ID}$`);

@@ -7,7 +7,7 @@
  * - `LeadingState.surplus` has the chunks with replicas to delete.
  * - `LeadingState.inOneRack` has the chunks that the loss of one rack would make unavailable.
  */
-import type { Micros, NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
 import type { ReplicaReport } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';

@@ -1,5 +1,5 @@
 /** Tells clients where to read and write a chunk. A client waits while the chunk is created, leased or fenced for it. */
-import type { Micros, NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
 import { LAST_CHUNK, NO_SERVER, type ChunkLocation, type ChunkVersion, type RequestOf } from '../messages.ts';
 import { countWrittenChunks, isFenced, isUnwritten, readableChunk } from '../metadata/chunks.ts';
 import type { ChunkMetadata, FileMetadata } from '../metadata/master-metadata.ts';

@@ -1,5 +1,5 @@
 /** Registration, heartbeats and removal of chunk servers (docs/reference/barkfs.md, Sessions, Garbage collection). */
-import type { Micros, NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
 import type { ReplicaReport, ServerReport } from '../messages.ts';
 import { rackOf, serverTitle } from '../options.ts';
 import { recordReplica, removeReplica, removeServer } from './chunk-directory.ts';

@@ -1,5 +1,5 @@
 /** Handles client requests: sessions, changes and queries. `chunk-requests.ts` has those for chunks. */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { RequestOf } from '../messages.ts';
 import { queryNamespace } from '../metadata/namespace.ts';
 import type { ChunkHandle, MasterOperation, OperationOf, OperationResult } from '../metadata/operations.ts';

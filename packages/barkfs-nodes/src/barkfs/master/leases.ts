@@ -1,5 +1,5 @@
 /** Grants and extends leases (docs/reference/barkfs.md, Leases). A fence revokes them (`version-rounds.ts`). */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { NO_SERVER, type ChunkVersion, type HeldLeaseReport } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import { serverTitle } from '../options.ts';

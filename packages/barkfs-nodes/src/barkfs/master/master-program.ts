@@ -2,7 +2,8 @@
  * The master of BarkFS: a service on Raft. `metadata/` is the state machine. The leader proposes operations, and acts on
  * them once they are committed. See docs/reference/barkfs.md for what GFS has and BarkFS does not.
  */
-import type { NodeId, NodeProgram } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { NodeProgram } from '@barksim/authoring/nodes';
 import { makeRaftProgram } from '../../raft/program.ts';
 import { correctRaftRules, type RaftRules } from '../../raft/rules/rules.ts';
 import type { LeaderProgram } from '../../raft/service.ts';
@@ -73,7 +74,7 @@ function makeLeaderProgram(
     onTimer(master, _timer, host) {
       tick(rules, master, host);
       proposeVersions(master, host);
-      host.setTimer({ type: 'tick' }, master.options.barkfs.heartbeatMicros);
+      host.after(master.options.barkfs.heartbeatMicros, { type: 'tick' });
     },
     onApplied(master, operation, result, host) {
       onApplied(rules, master, operation, result, host);
@@ -97,7 +98,7 @@ function beginToLead(
   host: MasterHost,
 ): LeadingState {
   const now = host.clock.monotonic();
-  host.setTimer({ type: 'tick' }, options.heartbeatMicros);
+  host.after(options.heartbeatMicros, { type: 'tick' });
   if (options.narrate) host.probe.note('leads the masters now. The chunk servers register with it');
   const leading = newLeadingState(metadata, options, now);
   const expiresAt = rules.earlierLeaseExpiry(now, options);

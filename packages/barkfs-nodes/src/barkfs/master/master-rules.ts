@@ -1,7 +1,7 @@
 /**
  * The decisions of the master. A known bug replaces one of these functions. Times are on the master's monotonic clock.
  */
-import type { Micros, NodeId, RandomStream } from '@barksim/sim-core';
+import type { Micros, NodeId, RandomStream } from '@barksim/authoring';
 import { NO_SERVER, type BarkfsMessage } from '../messages.ts';
 import { isFenced } from '../metadata/chunks.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';

@@ -2,7 +2,7 @@
  * State of the leading master. It is not replicated: a new leader learns the locations of replicas from the chunk
  * servers, which register again.
  */
-import type { Micros, NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
 import type { RaftOptions } from '../../raft/options.ts';
 import type { LeaderHost, LeadingNode } from '../../raft/service.ts';
 import type { RaftState } from '../../raft/state.ts';

@@ -1,5 +1,5 @@
 /** Chooses the servers for replicas (docs/reference/barkfs.md, Placement). */
-import type { NodeId, RandomStream } from '@barksim/sim-core';
+import type { NodeId, RandomStream } from '@barksim/authoring';
 import type { MasterRules, ServerLoad } from './master-rules.ts';
 import type { MasterNode } from './master-state.ts';
 

@@ -1,5 +1,5 @@
 /** Clones chunks that miss a replica, or that have one to move (docs/reference/barkfs.md, Re-replication). */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { ServerReport } from '../messages.ts';
 import { serverTitle } from '../options.ts';
 import { recordReplica } from './chunk-directory.ts';

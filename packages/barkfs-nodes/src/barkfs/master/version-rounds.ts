@@ -4,7 +4,7 @@
  * Invariant: a replica at the current version was part of the round that made the version current, or was cloned while
  * nobody could write at that version.
  */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { ServerReport } from '../messages.ts';
 import { NO_SERVER, type OrderBody } from '../messages.ts';
 import { isUnwritten } from '../metadata/chunks.ts';

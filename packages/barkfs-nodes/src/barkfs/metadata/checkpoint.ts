@@ -1,6 +1,6 @@
 /** Checkpoints of the metadata (GFS §2.6.3): deep copies as plain data. They are part of Raft's snapshots. */
-import type { Micros, NodeId } from '@barksim/sim-core';
-import { loadReplyTable, saveReplyTable, type SavedReplyTable } from '../../rpc/reply-table.ts';
+import type { Micros, NodeId } from '@barksim/authoring';
+import { loadReplyTable, saveReplyTable, type SavedReplyTable } from '@barksim/authoring/rpc';
 import { setEntry } from './entries.ts';
 import type { ChunkMetadata, FileMetadata, MasterMetadata, NamespaceEntry } from './master-metadata.ts';
 import type { FileId, NamespaceResult } from './operations.ts';

@@ -2,8 +2,8 @@
  * The persistent metadata of the master: the namespace, the chunks of each file, and the version of each chunk. It does
  * not contain the locations of replicas, which chunk servers report (GFS §2.6.2).
  */
-import type { Micros, NodeId } from '@barksim/sim-core';
-import type { ReplyTable } from '../../rpc/reply-table.ts';
+import type { Micros, NodeId } from '@barksim/authoring';
+import type { ReplyTable } from '@barksim/authoring/rpc';
 import type { ChunkHandle, FileId, NamespaceResult } from './operations.ts';
 
 export type NamespaceEntry = { readonly kind: 'directory' } | { readonly kind: 'file'; readonly fileId: FileId };

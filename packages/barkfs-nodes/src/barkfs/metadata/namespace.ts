@@ -2,7 +2,7 @@
  * Changes and queries of the namespace. The table at `Errno` defines the errors. There are no locks on paths (GFS
  * §4.1), because changes are applied one by one.
  */
-import type { Micros } from '@barksim/sim-core';
+import type { Micros } from '@barksim/authoring';
 import { countWrittenChunks, createChunk, releaseChunk, resizedOrigin, shareChunk } from './chunks.ts';
 import { listTree, removeEntry, setEntry } from './entries.ts';
 import type { ChangeTerms, ChunkHandle, Errno, FileId, NamespaceRequest, NamespaceResult } from './operations.ts';

@@ -2,8 +2,8 @@
  * The commands in the log of the masters. A command contains the result of every decision that needs a clock, a
  * random number or the locations of replicas (docs/reference/barkfs.md, Operation log).
  */
-import type { Micros, NodeId } from '@barksim/sim-core';
-import type { OnceHeader } from '../../rpc/reply-table.ts';
+import type { Micros, NodeId } from '@barksim/authoring';
+import type { OnceHeader } from '@barksim/authoring/rpc';
 
 /** Handles are never reused. */
 export type ChunkHandle = number;

@@ -2,7 +2,7 @@
  * Derives one configuration from another (dissertation 4.1 and 4.3), as `raft/confchange` in etcd does.
  * `rules/membership.ts` decides when a change may start.
  */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { NOBODY } from '../messages.ts';
 import type { Configuration } from './configuration.ts';
 import { isJoint } from './configuration.ts';

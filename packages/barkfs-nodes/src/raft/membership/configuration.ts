@@ -2,7 +2,7 @@
  * The members of a cluster (dissertation, chapter 4). A joint configuration has two sets of voters, and every decision
  * needs a majority of both (4.3). Configurations are immutable. Their lists are in ascending order.
  */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 
 export interface Configuration {
   /** The voters. In a joint configuration, those of C_new. */

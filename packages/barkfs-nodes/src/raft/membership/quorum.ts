@@ -3,7 +3,7 @@
  * agrees with everything, so a simple configuration needs no special case. Called for every ack, so nothing is
  * allocated.
  */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { Configuration } from './configuration.ts';
 
 /** `pending`: the missing votes decide. */

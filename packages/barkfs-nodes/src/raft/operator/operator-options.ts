@@ -1,5 +1,5 @@
 /** Options of an operator: a list of membership changes. */
-import type { Micros, NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
 import type { ChangeStep } from '../membership/change.ts';
 
 /** Desired role of one node. `leader`: the leader when the task starts. */

@@ -4,7 +4,8 @@
  *
  * Left out: several requests in progress, and undoing abandoned changes.
  */
-import type { Host, Micros, NodeId, NodeProgram, TimerId } from '@barksim/sim-core';
+import type { Micros, NodeId, TimerId } from '@barksim/authoring';
+import type { Host, NodeProgram } from '@barksim/authoring/nodes';
 import type { ChangeStep } from '../membership/change.ts';
 import type { ChangeReply, LoggedConfiguration, RaftMessage } from '../messages.ts';
 import { NOBODY, RAFT_MESSAGE_TYPES } from '../messages.ts';
@@ -61,12 +62,12 @@ export const raftOperator: OperatorProgram = {
   kind: 'raft-operator',
   messageTypes: RAFT_MESSAGE_TYPES,
   timerTypes: ['begin-task', 'ask'],
-  boot,
+  start,
   onMessage,
   onTimer,
 };
 
-function boot(host: OperatorHost, options: OperatorOptions): OperatorState {
+function start(host: OperatorHost, options: OperatorOptions): OperatorState {
   const turn = host.random.int(0, options.serverCount - 1);
   const state: OperatorState = {
     options: { ...options },
@@ -88,7 +89,7 @@ function boot(host: OperatorHost, options: OperatorOptions): OperatorState {
 
 function awaitTask(state: OperatorState, host: OperatorHost): void {
   const task = state.options.tasks[state.task];
-  if (task !== undefined) host.setTimer(BEGIN_TASK, Math.max(0, task.atMicros - host.clock.monotonic()));
+  if (task !== undefined) host.after(Math.max(0, task.atMicros - host.clock.monotonic()), BEGIN_TASK);
 }
 
 function onTimer(state: OperatorState, timer: OperatorTimer, host: OperatorHost): void {
@@ -133,7 +134,7 @@ function continueTask(state: OperatorState, task: OperatorTask, host: OperatorHo
     autoLeave: task.autoLeave,
   });
   host.cancelTimer(state.askTimer);
-  state.askTimer = host.setTimer(ASK, state.options.retryMicros);
+  state.askTimer = host.after(state.options.retryMicros, ASK);
 }
 
 function onMessage(state: OperatorState, message: RaftMessage, from: NodeId, host: OperatorHost): void {

@@ -1,5 +1,5 @@
 /** Decisions of CheckQuorum (dissertation 4.2.3 and 6.2). Pure functions. */
-import type { Micros } from '@barksim/sim-core';
+import type { Micros } from '@barksim/authoring';
 import type { RaftState } from '../state.ts';
 import { isQuorum } from './election.ts';
 

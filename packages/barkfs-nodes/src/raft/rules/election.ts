@@ -1,7 +1,7 @@
 /**
  * Decisions in elections (§5.2, §5.4.1). Pure functions, except `adoptTerm`, `drawElectionTimeout` and `recordVote`.
  */
-import type { Micros, NodeId, RandomStream } from '@barksim/sim-core';
+import type { Micros, NodeId, RandomStream } from '@barksim/authoring';
 import { lastLogIndex, lastLogTerm } from '../log.ts';
 import type { Vote } from '../messages.ts';
 import { NOBODY } from '../messages.ts';

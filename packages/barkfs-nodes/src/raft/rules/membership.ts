@@ -2,7 +2,7 @@
  * Decisions about membership changes (dissertation, chapter 4; section numbers refer to it). Pure functions, except
  * `recordConfiguration` and `rollBackConfigurations`.
  */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { lastLogIndex, termAt } from '../log.ts';
 import type { ChangeResult, ChangeStep } from '../membership/change.ts';
 import { changeSimply, enterJoint, leaveJoint } from '../membership/change.ts';

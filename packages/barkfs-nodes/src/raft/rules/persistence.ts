@@ -2,8 +2,8 @@
  * Decisions about damaged and lost data (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST
  * 2018). All functions are pure except `storeEntry`.
  */
-import type { Log, NodeId } from '@barksim/sim-core';
-import { DiskError } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import { DiskError, type Log } from '@barksim/authoring/nodes';
 import { termAt } from '../log.ts';
 import type { LogEntry } from '../messages.ts';
 import type { RaftState } from '../state.ts';

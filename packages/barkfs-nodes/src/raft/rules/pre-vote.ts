@@ -1,5 +1,5 @@
 /** Decisions about pre-votes (dissertation 9.6). Pure functions. */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { PreVote, PreVoteRequest } from '../messages.ts';
 import type { RaftState } from '../state.ts';
 import { hasFreeVote } from './election.ts';

@@ -1,7 +1,7 @@
 /**
  * Decisions about reads without a log entry (dissertation 6.4 and 6.4.1; section numbers refer to it). Pure functions.
  */
-import type { Micros } from '@barksim/sim-core';
+import type { Micros } from '@barksim/authoring';
 import { termAt } from '../log.ts';
 import { jointIndex } from '../membership/quorum.ts';
 import type { ReadRound, ReadRoundReply } from '../messages.ts';

@@ -1,5 +1,5 @@
 /** Decisions in log replication (§5.3). Pure functions, except `initializeProgress`. */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { lastLogIndex, NO_TERM, termAt } from '../log.ts';
 import type { AppendReply, EntriesLost, LogDurable, LogEntry } from '../messages.ts';
 import type { RaftState } from '../state.ts';

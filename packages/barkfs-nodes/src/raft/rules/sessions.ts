@@ -1,5 +1,5 @@
 /** Decisions about client sessions (dissertation 6.3). Pure functions. */
-import type { Micros } from '@barksim/sim-core';
+import type { Micros } from '@barksim/authoring';
 import type { ClientSession, LogEntry, OpenSession, SessionExpiry } from '../messages.ts';
 import type { RaftOptions } from '../options.ts';
 import { copyExpiry } from '../sessions.ts';

@@ -1,5 +1,5 @@
 /** Decisions about snapshots and log compaction (§7, figure 13; dissertation 5.1). Pure functions. */
-import type { Micros, NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
 import { termAt } from '../log.ts';
 import type { ClientSession, InstallSnapshotChunk, Snapshot, SnapshotChunkReply } from '../messages.ts';
 import { copySessions } from '../sessions.ts';

@@ -1,5 +1,5 @@
 /** Decisions in leadership transfer (dissertation 3.10). Pure functions. */
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { lastLogIndex } from '../log.ts';
 import { isVoter } from '../membership/configuration.ts';
 import type { TimeoutNow } from '../messages.ts';

@@ -80,7 +80,7 @@ export class TraceCluster {
       if (currentTerm > 0) writeSealed(host.disk, 'raft/hard-state', { currentTerm, votedFor: NOBODY });
       for (const each of terms) host.disk.log('raft/log').append(entry(each));
       host.endSync();
-      return { id, host, state: program.boot(host, options), isUp: true };
+      return { id, host, state: program.start(host, options), isUp: true };
     });
     for (const node of this.#nodes) {
       this.#settle(node);
@@ -129,7 +129,7 @@ export class TraceCluster {
 
   #restart(node: Node): void {
     node.isUp = true;
-    node.state = program.boot(node.host, node.state.options);
+    node.state = program.start(node.host, node.state.options);
     this.#settle(node);
     this.#lines.push(describeNode(node));
   }

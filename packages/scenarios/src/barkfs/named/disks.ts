@@ -1,6 +1,7 @@
 /** Scenarios in which the disks of chunk servers fail. */
 import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes';
-import { MILLISECOND, SECOND, shuffled, type Fault } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault } from '@barksim/authoring';
+import { shuffled } from '@barksim/authoring/faults';
 import { between, underLoad } from './under-load.ts';
 
 export const barkfsOldDisk = underLoad({

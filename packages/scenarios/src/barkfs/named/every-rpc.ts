@@ -1,15 +1,8 @@
 /** A fault at every message of a write, one after the other. */
 import type { BarkfsMessage } from '@barksim/barkfs-nodes';
-import {
-  MILLISECOND,
-  SECOND,
-  type Deadline,
-  type Fault,
-  type NodeId,
-  type RandomStreams,
-  type Plan,
-  type Scenario,
-} from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type NodeId, type Scenario } from '@barksim/authoring';
+import type { Plan, RandomStreams } from '@barksim/authoring/faults';
+import type { Deadline } from '@barksim/authoring/observers';
 import { buildBarkfsWorld } from '../cluster.ts';
 import { FILE_WHOLE } from '../properties/property-names.ts';
 import { QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';

@@ -1,5 +1,5 @@
 /** Scenarios in which the holder or the grantor of a lease fails (docs/reference/barkfs.md, Leases, Clocks). */
-import { SECOND, type Fault } from '@barksim/sim-core';
+import { SECOND, type Fault } from '@barksim/authoring';
 import { between, underLoad } from './under-load.ts';
 
 export const barkfsLeaderLost = underLoad({

@@ -1,6 +1,6 @@
 /** Scenarios in which chunk servers leave or join (docs/reference/barkfs.md, Placement, Moves). */
 import { rackOf, type ChunkServerState } from '@barksim/barkfs-nodes';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND } from '@barksim/authoring';
 import { findUnavailableChunk } from '../deadlines.ts';
 import { BALANCED, DRAINED, PLACEMENT } from '../properties/property-names.ts';
 import { perform } from '../workload/workload.ts';
@@ -20,7 +20,7 @@ export const barkfsRackLost = underLoad({
     const nodes = options.chunkServers.filter((server) => rackOf(options, server) === rack);
     return [{ kind: 'crash', nodes, at: between(random, 4_000, 6_000) }];
   },
-  atEnd: (options) => ({
+  atTheEnd: (options) => ({
     property: PLACEMENT,
     expected: 'every chunk survives the loss of a rack',
     check: (view) => findUnavailableChunk(view, options),
@@ -45,7 +45,7 @@ export const barkfsDecommission = underLoad({
     { kind: 'crash', nodes: ['leader'], at: between(random, 4_000, 5_000), until: 8 * SECOND },
     { kind: 'crash', nodes: [chunkServers[0]!], at: 9_900 * MILLISECOND },
   ],
-  atEnd: (options) => ({
+  atTheEnd: (options) => ({
     property: DRAINED,
     expected: 'the operator is told that the server is empty, and no chunk is lost with it',
     check(view) {
@@ -68,7 +68,7 @@ export const barkfsNewServer = underLoad({
   faults: (random, { chunkServers }) => [
     { kind: 'crash', nodes: [chunkServers[3]!], at: 0, until: between(random, 4_000, 5_000) },
   ],
-  atEnd: ({ chunkServers }) => ({
+  atTheEnd: ({ chunkServers }) => ({
     property: BALANCED,
     expected: 'the numbers of replicas differ by at most one, and no replica has moved in the last two seconds',
     check(view) {

@@ -1,14 +1,7 @@
 /** Builds a scenario in which clients read, write and append while one chosen thing goes wrong. */
 import type { BarkfsOptions, RaftOptions } from '@barksim/barkfs-nodes';
-import {
-  MILLISECOND,
-  SECOND,
-  type Deadline,
-  type Fault,
-  type Micros,
-  type RandomStream,
-  type Scenario,
-} from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream, type Scenario } from '@barksim/authoring';
+import type { Deadline } from '@barksim/authoring/observers';
 import { buildBarkfsWorld, clusterOptions } from '../cluster.ts';
 import { lastOperations } from '../last-operations.ts';
 import { withBarkfsLiveness } from '../liveness.ts';
@@ -26,7 +19,7 @@ export interface UnderLoad extends Pick<Scenario, 'name' | 'summary' | 'descript
   /** The faults must end within 10 s. */
   readonly faults: (random: RandomStream, options: BarkfsOptions) => Fault[];
   /** One more property, for the end of the run. */
-  readonly atEnd?: (options: BarkfsOptions) => Omit<Deadline, 'atMicros'>;
+  readonly atTheEnd?: (options: BarkfsOptions) => Omit<Deadline, 'atMicros'>;
 }
 
 const RUN_MICROS = 15 * SECOND;
@@ -52,7 +45,7 @@ export function underLoad({
   workload,
   script,
   faults,
-  atEnd,
+  atTheEnd,
   ...texts
 }: UnderLoad): Scenario {
   return {
@@ -87,8 +80,8 @@ export function underLoad({
     withLiveness: withBarkfsLiveness,
     build(plan, bugId) {
       const world = buildBarkfsWorld(plan, bugId);
-      if (atEnd === undefined) return world;
-      const last = { atMicros: RUN_MICROS, ...atEnd(clusterOptions(plan.settings)) };
+      if (atTheEnd === undefined) return world;
+      const last = { atMicros: RUN_MICROS, ...atTheEnd(clusterOptions(plan.settings)) };
       return { ...world, deadlines: [...(world.deadlines ?? []), last] };
     },
   };

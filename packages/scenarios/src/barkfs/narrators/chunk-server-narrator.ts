@@ -1,6 +1,7 @@
 /** Describes the events of chunk servers, for the story of a failure. */
 import { NO_SESSION, type BarkfsMessage, type ChunkServerState, type Replica } from '@barksim/barkfs-nodes';
-import type { NarratedEvent, Narrator, NodeId, TraceLine } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { NarratedEvent, Narrator, TraceLine } from '@barksim/authoring/observers';
 import { listChunks, messageNames, namesOf } from './words.ts';
 
 type ServerEvent = NarratedEvent<ChunkServerState>;

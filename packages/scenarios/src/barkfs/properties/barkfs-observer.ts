@@ -5,14 +5,9 @@
  * Messages are collected while a handler runs, and checked after it, when the states are consistent.
  */
 import type { BarkfsMessage, BarkfsOptions } from '@barksim/barkfs-nodes';
-import {
-  findFaultDefinition,
-  targetsOf,
-  type Fault,
-  type Micros,
-  type NodeId,
-  type ObserverFactory,
-} from '@barksim/sim-core';
+import type { Fault, Micros, NodeId } from '@barksim/authoring';
+import { findFaultDefinition, targetsOf } from '@barksim/authoring/faults';
+import type { ObserverFactory } from '@barksim/authoring/observers';
 import { checkReplicasAgree, checkDurability } from './durability-checks.ts';
 import { checkGarbage } from './garbage-checks.ts';
 import { checkHistory } from './history-checks.ts';
@@ -91,7 +86,7 @@ export function barkfsObserver(options: BarkfsOptions, { faults, quietFromMicros
         if (node < firstServer) context.state.appliedBy.delete(node);
         else if (node < firstClient) onServerBoot(context, node);
       },
-      atEnd() {
+      atTheEnd() {
         for (const handle of context.state.ledgers.keys()) {
           checkDurability(context, handle);
           checkReplicasAgree(context, handle);

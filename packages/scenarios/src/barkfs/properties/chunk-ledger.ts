@@ -15,7 +15,7 @@ import {
   type FileId,
   type MutationKind,
 } from '@barksim/barkfs-nodes';
-import type { Micros, NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
 
 export interface LedgerMutation {
   readonly order: number;

@@ -6,7 +6,7 @@
  * a server boots, and at the end.
  */
 import type { ChunkHandle } from '@barksim/barkfs-nodes';
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { APPEND, DURABILITY, REPLICAS_EQUAL } from './property-names.ts';
 import type { ChunkLedger, LedgerMutation } from './chunk-ledger.ts';
 import { evidenceOf, findMissingByte, mayShow } from './chunk-ledger.ts';

@@ -11,7 +11,7 @@ import {
   type MasterMetadata,
   type NamespaceRequest,
 } from '@barksim/barkfs-nodes';
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { ledgerOf, type ObserverContext } from './observer-context.ts';
 import { CONTENTS_KEPT, NO_RESURRECTION, REFERENCES_COUNTED, SNAPSHOT_ISOLATION } from './property-names.ts';
 

@@ -1,7 +1,6 @@
 /** Checks that removed files and stale replicas free their space, once faults have ended. */
 import type { ChunkHandle, MasterMetadata } from '@barksim/barkfs-nodes';
-import type { Micros, NodeId } from '@barksim/sim-core';
-import { formatMicros, SECOND } from '@barksim/sim-core';
+import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import { findLeadingMaster } from '../masters.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, ledgerOf, serverStateOf } from './observer-context.ts';

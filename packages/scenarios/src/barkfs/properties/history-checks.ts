@@ -1,6 +1,6 @@
 /** Checks the results that clients record: reads, writes, the order of appends, and the namespace. */
 import type { ChunkHandle, FileId, FileOperation, MutationResult, ReadResult, StatResult } from '@barksim/barkfs-nodes';
-import type { OperationRecord } from '@barksim/sim-core';
+import type { OperationRecord } from '@barksim/authoring/observers';
 import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
 import { possibleFiles, dropExpiredNames } from './file-names.ts';
 import { addNamespaceOperation, checkNamespace } from './namespace-checks.ts';

@@ -2,17 +2,18 @@
  * Follows the log of the masters, and checks the operations that they apply. Keeps its own metadata, because each master
  * may lag behind, and may restart.
  */
+import type { OnceHeader } from '@barksim/authoring/rpc';
 import type { LogEntry, MasterMetadata, MasterOperation, MasterState } from '@barksim/barkfs-nodes';
 import {
   applyMasterOperation,
   SERVICE,
   takeCheckpoint,
   type ChunkMetadata,
-  type OnceHeader,
   type OperationOf,
   type OperationResult,
 } from '@barksim/barkfs-nodes';
-import { digest, type NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import { digest } from '@barksim/authoring/nodes';
 import { copyLedger } from './chunk-ledger.ts';
 import { checkChangedFiles, checkNothingToRestore, checkReferences, recordChunksOf } from './file-checks.ts';
 import { parentOf } from './namespace-model.ts';

@@ -3,7 +3,8 @@
  * acknowledgements.
  */
 import type { BarkfsMessage, Bytes, ChunkHandle, MasterState, ServerOrder } from '@barksim/barkfs-nodes';
-import { formatMicros, payloadText, type NodeId } from '@barksim/sim-core';
+import { formatMicros, type NodeId } from '@barksim/authoring';
+import { payloadText } from '@barksim/authoring/nodes';
 import { checkCloneBandwidth, checkCloneOrder } from './placement-checks.ts';
 import {
   APPEND,

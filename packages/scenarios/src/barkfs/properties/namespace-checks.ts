@@ -7,7 +7,7 @@ import type { FileOperation, NamespaceResult } from '@barksim/barkfs-nodes';
 import { NAMESPACE_CHANGES } from '@barksim/barkfs-nodes';
 import type { Operation } from '@barksim/checkers';
 import { checkLinearizability, IMPOSSIBLE } from '@barksim/checkers';
-import type { OperationRecord, WorldView } from '@barksim/sim-core';
+import type { OperationRecord, WorldView } from '@barksim/authoring/observers';
 import { NAMESPACE_LINEARIZABLE } from './property-names.ts';
 import type { VisibleEntries } from './namespace-model.ts';
 import { answerText, describeEntries, isNamespaceError, namespaceModel, visibleEntries } from './namespace-model.ts';

@@ -7,7 +7,8 @@ import type {
   MasterMetadata,
 } from '@barksim/barkfs-nodes';
 import { emptyMetadata, type FileId } from '@barksim/barkfs-nodes';
-import type { Micros, NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import type { ChunkLedger } from './chunk-ledger.ts';
 import { copyLedger, newLedger } from './chunk-ledger.ts';
 import type { FileName } from './file-names.ts';

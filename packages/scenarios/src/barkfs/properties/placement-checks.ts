@@ -8,7 +8,8 @@ import {
   type MasterState,
   type ProposedVersion,
 } from '@barksim/barkfs-nodes';
-import { formatMicros, SECOND, type NodeId, type WorldView } from '@barksim/sim-core';
+import { formatMicros, SECOND, type NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/observers';
 import { chunkOf, serverStateOf, type ObserverContext } from './observer-context.ts';
 import { CLONE_LIMITS, PLACEMENT } from './property-names.ts';
 

@@ -8,7 +8,9 @@
  * A strict read has to see every write that was acknowledged before it began, or that an earlier read has returned.
  */
 import type { Bytes, FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes';
-import { payloadText, type Micros, type OperationRecord, type ViolationEvents } from '@barksim/sim-core';
+import type { Micros } from '@barksim/authoring';
+import { payloadText } from '@barksim/authoring/nodes';
+import type { OperationRecord, ViolationEvents } from '@barksim/authoring/observers';
 import { checkAcknowledgedMutation } from './durability-checks.ts';
 import { READ_CONTENTS } from './property-names.ts';
 import type { LedgerMutation } from './chunk-ledger.ts';

@@ -18,7 +18,9 @@ import {
   REPLICA_LOG,
   replicaCellName,
 } from '@barksim/barkfs-nodes';
-import { payloadText, type Disk, type DurableView, type NodeId, type WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import { payloadText, type Disk } from '@barksim/authoring/nodes';
+import type { DurableView, WorldView } from '@barksim/authoring/observers';
 
 export interface ReplicaWithData extends StoredReplica {
   readonly data: Bytes;

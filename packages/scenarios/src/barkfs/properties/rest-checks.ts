@@ -1,6 +1,6 @@
 /** Checks a cluster that has had nothing to do for a while: it is silent, balanced, verified, and has cleaned up. */
 import { isReplicaCell, rackOf, REPLICA_LOG } from '@barksim/barkfs-nodes';
-import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/sim-core';
+import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import { findUnavailableChunk } from '../deadlines.ts';
 import { findLeadingMaster } from '../masters.ts';
 import { serverStateOf, type ObserverContext } from './observer-context.ts';

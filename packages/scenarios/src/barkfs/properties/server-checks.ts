@@ -3,7 +3,7 @@
  * ledger.
  */
 import type { AppliedMutation, ChunkHandle, ChunkServerState } from '@barksim/barkfs-nodes';
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import {
   APPEND,
   LIVE_CHUNKS_KEPT,

@@ -11,27 +11,22 @@
  *   version of each program.
  * - Checksums detect all corrupted messages.
  */
+import { MILLISECOND, SECOND, type Fault, type FaultKind, type NodeId, type RandomStream } from '@barksim/authoring';
 import {
   drawnKinds,
   drawSwarmFaults,
-  type DrawDefault,
-  type SwarmExceptions,
   fewerThanReplicas,
   noneOf,
-} from '@barksim/authoring';
-import type {
-  Fault,
-  FaultBudget,
-  FaultDrawing,
-  FaultKind,
-  NodeId,
-  RandomStream,
-  RandomStreams,
-  WorldView,
-} from '@barksim/sim-core';
+  shuffled,
+  type DrawDefault,
+  type FaultBudget,
+  type FaultDrawing,
+  type RandomStreams,
+  type SwarmExceptions,
+} from '@barksim/authoring/faults';
+import type { WorldView } from '@barksim/authoring/observers';
 import type { BarkfsOptions } from '@barksim/barkfs-nodes';
 import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes';
-import { MILLISECOND, SECOND, shuffled } from '@barksim/sim-core';
 import { newestMetadata } from '../masters.ts';
 import { findDurableReplica } from '../properties/replica-view.ts';
 import { BASE_DRIFT_PPM, MAX_DRIFT_PPM, QUIET_FROM_MICROS } from './draw-settings.ts';

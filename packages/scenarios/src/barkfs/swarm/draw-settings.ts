@@ -1,7 +1,13 @@
 /** Draws the settings of `barkfs/swarm`: cluster, network, disks, clocks and workloads. */
 import type { RaftOptions } from '@barksim/barkfs-nodes';
-import type { DelayShape, DiskOptions, LinkOptions, NodeClockOptions, RandomStream } from '@barksim/sim-core';
-import { MILLISECOND, QUIET_LINK, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type RandomStream } from '@barksim/authoring';
+import {
+  QUIET_LINK,
+  type DelayShape,
+  type DiskOptions,
+  type LinkOptions,
+  type NodeClockOptions,
+} from '@barksim/authoring/faults';
 import { lastOperations } from '../last-operations.ts';
 import type { BarkfsSettings } from '../settings.ts';
 import { DEFAULT_WEIGHTS, type OperationWeights, type RandomWorkload } from '../workload/workload.ts';

@@ -9,7 +9,8 @@ import type {
   ClientOperation,
 } from '@barksim/barkfs-nodes';
 import { BARKFS_MESSAGE_TYPES, FILE_CLIENT_TIMER_TYPES, makeFileClient } from '@barksim/barkfs-nodes';
-import type { Host, NodeProgram, OperationId } from '@barksim/sim-core';
+import type { OperationId } from '@barksim/authoring';
+import type { Host, NodeProgram } from '@barksim/authoring/nodes';
 import { drawOperation, type ScriptStep, type Workload, type WorkloadProgress } from './workload.ts';
 
 export interface WorkloadOptions {
@@ -62,14 +63,14 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
         start(state, step.operation, host);
         break;
       case 'wait':
-        host.setTimer(NEXT, step.micros);
+        host.after(step.micros, NEXT);
         break;
       case 'wait-until':
-        host.setTimer(NEXT, Math.max(0, step.micros - host.clock.monotonic()));
+        host.after(Math.max(0, step.micros - host.clock.monotonic()), NEXT);
         break;
       case 'say':
         host.probe.note(step.text);
-        host.setTimer(NEXT, 0);
+        host.after(0, NEXT);
         break;
       default:
         break;
@@ -80,14 +81,14 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
     kind: 'file-client',
     messageTypes: BARKFS_MESSAGE_TYPES,
     timerTypes: ['next-operation', ...FILE_CLIENT_TIMER_TYPES],
-    boot(host, options) {
+    start(host, options) {
       const { workload } = options;
       const concurrency = workload.kind === 'random' ? workload.concurrency : 1;
       for (let i = 0; i < concurrency; i += 1)
-        host.setTimer(NEXT, workload.kind === 'random' ? workload.pauseMaxMicros : 0);
+        host.after(workload.kind === 'random' ? workload.pauseMaxMicros : 0, NEXT);
       return {
         options,
-        files: library.boot(options.barkfs, host),
+        files: library.createState(options.barkfs, host),
         recorded: new Map(),
         // Record numbers start at the clock, so that records are unique across restarts.
         progress: { records: host.clock.monotonic() },
@@ -115,9 +116,9 @@ function record(state: WorkloadState, ended: readonly EndedOperation[], host: Wo
     if (operation.outcome === 'ok') host.history.ok(id, operation.result);
     else if (operation.outcome === 'failed') host.history.fail(id, operation.errno);
     else host.history.unknown(id, operation.errno);
-    host.setTimer(
-      NEXT,
+    host.after(
       workload.kind === 'random' ? host.random.int(workload.pauseMinMicros, workload.pauseMaxMicros) : 0,
+      NEXT,
     );
   }
 }

@@ -1,6 +1,6 @@
 /** Workloads of file clients: a script, or random operations on a few shared paths. */
 import type { BarkfsOptions, ClientOperation, FileOperation } from '@barksim/barkfs-nodes';
-import type { Micros, RandomStream } from '@barksim/sim-core';
+import type { Micros, RandomStream } from '@barksim/authoring';
 import { makeRecord } from './records.ts';
 
 export const OPERATION_KINDS = [

@@ -1,6 +1,6 @@
 /** Changes to masters that no rule can express. */
 import type { LiveServer, MasterProgram, ServerOrder, ServerReport } from '@barksim/barkfs-nodes';
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 
 export type MasterHost = Parameters<MasterProgram['onTimer']>[2];
 
@@ -16,8 +16,8 @@ export function changeHost(host: MasterHost, changes: Partial<MasterHost>): Mast
     history,
     send: (to, message) => host.send(to, message),
     sendWhenDurable: (to, message) => host.sendWhenDurable(to, message),
-    notifyWhenDurable: (timer) => host.notifyWhenDurable(timer),
-    setTimer: (timer, delay) => host.setTimer(timer, delay),
+    whenDurable: (timer) => host.whenDurable(timer),
+    after: (delay, timer) => host.after(delay, timer),
     resetTimer: (timer, delay) => host.resetTimer(timer, delay),
     cancelTimer: (timer) => host.cancelTimer(timer),
     exit: (code) => host.exit(code),

@@ -35,8 +35,8 @@ export const clientBugs: readonly PlantedBarkfsBug[] = [
     needs: ['crash'],
     wrapFileClient: (client) => ({
       ...client,
-      boot(host, options) {
-        const state = client.boot(host, options);
+      start(host, options) {
+        const state = client.start(host, options);
         state.files.caller.nextNumber = 1;
         return state;
       },

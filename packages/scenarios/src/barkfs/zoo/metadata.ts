@@ -66,8 +66,8 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     needs: ['snapshots', 'crash'],
     wrapMaster: (master) => ({
       ...master,
-      boot(host, options) {
-        const state = master.boot(host, options);
+      start(host, options) {
+        const state = master.start(host, options);
         state.lastApplied = state.baseIndex;
         return state;
       },
@@ -153,7 +153,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
 function withoutDurability(host: MasterHost): MasterHost {
   return changeHost(host, {
     sendWhenDurable: (to, message) => host.send(to, message),
-    notifyWhenDurable: (timer) => void host.setTimer(timer, 0),
+    whenDurable: (timer) => void host.after(0, timer),
   });
 }
 

@@ -44,7 +44,7 @@ export const placementBugs: readonly PlantedBarkfsBug[] = [
     needs: ['crash or partition'],
     wrapChunkServer: (chunkServer) => ({
       ...chunkServer,
-      boot: (host, options) => chunkServer.boot(host, { ...options, cloneBytesPerSecond: Number.MAX_SAFE_INTEGER }),
+      start: (host, options) => chunkServer.start(host, { ...options, cloneBytesPerSecond: Number.MAX_SAFE_INTEGER }),
     }),
   }),
   barkfsBug({

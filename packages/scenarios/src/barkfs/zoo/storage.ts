@@ -37,9 +37,9 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [REPLICAS_STAY_INTACT, DURABILITY, APPEND, REPLICAS_EQUAL, INTEGRITY, READ_CONTENTS],
     needs: ['crash', 'disk'],
     wrapChunkServer: withHost((host) => ({
-      notifyWhenDurable: (timer) => {
-        if (timer.type === 'log-durable') host.setTimer(timer, 0);
-        else host.notifyWhenDurable(timer);
+      whenDurable: (timer) => {
+        if (timer.type === 'log-durable') host.after(0, timer);
+        else host.whenDurable(timer);
       },
     })),
   }),
@@ -52,7 +52,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     needs: ['crash'],
     wrapChunkServer: (chunkServer) => ({
       ...chunkServer,
-      boot: (host, options) => ({ ...chunkServer.boot(host, options), fileChanges: [] }),
+      start: (host, options) => ({ ...chunkServer.start(host, options), fileChanges: [] }),
     }),
   }),
 
@@ -129,9 +129,9 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [DURABILITY, REPLICAS_EQUAL, REPLICAS_STAY_INTACT, APPEND, NO_STALE_PARTICIPATION],
     needs: ['crash'],
     wrapChunkServer: withHost((host) => ({
-      notifyWhenDurable(timer) {
+      whenDurable(timer) {
         if (timer.type === 'checkpoint') host.disk.log(REPLICA_LOG).compactTo(timer.index + 1);
-        host.notifyWhenDurable(timer);
+        host.whenDurable(timer);
       },
     })),
   }),
@@ -150,7 +150,7 @@ function withHost(
 ): (chunkServer: ChunkServerProgram) => ChunkServerProgram {
   return (chunkServer) => ({
     ...chunkServer,
-    boot: (host, options) => chunkServer.boot(override(host, change(host)), options),
+    start: (host, options) => chunkServer.start(override(host, change(host)), options),
     onMessage: (state, message, from, host) =>
       chunkServer.onMessage(state, message, from, override(host, change(host))),
     onTimer: (state, timer, host) => chunkServer.onTimer(state, timer, override(host, change(host))),

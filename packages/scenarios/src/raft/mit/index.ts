@@ -1,4 +1,4 @@
-import type { Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/authoring';
 import { lab3A } from './lab-3a.ts';
 import { lab3B } from './lab-3b.ts';
 import { lab3C } from './lab-3c.ts';

@@ -1,5 +1,5 @@
 /** Lab 3A: elections. */
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND } from '@barksim/authoring';
 import { ELECTION_MICROS, type LabScript } from './lab-script.ts';
 import { labScenario } from './lab-test.ts';
 

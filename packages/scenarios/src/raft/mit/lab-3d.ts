@@ -1,6 +1,6 @@
 /** Lab 3D: snapshots. Servers take a snapshot every ten entries, and then remove these entries from the log. */
 import type { RaftOptions } from '@barksim/barkfs-nodes';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND } from '@barksim/authoring';
 import { ELECTION_MICROS, AGREEMENT_MICROS, type LabScript, type ActiveFault } from './lab-script.ts';
 import { labScenario } from './lab-test.ts';
 import { SLOW_ELECTIONS, UNRELIABLE } from './lab-settings.ts';

@@ -2,7 +2,7 @@
  * Lab 4A: the replicated state machine, which is the key-value store here. The Raft observer checks that each operation
  * takes effect once, and that all replicas are equal.
  */
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND } from '@barksim/authoring';
 import { ELECTION_MICROS, AGREEMENT_MICROS, type LabScript } from './lab-script.ts';
 import { LOG_LIMIT, MAX_LOG_ENTRIES, SMALL_SNAPSHOTS } from './lab-3d.ts';
 import { labScenario } from './lab-test.ts';

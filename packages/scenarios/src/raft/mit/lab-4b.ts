@@ -1,6 +1,5 @@
 /** Lab 4B: the key-value server without snapshots. */
-import type { Scenario } from '@barksim/sim-core';
-import { SECOND } from '@barksim/sim-core';
+import { SECOND, type Scenario } from '@barksim/authoring';
 import { keyValueScenario } from './lab-kv.ts';
 import { ELECTION_MICROS, type LabScript } from './lab-script.ts';
 import { labScenario } from './lab-test.ts';

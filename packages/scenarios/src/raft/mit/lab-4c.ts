@@ -1,6 +1,5 @@
 /** Lab 4C: the key-value server with snapshots. */
-import type { Scenario } from '@barksim/sim-core';
-import { SECOND } from '@barksim/sim-core';
+import { SECOND, type Scenario } from '@barksim/authoring';
 import { LOG_LIMIT, MAX_LOG_ENTRIES, SMALL_SNAPSHOTS } from './lab-3d.ts';
 import { rsmSnapshot } from './lab-4a.ts';
 import { measureSpeed, ONE_BUSY_CLIENT } from './lab-4b.ts';

@@ -3,7 +3,7 @@
  * changing partitions, power losses and small snapshots. Clients reach both sides of a partition. Their history must be
  * linearizable.
  */
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND } from '@barksim/authoring';
 import { MAX_LOG_ENTRIES, SMALL_SNAPSHOTS } from './lab-3d.ts';
 import { ELECTION_MICROS, type LabScript } from './lab-script.ts';
 import { labScenario, type LabTest } from './lab-test.ts';

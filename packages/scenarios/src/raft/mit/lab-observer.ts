@@ -4,8 +4,8 @@
  */
 import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes';
 import { SNAPSHOT_CELL } from '@barksim/barkfs-nodes';
-import type { Micros, NodeId, Observer, ObserverFactory, Reporter, WorldView } from '@barksim/sim-core';
-import { formatMicros } from '@barksim/sim-core';
+import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
+import type { Observer, ObserverFactory, Reporter, WorldView } from '@barksim/authoring/observers';
 import type { Budget, Counted, LabSettings } from './lab-settings.ts';
 import { MESSAGE_BUDGET, STORAGE_BUDGET } from './property-names.ts';
 
@@ -128,9 +128,9 @@ class LabObserver implements Observer {
     if (node < this.#clusterSize) this.#snapshotIndices[node] = (this.#view.stateOf(node) as RaftState).snapshotIndex;
   }
 
-  atEnd(): void {
+  atTheEnd(): void {
     this.#settle(this.#view.nowMicros);
-    this.#raft.atEnd?.();
+    this.#raft.atTheEnd?.();
   }
 
   save(): LabMemory {

@@ -5,8 +5,8 @@
  * The MIT tests poll for a condition for up to ten seconds. Here, each condition is a demand that must hold at a given
  * time.
  */
-import type { Fault, Micros, RandomStream, Target } from '@barksim/sim-core';
-import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
+import type { Target } from '@barksim/authoring/faults';
 import type { RaftSettings } from '../settings.ts';
 import type { Budget, Counted, Demand, LabSettings } from './lab-settings.ts';
 import type { TesterStep } from './tester.ts';

@@ -3,8 +3,8 @@
  * times, and the budgets for messages.
  */
 import type { RaftOptions } from '@barksim/barkfs-nodes';
-import type { Micros, NetworkOptions } from '@barksim/sim-core';
-import { MICROSECOND, MILLISECOND, QUIET_LINK } from '@barksim/sim-core';
+import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
+import { QUIET_LINK, type NetworkOptions } from '@barksim/authoring/faults';
 import type { RaftSettings } from '../settings.ts';
 import type { TesterStep } from './tester.ts';
 

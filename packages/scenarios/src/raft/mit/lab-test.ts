@@ -1,6 +1,6 @@
 /** Turns a test of the MIT labs into a scenario. */
-import type { Micros, PlantedBug, Plan, RandomStream, Scenario } from '@barksim/sim-core';
-import { MILLISECOND } from '@barksim/sim-core';
+import { MILLISECOND, type Micros, type RandomStream, type Scenario } from '@barksim/authoring';
+import type { Plan, PlantedBug } from '@barksim/authoring/faults';
 import { DEFAULT_RAFT_SETTINGS, type RaftSettings } from '../settings.ts';
 import { raftZoo } from '../zoo/index.ts';
 import { LabScript } from './lab-script.ts';

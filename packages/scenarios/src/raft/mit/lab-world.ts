@@ -1,6 +1,7 @@
 /** Builds the world of a lab test: a Raft cluster with a tester as an additional client. */
-import type { NodeId, Plan, WorldSpec, WorldView } from '@barksim/sim-core';
-import { MILLISECOND } from '@barksim/sim-core';
+import { MILLISECOND, type NodeId } from '@barksim/authoring';
+import type { Plan, WorldSpec } from '@barksim/authoring/faults';
+import type { WorldView } from '@barksim/authoring/observers';
 import { buildRaftWorld } from '../cluster.ts';
 import { deadlineOf } from './demands.ts';
 import { labObserver } from './lab-observer.ts';

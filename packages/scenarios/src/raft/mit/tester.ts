@@ -9,7 +9,8 @@
  */
 import type { KeyValueCommand } from '@barksim/barkfs-nodes';
 import { NOBODY, RAFT_MESSAGE_TYPES, type RaftMessage } from '@barksim/barkfs-nodes';
-import type { Host, Micros, NodeId, NodeProgram, OperationId, TimerId } from '@barksim/sim-core';
+import type { Micros, NodeId, OperationId, TimerId } from '@barksim/authoring';
+import type { Host, NodeProgram } from '@barksim/authoring/nodes';
 
 export type TesterStep =
   | { readonly do: 'agree'; readonly atMicros: Micros }
@@ -69,12 +70,12 @@ export const tester: NodeProgram<TesterState, RaftMessage, TesterTimer, TesterOp
   kind: 'tester',
   messageTypes: RAFT_MESSAGE_TYPES,
   timerTypes: ['step', 'retry'],
-  boot,
+  start,
   onMessage,
   onTimer: (state, timer, host) => (timer.type === 'step' ? doStep(state, host) : retry(state, host)),
 };
 
-function boot(host: TesterHost, options: TesterOptions): TesterState {
+function start(host: TesterHost, options: TesterOptions): TesterState {
   const state: TesterState = {
     options: { ...options },
     stepsDone: 0,
@@ -94,7 +95,7 @@ function boot(host: TesterHost, options: TesterOptions): TesterState {
 
 function awaitNextStep(state: TesterState, host: TesterHost): void {
   const next = state.options.steps[state.stepsDone];
-  if (next !== undefined) host.setTimer(STEP, Math.max(0, next.atMicros - host.clock.monotonic()));
+  if (next !== undefined) host.after(Math.max(0, next.atMicros - host.clock.monotonic()), STEP);
 }
 
 function doStep(state: TesterState, host: TesterHost): void {
@@ -102,7 +103,7 @@ function doStep(state: TesterState, host: TesterHost): void {
   state.stepsDone += 1;
   if (step.do === 'agree') agree(state, host);
   else if (step.do === 'remember-leader') state.leaders.push(state.server);
-  else for (let i = 0; i < step.count; i += 1) start(state, step.to, host);
+  else for (let i = 0; i < step.count; i += 1) submit(state, step.to, host);
   awaitNextStep(state, host);
 }
 
@@ -117,10 +118,10 @@ function agree(state: TesterState, host: TesterHost): void {
   state.operation = host.history.invoke(command);
   state.hintsLeft = MAX_HINTS_PER_TRY;
   send(command, state.server, host);
-  state.retryTimer = host.setTimer(RETRY, state.options.retryMicros);
+  state.retryTimer = host.after(state.options.retryMicros, RETRY);
 }
 
-function start(state: TesterState, to: 'leader' | 'everyone' | number, host: TesterHost): void {
+function submit(state: TesterState, to: 'leader' | 'everyone' | number, host: TesterHost): void {
   const command = nextCommand(state);
   host.history.unknown(host.history.invoke(command), 'sent without waiting for a reply');
   if (to === 'everyone')
@@ -151,7 +152,7 @@ function retry(state: TesterState, host: TesterHost): void {
   state.next = (state.next + 1) % state.options.serverCount;
   state.hintsLeft = MAX_HINTS_PER_TRY;
   send(state.command, state.server, host);
-  state.retryTimer = host.setTimer(RETRY, state.options.retryMicros);
+  state.retryTimer = host.after(state.options.retryMicros, RETRY);
 }
 
 function onMessage(state: TesterState, message: RaftMessage, from: NodeId, host: TesterHost): void {

@@ -11,7 +11,7 @@ import {
   type RequestVote,
   type Vote,
 } from '@barksim/barkfs-nodes';
-import { formatMicros, type Micros } from '@barksim/sim-core';
+import { formatMicros, type Micros } from '@barksim/authoring';
 import { endOfLog, logOf, share, type Fact, type RaftEvent } from './words.ts';
 
 /** The last message that a node got from a leader, by the name of the node. */

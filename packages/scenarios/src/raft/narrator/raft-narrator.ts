@@ -1,6 +1,6 @@
 /** Describes the events of Raft nodes, for the story of a failure. */
 import { isVoter, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes';
-import type { Narrator } from '@barksim/sim-core';
+import type { Narrator } from '@barksim/authoring/observers';
 import { describeElection } from './elections.ts';
 import {
   describeAck,

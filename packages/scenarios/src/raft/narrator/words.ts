@@ -7,7 +7,8 @@ import {
   type KeyValueResult,
   type RaftState,
 } from '@barksim/barkfs-nodes';
-import type { NarratedEvent, NodeId, Sentence } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { NarratedEvent, Sentence } from '@barksim/authoring/observers';
 
 export type RaftEvent = NarratedEvent<RaftState>;
 

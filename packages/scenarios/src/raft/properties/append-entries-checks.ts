@@ -1,6 +1,7 @@
 /** Checks the AppendEntries messages of leaders: the previous entry (§5.3), and flow control (etcd's Inflights). */
 import type { AppendEntries, RaftState } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import type { LogTable } from './log-table.ts';
 import { hasConflicting, rowAt } from './log-table.ts';
 import { BOUNDED_WINDOW, PREVIOUS_ENTRY_TRUE } from './property-names.ts';

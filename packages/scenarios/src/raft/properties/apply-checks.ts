@@ -2,7 +2,8 @@
  * Compares the store of each node with the reference store at the same applied index (figure 3, §7; dissertation 6.3).
  */
 import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import type { LogRow, LogTable } from './log-table.ts';
 import { rowAt } from './log-table.ts';
 import { EXACTLY_ONCE, MONOTONE_APPLIED, SNAPSHOT_SOUND, STATE_MACHINE_SAFETY, STATE_ORDER } from './property-names.ts';

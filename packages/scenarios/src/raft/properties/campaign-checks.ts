@@ -4,7 +4,8 @@
  */
 import type { PreVote, PreVoteRequest, RaftState, RequestVote } from '@barksim/barkfs-nodes';
 import { NOBODY } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { durableEntry, durableHardState, durableSnapshot, lastDurableIndex } from './disk-state.ts';
 import type { ElectionChecks } from './election-checks.ts';
 import { countIn, isQuorum, voterSetsOf } from './node-sets.ts';

@@ -1,6 +1,7 @@
 /** Checks changes of the commit index (§5.3, §5.4.2). */
 import { lastLogIndex, termAt } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { hasLostDisk, hasLostEntry, holdsDurably } from './disk-state.ts';
 import type { LogTable } from './log-table.ts';
 import { commitNext, committedRowAt } from './log-table.ts';

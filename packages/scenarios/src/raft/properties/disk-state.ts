@@ -5,7 +5,9 @@
  */
 import type { HardState, LogEntry, RaftState, Snapshot } from '@barksim/barkfs-nodes';
 import { ENTRIES_LOG, HARD_STATE_CELL, IDENTITY_CELL, REPAIR_CELL, SNAPSHOT_CELL } from '@barksim/barkfs-nodes';
-import type { Log, NodeId, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Log } from '@barksim/authoring/nodes';
+import type { WorldView } from '@barksim/authoring/observers';
 
 export function durableHardState(view: WorldView, node: NodeId): HardState | undefined {
   return view.durableDiskOf(node).readCell(HARD_STATE_CELL);

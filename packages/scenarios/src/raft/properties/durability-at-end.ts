@@ -3,7 +3,8 @@
  * equal the reference store. During the run, S6, S14 and S18 protect the writes.
  */
 import type { Configuration, RaftState } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { hasLostDisk, hasLostEntry, holdsDurably } from './disk-state.ts';
 import type { LogTable } from './log-table.ts';
 import { rowAt } from './log-table.ts';

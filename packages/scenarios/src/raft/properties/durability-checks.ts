@@ -6,7 +6,8 @@
  */
 import type { AppendReply, SnapshotReply, Vote } from '@barksim/barkfs-nodes';
 import { termAt } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import {
   durableEntry,
   durableHardState,

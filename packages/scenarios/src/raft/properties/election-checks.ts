@@ -1,6 +1,7 @@
 /** Checks terms, votes and leaders over the whole run (§5.1, §5.2). */
 import type { Vote } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { countIn, isQuorum, voterSetsOf } from './node-sets.ts';
 import {
   ELECTED_BY_QUORUM,

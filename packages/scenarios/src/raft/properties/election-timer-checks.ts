@@ -5,7 +5,8 @@
  * candidate.
  */
 import type { RaftTimer } from '@barksim/barkfs-nodes';
-import type { NodeId, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/observers';
 import type { MembershipChecks } from './membership-checks.ts';
 import { CANDIDATE_GIVES_WAY, STANDS_AFTER_SILENCE, STANDS_IN_TIME } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';

@@ -4,7 +4,8 @@
  */
 import type { RaftState } from '@barksim/barkfs-nodes';
 import { lastLogIndex, termAt } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import type { CampaignChecks } from './campaign-checks.ts';
 import { membersOf } from './node-sets.ts';
 import {

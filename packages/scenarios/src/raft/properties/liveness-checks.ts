@@ -4,8 +4,8 @@
  */
 import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes';
 import { isJoint } from '@barksim/barkfs-nodes';
-import type { Micros, NodeId, Reporter, WorldView } from '@barksim/sim-core';
-import { formatMicros } from '@barksim/sim-core';
+import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { BOUNDED_GROWTH, JOINT_LEFT, NO_LIVELOCK, RECONFIGURATION_COMPLETES, STABLE_LEADER } from './property-names.ts';
 import type { RaftObserverOptions } from './raft-observer.ts';
 
@@ -117,7 +117,7 @@ export class LivenessChecks {
   }
 
   /** `quietIndex` is the last index that was committed when faults stopped. */
-  atEnd(quietIndex: number): void {
+  atTheEnd(quietIndex: number): void {
     for (let node = 0; node < this.#options.clusterSize; node += 1) {
       if (!this.#view.isUp(node)) continue;
       const state: RaftState = this.#view.stateOf(node);

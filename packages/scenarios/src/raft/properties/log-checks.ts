@@ -6,7 +6,8 @@
  */
 import type { LogEntry, RaftState } from '@barksim/barkfs-nodes';
 import { lastLogIndex, lastLogTerm, termAt } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { cachedLog } from './disk-state.ts';
 import type { ElectionChecks } from './election-checks.ts';
 import type { LogTable } from './log-table.ts';

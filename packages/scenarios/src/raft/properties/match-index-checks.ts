@@ -4,7 +4,8 @@
  * A follower that has moved to a later term no longer sends acks to this leader. The checks then read its durable log.
  */
 import { NO_TERM, termAt } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { durableEntry, durableHardState, durableSnapshot, hasLostEntry, lastDurableIndex } from './disk-state.ts';
 import { MATCH_INDEX_TRUE, MONOTONE_MATCH_INDEX } from './property-names.ts';
 import type { PaperState } from './raft-event.ts';

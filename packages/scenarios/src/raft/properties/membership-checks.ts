@@ -16,7 +16,8 @@ import {
   termAt,
   votersThatDiffer,
 } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { describeConfiguration } from '../narrator/words.ts';
 import { durableSnapshot, durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from './disk-state.ts';
 import type { LogTable } from './log-table.ts';

@@ -5,7 +5,7 @@
  * `raft-observer.ts` handles AppendEntries and their replies, which are nearly all of the traffic.
  */
 import type { RaftMessage } from '@barksim/barkfs-nodes';
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import type { DurabilityChecks } from './durability-checks.ts';
 import { checkElectionNotOverdue, onTimerReset } from './election-timer-checks.ts';
 import type { RaftEvent } from './raft-event.ts';

@@ -4,7 +4,7 @@
  * Node ids must be below 30.
  */
 import type { Configuration } from '@barksim/barkfs-nodes';
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 
 export function setOf(nodes: readonly NodeId[]): number {
   let set = 0;

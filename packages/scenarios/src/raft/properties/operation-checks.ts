@@ -8,11 +8,11 @@
  * Reads outside the log are checked by `write-history.ts`. If the log is no linearization, the checker searches for
  * another order of the operations since the last cut, and reports its verdict.
  */
-import { contradictionOf } from '@barksim/authoring';
+import type { NodeId } from '@barksim/authoring';
+import { contradictionOf, type OperationRecord, type Reporter, type WorldView } from '@barksim/authoring/observers';
 import type { KeyValueCommand } from '@barksim/barkfs-nodes';
 import { checkPrefixes, keyValue } from '@barksim/checkers';
 import type { KeyValueOperation } from '@barksim/checkers';
-import type { NodeId, OperationRecord, Reporter, WorldView } from '@barksim/sim-core';
 import { LINEARIZABLE, READ_FRESHNESS } from './property-names.ts';
 import type { LastEffect, ReferenceStore } from './reference-store.ts';
 import { copyEffect, effectOf } from './reference-store.ts';

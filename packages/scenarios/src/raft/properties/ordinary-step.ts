@@ -6,7 +6,8 @@
  */
 import type { KeyValueState, LogEntry, RaftState } from '@barksim/barkfs-nodes';
 import { CONFIGURATION } from '@barksim/barkfs-nodes';
-import type { NodeId, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/observers';
 import { reportedCommitIndex } from './commit-checks.ts';
 import { durableEntry } from './disk-state.ts';
 import type { LogTable } from './log-table.ts';

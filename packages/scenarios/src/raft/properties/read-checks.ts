@@ -14,7 +14,8 @@ import type {
   ReadRoundReply,
 } from '@barksim/barkfs-nodes';
 import { termAt } from '@barksim/barkfs-nodes';
-import type { Micros, NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { countIn, isQuorum, voterSetsOf } from './node-sets.ts';
 import type { OperationChecks } from './operation-checks.ts';
 import { READS_CONFIRMED, READS_UP_TO_DATE, ROUNDS_OF_THIS_TERM } from './property-names.ts';

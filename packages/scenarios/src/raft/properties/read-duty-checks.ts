@@ -6,7 +6,8 @@
  */
 import type { RaftState } from '@barksim/barkfs-nodes';
 import { termAt } from '@barksim/barkfs-nodes';
-import type { Micros, NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { isQuorum, voterSetsOf } from './node-sets.ts';
 import { LEASES_USED, READS_SERVED } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';

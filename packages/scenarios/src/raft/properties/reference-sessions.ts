@@ -3,7 +3,7 @@
  * compare the nodes with.
  */
 import type { LogEntry, OpenSession, SessionExpiry } from '@barksim/barkfs-nodes';
-import type { Micros } from '@barksim/sim-core';
+import type { Micros } from '@barksim/authoring';
 
 export interface SessionBounds {
   /** Maximum number of open sessions. 0: sessions never expire, and are not opened explicitly. */

@@ -3,7 +3,7 @@
  */
 import type { KeyValueClientState, LogEntry } from '@barksim/barkfs-nodes';
 import { CONFIGURATION } from '@barksim/barkfs-nodes';
-import type { WorldView } from '@barksim/sim-core';
+import type { WorldView } from '@barksim/authoring/observers';
 import { checkChangeConfirmed } from './change-request-checks.ts';
 import { ANSWERED_WHEN_APPLIED, SESSIONS_REFUSED_FOR_CAUSE } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';

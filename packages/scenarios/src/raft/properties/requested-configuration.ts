@@ -6,7 +6,7 @@
  * outgoing configuration is in `learnersNext`.
  */
 import type { ChangeRequest, Configuration } from '@barksim/barkfs-nodes';
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 
 /** `request` is null if the leader leaves a joint configuration automatically. */
 export function requestedConfiguration(before: Configuration, request: ChangeRequest | null): Configuration {

@@ -1,5 +1,5 @@
 /** Creates the checks that remember earlier events. Checkpoints save the `memory` of each. */
-import type { Reporter, WorldView } from '@barksim/sim-core';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { CampaignChecks } from './campaign-checks.ts';
 import { ElectionChecks } from './election-checks.ts';
 import { LeaderDutyChecks } from './leader-duty-checks.ts';

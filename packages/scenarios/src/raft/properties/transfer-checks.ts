@@ -1,7 +1,8 @@
 /** Checks leadership transfers (dissertation 3.10). */
 import type { TimeoutNow, TransferLeadership } from '@barksim/barkfs-nodes';
 import { isVoter, lastLogIndex, NOBODY } from '@barksim/barkfs-nodes';
-import type { NodeId, Reporter, WorldView } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from './disk-state.ts';
 import {
   TRANSFER_CARRIED_OUT,

@@ -1,7 +1,7 @@
 /** The observer's copy of a Raft node: its state after the previous event, and a summary of its messages. */
 import type { LogEntry, RaftRole, RaftState } from '@barksim/barkfs-nodes';
 import { lastLogTerm } from '@barksim/barkfs-nodes';
-import type { Micros, NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/authoring';
 import { membersOf, setOf } from './node-sets.ts';
 
 /** A reply to the node may decide an election, or whether it stays leader. */

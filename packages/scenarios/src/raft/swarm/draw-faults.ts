@@ -10,18 +10,20 @@
  *   minority.
  * - Message corruption that evades the checksum.
  */
+import { MILLISECOND, type Fault } from '@barksim/authoring';
 import {
   drawnKinds,
   drawSwarmFaults,
-  type DrawDefault,
-  type DrawFaults,
-  type SwarmExceptions,
   minorityOf,
   noneOf,
-} from '@barksim/authoring';
+  type DrawDefault,
+  type DrawFaults,
+  type FaultBudget,
+  type FaultDrawing,
+  type RandomStreams,
+  type SwarmExceptions,
+} from '@barksim/authoring/faults';
 import { ENTRIES_LOG, HARD_STATE_CELL, IDENTITY_CELL, SNAPSHOT_CELL } from '@barksim/barkfs-nodes';
-import type { Fault, FaultBudget, FaultDrawing, RandomStreams } from '@barksim/sim-core';
-import { MILLISECOND } from '@barksim/sim-core';
 import { NEXT_VERSION } from '../cluster.ts';
 import type { RaftSettings } from '../settings.ts';
 import { FAULTS_END_MICROS } from '../settings.ts';

@@ -6,16 +6,15 @@
  */
 import type { RaftOptions } from '@barksim/barkfs-nodes';
 import { DEFAULT_RAFT_OPTIONS, PLAIN_CLIENT } from '@barksim/barkfs-nodes';
+import { MICROSECOND, MILLISECOND, SECOND, type RandomStream } from '@barksim/authoring';
 import type {
   CapacityOptions,
   DelayShape,
   DiskOptions,
   LinkOptions,
   NodeClockOptions,
-  RandomStream,
   RandomStreams,
-} from '@barksim/sim-core';
-import { MICROSECOND, MILLISECOND, SECOND } from '@barksim/sim-core';
+} from '@barksim/authoring/faults';
 import type { RaftSettings } from '../settings.ts';
 import { FAULTS_END_MICROS, QUIET_MICROS } from '../settings.ts';
 

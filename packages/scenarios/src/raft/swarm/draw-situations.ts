@@ -2,8 +2,8 @@
  * Faults that together cause a rare situation. Each situation occurs in some swarm runs, and has its own random stream.
  */
 import { RAFT_MESSAGE_TYPES } from '@barksim/barkfs-nodes';
-import type { Fault, NodeId, RandomStream, RandomStreams } from '@barksim/sim-core';
-import { CRASH_POINTS, MILLISECOND, SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type NodeId, type RandomStream } from '@barksim/authoring';
+import { CRASH_POINTS, type RandomStreams } from '@barksim/authoring/faults';
 import type { RaftSettings } from '../settings.ts';
 import { FAULTS_END_MICROS } from '../settings.ts';
 

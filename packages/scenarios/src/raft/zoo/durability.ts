@@ -53,9 +53,9 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
     expectedProperties: [COMMITTED_ON_DURABLE_QUORUM, MATCH_INDEX_TRUE],
     needs: ['crash', 'disk'],
     wrap: withHost((host) => ({
-      notifyWhenDurable(timer) {
-        if (timer.type === 'log-durable') host.setTimer(timer, 0);
-        else host.notifyWhenDurable(timer);
+      whenDurable(timer) {
+        if (timer.type === 'log-durable') host.after(0, timer);
+        else host.whenDurable(timer);
       },
     })),
   }),
@@ -201,9 +201,9 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
     needs: ['disk'],
     wrap: (program) => ({
       ...program,
-      boot(host, options) {
+      start(host, options) {
         const log: typeof host.disk.log = (name) => override(host.disk.log<any>(name), { rewrite() {} });
-        return program.boot(override(host, { disk: override(host.disk, { log }) }), options);
+        return program.start(override(host, { disk: override(host.disk, { log }) }), options);
       },
     }),
   }),

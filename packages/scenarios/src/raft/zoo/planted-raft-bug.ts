@@ -1,6 +1,6 @@
 /** A known Raft bug: the correct protocol with one rule replaced, or with its program wrapped. */
 import { correctClientRules, correctRaftRules, type KeyValueClientRules, type RaftRules } from '@barksim/barkfs-nodes';
-import type { PlantedBug } from '@barksim/sim-core';
+import type { PlantedBug } from '@barksim/authoring/faults';
 import type { RaftWrapper } from './wrappers.ts';
 
 /** Faults and features without which a bug has no effect. */

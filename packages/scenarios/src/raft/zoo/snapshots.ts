@@ -1,6 +1,6 @@
 /** Known bugs in snapshots and log compaction. */
 import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes';
-import { NO_EXCEPTION } from '@barksim/sim-core';
+import { NO_EXCEPTION } from '@barksim/authoring/observers';
 import {
   ACKNOWLEDGED_ENTRIES_STAY,
   BOUNDED_GROWTH,

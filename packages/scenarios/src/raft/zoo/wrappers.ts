@@ -1,6 +1,6 @@
 /** Wrappers around a server's program, for bugs that no single rule decides. */
 import type { RaftHost, RaftMessage, RaftProgram, RaftState, SessionExpiry, Snapshot } from '@barksim/barkfs-nodes';
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId } from '@barksim/authoring';
 import { override } from '../../override.ts';
 
 export type RaftWrapper = (program: RaftProgram) => RaftProgram;
@@ -53,8 +53,8 @@ export function ignores(isIgnored: (message: RaftMessage, state: RaftState) => b
 export function afterBoot(change: (state: RaftState) => void): RaftWrapper {
   return (program) => ({
     ...program,
-    boot(host, options) {
-      const state = program.boot(host, options);
+    start(host, options) {
+      const state = program.start(host, options);
       change(state);
       return state;
     },

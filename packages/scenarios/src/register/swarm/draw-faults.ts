@@ -3,16 +3,19 @@
  * The other disks are only slow, or lose unsynced writes. Left out are faults of capacity and versions, which the nodes
  * do not have.
  */
+import type { Fault, FaultKind } from '@barksim/authoring';
 import {
   drawnKinds,
   drawSwarmFaults,
+  FAULT_KINDS,
+  noneOf,
   type DrawDefault,
+  type FaultBudget,
+  type FaultDrawing,
+  type RandomStreams,
   type SwarmException,
   type SwarmExceptions,
-  noneOf,
-} from '@barksim/authoring';
-import type { Fault, FaultBudget, FaultDrawing, FaultKind, RandomStreams } from '@barksim/sim-core';
-import { FAULT_KINDS } from '@barksim/sim-core';
+} from '@barksim/authoring/faults';
 import { QUIET_FROM_MICROS, type RegisterSettings } from '../settings.ts';
 
 /** Faults that only the first replica gets. A misdirected read may cause a wrong write. */

@@ -63,7 +63,7 @@ export interface CallTimer {
 
 export type CallHost<Request extends Typed = any> = Pick<
   Host<Request, CallTimer>,
-  'send' | 'setTimer' | 'cancelTimer' | 'clock' | 'random'
+  'send' | 'after' | 'cancelTimer' | 'clock' | 'random'
 >;
 
 const MAX_FIRST_NUMBER = 2 ** 32 - 1;
@@ -112,7 +112,7 @@ function attempt<Request extends Typed>(caller: Caller<Request>, call: Call<Requ
 function wait(call: Call, delayMicros: Micros, host: CallHost): void {
   const leftMicros = Math.max(0, call.deadlineMicros - host.clock.monotonic());
   host.cancelTimer(call.timer);
-  call.timer = host.setTimer({ type: 'call', number: call.number }, Math.min(delayMicros, leftMicros));
+  call.timer = host.after(Math.min(delayMicros, leftMicros), { type: 'call', number: call.number });
 }
 
 /** Ends a call, because its reply has arrived or because it is cancelled. Returns undefined if it has ended before. */

@@ -1,0 +1,19 @@
+/** Observers, which check many properties at the speed of the engine, and narrators, which tell their failures. */
+export { NO_EXCEPTION } from '@barksim/sim-core';
+export type {
+  Deadline,
+  DurableView,
+  Observer,
+  ObserverFactory,
+  Reporter,
+  ViolationEvents,
+  WorldView,
+} from '@barksim/sim-core';
+export type { Finding, RunFacts } from '../properties/property.ts';
+
+// Histories
+export type { History, OperationRecord, Outcome } from '@barksim/sim-core';
+export { contradictionOf } from '../properties/history-properties.ts';
+
+// Narrators
+export type { NarratedEvent, Narrator, Sentence, TraceLine } from '@barksim/sim-core';
