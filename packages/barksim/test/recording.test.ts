@@ -20,7 +20,7 @@ function record(bug?: string, header: object = { bug }): void {
   const spec = scenario.build(plan, bug);
   const nodes = spec.nodes.map(({ name }) => name);
   const files = nodes.map((node): unknown[] => [
-    { format: RECORDING_FORMAT, scenario: scenario.name, nodes, node, start: 1, diskPosition: 0, ...header },
+    { format: RECORDING_FORMAT, scenario: scenario.name, nodes, node, boot: 1, diskPosition: 0, ...header },
   ]);
   let view: WorldView;
   const build: Scenario['build'] = () => ({
@@ -29,7 +29,7 @@ function record(bug?: string, header: object = { bug }): void {
       // The clocks disagree by more than a message takes.
       const nowMicros = (): number => view.nowMicros - id * 100;
       const write = (entries: unknown): void => void files[id]!.push(entries);
-      return { ...node, program: recordProgram(node.program, { start: 1, write, nowMicros, diskPosition: () => 0 }) };
+      return { ...node, program: recordProgram(node.program, { boot: 1, write, nowMicros, diskPosition: () => 0 }) };
     }),
     disk: { syncMinMicros: 1, syncMaxMicros: 1 },
     network: { defaults: { ...spec.network.defaults, delay: { kind: 'uniform', minMicros: 1, maxMicros: 50 } } },

@@ -25,7 +25,7 @@ describe.each([
     for (const name of filesIn('shard').filter((each) => !each.endsWith('.html')))
       write(`shard/${name}`, read(`shard/${name}`).replaceAll('"raft/steady"', JSON.stringify(scenario)));
     fs.mkdirSync(inDirectory('recording'));
-    const header = { format: RECORDING_FORMAT, scenario, nodes: ['n1'], node: 'n1', start: 1 };
+    const header = { format: RECORDING_FORMAT, scenario, nodes: ['n1'], node: 'n1', boot: 1 };
     write(
       'recording/n1.1.jsonl',
       `${JSON.stringify(header)}\n${JSON.stringify([['event', 0, 0, 0, ['boot']], ['end']])}\n`,
