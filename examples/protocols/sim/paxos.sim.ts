@@ -81,7 +81,7 @@ export default defineScenario({
   duration: '2s',
   nodes: { server: [5, server()] },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
-  prove: { timers: 2 },
+  explore: { timers: 2 },
   always: {
     'all nodes learn the same value': ({ server }) => {
       const values = new Set(server.map(({ state }) => state.chosen).filter((value) => value !== null));

@@ -76,7 +76,7 @@ export default defineScenario({
   duration: '2s',
   nodes: { coordinator: coordinator(), participant: [3, participant()] },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
-  prove: { nodes: { participant: 2 }, timers: 2, symmetric: ['participant'] },
+  explore: { nodes: { participant: 2 }, timers: 2, symmetric: ['participant'] },
   always: {
     'participants decide alike': ({ coordinator, participant }) => {
       for (const transaction of Object.keys(coordinator.state.status).map(Number)) {

@@ -17,8 +17,8 @@ import {
   type RandomStreams,
   type Rule,
   type Scenario,
-  type SearchBounds,
-  type SmallScope,
+  type ExploreBounds,
+  type ExploreScope,
 } from '@barksim/sim-core';
 import { toMicros, type Duration } from './duration.ts';
 import { FaultPlan, type FaultChoice } from './faults.ts';
@@ -53,8 +53,8 @@ export interface ScenarioOptions<G extends Groups, Settings> {
   readonly roles?: Readonly<Record<string, (nodes: ViewsOf<G>) => NodeView | undefined>>;
   /** Known bugs by name: the programs that contain the bug, by group. `--bug NAME` plants it. */
   readonly bugs?: Readonly<Record<string, { readonly [Name in keyof G]?: GroupProgram }>>;
-  /** The small cluster for `barksim prove`, which tries every order of events. */
-  readonly prove?: ProveOptions<Extract<keyof G, string>, ViewsOf<G>>;
+  /** The small cluster for `barksim explore`, which tries every order of events. */
+  readonly explore?: ExploreOptions<Extract<keyof G, string>, ViewsOf<G>>;
   /** Duration of a run. All faults end after three fifths of it. Default: 10 s. */
   readonly duration?: Duration;
   /** Default: a healthy local network. */
@@ -62,8 +62,8 @@ export interface ScenarioOptions<G extends Groups, Settings> {
   readonly disk?: DiskOptions;
 }
 
-/** The cluster and the limits of `barksim prove`. Small numbers go a long way: most bugs need few nodes and events. */
-export interface ProveOptions<Name extends string, Views> extends Partial<SearchBounds> {
+/** The cluster and the limits of `barksim explore`. Small numbers go a long way: most bugs need few nodes and events. */
+export interface ExploreOptions<Name extends string, Views> extends Partial<ExploreBounds> {
   /** Number of nodes by group. Default: at most three servers and two clients in a group. */
   readonly nodes?: { readonly [Group in Name]?: number };
   /** The search does not continue from a state for which this returns false, such as `terms <= 2`. */
@@ -143,8 +143,8 @@ function createScenario(options: ScenarioOptions<Groups, any>, locate: () => str
     }),
     simplifications: clusterSimplifications(clusterFor, faults.leastServers),
     ...(!hasProcesses && {
-      smallScope: () => ({
-        ...smallScope(options.prove ?? {}, drawSettings(new SeededStreams('')), clusterFor, faults),
+      exploreScope: () => ({
+        ...exploreScope(options.explore ?? {}, drawSettings(new SeededStreams('')), clusterFor, faults),
         losesMessages: faults.losesMessages || (network?.lossPpm ?? 0) > 0,
       }),
     }),
@@ -189,12 +189,12 @@ function programsWithBug(
   throw new ContractError(`${scenario} has no bug '${bug}': expected one of ${Object.keys(bugs).join(', ') || 'none'}`);
 }
 
-function smallScope(
-  { nodes, within, relevant, symmetric = [], stopClocks = false, ...bounds }: ProveOptions<string, any>,
+function exploreScope(
+  { nodes, within, relevant, symmetric = [], stopClocks = false, ...bounds }: ExploreOptions<string, any>,
   settings: ClusterSettings,
   clusterFor: (settings: ClusterSettings) => Cluster,
   faults: FaultPlan,
-): Omit<SmallScope, 'losesMessages'> {
+): Omit<ExploreScope, 'losesMessages'> {
   const whole = clusterFor(settings);
   const counts = {
     ...whole.countsOfAtMost(2, 'clients'),
@@ -211,7 +211,7 @@ function smallScope(
       const { groups } = cluster.roster;
       if (Object.hasOwn(groups, group)) return groups[group]!;
       throw new ContractError(
-        `unknown group '${group}' in \`prove.symmetric\`: expected one of ${Object.keys(groups).join(', ')}`,
+        `unknown group '${group}' in \`explore.symmetric\`: expected one of ${Object.keys(groups).join(', ')}`,
       );
     }),
     stopsClocks: stopClocks,

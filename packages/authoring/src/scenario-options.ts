@@ -15,7 +15,7 @@ import {
   type Micros,
   type OptionNames,
 } from '@barksim/sim-core';
-import type { ProveOptions, ScenarioOptions } from './define-scenario.ts';
+import type { ExploreOptions, ScenarioOptions } from './define-scenario.ts';
 import type { FaultPlan } from './faults.ts';
 import { checkProgram, type Groups } from './groups.ts';
 import type { Check, Property } from './properties/property.ts';
@@ -34,13 +34,13 @@ const SCENARIO: OptionNames<Options> = {
   faults: true,
   roles: true,
   bugs: true,
-  prove: true,
+  explore: true,
   duration: true,
   network: true,
   disk: true,
 };
 
-const PROVE: OptionNames<ProveOptions<string, unknown>> = {
+const EXPLORE: OptionNames<ExploreOptions<string, unknown>> = {
   nodes: true,
   within: true,
   relevant: true,
@@ -79,11 +79,11 @@ const DISK: OptionNames<DiskOptions> = {
 /** Throws ContractError if an option is unknown or missing. */
 export function checkOptions(options: Options): void {
   checkOptionNames(options, SCENARIO, 'defineScenario()');
-  const { name, nodes, prove = {}, network = {}, disk = {}, disable = [] } = options;
+  const { name, nodes, explore = {}, network = {}, disk = {}, disable = [] } = options;
   if (typeof name !== 'string' || name === '') throw new ContractError('the scenario has no name: expected `name`');
   if (nodes === undefined || Array.isArray(nodes))
     throw new ContractError('invalid `nodes`: expected programs by group, such as { server, client: [2, client] }');
-  checkOptionNames(prove, PROVE, '`prove`');
+  checkOptionNames(explore, EXPLORE, '`explore`');
   checkOptionNames(network, NETWORK, '`network`');
   checkLinkOptions({ ...QUIET_LINK, ...network }, '`network`');
   checkOptionNames(disk, DISK, '`disk`');

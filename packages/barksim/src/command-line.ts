@@ -97,9 +97,9 @@ const COMMANDS: readonly CommandEntry[] = [
     load: async () => (await import('./commands/gallery.ts')).galleryCommand,
   },
   {
-    usage: 'prove <scenario>',
+    usage: 'explore <scenario>',
     summary: 'Try every order of events in a small cluster',
-    load: async () => (await import('./commands/prove.ts')).proveCommand,
+    load: async () => (await import('./commands/explore.ts')).exploreCommand,
   },
   {
     usage: 'verify <scenario>',

@@ -85,8 +85,8 @@ export type { ReportedViolation, RunOptions, RunReport, TraceLine, Verdict } fro
 export { assertHolds, type SimulationOptions } from './assert-holds.ts';
 
 // Exhaustive search
-export { searchRuns, type ConfirmedResult, type SearchOptions } from '@barksim/explorer';
-export type { SearchBounds } from '@barksim/sim-core';
+export { explore, type Exploration, type ExplorationOptions } from '@barksim/explorer';
+export type { ExploreBounds } from '@barksim/sim-core';
 
 // Campaigns
 export {

@@ -55,13 +55,13 @@ const SEARCHES = [
 
 it.each(sampled(SEARCHES, 1))('an exhaustive search of %s finds %s after %i events', async (name, bug, events) => {
   copyExample('protocols');
-  const result = parsed(await barksim(['prove', `sim/${name}.sim.ts`, '--bug', bug, '--json']));
+  const result = parsed(await barksim(['explore', `sim/${name}.sim.ts`, '--bug', bug, '--json']));
   expect(result).toMatchObject({ violation: { events, isConfirmed: true } });
 });
 
 it('an exhaustive search of two-phase commit ends', async () => {
   copyExample('protocols');
-  expect(await barksim(['prove', 'sim/two-phase-commit.sim.ts'])).toMatchObject({ status: 0 });
+  expect(await barksim(['explore', 'sim/two-phase-commit.sim.ts'])).toMatchObject({ status: 0 });
 });
 
 it('counter gives the same run with fuzz, run, replay and vitest', async (context) => {

@@ -126,6 +126,6 @@ export function paxosRegister(clients: number): Scenario {
     name: 'paxos-register',
     nodes: { server: [3, server], client: [clients, client] },
     properties: [linearizable(register())],
-    prove: { nodes: { client: clients }, messages: 20, timers: 0, operations: 2 * clients },
+    explore: { nodes: { client: clients }, messages: 20, timers: 0, operations: 2 * clients },
   });
 }

@@ -5,7 +5,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { searchRuns, type ConfirmedResult } from '@barksim/explorer';
+import { explore, type Exploration } from '@barksim/explorer';
 import { findScenario } from '@barksim/scenarios';
 import { ContractError } from '@barksim/sim-core';
 import { writeSection } from './write-section.ts';
@@ -32,7 +32,7 @@ else publish('stateright', compareWith(options.stateright));
 function searchRaft(): string[] {
   const rows = [false, true].map((symmetry) => {
     const before = process.cpuUsage();
-    const { states, depth, end } = searchRuns(raft, { symmetry });
+    const { states, depth, end } = explore(raft, { symmetry });
     const { user, system } = process.cpuUsage(before);
     return row(symmetry ? 'yes' : 'no', states, depth, end, ((user + system) / 1e6).toFixed(1));
   });
@@ -70,9 +70,9 @@ function searchBugs(): string[] {
 }
 
 /** Returns undefined if the search is refused. A bug can make the nodes depend on their ids or clocks. */
-function searchBug(bug: string, symmetry: boolean): ConfirmedResult | undefined {
+function searchBug(bug: string, symmetry: boolean): Exploration | undefined {
   try {
-    return searchRuns(raft, { bug, symmetry, maxStates: MAX_STATES_PER_BUG });
+    return explore(raft, { bug, symmetry, maxStates: MAX_STATES_PER_BUG });
   } catch (error) {
     if (!(error instanceof ContractError)) throw error;
     process.stderr.write(`${bug}: ${error.message}\n`);
@@ -82,9 +82,9 @@ function searchBug(bug: string, symmetry: boolean): ConfirmedResult | undefined 
 
 function compareWith(stateright: string): string[] {
   const script = `
-    import { searchRuns } from '${import.meta.resolve('@barksim/explorer')}';
+    import { explore } from '${import.meta.resolve('@barksim/explorer')}';
     import { paxosRegister } from '${import.meta.resolve('./paxos-register.js')}';
-    console.log('unique=' + searchRuns(paxosRegister(3)).states);`;
+    console.log('unique=' + explore(paxosRegister(3)).states);`;
   const turns = Array.from({ length: TURNS }, () => ({
     barksim: timeSearch([process.execPath, '--input-type=module', '-e', script]),
     Stateright: timeSearch([stateright, 'check', '3']),

@@ -8,7 +8,7 @@ import {
   type Plan,
   type RunReport,
   type Scenario,
-  type SmallScope,
+  type ExploreScope,
 } from '@barksim/sim-core';
 import { timerEvent, type Effect } from './node-states.ts';
 import type { FoundViolation } from './search.ts';
@@ -24,7 +24,7 @@ const MAX_STUCK_SEEDS = 300;
 /** Returns an ordinary run that violates the same property, or undefined if there is none. */
 export function confirmViolation(
   scenario: Scenario,
-  { plan, losesMessages }: SmallScope,
+  { plan, losesMessages }: ExploreScope,
   violation: FoundViolation,
   bug?: string,
 ): RunReport | undefined {

@@ -1,2 +1,2 @@
-export { searchInSteps, searchRuns, type ConfirmedResult, type SearchOptions } from './search-runs.ts';
+export { exploreInSteps, explore, type Exploration, type ExplorationOptions } from './explore.ts';
 export type { FoundViolation, SearchProgress } from './search.ts';

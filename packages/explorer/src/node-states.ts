@@ -8,7 +8,7 @@ import {
   type Micros,
   type NodeId,
   type NodeSpec,
-  type SmallScope,
+  type ExploreScope,
   type TimerId,
   type Typed,
 } from '@barksim/sim-core';
@@ -84,7 +84,7 @@ const NONE: readonly never[] = [];
 
 export class NodeStates {
   readonly #nodes: readonly NodeSpec[];
-  readonly #scope: SmallScope;
+  readonly #scope: ExploreScope;
   readonly #onHandled: OnHandled;
   #bytes = 0;
   /** By number of the state. */
@@ -98,7 +98,7 @@ export class NodeStates {
   /** Number of handlers that ran. */
   handlerCount = 0;
 
-  constructor(nodes: readonly NodeSpec[], scope: SmallScope, onHandled: OnHandled) {
+  constructor(nodes: readonly NodeSpec[], scope: ExploreScope, onHandled: OnHandled) {
     this.#nodes = nodes;
     this.#scope = scope;
     this.#onHandled = onHandled;
@@ -184,7 +184,7 @@ export class NodeStates {
     if (resultOf(later) === resultOf(run)) return;
     throw new ContractError(
       `when ${this.describe(handled)}, the result depends on its clock, so that states never repeat: expected timers ` +
-        'instead of clocks; leave times out with `prove.relevant`, or set `prove.stopClocks` to search only runs in which no time passes',
+        'instead of clocks; leave times out with `explore.relevant`, or set `explore.stopClocks` to search only runs in which no time passes',
     );
   }
 

@@ -10,7 +10,7 @@ import {
   type NodeSpec,
   type Observer,
   type OperationRecord,
-  type SmallScope,
+  type ExploreScope,
   type WorldView,
 } from '@barksim/sim-core';
 import type { Histories } from './histories.ts';
@@ -25,7 +25,7 @@ import { notSymmetric, type Permutation } from './symmetry.ts';
 /** Gets only states in which all nodes have booted. */
 export class PropertyChecker {
   readonly #view: SearchView;
-  readonly #scope: SmallScope;
+  readonly #scope: ExploreScope;
   readonly #permutations: readonly Permutation[];
   readonly #observer: Observer | undefined;
   readonly #deadlines: readonly Deadline[];

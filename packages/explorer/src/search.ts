@@ -2,7 +2,7 @@
  * Searches all runs of a small cluster, breadth first: every order of messages and timers, with crashes and losses. The
  * first violation is therefore one with the fewest events.
  */
-import type { NodeId, Scenario, SearchBounds, SmallScope } from '@barksim/sim-core';
+import type { NodeId, Scenario, ExploreBounds, ExploreScope } from '@barksim/sim-core';
 import { Histories } from './histories.ts';
 import { Liveness } from './liveness.ts';
 import type { Finding } from './node-run.ts';
@@ -12,7 +12,7 @@ import { StateSpace, type StateSpaceOptions, type Visit } from './state-space.ts
 import { grown, StateTable } from './state-table.ts';
 import { Symmetry, type Permutation } from './symmetry.ts';
 
-export const DEFAULT_BOUNDS: SearchBounds = { messages: 10, timers: 3, crashes: 0, duplicates: 0, operations: 3 };
+export const DEFAULT_BOUNDS: ExploreBounds = { messages: 10, timers: 3, crashes: 0, duplicates: 0, operations: 3 };
 
 /** An event of a path, and what the node did. */
 export interface PathStep {
@@ -78,7 +78,7 @@ export class Search {
   #depth = 0;
   #undecidedStates: number | undefined;
 
-  constructor(scenario: Scenario, scope: SmallScope, bounds: SearchBounds, bug?: string) {
+  constructor(scenario: Scenario, scope: ExploreScope, bounds: ExploreBounds, bug?: string) {
     const spec = scenario.build(scope.plan, bug);
     const nodes: NodeStates = new NodeStates(spec.nodes, scope, (event, outcomes) => symmetry.mirror(event, outcomes));
     const symmetry = new Symmetry(scope.symmetric ?? [], spec.nodes.length, nodes);

@@ -2,7 +2,7 @@
  * The states of a cluster, and the events that lead from one to the next. A state is a row of integers: the state of each
  * node, the history, the counts of events, and the messages in flight. The rest of the row is -1.
  */
-import type { NodeId, SearchBounds, SmallScope, WorldSpec } from '@barksim/sim-core';
+import type { NodeId, ExploreBounds, ExploreScope, WorldSpec } from '@barksim/sim-core';
 import type { Histories } from './histories.ts';
 import { BOOT, CRASH, timerEvent, UNBOOTED, type NodeStates, type Outcome } from './node-states.ts';
 import type { Permutation } from './symmetry.ts';
@@ -21,9 +21,9 @@ export type Visit = (event: number, node: NodeId, outcome: Outcome, isDuplicated
 
 export interface StateSpaceOptions {
   readonly spec: WorldSpec;
-  readonly scope: SmallScope;
+  readonly scope: ExploreScope;
   /** Timers are not counted if their bound is Infinity. */
-  readonly bounds: SearchBounds;
+  readonly bounds: ExploreBounds;
   readonly nodes: NodeStates;
   readonly histories: Histories;
 }
@@ -35,8 +35,8 @@ export class StateSpace {
   readonly next: Int32Array;
   /** Number of times that an event was left out, or a message was lost, because of the bounds. */
   cutCount = 0;
-  readonly #scope: SmallScope;
-  readonly #bounds: SearchBounds;
+  readonly #scope: ExploreScope;
+  readonly #bounds: ExploreBounds;
   readonly #nodes: NodeStates;
   readonly #histories: Histories;
   readonly #nodeCount: number;

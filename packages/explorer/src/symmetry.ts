@@ -78,7 +78,7 @@ export class Symmetry {
 }
 
 export function notSymmetric(reason: string): ContractError {
-  return new ContractError(`${reason}: expected interchangeable nodes; remove their group from \`prove.symmetric\``);
+  return new ContractError(`${reason}: expected interchangeable nodes; remove their group from \`explore.symmetric\``);
 }
 
 /** Returns all orders of the nodes in which each group keeps its places. The first one changes nothing. */
@@ -91,7 +91,7 @@ function listOrders(groups: readonly (readonly NodeId[])[], nodeCount: number): 
       );
       if (orders.length > MAX_PERMUTATIONS)
         throw new ContractError(
-          `the nodes of \`prove.symmetric\` have too many orders: expected at most ${MAX_PERMUTATIONS}, as five nodes have`,
+          `the nodes of \`explore.symmetric\` have too many orders: expected at most ${MAX_PERMUTATIONS}, as five nodes have`,
         );
     }
   }

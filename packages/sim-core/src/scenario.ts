@@ -150,7 +150,7 @@ export interface PlantedBug {
 export type Simplification = (plan: Plan, failedAtMicros: Micros) => Plan | undefined;
 
 /** Limits of a search through all runs of a small cluster. */
-export interface SearchBounds {
+export interface ExploreBounds {
   /** Maximum number of messages in flight at the same time. */
   readonly messages: number;
   /** Maximum number of timers that fire in a run. */
@@ -163,11 +163,11 @@ export interface SearchBounds {
   readonly operations: number;
 }
 
-/** The small cluster that `barksim prove` searches. */
-export interface SmallScope {
+/** The small cluster that `barksim explore` searches. */
+export interface ExploreScope {
   /** Its faults are not used. */
   readonly plan: Plan;
-  readonly bounds: Partial<SearchBounds>;
+  readonly bounds: Partial<ExploreBounds>;
   /** The nodes that may crash. */
   readonly servers: readonly NodeId[];
   /** Whether messages may be lost. If not, the search does not continue where more messages are in flight than allowed. */
@@ -226,8 +226,8 @@ export interface Scenario {
    * shrinker does not end a run earlier if such a check fails.
    */
   earliestEndMicros?(plan: Plan): Micros;
-  /** Absent if the scenario does not support `barksim prove`. */
-  smallScope?(): SmallScope;
+  /** Absent if the scenario does not support `barksim explore`. */
+  exploreScope?(): ExploreScope;
   /** Throws on a bug id that is not in `bugs`. */
   build(plan: Plan, bugId?: string): WorldSpec;
 }

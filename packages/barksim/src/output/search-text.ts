@@ -1,5 +1,5 @@
-/** Formats the result of `barksim prove`. */
-import type { ConfirmedResult, FoundViolation } from '@barksim/explorer';
+/** Formats the result of `barksim explore`. */
+import type { Exploration, FoundViolation } from '@barksim/explorer';
 import { wrapped } from '@barksim/fuzzer';
 import { MILLISECOND, type Scenario } from '@barksim/sim-core';
 import { counted, grouped, rate, span } from './numbers.ts';
@@ -9,7 +9,7 @@ export function describeSearch(
   { style, width }: Terminal,
   { name }: Scenario,
   bug: string | undefined,
-  result: ConfirmedResult,
+  result: Exploration,
   wallMillis: number,
 ): string {
   const { end, states, depth, undecidedStates = 0 } = result;
@@ -29,7 +29,7 @@ export function describeSearch(
 }
 
 /** Returns what a reader must know to trust a result without a violation. */
-function describeMethod({ undecidedStates, isSymmetric, stopsClocks }: ConfirmedResult): string[] {
+function describeMethod({ undecidedStates, isSymmetric, stopsClocks }: Exploration): string[] {
   const lines: string[] = [];
   if (undecidedStates === 0) lines.push('the properties of the end can be reached from each state');
   else if (undecidedStates !== undefined)
@@ -41,7 +41,7 @@ function describeMethod({ undecidedStates, isSymmetric, stopsClocks }: Confirmed
   return [...lines, 'chance of a hash collision: 0, because states are compared completely'];
 }
 
-function describeBounds({ bounds, hasOperations, reachesBounds, end }: ConfirmedResult): string {
+function describeBounds({ bounds, hasOperations, reachesBounds, end }: Exploration): string {
   const { messages, timers, crashes, duplicates, operations } = bounds;
   const parts = [
     `${counted(messages, 'message')} in flight`,

@@ -1,5 +1,5 @@
 /**
- * A small cluster for `barksim prove`: three nodes that elect leaders, and whose leaders commit their first entry. The
+ * A small cluster for `barksim explore`: three nodes that elect leaders, and whose leaders commit their first entry. The
  * properties look at states only, because an exhaustive search has no past.
  */
 import { defineScenario, group, type NodeView } from '@barksim/authoring';
@@ -54,7 +54,7 @@ function findUnsafeCommit(servers: readonly Server[]): string | undefined {
 
 export const raftSmall = defineScenario({
   name: 'raft/small',
-  summary: 'three nodes elect leaders, for `barksim prove`',
+  summary: 'three nodes elect leaders, for `barksim explore`',
   nodes: { server: group(makeRaftProgram(), { count: 3, options: OPTIONS, narrator: raftNarrator }) },
   duration: '5s',
   faults: ['crash', 'partition', 'loss', 'slow-link'],
@@ -89,7 +89,7 @@ export const raftSmall = defineScenario({
       return [id, { server: wrap?.(program) ?? program }];
     }),
   ),
-  prove: {
+  explore: {
     timers: 2,
     messages: 8,
     crashes: 1,

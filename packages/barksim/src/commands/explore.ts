@@ -1,8 +1,8 @@
-/** `barksim prove <scenario>`: searches all runs of a small cluster. */
+/** `barksim explore <scenario>`: searches all runs of a small cluster. */
 import { performance } from 'node:perf_hooks';
 import { describeFailure, failureOf, storyInLines, withStory, type Failure } from '@barksim/fuzzer';
-import { searchInSteps, type ConfirmedResult, type SearchOptions } from '@barksim/explorer';
-import { ContractError, type Scenario, type SearchBounds } from '@barksim/sim-core';
+import { exploreInSteps, type Exploration, type ExplorationOptions } from '@barksim/explorer';
+import { ContractError, type Scenario, type ExploreBounds } from '@barksim/sim-core';
 import { findBug, findScenario } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseInteger } from '../input/option-values.ts';
@@ -29,7 +29,7 @@ const DEFAULT_STATES = '10000000';
 /** More states need more memory than a typed array can have. */
 const MAX_STATES = 100_000_000;
 
-const BOUNDS: Readonly<Record<keyof SearchBounds, readonly [description: string, most: number]>> = {
+const BOUNDS: Readonly<Record<keyof ExploreBounds, readonly [description: string, most: number]>> = {
   messages: ['Maximum number of messages in flight at the same time', 30],
   timers: ['Maximum number of timers that fire in a run', 1_000],
   crashes: ['Maximum number of crashes in a run', 100],
@@ -37,7 +37,7 @@ const BOUNDS: Readonly<Record<keyof SearchBounds, readonly [description: string,
   operations: ['Maximum number of operations of clients in a run', 100],
 };
 
-export const proveCommand: Command = {
+export const exploreCommand: Command = {
   positional: SCENARIO_ARGUMENT,
   options: {
     ...Object.fromEntries(
@@ -52,23 +52,23 @@ export const proveCommand: Command = {
     ...JSON_OPTION,
   },
   examples: [
-    ['$0 prove sim/paxos.sim.ts', 'Try every order of events in a small cluster'],
-    ['$0 prove sim/paxos.sim.ts --timers 4 --crashes 1', 'Search longer runs, with a crash'],
+    ['$0 explore sim/paxos.sim.ts', 'Try every order of events in a small cluster'],
+    ['$0 explore sim/paxos.sim.ts --timers 4 --crashes 1', 'Search longer runs, with a crash'],
   ],
-  execute: prove,
+  execute: explore,
 };
 
 interface Ended {
-  readonly result: ConfirmedResult | undefined;
+  readonly result: Exploration | undefined;
   readonly wallMillis: number;
 }
 
-async function prove({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
+async function explore({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
   const { scenario, failures } = await findScenario(catalog, argument(typed, 'scenario'));
   const out = pathOption(typed, 'out');
   if (out !== undefined) checkOutDirectory(out);
   const bug = textOption(typed, 'bug');
-  const options: SearchOptions = {
+  const options: ExplorationOptions = {
     ...(bug !== undefined && { bug: findBug(scenario, bug) }),
     bounds: typedBounds(typed),
     maxStates: parseInteger('--states', textOption(typed, 'states') as string, 1, MAX_STATES),
@@ -77,8 +77,8 @@ async function prove({ catalog, terminal }: CommandContext, typed: TypedOptions)
   try {
     ended = await untilInterrupted((signal) => search(terminal, scenario, options, signal));
   } catch (error) {
-    if (error instanceof ContractError) throw new UsageError(`cannot prove ${scenario.name}: ${error.message}`);
-    printHarnessError(terminal, `cannot prove ${scenario.name}`, error);
+    if (error instanceof ContractError) throw new UsageError(`cannot explore ${scenario.name}: ${error.message}`);
+    printHarnessError(terminal, `cannot explore ${scenario.name}`, error);
     return EXIT.harness;
   }
   const { result, wallMillis } = ended;
@@ -98,7 +98,7 @@ async function prove({ catalog, terminal }: CommandContext, typed: TypedOptions)
   return result.end === 'complete' && (result.undecidedStates ?? 0) === 0 ? EXIT.pass : EXIT.inconclusive;
 }
 
-function typedBounds(typed: TypedOptions): Partial<SearchBounds> {
+function typedBounds(typed: TypedOptions): Partial<ExploreBounds> {
   return Object.fromEntries(
     Object.entries(BOUNDS).flatMap(([name, [, most]]) => {
       const text = textOption(typed, name);
@@ -110,13 +110,13 @@ function typedBounds(typed: TypedOptions): Partial<SearchBounds> {
 async function search(
   terminal: Terminal,
   scenario: Scenario,
-  options: SearchOptions,
+  options: ExplorationOptions,
   signal: AbortSignal,
 ): Promise<Ended> {
   const startedAt = performance.now();
   const progress = createSearchProgress(terminal, options.maxStates as number);
   try {
-    for (const steps = searchInSteps(scenario, options); ;) {
+    for (const steps = exploreInSteps(scenario, options); ;) {
       const { done, value } = steps.next();
       const wallMillis = performance.now() - startedAt;
       if (done === true) return { result: value, wallMillis };
@@ -132,7 +132,7 @@ async function search(
 
 function asJson(
   scenario: Scenario,
-  { violation, report, ...result }: ConfirmedResult,
+  { violation, report, ...result }: Exploration,
   wallMillis: number,
   failure: Failure | undefined,
   file: string | undefined,

@@ -1,7 +1,7 @@
 import { defineScenario, program, type Node } from '@barksim/authoring';
 import type { NodeId } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { searchRuns } from '../src/index.ts';
+import { explore } from '../src/index.ts';
 
 type Vote = { readonly type: 'vote' } | { readonly type: 'grant'; readonly to: NodeId };
 
@@ -39,29 +39,29 @@ const electionWith = (symmetric: 'voter'[]) =>
       'there is one leader': ({ voter }) => voter.filter(({ state }) => state.isLeader).length <= 1 || 'there are two',
     },
     bugs: { 'votes-before-saving': { voter: voter('send') } },
-    prove: { timers: 2, crashes: 1, symmetric },
+    explore: { timers: 2, crashes: 1, symmetric },
   });
 const election = electionWith([]);
 
 it('searches all runs of a correct protocol, and always finds the same number of states', () => {
-  const { end, states, violation } = searchRuns(election);
+  const { end, states, violation } = explore(election);
   expect({ end, violation }).toEqual({ end: 'complete', violation: undefined });
   expect(states).toBeGreaterThan(500);
-  expect(searchRuns(election).states).toBe(states);
+  expect(explore(election).states).toBe(states);
 });
 
 it('finds a bug that needs a crash before a write is durable, with the fewest events', () => {
   const bug = 'votes-before-saving';
-  const { violation, report } = searchRuns(election, { bug });
+  const { violation, report } = explore(election, { bug });
   expect(violation).toMatchObject({ property: 'there is one leader', isStuck: false });
   // Three nodes boot. Two of them get the vote of the third one, which crashes in between.
   expect(violation!.path).toHaveLength(10);
   expect(report).toMatchObject({ bug, violations: [{ property: 'there is one leader' }] });
-  expect(searchRuns(election, { bug, bounds: { crashes: 0 } }).end).toBe('complete');
+  expect(explore(election, { bug, bounds: { crashes: 0 } }).end).toBe('complete');
 });
 
 it('says when it has stopped at the limit', () => {
-  expect(searchRuns(election, { maxStates: 100 })).toMatchObject({ end: 'limit', violation: undefined });
+  expect(explore(election, { maxStates: 100 })).toMatchObject({ end: 'limit', violation: undefined });
 });
 
 describe('liveness', () => {
@@ -97,11 +97,11 @@ describe('liveness', () => {
   });
 
   it('holds if each state can reach the end, with more timers than the bounds allow', () => {
-    expect(searchRuns(scenario, { bounds: { timers: 1 } })).toMatchObject({ end: 'complete', undecidedStates: 0 });
+    expect(explore(scenario, { bounds: { timers: 1 } })).toMatchObject({ end: 'complete', undecidedStates: 0 });
   });
 
   it.each(['asks-once', 'asks-once-and-counts'])('%s is stuck after a loss, although its timers go on', (bug) => {
-    const { violation, report } = searchRuns(scenario, { bug });
+    const { violation, report } = explore(scenario, { bug });
     expect(violation).toMatchObject({ property: 'all are done', seen: 'somebody waits', isStuck: true });
     // Two nodes boot, and one asks.
     expect(violation!.path).toHaveLength(3);
@@ -109,7 +109,7 @@ describe('liveness', () => {
   });
 
   it('is undecided if the way to the end needs more messages than the bounds allow', () => {
-    const { end, undecidedStates } = searchRuns(scenario, { bounds: { messages: 0, timers: 0, crashes: 0 } });
+    const { end, undecidedStates } = explore(scenario, { bounds: { messages: 0, timers: 0, crashes: 0 } });
     expect({ end, undecidedStates }).toEqual({ end: 'complete', undecidedStates: 1 });
   });
 
@@ -128,7 +128,7 @@ describe('liveness', () => {
       nodes: { sleeper: [2, sleeper] },
       atTheEnd: { 'all hear': ({ sleeper }) => sleeper.every(({ state }) => state.hasHeard) || 'one has not' },
     });
-    expect(searchRuns(sleeping).report?.violations).toMatchObject([{ property: 'all hear' }]);
+    expect(explore(sleeping).report?.violations).toMatchObject([{ property: 'all hear' }]);
   });
 });
 
@@ -136,13 +136,13 @@ describe('symmetry', () => {
   const symmetric = electionWith(['voter']);
 
   it('leaves about one of six states of three nodes', () => {
-    const ratio = searchRuns(symmetric, { symmetry: false }).states / searchRuns(symmetric).states;
+    const ratio = explore(symmetric, { symmetry: false }).states / explore(symmetric).states;
     expect(ratio).toBeGreaterThan(5);
     expect(ratio).toBeLessThanOrEqual(6);
   });
 
   it('finds a bug with as few events, and an ordinary run confirms it', () => {
-    const { violation, report } = searchRuns(symmetric, { bug: 'votes-before-saving' });
+    const { violation, report } = explore(symmetric, { bug: 'votes-before-saving' });
     expect(violation!.path).toHaveLength(10);
     expect(report?.violations).toMatchObject([{ property: 'there is one leader' }]);
   });
@@ -162,22 +162,22 @@ describe('symmetry', () => {
       name: 'greeting',
       nodes: { node: [3, greeter] },
       always: { 'friends are allowed': ({ node }) => node.every(({ state }) => state.friend !== forbidden) || 'no' },
-      prove: { symmetric: ['node'] },
+      explore: { symmetric: ['node'] },
     });
   };
 
   it('accepts ids in states, and messages to a random node', () => {
-    expect(searchRuns(greeting(() => true)).end).toBe('complete');
+    expect(explore(greeting(() => true)).end).toBe('complete');
   });
 
   it('refuses a handler that compares ids', () => {
-    expect(() => searchRuns(greeting((from, node) => from < node.id))).toThrow(
+    expect(() => explore(greeting((from, node) => from < node.id))).toThrow(
       /when node\d handles hello from node\d, the result depends on the ids of nodes/,
     );
   });
 
   it('refuses a property that tells the nodes apart', () => {
-    expect(() => searchRuns(greeting(() => true, 2))).toThrow("'friends are allowed' depends on the ids of nodes");
+    expect(() => explore(greeting(() => true, 2))).toThrow("'friends are allowed' depends on the ids of nodes");
   });
 });
 
@@ -189,7 +189,7 @@ it('refuses a handler that depends on its clock, unless the scenario allows it',
     },
     timers: { look: (state, node) => void (state.lookedAtMicros = node.clock.monotonic()) },
   });
-  const search = (prove: object) => searchRuns(defineScenario({ name: 'watch', nodes: { watch }, prove }));
+  const search = (options: object) => explore(defineScenario({ name: 'watch', nodes: { watch }, explore: options }));
   expect(() => search({})).toThrow('when watch handles look, the result depends on its clock');
   expect(search({ relevant: { watch: () => ({}) } })).toMatchObject({ end: 'complete', stopsClocks: false });
   expect(search({ stopClocks: true })).toMatchObject({ end: 'complete', stopsClocks: true });
@@ -197,7 +197,7 @@ it('refuses a handler that depends on its clock, unless the scenario allows it',
 
 it('refuses a handler with more random choices than it can try', () => {
   const gambler = program({ start: ({ random }) => Array.from({ length: 13 }, () => random.chance(1)).length });
-  expect(() => searchRuns(defineScenario({ name: 'coins', nodes: { gambler } }))).toThrow('too many random choices');
+  expect(() => explore(defineScenario({ name: 'coins', nodes: { gambler } }))).toThrow('too many random choices');
 });
 
 it('keeps the order of messages on a link only if the network does, and loses none', () => {
@@ -215,9 +215,9 @@ it('keeps the order of messages on a link only if the network does, and loses no
       network: { fifo, lossPpm },
       always: { 'numbers arrive in order': ({ node }) => node[1]!.state.values[0] !== 2 || '2 came first' },
     });
-  expect(searchRuns(scenario(true)).end).toBe('complete');
-  expect(searchRuns(scenario(false)).violation?.seen).toBe('2 came first');
-  expect(searchRuns(scenario(true, 1)).report?.violations).toMatchObject([{ seen: '2 came first' }]);
+  expect(explore(scenario(true)).end).toBe('complete');
+  expect(explore(scenario(false)).violation?.seen).toBe('2 came first');
+  expect(explore(scenario(true, 1)).report?.violations).toMatchObject([{ seen: '2 came first' }]);
 });
 
 it('refuses a property that remembers earlier states', () => {
@@ -226,5 +226,5 @@ it('refuses a property that remembers earlier states', () => {
     nodes: { idle: program({ start: () => ({}) }) },
     always: { remembers: (_nodes, { memory }) => void memory.set('seen', true) },
   });
-  expect(() => searchRuns(scenario)).toThrow('a property remembers earlier states');
+  expect(() => explore(scenario)).toThrow('a property remembers earlier states');
 });

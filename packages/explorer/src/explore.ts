@@ -1,21 +1,21 @@
 /** Searches all runs of a scenario within its bounds, and confirms a violation with an ordinary run. */
-import { ContractError, type RunReport, type Scenario, type SearchBounds } from '@barksim/sim-core';
+import { ContractError, type RunReport, type Scenario, type ExploreBounds } from '@barksim/sim-core';
 import { confirmViolation } from './confirm-violation.ts';
 import { DEFAULT_BOUNDS, Search, type FoundViolation, type SearchProgress, type SearchResult } from './search.ts';
 
-export interface SearchOptions {
+export interface ExplorationOptions {
   /** Id of a known bug to plant. */
   readonly bug?: string;
   /** Default: the bounds of the scenario. */
-  readonly bounds?: Partial<SearchBounds>;
-  /** False: ignores `prove.symmetric` of the scenario. Default: true. */
+  readonly bounds?: Partial<ExploreBounds>;
+  /** False: ignores `explore.symmetric` of the scenario. Default: true. */
   readonly symmetry?: boolean;
   /** Ends the search after this many states. Default: 10 million, which take about 1 GB of memory. */
   readonly maxStates?: number;
 }
 
-export interface ConfirmedResult extends SearchResult {
-  readonly bounds: SearchBounds;
+export interface Exploration extends SearchResult {
+  readonly bounds: ExploreBounds;
   /** Whether states count once if they differ only in the order of interchangeable nodes. */
   readonly isSymmetric: boolean;
   /** Whether handlers were allowed to depend on clocks, which stand still. */
@@ -29,20 +29,20 @@ export interface ConfirmedResult extends SearchResult {
 
 const DEFAULT_MAX_STATES = 10_000_000;
 
-export function searchRuns(scenario: Scenario, options: SearchOptions = {}): ConfirmedResult {
-  const steps = searchInSteps(scenario, options);
+export function explore(scenario: Scenario, options: ExplorationOptions = {}): Exploration {
+  const steps = exploreInSteps(scenario, options);
   for (;;) {
     const { done, value } = steps.next();
     if (done === true) return value;
   }
 }
 
-/** Like `searchRuns`, but pauses now and then. */
-export function* searchInSteps(
+/** Like `explore`, but pauses now and then. */
+export function* exploreInSteps(
   scenario: Scenario,
-  { bug, bounds: given, symmetry = true, maxStates = DEFAULT_MAX_STATES }: SearchOptions = {},
-): Generator<SearchProgress, ConfirmedResult> {
-  const scope = scenario.smallScope?.();
+  { bug, bounds: given, symmetry = true, maxStates = DEFAULT_MAX_STATES }: ExplorationOptions = {},
+): Generator<SearchProgress, Exploration> {
+  const scope = scenario.exploreScope?.();
   if (scope === undefined)
     throw new ContractError(
       `${scenario.name} has no small cluster: expected a scenario from defineScenario, with state machines as nodes`,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { inThisProcess } from './support/in-this-process.ts';
 
 /** A single election takes a moment to search. */
-const SMALL = ['prove', 'raft/small', '--timers', '1', '--crashes', '0'];
+const SMALL = ['explore', 'raft/small', '--timers', '1', '--crashes', '0'];
 
 it('says that all states hold, and within which limits', async () => {
   const { status, stdout } = await inThisProcess(SMALL);
@@ -19,8 +19,8 @@ it('does not call a search complete that has stopped at its limit', async () => 
 });
 
 it.each([
-  [['prove', 'raft/steady'], 2, 'raft/steady has no small cluster: expected a scenario from defineScenario'],
-  [['prove', 'raft/small', '--timers', 'many'], 2, 'invalid --timers "many"'],
+  [['explore', 'raft/steady'], 2, 'raft/steady has no small cluster: expected a scenario from defineScenario'],
+  [['explore', 'raft/small', '--timers', 'many'], 2, 'invalid --timers "many"'],
 ])('%j is refused', async (args, status, message) => {
   const ended = await inThisProcess(args);
   expect({ status: ended.status, stderr: ended.stderr }).toEqual({ status, stderr: expect.stringContaining(message) });
