@@ -42,7 +42,7 @@ export type RecordedStep =
     };
 
 /** A violation that the node reports, or an exception. */
-export interface Finding {
+export interface StepViolation {
   readonly property: string;
   readonly seen: string;
 }
@@ -61,7 +61,7 @@ export class NodeRun implements Host {
   readonly disk: SearchDisk;
   readonly effects: NodeEffect[] = [];
   readonly recorded: RecordedStep[] = [];
-  finding: Finding | undefined;
+  finding: StepViolation | undefined;
   nowMicros: Micros = 0;
   hasReadClock = false;
   /** Messages to the node itself, which arrive at once. */

@@ -13,7 +13,7 @@ import {
   type Typed,
 } from '@barksim/sim-core';
 import { Choices } from './choices.ts';
-import { NodeRun, type Finding, type NodeSnapshot, type RecordedStep } from './node-run.ts';
+import { NodeRun, type StepViolation, type NodeSnapshot, type RecordedStep } from './node-run.ts';
 import { decode, encode } from './plain-data.ts';
 
 /** The state of a node before it has booted. */
@@ -38,13 +38,13 @@ export type Effect =
   | { readonly kind: 'timer'; readonly id: TimerId; readonly type: string };
 
 /** One way in which a node can handle an event. */
-export interface Outcome {
+export interface StepOutcome {
   /** The next state of the node. */
   readonly next: number;
   /** Numbers of the messages that it sent. */
   readonly sent: readonly number[];
   readonly recorded: readonly RecordedStep[];
-  readonly finding: Finding | undefined;
+  readonly finding: StepViolation | undefined;
   /** Whether the node crashed: in a crash event, or after another event, before its writes were durable. */
   readonly hasCrashed: boolean;
   readonly effects: readonly Effect[];
@@ -67,7 +67,7 @@ export interface NodeEvent {
 }
 
 /** Gets each event once, after its handler ran. */
-type OnHandled = (handled: NodeEvent, outcomes: readonly Outcome[]) => void;
+type OnHandled = (handled: NodeEvent, outcomes: readonly StepOutcome[]) => void;
 
 /** A handler that reads a clock also runs at this time. It is not a round number, in case a program takes remainders. */
 const LATER_MICROS: Micros = 100_003 * SECOND + 7_919;
@@ -91,7 +91,7 @@ export class NodeStates {
   readonly #texts: string[] = [''];
   readonly #timers: (readonly TimerId[])[] = [[]];
   readonly #snapshots: (NodeSnapshot | undefined)[] = [undefined];
-  readonly #outcomes: Map<number, readonly Outcome[]>[] = [new Map()];
+  readonly #outcomes: Map<number, readonly StepOutcome[]>[] = [new Map()];
   readonly #numbers = new Map<string, number>();
   readonly messages: KnownMessage[] = [];
   readonly #messageNumbers = new Map<string, number>();
@@ -122,7 +122,7 @@ export class NodeStates {
   }
 
   /** Returns the ways in which the node can handle the event. Of an unbooted node, `state` does not tell which it is. */
-  outcomesOf(node: NodeId, state: number, event: number): readonly Outcome[] {
+  outcomesOf(node: NodeId, state: number, event: number): readonly StepOutcome[] {
     const known = this.#outcomes[state]!;
     const key = state === UNBOOTED ? node : event;
     let outcomes = known.get(key);
@@ -143,8 +143,8 @@ export class NodeStates {
     return `${name} handles ${type} from ${this.#nodes[from]!.name}`;
   }
 
-  #findOutcomes(handled: NodeEvent): Outcome[] {
-    const outcomes = new Map<string, Outcome>();
+  #findOutcomes(handled: NodeEvent): StepOutcome[] {
+    const outcomes = new Map<string, StepOutcome>();
     const choices = new Choices();
     const add = (run: NodeRun, hasCrashed: boolean, effectsBeforeCrash: number): void => {
       const outcome = this.#outcomeOf(run, hasCrashed, effectsBeforeCrash);
@@ -206,7 +206,7 @@ export class NodeStates {
     return run;
   }
 
-  #outcomeOf(run: NodeRun, hasCrashed: boolean, effectsBeforeCrash: number): Outcome {
+  #outcomeOf(run: NodeRun, hasCrashed: boolean, effectsBeforeCrash: number): StepOutcome {
     const { id, effects, recorded, finding } = run;
     const numbered = effects.map((effect): Effect =>
       'to' in effect

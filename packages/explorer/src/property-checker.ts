@@ -14,7 +14,7 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import type { Histories } from './histories.ts';
-import type { Finding } from './node-run.ts';
+import type { StepViolation } from './node-run.ts';
 import type { NodeStates } from './node-states.ts';
 import { encode } from './plain-data.ts';
 import { durableView, SearchDisk } from './search-disk.ts';
@@ -33,7 +33,7 @@ export class PropertyChecker {
   readonly #key: Int32Array;
   readonly #checkedHistories = new Set<number>([0]);
   readonly #firstMemory: string;
-  #finding: Finding | undefined;
+  #finding: StepViolation | undefined;
 
   constructor({ spec, scope, nodes, histories }: StateSpaceOptions, permutations: readonly Permutation[], end: Micros) {
     this.#view = new SearchView(spec.nodes, nodes, histories, end);
@@ -60,7 +60,7 @@ export class PropertyChecker {
   }
 
   /** Returns a violation in this state. `node` handled the last event. */
-  check(state: Int32Array, node: NodeId): Finding | undefined {
+  check(state: Int32Array, node: NodeId): StepViolation | undefined {
     const observer = this.#observer;
     if (observer === undefined) return undefined;
     const key = this.#key;
@@ -71,7 +71,7 @@ export class PropertyChecker {
     return this.#checkWithImages(state, (nodes) => this.#observe(observer, nodes?.[node] ?? node, state[historyAt]!));
   }
 
-  #observe(observer: Observer, node: NodeId, history: number): Finding | undefined {
+  #observe(observer: Observer, node: NodeId, history: number): StepViolation | undefined {
     observer.afterEvent(node);
     if (!this.#checkedHistories.has(history)) {
       this.#checkedHistories.add(history);
@@ -83,7 +83,7 @@ export class PropertyChecker {
   }
 
   /** Returns a property that must hold at the end of a run, and does not hold in this state. */
-  checkEnd(state: Int32Array): Finding | undefined {
+  checkEnd(state: Int32Array): StepViolation | undefined {
     return this.#checkWithImages(state, () => {
       for (const { property, check } of this.#deadlines) {
         const seen = check(this.#view);
@@ -104,7 +104,7 @@ export class PropertyChecker {
   }
 
   /** Checks a state. If it passes, its mirror images must pass too, because the search leaves them out. */
-  #checkWithImages(state: Int32Array, check: (nodes?: readonly NodeId[]) => Finding | undefined): Finding | undefined {
+  #checkWithImages(state: Int32Array, check: (nodes?: readonly NodeId[]) => StepViolation | undefined): StepViolation | undefined {
     this.#view.show(state);
     const finding = check();
     if (finding !== undefined) return finding;

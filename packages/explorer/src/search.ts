@@ -5,8 +5,8 @@
 import type { NodeId, Scenario, ExploreBounds, ExploreScope } from '@barksim/sim-core';
 import { Histories } from './histories.ts';
 import { Liveness } from './liveness.ts';
-import type { Finding } from './node-run.ts';
-import { NodeStates, type KnownMessage, type Outcome } from './node-states.ts';
+import type { StepViolation } from './node-run.ts';
+import { NodeStates, type KnownMessage, type StepOutcome } from './node-states.ts';
 import { PropertyChecker } from './property-checker.ts';
 import { StateSpace, type StateSpaceOptions, type Visit } from './state-space.ts';
 import { grown, StateTable } from './state-table.ts';
@@ -19,12 +19,12 @@ export interface PathStep {
   readonly node: NodeId;
   /** As in `node-states.ts`. */
   readonly event: number;
-  readonly outcome: Outcome;
+  readonly outcome: StepOutcome;
   /** Whether the message arrives again later. */
   readonly isDuplicated: boolean;
 }
 
-export interface FoundViolation extends Finding {
+export interface FoundViolation extends StepViolation {
   /** The events that lead to it. */
   readonly path: readonly PathStep[];
   /** By number. */
@@ -95,7 +95,7 @@ export class Search {
   *run(maxStates: number, confirm: Confirm): Generator<SearchProgress, SearchResult> {
     const states = this.#states;
     const space = this.#space;
-    let found: (Finding & { readonly last: PathStep }) | undefined;
+    let found: (StepViolation & { readonly last: PathStep }) | undefined;
     const visit: Visit = (event, node, outcome, isDuplicated) => {
       const finding = found === undefined ? (outcome.finding ?? this.#addNext(node)) : undefined;
       if (finding !== undefined) found = { ...finding, last: { event, node, outcome, isDuplicated } };
@@ -140,7 +140,7 @@ export class Search {
   }
 
   /** Adds the state after an event of `node`. Returns a violation if there is one. */
-  #addNext(node: NodeId): Finding | undefined {
+  #addNext(node: NodeId): StepViolation | undefined {
     const states = this.#states;
     const { next } = this.#space;
     const hasBooted = this.#space.hasBooted(next);

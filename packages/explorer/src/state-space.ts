@@ -4,7 +4,7 @@
  */
 import type { NodeId, ExploreBounds, ExploreScope, WorldSpec } from '@barksim/sim-core';
 import type { Histories } from './histories.ts';
-import { BOOT, CRASH, timerEvent, UNBOOTED, type NodeStates, type Outcome } from './node-states.ts';
+import { BOOT, CRASH, timerEvent, UNBOOTED, type NodeStates, type StepOutcome } from './node-states.ts';
 import type { Permutation } from './symmetry.ts';
 
 /** Number of timers, crashes and duplicates so far, in one integer. */
@@ -17,7 +17,7 @@ const MAX_COUNT = 0xff;
 const IGNORED_SIZE = 1 << 16;
 
 /** Gets an event. The state after it is in `next`. */
-export type Visit = (event: number, node: NodeId, outcome: Outcome, isDuplicated: boolean) => void;
+export type Visit = (event: number, node: NodeId, outcome: StepOutcome, isDuplicated: boolean) => void;
 
 export interface StateSpaceOptions {
   readonly spec: WorldSpec;
@@ -216,7 +216,7 @@ export class StateSpace {
 }
 
 /** The node would ignore the message later too, or handle it then. So the message may as well stay in flight. */
-function hasNoEffect({ next, sent, recorded, finding }: Outcome, state: number): boolean {
+function hasNoEffect({ next, sent, recorded, finding }: StepOutcome, state: number): boolean {
   return next === state && sent.length === 0 && recorded.length === 0 && finding === undefined;
 }
 

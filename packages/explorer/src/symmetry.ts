@@ -6,7 +6,7 @@
  * contradiction, the nodes are not interchangeable.
  */
 import { ContractError, type NodeId } from '@barksim/sim-core';
-import { UNBOOTED, type NodeEvent, type NodeStates, type Outcome } from './node-states.ts';
+import { UNBOOTED, type NodeEvent, type NodeStates, type StepOutcome } from './node-states.ts';
 import { encode } from './plain-data.ts';
 
 /** One way in which the nodes change places. Each list has the mirror images, by the number of the original. */
@@ -32,7 +32,7 @@ export class Symmetry {
   }
 
   /** Learns the mirror images of the outcomes of an event. Throws ContractError if there are none. */
-  mirror(handled: NodeEvent, outcomes: readonly Outcome[]): void {
+  mirror(handled: NodeEvent, outcomes: readonly StepOutcome[]): void {
     const { node, state, event } = handled;
     for (const permutation of this.permutations) {
       const { nodes, states, messages } = permutation;
@@ -52,13 +52,13 @@ export class Symmetry {
   }
 
   /** Returns what an outcome and its mirror image must have in common. */
-  #shapeOf(outcome: Outcome, nodes?: readonly NodeId[]): string {
+  #shapeOf(outcome: StepOutcome, nodes?: readonly NodeId[]): string {
     const { next, recorded, finding, hasCrashed } = outcome;
     const sent = this.#byReceiver(outcome, nodes).map(({ to, type }) => [to, type]);
     return encode([sent, this.#nodes.timersOf(next), recorded, finding?.property, hasCrashed]);
   }
 
-  #byReceiver({ sent }: Outcome, nodes?: readonly NodeId[]): { number: number; to: NodeId; type: string }[] {
+  #byReceiver({ sent }: StepOutcome, nodes?: readonly NodeId[]): { number: number; to: NodeId; type: string }[] {
     return sent
       .map((number) => {
         const { to, type } = this.#nodes.messages[number]!;
@@ -68,7 +68,7 @@ export class Symmetry {
   }
 
   /** Notes that two outcomes correspond. Returns false if a state or a message has another image already. */
-  #match({ nodes, states, messages }: Permutation, outcome: Outcome, image: Outcome): boolean {
+  #match({ nodes, states, messages }: Permutation, outcome: StepOutcome, image: StepOutcome): boolean {
     const images = this.#byReceiver(image).map(({ number }) => number);
     return (
       (states[outcome.next] ??= image.next) === image.next &&

@@ -21,7 +21,7 @@ import {
   passesControl,
   reproduce,
   type Exhibit,
-  type Outcome,
+  type ExhibitResult,
 } from '../gallery/exhibit.ts';
 import { quoted, runLine } from '../output/command-lines.ts';
 import { counted } from '../output/numbers.ts';
@@ -135,7 +135,7 @@ function copy(terminal: Terminal, entry: Entry | undefined, workingDirectory: st
 async function runAll(
   terminal: Terminal,
   entries: readonly Entry[],
-  run: (exhibit: Exhibit) => Outcome | Promise<Outcome>,
+  run: (exhibit: Exhibit) => ExhibitResult | Promise<ExhibitResult>,
 ): Promise<ExitStatus> {
   const missing: Entry[] = entries.filter((entry) => isDefect(entry) && !isInstalled(entry));
   // In the repository, CI must not pass without an entry.

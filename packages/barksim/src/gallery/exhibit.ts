@@ -14,7 +14,7 @@ export interface Exhibit {
   readonly recorded?: Failure;
 }
 
-export interface Outcome {
+export interface ExhibitResult {
   readonly isGood: boolean;
   readonly text: string;
 }
@@ -46,7 +46,7 @@ function nameExhibit({ seed, recorded }: Exhibit): string {
   return recorded === undefined ? `seed ${seed}` : 'the recorded run';
 }
 
-export function check(exhibit: Exhibit): Outcome {
+export function check(exhibit: Exhibit): ExhibitResult {
   const failure = reproduce(exhibit);
   if (failure === undefined) return { isGood: false, text: `${nameExhibit(exhibit)} does not fail any more` };
   const expected = exhibit.recorded?.violation.property;
@@ -57,7 +57,7 @@ export function check(exhibit: Exhibit): Outcome {
 }
 
 /** Searches from seed 0, without the recorded run. */
-export async function hunt(exhibit: Exhibit): Promise<Outcome> {
+export async function hunt(exhibit: Exhibit): Promise<ExhibitResult> {
   const { broken: scenario, planted: run } = exhibit;
   const { failures, seedsRun, wallMillis } = await runCampaign({
     scenario,
@@ -72,7 +72,7 @@ export async function hunt(exhibit: Exhibit): Promise<Outcome> {
   return callFromEventLoop(() => withControl(exhibit, failure, `seed ${failure.seed} fails (${effort})`));
 }
 
-function withControl(exhibit: Exhibit, failure: Failure, finding: string): Outcome {
+function withControl(exhibit: Exhibit, failure: Failure, finding: string): ExhibitResult {
   const isGood = passesControl(exhibit, failure);
   return { isGood, text: `${finding}, control ${isGood ? 'passes' : 'fails too'}` };
 }

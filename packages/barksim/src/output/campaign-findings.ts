@@ -11,7 +11,7 @@ import { brokenSeedLine, replayLine, runLine } from './command-lines.ts';
 import { counted, grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
 
-export interface Finding {
+export interface CampaignFinding {
   readonly kind: 'violation' | 'error' | 'inconclusive';
   /** The violated property, or the kind of the problem. */
   readonly name: string;
@@ -26,11 +26,11 @@ export interface Finding {
 }
 
 /** Nondeterminism comes first. Violations follow: those of recorded failures, and then one for each property. */
-export function findingsOf(terminal: Terminal, report: CampaignReport): Finding[] {
+export function findingsOf(terminal: Terminal, report: CampaignReport): CampaignFinding[] {
   const { result, options } = report;
   const { scenario, broken, nondeterministic, undecided, seedsRun } = result;
-  const findings: Finding[] = [];
-  const add = (kind: Finding['kind'], name: string, what: string, why: string, command?: string): void => {
+  const findings: CampaignFinding[] = [];
+  const add = (kind: CampaignFinding['kind'], name: string, what: string, why: string, command?: string): void => {
     const details = command === undefined ? why : `${why}\n\nReproduce: ${command}`;
     findings.push({ kind, name, summary: printable(`${what}: ${why}`), details, command });
   };
@@ -61,7 +61,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Finding[
   return findings;
 }
 
-function recurrence(terminal: Terminal, { file, failure }: RecordedFailure): Finding[] {
+function recurrence(terminal: Terminal, { file, failure }: RecordedFailure): CampaignFinding[] {
   if (failure === undefined) return [];
   const { property, expected, seen } = failure.violation;
   const command = replayLine(terminal, file);
@@ -74,7 +74,7 @@ function violation(
   terminal: Terminal,
   report: CampaignReport,
   failures: readonly [CampaignFailure, ...CampaignFailure[]],
-): Finding {
+): CampaignFinding {
   const [{ seed, property, failure }] = failures;
   const { scenario, seedsRun } = report.result;
   const command = runLine(terminal, scenario, seed, {
@@ -96,6 +96,6 @@ function violation(
   };
 }
 
-function storyOf({ story }: Failure): Pick<Finding, 'story'> {
+function storyOf({ story }: Failure): Pick<CampaignFinding, 'story'> {
   return story === undefined ? {} : { story: storyInLines(story) };
 }

@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs';
 import { PLAIN } from '@barksim/fuzzer';
-import { findingsOf, type Finding } from './campaign-findings.ts';
+import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import type { CampaignReport, CampaignReporter } from './campaign-report.ts';
 import { describeTotals } from './campaign-text.ts';
 import { escapeMarkup } from './markup.ts';
@@ -50,7 +50,7 @@ function writeSummary(terminal: Terminal, markdown: string): void {
 }
 
 /** Uses HTML elements, because text in them needs no escaping for Markdown. */
-function summaryOf(terminal: Terminal, report: CampaignReport, findings: readonly Finding[]): string {
+function summaryOf(terminal: Terminal, report: CampaignReport, findings: readonly CampaignFinding[]): string {
   const uncovered = report.uncovered.length === 0 ? [] : [`Not covered: ${report.uncovered.join(', ')}`];
   const figures = [describeTotals({ ...terminal, style: PLAIN }, report), ...uncovered].join('\n');
   const sections = findings.map(({ name, summary, details }) => {

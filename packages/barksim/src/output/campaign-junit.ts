@@ -3,7 +3,7 @@
  * one test case for each violated property, and one for the campaign, which fails if the campaign was not complete.
  */
 import { PLAIN } from '@barksim/fuzzer';
-import { findingsOf, type Finding } from './campaign-findings.ts';
+import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import type { CampaignReporter } from './campaign-report.ts';
 import { describeTotals } from './campaign-text.ts';
 import { escapeMarkup } from './markup.ts';
@@ -24,7 +24,7 @@ export const junitReporter: CampaignReporter = {
     ),
 };
 
-function testSuites(scenario: string, findings: readonly Finding[], output: string, wallMillis: number): string {
+function testSuites(scenario: string, findings: readonly CampaignFinding[], output: string, wallMillis: number): string {
   const violations = findings.filter(({ kind }) => kind === 'violation');
   const problems = findings.filter(({ kind }) => kind !== 'violation');
   const errors = problems.filter(({ kind }) => kind === 'error').length;
@@ -50,7 +50,7 @@ function testSuites(scenario: string, findings: readonly Finding[], output: stri
   ].join('\n');
 }
 
-function problem({ kind, name, summary, details }: Finding): string {
+function problem({ kind, name, summary, details }: CampaignFinding): string {
   const element = kind === 'error' ? 'error' : 'failure';
   const attributes = `type="${escapeMarkup(name)}" message="${escapeMarkup(summary)}"`;
   return `      <${element} ${attributes}>${escapeMarkup(details)}</${element}>`;

@@ -1,5 +1,5 @@
 /** Command lines that users can copy from the output into a shell. */
-import { printable, type FailedSeed, type SeedOptions } from '@barksim/fuzzer';
+import { printable, type BrokenSeed, type SeedOptions } from '@barksim/fuzzer';
 import { formatDuration, NO_FAULTS } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
@@ -11,7 +11,7 @@ export function runLine(terminal: Terminal, scenario: string, seed: string, opti
 }
 
 /** Returns the command that shows again why a seed cannot run. */
-export function brokenSeedLine(terminal: Terminal, scenario: string, broken: FailedSeed, options: SeedOptions): string {
+export function brokenSeedLine(terminal: Terminal, scenario: string, broken: BrokenSeed, options: SeedOptions): string {
   if (broken.isEndless === true) return endlessSeedLine(terminal, scenario, broken.seed, options);
   return runLine(terminal, scenario, broken.seed, broken.needsStrict === true ? { ...options, strict: true } : options);
 }

@@ -3,7 +3,7 @@ import { addCounts, NOTHING_TESTED, type Tested } from '@barksim/sim-core';
 import type { Gap } from '../rules/gap.ts';
 import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
 import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
-import type { BatchResult, FailedSeed, UndecidedSeed } from '../seeds/run-batch.ts';
+import type { BatchResult, BrokenSeed, UndecidedSeed } from '../seeds/run-batch.ts';
 import type { Failure } from '../failure/failure.ts';
 import type { Divergence } from '../divergence/compare-trails.ts';
 
@@ -35,7 +35,7 @@ export interface CampaignResult {
   readonly seedsRun: number;
   readonly failures: readonly CampaignFailure[];
   readonly undecided: readonly UndecidedSeed[];
-  readonly broken: FailedSeed | undefined;
+  readonly broken: BrokenSeed | undefined;
   readonly nondeterministic: readonly NondeterministicSeed[];
   readonly events: number;
   readonly simulatedMicros: number;
@@ -91,7 +91,7 @@ export class CampaignTotals {
   seedsRun = 0;
   events = 0;
   simulatedMicros = 0;
-  broken: FailedSeed | undefined = undefined;
+  broken: BrokenSeed | undefined = undefined;
   tested = NOTHING_TESTED;
   readonly gaps: Gap[] = [];
   readonly failures: CampaignFailure[] = [];

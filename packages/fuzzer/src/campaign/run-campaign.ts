@@ -14,7 +14,7 @@ import { findDivergence } from '../divergence/find-divergence.ts';
 import { examineFailure } from '../failure/examine-failure.ts';
 import { withCampaignGaps } from '../rules/campaign-gaps.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
-import { rejectFailedSeed, type BatchResult, type BatchTask, type FailingSeed } from '../seeds/run-batch.ts';
+import { rejectBrokenSeed, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
 import { checkSeeds, isSampled, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
 import { BatchSize } from './batch-size.ts';
 import { CampaignTotals, type CampaignEnd, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
@@ -66,7 +66,7 @@ export interface CampaignProgress {
 export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
   checkSeeds(options.seeds);
   const result = await new Campaign(options).run();
-  if (options.returnsBroken !== true) rejectFailedSeed(options.scenario, result.broken);
+  if (options.returnsBroken !== true) rejectBrokenSeed(options.scenario, result.broken);
   return options.isShard === true ? result : withCampaignGaps(options.scenario, result);
 }
 
@@ -184,7 +184,7 @@ class Campaign {
     });
   }
 
-  #addFailure(failing: FailingSeed): void {
+  #addFailure(failing: ViolatingSeed): void {
     const { seed, property, eventIndex } = failing;
     const examined = this.#examined.get(property) ?? 0;
     const limit = this.#options.examinedPerProperty ?? DEFAULT_EXAMINED_PER_PROPERTY;

@@ -35,7 +35,8 @@ export interface BatchTask {
   readonly sample?: readonly string[];
 }
 
-export interface FailingSeed {
+/** A seed whose run violates a property. */
+export interface ViolatingSeed {
   readonly seed: string;
   readonly property: string;
   readonly eventIndex: number;
@@ -51,7 +52,7 @@ export interface UndecidedSeed {
 }
 
 /** A seed that cannot run, because the harness or the scenario threw an error, or because the run did not end. */
-export interface FailedSeed {
+export interface BrokenSeed {
   readonly seed: string;
   readonly message: string;
   /** The run exceeded its time limit or the heap. */
@@ -62,9 +63,9 @@ export interface FailedSeed {
   readonly isUsageError?: true;
 }
 
-/** Throws if `failed` is defined. */
-export function rejectFailedSeed({ name }: Scenario, failed: FailedSeed | undefined): void {
-  if (failed !== undefined) throw new Error(`cannot run ${name}, seed ${failed.seed}: ${failed.message}`);
+/** Throws if `broken` is defined. */
+export function rejectBrokenSeed({ name }: Scenario, broken: BrokenSeed | undefined): void {
+  if (broken !== undefined) throw new Error(`cannot run ${name}, seed ${broken.seed}: ${broken.message}`);
 }
 
 export interface BatchResult {
@@ -79,12 +80,12 @@ export interface BatchResult {
   readonly gaps: readonly Gap[];
   /** See `FingerprintSum`. */
   readonly fingerprint: string;
-  readonly failing: readonly FailingSeed[];
+  readonly failing: readonly ViolatingSeed[];
   readonly undecided: readonly UndecidedSeed[];
   /** Seeds whose two strict runs differ. */
   readonly nondeterministic: readonly string[];
   /** The seed that ended the batch, and so the campaign. */
-  readonly broken: FailedSeed | undefined;
+  readonly broken: BrokenSeed | undefined;
   readonly wallMillis: number;
 }
 
@@ -103,10 +104,10 @@ export function runBatch(
   const coverage = new Map<string, number>();
   const faults = new FaultCounter();
   const fingerprint = new FingerprintSum();
-  const failing: FailingSeed[] = [];
+  const failing: ViolatingSeed[] = [];
   const undecided: UndecidedSeed[] = [];
   const nondeterministic: string[] = [];
-  let broken: FailedSeed | undefined;
+  let broken: BrokenSeed | undefined;
   let tested = NOTHING_TESTED;
   let gaps: readonly Gap[] = [];
   let seedsRun = 0;
@@ -120,7 +121,7 @@ export function runBatch(
       if (seed === NO_FAULTS && runs.judged.verdict !== 'violation' && !runs.isMismatch)
         gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
     } catch (error) {
-      broken = failedSeed(seed, error);
+      broken = brokenSeed(seed, error);
       break;
     }
     const { report, judged, isMismatch } = runs;
@@ -185,7 +186,7 @@ function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions
   return { report, judged: differs ? strict : report, isMismatch };
 }
 
-function failedSeed(seed: string, error: unknown): FailedSeed {
+function brokenSeed(seed: string, error: unknown): BrokenSeed {
   if (error instanceof SeedTimeoutError) return { seed, message: error.message, isEndless: true };
   if (error instanceof ScenarioError) return { seed, message: error.message, isUsageError: true };
   return { seed, message: describeError(error), ...(error instanceof ContractError ? { needsStrict: true } : {}) };
