@@ -131,8 +131,5 @@ jobs:
           node-version: 24
       - run: npm run build
       # The seeds are those of docs/internals/known-bugs.md.
-      - name: Search for every known bug
-        run: npm run -s barksim -- zoo --seeds 3000 --repeats 3 --json > zoo.json
-      - name: Compare with docs/internals/known-bugs.md
-        if: ${{ !cancelled() }}
-        run: node scripts/compare-zoo.mjs zoo.json | tee -a "$GITHUB_STEP_SUMMARY"
+      - name: Search for every known bug, and compare with that page
+        run: npm run -s zoo -- --seeds 3000 --repeats 3 --compare | tee -a "$GITHUB_STEP_SUMMARY"

@@ -14,6 +14,7 @@ import { scratchFile, WORKSPACE_ROOT as root } from './workspace.mjs';
 const COMMAND_LINE = path.join('packages', 'barksim', 'bundle', 'main.js');
 const BARKFS = path.join('packages', 'barkfs', 'bin', 'barkfs.js');
 const TRIALS = path.join('packages', 'benchmarks', 'dist', 'real', 'main.js');
+const ZOO = path.join('packages', 'benchmarks', 'dist', 'zoo', 'main.js');
 const VITEST = path.join('node_modules', 'vitest', 'vitest.mjs');
 const BENCHMARK = path.join('packages', 'benchmarks', 'dist', 'main.js');
 
@@ -41,6 +42,7 @@ export const TASKS = {
   barksim: (args) => commandLine(args.includes('gallery') ? 'all' : 'barksim', COMMAND_LINE, args),
   barkfs: (args) => commandLine('all', BARKFS, args),
   trial: (args) => commandLine('all', TRIALS, args),
+  zoo: (args) => commandLine('all', ZOO, args),
 };
 
 /**

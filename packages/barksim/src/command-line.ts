@@ -107,11 +107,6 @@ const COMMANDS: readonly CommandEntry[] = [
     load: async () => (await import('./commands/verify.ts')).verifyCommand,
   },
   {
-    usage: 'zoo',
-    summary: 'Measure how many seeds it takes to find each known bug',
-    load: async () => (await import('./commands/zoo.ts')).zooCommand,
-  },
-  {
     usage: 'check <file>',
     summary: 'Check a recorded history: linearizability, isolation, anomalies',
     load: async () => (await import('./commands/check.ts')).checkCommand,

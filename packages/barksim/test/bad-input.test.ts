@@ -16,7 +16,7 @@ async function refusal(args: readonly string[]): Promise<string> {
 
 describe('a usage error prints one line', () => {
   const cases: [string[], RegExp][] = [
-    [[], /^missing command: expected one of init, show, .*, zoo, check; see /],
+    [[], /^missing command: expected one of init, show, .*, check; see /],
     [['fuz'], /^unknown command "fuz"; did you mean fuzz\?$/],
     [['frobnicate'], /^unknown command "frobnicate": expected one of init, show, /],
     [['run'], /^missing scenario; usage: `barksim run <scenario>`$/],

@@ -24,7 +24,9 @@ const { values: options, positionals: given } = parseArgs({
 const unknown = given.find((bug) => !(bug in seeds));
 if (unknown === undefined) await explainAll(given.length > 0 ? given : BUGS);
 else {
-  process.stderr.write(`decisions: unknown bug ${JSON.stringify(unknown)}: expected an id from \`barksim zoo\`\n`);
+  process.stderr.write(
+    `decisions: unknown bug ${JSON.stringify(unknown)}: expected an id from \`barksim list --built-in\`\n`,
+  );
   process.exitCode = 2;
 }
 

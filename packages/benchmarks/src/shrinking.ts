@@ -44,7 +44,9 @@ const unknown = given.find((bug) => !(bug in seeds));
 if (options.measure !== undefined) process.stdout.write(JSON.stringify(await measure(options.measure)));
 else if (unknown === undefined) await measureAll(given.length > 0 ? given : Object.keys(seeds));
 else {
-  process.stderr.write(`shrinking: unknown bug ${JSON.stringify(unknown)}: expected an id from \`barksim zoo\`\n`);
+  process.stderr.write(
+    `shrinking: unknown bug ${JSON.stringify(unknown)}: expected an id from \`barksim list --built-in\`\n`,
+  );
   process.exitCode = 2;
 }
 

@@ -104,7 +104,10 @@ export class PropertyChecker {
   }
 
   /** Checks a state. If it passes, its mirror images must pass too, because the search leaves them out. */
-  #checkWithImages(state: Int32Array, check: (nodes?: readonly NodeId[]) => StepViolation | undefined): StepViolation | undefined {
+  #checkWithImages(
+    state: Int32Array,
+    check: (nodes?: readonly NodeId[]) => StepViolation | undefined,
+  ): StepViolation | undefined {
     this.#view.show(state);
     const finding = check();
     if (finding !== undefined) return finding;

@@ -1,5 +1,5 @@
 /**
- * Every known bug is found with one fixed seed. `barksim zoo` measures how many seeds it takes.
+ * Every known bug is found with one fixed seed. `npm run zoo` measures how many seeds it takes.
  *
  * Run with `-u` to search for the seeds again after a change of behavior. This takes minutes.
  */

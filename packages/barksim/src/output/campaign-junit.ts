@@ -24,7 +24,12 @@ export const junitReporter: CampaignReporter = {
     ),
 };
 
-function testSuites(scenario: string, findings: readonly CampaignFinding[], output: string, wallMillis: number): string {
+function testSuites(
+  scenario: string,
+  findings: readonly CampaignFinding[],
+  output: string,
+  wallMillis: number,
+): string {
   const violations = findings.filter(({ kind }) => kind === 'violation');
   const problems = findings.filter(({ kind }) => kind !== 'violation');
   const errors = problems.filter(({ kind }) => kind === 'error').length;

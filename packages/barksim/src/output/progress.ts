@@ -6,7 +6,7 @@ import { performance } from 'node:perf_hooks';
 import { SingleBar } from 'cli-progress';
 import type { SearchProgress } from '@barksim/explorer';
 import type { DecisionProgress } from '@barksim/debugger';
-import type { CampaignProgress, HuntsProgress, ShrinkProgress } from '@barksim/fuzzer';
+import type { CampaignProgress, ShrinkProgress } from '@barksim/fuzzer';
 import { counted, grouped, rate } from './numbers.ts';
 import { printError, type Terminal } from './terminal.ts';
 
@@ -42,15 +42,6 @@ export function createProgress(terminal: Terminal, goal: ProgressGoal): Progress
     fraction: fractionDone(progress, goal),
     done: seedsOf(progress, goal),
     found: counted(progress.failures, 'failure'),
-  }));
-}
-
-export function createHuntProgress(terminal: Terminal): ProgressDisplay<HuntsProgress> {
-  return display(terminal, (progress) => ({
-    ...progress,
-    fraction: progress.ended / progress.hunts,
-    done: `${grouped(progress.ended)} of ${counted(progress.hunts, 'hunt')}`,
-    found: counted(progress.seedsRun, 'seed'),
   }));
 }
 

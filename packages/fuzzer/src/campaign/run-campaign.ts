@@ -35,6 +35,8 @@ export interface CampaignOptions {
   readonly bail?: boolean;
   /** Without workers, seeds run in this thread. */
   readonly workers?: WorkerOptions;
+  /** Runs the batches instead of `workers`, so that several campaigns can share their threads. */
+  readonly runner?: BatchRunner;
   /** Wall-clock limit for one run in this thread. Default: none. Workers have a limit of their own. */
   readonly seedLimitMillis?: number;
   /** Whether a sample of the seeds also runs twice in strict mode. Default: true. Benchmarks turn it off. */
@@ -86,8 +88,9 @@ class Campaign {
 
   constructor(options: CampaignOptions) {
     this.#options = options;
-    const { scenario, workers, seedLimitMillis } = options;
-    this.#runner = workers === undefined ? new InlineRunner([scenario], seedLimitMillis) : new PoolRunner(workers);
+    const { scenario, runner, workers, seedLimitMillis } = options;
+    this.#runner =
+      runner ?? (workers === undefined ? new InlineRunner(scenario, seedLimitMillis) : new PoolRunner(workers));
   }
 
   async run(): Promise<CampaignResult> {

@@ -43,18 +43,18 @@ function graceAfter(signal: AbortSignal): Promise<false> {
 /** Runs batches in this thread. Runs are synchronous, so they block the process during a batch. */
 export class InlineRunner implements BatchRunner {
   readonly concurrency = 1;
-  readonly #scenarios: ReadonlyMap<string, Scenario>;
+  readonly #scenario: Scenario;
   readonly #run: RunInBatch | undefined;
 
   /** Without a limit, runs take as long as they need. */
-  constructor(scenarios: readonly Scenario[], seedLimitMillis?: number) {
+  constructor(scenario: Scenario, seedLimitMillis?: number) {
     this.#run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis);
-    this.#scenarios = new Map(scenarios.map((scenario) => [scenario.name, scenario]));
+    this.#scenario = scenario;
   }
 
   run(task: BatchTask): Promise<BatchResult> {
     // Signal handlers and timers run between batches.
-    return callFromEventLoop(() => runBatch(this.#scenarios.get(task.scenario)!, task, this.#run));
+    return callFromEventLoop(() => runBatch(this.#scenario, task, this.#run));
   }
 
   async close(): Promise<void> {}

@@ -1,9 +1,6 @@
-/**
- * The page `docs/internals/known-bugs.md`: the known bugs, and how fast each is found. `barksim zoo --write` writes it.
- */
-import type { BugSummary, ZooSummary } from '../zoo-summary.ts';
-import { grouped, span } from './numbers.ts';
-import { seedsText, summaryLines } from './zoo-text.ts';
+/** The page `docs/internals/known-bugs.md`: the known bugs, and how fast each is found. */
+import type { BugSummary, ZooSummary } from './zoo-summary.ts';
+import { grouped, summaryLines, timeText } from './zoo-text.ts';
 
 /** `commandLine` is the command that writes the page. */
 export function zooPage(summary: ZooSummary, commandLine: string): string {
@@ -39,7 +36,7 @@ function section(summary: ZooSummary, scenario: string): string {
 
 function row({ bug, hunts, medianSeeds, worstSeeds }: BugSummary): string {
   const first = hunts[0]!;
-  const seeds = hunts.length === 1 ? seedsText(medianSeeds) : `${seedsText(medianSeeds)} / ${seedsText(worstSeeds)}`;
+  const seeds = hunts.length === 1 ? grouped(medianSeeds) : `${grouped(medianSeeds)} / ${grouped(worstSeeds)}`;
   const violated =
     first.property === null
       ? `${first.outcome} in ${grouped(first.seedsRun)} seeds`
@@ -52,7 +49,7 @@ function row({ bug, hunts, medianSeeds, worstSeeds }: BugSummary): string {
     bug.needs.length === 0 ? 'nothing' : bug.needs.join(', '),
     seeds,
     grouped(first.events),
-    span(first.wallMillis * 1_000),
+    timeText(first.wallMillis),
     violated,
   ];
   return `| ${cells.map((cell) => cell.replaceAll('|', String.raw`\|`)).join(' | ')} |`;

@@ -1,6 +1,6 @@
 /** Summarizes the searches for known bugs. A bug that was not found takes `Infinity` seeds. */
-import type { HuntResult } from '@barksim/fuzzer';
 import type { PlantedBug } from '@barksim/sim-core';
+import type { HuntResult } from './hunt.ts';
 
 export interface BugSummary {
   readonly scenario: string;

@@ -1,20 +1,19 @@
-/** Describes the result of `barksim zoo`. */
-import { wrapped, type HuntResult } from '@barksim/fuzzer';
-import type { BugSummary, ZooSummary } from '../zoo-summary.ts';
-import { runLine } from './command-lines.ts';
-import { counted, grouped, span } from './numbers.ts';
-import { alignedRows } from './tables.ts';
-import type { Terminal } from './terminal.ts';
+/** Describes the result of `npm run zoo`. */
+import { markdown } from '../report.ts';
+import type { HuntResult } from './hunt.ts';
+import type { BugSummary, ZooSummary } from './zoo-summary.ts';
 
-export function describeZoo(terminal: Terminal, summary: ZooSummary, wallMillis: number): string {
-  const { style, width } = terminal;
+/** Returns Markdown, so that a CI job can show it. */
+export function describeZoo(summary: ZooSummary, wallMillis: number): string {
   const seedColumns = summary.repeats === 1 ? ['seeds'] : ['median', 'worst'];
   const header = ['bug', ...seedColumns, 'events', 'time', 'violated property'];
+  const rows = summary.bugs.map((bug) => rowOf(bug, summary.repeats));
   return [
-    alignedRows([header, ...summary.bugs.map((bug) => rowOf(bug, summary.repeats))], [1, 2, 3]),
-    ...summary.bugs.flatMap((bug) => problemsOf(terminal, bug, summary)),
-    ...summaryLines(summary).map((line) => wrapped(line, width, '', '  ')),
-    style.faint(`in ${span(wallMillis * 1_000)}`),
+    ...markdown(header, rows),
+    '',
+    ...summary.bugs.flatMap((bug) => problemsOf(bug, summary)),
+    ...summaryLines(summary),
+    `Total time: ${timeText(wallMillis)}.`,
   ].join('\n');
 }
 
@@ -23,25 +22,29 @@ function rowOf({ bug, hunts, medianSeeds, worstSeeds }: BugSummary, repeats: num
   const first = hunts[0]!;
   return [
     bug.id,
-    ...(repeats === 1 ? [medianSeeds] : [medianSeeds, worstSeeds]).map(seedsText),
+    ...(repeats === 1 ? [medianSeeds] : [medianSeeds, worstSeeds]).map(grouped),
     grouped(first.events),
-    span(first.wallMillis * 1_000),
+    timeText(first.wallMillis),
     first.property ?? first.outcome,
   ];
 }
 
-export function seedsText(seeds: number): string {
-  return seeds === Infinity ? '-' : grouped(seeds);
+/** `1234` as `1,234`, and `Infinity` as `-`. */
+export function grouped(count: number): string {
+  return count === Infinity ? '-' : count.toLocaleString('en');
+}
+
+export function timeText(millis: number): string {
+  return millis < 1_000 ? `${Math.round(millis)}ms` : `${(millis / 1_000).toFixed(1)}s`;
 }
 
 /** A line for each search that did not find the bug. */
-function problemsOf(terminal: Terminal, { bug, hunts }: BugSummary, { limit }: ZooSummary): string[] {
-  const { style, width } = terminal;
+function problemsOf({ bug, hunts }: BugSummary, { limit }: ZooSummary): string[] {
   const hasProblem = ({ outcome, seedsRun }: HuntResult): boolean =>
     outcome !== 'found' && (outcome !== 'interrupted' || seedsRun > 0);
   return hunts.filter(hasProblem).map((result) => {
     const { hunt, outcome, property, seed, error } = result;
-    const reproduce = seed === null ? '' : `; run ${runLine(terminal, hunt.scenario.name, seed, { bug: bug.id })}`;
+    const reproduce = seed === null ? '' : `; run \`barksim run ${hunt.scenario.name} --seed ${seed} --bug ${bug.id}\``;
     const start = `starting at seed ${hunt.firstSeed}`;
     const problems: Record<typeof outcome, string> = {
       found: '',
@@ -50,7 +53,7 @@ function problemsOf(terminal: Terminal, { bug, hunts }: BugSummary, { limit }: Z
       broken: `seed ${seed} cannot run: ${error}${reproduce}`,
       interrupted: `interrupted after ${counted(result.seedsRun, 'seed')}, ${start}`,
     };
-    return wrapped(`${style.bad(bug.id)} (${bug.summary}): ${problems[outcome]}`, width, '', '  ');
+    return `${bug.id} (${bug.summary}): ${problems[outcome]}`;
   });
 }
 
@@ -67,13 +70,13 @@ export function summaryLines(summary: ZooSummary): string[] {
   return [
     `${counted(bugs.length, 'bug')}, ${searches}: ${found}.`,
     ...(misjudged === 0 ? [] : [`${counted(misjudged, 'bug')} violated an unexpected property.`]),
-    `Median: ${countedOrNone(summary.medianSeeds, 'seed')}, ${countedOrNone(summary.medianEvents, 'event')}.`,
+    `Median: ${counted(summary.medianSeeds, 'seed')}, ${counted(summary.medianEvents, 'event')}.`,
     `Found within ${shown.map(({ seeds, percent }) => `${counted(seeds, 'seed')}: ${percentText(percent)}`).join(', ')}.`,
   ];
 }
 
-function countedOrNone(count: number, noun: string): string {
-  return count === Infinity ? `- ${noun}s` : counted(count, noun);
+function counted(count: number, noun: string): string {
+  return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 function percentText(percent: number): string {

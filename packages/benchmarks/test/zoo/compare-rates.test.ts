@@ -1,8 +1,6 @@
 import fs from 'node:fs';
-import path from 'node:path';
 import { expect, it } from 'vitest';
-import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
-import { compareRates, recordedRates } from '../zoo/compare-rates.mjs';
+import { compareRates, recordedRates } from '../../src/zoo/compare-rates.ts';
 
 const RECORDED = new Map([
   ['E1', 1],
@@ -10,7 +8,7 @@ const RECORDED = new Map([
 ]);
 
 it('docs/internals/known-bugs.md has a rate for every known bug', () => {
-  const page = fs.readFileSync(path.join(WORKSPACE_ROOT, 'docs/internals/known-bugs.md'), 'utf8');
+  const page = fs.readFileSync(new URL('../../../../docs/internals/known-bugs.md', import.meta.url), 'utf8');
   const count = /^(\d+) bugs, /m.exec(page)?.[1];
   expect(recordedRates(page).size).toBe(Number(count));
 });
@@ -26,6 +24,6 @@ it('accepts equal and better rates', () => {
 it('reports bugs that take more seeds, and bugs that are not found', () => {
   const slower = compareRates(RECORDED, [{ id: 'E2', medianSeeds: 20 }]);
   expect(slower).toMatchObject({ isSlower: true, text: expect.stringContaining('| E2 | 10 | 20 |') });
-  const missed = compareRates(RECORDED, [{ id: 'E1', medianSeeds: null }]);
+  const missed = compareRates(RECORDED, [{ id: 'E1', medianSeeds: Infinity }]);
   expect(missed).toMatchObject({ isSlower: true, text: expect.stringContaining('Not found: E1') });
 });

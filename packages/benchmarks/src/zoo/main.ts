@@ -1,0 +1,164 @@
+/** `npm run zoo`: measures how many seeds of a swarm scenario it takes to find each known bug. */
+import { setMaxListeners } from 'node:events';
+import fs from 'node:fs';
+import os from 'node:os';
+import { performance } from 'node:perf_hooks';
+import { parseArgs } from 'node:util';
+import { scenarios } from '@barksim/scenarios';
+import { didYouMean } from '@barksim/sim-core';
+import { compareRates, recordedRates } from './compare-rates.ts';
+import { runHunts, type Hunt, type HuntResult } from './hunt.ts';
+import { zooPage } from './zoo-page.ts';
+import { expectedPropertyOf, summarizeZoo, type BugSummary, type ZooSummary } from './zoo-summary.ts';
+import { describeZoo } from './zoo-text.ts';
+
+const PAGE = new URL('../../../../docs/internals/known-bugs.md', import.meta.url);
+
+const USAGE = `usage: npm run zoo -- [options]
+  --bug IDS    search only for these bugs, such as M1 or E3,E9
+  --seeds N    maximum number of seeds per search (default: 1000)
+  --repeats N  search N times for each bug, with different seeds (default: 1)
+  --workers N  number of threads (default: one per core)
+  --write      update docs/internals/known-bugs.md
+  --compare    exit with 1 if the bugs take more seeds than that page says
+  --json       print the result as one JSON object`;
+
+const OPTIONS = {
+  bug: { type: 'string' },
+  seeds: { type: 'string', default: '1000' },
+  repeats: { type: 'string', default: '1' },
+  workers: { type: 'string', default: String(os.availableParallelism()) },
+  write: { type: 'boolean', default: false },
+  compare: { type: 'boolean', default: false },
+  json: { type: 'boolean', default: false },
+} as const;
+
+/** The scenarios that search for the bugs: one per family. */
+const SWARM = '/swarm';
+const HUNTS_PER_PROGRESS_LINE = 25;
+
+process.exitCode = await zoo();
+
+async function zoo(): Promise<number> {
+  const options = readOptions();
+  const [limit, repeats] = [parseCount('seeds', options.seeds), parseCount('repeats', options.repeats)];
+  if (options.write && options.bug !== undefined) refuse('--write needs all bugs: omit --bug');
+  const hunts = selectBugs(options.bug).flatMap((bug) =>
+    Array.from({ length: repeats }, (_, range) => ({ ...bug, firstSeed: BigInt(range * limit), limit })),
+  );
+  const startedAt = performance.now();
+  const results = await huntUntilInterrupted(hunts, parseCount('workers', options.workers));
+  const wallMillis = Math.round(performance.now() - startedAt);
+  const summary = summarizeZoo(results, repeats, limit);
+  const rates = summary.bugs.map(({ bug, medianSeeds }) => ({ id: bug.id, medianSeeds }));
+  const comparison = options.compare ? compareRates(recordedRates(fs.readFileSync(PAGE, 'utf8')), rates) : undefined;
+  if (options.json) console.log(JSON.stringify({ ...asJson(summary, wallMillis), comparison }));
+  else console.log([describeZoo(summary, wallMillis), comparison?.text ?? []].flat().join('\n\n'));
+  // The exit statuses are those of barksim. A bug that is missed or misjudged counts as a violation.
+  const outcomes = new Set(results.map(({ outcome }) => outcome));
+  if (outcomes.has('interrupted')) return 130;
+  if (options.write)
+    fs.writeFileSync(PAGE, zooPage(summary, `npm run zoo -- --seeds ${limit} --repeats ${repeats} --write`));
+  if (outcomes.has('broken')) return 3;
+  return outcomes.has('missed') || outcomes.has('misjudged') || comparison?.isSlower === true ? 1 : 0;
+}
+
+function refuse(message: string): never {
+  console.error(`zoo: ${message}`);
+  process.exit(2);
+}
+
+function readOptions(): ReturnType<typeof parseArgs<{ options: typeof OPTIONS }>>['values'] {
+  try {
+    return parseArgs({ options: OPTIONS }).values;
+  } catch (error) {
+    return refuse(`${(error as Error).message}\n${USAGE}`);
+  }
+}
+
+function parseCount(option: string, typed: string): number {
+  if (!/^[1-9]\d{0,7}$/.test(typed)) refuse(`invalid --${option} "${typed}": expected an integer from 1 to 99999999`);
+  return Number(typed);
+}
+
+/** Returns the wanted bugs, each with the swarm scenario of its family. Without `wanted`, returns all bugs. */
+function selectBugs(wanted: string | undefined): Pick<Hunt, 'scenario' | 'bug'>[] {
+  const all = scenarios
+    .filter(({ name }) => name.endsWith(SWARM))
+    .flatMap((scenario) => scenario.bugs.map((bug) => ({ scenario, bug })));
+  if (wanted === undefined) return all;
+  return wanted.split(',').flatMap((id) => {
+    const found = all.filter(({ bug }) => bug.id.toLowerCase() === id.trim().toLowerCase());
+    if (found.length > 0) return found;
+    const ids = all.map(({ bug }) => bug.id);
+    return refuse(`unknown bug "${id}"${didYouMean(id, ids) || '; run `barksim list --built-in` to see all bugs'}`);
+  });
+}
+
+/** After Ctrl-C, returns the results so far. */
+function huntUntilInterrupted(hunts: readonly Hunt[], workers: number): Promise<HuntResult[]> {
+  const interruption = new AbortController();
+  // Each campaign listens to the signal.
+  setMaxListeners(0, interruption.signal);
+  process.once('SIGINT', () => interruption.abort());
+  return runHunts(hunts, {
+    workers: { count: workers, catalogUrl: import.meta.resolve('@barksim/scenarios') },
+    signal: interruption.signal,
+    onProgress(ended) {
+      if (ended % HUNTS_PER_PROGRESS_LINE === 0) console.error(`${ended} of ${hunts.length} hunts`);
+    },
+  });
+}
+
+function asJson({ bugs, limit, repeats, ...totals }: ZooSummary, wallMillis: number): object {
+  const { foundAlways, foundSometimes, foundNever, misjudged, medianSeeds, medianEvents, shares } = totals;
+  const summary = {
+    foundAlways,
+    foundSometimes,
+    foundNever,
+    misjudged,
+    medianSeeds: finite(medianSeeds),
+    medianEvents: finite(medianEvents),
+    shares,
+  };
+  return { bugs: bugs.map(bugAsJson), seeds: limit, repeats, summary, wallMillis };
+}
+
+/** The figures of the bug itself are those of the first search. `hunts` has all searches. */
+function bugAsJson({ scenario, bug, hunts, foundIn, medianSeeds, worstSeeds }: BugSummary): object {
+  const first = hunts[0]!;
+  const found = first.outcome === 'found';
+  return {
+    id: bug.id,
+    found,
+    seedsToFind: found ? first.seedsRun : null,
+    eventsToFind: found ? first.events : null,
+    property: first.property,
+    expectedProperty: expectedPropertyOf(first),
+    wallMillis: Math.round(first.wallMillis),
+    outcome: first.outcome,
+    expectedProperties: bug.expectedProperties,
+    scenario,
+    summary: bug.summary,
+    source: bug.source,
+    replaces: bug.replaces,
+    needs: bug.needs,
+    foundIn,
+    medianSeeds: finite(medianSeeds),
+    worstSeeds: finite(worstSeeds),
+    hunts: hunts.map(({ hunt, outcome, seedsRun, events, wallMillis, seed, property, error }) => ({
+      firstSeed: String(hunt.firstSeed),
+      outcome,
+      seedsRun,
+      events,
+      wallMillis: Math.round(wallMillis),
+      seed,
+      property,
+      error,
+    })),
+  };
+}
+
+function finite(value: number): number | null {
+  return value === Infinity ? null : value;
+}
