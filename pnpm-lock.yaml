@@ -118,6 +118,9 @@ importers:
       '@barksim/scenarios':
         specifier: workspace:*
         version: link:../scenarios
+      '@barksim/servers':
+        specifier: workspace:*
+        version: link:../servers
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
@@ -423,15 +426,6 @@ importers:
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
-      '@msgpack/msgpack':
-        specifier: 3.1.3
-        version: 3.1.3
-      '@types/memjs':
-        specifier: 1.3.3
-        version: 1.3.3
-      fengari:
-        specifier: 0.1.5
-        version: 0.1.5
       js-tokens:
         specifier: 10.0.3
         version: 10.0.3
@@ -448,9 +442,6 @@ importers:
       '@hono/node-server':
         specifier: 2.1.13
         version: 2.1.13(hono@5.0.3)
-      '@nats-io/transport-node':
-        specifier: 3.5.0
-        version: 3.5.0
       '@seald-io/nedb':
         specifier: 4.1.2
         version: 4.1.2
@@ -478,21 +469,9 @@ importers:
       hono:
         specifier: 5.0.3
         version: 5.0.3
-      ioredis:
-        specifier: 6.2.0
-        version: 6.2.0
-      kafkajs:
-        specifier: 2.2.4
-        version: 2.2.4
-      memjs:
-        specifier: 1.3.2
-        version: 1.3.2
       mqtt:
         specifier: 5.17.0
         version: 5.17.0
-      redis:
-        specifier: 6.4.0
-        version: 6.4.0(@opentelemetry/api@1.10.0)
       socket.io:
         specifier: 4.8.4
         version: 4.8.4
@@ -524,6 +503,43 @@ importers:
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
+
+  packages/servers:
+    dependencies:
+      '@barksim/processes':
+        specifier: workspace:*
+        version: link:../processes
+      '@barksim/sim-core':
+        specifier: workspace:*
+        version: link:../sim-core
+      '@msgpack/msgpack':
+        specifier: 3.1.3
+        version: 3.1.3
+      '@types/memjs':
+        specifier: 1.3.3
+        version: 1.3.3
+      fengari:
+        specifier: 0.1.5
+        version: 0.1.5
+    devDependencies:
+      '@barksim/authoring':
+        specifier: workspace:*
+        version: link:../authoring
+      '@nats-io/transport-node':
+        specifier: 3.5.0
+        version: 3.5.0
+      ioredis:
+        specifier: 6.2.0
+        version: 6.2.0
+      kafkajs:
+        specifier: 2.2.4
+        version: 2.2.4
+      memjs:
+        specifier: 1.3.2
+        version: 1.3.2
+      redis:
+        specifier: 6.4.0
+        version: 6.4.0(@opentelemetry/api@1.10.0)
 
   packages/sim-core:
     dependencies:

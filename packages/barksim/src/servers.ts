@@ -1,2 +1,2 @@
 /** Servers to test against, as nodes of a scenario: Redis, memcached, NATS and Kafka. */
-export * from '@barksim/processes/servers';
+export * from '@barksim/servers';

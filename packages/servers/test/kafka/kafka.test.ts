@@ -1,15 +1,15 @@
 /** kafkajs and the broker as simulated processes, so that timers are virtual and failures follow from the seed. */
-import { SECOND } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { kafkaServer } from '../../../src/servers/index.ts';
-import { runPrograms } from '../../support/run-programs.ts';
+import { kafkaServer } from '../../src/index.ts';
+import { printedBy } from '../run-client.ts';
 
 const CLIENT = `
   import { setTimeout as sleep } from 'node:timers/promises';
   import { Kafka, logLevel } from 'kafkajs';
 
+  process.env.KAFKAJS_NO_PARTITIONER_WARNING = '1';
   const retry = { initialRetryTime: 10, retries: 20 };
-  const kafka = new Kafka({ brokers: ['broker:9092'], logLevel: logLevel.NOTHING, retry });
+  const kafka = new Kafka({ brokers: ['server:9092'], logLevel: logLevel.NOTHING, retry });
 
   async function consume(groupId, topic, received) {
     const consumer = kafka.consumer({ groupId, heartbeatInterval: 50, maxWaitTimeInMs: 50 });
@@ -25,17 +25,13 @@ const CLIENT = `
 `;
 
 /** Returns the lines that the program prints. The broker refuses a fifth of the requests, as if the leader had moved. */
-async function printedBy(program: string): Promise<readonly string[] | undefined> {
-  const { output } = await runPrograms(
-    { broker: kafkaServer({ failures: { moveLeader: 0.2 } }), client: `${CLIENT}${program}process.exit(0);` },
-    { waitFor: ['broker:9092'], env: { KAFKAJS_NO_PARTITIONER_WARNING: '1' }, durationMicros: 60 * SECOND },
-  );
-  return output['client'];
+function printedWithKafka(program: string): Promise<readonly string[]> {
+  return printedBy(`${CLIENT}${program}process.exit(0);`, kafkaServer({ failures: { moveLeader: 0.2 } }), 9092);
 }
 
 it('keeps the order of messages, also when the leader moves', async () => {
   const values = Array.from({ length: 20 }, (_, at) => String(at));
-  const printed = await printedBy(`
+  const printed = await printedWithKafka(`
     const producer = kafka.producer({ idempotent: true });
     await producer.connect();
     for (const value of ${JSON.stringify(values)})
@@ -49,7 +45,7 @@ it('keeps the order of messages, also when the leader moves', async () => {
 });
 
 it('shares partitions among the members of a group, and continues after committed offsets', async () => {
-  const printed = await printedBy(`
+  const printed = await printedWithKafka(`
     const [admin, producer] = [kafka.admin(), kafka.producer()];
     await Promise.all([admin.connect(), producer.connect()]);
     await admin.createTopics({ topics: [{ topic: 'jobs', numPartitions: 4 }], waitForLeaders: true });

@@ -1,5 +1,5 @@
 import { Client } from 'memjs';
-import { sometimes } from '../../../src/inside.ts';
+import { sometimes } from '@barksim/processes/inside';
 
 const cache = Client.create('server:11211');
 await cache.set('greeting', 'hello', { expires: 1 });

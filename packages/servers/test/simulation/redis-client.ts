@@ -1,7 +1,7 @@
 /** Draws numbers from a counter in Redis. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
-import { history } from '../../../src/inside.ts';
+import { history } from '@barksim/processes/inside';
 
 const redis = new Redis({ host: 'server', maxRetriesPerRequest: null, retryStrategy: () => 100 });
 redis.on('error', () => {});

@@ -2,7 +2,7 @@
 import type { AddressInfo } from 'node:net';
 import { connect, headers, type Msg, type NatsConnection, type Subscription } from '@nats-io/transport-node';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startNats } from '../../../src/servers/nats/server.ts';
+import { startNats } from '../../src/nats/server.ts';
 
 const server = startNats({ port: 0 });
 const port = Number(process.env['NATS_PORT'] ?? (server.address() as AddressInfo).port);

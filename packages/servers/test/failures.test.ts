@@ -1,7 +1,7 @@
 /** How the servers fail if a scenario says so. */
 import { expect, it } from 'vitest';
-import { memcachedServer } from '../../src/servers/index.ts';
-import { runPrograms } from '../support/run-programs.ts';
+import { memcachedServer } from '../src/index.ts';
+import { printedBy } from './run-client.ts';
 
 const CLIENT = `
   import net from 'node:net';
@@ -28,9 +28,5 @@ it.each([
   ['truncate', 'end after VERSION  at once'],
   ['refuse', 'ECONNREFUSED at once'],
 ])('%s: a client sees "%s"', async (failure, seen) => {
-  const { output } = await runPrograms(
-    { server: memcachedServer({ failures: { [failure]: 1 } }), client: CLIENT },
-    { waitFor: ['server:11211'] },
-  );
-  expect(output['client']).toEqual([seen]);
+  expect(await printedBy(CLIENT, memcachedServer({ failures: { [failure]: 1 } }), 11_211)).toEqual([seen]);
 });

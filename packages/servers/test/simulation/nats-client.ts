@@ -1,5 +1,5 @@
 import { connect } from '@nats-io/transport-node';
-import { sometimes } from '../../../src/inside.ts';
+import { sometimes } from '@barksim/processes/inside';
 
 const connection = await connect({ servers: 'server:4222' });
 connection.subscribe('double', {

@@ -34,7 +34,7 @@ interface CommittedOffset {
 }
 
 /** Records of the journal. Consumers join their groups again after a restart. */
-type Change =
+type JournalRecord =
   | readonly ['create', topic: string, partitionCount: number]
   | readonly ['delete', topic: string]
   | readonly ['append', topic: string, partition: number, batch: string]
@@ -57,7 +57,7 @@ export class Broker {
 
   constructor(persistence: Persistence, address: () => BrokerAddress) {
     this.#address = address;
-    this.#journal = new Journal(persistence, (change: Change) => this.#apply(change));
+    this.#journal = new Journal(persistence, (change: JournalRecord) => this.#apply(change));
   }
 
   readonly handlers: Handlers = {
@@ -234,16 +234,16 @@ export class Broker {
 
   #append(topic: string, index: number, batch: Buffer): AppendResult {
     const result = this.#topics.get(topic)![index]!.append(batch);
-    if (result.isNew) this.#journal.append(['append', topic, index, batch.toString('latin1')] satisfies Change);
+    if (result.isNew) this.#journal.append(['append', topic, index, batch.toString('latin1')] satisfies JournalRecord);
     return result;
   }
 
-  #change(change: Change): void {
+  #change(change: JournalRecord): void {
     this.#apply(change);
     this.#journal.append(change);
   }
 
-  #apply(change: Change): void {
+  #apply(change: JournalRecord): void {
     switch (change[0]) {
       case 'create':
         this.#topics.set(

@@ -2,7 +2,7 @@ import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { Client } from 'memjs';
 import { afterAll, expect, it } from 'vitest';
-import { startMemcached } from '../../../src/servers/memcached/server.ts';
+import { startMemcached } from '../../src/memcached/server.ts';
 import { repeatTranscript } from '../transcript.ts';
 
 const server = startMemcached({ port: 0 });

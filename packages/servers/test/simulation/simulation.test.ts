@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { defineScenario, uniqueResults } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SECOND, type RunReport } from '@barksim/sim-core';
-import { nodeProcess, type NodeProcess } from '../../../src/index.ts';
-import { kafkaServer, memcachedServer, natsServer, redisServer } from '../../../src/servers/index.ts';
+import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { kafkaServer, memcachedServer, natsServer, redisServer } from '../../src/index.ts';
 
 const client = (name: string, port: number): NodeProcess =>
   nodeProcess(new URL(`${name}-client.ts`, import.meta.url), { waitFor: [`server:${port}`] });

@@ -1,5 +1,5 @@
 import { Kafka, logLevel } from 'kafkajs';
-import { sometimes } from '../../../src/inside.ts';
+import { sometimes } from '@barksim/processes/inside';
 
 const kafka = new Kafka({ brokers: ['server:9092'], logLevel: logLevel.NOTHING });
 const producer = kafka.producer();

@@ -3,7 +3,7 @@
  * small enough to start in every run.
  */
 import { checkArguments, checkName, checkOptionNames, rememberCaller, type OptionNames } from '@barksim/sim-core';
-import { nodeProcess, type NodeProcess } from '../node-process.ts';
+import { nodeProcess, type NodeProcess } from '@barksim/processes';
 import type { ServerFailures } from './failures.ts';
 import { PERSISTENCES, type Persistence } from './journal.ts';
 import type { KafkaSettings } from './kafka/server.ts';
@@ -42,21 +42,21 @@ function serverProcess(program: URL, settings: object): NodeProcess {
  */
 export function redisServer(options: RedisOptions = {}): NodeProcess {
   checkOptions(redisServer, options, REDIS);
-  const program = new URL('../../dist/servers/redis/main.js', import.meta.url);
+  const program = new URL('../dist/redis/main.js', import.meta.url);
   return serverProcess(program, { port: 6379, persistence: 'always', ...options } satisfies RedisSettings);
 }
 
 /** memcached 1.6, with its text protocol and its binary protocol. Port 11211. */
 export function memcachedServer(options: ServerOptions = {}): NodeProcess {
   checkOptions(memcachedServer, options, SERVER);
-  const program = new URL('../../dist/servers/memcached/main.js', import.meta.url);
+  const program = new URL('../dist/memcached/main.js', import.meta.url);
   return serverProcess(program, { port: 11_211, ...options } satisfies ListenOptions);
 }
 
 /** Core NATS: subjects, queue groups, headers, request and reply, without JetStream. Port 4222. */
 export function natsServer(options: ServerOptions = {}): NodeProcess {
   checkOptions(natsServer, options, SERVER);
-  const program = new URL('../../dist/servers/nats/main.js', import.meta.url);
+  const program = new URL('../dist/nats/main.js', import.meta.url);
   return serverProcess(program, { port: 4222, ...options } satisfies ListenOptions);
 }
 
@@ -66,6 +66,6 @@ export function natsServer(options: ServerOptions = {}): NodeProcess {
  */
 export function kafkaServer(options: KafkaOptions = {}): NodeProcess {
   checkOptions(kafkaServer, options, KAFKA);
-  const program = new URL('../../dist/servers/kafka/main.js', import.meta.url);
+  const program = new URL('../dist/kafka/main.js', import.meta.url);
   return serverProcess(program, { port: 9092, persistence: 'always', ...options } satisfies KafkaSettings);
 }

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { Redis } from 'ioredis';
 import { createClient, WatchError } from 'redis';
 import { afterAll, describe, expect, it } from 'vitest';
-import { startRedis } from '../../../src/servers/redis/server.ts';
+import { startRedis } from '../../src/redis/server.ts';
 import { repeatTranscript } from '../transcript.ts';
 
 const server = startRedis({ port: 0, persistence: 'never' });

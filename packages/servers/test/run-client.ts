@@ -1,0 +1,32 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll } from 'vitest';
+import { defineScenario } from '@barksim/authoring';
+import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { callFromEventLoop, runSeed, type Fault, type TraceLine } from '@barksim/sim-core';
+
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-servers-'));
+// Programs may import the packages that this one depends on.
+fs.symlinkSync(path.resolve('node_modules'), path.join(directory, 'node_modules'), 'junction');
+afterAll(() => fs.rmSync(directory, { recursive: true }));
+
+/** Returns the lines that a program prints. It starts when the node `server` listens on the port. */
+export async function printedBy(
+  program: string,
+  server: NodeProcess,
+  port: number,
+  faults: Fault[] = [],
+): Promise<string[]> {
+  const file = path.join(fs.mkdtempSync(path.join(directory, 'client-')), 'client.ts');
+  fs.writeFileSync(file, program);
+  const nodes = { server, client: nodeProcess(file, { waitFor: [`server:${port}`] }) };
+  const scenario = defineScenario({ name: 'test/server', nodes, faults, duration: '60s' });
+  const printed: string[] = [];
+  const trace = ({ kind, type, node, data }: TraceLine): void => {
+    if (kind === 'note' && type !== 'detail' && node === 'client')
+      printed.push((data as string).replace(/ \([^ ]+:\d+\)$/, ''));
+  };
+  await callFromEventLoop(() => runSeed(scenario, '1', { trace }));
+  return printed;
+}
