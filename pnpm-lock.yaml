@@ -241,9 +241,6 @@ importers:
 
   packages/debugger:
     dependencies:
-      '@barksim/fuzzer':
-        specifier: workspace:*
-        version: link:../fuzzer
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
@@ -558,12 +555,12 @@ importers:
 
   packages/view:
     dependencies:
+      '@barksim/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@barksim/debugger':
         specifier: workspace:*
         version: link:../debugger
-      '@barksim/fuzzer':
-        specifier: workspace:*
-        version: link:../fuzzer
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core

@@ -13,9 +13,9 @@ export const ALLOWED_IMPORTS = {
   '@barksim/barkfs-nodes': ['@barksim/sim-core', '@barksim/authoring'],
   '@barksim/scenarios': ['@barksim/sim-core', '@barksim/checkers', '@barksim/authoring', '@barksim/barkfs-nodes'],
   '@barksim/fuzzer': ['@barksim/sim-core'],
-  '@barksim/debugger': ['@barksim/sim-core', '@barksim/fuzzer'],
+  '@barksim/debugger': ['@barksim/sim-core'],
   '@barksim/explorer': ['@barksim/sim-core', '@barksim/authoring'],
-  '@barksim/view': ['@barksim/sim-core', '@barksim/fuzzer', '@barksim/debugger'],
+  '@barksim/view': ['@barksim/sim-core', '@barksim/checkers', '@barksim/debugger'],
   '@barksim/host': ['@barksim/sim-core'],
   barkfs: ['@barksim/sim-core', '@barksim/barkfs-nodes', '@barksim/host'],
   '@barksim/benchmarks': [

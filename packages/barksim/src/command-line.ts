@@ -1,6 +1,6 @@
 /** The command line: chooses and runs a command, and prints its errors. */
 import yargs from 'yargs';
-import { printable } from '@barksim/fuzzer';
+import { printable } from '@barksim/debugger';
 import type { Catalog } from './catalog.ts';
 import {
   nameOfCommand,

@@ -75,10 +75,9 @@ export type {
 
 // Stories of failures
 export type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
-export type { Story } from '@barksim/fuzzer';
 
 // Runs
-export { replayFailure, runSeed } from './single-runs.ts';
+export { replayFailure, runSeed } from './runs.ts';
 export type { ReportedViolation, RunOptions, RunReport, TraceLine, Verdict } from '@barksim/sim-core';
 
 // Tests
@@ -89,27 +88,20 @@ export { explore, type Exploration, type ExplorationOptions } from '@barksim/exp
 export type { ExploreBounds } from '@barksim/sim-core';
 
 // Campaigns
-export {
-  describeFailure,
-  firstSeeds,
-  readFailureFile,
-  runCampaign,
-  shrinkFailure,
-  verdictOf,
-  writeFailureFile,
-} from '@barksim/fuzzer';
+export type { Failure, Story } from '@barksim/sim-core';
+export { runCampaign, shrinkFailure } from './runs.ts';
+export { firstSeeds, readFailureFile, verdictOf, writeFailureFile } from '@barksim/fuzzer';
 export type {
   CampaignFailure,
   CampaignOptions,
   CampaignResult,
   CampaignVerdict,
-  Failure,
   Replay,
-  ReportOptions,
   SeedSequence,
   ShrinkOptions,
   ShrinkProgress,
 } from '@barksim/fuzzer';
+export { describeFailure, type ReportOptions } from '@barksim/debugger';
 
 // Projects
 export { defineConfig, type BarksimConfig } from './config/config.ts';

@@ -6,9 +6,9 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
-import { failureOf, nodeNamesOf, writeFailureFile, type Failure } from '@barksim/fuzzer';
+import { writeFailureFile } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
-import { runSeed, type Scenario } from '@barksim/sim-core';
+import { failureOf, nodeNamesOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 
 const PROGRAM = fileURLToPath(new URL('../../barksim/bundle/main.js', import.meta.url));
 const INSTALL_BROWSER = fileURLToPath(new URL('../../../scripts/install-browser.mjs', import.meta.url));

@@ -12,9 +12,9 @@ import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
-import { failureOf, replayOptions, shrinkFailure } from '@barksim/fuzzer';
+import { shrinkFailure } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
-import { runSeed } from '@barksim/sim-core';
+import { failureOf, replayOptions, runSeed } from '@barksim/sim-core';
 import { writeSection } from './write-section.ts';
 
 const KNOWN_SEEDS = new URL('../../scenarios/test/golden/known-bugs.json', import.meta.url);

@@ -47,7 +47,8 @@ export {
 } from './transactions/isolation-levels.ts';
 
 export { checkFile, type CheckFileOptions } from './check-file/check-file.ts';
-export { checkFileWithPage, type CheckedPage } from './check-file/check-page.ts';
+export { chartHistory } from './chart/chart-file.ts';
+export type { ChartBar, HistoryChart } from './chart/history-chart.ts';
 export type { CheckReport, ModelRow, WitnessEntry } from './check-file/check-report.ts';
 export { HISTORY_FORMATS, type HistoryFormat } from './check-file/history-format.ts';
 export { HISTORY_MODELS, type HistoryModel } from './check-file/history-model.ts';

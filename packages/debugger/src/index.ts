@@ -1,3 +1,14 @@
+export { withStory } from './story/tell-story.ts';
+export { tellEvents } from './story/tell-events.ts';
+export type { ToldEvent } from './story/told-event.ts';
+export { describeFault } from './rendering/fault-text.ts';
+export { printable, withPrintableTexts } from './report/printable.ts';
+export { nameRun } from './report/run-name.ts';
+export { formatStory, storyInLines } from './report/story-text.ts';
+export { PLAIN, type Style } from './report/style.ts';
+export { describeTraceLine, formatTraceLines } from './report/trace-text.ts';
+export { describeFailure, type ReportOptions } from './report/violation-report.ts';
+export { wrapped } from './report/wrapped.ts';
 export { startDebugSession, type DebugSessionOptions } from './terminal/start-debug-session.ts';
 export { startScreen, type ScreenOptions, type ScreenRun } from './screen/start-screen.ts';
 export { ChangeError, type Change } from './branches/change.ts';

@@ -1,7 +1,7 @@
 /** The run to debug. */
-import { nameRun, type Failure, type SeedOptions } from '@barksim/fuzzer';
-import type { Micros, Plan, ReportedViolation, Scenario } from '@barksim/sim-core';
+import type { Failure, Micros, Plan, ReportedViolation, RunOptions, Scenario } from '@barksim/sim-core';
 import { WorldSource } from '@barksim/sim-core/internal';
+import { nameRun } from './report/run-name.ts';
 
 export interface DebugTarget {
   readonly scenario: Scenario;
@@ -35,7 +35,11 @@ export function targetOfFailure(scenario: Scenario, failure: Failure): DebugTarg
 }
 
 /** Returns the run that `barksim run` executes with this seed and these options. */
-export function targetOfSeed(scenario: Scenario, seed: string, options: SeedOptions): DebugTarget {
+export function targetOfSeed(
+  scenario: Scenario,
+  seed: string,
+  options: Pick<RunOptions, 'untilMicros' | 'bug' | 'strict' | 'liveness'>,
+): DebugTarget {
   const { strict: _strict, liveness, ...others } = options;
   if (liveness !== true) return { scenario, seed, ...others };
   const { bug = null, ...needed } = others;

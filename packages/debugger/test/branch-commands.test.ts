@@ -1,6 +1,6 @@
-import { existsSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { readFailureFile } from '@barksim/fuzzer';
+import type { Failure } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { targetOfFailure, type DebugTarget } from '../src/index.ts';
 import { buildFolder } from './support/compile.ts';
@@ -48,8 +48,7 @@ describe('a branch', () => {
     const commands = ['next rumor', 'branch delay 1ms'];
     const name = (await answerTo(target, ...commands)).split(' ')[0];
     expect(await answerTo(target, ...commands, `save ${name} ${file}`)).toBe(`Wrote ${file}.`);
-    expect(existsSync(file)).toBe(true);
-    const failure = readFailureFile(file);
+    const failure = JSON.parse(readFileSync(file, 'utf8')) as Failure;
     expect(failure.plan.interventions).toMatchObject([{ action: 'delay', delayMicros: 1_000 }]);
     expect(await answerTo(targetOfFailure(scenario, failure), 'where')).toContain('relay/modest');
     expect(await answerTo(target, ...commands, `save ${name} ${file}`)).toContain('exists: expected the name');

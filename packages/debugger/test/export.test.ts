@@ -4,8 +4,7 @@ import vm from 'node:vm';
 import { TraceModel } from '@paulirish/trace_engine';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { failureOf } from '@barksim/fuzzer';
-import { runSeed, type Scenario } from '@barksim/sim-core';
+import { failureOf, runSeed, type Scenario } from '@barksim/sim-core';
 import { exportFailure, type ExportFormat } from '../src/index.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 

@@ -1,7 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { failureOf } from '@barksim/fuzzer';
-import { runSeed } from '@barksim/sim-core';
+import { failureOf, runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { startDebugSession, targetOfFailure, type DebugTarget } from '../src/index.ts';
 import { answerTo, runScript } from './support/debug-script.ts';

@@ -2,10 +2,18 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { FAULT_DEFINITIONS, runSeed, type Fault, type FaultDefinition, type FaultField } from '@barksim/sim-core';
-import { failureOf, LAST_EVENTS_KEPT } from '../src/failure/examine-failure.ts';
-import type { Failure } from '../src/failure/failure.ts';
-import { failureFileName, readFailureFile, writeFailureFile } from '../src/failure/failure-file.ts';
+import {
+  failureFileName,
+  failureOf,
+  FAULT_DEFINITIONS,
+  LAST_EVENTS_KEPT,
+  runSeed,
+  type Failure,
+  type Fault,
+  type FaultDefinition,
+  type FaultField,
+} from '@barksim/sim-core';
+import { readFailureFile, writeFailureFile } from '../src/failure/failure-file.ts';
 import { InputFileError } from '../src/failure/versioned-file.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
 import { tokenRing } from './support/token-ring.mjs';

@@ -1,8 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { runSeed, type Scenario } from '@barksim/sim-core';
+import { failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 import { findDivergence } from '../src/divergence/find-divergence.ts';
-import { failureOf } from '../src/failure/examine-failure.ts';
-import type { Failure } from '../src/failure/failure.ts';
 import { OTHER_SEEDS, replayFailure, runsAfterChange } from '../src/failure/replay-failure.ts';
 import { tokenRing } from './support/token-ring.mjs';
 

@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed, type Fault, type NodeProgram, type Plan, type Scenario, type WorldView } from '@barksim/sim-core';
-import { failureOf } from '../src/failure/examine-failure.ts';
-import type { Failure } from '../src/failure/failure.ts';
+import {
+  failureOf,
+  runSeed,
+  type Failure,
+  type Fault,
+  type NodeProgram,
+  type Plan,
+  type Scenario,
+  type WorldView,
+} from '@barksim/sim-core';
 import { replayFailure } from '../src/failure/replay-failure.ts';
-import { describeFailure } from '../src/report/violation-report.ts';
 import { shrinkFailure, type ShrinkProgress } from '../src/shrink/shrink-failure.ts';
 
 const TICK_MICROS = 1_000;
@@ -112,15 +118,12 @@ describe('the shrinker', () => {
     expect(replayFailure(scenario, shrunk)).toMatchObject({ outcome: 'reproduced', isSameRun: true });
   });
 
-  it('loses the messages that the failure does not need; its report counts and tells these faults', async () => {
+  it('loses the messages that the failure does not need', async () => {
     const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 3;
     const scenario = scenarioOf({ settings: { size: 4 }, faults: [] }, { 'heard-three': heard });
     const shrunk = (await shrinkFailure(scenario, find(scenario), LIMIT))!;
     const { plan, lastEvents } = shrunk;
     expect(plan.interventions?.length).toBeGreaterThan(0);
-    const report = describeFailure(shrunk, undefined);
-    expect(report).toContain(`events, ${plan.interventions!.length} fault`);
-    expect(report).toContain('Fault drop: every message from');
     expect(lastEvents.filter(({ kind }) => kind === 'message').map(({ node }) => node)).toEqual(['n1', 'n1', 'n1']);
   });
 

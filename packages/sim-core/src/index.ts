@@ -68,6 +68,12 @@ export * from './recording/record-program.ts';
 export * from './recording/merge-recordings.ts';
 export { FOLLOWS_RECORDING } from './recording/replay-world.ts';
 
+// Failures
+export * from './failure/failure.ts';
+export * from './failure/failure-format.ts';
+export { toPlainJson } from './failure/plain-json.ts';
+export type * from './failure/story.ts';
+
 // Going through a run
 export { EVENT_KINDS } from './trace/tracer.ts';
 export * from './timeline/timeline.ts';

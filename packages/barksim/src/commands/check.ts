@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { text as textOf } from 'node:stream/consumers';
 import {
+  chartHistory,
   checkFile,
-  checkFileWithPage,
   CONSISTENCY_MODELS,
   HISTORY_FORMATS,
   HISTORY_MODELS,
@@ -14,7 +14,9 @@ import {
   type CheckReport,
   type ModelRow,
 } from '@barksim/checkers';
-import { withPrintableTexts, wrapped, writeAtomically } from '@barksim/fuzzer';
+import { withPrintableTexts, wrapped } from '@barksim/debugger';
+import { writeAtomically } from '@barksim/fuzzer';
+import { renderHistoryPage } from '@barksim/view';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseInteger } from '../input/option-values.ts';
 import { checkWritable, describeFileError } from '../output/out-directory.ts';
@@ -110,7 +112,8 @@ function readText(file: string): string {
 /** `html` is empty if `hasPage` is false. */
 function checkText(text: string, options: CheckFileOptions, hasPage: boolean): { report: CheckReport; html: string } {
   try {
-    return hasPage ? checkFileWithPage(text, options) : { report: checkFile(text, options), html: '' };
+    const report = checkFile(text, options);
+    return { report, html: hasPage ? renderHistoryPage(report, chartHistory(text, report, options)) : '' };
   } catch (error) {
     if (error instanceof MalformedHistory) throw new UsageError(`${options.file}: ${error.message}`);
     throw error;

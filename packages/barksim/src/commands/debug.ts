@@ -2,13 +2,14 @@
 import fs from 'node:fs';
 import {
   nameTarget,
+  printable,
   startDebugSession,
   startScreen,
   targetOfFailure,
   targetOfSeed,
   type ScreenRun,
 } from '@barksim/debugger';
-import { printable, shrunkFileOf } from '@barksim/fuzzer';
+import { shrunkFileOf } from '@barksim/fuzzer';
 import { findScenario, isScenarioFile, type Catalog } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseSeed } from '../input/option-values.ts';

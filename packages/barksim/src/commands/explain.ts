@@ -2,14 +2,17 @@
 import {
   drawRisk,
   findDecision,
+  formatStory,
+  printable,
   summarizeDecision,
   targetOfFailure,
   targetOfSeed,
   tellDecision,
+  wrapped,
   type Decision,
 } from '@barksim/debugger';
-import { formatStory, printable, runAsFound, wrapped, type Failure } from '@barksim/fuzzer';
-import { callFromEventLoop, Timeline, type Scenario } from '@barksim/sim-core';
+import { runAsFound } from '@barksim/fuzzer';
+import { callFromEventLoop, Timeline, type Failure, type Scenario } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { debugLine, fileLine } from '../output/command-lines.ts';
 import { grouped } from '../output/numbers.ts';

@@ -1,8 +1,8 @@
 /** `barksim explore <scenario>`: searches all runs of a small cluster. */
 import { performance } from 'node:perf_hooks';
-import { describeFailure, failureOf, storyInLines, withStory, type Failure } from '@barksim/fuzzer';
+import { describeFailure, storyInLines, withStory } from '@barksim/debugger';
 import { exploreInSteps, type Exploration, type ExplorationOptions } from '@barksim/explorer';
-import { ContractError, type Scenario, type ExploreBounds } from '@barksim/sim-core';
+import { ContractError, failureOf, type ExploreBounds, type Failure, type Scenario } from '@barksim/sim-core';
 import { findBug, findScenario } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseInteger } from '../input/option-values.ts';

@@ -1,7 +1,6 @@
 /** `barksim export <file>`: writes a failing run for other tools, and for issues and READMEs. */
 import { EXPORT_FORMATS, exportFailure, MAX_EXPORTED_EVENTS, type ExportFormat } from '@barksim/debugger';
-import { failureOf, originOf, replayOptions } from '@barksim/fuzzer';
-import { runSeed } from '@barksim/sim-core';
+import { failureOf, originOf, replayOptions, runSeed } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { print, printHarnessError } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';

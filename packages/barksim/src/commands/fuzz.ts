@@ -1,16 +1,14 @@
 /** `barksim fuzz <scenario>`: runs a campaign over many seeds. */
-import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
+import { printable } from '@barksim/debugger';
+import { callFromEventLoop, type Failure, type Scenario } from '@barksim/sim-core';
 import {
   describeError,
   firstSeeds,
   identifyCampaign,
-  printable,
-  runCampaign,
   seedsOfShard,
   writeShardFile,
   type CampaignFailure,
   type CampaignResult,
-  type Failure,
   type SeedOptions,
   type SeedSequence,
   type Shard,
@@ -24,6 +22,7 @@ import { SHOWN_PER_PROPERTY } from '../output/campaign-text.ts';
 import { writeFailurePage } from '../output/failure-page.ts';
 import { createProgress } from '../output/progress.ts';
 import { printError, printHarnessError, type Terminal } from '../output/terminal.ts';
+import { runCampaign } from '../runs.ts';
 import { UsageError } from '../usage-error.ts';
 import { CampaignReports, REPORT_OPTIONS } from './campaign-reports.ts';
 import {

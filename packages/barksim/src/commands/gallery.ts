@@ -1,6 +1,6 @@
 /** `barksim gallery`: reproduces defects of published packages and well-known outages, each with a control that passes. */
 import path from 'node:path';
-import { describeFailure, withStory, wrapped } from '@barksim/fuzzer';
+import { describeFailure, withStory, wrapped } from '@barksim/debugger';
 import { incidents, type Incident } from '@barksim/scenarios';
 import { callFromEventLoop, didYouMean } from '@barksim/sim-core';
 import { findUpwards } from '../config/project.ts';

@@ -2,7 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { makeDirectory, wrapped } from '@barksim/fuzzer';
+import { wrapped } from '@barksim/debugger';
+import { makeDirectory } from '@barksim/fuzzer';
 import { didYouMean } from '@barksim/sim-core';
 import { loadScenarioFile } from '../config/scenario-files.ts';
 import { LADDER, type Exercise } from '../course/ladder.ts';

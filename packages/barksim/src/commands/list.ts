@@ -1,6 +1,6 @@
 /** `barksim list`: lists scenarios and known bugs, or all kinds of faults. */
 import path from 'node:path';
-import { wrapped } from '@barksim/fuzzer';
+import { wrapped } from '@barksim/debugger';
 import { FAULT_DEFINITIONS, type FaultDefinition, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { findProject } from '../config/project.ts';
 import { loadScenarioFiles, type ScenarioFile } from '../config/scenario-files.ts';

@@ -1,6 +1,13 @@
 /** `barksim replay <folder>`: repeats the recording of a real cluster, and checks the properties of its scenario. */
-import { describeFailure, failureOf, LAST_EVENTS_KEPT, withStory } from '@barksim/fuzzer';
-import { FOLLOWS_RECORDING, formatMicros, runSeed, type RunReport } from '@barksim/sim-core';
+import { describeFailure, withStory } from '@barksim/debugger';
+import {
+  failureOf,
+  FOLLOWS_RECORDING,
+  formatMicros,
+  LAST_EVENTS_KEPT,
+  runSeed,
+  type RunReport,
+} from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { readRecording } from '../input/recording-folder.ts';
 import { replayLine } from '../output/command-lines.ts';

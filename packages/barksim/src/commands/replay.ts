@@ -1,25 +1,28 @@
 /** `barksim replay <file>`: runs a saved failure again, and compares it with the file. */
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { replayWithBreak, targetOfFailure } from '@barksim/debugger';
+import { replayWithBreak, targetOfFailure, withStory } from '@barksim/debugger';
 import {
   adaptFailure,
   describeError,
-  failureOf,
   InputFileError,
-  LAST_EVENTS_KEPT,
   readFailureFile,
-  replayFailure,
-  replayOptions,
   runsAfterChange,
   runStoppable,
-  withStory,
-  type Failure,
   type Replay,
   type ReplayOutcome,
   type Stoppable,
 } from '@barksim/fuzzer';
-import { callFromEventLoop, runSeed, WorldSource, type Scenario } from '@barksim/sim-core/internal';
+import {
+  callFromEventLoop,
+  failureOf,
+  LAST_EVENTS_KEPT,
+  replayOptions,
+  runSeed,
+  WorldSource,
+  type Failure,
+  type Scenario,
+} from '@barksim/sim-core/internal';
 import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseInteger } from '../input/option-values.ts';
@@ -29,6 +32,7 @@ import { saveFailure } from '../output/out-directory.ts';
 import { describeReplay, outcomeOf, replayAsJson, type ReplayReport } from '../output/replay-text.ts';
 import { print, printError, printHarnessError, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
+import { replayWithStory } from '../runs.ts';
 import { UsageError } from '../usage-error.ts';
 import {
   argument,
@@ -133,7 +137,7 @@ async function replay({ catalog, terminal }: CommandContext, typed: TypedOptions
 export async function runReplay(terminal: Terminal, plan: ReplayPlan): Promise<ReplayEnd> {
   const { file, failure, scenario, catalogUrl, trace, limitMillis } = plan;
   const ended = await runTraced(terminal, {
-    work: () => replayFailure(scenario, failure, trace?.add),
+    work: () => replayWithStory(scenario, failure, trace?.add),
     trace,
     limitMillis,
     scenario,

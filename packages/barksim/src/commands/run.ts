@@ -1,30 +1,27 @@
 /** `barksim run <scenario>`: runs one seed. */
 import { performance } from 'node:perf_hooks';
+import { describeFailure, storyInLines, withStory, type ReportOptions } from '@barksim/debugger';
 import {
   callFromEventLoop,
+  failureOf,
+  LAST_EVENTS_KEPT,
   NO_FAULTS,
+  nodeNamesOf,
   runSeed,
   ScenarioError,
   WorldSource,
+  type Failure,
   type RunReport,
   type Scenario,
   type TraceLine,
   type Verdict,
 } from '@barksim/sim-core/internal';
 import {
-  describeFailure,
-  failureOf,
   findDivergence,
   findRunGaps,
   findSkippedChecks,
-  LAST_EVENTS_KEPT,
-  nodeNamesOf,
-  storyInLines,
-  withStory,
   type Divergence,
-  type Failure,
   type Gap,
-  type ReportOptions,
   type SeedOptions,
 } from '@barksim/fuzzer';
 import { bugOf, findScenario } from '../catalog.ts';

@@ -1,7 +1,7 @@
 /** Options that more than one command has. */
 import os from 'node:os';
-import type { Scenario } from '@barksim/sim-core';
-import { LAST_EVENTS_KEPT, type SeedOptions } from '@barksim/fuzzer';
+import { LAST_EVENTS_KEPT, type Scenario } from '@barksim/sim-core';
+import type { SeedOptions } from '@barksim/fuzzer';
 import { findBug } from '../catalog.ts';
 import { parseDuration, parseInteger } from '../input/option-values.ts';
 import { DEFAULT_OUT_DIRECTORY } from '../output/out-directory.ts';

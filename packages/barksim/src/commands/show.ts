@@ -1,5 +1,5 @@
 /** `barksim show`: runs a seed of a demonstration with each position of its switch, and compares the results. */
-import { wrapped } from '@barksim/fuzzer';
+import { wrapped } from '@barksim/debugger';
 import { didYouMean } from '@barksim/sim-core';
 import { compare, DEMONSTRATIONS } from '../demonstrations/index.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';

@@ -1,20 +1,14 @@
 /** `barksim shrink <file>`: finds a smaller run that violates the same property. */
-import {
-  countFaults,
-  describeFailure,
-  printable,
-  shrinkFailure,
-  writeShrunkFailure,
-  type Failure,
-  type ShrinkOptions,
-} from '@barksim/fuzzer';
-import type { Scenario } from '@barksim/sim-core';
+import { describeFailure, printable } from '@barksim/debugger';
+import { writeShrunkFailure, type ShrinkOptions } from '@barksim/fuzzer';
+import { countFaults, type Failure, type Scenario } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseInteger } from '../input/option-values.ts';
 import { replayLine } from '../output/command-lines.ts';
 import { describeFileError } from '../output/out-directory.ts';
 import { createShrinkProgress } from '../output/progress.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
+import { shrinkFailure } from '../runs.ts';
 import {
   argument,
   flagOption,

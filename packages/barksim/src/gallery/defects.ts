@@ -5,8 +5,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { readFailureFile, type Failure } from '@barksim/fuzzer';
-import type { Scenario } from '@barksim/sim-core';
+import { readFailureFile } from '@barksim/fuzzer';
+import type { Failure, Scenario } from '@barksim/sim-core';
 import { importUserModule } from '../config/import-user-module.ts';
 import { findUpwards } from '../config/project.ts';
 import { describeFileError } from '../output/out-directory.ts';

@@ -1,8 +1,18 @@
 /** A defect or an outage in the gallery: a run that fails, and a control in which the same run passes. */
-import { failureOf, firstSeeds, originOf, runCampaign, type Failure } from '@barksim/fuzzer';
+import { firstSeeds } from '@barksim/fuzzer';
 import type { Incident } from '@barksim/scenarios';
-import { callFromEventLoop, runSeed, usualEndMicros, type Plan, type Scenario } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  failureOf,
+  originOf,
+  runSeed,
+  usualEndMicros,
+  type Failure,
+  type Plan,
+  type Scenario,
+} from '@barksim/sim-core';
 import { counted, span } from '../output/numbers.ts';
+import { runCampaign } from '../runs.ts';
 
 export interface Exhibit {
   readonly broken: Scenario;

@@ -1,13 +1,6 @@
 /** Reads the file of a recorded failure. Its scenario may have changed since. */
-import {
-  adaptFailure,
-  describeError,
-  findOutdatedName,
-  InputFileError,
-  readFailureFile,
-  type Failure,
-} from '@barksim/fuzzer';
-import type { Scenario } from '@barksim/sim-core';
+import { adaptFailure, describeError, findOutdatedName, InputFileError, readFailureFile } from '@barksim/fuzzer';
+import type { Failure, Scenario } from '@barksim/sim-core';
 import { UsageError } from '../usage-error.ts';
 
 export interface RecordedFile {

@@ -1,5 +1,7 @@
 /** The findings of a campaign, for reports that CI services show: violated properties, and whatever makes it fail. */
-import { describeFailure, printable, storyInLines, type CampaignFailure, type Failure } from '@barksim/fuzzer';
+import { describeFailure, printable, storyInLines } from '@barksim/debugger';
+import type { CampaignFailure } from '@barksim/fuzzer';
+import type { Failure } from '@barksim/sim-core';
 import {
   failuresByProperty,
   gapsLine,

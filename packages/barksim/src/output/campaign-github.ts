@@ -3,7 +3,7 @@
  * commands for GitHub Actions" in the documentation of GitHub.
  */
 import fs from 'node:fs';
-import { PLAIN } from '@barksim/fuzzer';
+import { PLAIN } from '@barksim/debugger';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import type { CampaignReport, CampaignReporter } from './campaign-report.ts';
 import { describeTotals } from './campaign-text.ts';

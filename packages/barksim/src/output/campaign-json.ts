@@ -1,5 +1,6 @@
 /** Reports a campaign as one JSON object. */
-import { storyInLines, verdictOf } from '@barksim/fuzzer';
+import { storyInLines } from '@barksim/debugger';
+import { verdictOf } from '@barksim/fuzzer';
 import type { CampaignReporter } from './campaign-report.ts';
 import { runLine } from './command-lines.ts';
 import { unexpectedProperties } from './unexpected-text.ts';

@@ -1,6 +1,6 @@
 /** The result of a campaign, and the interface of the formats that report it. */
-import type { CampaignFailure, CampaignResult, Failure, SeedOptions } from '@barksim/fuzzer';
-import { NO_FAULTS, type PlantedBug } from '@barksim/sim-core';
+import type { CampaignFailure, CampaignResult, SeedOptions } from '@barksim/fuzzer';
+import { NO_FAULTS, type Failure, type PlantedBug } from '@barksim/sim-core';
 import { replayLine, runLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
 

@@ -1,5 +1,6 @@
 /** Reports a campaign as text: the first failure, figures, what was tested, and all failures by property. */
-import { describeFailure, wrapped, type CampaignFailure, type CampaignResult } from '@barksim/fuzzer';
+import { describeFailure, wrapped } from '@barksim/debugger';
+import type { CampaignFailure, CampaignResult } from '@barksim/fuzzer';
 import {
   failuresByProperty,
   gapsLine,

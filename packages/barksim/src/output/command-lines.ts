@@ -1,5 +1,6 @@
 /** Command lines that users can copy from the output into a shell. */
-import { printable, type BrokenSeed, type SeedOptions } from '@barksim/fuzzer';
+import { printable } from '@barksim/debugger';
+import type { BrokenSeed, SeedOptions } from '@barksim/fuzzer';
 import { formatDuration, NO_FAULTS } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 

@@ -1,6 +1,7 @@
 /** Describes the first event at which two runs of a seed differ. */
 import { inspect } from 'node:util';
-import { formatTraceLines, wrapped, type Divergence, type EventDifference } from '@barksim/fuzzer';
+import { formatTraceLines, wrapped } from '@barksim/debugger';
+import type { Divergence, EventDifference } from '@barksim/fuzzer';
 import { formatMicros, type Cause, type TraceLine } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 

@@ -1,5 +1,6 @@
 /** Writes the page of a failure beside its file. */
-import { adaptFailure, nameRun, readFailureFile, withStory, writeAtomically } from '@barksim/fuzzer';
+import { nameRun, withStory } from '@barksim/debugger';
+import { adaptFailure, readFailureFile, writeAtomically } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { recordFailure, renderPage, type FailureRun } from '@barksim/view';
 import type { FoundScenario } from '../catalog.ts';

@@ -2,7 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { makeDirectory, printable, temporaryName, writeFailureFile, type Failure } from '@barksim/fuzzer';
+import { printable } from '@barksim/debugger';
+import { makeDirectory, temporaryName, writeFailureFile } from '@barksim/fuzzer';
+import type { Failure } from '@barksim/sim-core';
 import { UsageError } from '../usage-error.ts';
 import { printError, type Terminal } from './terminal.ts';
 

@@ -1,15 +1,7 @@
 /** Describes the replay of a failure, as text and as JSON. */
-import {
-  describeFailure,
-  OTHER_SEEDS,
-  printable,
-  wrapped,
-  type Failure,
-  storyInLines,
-  type Replay,
-  type ReplayOutcome,
-  type ReportOptions,
-} from '@barksim/fuzzer';
+import { describeFailure, printable, storyInLines, wrapped, type ReportOptions } from '@barksim/debugger';
+import { OTHER_SEEDS, type Replay, type ReplayOutcome } from '@barksim/fuzzer';
+import type { Failure } from '@barksim/sim-core';
 import { replayLine } from './command-lines.ts';
 import { grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';

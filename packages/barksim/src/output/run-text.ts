@@ -1,5 +1,6 @@
 /** The text output of `barksim run`, except for violations. */
-import { describeTraceLine, printable, wrapped, type Gap } from '@barksim/fuzzer';
+import { describeTraceLine, printable, wrapped } from '@barksim/debugger';
+import type { Gap } from '@barksim/fuzzer';
 import { formatMicros, type RunReport, type TraceLine } from '@barksim/sim-core';
 import { grouped, span } from './numbers.ts';
 import { coverageTable } from './tables.ts';

@@ -1,6 +1,6 @@
 /** Formats the result of `barksim explore`. */
+import { wrapped } from '@barksim/debugger';
 import type { Exploration, FoundViolation } from '@barksim/explorer';
-import { wrapped } from '@barksim/fuzzer';
 import { MILLISECOND, type Scenario } from '@barksim/sim-core';
 import { counted, grouped, rate, span } from './numbers.ts';
 import type { Terminal } from './terminal.ts';

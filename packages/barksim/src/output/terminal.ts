@@ -1,6 +1,6 @@
 /** The streams of the command line. Results go to standard output, everything else to standard error. */
 import picocolors from 'picocolors';
-import { printable, type Style } from '@barksim/fuzzer';
+import { printable, type Style } from '@barksim/debugger';
 
 const DEFAULT_WIDTH = 100;
 const MIN_WIDTH = 60;

@@ -1,13 +1,6 @@
 /** Says what runs have tested, and what they have not. */
-import {
-  describeOutcomes,
-  outcomesOfOperations,
-  printable,
-  totalActivity,
-  wrapped,
-  type CampaignResult,
-  type Gap,
-} from '@barksim/fuzzer';
+import { printable, wrapped } from '@barksim/debugger';
+import { describeOutcomes, outcomesOfOperations, totalActivity, type CampaignResult, type Gap } from '@barksim/fuzzer';
 import { FAULT_KINDS, REFUSED, type Counts, type NodeActivity, type Tested } from '@barksim/sim-core';
 import { counted, grouped } from './numbers.ts';
 import { alignedRows } from './tables.ts';

@@ -6,8 +6,8 @@
  * reported after the run.
  */
 import fs from 'node:fs';
-import { toPlainJson, temporaryName } from '@barksim/fuzzer';
-import type { TraceLine } from '@barksim/sim-core';
+import { temporaryName } from '@barksim/fuzzer';
+import { toPlainJson, type TraceLine } from '@barksim/sim-core';
 import { UsageError } from '../usage-error.ts';
 import { describeFileError } from './out-directory.ts';
 

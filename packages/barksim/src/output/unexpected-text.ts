@@ -1,6 +1,6 @@
 /** Reports that a planted bug violated a property that it is not expected to violate. */
+import { wrapped } from '@barksim/debugger';
 import type { PlantedBug } from '@barksim/sim-core';
-import { wrapped } from '@barksim/fuzzer';
 import type { Terminal } from './terminal.ts';
 
 /** Returns the properties that the bug is not expected to violate. Empty without a bug. */

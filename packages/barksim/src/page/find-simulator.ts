@@ -1,7 +1,6 @@
 /** Chooses the program of the page's worker. */
 import vm from 'node:vm';
-import type { Failure } from '@barksim/fuzzer';
-import { maskText } from '@barksim/sim-core';
+import { maskText, type Failure } from '@barksim/sim-core';
 import type { OpenRun, SimulatorAnswer, SimulatorCall, WorkerScope } from '@barksim/view/simulator';
 import type { FoundScenario } from '../catalog.ts';
 import { packScenario } from './pack-scenario.ts';

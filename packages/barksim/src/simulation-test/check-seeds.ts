@@ -1,18 +1,19 @@
 /** Runs the campaign of a simulation test, and turns its verdict into the result of the test. */
+import { PLAIN } from '@barksim/debugger';
+import { SEED_LIMIT_MILLIS, verdictOf, type CampaignResult, type CampaignVerdict } from '@barksim/fuzzer';
 import {
-  PLAIN,
+  callFromEventLoop,
+  didYouMean,
+  NO_FAULTS,
   replayOptions,
-  runCampaign,
-  SEED_LIMIT_MILLIS,
-  verdictOf,
-  type CampaignResult,
-  type CampaignVerdict,
+  runSeed,
   type Failure,
-} from '@barksim/fuzzer';
-import { callFromEventLoop, didYouMean, NO_FAULTS, runSeed, type RunOptions } from '@barksim/sim-core';
+  type RunOptions,
+} from '@barksim/sim-core';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
 import { describeFirstRun, describeGaps } from '../output/tested-text.ts';
+import { runCampaign } from '../runs.ts';
 import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
 import { chooseSeeds, runOptions, type SeedChoice, type SimulationTest } from './options.ts';
 import { explainUsage, SimulationError } from './simulation-error.ts';

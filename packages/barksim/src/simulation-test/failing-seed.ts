@@ -1,8 +1,10 @@
 /** Explains a failing seed to the user, and saves it. */
-import { describeFailure, shrinkFailure, writeFailureFile, writeShrunkFailure, type Failure } from '@barksim/fuzzer';
-import type { Scenario } from '@barksim/sim-core';
+import { describeFailure } from '@barksim/debugger';
+import { writeFailureFile, writeShrunkFailure } from '@barksim/fuzzer';
+import type { Failure, Scenario } from '@barksim/sim-core';
 import { quoted } from '../output/command-lines.ts';
 import { describeFileError } from '../output/out-directory.ts';
+import { shrinkFailure } from '../runs.ts';
 import type { SimulationTest } from './options.ts';
 
 /** Maximum number of characters in a line. */

@@ -1,22 +1,25 @@
 /** Runs a recorded failure again, to check that its bug is still fixed. */
+import { describeFailure, PLAIN, withStory } from '@barksim/debugger';
 import {
   describeError,
-  describeFailure,
-  failureOf,
   findDivergence,
   findRecordedFailures,
-  LAST_EVENTS_KEPT,
-  PLAIN,
-  replayOptions,
   runsAfterChange,
   runSeedWithin,
   SEED_LIMIT_MILLIS,
-  withStory,
-  type Failure,
 } from '@barksim/fuzzer';
-import { callFromEventLoop, type RunOptions, type RunReport } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  failureOf,
+  LAST_EVENTS_KEPT,
+  replayOptions,
+  type Failure,
+  type RunOptions,
+  type RunReport,
+} from '@barksim/sim-core';
 import { readRecordedFile } from '../input/recorded-file.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
+import { describeTrace } from '../runs.ts';
 import { debugLine, saveFailure, TEXT_WIDTH } from './failing-seed.ts';
 import type { SimulationTest } from './options.ts';
 import { explainUsage, SimulationError } from './simulation-error.ts';
@@ -37,7 +40,7 @@ export async function checkRecordedFailure(test: SimulationTest, file: string): 
   const { scenario, howToRepeat } = test;
   const { failure, checkNames } = explainUsage(() => readRecordedFile(scenario, file));
   const { seedLimitMillis = SEED_LIMIT_MILLIS } = test.options;
-  const runSeed = runSeedWithin(seedLimitMillis);
+  const runSeed = runSeedWithin(seedLimitMillis, describeTrace);
   const run = (seed: string, options: RunOptions): Promise<RunReport> =>
     callFromEventLoop(() => runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT })).catch((error) => {
       throw new SimulationError(`${scenario.name} cannot run ${file}: ${describeError(error)}`, error);

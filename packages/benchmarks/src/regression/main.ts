@@ -8,19 +8,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {
-  failureOf,
-  LAST_EVENTS_KEPT,
   readFailureFile,
-  replayOptions,
   runsAfterChange,
   shrinkFailure,
   writeFailureFile,
   writeShrunkFailure,
-  type Failure,
   type ReplayRun,
 } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
-import { runSeed, type Scenario } from '@barksim/sim-core';
+import { failureOf, LAST_EVENTS_KEPT, replayOptions, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 import { writeSection } from '../write-section.ts';
 import { applyChange, HARMLESS_CHANGES } from './harmless-changes.ts';
 import { store } from './store.ts';

@@ -1,6 +1,6 @@
 /** The text that an editor shows while it debugs a run: a line for each event. Breakpoints on its lines stop there. */
-import { narrateEvents } from '@barksim/fuzzer';
 import { formatMicros, type Timeline } from '@barksim/sim-core';
+import { narrateEvents } from '../story/tell-events.ts';
 
 /** Longer runs show only the events before the violation, or before the end. */
 const MAX_LINES = 5_000;

@@ -4,7 +4,6 @@
  *
  * Works in browsers too, so it imports no modules of Node.js.
  */
-import { tellEvents, type ToldEvent } from '@barksim/fuzzer';
 import {
   SECOND,
   usualEndMicros,
@@ -13,6 +12,8 @@ import {
   type ReportedViolation,
   type Timeline,
 } from '@barksim/sim-core';
+import { tellEvents } from '../story/tell-events.ts';
+import type { ToldEvent } from '../story/told-event.ts';
 import type { Change } from './change.ts';
 import { changePlan } from './change-plan.ts';
 

@@ -1,7 +1,8 @@
 /** Describes when a failure was decided, and what followed. */
-import { tellEvent, withStory, type StoryLine } from '@barksim/fuzzer';
-import type { Timeline } from '@barksim/sim-core';
+import type { StoryLine, Timeline } from '@barksim/sim-core';
 import { failureIn } from '../failure-in.ts';
+import { tellEvent } from '../story/tell-events.ts';
+import { withStory } from '../story/tell-story.ts';
 import type { Decision } from './find-decision.ts';
 import type { RiskPoint } from './risk-meter.ts';
 

@@ -1,6 +1,6 @@
 /** Exports a failing run for other tools, and for issues and READMEs. */
-import { narrateFailure, type Failure } from '@barksim/fuzzer';
-import type { Scenario } from '@barksim/sim-core';
+import type { Failure, Scenario } from '@barksim/sim-core';
+import { narrateFailure } from '../story/tell-story.ts';
 import type { ExportedRun } from './exported-run.ts';
 import { toJsonLines } from './json-lines.ts';
 import { toMermaid } from './mermaid.ts';

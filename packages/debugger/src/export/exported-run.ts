@@ -1,5 +1,6 @@
 /** A failing run as the export formats see it. */
-import type { FailingRun, Failure, RunStep, StepSentence } from '@barksim/fuzzer';
+import type { Failure } from '@barksim/sim-core';
+import type { RunStep, StepSentence } from '../story/run-step.ts';
 
 export interface ExportedRun {
   readonly failure: Failure;
@@ -10,7 +11,10 @@ export interface ExportedRun {
 }
 
 /** Returns the names of the nodes that the events and the violation mention, in the order of the scenario. */
-export function shownNodes({ violation, nodeNames }: FailingRun, steps: readonly RunStep[]): string[] {
+export function shownNodes(
+  { violation, nodeNames }: Pick<Failure, 'violation' | 'nodeNames'>,
+  steps: readonly RunStep[],
+): string[] {
   const shown = new Set(violation.nodes);
   for (const { header, sentences, arrival, losses } of steps) {
     for (const name of [

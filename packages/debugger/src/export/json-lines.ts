@@ -1,5 +1,5 @@
 /** Writes an event per line, in the format of a trace with additional fields. */
-import { toPlainJson } from '@barksim/fuzzer';
+import { toPlainJson } from '@barksim/sim-core';
 import type { ExportedRun } from './exported-run.ts';
 
 export function toJsonLines({ steps, failure: { violation } }: ExportedRun): string {

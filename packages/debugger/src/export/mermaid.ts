@@ -1,5 +1,6 @@
 /** Formats a run as a sequence diagram of Mermaid, which GitHub and GitLab draw in issues and READMEs. */
-import { wrapped, type StepSentence } from '@barksim/fuzzer';
+import { wrapped } from '../report/wrapped.ts';
+import type { StepSentence } from '../story/run-step.ts';
 import { predicateOf, shownNodes, type ExportedRun } from './exported-run.ts';
 
 /** Maximum number of characters in a line of a note. Longer lines make the diagram wider. */

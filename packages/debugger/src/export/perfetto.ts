@@ -2,8 +2,9 @@
  * Writes a trace for ui.perfetto.dev, in Chrome's trace event format. Nodes are threads. Messages are arrows between
  * events. Faults and operations are spans.
  */
-import { nameRun, toPlainJson, type RunStep } from '@barksim/fuzzer';
-import type { Fault, Micros, OperationId } from '@barksim/sim-core';
+import { toPlainJson, type Fault, type Micros, type OperationId } from '@barksim/sim-core';
+import { nameRun } from '../report/run-name.ts';
+import type { RunStep } from '../story/run-step.ts';
 import type { ExportedRun } from './exported-run.ts';
 
 /** An event takes no virtual time. Its bar has at most this share of the length of the run, so that it can be seen. */

@@ -2,8 +2,10 @@
  * Draws a run as an SVG picture. Time runs down, each node has a lane, and each event has a row with its sentences. The
  * colors follow the theme of the reader.
  */
-import { nameRun, wrapped, type RunStep } from '@barksim/fuzzer';
 import { formatMicros, targetsOf, type Fault } from '@barksim/sim-core';
+import { nameRun } from '../report/run-name.ts';
+import { wrapped } from '../report/wrapped.ts';
+import type { RunStep } from '../story/run-step.ts';
 import { shownNodes, type ExportedRun } from './exported-run.ts';
 
 const WIDTH = 980;

@@ -1,7 +1,7 @@
 /** Formats trace lines: an event on one line, and its effects below it. */
-import { describeFault } from '@barksim/fuzzer';
 import { formatMicros, type Fault, type TraceLine } from '@barksim/sim-core';
 import { visibleLength } from './columns.ts';
+import { describeFault } from './fault-text.ts';
 import type { Palette } from './palette.ts';
 import { inOneLine, payloadInOneLine, textInOneLine } from './values.ts';
 

@@ -1,6 +1,7 @@
 /** The events that the screen can show: those of the story, or all events of the run. */
-import { narrateEvents, type RunStep } from '@barksim/fuzzer';
 import type { Timeline } from '@barksim/sim-core';
+import type { RunStep } from '../story/run-step.ts';
+import { narrateEvents } from '../story/tell-events.ts';
 
 export interface EventRows {
   readonly count: number;

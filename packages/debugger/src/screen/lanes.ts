@@ -1,7 +1,7 @@
 /** Draws the part of a row with a column for each node: the event, its message, and what was lost. */
-import type { RunStep } from '@barksim/fuzzer';
 import { targetsOf, type Fault } from '@barksim/sim-core';
 import type { Palette } from '../rendering/palette.ts';
+import type { RunStep } from '../story/run-step.ts';
 
 const MIN_LANE_WIDTH = 3;
 /** Lanes are wider only if the names need it. */

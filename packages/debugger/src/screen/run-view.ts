@@ -3,7 +3,6 @@
  *
  * Shows a row per event with a column per node. Below the rows, it shows the selected event, or the answer to a command.
  */
-import { narrateFailure } from '@barksim/fuzzer';
 import { formatMicros } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
@@ -11,6 +10,7 @@ import { shownNodes } from '../export/exported-run.ts';
 import type { Palette } from '../rendering/palette.ts';
 import type { DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
+import { narrateFailure } from '../story/tell-story.ts';
 import type { DebugTarget } from '../target.ts';
 import { CommandPrompt } from './command-prompt.ts';
 import { AllRows, StoryRows, type EventRows } from './event-rows.ts';

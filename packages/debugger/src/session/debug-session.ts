@@ -1,11 +1,11 @@
 /**
  * A debug session without a terminal: executes a command line, and returns the lines to print.
  */
-import { printable } from '@barksim/fuzzer';
 import type { ReportedViolation } from '@barksim/sim-core';
 import { BranchList } from '../branches/branch-list.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
+import { printable } from '../report/printable.ts';
 import { nameTarget, type DebugTarget } from '../target.ts';
 import { CommandError, type CommandContext } from './command.ts';
 import { COMMANDS, findCommand, quit } from './commands/command-table.ts';

@@ -1,10 +1,9 @@
 /** Adds up the results of the batches of a campaign. */
-import { addCounts, NOTHING_TESTED, type Tested } from '@barksim/sim-core';
+import { addCounts, NOTHING_TESTED, type Failure, type Tested } from '@barksim/sim-core';
 import type { Gap } from '../rules/gap.ts';
 import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
 import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
 import type { BatchResult, BrokenSeed, UndecidedSeed } from '../seeds/run-batch.ts';
-import type { Failure } from '../failure/failure.ts';
 import type { Divergence } from '../divergence/compare-trails.ts';
 
 /**

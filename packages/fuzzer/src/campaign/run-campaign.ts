@@ -8,7 +8,7 @@
  * A time budget or an interruption changes only the number of seeds.
  */
 import { performance } from 'node:perf_hooks';
-import { callFromEventLoop, NO_FAULTS, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, type Failure, type Scenario } from '@barksim/sim-core';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import { examineFailure } from '../failure/examine-failure.ts';
@@ -16,6 +16,7 @@ import { withCampaignGaps } from '../rules/campaign-gaps.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
 import { rejectBrokenSeed, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
 import { checkSeeds, isSampled, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
+import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
 import { BatchSize } from './batch-size.ts';
 import { CampaignTotals, type CampaignEnd, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
 
@@ -54,6 +55,13 @@ export interface CampaignOptions {
   readonly onProgress?: (progress: CampaignProgress) => void;
 }
 
+/** Puts the findings of a campaign into words. Without it, they have no stories and no traces. */
+export interface CampaignTeller {
+  /** Called for the first failure of each property. */
+  readonly withStory: (scenario: Scenario, failure: Failure) => Failure;
+  readonly describeTrace: DescribeTrace;
+}
+
 export interface CampaignProgress {
   readonly seedsRun: number;
   readonly failures: number;
@@ -65,15 +73,16 @@ export interface CampaignProgress {
  * Runs a scenario with many seeds: at least one, unless it is interrupted. Throws if a seed cannot run, or if a worker
  * fails.
  */
-export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
+export async function runCampaign(options: CampaignOptions, teller?: CampaignTeller): Promise<CampaignResult> {
   checkSeeds(options.seeds);
-  const result = await new Campaign(options).run();
+  const result = await new Campaign(options, teller).run();
   if (options.returnsBroken !== true) rejectBrokenSeed(options.scenario, result.broken);
   return options.isShard === true ? result : withCampaignGaps(options.scenario, result);
 }
 
 class Campaign {
   readonly #options: CampaignOptions;
+  readonly #teller: CampaignTeller | undefined;
   readonly #runner: BatchRunner;
   readonly #totals = new CampaignTotals();
   readonly #batchSize = new BatchSize();
@@ -86,11 +95,12 @@ class Campaign {
   #nextToAdd = 0;
   #endedBy: CampaignEnd | undefined = undefined;
 
-  constructor(options: CampaignOptions) {
+  constructor(options: CampaignOptions, teller: CampaignTeller | undefined) {
     this.#options = options;
+    this.#teller = teller;
     const { scenario, runner, workers, seedLimitMillis } = options;
-    this.#runner =
-      runner ?? (workers === undefined ? new InlineRunner(scenario, seedLimitMillis) : new PoolRunner(workers));
+    const run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis, teller?.describeTrace);
+    this.#runner = runner ?? (workers === undefined ? new InlineRunner(scenario, run) : new PoolRunner(workers));
   }
 
   async run(): Promise<CampaignResult> {
@@ -198,9 +208,10 @@ class Campaign {
     this.#examined.set(property, examined + 1);
     const { scenario, run = {} } = this.#options;
     const options = failing.isStrict ? { ...run, strict: true } : run;
-    const examination = examineFailure(scenario, seed, options, failing.fingerprint, examined === 0);
-    if (examination.divergence !== undefined) this.#addDivergence(seed, examination.divergence);
-    this.#report({ seed, property, eventIndex, failure: examination.failure });
+    const { failure, divergence } = examineFailure(scenario, seed, options, failing.fingerprint);
+    if (divergence !== undefined) this.#addDivergence(seed, divergence);
+    const told = examined === 0 ? failure && this.#teller?.withStory(scenario, failure) : undefined;
+    this.#report({ seed, property, eventIndex, failure: told ?? failure });
   }
 
   #addNondeterministic(seed: string): void {

@@ -1,7 +1,15 @@
 /** Reads and writes the result of a shard. The failure files of the shard are in the same directory. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { RULES, runSeed, type Scenario } from '@barksim/sim-core';
+import {
+  formatVersionedFile,
+  RULES,
+  runSeed,
+  safeFileName,
+  shortHash,
+  toPlainJson,
+  type Scenario,
+} from '@barksim/sim-core';
 import {
   anything,
   count,
@@ -15,14 +23,11 @@ import {
   trueOrFalse,
 } from '../failure/checks.ts';
 import { readFailureFile } from '../failure/failure-file.ts';
-import { toPlainJson } from '../failure/plain-json.ts';
 import {
   describeReadError,
   InputFileError,
   readVersionedFile,
-  safeFileName,
-  shortHash,
-  writeVersionedFile,
+  writeWithDirectory,
   type FileFormat,
 } from '../failure/versioned-file.ts';
 import type { SeedOptions } from '../seeds/run-batch.ts';
@@ -137,7 +142,7 @@ export function writeShardFile(directory: string, { shard, campaign, workers, re
   });
   const nondeterministic = result.nondeterministic.map(toPlainJson);
   const stored = { ...result, failures, nondeterministic, wallMillis: Math.round(result.wallMillis) };
-  writeVersionedFile(file, FORMAT, { shard, campaign, workers, result: stored });
+  writeWithDirectory(file, formatVersionedFile(FORMAT, { shard, campaign, workers, result: stored }));
   return file;
 }
 

@@ -1,6 +1,5 @@
 /** Compares the event trails of two runs of a seed, and describes the first event that differs. */
-import type { Cause, EventTrail, TraceLine, RecordedEvent } from '@barksim/sim-core';
-import { toPlainJson } from '../failure/plain-json.ts';
+import { toPlainJson, type Cause, type EventTrail, type RecordedEvent, type TraceLine } from '@barksim/sim-core';
 import { differencesBetween, type ValueDifference } from './differences.ts';
 
 export type DifferentPart = 'event' | 'state before' | 'effects' | 'state after' | 'timers' | 'random streams';

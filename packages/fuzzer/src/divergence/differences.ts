@@ -1,5 +1,5 @@
 /** Finds the differences between two values of plain data. */
-import { toPlainJson } from '../failure/plain-json.ts';
+import { toPlainJson } from '@barksim/sim-core';
 
 export interface ValueDifference {
   /** For example `log[3].term` or `votes.get("n2")`. Empty for the value itself. */

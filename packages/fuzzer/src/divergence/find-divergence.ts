@@ -1,13 +1,13 @@
 /** Runs a nondeterministic seed twice, and finds the first event that differs. */
 import {
+  nodeNamesOf,
   recordTrail,
   WorldSource,
+  type EventTrail,
   type EventWindow,
   type RunOptions,
   type Scenario,
-  type EventTrail,
 } from '@barksim/sim-core/internal';
-import { nodeNamesOf } from '../failure/failure.ts';
 import {
   compareTrails,
   firstDifference,

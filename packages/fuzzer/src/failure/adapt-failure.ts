@@ -1,7 +1,6 @@
 /** Adapts a recorded failure to a scenario that has changed since. */
-import { namesIn, targetsOf, type Scenario } from '@barksim/sim-core';
+import { namesIn, nodeNamesOf, targetsOf, type Failure, type Scenario } from '@barksim/sim-core';
 import { renumberNodes } from '../shrink/renumber-nodes.ts';
-import { nodeNamesOf, type Failure } from './failure.ts';
 
 /** Returns the failure with the current node ids in its faults. Throws if the scenario cannot run the plan any more. */
 export function adaptFailure(scenario: Scenario, failure: Failure): Failure {

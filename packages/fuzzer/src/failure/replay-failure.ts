@@ -1,7 +1,12 @@
 /** Replays a failure from its plan, and tells whether the bug is still there. */
 import {
+  failureOf,
+  LAST_EVENTS_KEPT,
+  originOf,
+  replayOptions,
   runSeed,
   usualEndMicros,
+  type Failure,
   type RunOptions,
   type RunReport,
   type Scenario,
@@ -9,9 +14,6 @@ import {
 } from '@barksim/sim-core';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
-import { withStory } from '../story/tell-story.ts';
-import { failureOf, LAST_EVENTS_KEPT } from './examine-failure.ts';
-import { originOf, type Failure } from './failure.ts';
 
 export type ReplayOutcome =
   /** The same property is violated, at the same event or another one. */
@@ -28,17 +30,12 @@ export type ReplayOutcome =
 export interface Replay {
   readonly outcome: ReplayOutcome;
   readonly report: RunReport;
-  /** The violation, with its story. Undefined if the failure is gone. */
+  /** The violation. Undefined if the failure is gone. */
   readonly failure: Failure | undefined;
   /** Whether the fingerprint is the recorded one. If not, the code or the file has changed. */
   readonly isSameRun: boolean;
   /** The difference between two replays. */
   readonly divergence: Divergence | undefined;
-}
-
-export function replayOptions(failure: Failure): RunOptions {
-  const { untilMicros, bug, strict } = failure.options;
-  return { untilMicros, strict, plan: failure.plan, ...(bug === null ? {} : { bug }) };
 }
 
 /** Runs a saved failure again, twice. */
@@ -49,12 +46,12 @@ export function replayFailure(scenario: Scenario, failure: Failure, trace?: (lin
   const found = failureOf(scenario, report);
   const isSameRun = report.fingerprint === failure.fingerprint;
   // After a change of the code or of the file, the seed may pass by itself.
-  const told = found && withStory(scenario, { ...found, ...(isSameRun && originOf(failure)) });
+  const replayed = found && { ...found, ...(isSameRun && originOf(failure)) };
   if (!isSameRun && runSeed(scenario, failure.seed, options).fingerprint !== report.fingerprint) {
     const divergence = findDivergence(scenario, failure.seed, options);
-    return { outcome: 'nondeterministic', report, failure: told, isSameRun, divergence };
+    return { outcome: 'nondeterministic', report, failure: replayed, isSameRun, divergence };
   }
-  return { outcome: outcomeOf(failure, report), report, failure: told, isSameRun, divergence: undefined };
+  return { outcome: outcomeOf(failure, report), report, failure: replayed, isSameRun, divergence: undefined };
 }
 
 function outcomeOf({ violation }: Failure, { violations: [found], inconclusive }: RunReport): ReplayOutcome {

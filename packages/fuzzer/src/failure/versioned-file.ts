@@ -1,12 +1,11 @@
 /** Reads and writes the JSON files of barksim. Each contains the name and version of its format. */
 import fs from 'node:fs';
 import path from 'node:path';
+import type { FormatVersion } from '@barksim/sim-core';
 import { writeAtomically } from './atomic-file.ts';
 import { makeDirectory } from './make-directory.ts';
 
-export interface FileFormat {
-  readonly name: string;
-  readonly version: number;
+export interface FileFormat extends FormatVersion {
   /** For error messages, such as "a failure file". */
   readonly description: string;
   /** Returns an error message that follows the name of the file, or undefined if the content is valid. */
@@ -18,27 +17,10 @@ export class InputFileError extends Error {
   override readonly name = 'InputFileError';
 }
 
-export function formatVersionedFile({ name, version }: FileFormat, content: object): string {
-  return `${JSON.stringify({ format: name, version, ...content }, undefined, 2)}\n`;
-}
-
 /** Writes the file atomically. Creates its directory. */
-export function writeVersionedFile(file: string, format: FileFormat, content: object): void {
+export function writeWithDirectory(file: string, text: string): void {
   makeDirectory(path.dirname(file));
-  writeAtomically(file, formatVersionedFile(format, content));
-}
-
-/** Replaces characters that are not allowed in a file name. If there are any, adds a hash of the wanted name. */
-export function safeFileName(wanted: string): string {
-  const safe = wanted.replaceAll(/[^A-Za-z0-9._-]/g, '_').slice(0, 150);
-  return safe === wanted ? safe : `${safe}.${shortHash(wanted)}`;
-}
-
-/** FNV-1a. */
-export function shortHash(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let index = 0; index < text.length; index += 1) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
-  return (hash >>> 0).toString(16).padStart(8, '0');
+  writeAtomically(file, text);
 }
 
 /** Returns the content without its format and version. Throws InputFileError if the file is missing or invalid. */

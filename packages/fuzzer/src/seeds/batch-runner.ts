@@ -3,7 +3,7 @@ import { Tinypool } from 'tinypool';
 import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
 import { runBatch, type BatchResult, type BatchTask, type RunInBatch } from './run-batch.ts';
 import { SeedTimeoutError, runWatched } from './seed-watch.ts';
-import { runSeedWithin, SECOND_RUN_MILLIS } from './stoppable.ts';
+import { SECOND_RUN_MILLIS } from './stoppable.ts';
 import type { WorkerTask } from './worker.ts';
 
 export interface BatchRunner {
@@ -46,9 +46,9 @@ export class InlineRunner implements BatchRunner {
   readonly #scenario: Scenario;
   readonly #run: RunInBatch | undefined;
 
-  /** Without a limit, runs take as long as they need. */
-  constructor(scenario: Scenario, seedLimitMillis?: number) {
-    this.#run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis);
+  /** `run` replaces `runSeed`, for example to limit its time. */
+  constructor(scenario: Scenario, run?: RunInBatch) {
+    this.#run = run;
     this.#scenario = scenario;
   }
 

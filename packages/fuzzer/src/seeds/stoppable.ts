@@ -11,8 +11,6 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core/internal';
-import { PLAIN } from '../report/style.ts';
-import { formatTraceLines } from '../report/trace-text.ts';
 import { SeedTimeoutError } from './seed-watch.ts';
 
 export type Stoppable<Result> =
@@ -47,21 +45,32 @@ export const SECOND_RUN_MILLIS = 5_000;
 
 /** Number of trace lines to show of a run that hangs. */
 const SHOWN_LINES = 12;
-const TEXT_WIDTH = 100;
+
+/** Formats trace lines, each as a line of text. */
+export type DescribeTrace = (lines: readonly TraceLine[]) => string[];
 
 /** Returns a `runSeed` with a wall-clock limit. It throws SeedTimeoutError, with the last events of the run. */
-export function runSeedWithin(limitMillis: number): (...run: Parameters<typeof runSeed>) => RunReport {
+export function runSeedWithin(
+  limitMillis: number,
+  describeTrace?: DescribeTrace,
+): (...run: Parameters<typeof runSeed>) => RunReport {
   return (scenario, seed, options = {}) => {
     const ended = runStoppable(() => runSeed(scenario, seed, options), limitMillis);
     if (ended.end === 'done') return ended.result;
     if (ended.end === 'interrupted') throw new Error('the run was interrupted');
     const stopped = `no result after ${limitMillis / 1_000} s of wall-clock time`;
-    throw new SeedTimeoutError(0, `${stopped}; ${findInfiniteLoop(scenario, seed, options, limitMillis)}`);
+    const lines = traceInfiniteLoop(scenario, seed, options, limitMillis);
+    throw new SeedTimeoutError(0, `${stopped}; ${describeInfiniteLoop(lines, describeTrace)}`);
   };
 }
 
-/** Runs the seed again with a trace, and describes the last lines before it hangs. */
-function findInfiniteLoop(scenario: Scenario, seed: string, options: RunOptions, limitMillis: number): string {
+/** Runs the seed again with a trace, and returns the last lines before it hangs. Undefined if the run ends. */
+function traceInfiniteLoop(
+  scenario: Scenario,
+  seed: string,
+  options: RunOptions,
+  limitMillis: number,
+): TraceLine[] | undefined {
   const lines: TraceLine[] = [];
   const trace = (line: TraceLine): void => {
     lines.push(line);
@@ -69,10 +78,12 @@ function findInfiniteLoop(scenario: Scenario, seed: string, options: RunOptions,
   };
   const traced = { ...options, trace, traceBatch: 1 };
   const { end } = runStoppable(() => runSeed(scenario, seed, traced), Math.min(limitMillis, SECOND_RUN_MILLIS));
-  if (end === 'done') return 'a second run ended normally. If the machine is slow, raise seedLimitMillis.';
+  return end === 'done' ? undefined : lines;
+}
+
+function describeInfiniteLoop(lines: readonly TraceLine[] | undefined, describeTrace?: DescribeTrace): string {
+  if (lines === undefined) return 'a second run ended normally. If the machine is slow, raise seedLimitMillis.';
   if (lines.length === 0) return 'the scenario may be in an infinite loop: no node has booted.';
-  return [
-    'a handler may be in an infinite loop. The last events:',
-    ...formatTraceLines(lines, { style: PLAIN, width: TEXT_WIDTH, nodeNames: [] }),
-  ].join('\n');
+  const last = describeTrace === undefined ? '' : [' The last events:', ...describeTrace(lines)].join('\n');
+  return `a handler may be in an infinite loop.${last}`;
 }

@@ -1,7 +1,12 @@
 /** Runs the candidates of the shrinker, and decides which of them count. */
 import {
+  failureOf,
+  LAST_EVENTS_KEPT,
+  originOf,
+  replayOptions,
   runSeed,
   usualEndMicros,
+  type Failure,
   type Plan,
   type ReportedViolation,
   type RunOptions,
@@ -9,9 +14,6 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
-import { failureOf, LAST_EVENTS_KEPT } from '../failure/examine-failure.ts';
-import { originOf, type Failure } from '../failure/failure.ts';
-import { replayOptions } from '../failure/replay-failure.ts';
 import { runStoppable } from '../seeds/stoppable.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
 

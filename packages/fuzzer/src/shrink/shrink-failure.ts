@@ -2,9 +2,7 @@
  * Shrinks a failure: looks for a run that violates the same property with fewer events, fewer faults and simpler
  * settings. Every step is a run of its own. The result depends only on the scenario, the failure and the budget.
  */
-import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
-import type { Failure } from '../failure/failure.ts';
-import { withStory } from '../story/tell-story.ts';
+import { callFromEventLoop, type Failure, type Scenario } from '@barksim/sim-core';
 import { CandidateRunner } from './candidate-runner.ts';
 import type { FailingRun, Stage } from './failing-run.ts';
 import { removeFaults, simplifyFaults } from './fewer-faults.ts';
@@ -101,5 +99,5 @@ function* shrinkInSteps(
     for (const stage of REPEATED_STAGES) goesOn &&= yield* run(stage(smallest, scenario, runner.trace));
   }
   for (const stage of LAST_STAGES) goesOn &&= yield* run(stage(smallest));
-  return withStory(scenario, runner.failureOf(smallest));
+  return runner.failureOf(smallest);
 }

@@ -1,6 +1,5 @@
 /** Applies the simplifications that the scenario offers. */
-import type { Intervention, Plan, Scenario, Simplification } from '@barksim/sim-core';
-import { nodeNamesOf } from '../failure/failure.ts';
+import { nodeNamesOf, type Intervention, type Plan, type Scenario, type Simplification } from '@barksim/sim-core';
 import { changePlan, type FailingRun, type Stage } from './failing-run.ts';
 import { addInterventions, lostMessages, type Trace } from './fewer-messages.ts';
 import { renumberNodes } from './renumber-nodes.ts';

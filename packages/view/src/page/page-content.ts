@@ -1,5 +1,5 @@
 /** What `barksim view` writes into the page. */
-import type { Failure } from '@barksim/fuzzer';
+import type { Failure } from '@barksim/sim-core';
 import type { EventDetails, PageRun } from '../run/page-run.ts';
 
 export interface PageContent {

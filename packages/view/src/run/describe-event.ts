@@ -1,9 +1,9 @@
 /** Describes an event in detail: what it changed, what it depends on, and the node after it. */
 import { createPalette, DebugCursor, DebugSession, describeChange, formatPath } from '@barksim/debugger';
-import { toPlainJson } from '@barksim/fuzzer';
 import {
   explainEvent,
   shownState,
+  toPlainJson,
   type NodeSpec,
   type StatePath,
   type Timeline,

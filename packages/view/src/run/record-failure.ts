@@ -1,6 +1,5 @@
 /** Records a failure that a page cannot execute, for example because it runs Node.js processes. */
-import type { Failure } from '@barksim/fuzzer';
-import type { Scenario } from '@barksim/sim-core';
+import type { Failure, Scenario } from '@barksim/sim-core';
 import type { Recording } from '../page/page-content.ts';
 import { RunSimulator } from '../simulator/run-simulator.ts';
 

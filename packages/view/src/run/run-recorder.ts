@@ -1,5 +1,5 @@
 /** Executes a run again, and records what the page shows. Works in browsers, so it imports no modules of Node.js. */
-import { describeFault, tellEvents, type StoryLine, type ToldEvent } from '@barksim/fuzzer';
+import { describeFault, tellEvents, type ToldEvent } from '@barksim/debugger';
 import {
   CauseFinder,
   EVENT_KINDS,
@@ -8,6 +8,7 @@ import {
   type Fault,
   type Narrator,
   type NodeSpec,
+  type StoryLine,
   type Timeline,
   type TraceLine,
   type Typed,

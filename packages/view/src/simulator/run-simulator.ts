@@ -5,10 +5,10 @@ import {
   openBranch,
   runBranch,
   summarizeDecision,
+  withStory,
   type Change,
 } from '@barksim/debugger';
-import { failureFileName, formatFailure, withStory, type Failure } from '@barksim/fuzzer';
-import { Timeline, type Scenario } from '@barksim/sim-core/internal';
+import { failureFileName, formatFailure, Timeline, type Failure, type Scenario } from '@barksim/sim-core/internal';
 import { EventDescriber } from '../run/describe-event.ts';
 import type { EventDetails } from '../run/page-run.ts';
 import { recordRun } from '../run/run-recorder.ts';

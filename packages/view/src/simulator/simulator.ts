@@ -1,6 +1,6 @@
 /** Requests of the page to the simulator. A worker in the page replies, or a recording if the run needs Node.js. */
 import type { Change, Decision } from '@barksim/debugger';
-import type { Failure } from '@barksim/fuzzer';
+import type { Failure } from '@barksim/sim-core';
 import type { EventDetails, PageRun } from '../run/page-run.ts';
 
 export interface Simulator {

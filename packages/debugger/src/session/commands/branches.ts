@@ -1,7 +1,7 @@
 /** Commands that change one thing in the run, and show what would have happened. */
 import fs from 'node:fs';
-import { writeFailureAs } from '@barksim/fuzzer';
-import { didYouMean, FAULT_KINDS, SECOND, type Fault, type Timeline } from '@barksim/sim-core';
+import path from 'node:path';
+import { didYouMean, FAULT_KINDS, formatFailure, SECOND, type Fault, type Timeline } from '@barksim/sim-core';
 import type { Branch } from '../../branches/run-branch.ts';
 import { ChangeError, type Change } from '../../branches/change.ts';
 import { failureIn } from '../../failure-in.ts';
@@ -165,7 +165,8 @@ const save: Command = {
     if (failure === undefined) throw new CommandError(`${name} violates no property: only failures can be saved`);
     if (fs.existsSync(file)) throw new CommandError(`${file} exists: expected the name of a new file`);
     try {
-      writeFailureAs(file, failure);
+      fs.mkdirSync(path.dirname(file), { recursive: true });
+      fs.writeFileSync(file, formatFailure(failure));
     } catch (error) {
       throw new CommandError(`cannot write ${file}: ${(error as Error).message}`);
     }

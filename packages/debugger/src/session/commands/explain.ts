@@ -1,7 +1,7 @@
 /** `explain`: finds the event that decided the failure. */
-import { formatStory } from '@barksim/fuzzer';
 import { drawRisk, summarizeDecision, tellDecision } from '../../decision/describe-decision.ts';
 import { findDecisionInSteps } from '../../decision/find-decision.ts';
+import { formatStory } from '../../report/story-text.ts';
 import type { Command } from '../command.ts';
 
 export const explain: Command = {

@@ -4,13 +4,13 @@ import { groupBy } from '../history/group-by.ts';
 import type { OperationId } from '../history/operation.ts';
 import type { RecordedOperation } from '../readers/history-event.ts';
 import { describeTransaction, nameOf, type Transaction } from '../transactions/transaction.ts';
-import type { PageLane } from './history-page.ts';
+import type { ChartLane } from './history-chart.ts';
 
 const MAX_BARS = 400;
 /** Number of operations shown before the first one of the witness. */
 const MAX_BEFORE_WITNESS = 20;
 
-export function transactionLanes(transactions: readonly Transaction[], witness: ReadonlySet<OperationId>): PageLane[] {
+export function transactionLanes(transactions: readonly Transaction[], witness: ReadonlySet<OperationId>): ChartLane[] {
   const sessions = groupBy(nearestTo(witness, transactions), ({ session }) => session);
   return [...sessions].map(([session, members]) => ({
     name: `session ${session}`,
@@ -32,7 +32,10 @@ export function transactionLanes(transactions: readonly Transaction[], witness: 
   }));
 }
 
-export function recordedLanes(operations: readonly RecordedOperation[], witness: ReadonlySet<OperationId>): PageLane[] {
+export function recordedLanes(
+  operations: readonly RecordedOperation[],
+  witness: ReadonlySet<OperationId>,
+): ChartLane[] {
   const processes = groupBy(nearestTo(witness, operations), ({ process }) => process);
   return [...processes].map(([process, members]) => ({
     name: `process ${process}`,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkFileWithPage } from '../src/index.ts';
+import { chartHistory, checkFile, type CheckFileOptions } from '@barksim/checkers';
+import { renderHistoryPage } from '../src/history/render-history.ts';
 
 const STALE = [
   '{"client":1,"f":"write","value":1,"invoked":1,"returned":2}',
@@ -8,8 +9,13 @@ const STALE = [
   '{"client":3,"f":"read","result":2,"invoked":7,"returned":8}',
 ].join('\n');
 
+function pageOf(text: string, options: CheckFileOptions = {}): string {
+  const report = checkFile(text, options);
+  return renderHistoryPage(report, chartHistory(text, report, options));
+}
+
 describe('the HTML page of a history', () => {
-  const { html, report } = checkFileWithPage(STALE, { file: '<stale>.jsonl', table: true });
+  const html = pageOf(STALE, { file: '<stale>.jsonl', table: true });
 
   it('is self-contained', () => {
     expect(html).not.toMatch(/(?:src|href)="(?!#)/);
@@ -29,7 +35,7 @@ describe('the HTML page of a history', () => {
       /class="bar blocked witness"[^>]*data-detail="#3 client 2: read -&gt; 1 [^"]*no place in any legal order: while it ran, the state could only be 2"/,
     );
     expect(html).toMatch(/class="bar later"[^>]*data-detail="#4 client 3/);
-    expect(report.verdict).toBe('violation');
+    expect(html).toContain('class="verdict violation"');
   });
 
   it('shows which models hold', () => {
@@ -43,9 +49,9 @@ describe('the HTML page of a history', () => {
   });
 
   it('also shows correct histories and transactions', () => {
-    const correct = checkFileWithPage(STALE.split('\n').slice(0, 2).join('\n'));
-    expect(correct.html).toContain('class="verdict ok"');
+    const correct = pageOf(STALE.split('\n').slice(0, 2).join('\n'));
+    expect(correct).toContain('class="verdict ok"');
     const skewed = '{"sessions":[[{"ops":[["r","x",null],["w","x",1]]}],[{"ops":[["r","x",null],["w","x",2]]}]]}';
-    expect(checkFileWithPage(skewed).html).toMatch(/>session 0<[^]*lost-update/);
+    expect(pageOf(skewed)).toMatch(/>session 0<[^]*lost-update/);
   });
 });

@@ -1,7 +1,7 @@
 /** Formats trace lines: an event on one line, with index and time, and its effects indented below it. */
 import { inspect } from 'node:util';
 import { EVENT_KINDS, formatMicros, type Fault, type TraceLine } from '@barksim/sim-core';
-import { describeFault } from './fault-text.ts';
+import { describeFault } from '../rendering/fault-text.ts';
 import { printable } from './printable.ts';
 import type { Style } from './style.ts';
 

@@ -1,36 +1,46 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '@barksim/sim-core';
-import { failureOf } from '../src/failure/examine-failure.ts';
+import { failureOf, runSeed } from '@barksim/sim-core';
 import { formatTraceLines } from '../src/report/trace-text.ts';
 import { PLAIN } from '../src/report/style.ts';
 import { describeFailure } from '../src/report/violation-report.ts';
-import { tokenRing } from './support/token-ring.mjs';
+import { withStory } from '../src/story/tell-story.ts';
+import { relayScenario } from './support/relay-scenario.ts';
 
-const options = { bug: 'D1', lastEvents: 60 };
-const failure = failureOf(tokenRing, runSeed(tokenRing, '0', options), options)!;
+const scenario = relayScenario(19);
+const options = { lastEvents: 60 };
+const failure = failureOf(scenario, runSeed(scenario, '0', options), options)!;
 
 describe('the report of a violation', () => {
   it('shows the violation, the last events and the command that reproduces it', () => {
-    expect(describeFailure(failure, 'barksim replay ring.json', { width: 80, events: 3 })).toMatchInlineSnapshot(`
-      "Violation ring/one-holder
-        expected  at most one node holds the token
-        seen      n1 and n2 hold it
-        at        event 86, at 0.052223s of virtual time
-        nodes     n1, n2
-        run       test/token-ring, seed 0, bug D1 planted, fingerprint
-                  5f9de31f66318c4a
+    expect(describeFailure(failure, 'barksim replay relay.json', { width: 80, events: 3 })).toMatchInlineSnapshot(`
+      "Violation relay/modest
+        expected  at most 19 rumors
+        seen      20 rumors
+        at        event 198, at 1.200279s of virtual time
+        nodes     n2
+        run       test/relay, seed 0, fingerprint 90aa8d17f3997ea2
 
       The last events
-        #84  0.051652s  n5  timer PassOn
-                          n5 -> n1  Token  { turn: 25 }
-        #85  0.051829s  n2 <- n1  Token  { turn: 21 }
-                          n2 -> n1  Ack  { turn: 21 }
-        #86  0.052223s  n1 <- n5  Token  { turn: 25 }
-                          n1 -> n5  Ack  { turn: 25 }
-                          violation of ring/one-holder
+        #196  1.200000s  n1  timer tell
+                           n1  invoke  { id: 33, operation: { f: 'tell', text: 'n1-...
+                           n1 -> n2  rumor  { text: 'n1-11' }
+                           n1 -> n3  rumor  { text: 'n1-11' }
+                           n1  return  ok  { id: 33, result: 12 }
+                           note:  told n1-11
+        #197  1.200233s  n2 <- n1  rumor  { text: 'n1-11' }
+        #198  1.200279s  n2 <- n3  rumor  { text: 'n3-11' }
+                           violation of relay/modest
 
-      Replay: barksim replay ring.json"
+      Replay: barksim replay relay.json"
     `);
+  });
+
+  it('counts and tells the messages that the shrinker has dropped', () => {
+    const plan = { settings: {}, faults: [], interventions: [{ on: 'n1>n2 *', action: 'drop' } as const] };
+    const found = failureOf(scenario, runSeed(scenario, '0', { plan }))!;
+    const report = describeFailure(withStory(scenario, { ...found, foundIn: { events: 900 } }), undefined);
+    expect(report).toContain('events, 1 fault; 900 events before shrinking');
+    expect(report).toContain('Fault drop: every message from n1 to n2');
   });
 
   it('does not exceed its width', () => {
@@ -47,8 +57,8 @@ describe('the report of a violation', () => {
       faint: (text: string) => text,
     };
     const report = describeFailure(failure, 'barksim replay', { style });
-    expect(report).toContain('<Violation> *ring/one-holder*');
-    expect(report).toContain('<violation of ring/one-holder>');
+    expect(report).toContain('<Violation> *relay/modest*');
+    expect(report).toContain('<violation of relay/modest>');
   });
 });
 

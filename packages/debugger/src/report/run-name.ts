@@ -1,6 +1,5 @@
 /** Names a run in reports. A name has a seed only if that seed fails by itself, so that every printed seed reproduces. */
-import { formatDuration } from '@barksim/sim-core';
-import type { Failure } from '../failure/failure.ts';
+import { formatDuration, type Failure } from '@barksim/sim-core';
 
 export type NamedRun = Pick<Failure, 'scenario' | 'failingSeed' | 'foundIn'> & {
   readonly options: Pick<Failure['options'], 'bug' | 'strict'>;

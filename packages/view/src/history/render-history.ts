@@ -2,8 +2,8 @@
  * Renders a checked history as one self-contained HTML page. The chart is an SVG with a lane per client. The distance
  * between two events is constant, whatever their times are. A printed page shows the chart in strips.
  */
+import type { ChartBar, CheckReport, HistoryChart, ModelRow } from '@barksim/checkers';
 import { PAGE_SCRIPT, PAGE_STYLE } from './page-assets.ts';
-import type { HistoryPage, PageBar } from './history-page.ts';
 
 const LANE_HEIGHT = 46;
 const ROW_HEIGHT = 24;
@@ -14,8 +14,11 @@ const LETTER_WIDTH = 7.3;
 const STRIP_WIDTH = 1300;
 const MAX_STATES = 12;
 
-export function renderPage(page: HistoryPage): string {
-  const { title, verdict, summary, explanation, witness, notes, models } = page;
+export function renderHistoryPage(report: CheckReport, chart: HistoryChart): string {
+  const { file, verdict, operations, model, format, explanation, models = [] } = report;
+  const title = file === '' ? 'History' : file;
+  const summary = `${operations} operations, model ${model}, format ${format}`;
+  const witness = report.witness.map(({ text }) => text);
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -31,27 +34,27 @@ export function renderPage(page: HistoryPage): string {
 </header>
 ${explanation === '' ? '' : `<section class="why"><h2>Why</h2><p>${escapeText(explanation)}</p></section>`}
 <section class="chart"><h2>History</h2>
-${legend(page)}
-${chart(page)}
+${legend(chart)}
+${drawChart(chart)}
 <div id="detail" role="status">Select an operation to see its details.</div>
 </section>
 ${list('Witness', witness)}
 ${modelTable(models)}
-${list('Notes', notes)}
+${list('Notes', [...report.notes, ...chart.notes])}
 <script>${PAGE_SCRIPT}</script>
 </body>
 </html>
 `;
 }
 
-function legend(page: HistoryPage): string {
-  const roles = new Set(page.lanes.flatMap(({ bars }) => bars.map(({ role }) => role)));
+function legend(chart: HistoryChart): string {
+  const roles = new Set(chart.lanes.flatMap(({ bars }) => bars.map(({ role }) => role)));
   const entries: string[] = [];
   if (roles.has('ordered')) entries.push('<span class="key ordered"></span> legal order, with the place in it');
   if (roles.has('blocked')) entries.push('<span class="key blocked"></span> violation: not in any legal order');
   if (roles.has('open') && roles.has('ordered')) entries.push('<span class="key open"></span> not in the order');
   if (roles.has('later')) entries.push('<span class="key later"></span> called after the violation');
-  if (page.lanes.some(({ bars }) => bars.some(({ isWitness }) => isWitness)))
+  if (chart.lanes.some(({ bars }) => bars.some(({ isWitness }) => isWitness)))
     entries.push('<span class="key open witness"></span> witness');
   return `<p class="legend">${entries.join(' &nbsp; ')}</p>`;
 }
@@ -61,10 +64,10 @@ function list(heading: string, entries: readonly string[]): string {
   return `<section><h2>${heading}</h2><ol>${entries.map((entry) => `<li>${escapeText(entry)}</li>`).join('')}</ol></section>`;
 }
 
-function modelTable(models: HistoryPage['models']): string {
+function modelTable(models: readonly ModelRow[]): string {
   if (models.length === 0) return '';
   const rows = models.map(
-    ({ model, holds, explanation }, row) =>
+    ({ model, holds, explanation = '' }, row) =>
       `<tr><td>${escapeText(model)}</td><td class="${holds}">${holds}</td><td>${explanation !== '' && explanation === models[row - 1]?.explanation ? 'same as above' : escapeText(explanation)}</td></tr>`,
   );
   return `<section><h2>Models</h2><table><thead><tr><th>model</th><th>holds</th><th>why</th></tr></thead><tbody>${rows.join('')}</tbody></table></section>`;
@@ -72,12 +75,12 @@ function modelTable(models: HistoryPage['models']): string {
 
 /** Operations of a client overlap if one of them never returned. They are drawn in separate rows. */
 interface PlacedBar {
-  readonly bar: PageBar;
+  readonly bar: ChartBar;
   readonly row: number;
 }
 
-function chart(page: HistoryPage): string {
-  const bars = page.lanes.flatMap((lane) => lane.bars);
+function drawChart(chart: HistoryChart): string {
+  const bars = chart.lanes.flatMap((lane) => lane.bars);
   const moments = [...new Set(bars.flatMap(({ from, to }) => (to === Infinity ? [from] : [from, to])))].sort(
     (left, right) => left - right,
   );
@@ -89,7 +92,7 @@ function chart(page: HistoryPage): string {
   const names: string[] = [];
   const parts: string[] = [];
   let y = TOP;
-  for (const [number, lane] of page.lanes.entries()) {
+  for (const [number, lane] of chart.lanes.entries()) {
     const { placed, rows } = inRows(lane.bars);
     const height = LANE_HEIGHT + (rows - 1) * ROW_HEIGHT;
     const stripe = number % 2 === 0 ? 'even' : 'odd';
@@ -98,7 +101,7 @@ function chart(page: HistoryPage): string {
     );
     parts.push(`<rect class="lane ${stripe}" x="0" y="${y}" width="${width}" height="${height}"/>`);
     for (const { bar, row } of placed)
-      parts.push(drawBar(bar, xOf(bar.from), xOf(bar.to), y + 11 + row * ROW_HEIGHT, page.statesMet));
+      parts.push(drawBar(bar, xOf(bar.from), xOf(bar.to), y + 11 + row * ROW_HEIGHT, chart.statesMet));
     y += height;
   }
   for (const bar of bars)
@@ -124,7 +127,7 @@ function strips(width: number, height: number): string {
 }
 
 /** The distance between two events. Most labels then fit into their bars. */
-function stepWidth(bars: readonly PageBar[], column: ReadonlyMap<number, number>): number {
+function stepWidth(bars: readonly ChartBar[], column: ReadonlyMap<number, number>): number {
   const needed = bars
     .filter(({ to }) => to !== Infinity)
     .map(
@@ -136,7 +139,7 @@ function stepWidth(bars: readonly PageBar[], column: ReadonlyMap<number, number>
   return Math.min(Math.max(STEP_WIDTH, wanted), 120, Math.max(STEP_WIDTH, 24_000 / Math.max(1, column.size)));
 }
 
-function inRows(bars: readonly PageBar[]): { placed: PlacedBar[]; rows: number } {
+function inRows(bars: readonly ChartBar[]): { placed: PlacedBar[]; rows: number } {
   const ends: number[] = [];
   const placed = bars.map((bar): PlacedBar => {
     let row = ends.findIndex((end) => end < bar.from);
@@ -147,7 +150,7 @@ function inRows(bars: readonly PageBar[]): { placed: PlacedBar[]; rows: number }
   return { placed, rows: Math.max(1, ends.length) };
 }
 
-function drawBar(bar: PageBar, x: number, end: number, y: number, statesMet: readonly string[]): string {
+function drawBar(bar: ChartBar, x: number, end: number, y: number, statesMet: readonly string[]): string {
   const width = Math.max(10, end - x - 3);
   const isOpen = bar.to === Infinity;
   const states =

@@ -1,14 +1,11 @@
 /** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
-import { Timeline, type Scenario } from '@barksim/sim-core';
-import type { Failure } from '../failure/failure.ts';
-import { describeError } from '../seeds/run-batch.ts';
+import { Timeline, type Failure, type Scenario, type Story } from '@barksim/sim-core';
 import { chooseSentences } from './choose-sentences.ts';
 import { describeFaults, describeInterventions } from './describe-faults.ts';
 import { describeSilence } from './describe-silence.ts';
 import { RunNarrator } from './narrate-run.ts';
 import { recordEvents, type RecordedEvent } from './recorded-events.ts';
 import type { RunStep } from './run-step.ts';
-import type { Story } from './story.ts';
 import { mergeSentences, type ToldLine } from './told-event.ts';
 
 /** Number of events before the violation that a story covers. Recording them takes less than a second. */
@@ -24,7 +21,7 @@ export function withStory(scenario: Scenario, failure: Failure): Failure {
     return story.lines.length === 0 ? failure : { ...failure, story };
   } catch (error) {
     const { eventIndex, atMicros } = failure.violation;
-    const text = `cannot tell the story: ${describeError(error)}`;
+    const text = `cannot tell the story: ${String(error)}`;
     return { ...failure, story: { lines: [{ eventIndex, atMicros, text }], nodes: [] } };
   }
 }

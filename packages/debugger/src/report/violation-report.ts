@@ -1,6 +1,5 @@
 /** Describes a failure: the violated property, its story, and the command that reproduces it. */
-import { formatMicros } from '@barksim/sim-core';
-import { countFaults, type Failure } from '../failure/failure.ts';
+import { countFaults, formatMicros, type Failure } from '@barksim/sim-core';
 import { withPrintableTexts } from './printable.ts';
 import { nameRun } from './run-name.ts';
 import { describeStarvation } from './starvation-text.ts';

@@ -1,6 +1,5 @@
 /** Formats the story of a failure. */
-import { formatMicros } from '@barksim/sim-core';
-import type { Story } from '../story/story.ts';
+import { formatMicros, type Story } from '@barksim/sim-core';
 import type { Style } from './style.ts';
 import { wrapped } from './wrapped.ts';
 

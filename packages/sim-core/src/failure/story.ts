@@ -1,5 +1,5 @@
 /** The story of a failure: a few events that explain its violation, and the nodes involved. Plain data. */
-import type { Micros } from '@barksim/sim-core';
+import type { Micros } from '../time.ts';
 
 export interface Story {
   readonly lines: readonly StoryLine[];

@@ -9,7 +9,7 @@ import type { OperationId } from '../history/operation.ts';
 export type BarRole = 'ordered' | 'blocked' | 'open' | 'later';
 
 /** An operation in the chart. */
-export interface PageBar {
+export interface ChartBar {
   readonly id: OperationId;
   readonly label: string;
   /** The full description, shown when the mouse is over the bar. */
@@ -26,22 +26,16 @@ export interface PageBar {
 }
 
 /** The operations of one client, process or session. */
-export interface PageLane {
+export interface ChartLane {
   readonly name: string;
-  readonly bars: readonly PageBar[];
+  readonly bars: readonly ChartBar[];
 }
 
-/** Contents of the HTML page for a checked history. */
-export interface HistoryPage {
-  readonly title: string;
-  readonly verdict: 'ok' | 'violation' | 'unknown';
-  readonly summary: string;
-  readonly explanation: string;
+/** A checked history as a chart. Plain data. */
+export interface HistoryChart {
+  readonly lanes: readonly ChartLane[];
   /** Possible states while the blocked operation ran. */
   readonly statesMet: readonly string[];
-  readonly lanes: readonly PageLane[];
-  /** Descriptions of the operations in the witness. */
-  readonly witness: readonly string[];
+  /** What the chart leaves out. */
   readonly notes: readonly string[];
-  readonly models: readonly { readonly model: string; readonly holds: string; readonly explanation: string }[];
 }

@@ -8,7 +8,7 @@ import type { Operation, OperationId } from '../history/operation.ts';
 import { InternedModel } from '../linearizability/interned-model.ts';
 import { LinearizationSearch } from '../linearizability/linearization-search.ts';
 import type { Specification } from '../models/specification.ts';
-import type { BarRole, HistoryPage, PageBar } from './history-page.ts';
+import type { BarRole, ChartBar, HistoryChart } from './history-chart.ts';
 
 const MAX_STEPS = 2_000_000;
 const MAX_BARS = 400;
@@ -20,7 +20,7 @@ export function linearizabilityLanes(
   part: readonly Operation[],
   specification: Specification,
   witness: readonly Operation[],
-): Pick<HistoryPage, 'lanes' | 'statesMet' | 'notes'> {
+): HistoryChart {
   const describeState = specification.describeState ?? describeValue;
   const model = new InternedModel(specification);
   const search = new LinearizationSearch();
@@ -35,7 +35,7 @@ export function linearizabilityLanes(
   model.load(orderable);
   let state = model.stateOf(specification.initial);
   const order = search.decide(model, state, MAX_STEPS) === 'found' ? search.foundOrder() : [];
-  const placed = new Map<OperationId, Pick<PageBar, 'place' | 'stateBefore' | 'stateAfter'>>();
+  const placed = new Map<OperationId, Pick<ChartBar, 'place' | 'stateBefore' | 'stateAfter'>>();
   for (const [index, operation] of order.entries()) {
     const after = model.step(state, operation);
     const [stateBefore, stateAfter] = [state, after].map((number) => describeState(model.valueOf(number)));
@@ -47,7 +47,7 @@ export function linearizabilityLanes(
   if (shown.length < part.length) notes.push(`The chart leaves out ${count(part.length - shown.length, 'operation')}.`);
   const lanes = [...groupBy(shown, ({ client }) => client)].map(([client, operations]) => ({
     name: `client ${client}`,
-    bars: operations.map((operation): PageBar => ({
+    bars: operations.map((operation): ChartBar => ({
       id: operation.id,
       label: describeCall(operation),
       text: describeOperation(operation),

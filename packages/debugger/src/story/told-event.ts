@@ -1,6 +1,6 @@
 /** Sentences about the events of a run. A story shows some of them. */
+import type { StoryLine } from '@barksim/sim-core';
 import type { PlainSentence } from './plain-narrator.ts';
-import type { StoryLine } from './story.ts';
 
 /** Sentences further apart are not merged. */
 const MAX_DISTANCE = 20;

@@ -6,11 +6,11 @@ import {
   type Intervention,
   type Micros,
   type NodeId,
+  type StoryLine,
 } from '@barksim/sim-core';
 import { faultStatuses, type World } from '@barksim/sim-core/internal';
-import { describeFault } from '../report/fault-text.ts';
+import { describeFault } from '../rendering/fault-text.ts';
 import type { RecordedEvent } from './recorded-events.ts';
-import type { StoryLine } from './story.ts';
 import { describeValue } from './values.ts';
 
 const MAX_FAULTS = 3;

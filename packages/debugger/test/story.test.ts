@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed, type AnyProgram, type Narrator, type Scenario } from '@barksim/sim-core';
-import { failureOf } from '../src/failure/examine-failure.ts';
+import { failureOf, runSeed, type AnyProgram, type Narrator, type Scenario } from '@barksim/sim-core';
 import { storyInLines } from '../src/report/story-text.ts';
 import { withStory } from '../src/story/tell-story.ts';
-import { tokenRing } from './support/token-ring.mjs';
+import { relayScenario } from './support/relay-scenario.ts';
 
-const ring = tokenRing as unknown as Scenario;
+/** Fails soon after a partition has lost rumors. */
+const relay = relayScenario(19);
 
-function storyOf(scenario: Scenario, seed: string, bug?: string): string[] {
-  const report = runSeed(scenario, seed, bug === undefined ? {} : { bug });
+function storyOf(scenario: Scenario): string[] {
+  const report = runSeed(scenario, '0');
   return storyInLines(withStory(scenario, failureOf(scenario, report)!).story!);
 }
 
@@ -44,11 +44,11 @@ const client: AnyProgram = {
 };
 
 const forgetful: Scenario = {
-  ...ring,
+  ...relay,
   name: 'test/forgetful',
   draw: () => ({ settings: {}, faults: [{ kind: 'crash', nodes: [0], at: 150_000, until: 160_000 }] }),
   build: (plan) => ({
-    ...ring.build({ settings: { size: 1 }, faults: plan.faults }),
+    ...relay.build(plan),
     nodes: [
       { name: 'server', program: server, options: {} },
       { name: 'client', program: client, options: {} },
@@ -64,17 +64,17 @@ const forgetful: Scenario = {
   }),
 };
 
-function ringWith(narrator: Narrator): Scenario {
+function relayWith(narrator: Narrator): Scenario {
   const build: Scenario['build'] = (plan, bug) => {
-    const spec = ring.build(plan, bug);
+    const spec = relay.build(plan, bug);
     return { ...spec, nodes: spec.nodes.map((node) => ({ ...node, narrator })) };
   };
-  return { ...ring, build };
+  return { ...relay, build };
 }
 
 describe('the story of a failure', () => {
   it('tells operations, faults and lost values of a system that it does not know', () => {
-    expect(storyOf(forgetful, '0')).toEqual([
+    expect(storyOf(forgetful)).toEqual([
       '#2 server handles write { value: 7 } from client: value changes from 0 to 7',
       '#3 client: write 7 -> 7',
       '#5 server handles read from client, and sends answer { value: 7 } to client',
@@ -88,29 +88,33 @@ describe('the story of a failure', () => {
   });
 
   it('tells which messages were lost', () => {
-    expect(storyOf(ring, '0', 'D1')).toContainEqual(
-      expect.stringMatching(/^#\d+ n\d handles PassOn: .* \[lost: Token to n\d\]$/),
+    const narrator: Narrator = {
+      event: ({ node, lines }) =>
+        lines.some(({ kind }) => kind === 'drop') ? [{ text: `${node} tries in vain`, importance: 3 }] : [],
+    };
+    expect(storyOf(relayWith(narrator))).toContainEqual(
+      expect.stringContaining('n3 tries in vain [lost: rumor to n1]'),
     );
   });
 
   it('uses the words of a narrator', () => {
-    const narrator: Narrator<{ turn: number; isHolding: boolean }> = {
+    const narrator: Narrator<{ rumors: string[] }> = {
       event: ({ node, before, after }) =>
-        after.isHolding && !before.isHolding
-          ? [{ text: `${node} takes the token of turn ${after.turn}`, importance: 3 }]
+        after.rumors.length > before.rumors.length
+          ? [{ text: `${node} learns rumor ${after.rumors.length}`, importance: 3 }]
           : [],
-      node: ({ turn }) => `is at turn ${turn}`,
+      node: ({ rumors }) => `knows ${rumors.length} rumors`,
     };
-    const story = storyOf(ringWith(narrator), '0', 'D1');
-    expect(story).toContain('#86 n1 takes the token of turn 25 [6 times like this since #14]');
-    expect(story).toContain('n1: is at turn 25');
+    const story = storyOf(relayWith(narrator));
+    expect(story).toContain('#179 each of n1, n2 and n3 learns rumor 17 [17 times like this since #4]');
+    expect(story).toContain('n2: knows 20 rumors');
   });
 
   it('says why a narrator fails', () => {
     const event = (): never => {
       throw new Error('no words');
     };
-    expect(storyOf(ringWith({ event }), '0', 'D1')).toEqual(['#86 cannot tell the story: Error: no words']);
+    expect(storyOf(relayWith({ event }))).toEqual(['#198 cannot tell the story: Error: no words']);
   });
 });
 

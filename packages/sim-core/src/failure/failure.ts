@@ -1,6 +1,9 @@
 /** A failing run: everything that is needed to reproduce it, its last events and its story. */
-import type { Micros, Plan, ReportedViolation, Scenario, Starvation, TraceLine } from '@barksim/sim-core';
-import type { Story } from '../story/story.ts';
+import type { Starvation } from '../liveness/starvation.ts';
+import type { ReportedViolation, RunOptions, RunReport, TraceLine } from '../run.ts';
+import type { Plan, Scenario } from '../scenario.ts';
+import type { Micros } from '../time.ts';
+import type { Story } from './story.ts';
 
 export interface Failure {
   readonly scenario: string;
@@ -43,6 +46,42 @@ export interface SeedRun {
   readonly seed: string;
   readonly untilMicros?: Micros;
   readonly liveness?: boolean;
+}
+
+/** Number of events before the violation in a failure file. */
+export const LAST_EVENTS_KEPT = 60;
+
+/**
+ * Returns undefined if the run had no violation. `options` are those of the run. Without them, or with a plan among them,
+ * the failure has no `failingSeed`.
+ */
+export function failureOf(scenario: Scenario, report: RunReport, options?: RunOptions): Failure | undefined {
+  const [violation] = report.violations;
+  if (violation === undefined) return undefined;
+  return {
+    scenario: report.scenario,
+    seed: report.seed,
+    ...(options !== undefined && options.plan === undefined && { failingSeed: seedRunOf(report.seed, options) }),
+    options: { untilMicros: report.untilMicros, bug: report.bug ?? null, strict: report.strict },
+    nodeNames: nodeNamesOf(scenario, report.plan, report.bug),
+    plan: report.plan,
+    violation,
+    events: report.events,
+    simulatedMicros: report.simulatedMicros,
+    fingerprint: report.fingerprint,
+    lastEvents: report.lastEvents,
+    ...(report.starvation === undefined ? {} : { starvation: report.starvation }),
+  };
+}
+
+function seedRunOf(seed: string, { untilMicros, liveness }: RunOptions): SeedRun {
+  return { seed, ...(untilMicros !== undefined && { untilMicros }), ...(liveness === true && { liveness }) };
+}
+
+/** Returns the options that run a failure again. */
+export function replayOptions(failure: Failure): RunOptions {
+  const { untilMicros, bug, strict } = failure.options;
+  return { untilMicros, strict, plan: failure.plan, ...(bug === null ? {} : { bug }) };
 }
 
 /** Returns the number of faults in a plan. Each intervention counts as one. */

@@ -1,0 +1,53 @@
+/**
+ * Runs seeds for commands, scripts and tests, and adds the stories to their failures. These functions are async, because
+ * processes need a turn of the event loop.
+ */
+import { formatTraceLines, PLAIN, withStory } from '@barksim/debugger';
+import * as fuzzer from '@barksim/fuzzer';
+import * as core from '@barksim/sim-core';
+import type { CampaignOptions, CampaignResult, Replay, ShrinkOptions } from '@barksim/fuzzer';
+import type { Failure, RunOptions, RunReport, Scenario, TraceLine } from '@barksim/sim-core';
+
+const TRACE_WIDTH = 100;
+
+/**
+ * Runs one seed. The same scenario, seed and options give the same report. A violation is part of the report. Rejects if
+ * a program or the scenario breaks the rules of the engine.
+ */
+export function runSeed(scenario: Scenario, seed: string, options: RunOptions = {}): Promise<RunReport> {
+  return core.callFromEventLoop(() => core.runSeed(scenario, seed, options));
+}
+
+/** Runs a saved failure again, and tells whether it still occurs. */
+export function replayFailure(scenario: Scenario, failure: Failure): Promise<Replay> {
+  return core.callFromEventLoop(() => replayWithStory(scenario, failure));
+}
+
+/** Like `replayFailure`, but synchronous. `trace` gets every line of the trace. */
+export function replayWithStory(scenario: Scenario, failure: Failure, trace?: (line: TraceLine) => void): Replay {
+  const replay = fuzzer.replayFailure(scenario, failure, trace);
+  return { ...replay, failure: replay.failure && withStory(scenario, replay.failure) };
+}
+
+/**
+ * Runs a scenario with many seeds: at least one, unless it is interrupted. Throws if a seed cannot run, or if a worker
+ * fails.
+ */
+export function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
+  return fuzzer.runCampaign(options, { withStory, describeTrace });
+}
+
+/** Returns the smallest failure that was found, or undefined if the failure does not occur any more. */
+export async function shrinkFailure(
+  scenario: Scenario,
+  failure: Failure,
+  options: ShrinkOptions = {},
+): Promise<Failure | undefined> {
+  const shrunk = await fuzzer.shrinkFailure(scenario, failure, options);
+  return shrunk && core.callFromEventLoop(() => withStory(scenario, shrunk));
+}
+
+/** Formats the last lines of a run that hangs. */
+export function describeTrace(lines: readonly TraceLine[]): string[] {
+  return formatTraceLines(lines, { style: PLAIN, width: TRACE_WIDTH, nodeNames: [] });
+}
