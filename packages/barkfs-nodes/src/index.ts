@@ -1,3 +1,4 @@
+/** All programs, for the tests of this package. Other packages import the entries. */
 export * from './raft/index.ts';
 export * from './kv/index.ts';
 export * from './barkfs/index.ts';

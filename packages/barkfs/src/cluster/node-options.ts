@@ -1,13 +1,14 @@
 /** The programs of BarkFS, with sizes and timeouts for real machines. */
 import path from 'node:path';
 import {
-  DEFAULT_RAFT_OPTIONS,
   gatewayProgram,
   makeBarkfsOptions,
   makeChunkServerProgram,
   makeMasterProgram,
-} from '@barksim/barkfs-nodes';
-import type { BarkfsOptions, MasterOptions } from '@barksim/barkfs-nodes';
+  type BarkfsOptions,
+  type MasterOptions,
+} from '@barksim/barkfs-nodes/barkfs';
+import { DEFAULT_RAFT_OPTIONS } from '@barksim/barkfs-nodes/raft';
 import { nodeIdOf, SetupError, type NodeOptions } from '@barksim/host';
 import { MILLISECOND, SECOND, type AnyProgram } from '@barksim/sim-core';
 import { readCredentials, type BarkfsCluster, type Role } from './cluster-folder.ts';

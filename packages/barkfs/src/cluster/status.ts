@@ -1,5 +1,11 @@
 /** The reports of nodes for the status page. */
-import type { ChunkServerState, GatewayState, LeadingState, MasterMetadata, MasterState } from '@barksim/barkfs-nodes';
+import type {
+  ChunkServerState,
+  GatewayState,
+  LeadingState,
+  MasterMetadata,
+  MasterState,
+} from '@barksim/barkfs-nodes/barkfs';
 import type { RealNode } from '@barksim/host';
 import type { Micros, NodeId } from '@barksim/sim-core';
 import type { BarkfsCluster, BarkfsNode } from './cluster-folder.ts';

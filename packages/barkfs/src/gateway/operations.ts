@@ -1,5 +1,5 @@
 /** Runs the gateway program, and turns its operations into promises. */
-import type { FileOperation, GatewayInput } from '@barksim/barkfs-nodes';
+import type { FileOperation, GatewayInput } from '@barksim/barkfs-nodes/barkfs';
 import { startNode, type NodeOptions, type RealNode } from '@barksim/host';
 import type { OperationId } from '@barksim/sim-core';
 import { HttpError } from './http-error.ts';

@@ -1,6 +1,6 @@
 /** Builds the world of a BarkFS scenario from its settings. Nodes are named `m1`…, `cs1`…, `c1`…. */
-import type { BarkfsOptions, MasterOptions } from '@barksim/barkfs-nodes';
-import { DEFAULT_RAFT_OPTIONS, makeBarkfsOptions } from '@barksim/barkfs-nodes';
+import { makeBarkfsOptions, type BarkfsOptions, type MasterOptions } from '@barksim/barkfs-nodes/barkfs';
+import { DEFAULT_RAFT_OPTIONS } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { NodeClockOptions, NodeSpec, Plan, WorldSpec } from '@barksim/authoring/faults';
 import { checkCounts } from '../count-limit.ts';

@@ -1,5 +1,5 @@
 /** Properties that must hold within a time limit after the last fault. */
-import type { BarkfsOptions, ChunkMetadata, ChunkServerState } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions, ChunkMetadata, ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { Deadline, WorldView } from '@barksim/authoring/observers';
 import { activeServers, countRacks } from './properties/placement-checks.ts';

@@ -9,7 +9,7 @@ import {
   type ChunkHandle,
   type MasterMetadata,
   type MasterOperation,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Micros, type NodeId, type Scenario } from '@barksim/authoring';
 import type { Plan, WorldSpec } from '@barksim/authoring/faults';
 import type { Deadline } from '@barksim/authoring/observers';

@@ -2,8 +2,7 @@
  * Operations that show that BarkFS works again after the last fault. Each client appends to a shared file, creates a
  * file, writes across a chunk boundary, and reads the data back.
  */
-import type { BarkfsOptions, FileOperation, ReadResult } from '@barksim/barkfs-nodes';
-import { zeroBytes } from '@barksim/barkfs-nodes';
+import { zeroBytes, type BarkfsOptions, type FileOperation, type ReadResult } from '@barksim/barkfs-nodes/barkfs';
 import { payloadText } from '@barksim/authoring/nodes';
 import type { OperationRecord, WorldView } from '@barksim/authoring/observers';
 import { makeRecord } from './workload/records.ts';

@@ -5,7 +5,7 @@
  *
  * Full replication is not required, because replicas on faulty servers may count as current.
  */
-import type { BarkfsOptions } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
 import type { LivenessCore, LivenessDemand, Plan, RandomStreams } from '@barksim/authoring/faults';
 import type { WorldView } from '@barksim/authoring/observers';

@@ -1,5 +1,5 @@
 /** Finds the masters that matter to checks and faults. */
-import type { BarkfsOptions, LeadingState, MasterMetadata, MasterState } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions, LeadingState, MasterMetadata, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/observers';
 

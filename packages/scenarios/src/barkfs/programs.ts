@@ -1,15 +1,18 @@
 /** The programs of a BarkFS cluster, correct or with a known bug. */
-import type { ChunkServerRules, FileClientRules, MasterRules, MetadataMachine, RaftRules } from '@barksim/barkfs-nodes';
 import {
   correctChunkServerRules,
   correctFileClientRules,
   correctMasterRules,
-  correctRaftRules,
   makeChunkServerProgram,
   makeMasterProgram,
   metadataMachine,
+  type ChunkServerRules,
+  type FileClientRules,
+  type MasterRules,
+  type MetadataMachine,
   type MasterProgram,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/barkfs';
+import { correctRaftRules, type RaftRules } from '@barksim/barkfs-nodes/raft';
 import type { AnyProgram } from '@barksim/authoring/nodes';
 import { makeFileClientProgram, type FileClientProgram } from './workload/client-program.ts';
 

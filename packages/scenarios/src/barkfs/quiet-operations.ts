@@ -1,5 +1,5 @@
 /** Operations that started after the last fault. They must succeed, or be refused because of their paths. */
-import type { FileOperation } from '@barksim/barkfs-nodes';
+import type { FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, type Micros } from '@barksim/authoring';
 import type { OperationRecord, WorldView } from '@barksim/authoring/observers';
 import { isNamespaceError } from './properties/namespace-model.ts';

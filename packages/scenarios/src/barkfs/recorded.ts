@@ -1,6 +1,12 @@
 /** The nodes of a real BarkFS cluster, with the safety properties of the swarm. Recordings name this scenario. */
-import { DEFAULT_RAFT_OPTIONS, gatewayProgram, makeBarkfsOptions } from '@barksim/barkfs-nodes';
-import type { FileOperation, GatewayInput, MasterOptions } from '@barksim/barkfs-nodes';
+import {
+  gatewayProgram,
+  makeBarkfsOptions,
+  type FileOperation,
+  type GatewayInput,
+  type MasterOptions,
+} from '@barksim/barkfs-nodes/barkfs';
+import { DEFAULT_RAFT_OPTIONS } from '@barksim/barkfs-nodes/raft';
 import { SECOND, type Scenario } from '@barksim/authoring';
 import { QUIET_LINK, type NodeSpec } from '@barksim/authoring/faults';
 import { chunkServerNarrator } from './narrators/chunk-server-narrator.ts';

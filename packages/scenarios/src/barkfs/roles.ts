@@ -1,5 +1,5 @@
 /** Roles that faults can target. They are resolved when the fault starts. */
-import type { BarkfsOptions, ChunkServerState } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions, ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/observers';
 import { findLeadingMaster } from './masters.ts';

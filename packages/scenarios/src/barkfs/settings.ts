@@ -1,5 +1,6 @@
 /** Settings of a BarkFS scenario. They are part of the plan, and stored in failure files. */
-import type { BarkfsOptions, RaftOptions } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
+import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
 import { QUIET_LINK, type DiskOptions, type NetworkOptions, type NodeClockOptions } from '@barksim/authoring/faults';
 import type { Workload } from './workload/workload.ts';

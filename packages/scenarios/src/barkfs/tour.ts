@@ -2,8 +2,7 @@
  * A narrated run. A client writes to a file. Then a chunk server crashes, the leading master crashes, and a replica
  * becomes corrupt. The client reads the file back unchanged. The notes in the trace explain each step.
  */
-import type { FileOperation, ReadResult } from '@barksim/barkfs-nodes';
-import { readRecords, REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes';
+import { readRecords, REPLICA_FILE_PREFIX, type FileOperation, type ReadResult } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Scenario } from '@barksim/authoring';
 import type { Plan, WorldSpec } from '@barksim/authoring/faults';
 import { payloadText } from '@barksim/authoring/nodes';

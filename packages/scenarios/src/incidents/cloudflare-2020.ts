@@ -5,7 +5,7 @@
  */
 import { defineScenario, group, SECOND } from '@barksim/authoring';
 import type { Narrator } from '@barksim/authoring/observers';
-import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, type RaftProgram, type RaftState } from '@barksim/barkfs-nodes';
+import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, type RaftProgram, type RaftState } from '@barksim/barkfs-nodes/raft';
 
 const MOST_TERMS = 10;
 

@@ -1,8 +1,14 @@
 /**
  * Builds the world of a Raft scenario: Raft nodes `n1…`, clients `c1…`, operators `o1…`, and all properties of Raft.
  */
-import type { KeyValueClientOptions, OperatorOptions, RaftOptions } from '@barksim/barkfs-nodes';
-import { makeKeyValueClient, makeRaftProgram, raftOperator } from '@barksim/barkfs-nodes';
+import {
+  makeKeyValueClient,
+  makeRaftProgram,
+  raftOperator,
+  type KeyValueClientOptions,
+  type OperatorOptions,
+  type RaftOptions,
+} from '@barksim/barkfs-nodes/raft';
 import type { NodeSpec, Plan, ProgramVersion, WorldSpec } from '@barksim/authoring/faults';
 import type { AnyProgram } from '@barksim/authoring/nodes';
 import { checkCounts } from '../count-limit.ts';

@@ -1,5 +1,5 @@
 /** Checks progress at the end of a Raft run, after all faults have ended. */
-import type { KeyValueClientState, RaftState } from '@barksim/barkfs-nodes';
+import type { KeyValueClientState, RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { DelayShape, NetworkOptions } from '@barksim/authoring/faults';
 import type { Deadline, WorldView } from '@barksim/authoring/observers';

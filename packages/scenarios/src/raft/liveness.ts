@@ -8,8 +8,7 @@
  *   links   may be too slow to commit anything, but good enough to keep it leader (dissertation 6.2).
  * - If there is no such leader, new entries were committed, and a client was served or more entries are in progress.
  */
-import type { KeyValueClientState, RaftState } from '@barksim/barkfs-nodes';
-import { lastLogIndex } from '@barksim/barkfs-nodes';
+import { lastLogIndex, type KeyValueClientState, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, SECOND, type NodeId, type RandomStream } from '@barksim/authoring';
 import type { LivenessCore, LivenessDemand, Plan, RandomStreams } from '@barksim/authoring/faults';
 import type { WorldView } from '@barksim/authoring/observers';

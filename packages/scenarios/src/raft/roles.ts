@@ -1,6 +1,5 @@
 /** Roles that faults of a Raft scenario can target. A role is resolved when the fault starts. */
-import type { RaftState } from '@barksim/barkfs-nodes';
-import { isVoter, lastLogIndex } from '@barksim/barkfs-nodes';
+import { isVoter, lastLogIndex, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/observers';
 

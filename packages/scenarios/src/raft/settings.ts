@@ -1,6 +1,11 @@
 /** Settings of a Raft run. They are part of the plan, and so of failure files. */
-import type { KeyValueClientOptions, OperatorOptions, RaftOptions } from '@barksim/barkfs-nodes';
-import { DEFAULT_RAFT_OPTIONS, PLAIN_CLIENT } from '@barksim/barkfs-nodes';
+import {
+  DEFAULT_RAFT_OPTIONS,
+  PLAIN_CLIENT,
+  type KeyValueClientOptions,
+  type OperatorOptions,
+  type RaftOptions,
+} from '@barksim/barkfs-nodes/raft';
 import { MICROSECOND, MILLISECOND, SECOND, type Micros } from '@barksim/authoring';
 import {
   QUIET_LINK,

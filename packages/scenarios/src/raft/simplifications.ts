@@ -1,7 +1,7 @@
 /** How the shrinker may simplify a plan of a Raft scenario. All properties still apply to the simplified plan. */
 import { MILLISECOND, SECOND, type Micros, type Scenario } from '@barksim/authoring';
 import { lastFaultEndMicros, QUIET_LINK, type LinkOptions, type Plan } from '@barksim/authoring/faults';
-import type { OperatorOptions, RaftOptions } from '@barksim/barkfs-nodes';
+import type { OperatorOptions, RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { simplifySettings, startPhaseAt, type SettingsChange } from '../simplification.ts';
 import { EARLIEST_PHASE_MICROS } from './liveness.ts';
 import { RUN_MICROS, type RaftSettings } from './settings.ts';

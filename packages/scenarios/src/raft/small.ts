@@ -10,7 +10,7 @@ import {
   type LogEntry,
   type RaftOptions,
   type RaftState,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/raft';
 import { raftNarrator } from './narrator/raft-narrator.ts';
 import { raftZoo } from './zoo/index.ts';
 

@@ -1,5 +1,5 @@
 /** Describes the events of the register store, for the story of a failure. Replicas keep their values on disk only. */
-import type { Answer, RegisterMessage, ReplicaState } from '@barksim/barkfs-nodes';
+import type { Answer, RegisterMessage, ReplicaState } from '@barksim/barkfs-nodes/register';
 import type { NarratedEvent, Narrator, Sentence } from '@barksim/authoring/observers';
 
 export const replicaNarrator: Narrator<ReplicaState> = {

@@ -1,5 +1,5 @@
 /** Random settings of a run of the register store. */
-import type { RegisterClientOptions } from '@barksim/barkfs-nodes';
+import type { RegisterClientOptions } from '@barksim/barkfs-nodes/register';
 import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/authoring';
 import { QUIET_LINK, type DelayShape, type DiskOptions, type LinkOptions } from '@barksim/authoring/faults';
 

@@ -1,7 +1,7 @@
 /** How the shrinker may simplify a plan of the register store. All properties still apply to the simplified plan. */
 import { MILLISECOND, type Micros, type Scenario } from '@barksim/authoring';
 import { lastFaultEndMicros, QUIET_LINK, type Plan, type Simplification } from '@barksim/authoring/faults';
-import type { RegisterClientOptions } from '@barksim/barkfs-nodes';
+import type { RegisterClientOptions } from '@barksim/barkfs-nodes/register';
 import { simplifySettings, type SettingsChange } from '../simplification.ts';
 import { RUN_MICROS, type RegisterSettings } from './settings.ts';
 

@@ -1,5 +1,5 @@
 /** A replicated register store, with every kind of disk fault on one replica. */
-import { makeRegisterClientProgram, makeReplicaProgram, type RegisterRules } from '@barksim/barkfs-nodes';
+import { makeRegisterClientProgram, makeReplicaProgram, type RegisterRules } from '@barksim/barkfs-nodes/register';
 import type { Scenario } from '@barksim/authoring';
 import type { NodeSpec, Plan, WorldSpec } from '@barksim/authoring/faults';
 import type { AnyProgram } from '@barksim/authoring/nodes';

@@ -1,6 +1,5 @@
 /** Known bugs of the register store. */
-import type { RegisterRules } from '@barksim/barkfs-nodes';
-import { correctRegisterRules } from '@barksim/barkfs-nodes';
+import { correctRegisterRules, type RegisterRules } from '@barksim/barkfs-nodes/register';
 import type { PlantedBug } from '@barksim/authoring/faults';
 import { LINEARIZABLE } from './properties.ts';
 

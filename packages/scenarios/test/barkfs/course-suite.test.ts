@@ -1,10 +1,9 @@
 /**
  * The tests of a public GFS course (ppca-gfs), under their original names. All BarkFS properties are checked as well.
  */
-import type { MasterState, MutationResult } from '@barksim/barkfs-nodes';
+import { readRecords, type MasterState, type MutationResult } from '@barksim/barkfs-nodes/barkfs';
 import { makeRecord } from '../../src/barkfs/workload/records.ts';
 import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
-import { readRecords } from '@barksim/barkfs-nodes';
 import type { OperationRecord } from '@barksim/sim-core';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';

@@ -1,5 +1,5 @@
 /** Results of client operations while files change, disks are full, or replicas are slow. */
-import type { FileOperation } from '@barksim/barkfs-nodes';
+import type { FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
 import type { Fault, OperationRecord } from '@barksim/sim-core';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';

@@ -1,6 +1,11 @@
 /** Compares the namespace model with the master's metadata. */
-import type { FileOperation, NamespaceResult } from '@barksim/barkfs-nodes';
-import { applyMasterOperation, emptyMetadata, queryNamespace } from '@barksim/barkfs-nodes';
+import {
+  applyMasterOperation,
+  emptyMetadata,
+  queryNamespace,
+  type FileOperation,
+  type NamespaceResult,
+} from '@barksim/barkfs-nodes/barkfs';
 import { IMPOSSIBLE } from '@barksim/checkers';
 import type { Operation } from '@barksim/checkers';
 import { SeededStreams } from '@barksim/sim-core';

@@ -1,5 +1,5 @@
 /** Each faulty program violates its property in the swarm. test/known-bugs.test.ts covers the remaining properties. */
-import type { BarkfsOptions } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { MINUTE, runSeed } from '@barksim/sim-core';
 import type { Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';

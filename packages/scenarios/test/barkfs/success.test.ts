@@ -1,5 +1,5 @@
 /** BarkFS must be useful, not only safe: a system that never replies does not return wrong data either. */
-import type { BarkfsMessage } from '@barksim/barkfs-nodes';
+import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
 import type { Scenario } from '@barksim/sim-core';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';

@@ -1,9 +1,5 @@
-import {
-  correctChunkServerRules,
-  correctFileClientRules,
-  correctMasterRules,
-  correctRaftRules,
-} from '@barksim/barkfs-nodes';
+import { correctChunkServerRules, correctFileClientRules, correctMasterRules } from '@barksim/barkfs-nodes/barkfs';
+import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import { describe, expect, it } from 'vitest';
 import * as propertyNames from '../../src/barkfs/properties/property-names.ts';
 import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';

@@ -1,6 +1,5 @@
 /** Properties of how nodes handle replies: acks to a leader, votes, and confirmations of reads. */
-import type { RaftState } from '@barksim/barkfs-nodes';
-import { DEFAULT_RAFT_OPTIONS, NOBODY } from '@barksim/barkfs-nodes';
+import { DEFAULT_RAFT_OPTIONS, NOBODY, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { describe, expect, it } from 'vitest';
 import * as names from '../../src/raft/properties/property-names.ts';
 import type { FakeCluster } from './fake-view.ts';

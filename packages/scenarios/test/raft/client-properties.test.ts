@@ -1,4 +1,4 @@
-import type { LogEntry } from '@barksim/barkfs-nodes';
+import type { LogEntry } from '@barksim/barkfs-nodes/raft';
 import type { OperationRecord } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import * as names from '../../src/raft/properties/property-names.ts';

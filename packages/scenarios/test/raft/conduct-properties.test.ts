@@ -1,5 +1,4 @@
-import type { RaftState } from '@barksim/barkfs-nodes';
-import { DEFAULT_RAFT_OPTIONS } from '@barksim/barkfs-nodes';
+import { DEFAULT_RAFT_OPTIONS, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { describe, expect, it } from 'vitest';
 import * as names from '../../src/raft/properties/property-names.ts';
 import { newReferenceStore } from '../../src/raft/properties/reference-store.ts';

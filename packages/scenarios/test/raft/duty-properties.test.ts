@@ -1,6 +1,13 @@
 /** Properties of how nodes handle requests: reads, membership changes, leadership transfers, snapshots. */
-import type { LogEntry, PendingRead, RaftState, Snapshot } from '@barksim/barkfs-nodes';
-import { CONFIGURATION, NOBODY, votersOnly } from '@barksim/barkfs-nodes';
+import {
+  CONFIGURATION,
+  NOBODY,
+  votersOnly,
+  type LogEntry,
+  type PendingRead,
+  type RaftState,
+  type Snapshot,
+} from '@barksim/barkfs-nodes/raft';
 import { describe, expect, it } from 'vitest';
 import * as names from '../../src/raft/properties/property-names.ts';
 import type { Sent } from './fake-view.ts';

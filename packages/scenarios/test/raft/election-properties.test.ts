@@ -1,5 +1,4 @@
-import type { LogEntry } from '@barksim/barkfs-nodes';
-import { DEFAULT_RAFT_OPTIONS, CONFIGURATION, NOBODY } from '@barksim/barkfs-nodes';
+import { DEFAULT_RAFT_OPTIONS, CONFIGURATION, NOBODY, type LogEntry } from '@barksim/barkfs-nodes/raft';
 import { describe, expect, it } from 'vitest';
 import * as names from '../../src/raft/properties/property-names.ts';
 import { FakeCluster, noOp, put } from './fake-view.ts';

@@ -1,13 +1,4 @@
 /** Five Raft nodes whose states and disks are set by a test, under the observer of all Raft runs. */
-import type {
-  HardState,
-  KeyValueClientState,
-  LogEntry,
-  LoggedConfiguration,
-  RaftMessage,
-  RaftState,
-  Snapshot,
-} from '@barksim/barkfs-nodes';
 import {
   DEFAULT_RAFT_OPTIONS,
   ENTRIES_LOG,
@@ -16,7 +7,14 @@ import {
   lastLogIndex,
   NOBODY,
   SNAPSHOT_CELL,
-} from '@barksim/barkfs-nodes';
+  type HardState,
+  type KeyValueClientState,
+  type LogEntry,
+  type LoggedConfiguration,
+  type RaftMessage,
+  type RaftState,
+  type Snapshot,
+} from '@barksim/barkfs-nodes/raft';
 import type { Disk, DurableView, NodeId, Observer, OperationRecord, Reporter, WorldView } from '@barksim/sim-core';
 import { raftObserver } from '../../src/raft/properties/raft-observer.ts';
 

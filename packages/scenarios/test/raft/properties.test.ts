@@ -1,4 +1,4 @@
-import { NOBODY } from '@barksim/barkfs-nodes';
+import { NOBODY } from '@barksim/barkfs-nodes/raft';
 import { describe, expect, it } from 'vitest';
 import * as names from '../../src/raft/properties/property-names.ts';
 import type { FakeCluster } from './fake-view.ts';

@@ -1,6 +1,5 @@
 /** Clusters in common initial states. */
-import type { LogEntry, RaftState } from '@barksim/barkfs-nodes';
-import { DEFAULT_RAFT_OPTIONS, NOBODY } from '@barksim/barkfs-nodes';
+import { DEFAULT_RAFT_OPTIONS, NOBODY, type LogEntry, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { FakeCluster } from './fake-view.ts';
 
 /** Returns five nodes with these options. Their disks are in a late term, which turns off the durability checks. */

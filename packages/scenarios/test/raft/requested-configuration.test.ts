@@ -1,4 +1,10 @@
-import { correctRaftRules, leaveJoint, type ChangeRequest, type ChangeStep, votersOnly } from '@barksim/barkfs-nodes';
+import {
+  correctRaftRules,
+  leaveJoint,
+  votersOnly,
+  type ChangeRequest,
+  type ChangeStep,
+} from '@barksim/barkfs-nodes/raft';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { requestedConfiguration } from '../../src/raft/properties/requested-configuration.ts';

@@ -1,4 +1,4 @@
-import { correctClientRules, correctRaftRules } from '@barksim/barkfs-nodes';
+import { correctClientRules, correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../../test-kit.ts';

@@ -1,4 +1,4 @@
-import { correctRegisterRules } from '@barksim/barkfs-nodes';
+import { correctRegisterRules } from '@barksim/barkfs-nodes/register';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { IS_LONG_RUN, sized } from '../../../../test-kit.ts';

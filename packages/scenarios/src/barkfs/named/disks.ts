@@ -1,5 +1,5 @@
 /** Scenarios in which the disks of chunk servers fail. */
-import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes';
+import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Fault } from '@barksim/authoring';
 import { shuffled } from '@barksim/authoring/faults';
 import { between, underLoad } from './under-load.ts';

@@ -1,5 +1,5 @@
 /** A fault at every message of a write, one after the other. */
-import type { BarkfsMessage } from '@barksim/barkfs-nodes';
+import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Fault, type NodeId, type Scenario } from '@barksim/authoring';
 import type { Plan, RandomStreams } from '@barksim/authoring/faults';
 import type { Deadline } from '@barksim/authoring/observers';

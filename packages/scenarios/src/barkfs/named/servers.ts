@@ -1,5 +1,5 @@
 /** Scenarios in which chunk servers leave or join (docs/reference/barkfs.md, Placement, Moves). */
-import { rackOf, type ChunkServerState } from '@barksim/barkfs-nodes';
+import { rackOf, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND } from '@barksim/authoring';
 import { findUnavailableChunk } from '../deadlines.ts';
 import { BALANCED, DRAINED, PLACEMENT } from '../properties/property-names.ts';

@@ -1,5 +1,6 @@
 /** Builds a scenario in which clients read, write and append while one chosen thing goes wrong. */
-import type { BarkfsOptions, RaftOptions } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
+import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream, type Scenario } from '@barksim/authoring';
 import type { Deadline } from '@barksim/authoring/observers';
 import { buildBarkfsWorld, clusterOptions } from '../cluster.ts';

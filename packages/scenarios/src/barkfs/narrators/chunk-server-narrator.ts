@@ -1,5 +1,5 @@
 /** Describes the events of chunk servers, for the story of a failure. */
-import { NO_SESSION, type BarkfsMessage, type ChunkServerState, type Replica } from '@barksim/barkfs-nodes';
+import { NO_SESSION, type BarkfsMessage, type ChunkServerState, type Replica } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import type { NarratedEvent, Narrator, TraceLine } from '@barksim/authoring/observers';
 import { listChunks, messageNames, namesOf } from './words.ts';

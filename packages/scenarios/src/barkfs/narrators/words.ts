@@ -1,5 +1,5 @@
 /** Names messages, files and nodes in the sentences about BarkFS. */
-import type { BarkfsMessage, ClientOperation, FileResult, NamespaceResult } from '@barksim/barkfs-nodes';
+import type { BarkfsMessage, ClientOperation, FileResult, NamespaceResult } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import type { Narrator } from '@barksim/authoring/observers';
 import type { WorkloadState } from '../workload/client-program.ts';

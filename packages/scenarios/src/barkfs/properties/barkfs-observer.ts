@@ -4,7 +4,7 @@
  *
  * Messages are collected while a handler runs, and checked after it, when the states are consistent.
  */
-import type { BarkfsMessage, BarkfsOptions } from '@barksim/barkfs-nodes';
+import type { BarkfsMessage, BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import type { Fault, Micros, NodeId } from '@barksim/authoring';
 import { findFaultDefinition, targetsOf } from '@barksim/authoring/faults';
 import type { ObserverFactory } from '@barksim/authoring/observers';

@@ -14,7 +14,7 @@ import {
   type ChunkOrigin,
   type FileId,
   type MutationKind,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, NodeId } from '@barksim/authoring';
 
 export interface LedgerMutation {

@@ -5,7 +5,7 @@
  * Later checks run when data could be lost: when a version becomes current, when a replica changes or disappears, when
  * a server boots, and at the end.
  */
-import type { ChunkHandle } from '@barksim/barkfs-nodes';
+import type { ChunkHandle } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import { APPEND, DURABILITY, REPLICAS_EQUAL } from './property-names.ts';
 import type { ChunkLedger, LedgerMutation } from './chunk-ledger.ts';

@@ -10,7 +10,7 @@ import {
   type FileId,
   type MasterMetadata,
   type NamespaceRequest,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import { ledgerOf, type ObserverContext } from './observer-context.ts';
 import { CONTENTS_KEPT, NO_RESURRECTION, REFERENCES_COUNTED, SNAPSHOT_ISOLATION } from './property-names.ts';

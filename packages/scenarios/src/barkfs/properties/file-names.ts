@@ -1,5 +1,5 @@
 /** Tracks which file each path named, and when. Clients may use cached locations of files that had the path before. */
-import type { BarkfsOptions, FileId, MasterMetadata } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions, FileId, MasterMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros } from '@barksim/authoring';
 import type { OperationRecord } from '@barksim/authoring/observers';
 import { isHidden } from './namespace-model.ts';

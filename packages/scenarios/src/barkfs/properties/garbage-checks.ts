@@ -1,5 +1,5 @@
 /** Checks that removed files and stale replicas free their space, once faults have ended. */
-import type { ChunkHandle, MasterMetadata } from '@barksim/barkfs-nodes';
+import type { ChunkHandle, MasterMetadata } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import { findLeadingMaster } from '../masters.ts';
 import type { ObserverContext } from './observer-context.ts';

@@ -1,5 +1,12 @@
 /** Checks the results that clients record: reads, writes, the order of appends, and the namespace. */
-import type { ChunkHandle, FileId, FileOperation, MutationResult, ReadResult, StatResult } from '@barksim/barkfs-nodes';
+import type {
+  ChunkHandle,
+  FileId,
+  FileOperation,
+  MutationResult,
+  ReadResult,
+  StatResult,
+} from '@barksim/barkfs-nodes/barkfs';
 import type { OperationRecord } from '@barksim/authoring/observers';
 import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
 import { possibleFiles, dropExpiredNames } from './file-names.ts';

@@ -3,15 +3,17 @@
  * may lag behind, and may restart.
  */
 import type { OnceHeader } from '@barksim/authoring/rpc';
-import type { LogEntry, MasterMetadata, MasterOperation, MasterState } from '@barksim/barkfs-nodes';
 import {
   applyMasterOperation,
-  SERVICE,
   takeCheckpoint,
+  type MasterMetadata,
+  type MasterOperation,
+  type MasterState,
   type ChunkMetadata,
   type OperationOf,
   type OperationResult,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/barkfs';
+import { SERVICE, type LogEntry } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import { digest } from '@barksim/authoring/nodes';
 import { copyLedger } from './chunk-ledger.ts';

@@ -2,7 +2,7 @@
  * Checks messages when they are sent: the replicas that the master names, the data that chunk servers send, and
  * acknowledgements.
  */
-import type { BarkfsMessage, Bytes, ChunkHandle, MasterState, ServerOrder } from '@barksim/barkfs-nodes';
+import type { BarkfsMessage, Bytes, ChunkHandle, MasterState, ServerOrder } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, type NodeId } from '@barksim/authoring';
 import { payloadText } from '@barksim/authoring/nodes';
 import { checkCloneBandwidth, checkCloneOrder } from './placement-checks.ts';

@@ -3,8 +3,7 @@
  * since the last such moment, and then drops them. They must lead from the master's entries at that moment to its
  * current ones. If clients are never idle at the same time, the history grows.
  */
-import type { FileOperation, NamespaceResult } from '@barksim/barkfs-nodes';
-import { NAMESPACE_CHANGES } from '@barksim/barkfs-nodes';
+import { NAMESPACE_CHANGES, type FileOperation, type NamespaceResult } from '@barksim/barkfs-nodes/barkfs';
 import type { Operation } from '@barksim/checkers';
 import { checkLinearizability, IMPOSSIBLE } from '@barksim/checkers';
 import type { OperationRecord, WorldView } from '@barksim/authoring/observers';

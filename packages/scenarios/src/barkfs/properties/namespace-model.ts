@@ -3,8 +3,14 @@
  * `Errno`. Deleted files expire by the master's clock, so operations on hidden paths are only checked for their effect
  * on visible ones.
  */
-import type { Errno, MasterMetadata, NamespaceResult } from '@barksim/barkfs-nodes';
-import { HIDDEN_DIRECTORY, NAMESPACE_CHANGES, ROOT } from '@barksim/barkfs-nodes';
+import {
+  HIDDEN_DIRECTORY,
+  NAMESPACE_CHANGES,
+  ROOT,
+  type Errno,
+  type MasterMetadata,
+  type NamespaceResult,
+} from '@barksim/barkfs-nodes/barkfs';
 import type { Operation, Specification } from '@barksim/checkers';
 import { IMPOSSIBLE, isPending } from '@barksim/checkers';
 

@@ -1,12 +1,13 @@
 /** State and queries that all checks of the BarkFS observer share. */
-import type {
-  BarkfsOptions,
-  ChunkHandle,
-  ChunkMetadata,
-  ChunkServerState,
-  MasterMetadata,
-} from '@barksim/barkfs-nodes';
-import { emptyMetadata, type FileId } from '@barksim/barkfs-nodes';
+import {
+  emptyMetadata,
+  type BarkfsOptions,
+  type ChunkHandle,
+  type ChunkMetadata,
+  type ChunkServerState,
+  type MasterMetadata,
+  type FileId,
+} from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import type { ChunkLedger } from './chunk-ledger.ts';

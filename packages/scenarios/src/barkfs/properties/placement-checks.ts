@@ -7,7 +7,7 @@ import {
   type MasterMetadata,
   type MasterState,
   type ProposedVersion,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/observers';
 import { chunkOf, serverStateOf, type ObserverContext } from './observer-context.ts';

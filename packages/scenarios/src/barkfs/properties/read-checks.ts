@@ -7,7 +7,7 @@
  *
  * A strict read has to see every write that was acknowledged before it began, or that an earlier read has returned.
  */
-import type { Bytes, FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes';
+import type { Bytes, FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros } from '@barksim/authoring';
 import { payloadText } from '@barksim/authoring/nodes';
 import type { OperationRecord, ViolationEvents } from '@barksim/authoring/observers';

@@ -2,14 +2,6 @@
  * Reads replicas from the disks of chunk servers, as a server would recover them: from the log, the cell and the file
  * of each replica.
  */
-import type {
-  BarkfsOptions,
-  Bytes,
-  ChunkHandle,
-  ChunkServerState,
-  ReplicaRecord,
-  StoredReplica,
-} from '@barksim/barkfs-nodes';
 import {
   applyRecord,
   blocksAreIntact,
@@ -17,7 +9,13 @@ import {
   overlayBytes,
   REPLICA_LOG,
   replicaCellName,
-} from '@barksim/barkfs-nodes';
+  type BarkfsOptions,
+  type Bytes,
+  type ChunkHandle,
+  type ChunkServerState,
+  type ReplicaRecord,
+  type StoredReplica,
+} from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import { payloadText, type Disk } from '@barksim/authoring/nodes';
 import type { DurableView, WorldView } from '@barksim/authoring/observers';

@@ -1,5 +1,5 @@
 /** Checks a cluster that has had nothing to do for a while: it is silent, balanced, verified, and has cleaned up. */
-import { isReplicaCell, rackOf, REPLICA_LOG } from '@barksim/barkfs-nodes';
+import { isReplicaCell, rackOf, REPLICA_LOG } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import { findUnavailableChunk } from '../deadlines.ts';
 import { findLeadingMaster } from '../masters.ts';

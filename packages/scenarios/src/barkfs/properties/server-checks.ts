@@ -2,7 +2,7 @@
  * Checks chunk servers: one primary per chunk, the order of mutations, versions, and deletions. Adds mutations to the
  * ledger.
  */
-import type { AppliedMutation, ChunkHandle, ChunkServerState } from '@barksim/barkfs-nodes';
+import type { AppliedMutation, ChunkHandle, ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import {
   APPEND,

@@ -25,8 +25,7 @@ import {
   type SwarmExceptions,
 } from '@barksim/authoring/faults';
 import type { WorldView } from '@barksim/authoring/observers';
-import type { BarkfsOptions } from '@barksim/barkfs-nodes';
-import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes';
+import { REPLICA_FILE_PREFIX, type BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { newestMetadata } from '../masters.ts';
 import { findDurableReplica } from '../properties/replica-view.ts';
 import { BASE_DRIFT_PPM, MAX_DRIFT_PPM, QUIET_FROM_MICROS } from './draw-settings.ts';

@@ -1,5 +1,5 @@
 /** Draws the settings of `barkfs/swarm`: cluster, network, disks, clocks and workloads. */
-import type { RaftOptions } from '@barksim/barkfs-nodes';
+import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND, type RandomStream } from '@barksim/authoring';
 import {
   QUIET_LINK,

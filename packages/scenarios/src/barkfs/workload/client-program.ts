@@ -1,14 +1,16 @@
 /** A client of BarkFS: a workload on the client library. It records the history. */
-import type {
-  BarkfsMessage,
-  BarkfsOptions,
-  EndedOperation,
-  FileClientRules,
-  FileClientState,
-  FileClientTimer,
-  ClientOperation,
-} from '@barksim/barkfs-nodes';
-import { BARKFS_MESSAGE_TYPES, FILE_CLIENT_TIMER_TYPES, makeFileClient } from '@barksim/barkfs-nodes';
+import {
+  BARKFS_MESSAGE_TYPES,
+  FILE_CLIENT_TIMER_TYPES,
+  makeFileClient,
+  type BarkfsMessage,
+  type BarkfsOptions,
+  type EndedOperation,
+  type FileClientRules,
+  type FileClientState,
+  type FileClientTimer,
+  type ClientOperation,
+} from '@barksim/barkfs-nodes/barkfs';
 import type { OperationId } from '@barksim/authoring';
 import type { Host, NodeProgram } from '@barksim/authoring/nodes';
 import { drawOperation, type ScriptStep, type Workload, type WorkloadProgress } from './workload.ts';

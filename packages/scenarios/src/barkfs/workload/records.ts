@@ -1,5 +1,5 @@
 /** Test data that shows who has written it. */
-import { encodeRecord, type Bytes } from '@barksim/barkfs-nodes';
+import { encodeRecord, type Bytes } from '@barksim/barkfs-nodes/barkfs';
 import { payloadText } from '@barksim/authoring/nodes';
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';

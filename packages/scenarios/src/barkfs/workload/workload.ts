@@ -1,5 +1,5 @@
 /** Workloads of file clients: a script, or random operations on a few shared paths. */
-import type { BarkfsOptions, ClientOperation, FileOperation } from '@barksim/barkfs-nodes';
+import type { BarkfsOptions, ClientOperation, FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, RandomStream } from '@barksim/authoring';
 import { makeRecord } from './records.ts';
 

@@ -1,5 +1,5 @@
 /** Changes to masters that no rule can express. */
-import type { LiveServer, MasterProgram, ServerOrder, ServerReport } from '@barksim/barkfs-nodes';
+import type { LiveServer, MasterProgram, ServerOrder, ServerReport } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 
 export type MasterHost = Parameters<MasterProgram['onTimer']>[2];

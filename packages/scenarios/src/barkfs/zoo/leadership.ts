@@ -1,5 +1,5 @@
 /** Known bugs in how leadership moves from one master to another. */
-import type { LeadingState, MasterState } from '@barksim/barkfs-nodes';
+import type { LeadingState, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import {
   CORE_CONVERGES,
   DURABILITY,

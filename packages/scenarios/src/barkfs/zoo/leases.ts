@@ -1,5 +1,5 @@
 /** Known bugs in how leases are granted, extended and taken back. */
-import { NO_SERVER } from '@barksim/barkfs-nodes';
+import { NO_SERVER } from '@barksim/barkfs-nodes/barkfs';
 import {
   CORE_CONVERGES,
   DURABILITY,

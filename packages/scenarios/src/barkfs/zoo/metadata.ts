@@ -17,7 +17,7 @@ import {
   type MasterOperation,
   type MetadataCheckpoint,
   type MetadataMachine,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/barkfs';
 import { changeHost, type MasterHost } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 

@@ -1,5 +1,5 @@
 /** Known bugs in how replicas are registered, written, cloned and deleted. */
-import { NO_SESSION, type MasterOptions } from '@barksim/barkfs-nodes';
+import { NO_SESSION, type MasterOptions } from '@barksim/barkfs-nodes/barkfs';
 import {
   APPEND,
   DURABILITY,

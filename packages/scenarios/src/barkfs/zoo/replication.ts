@@ -1,5 +1,5 @@
 /** Known bugs in how the master follows chunk servers, and replaces lost replicas. */
-import type { ReplicaReport } from '@barksim/barkfs-nodes';
+import type { ReplicaReport } from '@barksim/barkfs-nodes/barkfs';
 import {
   COMES_TO_REST,
   CORE_CONVERGES,

@@ -1,5 +1,5 @@
 /** Known bugs in how files share chunks. */
-import type { MetadataCheckpoint, OperationResult } from '@barksim/barkfs-nodes';
+import type { MetadataCheckpoint, OperationResult } from '@barksim/barkfs-nodes/barkfs';
 import {
   DURABILITY,
   INTEGRITY,

@@ -1,5 +1,5 @@
 /** Known bugs in how chunk servers store replicas, and in how they recover them. */
-import { REPLICA_LOG, type ChunkServerHost } from '@barksim/barkfs-nodes';
+import { REPLICA_LOG, type ChunkServerHost } from '@barksim/barkfs-nodes/barkfs';
 import { override } from '../../override.ts';
 import type { ChunkServerProgram } from '../programs.ts';
 import {

@@ -1,5 +1,5 @@
 /** Turns the demands of a lab test into deadlines. */
-import type { RaftState } from '@barksim/barkfs-nodes';
+import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Deadline, WorldView } from '@barksim/authoring/observers';
 import type { Demand } from './lab-settings.ts';

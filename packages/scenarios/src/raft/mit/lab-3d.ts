@@ -1,5 +1,5 @@
 /** Lab 3D: snapshots. Servers take a snapshot every ten entries, and then remove these entries from the log. */
-import type { RaftOptions } from '@barksim/barkfs-nodes';
+import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND } from '@barksim/authoring';
 import { ELECTION_MICROS, AGREEMENT_MICROS, type LabScript, type ActiveFault } from './lab-script.ts';
 import { labScenario } from './lab-test.ts';

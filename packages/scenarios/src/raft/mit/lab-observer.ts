@@ -2,8 +2,7 @@
  * The observer of a lab test. Adds the budgets of the test to the properties of Raft. A message that exceeds its budget
  * is a violation when it is sent.
  */
-import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes';
-import { SNAPSHOT_CELL } from '@barksim/barkfs-nodes';
+import { SNAPSHOT_CELL, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { Observer, ObserverFactory, Reporter, WorldView } from '@barksim/authoring/observers';
 import type { Budget, Counted, LabSettings } from './lab-settings.ts';

@@ -2,7 +2,7 @@
  * Settings of a lab test, in addition to those of Raft: the steps of the tester, the demands that must hold at given
  * times, and the budgets for messages.
  */
-import type { RaftOptions } from '@barksim/barkfs-nodes';
+import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
 import { QUIET_LINK, type NetworkOptions } from '@barksim/authoring/faults';
 import type { RaftSettings } from '../settings.ts';

@@ -7,8 +7,7 @@
  *
  * The tester never crashes, so it has no durable state.
  */
-import type { KeyValueCommand } from '@barksim/barkfs-nodes';
-import { NOBODY, RAFT_MESSAGE_TYPES, type RaftMessage } from '@barksim/barkfs-nodes';
+import { NOBODY, RAFT_MESSAGE_TYPES, type KeyValueCommand, type RaftMessage } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId, OperationId, TimerId } from '@barksim/authoring';
 import type { Host, NodeProgram } from '@barksim/authoring/nodes';
 

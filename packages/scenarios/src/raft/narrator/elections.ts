@@ -10,7 +10,7 @@ import {
   type RaftState,
   type RequestVote,
   type Vote,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros } from '@barksim/authoring';
 import { endOfLog, logOf, share, type Fact, type RaftEvent } from './words.ts';
 

@@ -1,5 +1,5 @@
 /** Names the messages of Raft, for the story of a failure. */
-import type { KeyValueCommand, RaftMessage } from '@barksim/barkfs-nodes';
+import type { KeyValueCommand, RaftMessage } from '@barksim/barkfs-nodes/raft';
 import { describeCommand, entries } from './words.ts';
 
 export function nameMessage(message: RaftMessage): string {

@@ -1,5 +1,5 @@
 /** Describes the events of Raft nodes, for the story of a failure. */
-import { isVoter, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes';
+import { isVoter, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { Narrator } from '@barksim/authoring/observers';
 import { describeElection } from './elections.ts';
 import {

@@ -12,7 +12,7 @@ import {
   type LogEntry,
   type RaftMessage,
   type RaftState,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/raft';
 import { nameMessage } from './messages.ts';
 import {
   describeCommand,

@@ -7,7 +7,7 @@ import type {
   NotLeader,
   ReadRequest,
   TransferLeadership,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/raft';
 import { describeCommand, describeResult, type Fact, type RaftEvent } from './words.ts';
 
 export function describeRequests(event: RaftEvent): Fact[] {

@@ -6,7 +6,7 @@ import {
   type KeyValueCommand,
   type KeyValueResult,
   type RaftState,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { NarratedEvent, Sentence } from '@barksim/authoring/observers';
 

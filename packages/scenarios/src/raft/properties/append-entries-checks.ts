@@ -1,5 +1,5 @@
 /** Checks the AppendEntries messages of leaders: the previous entry (§5.3), and flow control (etcd's Inflights). */
-import type { AppendEntries, RaftState } from '@barksim/barkfs-nodes';
+import type { AppendEntries, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import type { LogTable } from './log-table.ts';

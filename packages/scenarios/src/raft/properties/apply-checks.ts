@@ -1,7 +1,7 @@
 /**
  * Compares the store of each node with the reference store at the same applied index (figure 3, §7; dissertation 6.3).
  */
-import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes';
+import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import type { LogRow, LogTable } from './log-table.ts';

@@ -2,8 +2,13 @@
  * Checks pre-votes (dissertation 9.6), elections started by a leadership transfer (3.10), and the reasons for granting
  * or refusing votes (§5.2, §5.4.1; 4.2.3). Mistakes here rarely break safety, but they cost the cluster its leader.
  */
-import type { PreVote, PreVoteRequest, RaftState, RequestVote } from '@barksim/barkfs-nodes';
-import { NOBODY } from '@barksim/barkfs-nodes';
+import {
+  NOBODY,
+  type PreVote,
+  type PreVoteRequest,
+  type RaftState,
+  type RequestVote,
+} from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { durableEntry, durableHardState, durableSnapshot, lastDurableIndex } from './disk-state.ts';

@@ -1,6 +1,16 @@
 /** Checks how nodes handle an operator's request for a membership change (dissertation 4.1). */
-import type { ChangeRequest, LogEntry, RaftState } from '@barksim/barkfs-nodes';
-import { CONFIGURATION, isJoint, isVoter, lastLogIndex, NOBODY, termAt, votersThatDiffer } from '@barksim/barkfs-nodes';
+import {
+  CONFIGURATION,
+  isJoint,
+  isVoter,
+  lastLogIndex,
+  NOBODY,
+  termAt,
+  votersThatDiffer,
+  type ChangeRequest,
+  type LogEntry,
+  type RaftState,
+} from '@barksim/barkfs-nodes/raft';
 import { CHANGES_FROM_BASIS, CHANGES_REFUSED_FOR_CAUSE, CHANGES_TOLD } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';
 import { messageOf } from './raft-event.ts';

@@ -4,7 +4,7 @@
  *
  * `raft-observer.ts` runs the lists. It calls the checks of frequent events, and the checks with a memory, directly.
  */
-import type { RaftMessage } from '@barksim/barkfs-nodes';
+import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
 import { checkChangeRequest } from './change-request-checks.ts';
 import { checkCompactedOnDisk, checkIndexOrder, checkSnapshotBeforeCompaction } from './compaction-checks.ts';
 import { checkSilenceBeforeElection } from './election-timer-checks.ts';

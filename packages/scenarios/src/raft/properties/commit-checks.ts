@@ -1,5 +1,5 @@
 /** Checks changes of the commit index (§5.3, §5.4.2). */
-import { lastLogIndex, termAt } from '@barksim/barkfs-nodes';
+import { lastLogIndex, termAt } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { hasLostDisk, hasLostEntry, holdsDurably } from './disk-state.ts';

@@ -1,5 +1,5 @@
 /** Checks the order of indices in a node, and its disk, after a compaction (§7). */
-import { lastLogIndex } from '@barksim/barkfs-nodes';
+import { lastLogIndex } from '@barksim/barkfs-nodes/raft';
 import { cachedLog, durableSnapshot } from './disk-state.ts';
 import { COMPACTED_ON_DISK, COMPACTS_WHAT_IS_COVERED, STATE_ORDER } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';

@@ -3,8 +3,17 @@
  *
  * The checks read disks only through this file. To check another Raft, adapt it to that Raft's cells and logs.
  */
-import type { HardState, LogEntry, RaftState, Snapshot } from '@barksim/barkfs-nodes';
-import { ENTRIES_LOG, HARD_STATE_CELL, IDENTITY_CELL, REPAIR_CELL, SNAPSHOT_CELL } from '@barksim/barkfs-nodes';
+import {
+  ENTRIES_LOG,
+  HARD_STATE_CELL,
+  IDENTITY_CELL,
+  REPAIR_CELL,
+  SNAPSHOT_CELL,
+  type HardState,
+  type LogEntry,
+  type RaftState,
+  type Snapshot,
+} from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Log } from '@barksim/authoring/nodes';
 import type { WorldView } from '@barksim/authoring/observers';

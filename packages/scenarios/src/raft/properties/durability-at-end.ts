@@ -2,7 +2,7 @@
  * At the end of a run, checks that a quorum holds all acknowledged writes, and that the stores of all running nodes
  * equal the reference store. During the run, S6, S14 and S18 protect the writes.
  */
-import type { Configuration, RaftState } from '@barksim/barkfs-nodes';
+import type { Configuration, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { hasLostDisk, hasLostEntry, holdsDurably } from './disk-state.ts';

@@ -4,8 +4,7 @@
  * Reads only the disk of the sender, because its handler is still running. If the disk is in a later term than the
  * message, the message is old and cannot do harm.
  */
-import type { AppendReply, SnapshotReply, Vote } from '@barksim/barkfs-nodes';
-import { termAt } from '@barksim/barkfs-nodes';
+import { termAt, type AppendReply, type SnapshotReply, type Vote } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import {

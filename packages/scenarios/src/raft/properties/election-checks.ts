@@ -1,5 +1,5 @@
 /** Checks terms, votes and leaders over the whole run (§5.1, §5.2). */
-import type { Vote } from '@barksim/barkfs-nodes';
+import type { Vote } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { countIn, isQuorum, voterSetsOf } from './node-sets.ts';

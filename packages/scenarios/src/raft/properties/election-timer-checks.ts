@@ -4,7 +4,7 @@
  * Observers do not see timers. The checks run when a timeout fires, when a role changes, and when a node replies to a
  * candidate.
  */
-import type { RaftTimer } from '@barksim/barkfs-nodes';
+import type { RaftTimer } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/observers';
 import type { MembershipChecks } from './membership-checks.ts';

@@ -2,8 +2,7 @@
  * Checks what a leader sends and commits once faults have stopped: heartbeats to every member (§5.2), the commit
  * of acknowledged entries (§5.3), and TimeoutNow in a leadership transfer (dissertation 3.10).
  */
-import type { RaftState } from '@barksim/barkfs-nodes';
-import { lastLogIndex, termAt } from '@barksim/barkfs-nodes';
+import { lastLogIndex, termAt, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import type { CampaignChecks } from './campaign-checks.ts';

@@ -1,5 +1,5 @@
 /** Checks leader leases (dissertation 6.4.1). */
-import type { RaftState } from '@barksim/barkfs-nodes';
+import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import { LEASE_EXCLUSIVE, READS_WITHIN_LEASE } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';
 

@@ -2,8 +2,7 @@
  * Checks the behavior of the cluster once faults have stopped: no livelock, a stable leader, completed membership
  * changes and short logs. During faults, each of these problems may have a good reason.
  */
-import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes';
-import { isJoint } from '@barksim/barkfs-nodes';
+import { isJoint, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { BOUNDED_GROWTH, JOINT_LEFT, NO_LIVELOCK, RECONFIGURATION_COMPLETES, STABLE_LEADER } from './property-names.ts';

@@ -4,8 +4,7 @@
  * Compares only the entries that have changed since the previous event. Log Matching follows by induction: each entry,
  * and the term before it, equal the first known entry with the same index and term.
  */
-import type { LogEntry, RaftState } from '@barksim/barkfs-nodes';
-import { lastLogIndex, lastLogTerm, termAt } from '@barksim/barkfs-nodes';
+import { lastLogIndex, lastLogTerm, termAt, type LogEntry, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { cachedLog } from './disk-state.ts';

@@ -4,7 +4,7 @@
  *
  * Entries that every node has in a durable snapshot are removed, so that the table does not grow with the run.
  */
-import type { LogEntry } from '@barksim/barkfs-nodes';
+import type { LogEntry } from '@barksim/barkfs-nodes/raft';
 
 interface SeenEntry {
   readonly index: number;

@@ -3,7 +3,7 @@
  *
  * A follower that has moved to a later term no longer sends acks to this leader. The checks then read its durable log.
  */
-import { NO_TERM, termAt } from '@barksim/barkfs-nodes';
+import { NO_TERM, termAt } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { durableEntry, durableHardState, durableSnapshot, hasLostEntry, lastDurableIndex } from './disk-state.ts';

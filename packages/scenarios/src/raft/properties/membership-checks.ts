@@ -3,7 +3,6 @@
  *
  * Reads the configurations from the log entries, independently of the state in which a node keeps its configuration.
  */
-import type { ChangeRequest, Configuration, LoggedConfiguration, LogEntry, RaftState } from '@barksim/barkfs-nodes';
 import {
   CONFIGURATION,
   firstConfiguration,
@@ -15,7 +14,12 @@ import {
   NOBODY,
   termAt,
   votersThatDiffer,
-} from '@barksim/barkfs-nodes';
+  type ChangeRequest,
+  type Configuration,
+  type LoggedConfiguration,
+  type LogEntry,
+  type RaftState,
+} from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { describeConfiguration } from '../narrator/words.ts';

@@ -4,7 +4,7 @@
  *
  * `raft-observer.ts` handles AppendEntries and their replies, which are nearly all of the traffic.
  */
-import type { RaftMessage } from '@barksim/barkfs-nodes';
+import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { DurabilityChecks } from './durability-checks.ts';
 import { checkElectionNotOverdue, onTimerReset } from './election-timer-checks.ts';

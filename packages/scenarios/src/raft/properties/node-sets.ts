@@ -3,7 +3,7 @@
  *
  * Node ids must be below 30.
  */
-import type { Configuration } from '@barksim/barkfs-nodes';
+import type { Configuration } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 
 export function setOf(nodes: readonly NodeId[]): number {

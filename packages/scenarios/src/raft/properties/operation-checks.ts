@@ -10,7 +10,7 @@
  */
 import type { NodeId } from '@barksim/authoring';
 import { contradictionOf, type OperationRecord, type Reporter, type WorldView } from '@barksim/authoring/observers';
-import type { KeyValueCommand } from '@barksim/barkfs-nodes';
+import type { KeyValueCommand } from '@barksim/barkfs-nodes/raft';
 import { checkPrefixes, keyValue } from '@barksim/checkers';
 import type { KeyValueOperation } from '@barksim/checkers';
 import { LINEARIZABLE, READ_FRESHNESS } from './property-names.ts';

@@ -4,8 +4,7 @@
  * The fast path proves that the checks of log, commit and applied index would pass, mostly by comparing entries by
  * identity. It never reports a violation. If the proof fails, the observer runs the checks.
  */
-import type { KeyValueState, LogEntry, RaftState } from '@barksim/barkfs-nodes';
-import { CONFIGURATION } from '@barksim/barkfs-nodes';
+import { CONFIGURATION, type KeyValueState, type LogEntry, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/observers';
 import { reportedCommitIndex } from './commit-checks.ts';

@@ -1,5 +1,5 @@
 /** The input of the checks: Raft nodes and their events. */
-import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes';
+import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import type { SentMessages } from './sent-messages.ts';

@@ -4,16 +4,16 @@
  *
  * Uses the read rounds and their replies as they are sent. A reply counts once the leader has recorded it too.
  */
-import type {
-  ClientReply,
-  KeyValueClientState,
-  RaftOptions,
-  RaftState,
-  ReadIndexReply,
-  ReadRound,
-  ReadRoundReply,
-} from '@barksim/barkfs-nodes';
-import { termAt } from '@barksim/barkfs-nodes';
+import {
+  termAt,
+  type ClientReply,
+  type KeyValueClientState,
+  type RaftOptions,
+  type RaftState,
+  type ReadIndexReply,
+  type ReadRound,
+  type ReadRoundReply,
+} from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { countIn, isQuorum, voterSetsOf } from './node-sets.ts';

@@ -4,8 +4,7 @@
  * Clients retry and ask other nodes, so no other property shows a node that never serves a read. Reads that their
  * clients have given up do not count.
  */
-import type { RaftState } from '@barksim/barkfs-nodes';
-import { termAt } from '@barksim/barkfs-nodes';
+import { termAt, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { isQuorum, voterSetsOf } from './node-sets.ts';

@@ -2,7 +2,7 @@
  * Computes which client sessions are open after a log entry (dissertation 6.3). A second, simpler implementation, to
  * compare the nodes with.
  */
-import type { LogEntry, OpenSession, SessionExpiry } from '@barksim/barkfs-nodes';
+import type { LogEntry, OpenSession, SessionExpiry } from '@barksim/barkfs-nodes/raft';
 import type { Micros } from '@barksim/authoring';
 
 export interface SessionBounds {

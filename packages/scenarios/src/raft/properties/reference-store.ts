@@ -4,7 +4,13 @@
  * Each entry's effect, and a digest of the whole store, go into the log table. Nodes and snapshots are compared with
  * the row of their own applied index.
  */
-import type { ClientSession, KeyValueCommand, KeyValueState, LogEntry, SessionExpiry } from '@barksim/barkfs-nodes';
+import type {
+  ClientSession,
+  KeyValueCommand,
+  KeyValueState,
+  LogEntry,
+  SessionExpiry,
+} from '@barksim/barkfs-nodes/raft';
 import type { LogRow, LogTable } from './log-table.ts';
 import { rowAt } from './log-table.ts';
 import type { ReferenceSessions, SessionBounds } from './reference-sessions.ts';

@@ -1,5 +1,5 @@
 /** Checks that a node with lost entries takes part in elections again (Protocol-Aware Recovery, FAST 2018). */
-import { termAt } from '@barksim/barkfs-nodes';
+import { termAt } from '@barksim/barkfs-nodes/raft';
 import { REPAIRS_END } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';
 

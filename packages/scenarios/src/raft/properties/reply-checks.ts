@@ -1,8 +1,7 @@
 /**
  * Checks that nodes reply to clients. Clients retry and ask other nodes, so no other property shows a missing reply.
  */
-import type { KeyValueClientState, LogEntry } from '@barksim/barkfs-nodes';
-import { CONFIGURATION } from '@barksim/barkfs-nodes';
+import { CONFIGURATION, type KeyValueClientState, type LogEntry } from '@barksim/barkfs-nodes/raft';
 import type { WorldView } from '@barksim/authoring/observers';
 import { checkChangeConfirmed } from './change-request-checks.ts';
 import { ANSWERED_WHEN_APPLIED, SESSIONS_REFUSED_FOR_CAUSE } from './property-names.ts';

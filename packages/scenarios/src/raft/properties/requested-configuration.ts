@@ -5,7 +5,7 @@
  * If several steps name the same node, the last one counts. A node that becomes a learner but still votes in the
  * outgoing configuration is in `learnersNext`.
  */
-import type { ChangeRequest, Configuration } from '@barksim/barkfs-nodes';
+import type { ChangeRequest, Configuration } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 
 /** `request` is null if the leader leaves a joint configuration automatically. */

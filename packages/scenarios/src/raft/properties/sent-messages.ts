@@ -1,5 +1,5 @@
 /** Collects what a node sends during an event, for the checks that need the state of the node after the event. */
-import type { RaftMessage } from '@barksim/barkfs-nodes';
+import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/observers';
 import { isAwaitedRead, isReplyToCurrentRead } from './read-checks.ts';

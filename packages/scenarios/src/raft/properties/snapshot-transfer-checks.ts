@@ -1,5 +1,5 @@
 /** Checks how a leader handles the replies to a snapshot (§7; dissertation 5.1). */
-import type { RaftState, SnapshotChunkReply, SnapshotReply } from '@barksim/barkfs-nodes';
+import type { RaftState, SnapshotChunkReply, SnapshotReply } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import { SNAPSHOT_MODE_ENDS, TRANSFER_FOLLOWS_ANSWERS } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';

@@ -1,5 +1,5 @@
 /** Checks that later terms spread: to the receivers of messages, and back to leaders of earlier terms (§5.1). */
-import type { RaftMessage, RequestVote } from '@barksim/barkfs-nodes';
+import type { RaftMessage, RequestVote } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { LATER_TERM_ADOPTED, STALE_LEADER_TOLD } from './property-names.ts';

@@ -1,6 +1,5 @@
 /** Checks leadership transfers (dissertation 3.10). */
-import type { TimeoutNow, TransferLeadership } from '@barksim/barkfs-nodes';
-import { isVoter, lastLogIndex, NOBODY } from '@barksim/barkfs-nodes';
+import { isVoter, lastLogIndex, NOBODY, type TimeoutNow, type TransferLeadership } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from './disk-state.ts';

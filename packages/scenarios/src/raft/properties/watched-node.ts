@@ -1,6 +1,5 @@
 /** The observer's copy of a Raft node: its state after the previous event, and a summary of its messages. */
-import type { LogEntry, RaftRole, RaftState } from '@barksim/barkfs-nodes';
-import { lastLogTerm } from '@barksim/barkfs-nodes';
+import { lastLogTerm, type LogEntry, type RaftRole, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
 import { membersOf, setOf } from './node-sets.ts';
 

@@ -23,7 +23,7 @@ import {
   type RandomStreams,
   type SwarmExceptions,
 } from '@barksim/authoring/faults';
-import { ENTRIES_LOG, HARD_STATE_CELL, IDENTITY_CELL, SNAPSHOT_CELL } from '@barksim/barkfs-nodes';
+import { ENTRIES_LOG, HARD_STATE_CELL, IDENTITY_CELL, SNAPSHOT_CELL } from '@barksim/barkfs-nodes/raft';
 import { NEXT_VERSION } from '../cluster.ts';
 import type { RaftSettings } from '../settings.ts';
 import { FAULTS_END_MICROS } from '../settings.ts';

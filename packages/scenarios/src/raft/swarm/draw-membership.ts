@@ -4,7 +4,7 @@
  *
  * Partitions cut through some of the changes. Two leaders may then each know a different change (Ongaro 2015).
  */
-import type { OperatorTask, TaskAim } from '@barksim/barkfs-nodes';
+import type { OperatorTask, TaskAim } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
 import type { Target } from '@barksim/authoring/faults';
 import type { RaftSettings } from '../settings.ts';

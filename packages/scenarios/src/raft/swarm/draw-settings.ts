@@ -4,8 +4,7 @@
  *
  * The broadcast time stays well below the election timeout (§5.6). Otherwise Raft does not guarantee progress.
  */
-import type { RaftOptions } from '@barksim/barkfs-nodes';
-import { DEFAULT_RAFT_OPTIONS, PLAIN_CLIENT } from '@barksim/barkfs-nodes';
+import { DEFAULT_RAFT_OPTIONS, PLAIN_CLIENT, type RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MICROSECOND, MILLISECOND, SECOND, type RandomStream } from '@barksim/authoring';
 import type {
   CapacityOptions,

@@ -1,7 +1,7 @@
 /**
  * Faults that together cause a rare situation. Each situation occurs in some swarm runs, and has its own random stream.
  */
-import { RAFT_MESSAGE_TYPES } from '@barksim/barkfs-nodes';
+import { RAFT_MESSAGE_TYPES } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND, type Fault, type NodeId, type RandomStream } from '@barksim/authoring';
 import { CRASH_POINTS, type RandomStreams } from '@barksim/authoring/faults';
 import type { RaftSettings } from '../settings.ts';

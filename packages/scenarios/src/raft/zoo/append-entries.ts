@@ -1,5 +1,5 @@
 /** Known bugs in followers: the consistency check, conflicting entries and acks. */
-import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes';
+import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes/raft';
 import {
   ACKNOWLEDGED_ENTRIES_STAY,
   CATCH_UP,

@@ -1,5 +1,5 @@
 /** Known bugs in the commit index of leaders, and in applying entries. */
-import { correctRaftRules, lastLogIndex, termAt } from '@barksim/barkfs-nodes';
+import { correctRaftRules, lastLogIndex, termAt } from '@barksim/barkfs-nodes/raft';
 import {
   COMMITS_OWN_TERM,
   COMMITS_WHAT_QUORUM_HOLDS,

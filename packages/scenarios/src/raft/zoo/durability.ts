@@ -1,6 +1,5 @@
 /** Known bugs in what a node persists, and in how it recovers from disk failures. */
-import type { LogEntry } from '@barksim/barkfs-nodes';
-import { NOBODY, correctRaftRules } from '@barksim/barkfs-nodes';
+import { NOBODY, correctRaftRules, type LogEntry } from '@barksim/barkfs-nodes/raft';
 import {
   ACKNOWLEDGED_ENTRIES_STAY,
   ACKNOWLEDGED_NOT_REFUSED,

@@ -1,5 +1,5 @@
 /** Known bugs in elections: votes, pre-votes and timeouts. */
-import { NOBODY, correctRaftRules, lastLogIndex, lastLogTerm, quorumSize } from '@barksim/barkfs-nodes';
+import { NOBODY, correctRaftRules, lastLogIndex, lastLogTerm, quorumSize } from '@barksim/barkfs-nodes/raft';
 import {
   CANDIDATE_GIVES_WAY,
   CATCH_UP,

@@ -12,7 +12,7 @@ import {
   majorityVote,
   membersOf,
   termAt,
-} from '@barksim/barkfs-nodes';
+} from '@barksim/barkfs-nodes/raft';
 import {
   CHANGES_FROM_BASIS,
   CHANGES_REFUSED_FOR_CAUSE,

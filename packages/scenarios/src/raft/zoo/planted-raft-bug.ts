@@ -1,5 +1,10 @@
 /** A known Raft bug: the correct protocol with one rule replaced, or with its program wrapped. */
-import { correctClientRules, correctRaftRules, type KeyValueClientRules, type RaftRules } from '@barksim/barkfs-nodes';
+import {
+  correctClientRules,
+  correctRaftRules,
+  type KeyValueClientRules,
+  type RaftRules,
+} from '@barksim/barkfs-nodes/raft';
 import type { PlantedBug } from '@barksim/authoring/faults';
 import type { RaftWrapper } from './wrappers.ts';
 

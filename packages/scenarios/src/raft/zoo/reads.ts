@@ -1,5 +1,5 @@
 /** Known bugs in linearizable reads and leases. */
-import { majorityIndex } from '@barksim/barkfs-nodes';
+import { majorityIndex } from '@barksim/barkfs-nodes/raft';
 import {
   LATER_TERM_ADOPTED,
   LEADS_WITH_QUORUM,

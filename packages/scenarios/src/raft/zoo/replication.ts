@@ -1,5 +1,5 @@
 /** Known bugs in leaders: `nextIndex`, `matchIndex` and the window of each follower. */
-import { correctRaftRules } from '@barksim/barkfs-nodes';
+import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import {
   ANSWERS_OF_THIS_SESSION,
   BOUNDED_WINDOW,

@@ -1,5 +1,5 @@
 /** Known bugs in client sessions. */
-import { correctRaftRules } from '@barksim/barkfs-nodes';
+import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import {
   ANSWERED_WHEN_APPLIED,
   EXACTLY_ONCE,

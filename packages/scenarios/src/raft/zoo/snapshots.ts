@@ -1,5 +1,5 @@
 /** Known bugs in snapshots and log compaction. */
-import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes';
+import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes/raft';
 import { NO_EXCEPTION } from '@barksim/authoring/observers';
 import {
   ACKNOWLEDGED_ENTRIES_STAY,

@@ -1,5 +1,5 @@
 /** Known bugs in leadership transfer. */
-import { NOBODY, lastLogIndex } from '@barksim/barkfs-nodes';
+import { NOBODY, lastLogIndex } from '@barksim/barkfs-nodes/raft';
 import {
   ROLE_TRANSITIONS,
   STANDS_WHEN_ASKED,

@@ -1,5 +1,12 @@
 /** Wrappers around a server's program, for bugs that no single rule decides. */
-import type { RaftHost, RaftMessage, RaftProgram, RaftState, SessionExpiry, Snapshot } from '@barksim/barkfs-nodes';
+import type {
+  RaftHost,
+  RaftMessage,
+  RaftProgram,
+  RaftState,
+  SessionExpiry,
+  Snapshot,
+} from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import { override } from '../../override.ts';
 

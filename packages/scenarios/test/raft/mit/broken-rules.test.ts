@@ -1,6 +1,12 @@
 /** Breaks one part of Raft at a time, and checks that the lab tests for this part fail with the expected property. */
-import type { RaftMessage, RaftRules } from '@barksim/barkfs-nodes';
-import { NOBODY, correctRaftRules, lastLogIndex, makeRaftProgram } from '@barksim/barkfs-nodes';
+import {
+  NOBODY,
+  correctRaftRules,
+  lastLogIndex,
+  makeRaftProgram,
+  type RaftMessage,
+  type RaftRules,
+} from '@barksim/barkfs-nodes/raft';
 import type { Scenario } from '@barksim/sim-core';
 import { MILLISECOND, runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
