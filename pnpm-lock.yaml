@@ -103,6 +103,9 @@ importers:
       '@barksim/checkers':
         specifier: workspace:*
         version: link:../checkers
+      '@barksim/course':
+        specifier: workspace:*
+        version: link:../course
       '@barksim/debugger':
         specifier: workspace:*
         version: link:../debugger
@@ -238,6 +241,19 @@ importers:
         version: 8.23.3
 
   packages/checkers: {}
+
+  packages/course:
+    dependencies:
+      '@barksim/authoring':
+        specifier: workspace:*
+        version: link:../authoring
+      '@barksim/checkers':
+        specifier: workspace:*
+        version: link:../checkers
+    devDependencies:
+      '@barksim/sim-core':
+        specifier: workspace:*
+        version: link:../sim-core
 
   packages/debugger:
     dependencies:

@@ -16,7 +16,7 @@ const RUN_TIMEOUT_MILLIS = 300_000;
 const MAX_SHOWN = 5;
 
 const BARKSIM = path.join(WORKSPACE_ROOT, 'packages', 'barksim');
-const PROGRAM = path.join(BARKSIM, 'dist', 'print-fingerprints.js');
+const PROGRAM = path.join(WORKSPACE_ROOT, 'packages', 'benchmarks', 'dist', 'print-fingerprints.js');
 /** An ordinary HTTP service. Its runs depend on Node's own code. */
 const EXAMPLE = path.join(WORKSPACE_ROOT, 'examples', 'counter');
 const EXAMPLE_SEEDS = 10;

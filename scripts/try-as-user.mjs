@@ -25,7 +25,6 @@ import { UserFolder } from './user-projects/user-folder.mjs';
 
 /** @import { Tools } from './user-projects/tools.mjs' */
 
-const COURSE = path.join(WORKSPACE_ROOT, 'packages/barksim/course');
 const TYPESCRIPT_FLAGS =
   '--noEmit --strict --skipLibCheck --allowImportingTsExtensions --module preserve --target es2023';
 const PNPM = 'pnpm@12';
@@ -44,8 +43,8 @@ async function tryEmptyFolder(folder, [barksim, ...libraries]) {
   await followInit(folder, 'npx');
 
   await folder.run(`npm install ${TYPESCRIPT} ${libraries.join(' ')}`);
-  fs.cpSync(COURSE, path.join(folder.path, 'course'), { recursive: true });
-  await folder.run(`npx tsc ${TYPESCRIPT_FLAGS} course/*/exercise.sim.ts`);
+  await folder.run('npx barksim learn replicated-master');
+  await folder.run(`npx tsc ${TYPESCRIPT_FLAGS} sim/course/*/exercise.sim.ts`);
   const imports = publicPackages(WORKSPACE_ROOT).map((name) => `await import('${name}');`);
   await folder.run(`node --input-type=module --eval "${imports.join(' ')}"`);
 }

@@ -62,13 +62,21 @@ const referencedModules: Plugin = {
   },
 };
 
-/** `barksim gallery` shows these folders, and copies them for users. */
-const galleryEntries: Plugin = {
-  name: 'gallery-entries',
+/** Folders of other packages, by their name in the bundle. `barksim gallery` and `barksim learn` copy them for users. */
+const FOLDERS = { gallery: '../gallery/entries', exercises: '../course/exercises' };
+
+const copiedFolders: Plugin = {
+  name: 'copied-folders',
   buildStart() {
-    const cwd = fileAt('../gallery/entries');
-    for (const file of globSync('*/*', { cwd, expandDirectories: false }))
-      this.emitFile({ type: 'asset', fileName: `gallery/${file}`, source: fs.readFileSync(path.join(cwd, file)) });
+    for (const [name, folder] of Object.entries(FOLDERS)) {
+      const cwd = fileAt(folder);
+      for (const file of globSync('*/*', { cwd, expandDirectories: false }))
+        this.emitFile({ type: 'asset', fileName: `${name}/${file}`, source: fs.readFileSync(path.join(cwd, file)) });
+    }
+  },
+  transform: {
+    filter: { id: /exercise-files\.js$/ },
+    handler: (code) => ({ code: code.replace("'../exercises/'", "'./exercises/'"), map: null }),
   },
 };
 
@@ -106,7 +114,7 @@ export const code: BuildOptions = {
     compilerSourceMaps,
     traceablePrograms,
     referencedModules,
-    galleryEntries,
+    copiedFolders,
     noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),
   ],
   output: {

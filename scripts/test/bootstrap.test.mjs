@@ -12,8 +12,8 @@ import { packageFolders, WORKSPACE_ROOT, writeStamp } from '../bootstrap/workspa
 const FOLDERS_BESIDE_SRC = [
   'examples/counter',
   'packages/barkfs/page',
-  'packages/barksim/course',
   'packages/barksim/templates',
+  'packages/course/exercises',
   'packages/gallery/entries',
 ];
 

@@ -3,16 +3,23 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import {
+  exercisePrograms,
+  LADDER,
+  readExerciseFile,
+  skeletonOf,
+  solutionOf,
+  withHolesOf,
+  type Exercise,
+} from '@barksim/course';
 import { transformSync } from 'oxc-transform';
 import { beforeEach, expect, it } from 'vitest';
 import { sampled, sized } from '../../../test-kit.ts';
-import { skeletonOf, solutionOf, withHolesOf } from '../src/course/holes.ts';
-import { LADDER, type Exercise } from '../src/course/ladder.ts';
-import { exercisePrograms, readExerciseFile } from '../src/templates.ts';
 import { installPackages } from './support/install-packages.ts';
-import { workingDirectory } from './support/spawn-barksim.ts';
+import { barksim, workingDirectory } from './support/spawn-barksim.ts';
+import { typeErrors } from './support/type-errors.ts';
 
-const COURSE = fileURLToPath(new URL('../course', import.meta.url));
+const COURSE = fileURLToPath(new URL('../../course/exercises', import.meta.url));
 
 beforeEach(installPackages);
 
@@ -52,6 +59,15 @@ const JUDGE = `
   console.log(JSON.stringify(judged));
 `;
 
+it('the files of all exercises have no type errors', () => {
+  for (const exercise of LADDER) {
+    fs.mkdirSync(path.join(workingDirectory(), exercise.name));
+    for (const file of exercisePrograms(exercise))
+      fs.writeFileSync(path.join(workingDirectory(), exercise.name, file), readExerciseFile(exercise, file));
+  }
+  expect(typeErrors({ noUnusedLocals: true, exactOptionalPropertyTypes: true })).toBe('');
+});
+
 /** Removes the types, because Node.js 20 cannot run TypeScript. */
 function compile(text: string): string {
   return transformSync('exercise.ts', text).code.replace(/(from ["']\.\/.*)\.ts(["'])/g, '$1.js$2');
@@ -75,4 +91,10 @@ it.each(sampled(LADDER, 4))('$name: the solution passes, and wrong solutions do 
   const expected = attempts.map(({ name, violates }) => [name, violates === 'any' ? judged[name] : violates]);
   expect(judged).toEqual(Object.fromEntries(expected));
   expect(judged['skeleton']).not.toBe('none');
+});
+
+it('an unknown demonstration is an error that lists all', async () => {
+  const { status, stderr } = await barksim(['show', 'everything']);
+  expect(status).toBe(2);
+  expect(stderr).toMatch(/^barksim: unknown demonstration "everything": expected one of cap, pacelc, .*\n$/);
 });

@@ -24,6 +24,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { installPackages } from './support/install-packages.ts';
 import { workingDirectory } from './support/spawn-barksim.ts';
+import { typeErrors } from './support/type-errors.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const BLOCK = /^```(\w+)(?: (\S+))?\n(.*?)^```$/gms;
@@ -125,27 +126,6 @@ function followBlock(block: string, language: string, file: string | undefined, 
   return block;
 }
 
-/** Returns the errors of the compiler. */
-function typeErrors(): string {
-  const tsconfig = {
-    compilerOptions: {
-      module: 'preserve',
-      target: 'es2023',
-      strict: true,
-      // Express is installed without its types.
-      noImplicitAny: false,
-      noEmit: true,
-      allowImportingTsExtensions: true,
-      types: ['node'],
-      typeRoots: [path.join(ROOT, 'node_modules/@types')],
-    },
-    include: ['**/*.ts'],
-  };
-  fs.writeFileSync(path.join(workingDirectory(), 'tsconfig.json'), JSON.stringify(tsconfig));
-  const compiler = path.join(ROOT, 'node_modules/typescript/bin/tsc');
-  return spawnSync(process.execPath, [compiler], { cwd: workingDirectory(), encoding: 'utf8' }).stdout;
-}
-
 /** Pages that continue with files of the guide about services: the shop, or only its surroundings. */
 const SHOP_FILES: Readonly<Record<string, readonly string[]>> = {
   'README.md': ['sim/bank.ts', 'sim/customer.ts'],
@@ -176,6 +156,7 @@ describe('each block works as written', () => {
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
     await expect(text.replace(BLOCK, followBlock)).toMatchFileSnapshot(page);
-    if (text.includes('\n```ts ') || name === EXAMPLES_PAGE) expect(typeErrors()).toBe('');
+    // Express is installed without its types.
+    if (text.includes('\n```ts ') || name === EXAMPLES_PAGE) expect(typeErrors({ noImplicitAny: false })).toBe('');
   });
 });

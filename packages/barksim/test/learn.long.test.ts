@@ -2,10 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { LADDER, readExerciseFile, solutionOf } from '@barksim/course';
 import { beforeEach, expect, it } from 'vitest';
-import { solutionOf } from '../src/course/holes.ts';
-import { LADDER } from '../src/course/ladder.ts';
-import { readExerciseFile } from '../src/templates.ts';
 import { installPackages } from './support/install-packages.ts';
 import { inShell, workingDirectory } from './support/spawn-barksim.ts';
 

@@ -2,12 +2,11 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { exercisePrograms, LADDER, readExerciseFile, skeletonOf, solutionOf, type Exercise } from '@barksim/course';
 import { wrapped } from '@barksim/debugger';
 import { makeDirectory } from '@barksim/fuzzer';
 import { didYouMean } from '@barksim/sim-core';
 import { loadScenarioFile } from '../config/scenario-files.ts';
-import { LADDER, type Exercise } from '../course/ladder.ts';
-import { skeletonOf, solutionOf } from '../course/holes.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { describeFileError } from '../output/out-directory.ts';
 import { alignedRows } from '../output/tables.ts';
@@ -15,7 +14,6 @@ import { print, type Terminal } from '../output/terminal.ts';
 import { checkSeeds } from '../simulation-test/check-seeds.ts';
 import type { SimulationTest } from '../simulation-test/options.ts';
 import { SimulationError } from '../simulation-test/simulation-error.ts';
-import { exercisePrograms, readExerciseFile } from '../templates.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Command, CommandContext, TypedOptions } from './command.ts';
 

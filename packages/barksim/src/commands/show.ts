@@ -1,7 +1,7 @@
 /** `barksim show`: runs a seed of a demonstration with each position of its switch, and compares the results. */
+import { compare, DEMONSTRATIONS } from '@barksim/course';
 import { wrapped } from '@barksim/debugger';
-import { didYouMean } from '@barksim/sim-core';
-import { compare, DEMONSTRATIONS } from '../demonstrations/index.ts';
+import { didYouMean, runSeed } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { parseSeed } from '../input/option-values.ts';
 import { alignedRows } from '../output/tables.ts';
@@ -26,7 +26,7 @@ function show({ terminal }: CommandContext, options: TypedOptions): ExitStatus {
     throw new UsageError(`unknown demonstration ${JSON.stringify(name)}${hint}`);
   }
   const { title, situation, choice, positions, rows, lesson } = demonstration;
-  const results = compare(demonstration, seed);
+  const results = compare(demonstration, (scenario) => runSeed(scenario, seed));
   const table = [
     [`${choice} …`, ...Object.keys(positions)],
     ...Object.entries(rows).map(([label, describe]) => [label, ...results.map(describe)]),

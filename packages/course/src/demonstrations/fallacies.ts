@@ -1,5 +1,5 @@
 /** The eight fallacies of distributed computing (Deutsch and Gosling, 1994 to 1997): what happens if you believe them. */
-import { defineScenario, MILLISECOND, program, SECOND, type Node, type NodeId } from '../index.ts';
+import { defineScenario, MILLISECOND, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
 import type { Demonstration, Result } from './demonstration.ts';
 
 const CALLS = 100;

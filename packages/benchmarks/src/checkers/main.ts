@@ -1,7 +1,7 @@
 /**
  * Benchmarks the checkers, and prints the times of Porcupine (Go) where they are known:
  *
- *     node packages/checkers/dist/bench/main.js [folder with Porcupine's histories and verdicts.json]
+ *     node packages/benchmarks/dist/checkers/main.js [folder with Porcupine's histories and verdicts.json]
  *
  * Each time is processor time, and the minimum of several runs. It includes the witness of a violation, but not reading
  * the file. The last row is the first run in a new process.
@@ -10,10 +10,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { prepareHistory } from '../check-file/check-file.ts';
-import { operationsOf } from '../check-file/judge-object.ts';
-import { casRegister, keyValue } from '../models/registers.ts';
-import { checkKeyValueHistory, checkRegisters } from '../registers/check-registers.ts';
+import { casRegister, checkKeyValueHistory, checkRegisters, keyValue } from '@barksim/checkers';
+import { operationsOf, prepareHistory } from '@barksim/checkers/internal';
 import { generateHistory, type HistoryShape } from './generate-history.ts';
 
 interface Row {

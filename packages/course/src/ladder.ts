@@ -1,4 +1,4 @@
-/** The exercises of the course, in their order. Their files are in `course/`, and are part of the package. */
+/** The exercises of the course, in their order. Their files are in `exercises/`. */
 export interface Exercise {
   /** The name of its directory. */
   readonly name: string;

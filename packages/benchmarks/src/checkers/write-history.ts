@@ -1,7 +1,7 @@
 /**
  * Writes a history of 100,000 puts and gets, for measuring `barksim check` as a whole:
  *
- *     node packages/checkers/dist/bench/write-history.js edn > /tmp/history.edn
+ *     node packages/benchmarks/dist/checkers/write-history.js edn > /tmp/history.edn
  *     /usr/bin/time -v node packages/barksim/dist/main.js check /tmp/history.edn
  *
  * `edn` is the format of Porcupine's key-value logs, which Porcupine also reads. `jsonl` is barksim's own format.

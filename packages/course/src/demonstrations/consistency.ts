@@ -1,5 +1,5 @@
 /** CAP, PACELC and consistency models: three sites keep a value, and answer at once or agree first. */
-import { defineScenario, MILLISECOND, SECOND, type Fault } from '../index.ts';
+import { defineScenario, MILLISECOND, SECOND, type Fault } from '@barksim/authoring';
 import { medianMillis, strongestModel, type Demonstration, type Result } from './demonstration.ts';
 import { createClient, createSite } from './replicated-register.ts';
 

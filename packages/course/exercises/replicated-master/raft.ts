@@ -53,10 +53,7 @@ export function addToLog(state: State, command: Command | null, node: Node<Messa
   save(state, node);
 }
 
-function waitForLeader(state: State, node: Node<Message>): void {
-  node.cancelTimer(state.timer);
-  state.timer = node.after(node.random.int(80, 160) * MILLISECOND, 'noLeader');
-}
+//< replicated-log/raft.ts: waitForLeader
 
 function followTerm(state: State, term: number, node: Node<Message>): void {
   if (term <= state.term) return;
@@ -112,15 +109,7 @@ export const createServer = ({ request, execute }: Master) => {
     on: {
       open: request,
       commit: request,
-      voteForMe(state, { term, length, lastTerm }, candidate, node) {
-        followTerm(state, term, node);
-        if (term < state.term || (state.votedFor !== null && state.votedFor !== candidate)) return;
-        if (!mayVoteFor(state.log, length, lastTerm)) return;
-        state.votedFor = candidate;
-        save(state, node);
-        node.sendWhenDurable(candidate, { type: 'vote', term });
-        waitForLeader(state, node);
-      },
+      //< replicated-log/raft.ts: voteForMe
       vote(state, { term }, voter, node) {
         if (term !== state.term || state.role !== 'candidate') return;
         if (!state.votes.includes(voter)) state.votes.push(voter);

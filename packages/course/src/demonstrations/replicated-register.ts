@@ -2,7 +2,7 @@
  * A value that three sites keep. A site asks the others before it answers, and waits for `quorum` copies, its own
  * included. With a majority, the value is linearizable (Attiya, Bar-Noy and Dolev, 1995).
  */
-import { program, storeClients, type Node, type NodeId, type Program, type StoreRequest } from '../index.ts';
+import { program, storeClients, type Node, type NodeId, type Program, type StoreRequest } from '@barksim/authoring';
 
 interface Copy {
   readonly version: number;

@@ -1,5 +1,5 @@
 /** Generates histories for the benchmark. They are the same on every machine. */
-import type { KeyValueOperation } from '../registers/check-registers.ts';
+import type { KeyValueOperation } from '@barksim/checkers';
 
 export interface HistoryShape {
   readonly operations: number;

@@ -34,17 +34,7 @@ function save({ term, votedFor, log }: State, node: Node<Message>): void {
   diskOf(node).write({ term, votedFor, log });
 }
 
-function waitForLeader(state: State, node: Node<Message>): void {
-  node.cancelTimer(state.timer);
-  state.timer = node.after(node.random.int(80, 160) * MILLISECOND, 'noLeader');
-}
-
-function followTerm(state: State, term: number, node: Node<Message>): void {
-  if (term <= state.term) return;
-  if (state.role === 'leader') waitForLeader(state, node);
-  Object.assign(state, { role: 'follower', term, votedFor: null });
-  save(state, node);
-}
+//< replicated-master/raft.ts: waitForLeader, followTerm
 
 /** Executes the entries up to number `length`. The leader answers the clients. */
 function commit(state: State, length: number, node: Node<Message>): void {
@@ -100,13 +90,7 @@ export const server = program<State, Message>({
       node.sendWhenDurable(node.peers, { type: 'voteForMe', term: state.term, length, lastTerm });
       waitForLeader(state, node);
     },
-    sendEntries(state, node) {
-      const { role, term, log, committed, followers } = state;
-      if (role !== 'leader') return;
-      for (const peer of node.peers)
-        node.sendWhenDurable(peer, { type: 'append', term, part: partAfter(log, followers[peer]!.guess), committed });
-      node.after('20ms', 'sendEntries');
-    },
+    //< replicated-master/raft.ts: sendEntries
   },
   on: {
     get: serve,

@@ -31,6 +31,11 @@ export function solutionOf(solution: string): string {
   return fill(solution, (_number, text) => linesOf(text, (line) => !GIVEN.test(line)));
 }
 
+/** Returns the solution as ordinary code, without the marks of its holes. */
+export function withoutHoles(solution: string): string {
+  return solutionOf(solution).replace(HOLE, (_hole, _indent, _number, _question, text: string) => text.slice(0, -1));
+}
+
 /** Replaces the holes that `other` has too. For tests of wrong solutions. */
 export function withHolesOf(solution: string, other: string): string {
   const texts = new Map(Array.from(other.matchAll(HOLE), ([, , number, , text]) => [number!, text!]));

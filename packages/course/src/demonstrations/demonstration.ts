@@ -1,7 +1,7 @@
 /** Demonstrations: the same scenario and the same seed, with a switch in two or more positions. */
-import { runSeed } from '@barksim/sim-core';
-import { consistencyTable, keyValue } from '../checkers.ts';
-import type { Check, OperationRecord, RunReport, Scenario } from '../index.ts';
+import type { Check, Scenario } from '@barksim/authoring';
+import type { OperationRecord } from '@barksim/authoring/observers';
+import { consistencyTable, keyValue } from '@barksim/checkers';
 
 export interface Demonstration<Position = any> {
   readonly title: string;
@@ -20,23 +20,25 @@ export interface Demonstration<Position = any> {
 
 /** The result of a run with one position of the switch. */
 export interface Result {
-  readonly report: RunReport;
   /** The nodes by group, as checks see them. */
   readonly nodes: any;
   readonly operations: readonly OperationRecord[];
 }
 
-/** Runs the seed with each position of the switch. */
-export function compare({ positions, scenario }: Demonstration, seed: string): Result[] {
+/** Runs a scenario with a fixed seed. */
+type Run = (scenario: Scenario) => { readonly verdict: string; readonly exception: unknown };
+
+/** Runs the scenario with each position of the switch. */
+export function compare({ positions, scenario }: Demonstration, run: Run): Result[] {
   return Object.values(positions).map((position) => {
-    let seen: Pick<Result, 'nodes' | 'operations'> | undefined;
+    let seen: Result | undefined;
     const observe: Check = (nodes, { history }) => {
       seen = { nodes, operations: history.operations };
       return undefined;
     };
-    const report = runSeed(scenario(position, { observed: observe }), seed);
+    const report = run(scenario(position, { observed: observe }));
     if (seen === undefined) throw new Error(`the demonstration has not ended: ${report.exception ?? report.verdict}`);
-    return { report, ...seen };
+    return seen;
   });
 }
 
