@@ -112,14 +112,14 @@ function createScenario(options: ScenarioOptions<Groups, any>, locate: () => str
   });
 
   const sampleCluster = fixedCluster ?? clusterFor(drawSettings(new SeededStreams('')));
-  const { hasProcesses, hasClients } = sampleCluster;
+  const { nodeKinds, hasClients } = sampleCluster;
   if (fixedCluster !== undefined) checkGroupNames(options, faults.on, Object.keys(fixedCluster.programs));
 
   const scenario: Scenario = {
     name,
     summary: options.summary ?? fixedCluster?.description ?? '',
     description: options.summary ?? fixedCluster?.description ?? '',
-    hasProcesses,
+    nodeKinds: [...new Set(nodeKinds)],
     hasClients,
     locate,
     disabledRules: disable,
@@ -142,7 +142,7 @@ function createScenario(options: ScenarioOptions<Groups, any>, locate: () => str
       faults: faults.fixed,
     }),
     simplifications: clusterSimplifications(clusterFor, faults.leastServers),
-    ...(!hasProcesses && {
+    ...(nodeKinds.every(({ canCheckpoint }) => canCheckpoint) && {
       exploreScope: () => ({
         ...exploreScope(options.explore ?? {}, drawSettings(new SeededStreams('')), clusterFor, faults),
         losesMessages: faults.losesMessages || (network?.lossPpm ?? 0) > 0,

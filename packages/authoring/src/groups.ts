@@ -2,11 +2,13 @@
 import {
   checkOptionNames,
   ContractError,
+  nodeKindOf,
   type AnyProgram,
   type DurableView,
   type Micros,
   type Narrator,
   type NodeId,
+  type NodeKind,
   type NodeProgram,
   type NodeSpec,
   type OptionNames,
@@ -14,11 +16,16 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import type { FaultTargets } from './faults.ts';
+import { refuseForeignMessages } from './foreign-messages.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
 import type { Property, RunRules } from './properties/property.ts';
 
 /** A program that depends on the names of the nodes, such as a Node.js process. */
 export interface PlacedProgram {
+  /** The kind of the programs that it creates. */
+  readonly nodeKind: NodeKind;
+  /** The message types of these programs. Tables of handlers may send them. */
+  readonly messageTypes: readonly string[];
   createProgram(group: string, cluster: Roster, rules: RunRules): AnyProgram;
   /** Properties of built-in rules that a scenario with such a program has. */
   readonly properties?: readonly Property[];
@@ -157,12 +164,14 @@ export class Cluster {
       ...Object.values(programs),
       ...this.#groups.flatMap(({ details }) => Object.values(details.versions ?? {})),
     ];
-    const messageTypes = [...new Set(all.flatMap(messageTypesOf))];
+    // The order is part of fingerprints.
+    const ordered = [...all.filter((each) => !isPlaced(each)), ...all.filter(isPlaced)];
+    const messageTypes = [...new Set(ordered.flatMap(messageTypesOf))];
     const compile = (program: GroupProgram, group: string): AnyProgram => {
-      if (isPlaced(program)) return program.createProgram(group, this.roster, rules);
+      if (isPlaced(program)) return { ...program.createProgram(group, this.roster, rules), nodeKind: program.nodeKind };
       return isOnContract(program) ? program : compileProgram(program, group, this.roster, messageTypes);
     };
-    return this.#groups.flatMap(({ name: group, ids, details }): NodeSpec[] => {
+    const nodes = this.#groups.flatMap(({ name: group, ids, details }): NodeSpec[] => {
       const { count: _count, versions = {}, options = null, ...nodeDetails } = details;
       const given = programs[group] as GroupProgram;
       const program = compile(given, group);
@@ -176,6 +185,7 @@ export class Cluster {
         ...(compiled.length === 0 ? {} : { versions: Object.fromEntries(compiled) }),
       }));
     });
+    return refuseForeignMessages(nodes);
   }
 
   /** Such as `3 server, 2 client`. */
@@ -183,8 +193,9 @@ export class Cluster {
     return this.#groups.map(({ name, ids, isSingle }) => (isSingle ? name : `${ids.length} ${name}`)).join(', ');
   }
 
-  get hasProcesses(): boolean {
-    return this.#groups.some(({ program }) => isPlaced(program));
+  /** By node id. */
+  get nodeKinds(): NodeKind[] {
+    return this.#groups.flatMap(({ ids, program }) => ids.map(() => nodeKindOf(program as AnyProgram)));
   }
 
   get builtInProperties(): Property[] {
@@ -199,7 +210,7 @@ export class Cluster {
   /** `on` has the names of the groups that count as servers. Default: all groups except clients. */
   faultTargets(
     on: readonly string[] | undefined,
-  ): Pick<FaultTargets, 'nodeCount' | 'servers' | 'sparesClients' | 'versions' | 'hasCapacity' | 'hasProcesses'> {
+  ): Pick<FaultTargets, 'nodeCount' | 'servers' | 'sparesClients' | 'versions' | 'hasCapacity' | 'nodeKinds'> {
     const groups = this.#groups.filter(({ name, program }) => on?.includes(name) ?? !isClient(program));
     const [first, ...others] = groups.map(({ details }) => Object.keys(details.versions ?? {}));
     return {
@@ -207,7 +218,7 @@ export class Cluster {
       servers: (groups.length > 0 ? groups : this.#groups).flatMap(({ ids }) => ids),
       sparesClients: on !== undefined,
       versions: (first ?? []).filter((version) => others.every((versions) => versions.includes(version))),
-      hasProcesses: this.#groups.some(({ program }) => 'createProgram' in program),
+      nodeKinds: this.nodeKinds,
       hasCapacity: groups.some(({ details }) => details.capacity !== undefined),
     };
   }
@@ -287,7 +298,7 @@ function isClient(program: GroupProgram): boolean {
 }
 
 function isOnContract(program: GroupProgram): program is AnyProgram {
-  return 'messageTypes' in program;
+  return 'onMessage' in program;
 }
 
 function isPlaced(program: GroupProgram): program is PlacedProgram {
@@ -295,6 +306,5 @@ function isPlaced(program: GroupProgram): program is PlacedProgram {
 }
 
 function messageTypesOf(program: GroupProgram): readonly string[] {
-  if (isPlaced(program)) return [];
-  return isOnContract(program) ? program.messageTypes : Object.keys(program.on ?? {});
+  return isPlaced(program) || isOnContract(program) ? program.messageTypes : Object.keys(program.on ?? {});
 }

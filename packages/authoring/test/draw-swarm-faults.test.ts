@@ -1,4 +1,12 @@
-import { FAULT_DEFINITIONS, FAULT_KINDS, faultProblem, SECOND, SeededStreams, type Fault } from '@barksim/sim-core';
+import {
+  FAULT_DEFINITIONS,
+  FAULT_KINDS,
+  faultProblem,
+  SECOND,
+  SeededStreams,
+  STATE_MACHINE,
+  type Fault,
+} from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { drawSwarmFaults, type SwarmExceptions, type SwarmOptions } from '../src/swarm/draw-swarm-faults.ts';
 import { drawCalendar } from '../src/swarm/storm-calendar.ts';
@@ -13,7 +21,7 @@ const options: SwarmOptions = {
   decisiveMicros: [SECOND / 4],
   trustsMonotonicClocks: false,
   versions: ['v2'],
-  hasProcesses: true,
+  nodeKinds: Array(7).fill({ ...STATE_MACHINE, features: ['dns', 'connections', 'partial-writes', 'long-timeouts'] }),
   exceptions: Object.fromEntries(FAULT_KINDS.map((kind) => [kind, { frequency: 'often' }])) as SwarmExceptions,
 };
 

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import type http from 'node:http';
 import path from 'node:path';
 import { inspect } from 'node:util';
-import { ContractError, readAlways, SeededStreams } from '@barksim/sim-core';
+import { ContractError, nodeKindOf, readAlways, SeededStreams } from '@barksim/sim-core';
 import type { AnyProgram, Host, Micros, NodeId, OperationRecorder, Probe, Typed } from '@barksim/sim-core';
 import { listen, nodeIdOf } from './cluster-file.ts';
 import { RealDisk } from './disk/real-disk.ts';
@@ -82,8 +82,9 @@ export class RealNode<State = unknown> {
   }
 
   static async start<State>(options: NodeOptions<State>): Promise<RealNode<State>> {
-    if (options.program.runtime !== undefined)
-      throw new SetupError(`${options.name} is a simulated Node.js process: expected a program. Start it with node`);
+    const kind = nodeKindOf(options.program);
+    if (!kind.runsOn.includes('real-host'))
+      throw new SetupError(`${options.name} is a simulated ${kind.name}: expected a program. Start it without barksim`);
     const node = new RealNode(options);
     const { address, metrics } = options.cluster.nodes[node.id]!;
     try {

@@ -1,6 +1,6 @@
 /** Describes processes for the debugger. */
 import path from 'node:path';
-import { maskVariable, type DiskSave, type NamedFile, type ProcessInspector } from '@barksim/sim-core/internal';
+import { maskVariable, type DiskSave, type NamedFile, type NodeInspector } from '@barksim/sim-core/internal';
 import type { GuestTimers } from './guest/guest-timers.ts';
 import type { Guest } from './guest/guest.ts';
 import type { Life } from './guest/life.ts';
@@ -11,7 +11,7 @@ import type { Segment } from './tcp/segment.ts';
 import type { TcpConnection } from './tcp/tcp-connection.ts';
 import type { Datagram } from './udp/udp-stack.ts';
 
-export function createInspector(lifeOf: (state: ProcessState) => Life | undefined): ProcessInspector<ProcessState> {
+export function createInspector(lifeOf: (state: ProcessState) => Life | undefined): NodeInspector<ProcessState> {
   return {
     stateOf(state) {
       const life = lifeOf(state);
@@ -28,6 +28,7 @@ export function createInspector(lifeOf: (state: ProcessState) => Life | undefine
       });
     },
     describe: (payload) => describe(payload as Segment | Datagram | ProcessTimer),
+    textOf: (payload) => (payload as Partial<Datagram>).bytes,
     isRoutine: ({ type }) => type !== 'data' && type !== 'udp' && type !== 'setTimeout',
     whenSet: (state, { type }) =>
       type === 'setTimeout' ? lifeOf(state)?.guest.timers.list()[0]?.setAtMicros : undefined,

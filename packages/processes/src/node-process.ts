@@ -12,6 +12,7 @@ import {
   rememberCaller,
   withoutGuards,
   type Narrator,
+  type NodeKind,
   type NodeProgram,
   type OptionNames,
   type Rule,
@@ -20,7 +21,14 @@ import { ANSWERS } from './answers.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
 import { findReplacements } from './loader/replacements.ts';
 import { processNarrator } from './narrator.ts';
-import { createProcessProgram, type ErrorPolicy, type JudgeEnd, type ProcessState } from './process-program.ts';
+import {
+  createProcessProgram,
+  MESSAGE_TYPES,
+  NODE_PROCESS,
+  type ErrorPolicy,
+  type JudgeEnd,
+  type ProcessState,
+} from './process-program.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
 export interface ProcessCluster {
@@ -71,6 +79,8 @@ export interface ProcessOptions {
 
 /** A process as a group of a scenario. */
 export interface NodeProcess {
+  readonly nodeKind: NodeKind<ProcessState>;
+  readonly messageTypes: readonly string[];
   /** Returns the program of a group. Scenarios call this. */
   createProgram(group: string, cluster: ProcessCluster, rules: RunRules): NodeProgram<ProcessState, any, any, unknown>;
   readonly narrator: Narrator;
@@ -113,6 +123,8 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
   const packageDirectory = withoutGuards(() => packageDirectoryOf(absolute));
   const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
   return {
+    nodeKind: NODE_PROCESS,
+    messageTypes: MESSAGE_TYPES,
     narrator: processNarrator,
     properties: [ANSWERS],
     createProgram(group, { names, groups }, rules) {

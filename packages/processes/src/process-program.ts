@@ -1,5 +1,13 @@
 /** The node program of all simulated processes. It passes messages and timers on to the process. */
-import { DiskError, type Host, type Micros, type NodeId, type NodeProgram, type Rule } from '@barksim/sim-core';
+import {
+  DiskError,
+  type Host,
+  type Micros,
+  type NodeId,
+  type NodeKind,
+  type NodeProgram,
+  type Rule,
+} from '@barksim/sim-core';
 import {
   Guest,
   UNSETTLED_AWAIT,
@@ -47,6 +55,32 @@ const EXPECTED = {
 } satisfies Partial<Record<Rule, string>>;
 
 const lives = new WeakMap<ProcessState, Life>();
+
+export const MESSAGE_TYPES = [...SEGMENT_TYPES, 'udp'] as const;
+
+export const NODE_PROCESS: NodeKind<ProcessState> = {
+  name: 'Node.js process',
+  canCheckpoint: false,
+  runsOn: [],
+  eventCost: 50,
+  features: ['dns', 'connections', 'partial-writes', 'long-timeouts'],
+  protocolAdvice:
+    'expected TCP or UDP. Write the sender as a nodeProcess() too; a client records its operations with `history` from barksim/inside',
+  countsActions: true,
+  realm: processRealm,
+  inspector: createInspector((state) => lives.get(state)),
+  onProcessEnd: (state, host) => lives.get(state)?.tcp.closeAll(host),
+  onMessageAfterEnd(message, from, host) {
+    const reply = message.type === 'udp' ? undefined : replyWithoutConnection(message as Segment);
+    if (reply !== undefined) host.send(from, reply);
+  },
+  onMessageDuringPause(state, message, from, host) {
+    const reply = message.type === 'syn' ? lives.get(state)?.tcp.replyDuringPause(from, message as Syn) : undefined;
+    if (reply !== undefined) host.send(from, reply);
+  },
+  breakConnection: (state, how) => lives.get(state)?.tcp.breakNextTransfer(how),
+  dispose: (state) => lives.get(state)?.guest.dispose(),
+};
 
 /** Returns an HTTP request that a running process does not answer. Requests count if they arrive between these times. */
 export function findUnansweredRequest(
@@ -99,7 +133,7 @@ export function createProcessProgram(
 
   return {
     kind,
-    messageTypes: [...SEGMENT_TYPES, 'udp'],
+    messageTypes: MESSAGE_TYPES,
     timerTypes: ['setTimeout', 'setImmediate', 'system-call', 'durable', 'tcp'],
     start(host) {
       const guest = new Guest(host as Host, options);
@@ -138,21 +172,7 @@ export function createProcessProgram(
       const life = lives.get(state)!;
       handle(life, state, host as Host, () => life.guest.onSyncFailed(error));
     },
-    runtime: {
-      realm: processRealm,
-      inspector: createInspector((state) => lives.get(state)),
-      onProcessEnd: (state, host) => lives.get(state)?.tcp.closeAll(host),
-      onMessageAfterEnd(message, from, host) {
-        const reply = message.type === 'udp' ? undefined : replyWithoutConnection(message as Segment);
-        if (reply !== undefined) host.send(from, reply);
-      },
-      onMessageDuringPause(state, message, from, host) {
-        const reply = message.type === 'syn' ? lives.get(state)?.tcp.replyDuringPause(from, message as Syn) : undefined;
-        if (reply !== undefined) host.send(from, reply);
-      },
-      breakConnection: (state, how) => lives.get(state)?.tcp.breakNextTransfer(how),
-      dispose: (state) => lives.get(state)?.guest.dispose(),
-    },
+    nodeKind: NODE_PROCESS,
   };
 }
 

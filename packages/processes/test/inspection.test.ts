@@ -1,7 +1,7 @@
 /** Processes in the debugger. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { callFromEventLoop, Timeline, type TraceLine } from '@barksim/sim-core';
-import { shownState, type ProcessInspector, type World } from '@barksim/sim-core/internal';
+import { shownState, type NodeInspector, type World } from '@barksim/sim-core/internal';
 import { summarizeText } from '../src/http-text.ts';
 import { scenarioOf } from './support/run-programs.ts';
 
@@ -25,7 +25,7 @@ const CUSTOMER = `
 
 describe('a run with processes', () => {
   let timeline: Timeline;
-  let inspector: ProcessInspector;
+  let inspector: Required<NodeInspector>;
   const isReply = ({ node, type }: TraceLine): boolean => node === 'customer' && type === 'data';
 
   /** Calls `look` with the world after an event. */
@@ -39,7 +39,7 @@ describe('a run with processes', () => {
 
   beforeAll(async () => {
     timeline = await callFromEventLoop(() => new Timeline(scenarioOf({ shop: SHOP, customer: CUSTOMER }), '1'));
-    inspector = await inspect(0, ({ nodes }) => nodes[0]!.program.runtime!.inspector);
+    inspector = await inspect(0, ({ nodes }) => nodes[0]!.nodeKind.inspector as Required<NodeInspector>);
   });
 
   it('says which requests and timers led to an event', async () => {

@@ -1,6 +1,8 @@
 /** The main entry: writing scenarios, running them, and going through their runs. `internal.ts` adds the engine. */
 export * from './time.ts';
 export type * from './node-contract.ts';
+export * from './node-kind.ts';
+export * from './wrap-host.ts';
 export * from './payload.ts';
 export type * from './scenario.ts';
 export type * from './run.ts';
@@ -36,7 +38,7 @@ export type {
   FieldType,
   Target,
 } from './faults/fault-definition.ts';
-export { shuffled, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
+export { hasFeature, shuffled, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
 export { targetsOf } from './faults/check-fault.ts';
 export type { DamageLimit, FaultBudget } from './faults/fault-budget.ts';
 export type { ImpairmentLimit } from './faults/impairment-limit.ts';

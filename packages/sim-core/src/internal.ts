@@ -10,6 +10,5 @@ export { CauseFinder } from './timeline/causes.ts';
 export * from './timeline/checkpoint.ts';
 export * from './timeline/explanation.ts';
 export * from './timeline/inspection.ts';
-export type * from './process-inspector.ts';
 export type { DiskSave } from './disk/disk-save.ts';
 export * from './timeline/state-path.ts';

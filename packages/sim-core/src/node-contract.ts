@@ -10,8 +10,8 @@
  * 3. Time, randomness and I/O come from the host only.
  */
 import type { DiskError } from './disk/disk-error.ts';
+import type { NodeKind } from './node-kind.ts';
 import type { Payload } from './payload.ts';
-import type { ProcessInspector } from './process-inspector.ts';
 import type { Micros } from './time.ts';
 
 /** Index of a node in the scenario's list of nodes. Traces and reports show names such as `n1` instead. */
@@ -53,45 +53,8 @@ export interface NodeProgram<State, Message extends Typed, Timer extends Typed, 
    * Without this handler, a failed sync stops the program. It restarts later, and reads what the cache has kept.
    */
   onSyncFailed?(state: State, error: DiskError, host: Host<Message, Timer>): void;
-  /** Set by programs that run other code, such as a Node.js process. Their state is a summary in plain data. */
-  readonly runtime?: ProgramRuntime<State>;
-}
-
-/**
- * The runtime of programs whose memory is opaque: the state does not contain all of it, so it cannot be copied or
- * restored.
- */
-export interface ProgramRuntime<State = any> {
-  /** Shared by all programs of the same runtime. */
-  readonly realm: Realm;
-  readonly inspector: ProcessInspector<State>;
-  /** The process has ended, but not its machine: the operating system may send last messages. */
-  onProcessEnd?(state: State, host: Host): void;
-  /** A message has arrived after the end of the process, at a machine that still runs: its operating system may reply. */
-  onMessageAfterEnd?(message: Typed, from: NodeId, host: Host): void;
-  /** A message has arrived while the process is paused. It handles the message later, but its operating system may reply. */
-  onMessageDuringPause?(state: State, message: Typed, from: NodeId, host: Host): void;
-  /** Cuts off the next data that the process sends, and closes or resets the connection. */
-  breakConnection?(state: State, how: 'close' | 'reset'): void;
-  /** Frees the memory. Runs when the program stops for any reason, and may run again after that. */
-  dispose(state: State): void;
-}
-
-/** Replaces the clocks, timers and randomness of the platform by those of the node whose code is running. */
-export interface Realm {
-  /** Throws an error if programs cannot run here. */
-  checkCaller(): void;
-  install(): void;
-  /** Restores the platform. */
-  remove(): void;
-  /** Throws an error if the events since its last call cannot be trusted. Runs after the last `remove`. */
-  checkRun?(): void;
-  /** Cleans up after a run whose execution was terminated. `remove` follows. */
-  endTerminatedRun(): void;
-  /** Starts to watch programs for behavior that does not follow from the seed. Slows runs down. */
-  startDiagnosis?(): void;
-  /** Returns this behavior: a sentence for each place in the code. */
-  endDiagnosis?(): readonly string[];
+  /** Set by programs that run other code, such as a Node.js process. Default: `STATE_MACHINE`. */
+  readonly nodeKind?: NodeKind<State>;
 }
 
 /** A program with its type parameters erased. */
@@ -264,7 +227,7 @@ export interface Probe {
   note(text: string | (() => string), isDetail?: boolean): void;
 }
 
-/** The probe that the simulator gives to programs with a runtime. It also counts what their processes do. */
+/** The probe that the simulator gives to programs. Those that run other code also count what it does. */
 export interface RuntimeProbe extends Probe {
   /** Says that the program contains this check. A campaign in which it never runs is not a pass. */
   declareCheck(name: string): void;

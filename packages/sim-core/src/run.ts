@@ -1,7 +1,7 @@
 /** Options and report of a run, and the lines of its trace. `runSeed` in `run-seed.ts` executes the run. */
 import type { Fault } from './faults/fault.ts';
 import type { Starvation } from './liveness/starvation.ts';
-import type { ProcessStatus } from './process-inspector.ts';
+import type { ProcessStatus } from './node-kind.ts';
 import type { Tested } from './properties/tested.ts';
 import type { Plan } from './scenario.ts';
 import type { Micros } from './time.ts';

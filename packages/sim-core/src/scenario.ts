@@ -8,6 +8,7 @@
  */
 import type { Narrator } from './narrator.ts';
 import type { AnyProgram, NodeId, Typed } from './node-contract.ts';
+import type { NodeKind } from './node-kind.ts';
 import type { Fault } from './faults/fault.ts';
 import type { FaultBudget } from './faults/fault-budget.ts';
 import type { Intervention } from './interventions/intervention.ts';
@@ -192,8 +193,8 @@ export interface Scenario {
   readonly description: string;
   /** Whether the command line prints the notes of the nodes during the run. */
   readonly narrated?: boolean;
-  /** Whether nodes are Node.js processes. Runs must then start from the event loop, with `callFromEventLoop`. */
-  readonly hasProcesses?: boolean;
+  /** The kinds of its nodes. Default: only state machines. */
+  readonly nodeKinds?: readonly NodeKind[];
   /** False: runs never lose a message, so the shrinker does not lose any either. Default: true. */
   readonly losesMessages?: boolean;
   /** Default duration of a run. */

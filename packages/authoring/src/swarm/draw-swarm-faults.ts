@@ -11,11 +11,13 @@ import type {
   FaultFrequency,
   FaultKind,
   Micros,
+  NodeFeature,
   RandomStream,
   RandomStreams,
   SwarmCluster,
+  Target,
 } from '@barksim/sim-core';
-import { FAULT_DEFINITIONS, MILLISECOND, SECOND } from '@barksim/sim-core';
+import { FAULT_DEFINITIONS, hasFeature, MILLISECOND, SECOND } from '@barksim/sim-core';
 import { drawCalendar, drawInstant, type StormCalendar } from './storm-calendar.ts';
 
 export interface SwarmOptions extends SwarmCluster {
@@ -55,14 +57,21 @@ export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): 
   const isOn = new Map<string, boolean>();
   const faults: Fault[] = [];
   for (const definition of FAULT_DEFINITIONS) {
-    const { kind, family } = definition;
+    const { kind, family, needs } = definition;
     if (!isOn.has(family)) isOn.set(family, streams.stream(`faults/family/${family}`).chance(FAMILY_PPM));
     const exception = options.exceptions[kind as FaultKind];
     if (exception === false || isOn.get(family) !== true) continue;
-    if (definition.needsProcesses === true && options.hasProcesses !== true) continue;
-    faults.push(...drawKind(streams.stream(`faults/${kind}`), definition, exception, options, calendar));
+    if (needs !== undefined && !hasFeature(options, needs)) continue;
+    const drawn = drawKind(streams.stream(`faults/${kind}`), definition, exception, options, calendar);
+    faults.push(...(needs === undefined ? drawn : drawn.flatMap((fault) => onNodesWith(needs, fault, options))));
   }
   return faults.sort((left, right) => left.at - right.at);
+}
+
+/** Returns the fault without the nodes that lack the feature, or nothing if no node is left. */
+function onNodesWith(feature: NodeFeature, fault: Fault, cluster: SwarmCluster): Fault[] {
+  const nodes = (fault as { nodes: readonly Target[] }).nodes.filter((node) => hasFeature(cluster, feature, node));
+  return nodes.length === 0 ? [] : [{ ...fault, nodes } as Fault];
 }
 
 function drawKind(
@@ -97,7 +106,7 @@ function drawLength(random: RandomStream, decisiveMicros: readonly Micros[]): Mi
 
 /** The kinds that a swarm of state machines may draw. */
 export function drawnKinds(exceptions: SwarmExceptions): FaultKind[] {
-  return FAULT_DEFINITIONS.filter(({ needsProcesses }) => needsProcesses !== true)
+  return FAULT_DEFINITIONS.filter(({ needs }) => needs === undefined)
     .map(({ kind }) => kind as FaultKind)
     .filter((kind) => exceptions[kind] !== false);
 }

@@ -1,6 +1,6 @@
 /** Chooses the program of the page's worker. */
 import vm from 'node:vm';
-import { maskText, type Failure } from '@barksim/sim-core';
+import { maskText, nodeKindsOf, type Failure } from '@barksim/sim-core';
 import type { OpenRun, SimulatorAnswer, SimulatorCall, WorkerScope } from '@barksim/view/simulator';
 import type { FoundScenario } from '../catalog.ts';
 import { packScenario } from './pack-scenario.ts';
@@ -14,7 +14,7 @@ export async function findSimulator(
   { scenario, catalogUrl }: Pick<FoundScenario, 'scenario' | 'catalogUrl'>,
   failure: Failure,
 ): Promise<string | undefined> {
-  if (scenario.hasProcesses === true) return undefined;
+  if (!nodeKindsOf(scenario).every(({ runsOn }) => runsOn.includes('browser'))) return undefined;
   const file = URL.canParse(catalogUrl) ? new URL(catalogUrl).searchParams.get('file') : null;
   if (file === null) return readPagePart('built-in-simulator.js');
   try {

@@ -87,7 +87,7 @@ function printNote({ kind, atMicros, node, data }: TraceLine, announce: BreakOpt
 }
 
 function step(world: World, timeline: Timeline): void {
-  withGuards(() => world.step(timeline.untilMicros), false, world.realm);
+  withGuards(() => world.step(timeline.untilMicros), false, world.realms);
 }
 
 /** Returns the name of the first handler that runs during `body`. */
@@ -134,7 +134,7 @@ function breakBeforeEvent(world: World, timeline: Timeline): void {
       world.step(timeline.untilMicros);
     },
     false,
-    world.realm,
+    world.realms,
   );
 }
 

@@ -252,9 +252,9 @@ export class RunView {
     if (this.#details?.event === position) return this.#details.lines;
     const { header, sentences, losses } = this.#rows.at(this.#rows.rowOf(position));
     const { violation } = timeline;
-    const commands = timeline.hasProcesses ? ['why', 'message', 'state'] : ['changed', 'why', 'state'];
+    const commands = timeline.hasCheckpoints ? ['changed', 'why', 'state'] : ['why', 'message', 'state'];
     const answerTo = (command: string): readonly string[] =>
-      command === 'why' && position > LAST_EVENT_WITH_WHY && !timeline.hasProcesses
+      command === 'why' && position > LAST_EVENT_WITH_WHY && timeline.hasCheckpoints
         ? [this.#palette.quiet('w: why this event happened')]
         : this.#session.execute(command).lines;
     const lines = [

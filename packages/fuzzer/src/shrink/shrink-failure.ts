@@ -2,7 +2,7 @@
  * Shrinks a failure: looks for a run that violates the same property with fewer events, fewer faults and simpler
  * settings. Every step is a run of its own. The result depends only on the scenario, the failure and the budget.
  */
-import { callFromEventLoop, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, nodeKindsOf, type Failure, type Scenario } from '@barksim/sim-core';
 import { CandidateRunner } from './candidate-runner.ts';
 import type { FailingRun, Stage } from './failing-run.ts';
 import { removeFaults, simplifyFaults } from './fewer-faults.ts';
@@ -28,9 +28,8 @@ export interface ShrinkProgress {
   readonly maxEvents: number;
 }
 
+/** For state machines. Kinds of nodes with slower events get fewer. */
 const DEFAULT_MAX_EVENTS = 10_000_000;
-/** For scenarios with Node.js processes, whose events take about fifty times as long. */
-const DEFAULT_MAX_PROCESS_EVENTS = 200_000;
 /** So that a rare failure leaves enough for the other stages. */
 const MAX_SHARE_OF_STAGE = 0.25;
 
@@ -68,7 +67,7 @@ function* shrinkInSteps(
   scenario: Scenario,
   failure: Failure,
   {
-    maxEvents = scenario.hasProcesses === true ? DEFAULT_MAX_PROCESS_EVENTS : DEFAULT_MAX_EVENTS,
+    maxEvents = Math.ceil(DEFAULT_MAX_EVENTS / Math.max(...nodeKindsOf(scenario).map(({ eventCost }) => eventCost))),
   }: Pick<ShrinkOptions, 'maxEvents'> = {},
 ): Generator<ShrinkProgress, Failure | undefined, boolean | undefined> {
   const runner = new CandidateRunner(scenario, failure);

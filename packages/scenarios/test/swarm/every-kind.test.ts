@@ -15,7 +15,7 @@ const swarms = scenarios
   });
 
 it('at least one swarm draws each kind of fault, except for those of Node.js processes', () => {
-  const kinds = FAULT_DEFINITIONS.filter(({ needsProcesses }) => needsProcesses !== true).map(({ kind }) => kind);
+  const kinds = FAULT_DEFINITIONS.filter(({ needs }) => needs === undefined).map(({ kind }) => kind);
   expect(kinds.filter((kind) => !swarms.some(({ drawn }) => drawn.has(kind)))).toEqual([]);
 });
 

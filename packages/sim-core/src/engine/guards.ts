@@ -3,13 +3,13 @@
  * (`guarded-calls.ts`). The replacements throw an error that names the call and what to use instead. A run is
  * synchronous, so other code in the process never sees them.
  *
- * Programs that use the clocks and timers of the platform, such as Node.js processes, bring a realm. It takes the place of
- * the guards.
+ * Kinds of nodes that use the clocks and timers of the platform, such as Node.js processes, bring a realm. The realms of
+ * a run take the place of the guards.
  *
  * Guards do not catch references that a module took before the run, such as `const { now } = Date` or functions
  * imported from `node:` modules. `traps.ts` catches them.
  */
-import type { Realm } from '../node-contract.ts';
+import type { Realm } from '../node-kind.ts';
 import { ContractError } from './contract-error.ts';
 import { describeRefusal, GUARDED_ALWAYS, GUARDED_STRICTLY, type GuardedCall } from './guarded-calls.ts';
 import { unwatchPromises, watchPromises } from './promise-watch.ts';
@@ -26,14 +26,14 @@ interface Guard {
 
 let installedDepth = 0;
 let isStrictlyInstalled = false;
-/** Takes the place of the guards. */
-let installedRealm: Realm | undefined;
+/** Take the place of the guards. */
+let installedRealms: readonly Realm[] = [];
 let usualGuards: readonly Guard[] | undefined;
 let strictGuards: readonly Guard[] | undefined;
 
 /** Whether guards protect the current code. False in callbacks such as trace sinks, and in runs with a realm. */
 export function areGuardsInstalled(): boolean {
-  return installedDepth > 0 && installedRealm === undefined;
+  return installedDepth > 0 && installedRealms.length === 0;
 }
 
 // `barksim/inside` imports nothing, and asks this to find calls from a run that are outside of any process.
@@ -109,12 +109,10 @@ function collect(calls: readonly GuardedCall[]): Guard[] {
   });
 }
 
-function install(isStrict: boolean, realm: Realm | undefined): void {
-  installedRealm = realm;
-  if (realm !== undefined) {
-    realm.install();
-    return;
-  }
+function install(isStrict: boolean, realms: readonly Realm[]): void {
+  installedRealms = realms;
+  for (const realm of realms) realm.install();
+  if (realms.length > 0) return;
   usualGuards ??= collect(GUARDED_ALWAYS);
   // Install the strict guards first: those on `Date.prototype` must find `Date` before it is replaced.
   if (isStrict) {
@@ -134,9 +132,9 @@ function putUp(guards: readonly Guard[]): void {
 }
 
 function lift(): void {
-  if (installedRealm !== undefined) {
-    installedRealm.remove();
-    installedRealm = undefined;
+  if (installedRealms.length > 0) {
+    for (const realm of installedRealms.toReversed()) realm.remove();
+    installedRealms = [];
     return;
   }
   takeDown(usualGuards as readonly Guard[]);
@@ -153,14 +151,14 @@ function takeDown(guards: readonly Guard[]): void {
 }
 
 /**
- * Runs `body` with guards, or in a realm. In nested calls, the outermost one decides, except that guards make way for a
- * realm: a scenario may draw its faults from a first run.
+ * Runs `body` with guards, or in realms. In nested calls, the outermost one decides, except that guards make way for
+ * realms: a scenario may draw its faults from a first run.
  */
-export function withGuards<T>(body: () => T, isStrict = false, realm?: Realm): T {
-  if (realm !== undefined && areGuardsInstalled()) return withoutGuards(() => withGuards(body, isStrict, realm));
+export function withGuards<T>(body: () => T, isStrict = false, realms: readonly Realm[] = []): T {
+  if (realms.length > 0 && areGuardsInstalled()) return withoutGuards(() => withGuards(body, isStrict, realms));
   if (installedDepth === 0) {
-    realm?.checkCaller();
-    install(isStrict, realm);
+    for (const realm of realms) realm.checkCaller?.();
+    install(isStrict, realms);
   }
   installedDepth += 1;
   try {
@@ -168,7 +166,7 @@ export function withGuards<T>(body: () => T, isStrict = false, realm?: Realm): T
   } finally {
     if (--installedDepth === 0) {
       lift();
-      realm?.checkRun?.();
+      for (const realm of realms) realm.checkRun?.();
     }
   }
 }
@@ -178,14 +176,14 @@ export function withoutGuards<T>(body: () => T): T {
   if (installedDepth === 0) return body();
   // The body may start a run of its own, which installs and removes the guards. So the depth must be 0 meanwhile.
   const depth = installedDepth;
-  const [isStrict, realm] = [isStrictlyInstalled, installedRealm];
+  const [isStrict, realms] = [isStrictlyInstalled, installedRealms];
   installedDepth = 0;
   lift();
   try {
     return body();
   } finally {
     installedDepth = depth;
-    install(isStrict, realm);
+    install(isStrict, realms);
   }
 }
 
@@ -193,6 +191,6 @@ export function withoutGuards<T>(body: () => T): T {
 export function liftGuards(): void {
   if (installedDepth === 0) return;
   installedDepth = 0;
-  installedRealm?.endTerminatedRun();
+  for (const realm of installedRealms) realm.endTerminatedRun?.();
   lift();
 }

@@ -4,8 +4,8 @@ import type { HandlerRunner } from './immer-runner.ts';
 import type { SimNode } from './sim-node.ts';
 
 export function runThrough(runner: HandlerRunner, node: SimNode, handler: (draft: any) => unknown): void {
-  if (node.program.runtime !== undefined) {
-    checkResult(node, handler(node.state));
+  if (!node.nodeKind.canCheckpoint) {
+    runner.runInPlace(node.state, (state) => checkResult(node, handler(state)));
     return;
   }
   node.state = runner.run(node.state, (draft) => checkResult(node, handler(draft)));

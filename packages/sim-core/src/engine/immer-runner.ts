@@ -5,6 +5,8 @@
  * it to check that both modes give the same run.
  */
 import { Immer, current, enableMapSet, enablePatches, isDraft, type Draft, type Patch } from 'immer';
+import { digest } from '../fingerprint/digest.ts';
+import { copyData } from '../plain-data.ts';
 import { CrashSignal } from './crash-signal.ts';
 import { isProgramEnd, type ProgramEnd } from './exit-signal.ts';
 
@@ -23,7 +25,7 @@ export type { Patch };
 export interface StateChange {
   readonly before: unknown;
   readonly after: unknown;
-  /** Immer patches from `before` to `after`: `{ op, path, value }`. */
+  /** Immer patches from `before` to `after`: `{ op, path, value }`. None if the node has no checkpoints. */
   readonly patches: readonly Patch[];
   /** Immer patches from `after` to `before`. */
   readonly inversePatches: readonly Patch[];
@@ -35,6 +37,8 @@ export interface HandlerRunner {
   readonly escaped: ProgramEnd | CrashSignal | undefined;
   /** Calls a handler with a state. Returns the new state. */
   run(state: unknown, handler: (state: any) => void): unknown;
+  /** Calls a handler with the state itself, because the program finds the rest of its memory by that object. */
+  runInPlace(state: object, handler: (state: any) => void): void;
 }
 
 export class ImmerRunner implements HandlerRunner {
@@ -43,6 +47,8 @@ export class ImmerRunner implements HandlerRunner {
   /** The exit, disk error or crash that interrupted the last handler. The changes before it remain, as in a direct run. */
   escaped: ProgramEnd | CrashSignal | undefined = undefined;
   readonly #withPatches: boolean;
+  /** The last copy of each state that is changed in place. */
+  readonly #copies = new WeakMap<object, { readonly digest: number; readonly copy: unknown }>();
 
   constructor(withPatches: boolean) {
     this.#withPatches = withPatches;
@@ -61,6 +67,23 @@ export class ImmerRunner implements HandlerRunner {
     });
     this.lastChange = { before: state, after, patches, inversePatches };
     return after;
+  }
+
+  runInPlace(state: object, handler: (state: any) => void): void {
+    if (!this.#withPatches) return handler(state);
+    const before = this.#copyOf(state);
+    try {
+      handler(state);
+    } finally {
+      this.lastChange = { before, after: this.#copyOf(state), patches: [], inversePatches: [] };
+    }
+  }
+
+  /** Returns the same copy until the state changes. */
+  #copyOf(state: object): unknown {
+    const now = digest(state, 'state');
+    if (this.#copies.get(state)?.digest !== now) this.#copies.set(state, { digest: now, copy: copyData(state) });
+    return this.#copies.get(state)!.copy;
   }
 
   #runRecipe(recipe: (draft: any) => void, draft: unknown): void {

@@ -1,5 +1,5 @@
 /** Collects what a finished run has tested. */
-import type { ProcessStatus } from '../process-inspector.ts';
+import type { ProcessStatus } from '../node-kind.ts';
 import { increase, type NodeActivity, type Tested } from '../properties/tested.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from './world.ts';
@@ -32,14 +32,14 @@ function activityByGroup({ nodes, history, tally }: World): Tested['nodes'] {
     operations[client]!.set(kind, outcomes);
   }
   const groups = new Map<string, Record<string, NodeActivity>>();
-  for (const { id, name, program, bootCount, disk } of nodes) {
+  for (const { id, name, program, nodeKind, bootCount, disk } of nodes) {
     const group = groups.get(program.kind) ?? {};
     groups.set(program.kind, group);
     group[name] = {
       boots: bootCount,
       operations: Object.fromEntries(operations[id]!),
       requests: tally.requestsOf(id),
-      ...(program.runtime !== undefined && { actions: (tally.actions.get(id) ?? 0) + disk.writtenCount }),
+      ...(nodeKind.countsActions === true && { actions: (tally.actions.get(id) ?? 0) + disk.writtenCount }),
     };
   }
   return Object.fromEntries(groups);
@@ -48,8 +48,8 @@ function activityByGroup({ nodes, history, tally }: World): Tested['nodes'] {
 /** Returns the processes that are running, by name. */
 export function runningProcesses(nodes: readonly SimNode[]): Record<string, ProcessStatus> {
   return Object.fromEntries(
-    nodes.flatMap(({ name, program: { runtime }, state, isUp }) =>
-      runtime === undefined || !isUp || state === undefined ? [] : [[name, runtime.inspector.statusOf(state)]],
+    nodes.flatMap(({ name, nodeKind: { inspector }, state, isUp }) =>
+      inspector.statusOf === undefined || !isUp || state === undefined ? [] : [[name, inspector.statusOf(state)]],
     ),
   );
 }

@@ -11,6 +11,7 @@ import type { World } from '../engine/world.ts';
 import type { Link } from '../network/link.ts';
 import type { Micros } from '../time.ts';
 import type { NodeId } from '../node-contract.ts';
+import type { NodeFeature } from '../node-kind.ts';
 import type { FaultDrawing } from './fault-drawing.ts';
 import type { CrashFault } from './kinds/crash.ts';
 
@@ -81,8 +82,8 @@ export interface FaultDefinition<F = any> {
    * Other faults report an effect when they change a message, a sync or a read.
    */
   readonly takesEffectImmediately?: boolean;
-  /** The fault only affects programs with a runtime, such as Node.js processes. Swarms of other programs skip it. */
-  readonly needsProcesses?: boolean;
+  /** The fault affects only those of its `nodes` whose kind has this feature. Swarms draw it for no others. */
+  readonly needs?: NodeFeature;
   /** How often swarms draw this kind. Default: rarely. */
   readonly frequency?: FaultFrequency;
   /** Draws a random fault of this kind, with the crashes that it needs to have an effect. */

@@ -1,5 +1,6 @@
 /** Draws random targets and times for faults. The kinds in `kinds/` use these functions in their `draw`. */
 import type { NodeId, RandomStream } from '../node-contract.ts';
+import type { NodeFeature, NodeKind } from '../node-kind.ts';
 import { MILLISECOND, SECOND, type Micros } from '../time.ts';
 import type { Target } from './fault-definition.ts';
 import type { CrashFault } from './kinds/crash.ts';
@@ -27,14 +28,21 @@ export interface SwarmCluster {
   readonly endMicros: Micros;
   /** Whether leases rely on monotonic clocks. `clock-freeze` and `clock-jitter` then affect wall clocks only. */
   readonly trustsMonotonicClocks: boolean;
-  /** Whether nodes run Node.js processes. Default: no. */
-  readonly hasProcesses?: boolean;
+  /** The kind of each node, by id. Default: state machines. */
+  readonly nodeKinds?: readonly NodeKind[];
   /** Program versions for `restart-as`. Required if that kind is drawn. */
   readonly versions?: readonly string[];
 }
 
 const ROLE_PPM = 480_000;
 const ANOTHER_NODE_PPM = 250_000;
+
+/** Whether a target can be a node with this feature. A role can be any node, which is also the default. */
+export function hasFeature({ nodeKinds = [] }: SwarmCluster, feature: NodeFeature, target?: Target): boolean {
+  return nodeKinds.some(
+    ({ features }, id) => features.includes(feature) && (typeof target !== 'number' || target === id),
+  );
+}
 
 /** Any node, including clients, or a role. */
 export function drawNode({ random, cluster }: FaultDrawing): Target {

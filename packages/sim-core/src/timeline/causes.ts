@@ -57,7 +57,7 @@ export class CauseFinder {
   readonly #notifications = new WeakMap<object, number>();
   /** The event that started the last sync of each node. */
   readonly #syncs = new Map<string, number>();
-  /** The last event of a process at each time of its monotonic clock, by node and time. */
+  /** The last event at each time of a node's monotonic clock, by node and time. Only for kinds with `whenSet`. */
   readonly #moments = new Map<string, number>();
   /** The headers of all events so far, by index. */
   readonly #headers: (TraceLine | undefined)[] = [undefined];
@@ -73,8 +73,9 @@ export class CauseFinder {
     if (EVENT_KINDS.has(line.kind)) {
       const { data: _data, ...header } = line;
       this.#headers[line.i] ??= header;
-      const process = this.#findProcess(line.node);
-      if (process !== undefined) this.#moments.set(`${line.node}/${process.clock.monotonic(line.atMicros)}`, line.i);
+      const node = this.#findNode(line.node);
+      if (node?.nodeKind.inspector.whenSet !== undefined)
+        this.#moments.set(`${line.node}/${node.clock.monotonic(line.atMicros)}`, line.i);
     } else if (line.kind === 'send' && typeof line.data === 'object' && line.data !== null) {
       const sends = this.#sends.get(line.data) ?? [];
       const { i: index, from, to, type } = line;
@@ -95,8 +96,8 @@ export class CauseFinder {
         return this.#cause(sent?.index, 'sent it', sent?.on);
       }
       case 'timer': {
-        const process = this.#findProcess(event.node);
-        const setAtMicros = process?.program.runtime?.inspector.whenSet(process.state, event.data as Typed);
+        const node = this.#findNode(event.node);
+        const setAtMicros = node?.nodeKind.inspector.whenSet?.(node.state, event.data as Typed);
         if (setAtMicros !== undefined) return this.#cause(this.#moments.get(`${event.node}/${setAtMicros}`), 'set it');
         const notified = this.#notifications.get(event.data as object);
         if (notified !== undefined) return this.#cause(notified, 'set it');
@@ -110,9 +111,8 @@ export class CauseFinder {
     }
   }
 
-  /** Returns undefined if the node runs no program with opaque memory. */
-  #findProcess(name: string | undefined): SimNode | undefined {
-    return this.#world.nodes.find((node) => node.name === name && node.program.runtime !== undefined);
+  #findNode(name: string | undefined): SimNode | undefined {
+    return this.#world.nodes.find((node) => node.name === name);
   }
 
   #cause(index: number | undefined, how: string, on?: string): Cause | undefined {

@@ -100,7 +100,7 @@ class TrailRecorder {
   record(): EventTrail {
     const world = this.#world;
     let ending: string;
-    world.realm?.startDiagnosis?.();
+    for (const realm of world.realms) realm.startDiagnosis?.();
     try {
       execute(world, () => this.#run());
       ending =
@@ -113,7 +113,7 @@ class TrailRecorder {
     } finally {
       world.dispose();
     }
-    const suspects = world.realm?.endDiagnosis?.() ?? [];
+    const suspects = world.realms.flatMap((realm) => realm.endDiagnosis?.() ?? []);
     const fingerprint = world.fingerprint.toString();
     return { hashes: this.#hashes, fingerprint, ending, recorded: this.#recorded, suspects };
   }

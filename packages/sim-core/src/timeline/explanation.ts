@@ -35,7 +35,7 @@ const FIRST_SEARCH = 1_000;
 /** Returns undefined if the cause is unknown, or if the event has none. */
 export function findCause(timeline: Timeline, index: number): Cause | undefined {
   if (index === 0) return undefined;
-  if (timeline.hasProcesses) return timeline.eventAt(index).cause;
+  if (!timeline.hasCheckpoints) return timeline.eventAt(index).cause;
   for (let span = FIRST_SEARCH; ; span *= 8) {
     const start = Math.max(0, index - span);
     const found = findCauseAfter(timeline, start, index);
@@ -58,9 +58,9 @@ function findCauseAfter(timeline: Timeline, start: number, index: number): Cause
   return cause;
 }
 
-/** Returns nothing for runs with Node.js processes, whose reads cannot be recorded. */
+/** Returns nothing for runs without checkpoints, in which the search for writes would take too long. */
 function findReads(timeline: Timeline, index: number): StateWrite[] {
-  if (index === 0 || timeline.hasProcesses) return [];
+  if (index === 0 || !timeline.hasCheckpoints) return [];
   const world = timeline.worldAt(index - 1);
   const recorder = new ReadRecorder();
   world.runner = recorder;

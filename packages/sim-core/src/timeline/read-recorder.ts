@@ -30,6 +30,11 @@ export class ReadRecorder implements HandlerRunner {
     return copy;
   }
 
+  /** Records nothing. */
+  runInPlace(state: object, handler: (state: any) => void): void {
+    handler(state);
+  }
+
   #watch(owner: object, path: StatePath): void {
     for (const key of Object.keys(owner)) {
       const at = [...path, Array.isArray(owner) ? Number(key) : key];

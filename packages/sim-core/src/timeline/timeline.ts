@@ -7,8 +7,8 @@
  *
  * Properties are checked once, and again in forks: runs that continue from an event with other random numbers.
  *
- * Programs with opaque memory (`ProgramRuntime`) have no checkpoints, so each world is executed from the start. Their
- * events are recorded all at once, with their causes.
+ * If a kind of node cannot be checkpointed (`NodeKind`), each world is executed from the start. The events of such a
+ * run are recorded all at once, with their causes.
  */
 import { WorldSource } from '../engine/build-world.ts';
 import { FAULT } from '../engine/event-kind.ts';
@@ -29,7 +29,7 @@ import { PlanChange } from './plan-change.ts';
 export interface TimelineOptions extends Pick<RunOptions, 'plan' | 'bug' | 'untilMicros'> {
   /** Minimum number of events between checkpoints. Default: 2000, so that most events are reached within milliseconds. */
   readonly checkpointEvery?: number;
-  /** Number of events whose state changes are recorded at once. Default: 64, or 50,000 for Node.js processes. */
+  /** Number of events whose state changes are recorded at once. Default: 64, or 50,000 without checkpoints. */
   readonly windowSize?: number;
 }
 
@@ -43,7 +43,7 @@ export interface TimelineEvent {
   readonly lines: readonly TraceLine[];
   /** The change of the node's state. Undefined if the event ran no handler. */
   readonly change: StateChange | undefined;
-  /** Known only in runs with Node.js processes. `explainEvent` finds it in all runs. */
+  /** Known only in runs without checkpoints. `explainEvent` finds it in all runs. */
   readonly cause?: Cause | undefined;
 }
 
@@ -71,7 +71,7 @@ export class Timeline {
   /** The violation that ended the run, or null if the run ended at its time. */
   readonly #ending: Violation | null;
   #hashes = new EventHashes();
-  /** Undefined if the run has programs with opaque memory. */
+  /** Undefined if a kind of node cannot be checkpointed. */
   #checkpoints: CheckpointStore | undefined;
   readonly #windowSize: number;
   #window: readonly TimelineEvent[] = [];
@@ -88,8 +88,8 @@ export class Timeline {
     this.untilMicros = this.#source.untilMicros;
     const world = this.#source.create({ countsOccurrences: true });
     let ending: Violation | null = null;
-    if (world.realm === undefined) this.#checkpoints = new CheckpointStore(options.checkpointEvery ?? 2_000);
-    this.#windowSize = options.windowSize ?? (world.realm === undefined ? 64 : 50_000);
+    if (world.canCheckpoint) this.#checkpoints = new CheckpointStore(options.checkpointEvery ?? 2_000);
+    this.#windowSize = options.windowSize ?? (world.canCheckpoint ? 64 : 50_000);
     execute(world, () => {
       if (origin === undefined || !this.#continueFrom(origin, world)) {
         world.bootAll();
@@ -165,7 +165,7 @@ export class Timeline {
 
   /** Lets runs continue after event `index`, with random numbers from other seeds and without further faults. */
   forkAt(index: number): ForkPoint {
-    if (this.hasProcesses) return this.#forkProcessesAt(index);
+    if (!this.hasCheckpoints) return this.#forkFromStartAt(index);
     const origin = this.#worldAt(index, true);
     const saved = saveWorld(origin);
     origin.dispose();
@@ -183,7 +183,7 @@ export class Timeline {
   }
 
   /** Like `forkAt`, but executes each fork from the start. */
-  #forkProcessesAt(index: number): ForkPoint {
+  #forkFromStartAt(index: number): ForkPoint {
     const { atMicros } = this.eventAt(index);
     const faults = this.plan.faults.filter(({ at }) => at <= atMicros);
     const bug = this.bug === undefined ? {} : { bug: this.bug };
@@ -201,9 +201,9 @@ export class Timeline {
     return this.#hashes.firstDifference(other.#hashes);
   }
 
-  /** Whether the run has programs with opaque memory, such as Node.js processes. */
-  get hasProcesses(): boolean {
-    return this.#checkpoints === undefined;
+  /** Without checkpoints, going back executes the run from its start, and events come with their causes. */
+  get hasCheckpoints(): boolean {
+    return this.#checkpoints !== undefined;
   }
 
   /** Returns the index of the event after which the last checkpoint before event `index` was saved, or 0. */
@@ -278,7 +278,7 @@ export class Timeline {
     let lines: TraceLine[] = [];
     let cause: Cause | undefined;
     const world = this.worldAt(Math.max(0, first - 1), (listened) => {
-      if (!this.hasProcesses) return (line) => lines.push(line);
+      if (this.hasCheckpoints) return (line) => lines.push(line);
       const finder = new CauseFinder(listened);
       return (line) => {
         if (EVENT_KINDS.has(line.kind)) cause = finder.causeOf(line);
@@ -309,7 +309,7 @@ export class Timeline {
           header,
           lines: eventLines,
           change: runner.lastChange,
-          ...(this.hasProcesses && { cause }),
+          ...(!this.hasCheckpoints && { cause }),
         });
       }
     });
@@ -322,7 +322,7 @@ export class Timeline {
     const start = Math.max(1, first);
     const end = Math.min(last, this.totalEvents);
     if (start > end) return;
-    if (this.hasProcesses) {
+    if (!this.hasCheckpoints) {
       for (let index = start; index <= end; index += 1) yield this.eventAt(index);
       return;
     }

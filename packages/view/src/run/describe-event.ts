@@ -53,7 +53,7 @@ export class EventDescriber {
   }
 
   #findReasons(index: number): Reason[] {
-    if (this.#cursor.timeline.hasProcesses) return this.#findOrigins(index);
+    if (!this.#cursor.timeline.hasCheckpoints) return this.#findOrigins(index);
     const { cause, reads } = explainEvent(this.#cursor.timeline, index);
     const writes = reads.filter((write) => write.index > 0 && write.index !== cause?.index);
     return [
@@ -83,7 +83,7 @@ export class EventDescriber {
       const { node = '', data } = header;
       const before = cause?.index ?? 0;
       origins.push(isRoutine[before]! ? origins[before]! : before);
-      isRoutine.push(data !== undefined && inspectors.get(node)?.isRoutine(data as Typed) === true);
+      isRoutine.push(data !== undefined && inspectors.get(node)?.isRoutine?.(data as Typed) === true);
     }
     return origins;
   }

@@ -31,7 +31,7 @@ const why: Command = {
     const writes = reads.filter(({ index }) => index > 0);
     const { heading } = style.palette;
     const shown = [describeAt(context, event)];
-    if (cursor.timeline.hasProcesses) return [...shown, ...describeOrigins(context, cause)];
+    if (!cursor.timeline.hasCheckpoints) return [...shown, ...describeOrigins(context, cause)];
     if (cause !== undefined)
       shown.push(heading(`the event that ${cause.how}`), `  ${describeAt(context, cause.index)}`);
     if (writes.length > 0) shown.push(heading('the events that last changed what its handler read'));
@@ -49,7 +49,7 @@ function describeOrigins(context: CommandContext, cause: Cause | undefined): str
   while (index !== undefined && origins.length < ORIGINS_SHOWN) {
     const event = cursor.timeline.eventAt(index);
     const { node = '', data } = event.header;
-    const isRoutine = data !== undefined && cursor.inspectors.get(node)?.isRoutine(data as Typed) === true;
+    const isRoutine = data !== undefined && cursor.inspectors.get(node)?.isRoutine?.(data as Typed) === true;
     if (!isRoutine) origins.push(`  ${describeAt(context, index)}`);
     index = event.cause?.index;
   }

@@ -21,7 +21,6 @@ export const disk: Command = {
   ],
   examples: ['disk n2', 'd n2 20'],
   run(context, words) {
-    const { cursor } = context;
     const node = parseNode(context, words[0]);
     const records = parseCount(words[1], 5, 1, 'number of records');
     const saved = node.disk.save();
@@ -33,9 +32,9 @@ export const disk: Command = {
       pending === 0 ? 'all durable' : `${pending} ${pending === 1 ? 'write is' : 'writes are'} not durable${sync}`;
     const lines = [`${context.style.palette.node(node.name)}: ${status}`];
     for (const [name, log] of saved.logs) lines.push(...describeLog(name, log, records, context));
-    const inspector = cursor.inspectors.get(node.name);
-    if (inspector === undefined) lines.push(...describeCells(saved, context), ...describeFiles(saved, context));
-    else lines.push(...inspector.filesOf(saved).flatMap((file) => describeNamedFile(file, context)));
+    const files = node.nodeKind.inspector.filesOf?.(saved);
+    if (files === undefined) lines.push(...describeCells(saved, context), ...describeFiles(saved, context));
+    else lines.push(...files.flatMap((file) => describeNamedFile(file, context)));
     if (lines.length === 1) lines.push('  empty');
     return lines;
   },

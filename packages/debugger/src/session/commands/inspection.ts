@@ -149,6 +149,8 @@ const changed: Command = {
     const { cursor, style } = context;
     const { change, header } = cursor.event;
     if (change === undefined) return ['This event ran no handler.'];
+    const { name, canCheckpoint } = parseNode(context, header.node).nodeKind;
+    if (!canCheckpoint) return [`The changes of a ${name} are not recorded (see state).`];
     if (change.patches.length === 0)
       return [`${style.palette.node(header.node ?? '')}: this event did not change the state.`];
     const lines = describeChange(change);

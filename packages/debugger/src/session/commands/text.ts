@@ -1,5 +1,5 @@
 /** Commands that show text: the whole message of an event, and the output of nodes. */
-import { formatMicros, type TraceLine } from '@barksim/sim-core';
+import { formatMicros, type TraceLine, type Typed } from '@barksim/sim-core';
 import { inFull } from '../../rendering/values.ts';
 import { parseCount, type Command } from '../command.ts';
 import { parseNode } from './inspection.ts';
@@ -15,8 +15,8 @@ const message: Command = {
   run({ cursor, style }) {
     const { data, type, node = '' } = cursor.event.header;
     if (data === undefined) return ['This event has no message and no timer.'];
-    const { bytes } = data as { readonly bytes?: unknown };
-    if (cursor.inspectors.has(node) && typeof bytes === 'string') return bytes.trimEnd().split(/\r?\n/);
+    const text = cursor.inspectors.get(node)?.textOf?.(data as Typed);
+    if (text !== undefined) return text.trimEnd().split(/\r?\n/);
     const [first, ...rest] = inFull(data, style.width, style.palette.hasColor);
     return [`${style.palette.type(type ?? '')}: ${first}`, ...rest];
   },

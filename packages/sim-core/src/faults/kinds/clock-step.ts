@@ -1,7 +1,7 @@
 import { MINUTE, SECOND, type Micros } from '../../time.ts';
 import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
 import { NODES_FIELD } from '../fault-definition.ts';
-import { drawNodes } from '../fault-drawing.ts';
+import { drawNodes, hasFeature } from '../fault-drawing.ts';
 
 export interface ClockStepFault extends FaultWindow {
   readonly kind: 'clock-step';
@@ -32,8 +32,7 @@ export const clockStep: FaultDefinition<ClockStepFault> = {
   draw(drawing) {
     const { random, at, until } = drawing;
     const nodes = drawNodes(drawing);
-    // Ordinary programs use longer timeouts and cache times than the protocols of state machines.
-    const isHour = drawing.cluster.hasProcesses === true && random.chance(300_000);
+    const isHour = hasFeature(drawing.cluster, 'long-timeouts') && random.chance(300_000);
     const stepMicros = isHour ? -60 * MINUTE : random.int(-30 * SECOND, 30 * SECOND);
     return [{ kind: 'clock-step', nodes, stepMicros, at, until }];
   },

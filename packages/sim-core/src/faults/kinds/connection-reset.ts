@@ -24,7 +24,7 @@ export const connectionReset: FaultDefinition<ConnectionResetFault> = {
       description: 'whether the connection is closed normally instead of reset',
     },
   ],
-  needsProcesses: true,
+  needs: 'connections',
   takesEffectImmediately: true,
   isMomentary: true,
   frequency: 'often',
@@ -34,7 +34,7 @@ export const connectionReset: FaultDefinition<ConnectionResetFault> = {
     return [{ kind: 'connection-reset', nodes, ...closes, at: drawing.at }];
   },
   begin({ closes = false }, nodes) {
-    for (const { isUp, program, state } of nodes)
-      if (isUp) program.runtime?.breakConnection?.(state, closes ? 'close' : 'reset');
+    for (const { isUp, nodeKind, state } of nodes)
+      if (isUp) nodeKind.breakConnection?.(state, closes ? 'close' : 'reset');
   },
 };

@@ -1,6 +1,6 @@
 import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
 import { NODES_FIELD } from '../fault-definition.ts';
-import { drawServers, endBeforeRestarts } from '../fault-drawing.ts';
+import { drawServers, endBeforeRestarts, hasFeature } from '../fault-drawing.ts';
 
 /** Truncating, removing and writing smaller values still work. Sizes are those of `estimateBytes`. */
 export interface DiskFullFault extends FaultWindow {
@@ -24,8 +24,8 @@ export const diskFull: FaultDefinition<DiskFullFault> = {
   draw(drawing) {
     const { cluster, random } = drawing;
     const fault: DiskFullFault = { kind: 'disk-full', nodes: drawServers(drawing), ...endBeforeRestarts(drawing) };
-    if (cluster.hasProcesses !== true || random.chance(500_000)) return [fault];
-    // If a little space is left, a write of a process stores only a part of its bytes.
+    if (!hasFeature(cluster, 'partial-writes') || random.chance(500_000)) return [fault];
+    // If a little space is left, a write stores only a part of its bytes.
     return [{ ...fault, capacityBytes: BLOCK_BYTES * random.int(1, random.pick([8, 64])) }];
   },
   impairs: ({ nodes }) => nodes,

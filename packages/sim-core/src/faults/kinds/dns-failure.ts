@@ -13,7 +13,7 @@ export const dnsFailure: FaultDefinition<DnsFailureFault> = {
   summary: 'the nodes cannot look up host names',
   source: 'Kubernetes: lookups that time out when the DNS service is overloaded (EAI_AGAIN)',
   fields: [NODES_FIELD],
-  needsProcesses: true,
+  needs: 'dns',
   takesEffectImmediately: true,
   draw(drawing) {
     const { at, until } = drawing;

@@ -1,0 +1,134 @@
+/**
+ * Kinds of nodes. Every node runs a program on the node contract. Its kind tells the engine and the tools what is behind
+ * that program: a state machine, or other code that the program runs, such as a Node.js process.
+ *
+ * A kind says what it can do and what it needs. Tools ask for that, and never which kind it is.
+ */
+import type { DiskSave } from './disk/disk-save.ts';
+import type { Host, NodeId, Typed } from './node-contract.ts';
+import type { Micros } from './time.ts';
+
+/** What all nodes of one kind can do and need. */
+export interface NodeKind<State = any> {
+  /** Names the kind in errors, such as `Node.js process`. */
+  readonly name: string;
+  /**
+   * Whether the state is all of the node's memory. Checkpoints, exhaustive searches and the recording of reads and
+   * changes depend on it. Otherwise the state is a summary in plain data, and tools execute a run again from its start.
+   */
+  readonly canCheckpoint: boolean;
+  /** Where the program also runs, besides the simulator in Node.js. */
+  readonly runsOn: readonly ('browser' | 'real-host')[];
+  /** The processor time of an event, relative to one of a state machine. Budgets of events are divided by it. */
+  readonly eventCost: number;
+  /** Decides which faults swarms draw for the node. */
+  readonly features: readonly NodeFeature[];
+  /**
+   * Set if the kind has a protocol of its own, and so understands only the `messageTypes` of its program. The error for
+   * any other message ends with this advice.
+   */
+  readonly protocolAdvice?: string;
+  /** Whether the program calls `countAction` of its probe. A node without actions has then tested nothing. */
+  readonly countsActions?: boolean;
+  readonly inspector: NodeInspector<State>;
+  /** Set if the program uses the clocks and timers of the platform. Otherwise guards forbid them. */
+  readonly realm?: Realm;
+
+  /** The process has ended, but not its machine: the operating system may send last messages. */
+  onProcessEnd?(state: State, host: Host): void;
+  /** A message has arrived after the end of the process, at a machine that still runs: its operating system may reply. */
+  onMessageAfterEnd?(message: Typed, from: NodeId, host: Host): void;
+  /** A message has arrived while the process is paused. It handles the message later, but its operating system may reply. */
+  onMessageDuringPause?(state: State, message: Typed, from: NodeId, host: Host): void;
+  /** Cuts off the next data that the node sends, and closes or resets the connection. For the feature `connections`. */
+  breakConnection?(state: State, how: 'close' | 'reset'): void;
+  /** Frees the memory outside of the state. Runs when the program stops for any reason, and may run again after that. */
+  dispose?(state: State): void;
+}
+
+/**
+ * Something that only some kinds of nodes have, and that faults affect.
+ *
+ * - `dns`: looks up host names.
+ * - `connections`: has connections that can break.
+ * - `partial-writes`: a write to a nearly full disk stores a part of its bytes.
+ * - `long-timeouts`: has timeouts and caches of minutes, as ordinary programs do.
+ */
+export type NodeFeature = 'dns' | 'connections' | 'partial-writes' | 'long-timeouts';
+
+/** The kind of a program that names none: its handlers and its state are all there is. */
+export const STATE_MACHINE: NodeKind = {
+  name: 'state machine',
+  canCheckpoint: true,
+  runsOn: ['browser', 'real-host'],
+  eventCost: 1,
+  features: [],
+  inspector: {},
+};
+
+/** Returns the kind of the nodes that run a program. */
+export function nodeKindOf(program: { readonly nodeKind?: NodeKind }): NodeKind {
+  return program.nodeKind ?? STATE_MACHINE;
+}
+
+/** Returns the kinds of the nodes of a scenario. */
+export function nodeKindsOf(scenario: { readonly nodeKinds?: readonly NodeKind[] }): readonly NodeKind[] {
+  return scenario.nodeKinds ?? [STATE_MACHINE];
+}
+
+/** Describes a node for reports and the debugger. Without a method, they show the plain data of the node contract. */
+export interface NodeInspector<State = any> {
+  /** Returns the open connections, timers and other things that a user looks for, as plain data. */
+  stateOf?(state: State): unknown;
+  /** Describes a message or timer in one line, such as `POST /orders`. */
+  describe?(payload: Typed): string;
+  /** Returns the whole text that a message carries, or undefined if it has none. */
+  textOf?(payload: Typed): string | undefined;
+  /** Whether a message or timer only belongs to the transport or the system, such as an acknowledgement. */
+  isRoutine?(payload: Typed): boolean;
+  /**
+   * Finds the cause of a timer event, if one timer of the host stands for many of the program. Returns when the program
+   * set the one that fires next, on the monotonic clock of the node. Returns undefined for timers of the system.
+   */
+  whenSet?(state: State, timer: Typed): Micros | undefined;
+  /** Returns the files that the program sees on this disk. */
+  filesOf?(disk: DiskSave): readonly NamedFile[];
+  statusOf?(state: State): ProcessStatus;
+}
+
+/** How far a running process has come. */
+export interface ProcessStatus {
+  /** The server that must accept connections before the program starts, such as `db:5432`. */
+  readonly waitsFor: string | undefined;
+  /** Whether the top-level code of the program has not ended. */
+  readonly isLoading: boolean;
+  /** The code with which it would exit now: `process.exitCode`. */
+  readonly exitCode: number;
+  /** Such as `80`, or `localhost:80` if other hosts cannot connect. */
+  readonly ports: readonly string[];
+}
+
+export interface NamedFile {
+  readonly path: string;
+  /** Undefined if the file does not exist. */
+  readonly bytes: Uint8Array | undefined;
+  /** The content after a power loss. */
+  readonly durable: Uint8Array | undefined;
+}
+
+/** Replaces the clocks, timers and randomness of the platform by those of the node whose code is running. */
+export interface Realm {
+  /** Throws an error if programs cannot run here. */
+  checkCaller?(): void;
+  install(): void;
+  /** Restores the platform. */
+  remove(): void;
+  /** Throws an error if the events since its last call cannot be trusted. Runs after the last `remove`. */
+  checkRun?(): void;
+  /** Cleans up after a run whose execution was terminated. `remove` follows. */
+  endTerminatedRun?(): void;
+  /** Starts to watch programs for behavior that does not follow from the seed. Slows runs down. */
+  startDiagnosis?(): void;
+  /** Returns this behavior: a sentence for each place in the code. */
+  endDiagnosis?(): readonly string[];
+}
