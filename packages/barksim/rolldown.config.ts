@@ -11,13 +11,22 @@ import { fileURLToPath } from 'node:url';
 import type { BuildOptions, Plugin } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import license, { type Dependency } from 'rollup-plugin-license';
+import { transform } from 'sucrase';
 import { globSync } from 'tinyglobby';
 import manifest from './package.json' with { type: 'json' };
 
-/** What users import: `barksim`, `barksim/checkers` and so on. `exports` in package.json has the same list. */
-const ENTRIES = ['index', 'checkers', 'inside', 'inspect', 'servers', 'testing', 'vitest'];
+/** What users import, except `barksim` itself, and `barksim/jest`, which is CommonJS. */
+const ENTRIES = Object.keys(manifest.exports)
+  .map((entry) => entry.slice('./'.length))
+  .filter((name) => !['', 'jest', 'package.json'].includes(name));
 
-/** The compiler's source maps, so that those of the bundle contain the TypeScript sources. */
+/** Returns the compiled files of the entries by name. */
+function entryFiles(extension: 'js' | 'd.ts'): Record<string, string> {
+  const files = ENTRIES.map((name) => [name, fileAt(`dist/entries/${name}.${extension}`)]);
+  return { index: fileAt(`dist/index.${extension}`), ...Object.fromEntries(files) };
+}
+
+/** The compiler's source maps, so that those of the bundle lead to the TypeScript sources. */
 const compilerSourceMaps: Plugin = {
   name: 'compiler-source-maps',
   load(id) {
@@ -80,6 +89,16 @@ const copiedFolders: Plugin = {
   },
 };
 
+/** `barksim init` writes this file into projects without TypeScript. Sucrase keeps comments and layout. */
+const javaScriptTemplate: Plugin = {
+  name: 'javascript-template',
+  buildStart() {
+    const template = fs.readFileSync(fileAt('templates/counter.sim.ts'), 'utf8');
+    const { code } = transform(template, { transforms: ['typescript'], disableESTransforms: true });
+    this.emitFile({ type: 'asset', fileName: 'counter.sim.js', source: code.replaceAll(/\n{3,}/g, '\n\n') });
+  },
+};
+
 /** The licenses of the bundled packages. Most require that copies include their text. */
 function licenseTexts(dependencies: readonly Dependency[]): string {
   return dependencies
@@ -105,7 +124,7 @@ export const code: BuildOptions = {
   input: {
     main: fileAt('dist/main.js') + TRACEABLE,
     'jest-child': fileAt('dist/jest-child.js') + TRACEABLE,
-    ...Object.fromEntries(ENTRIES.map((name) => [name, fileAt(`dist/${name}.js`)])),
+    ...entryFiles('js'),
   },
   platform: 'node',
   external,
@@ -115,12 +134,16 @@ export const code: BuildOptions = {
     traceablePrograms,
     referencedModules,
     copiedFolders,
+    javaScriptTemplate,
     noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),
   ],
   output: {
     dir: fileAt('bundle'),
     cleanDir: true,
     sourcemap: true,
+    // Stack traces need only the positions, and `types/` has the doc comments.
+    sourcemapExcludeSources: true,
+    comments: { legal: true, annotation: true, jsdoc: false },
     chunkFileNames: '[name]-[hash].js',
   },
 };
@@ -164,7 +187,7 @@ export const page: readonly BuildOptions[] = [
 ];
 
 const declarations: BuildOptions = {
-  input: Object.fromEntries(ENTRIES.map((name) => [name, fileAt(`dist/${name}.d.ts`)])),
+  input: entryFiles('d.ts'),
   platform: 'node',
   external,
   checks: { pluginTimings: false },
@@ -177,19 +200,19 @@ const declarations: BuildOptions = {
 };
 
 /** The entries that jest can `require` without flags. `inside` is among them, because programs with unit tests import it. */
-const COMMON_JS_ENTRIES = ['jest', 'jest-refusal', 'inside'];
+const COMMON_JS_ENTRIES = ['entries/jest', 'jest-refusal', 'entries/inside'];
 
 /** Build these after `code`, which empties the directory. */
 export const commonJs: readonly BuildOptions[] = COMMON_JS_ENTRIES.map((name) => ({
   input: fileAt(`dist/${name}.js`),
   platform: 'node',
   checks: { pluginTimings: false },
-  output: { file: fileAt(`bundle/${name}.cjs`), format: 'cjs' },
+  output: { file: fileAt(`bundle/${path.basename(name)}.cjs`), format: 'cjs' },
 }));
 
 const commonJsDeclarations: BuildOptions = {
   ...declarations,
-  input: { jest: fileAt('dist/jest.d.ts') },
+  input: { jest: fileAt('dist/entries/jest.d.ts') },
   plugins: [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })],
   output: { dir: fileAt('types'), entryFileNames: '[name].d.cts' },
 };

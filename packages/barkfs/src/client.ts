@@ -6,7 +6,7 @@ import path from 'node:path';
 import { pipeline, type Readable } from 'node:stream';
 import { json, text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SetupError } from '@barksim/host';
+import { SetupError } from 'barksim/host';
 import { readCluster } from './cluster/cluster-folder.ts';
 import type { ClusterStatus } from './cluster/status.ts';
 import { urlOf } from './gateway/gateway.ts';

@@ -1,6 +1,6 @@
 /** The command `barkfs`. */
 import fs from 'node:fs';
-import { SetupError } from '@barksim/host';
+import { SetupError } from 'barksim/host';
 import yargs from 'yargs';
 import { CORRECT_PROGRAMS } from './cluster/node-options.ts';
 import { USAGE_STATUS } from './cluster/supervisor.ts';

@@ -4,6 +4,13 @@ import fs from 'node:fs';
 // The bundle is as deep in the package as this directory.
 export const PACKAGE: URL = new URL('../', import.meta.url);
 
-export function readTemplate(name: string): string {
-  return fs.readFileSync(new URL(`templates/${name}`, PACKAGE), 'utf8');
+const TEMPLATES = {
+  'counter.sim.ts': 'templates/counter.sim.ts',
+  // The build makes it from the TypeScript file.
+  'counter.sim.js': 'bundle/counter.sim.js',
+  'workflow.yml': 'templates/workflow.yml',
+};
+
+export function readTemplate(name: keyof typeof TEMPLATES): string {
+  return fs.readFileSync(new URL(TEMPLATES[name], PACKAGE), 'utf8');
 }

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { keyValue } from '../src/checkers.ts';
+import { keyValue } from '../src/entries/checkers.ts';
 import {
   assertHolds,
   defineScenario,
@@ -17,8 +17,8 @@ import {
   type ProcessOptions,
   type SimulationOptions,
 } from '../src/index.ts';
-import { redisServer } from '../src/servers.ts';
-import { always } from '../src/inside.ts';
+import { redisServer } from '../src/entries/servers.ts';
+import { always } from '../src/entries/inside.ts';
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-empty-'));
 fs.mkdirSync(path.join(directory, 'node_modules'));

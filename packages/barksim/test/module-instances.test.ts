@@ -3,12 +3,10 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
-/**
- * Reaches `caught` only if the error of the engine has the class that the scenario imports. `instanceof DiskError`
- * would also accept a copy of the class.
- */
+/** Reaches `caught` only if the error of the engine has the class that the scenario imports. */
 const SCENARIO = `
-import { DiskError, defineScenario, program, type Node } from 'barksim';
+import { defineScenario, program, type Node } from 'barksim';
+import { DiskError } from 'barksim/nodes';
 
 const writer = program({
   start(node: Node) {
@@ -20,7 +18,7 @@ const writer = program({
       try {
         node.disk.cell('x').write('too large');
       } catch (error) {
-        if (error.constructor === DiskError) node.probe.sometimes('caught');
+        if (error instanceof DiskError) node.probe.sometimes('caught');
       }
     },
   },

@@ -17,7 +17,8 @@ function writeProject(files: Readonly<Record<string, string>>): void {
 
 /** A scenario in which `a` sends one message to `b`. */
 const PAIR = `
-import { defineScenario, DiskError, program, type Node } from 'barksim';
+import { defineScenario, program, type Node } from 'barksim';
+import { DiskError } from 'barksim/nodes';
 import { Greeting } from './greeting';
 import { delayMicros } from '../lib/delay.js';
 import { receive } from '../lib/receive.ts';

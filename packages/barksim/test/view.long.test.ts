@@ -37,7 +37,7 @@ describe('the page of a failure', () => {
   let failure: Failure;
 
   beforeAll(() => {
-    const files = { 'counter.sim.ts': readTemplate('sim/counter.sim.ts') };
+    const files = { 'counter.sim.ts': readTemplate('counter.sim.ts') };
     const found = findFailure(files, 'fuzz counter.sim.ts --bug answers-before-saving');
     file = found.page;
     failure = readFailureFile(found.file);

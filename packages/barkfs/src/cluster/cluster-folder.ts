@@ -1,9 +1,17 @@
 /** The folder of a cluster: `cluster.json`, `ca.pem`, tokens, and a folder with the key and the disk of each node. */
 import fs from 'node:fs';
 import path from 'node:path';
-import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
-import { createAuthority, makeDirectory, parseAddress, readClusterFile, replaceFile, SetupError } from '@barksim/host';
-import type { ClusterNode, Credentials } from '@barksim/host';
+import type { BarkfsOptions } from 'barksim/barkfs';
+import {
+  createAuthority,
+  makeDirectory,
+  parseAddress,
+  readClusterFile,
+  replaceFile,
+  SetupError,
+  type ClusterNode,
+  type Credentials,
+} from 'barksim/host';
 
 /** In the order of the cluster file. */
 export const ROLES = ['master', 'chunkserver', 'gateway'] as const;

@@ -1,7 +1,7 @@
 /** Creates the folder of a new cluster. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { formatNode, makeDirectory, parseAddress, replaceFile, SetupError } from '@barksim/host';
+import { formatNode, makeDirectory, parseAddress, replaceFile, SetupError } from 'barksim/host';
 import { PERMISSIONS, TokenFile } from '../gateway/tokens.ts';
 import {
   certifyNodes,

@@ -7,10 +7,10 @@ import {
   makeMasterProgram,
   type BarkfsOptions,
   type MasterOptions,
-} from '@barksim/barkfs-nodes/barkfs';
-import { DEFAULT_RAFT_OPTIONS } from '@barksim/barkfs-nodes/raft';
-import { nodeIdOf, SetupError, type NodeOptions } from '@barksim/host';
-import { MILLISECOND, SECOND, type AnyProgram } from '@barksim/sim-core';
+} from 'barksim/barkfs';
+import { nodeIdOf, SetupError, MILLISECOND, SECOND, type NodeOptions } from 'barksim/host';
+import type { AnyProgram } from 'barksim/nodes';
+import { DEFAULT_RAFT_OPTIONS } from 'barksim/raft';
 import { readCredentials, type BarkfsCluster, type Role } from './cluster-folder.ts';
 import { STATUS_OF_ROLE } from './status.ts';
 

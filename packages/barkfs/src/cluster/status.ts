@@ -1,13 +1,7 @@
 /** The reports of nodes for the status page. */
-import type {
-  ChunkServerState,
-  GatewayState,
-  LeadingState,
-  MasterMetadata,
-  MasterState,
-} from '@barksim/barkfs-nodes/barkfs';
-import type { RealNode } from '@barksim/host';
-import type { Micros, NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from 'barksim';
+import type { ChunkServerState, GatewayState, LeadingState, MasterMetadata, MasterState } from 'barksim/barkfs';
+import type { RealNode } from 'barksim/host';
 import type { BarkfsCluster, BarkfsNode } from './cluster-folder.ts';
 
 const MAX_LISTED_CHUNKS = 50;

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SetupError } from '@barksim/host';
+import { SetupError } from 'barksim/host';
 import type { BarkfsNode } from './cluster-folder.ts';
 
 /** Exit status for problems that a restart does not solve. */

@@ -1,6 +1,6 @@
 /** The commands that create and run the nodes of a cluster. */
 import v8 from 'node:v8';
-import { SetupError, startNode } from '@barksim/host';
+import { SetupError, startNode } from 'barksim/host';
 import type { Argv } from 'yargs';
 import { certifyNodes, readCluster, type Role } from '../cluster/cluster-folder.ts';
 import { createCluster } from '../cluster/create-cluster.ts';

@@ -1,5 +1,5 @@
 /** Numbers and sizes on the command line. */
-import { SetupError } from '@barksim/host';
+import { SetupError } from 'barksim/host';
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
 

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { SetupError } from '@barksim/host';
+import { SetupError } from 'barksim/host';
 import progress from 'cli-progress';
 import type { BarkfsClient, RemoteEntry } from '../client.ts';
 import { ignoring } from '../gateway/http-error.ts';

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { listen, SetupError } from '@barksim/host';
+import { listen, SetupError } from 'barksim/host';
 import { BarkfsClient, connectionTo, type Connection } from '../client.ts';
 import { clusterFileOf, readCluster, type BarkfsCluster, type Role } from '../cluster/cluster-folder.ts';
 import { createCluster } from '../cluster/create-cluster.ts';

@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import { inspect } from 'node:util';
-import { isLoopback, listen, type NodeOptions, type RealNode } from '@barksim/host';
+import { isLoopback, listen, type NodeOptions, type RealNode } from 'barksim/host';
 import { readCredentials, type BarkfsCluster } from '../cluster/cluster-folder.ts';
 import { clusterStatus } from '../cluster/status.ts';
 import { Locks } from '../webdav/locks.ts';

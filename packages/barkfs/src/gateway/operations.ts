@@ -1,7 +1,7 @@
 /** Runs the gateway program, and turns its operations into promises. */
-import type { FileOperation, GatewayInput } from '@barksim/barkfs-nodes/barkfs';
-import { startNode, type NodeOptions, type RealNode } from '@barksim/host';
-import type { OperationId } from '@barksim/sim-core';
+import type { OperationId } from 'barksim';
+import type { FileOperation, GatewayInput } from 'barksim/barkfs';
+import { startNode, type NodeOptions, type RealNode } from 'barksim/host';
 import { HttpError } from './http-error.ts';
 
 /** Rejects with an HttpError. */

@@ -2,7 +2,7 @@
 import { hash, randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { replaceFile, SetupError } from '@barksim/host';
+import { replaceFile, SetupError } from 'barksim/host';
 import { HttpError } from './http-error.ts';
 import { isReserved, isWithin } from './paths.ts';
 

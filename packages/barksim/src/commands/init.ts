@@ -23,7 +23,7 @@ async function init({ terminal }: CommandContext): Promise<ExitStatus> {
   const test = firstTestOf(project);
   const repository = path.dirname(findUpwards(directory, ['.git']) ?? path.join(directory, '.git'));
   const files = {
-    [path.join(directory, scenarioFile)]: readTemplate(`sim/counter.sim.${project.isTypeScript ? 'ts' : 'js'}`),
+    [path.join(directory, scenarioFile)]: readTemplate(`counter.sim.${project.isTypeScript ? 'ts' : 'js'}`),
     [path.join(directory, test.file)]: test.text,
     // GitHub reads workflows only at the top of the repository.
     [path.join(repository, '.github/workflows/barksim.yml')]: await workflow(project, repository),

@@ -1,7 +1,10 @@
 /** Executes the modules of `pack-scenario.ts` in the page. */
 import * as authoring from '@barksim/authoring';
+import * as faults from '@barksim/authoring/faults';
+import * as nodes from '@barksim/authoring/nodes';
+import * as observers from '@barksim/authoring/observers';
+import * as rpc from '@barksim/authoring/rpc';
 import * as checkers from '@barksim/checkers';
-import * as engine from '@barksim/sim-core';
 import type { Scenario } from '@barksim/sim-core';
 
 type Exports = Record<string, unknown>;
@@ -14,7 +17,14 @@ export interface PackedModule {
 }
 
 /** The modules of barksim that scenarios import. */
-const API: Readonly<Record<string, Exports>> = { barksim: { ...engine, ...authoring }, 'barksim/checkers': checkers };
+const API: Readonly<Record<string, Exports>> = {
+  barksim: authoring,
+  'barksim/faults': faults,
+  'barksim/nodes': nodes,
+  'barksim/observers': observers,
+  'barksim/rpc': rpc,
+  'barksim/checkers': checkers,
+};
 
 /** Returns the scenarios that the first module exports. */
 export async function loadPackedScenarios(modules: readonly PackedModule[]): Promise<readonly Scenario[]> {

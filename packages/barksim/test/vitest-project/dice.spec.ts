@@ -1,4 +1,4 @@
-import { simTest } from '../../src/vitest.ts';
+import { simTest } from '../../src/entries/vitest.ts';
 import { dice } from '../support/dice.ts';
 
 const failures = process.env['FAILURES'] as string;

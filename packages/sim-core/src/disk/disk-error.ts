@@ -28,11 +28,6 @@ export class DiskError extends Error {
   /** Space that is left if the disk is too full for a write. */
   readonly freeBytes: number;
 
-  /** A program that imports `barksim` has another copy of this class than a real host has. */
-  static override [Symbol.hasInstance](value: unknown): value is DiskError {
-    return value instanceof Error && value.name === 'DiskError';
-  }
-
   constructor(code: DiskErrorCode, operation: DiskOperation, subject: string, freeBytes = 0) {
     super(`${code} on ${operation} of ${subject}`);
     this.code = code;

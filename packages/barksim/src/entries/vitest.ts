@@ -3,15 +3,15 @@ import path from 'node:path';
 import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from 'vitest';
 import { findDurabilityFailure, findInTestFile, type DurabilityOptions, type Store } from '@barksim/processes';
 import { trapModules, type Scenario } from '@barksim/sim-core';
-import { findProject } from './config/project.ts';
-import { quoted } from './output/command-lines.ts';
-import { checkSeeds } from './simulation-test/check-seeds.ts';
-import { checkArguments, type SimulationOptions } from './simulation-test/options.ts';
-import { checkRecordedFailure, recordedFailuresOf } from './simulation-test/recorded-failure.ts';
-import { explainUsage, SimulationError } from './simulation-test/simulation-error.ts';
+import { findProject } from '../config/project.ts';
+import { quoted } from '../output/command-lines.ts';
+import { checkSeeds } from '../simulation-test/check-seeds.ts';
+import { checkArguments, type SimulationOptions } from '../simulation-test/options.ts';
+import { checkRecordedFailure, recordedFailuresOf } from '../simulation-test/recorded-failure.ts';
+import { explainUsage, SimulationError } from '../simulation-test/simulation-error.ts';
 
 export type { DurabilityOptions, Store } from '@barksim/processes';
-export type { SimulationOptions } from './simulation-test/options.ts';
+export type { SimulationOptions } from '../simulation-test/options.ts';
 
 // Before a scenario can keep a reference to a function of Node.js.
 trapModules();

@@ -3,13 +3,21 @@
  * messages. To test a protocol of your own, replace the server.
  */
 import { counterClients, defineScenario, linearizable, program } from 'barksim';
+import type { CounterRequest, Node } from 'barksim';
 
-const savedCounter = (node) => node.disk.cell('counter');
+type Message = CounterRequest | { type: 'answer'; id: number; result: number };
+
+interface Counter {
+  count: number;
+  done: Record<number, number>;
+}
+
+const savedCounter = (node: Node) => node.disk.cell<Counter>('counter');
 
 const createServer = ({ answersBeforeSaving = false } = {}) =>
   program({
     // Runs at the first start and after each crash.
-    start: (node) => savedCounter(node).read() ?? { count: 0, done: {} },
+    start: (node: Node<Message>): Counter => savedCounter(node).read() ?? { count: 0, done: {} },
     on: {
       add(state, { id, value }, client, node) {
         // `done` has the last `add` of each client. Clients repeat requests, and a repeated one must not count twice.
@@ -18,7 +26,7 @@ const createServer = ({ answersBeforeSaving = false } = {}) =>
           state.done[client] = id;
           savedCounter(node).write(state);
         }
-        const answer = { type: 'answer', id, result: state.count };
+        const answer: Message = { type: 'answer', id, result: state.count };
         if (answersBeforeSaving) node.send(client, answer);
         else node.sendWhenDurable(client, answer);
       },
@@ -28,7 +36,7 @@ const createServer = ({ answersBeforeSaving = false } = {}) =>
     },
   });
 
-const client = counterClients({
+const client = counterClients<Message>({
   request: (request, node) => [node.find('server'), request],
   answers: { answer: (message) => message },
 });

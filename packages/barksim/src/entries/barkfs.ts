@@ -1,0 +1,2 @@
+/** The node programs of BarkFS, a small file system after GFS. */
+export * from '@barksim/barkfs-nodes/barkfs';

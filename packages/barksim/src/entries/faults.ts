@@ -1,0 +1,2 @@
+/** For scenarios that draw their own faults, networks, disks and clocks. */
+export * from '@barksim/authoring/faults';
