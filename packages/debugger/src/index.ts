@@ -2,6 +2,7 @@ export { withStory } from './story/tell-story.ts';
 export { tellEvents } from './story/tell-events.ts';
 export type { ToldEvent } from './story/told-event.ts';
 export { describeFault } from './rendering/fault-text.ts';
+export { escapeMarkup } from './rendering/markup.ts';
 export { printable, withPrintableTexts } from './report/printable.ts';
 export { nameRun } from './report/run-name.ts';
 export { formatStory, storyInLines } from './report/story-text.ts';

@@ -3,11 +3,10 @@
  * commands for GitHub Actions" in the documentation of GitHub.
  */
 import fs from 'node:fs';
-import { PLAIN } from '@barksim/debugger';
+import { escapeMarkup, PLAIN } from '@barksim/debugger';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import type { CampaignReport, CampaignReporter } from './campaign-report.ts';
 import { describeTotals } from './campaign-text.ts';
-import { escapeMarkup } from './markup.ts';
 import { describeFileError } from './out-directory.ts';
 import { printError, type Terminal } from './terminal.ts';
 

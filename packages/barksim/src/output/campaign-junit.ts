@@ -2,11 +2,10 @@
  * Reports a campaign as JUnit XML, which most CI services read. The schema is that of Jenkins (`junit-10.xsd`). There is
  * one test case for each violated property, and one for the campaign, which fails if the campaign was not complete.
  */
-import { PLAIN } from '@barksim/debugger';
+import { escapeMarkup, PLAIN } from '@barksim/debugger';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import type { CampaignReporter } from './campaign-report.ts';
 import { describeTotals } from './campaign-text.ts';
-import { escapeMarkup } from './markup.ts';
 
 export const junitReporter: CampaignReporter = {
   isDocument: true,
