@@ -4,6 +4,7 @@
  */
 import {
   copyData,
+  wrapHost,
   type Cell,
   type Disk,
   type Host,
@@ -13,22 +14,14 @@ import {
 } from '@barksim/sim-core';
 
 export function copyingHost(host: Host): Host {
-  const { id, clock, random, probe } = host;
-  return {
-    id,
-    clock,
-    random,
-    probe,
+  return wrapHost(host, {
     disk: copyingDisk(host.disk),
     history: copyingRecorder(host.history),
     send: (to, message) => host.send(to, copyData(message, 'message')),
     sendWhenDurable: (to, message) => host.sendWhenDurable(to, copyData(message, 'message')),
     whenDurable: (timer: Typed) => host.whenDurable(copyData(timer, 'timer')),
     after: (delay, timer: Typed) => host.after(delay, copyData(timer, 'timer')),
-    resetTimer: (timer, delay) => host.resetTimer(timer, delay),
-    cancelTimer: (timer) => host.cancelTimer(timer),
-    exit: (code) => host.exit(code),
-  };
+  });
 }
 
 function copyingRecorder(history: OperationRecorder): OperationRecorder {

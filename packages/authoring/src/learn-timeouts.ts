@@ -6,6 +6,7 @@ import {
   MILLISECOND,
   runSeed,
   SECOND,
+  withWrappedHost,
   type AnyProgram,
   type Host,
   type Micros,
@@ -35,10 +36,9 @@ export function learnTimeouts(scenario: Scenario): readonly Micros[] {
     ...scenario,
     build(plan, bug) {
       const { nodes, network, disk } = scenario.build(plan, bug);
-      const programs = new Map(
-        [...new Set(nodes.map(({ program }) => program))].map((one) => [one, observe(one, uses)]),
-      );
-      return { nodes: nodes.map((node) => ({ ...node, program: programs.get(node.program)! })), network, disk };
+      const observe = (program: AnyProgram): AnyProgram =>
+        withWrappedHost(program, (host) => observeTimers(host, program.kind, uses));
+      return { nodes: nodes.map((node) => ({ ...node, program: observe(node.program) })), network, disk };
     },
   };
   runSeed(observed, SEED, { untilMicros: Math.min(RUN_MICROS, scenario.durationMicros) });
@@ -48,43 +48,14 @@ export function learnTimeouts(scenario: Scenario): readonly Micros[] {
   return lengths.length > 0 ? lengths.map((each) => Math.min(each, scenario.durationMicros)) : [DEFAULT_TIMEOUT];
 }
 
-/** Returns a program that does the same, and records its timers. */
-function observe(program: AnyProgram, uses: Map<string, TimerUse>): AnyProgram {
-  const hosts = new WeakMap<Host, Host>();
-  const hostOf = (host: Host): Host => {
-    let observing = hosts.get(host);
-    if (observing === undefined) hosts.set(host, (observing = observeTimers(host, program.kind, uses)));
-    return observing;
-  };
-  const { onSyncFailed } = program;
-  return {
-    ...program,
-    start: (host, options) => program.start(hostOf(host), options),
-    onMessage: (state, message, from, host) => program.onMessage(state, message, from, hostOf(host)),
-    onTimer: (state, timer, host) => program.onTimer(state, timer, hostOf(host)),
-    ...(onSyncFailed && {
-      onSyncFailed: (state, error, host) => onSyncFailed.call(program, state, error, hostOf(host)),
-    }),
-  };
-}
-
-function observeTimers(host: Host, kind: string, uses: Map<string, TimerUse>): Host {
-  const { id, clock, random, disk, probe, history } = host;
+/** Returns the members of a host that record its timers. */
+function observeTimers(host: Host, kind: string, uses: Map<string, TimerUse>): Partial<Host> {
   const pending = new Map<TimerId, TimerUse>();
   const markTimeout = (timer: TimerId): void => {
     const use = pending.get(timer);
     if (use !== undefined) use.isTimeout = true;
   };
   return {
-    id,
-    clock,
-    random,
-    disk,
-    probe,
-    history,
-    send: (to, message) => host.send(to, message),
-    sendWhenDurable: (to, message) => host.sendWhenDurable(to, message),
-    whenDurable: (timer) => host.whenDurable(timer),
     after(delay, timer: Typed) {
       const name = `${kind} ${timer.type}`;
       let use = uses.get(name);
@@ -104,7 +75,6 @@ function observeTimers(host: Host, kind: string, uses: Map<string, TimerUse>): H
       markTimeout(timer);
       host.cancelTimer(timer);
     },
-    exit: (code) => host.exit(code),
   };
 }
 

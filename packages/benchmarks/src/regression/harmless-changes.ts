@@ -1,16 +1,24 @@
 /** Changes of a program that have nothing to do with a bug, as a team makes them every day. */
-import { MILLISECOND, type AnyProgram, type Host, type NodeSpec, type Scenario, type Typed } from '@barksim/sim-core';
+import {
+  MILLISECOND,
+  withWrappedHost,
+  type AnyProgram,
+  type Host,
+  type NodeSpec,
+  type Scenario,
+  type Typed,
+} from '@barksim/sim-core';
 
-type Change = (program: AnyProgram, clusterSize: number) => AnyProgram;
+type ProgramChange = (program: AnyProgram, clusterSize: number) => AnyProgram;
 
 const NOTE = { type: 'status-note' };
 const TICK = { type: 'status-tick' };
 
-export const HARMLESS_CHANGES: Readonly<Record<string, Change>> = {
+export const HARMLESS_CHANGES: Readonly<Record<string, ProgramChange>> = {
   'no change': (program) => program,
   'a new field in the state': (program) => atBoot(program, (_host, state) => (state.addedField = 0)),
   'a new field in all messages': (program) =>
-    withHost(program, (host) => ({
+    withWrappedHost(program, (host) => ({
       send: (to, message) => host.send(to, { ...message, addedField: 'some more text' } as Typed),
       sendWhenDurable: (to, message) => host.sendWhenDurable(to, { ...message, addedField: 'some more text' } as Typed),
     })),
@@ -18,7 +26,7 @@ export const HARMLESS_CHANGES: Readonly<Record<string, Change>> = {
   'another write at boot': (program) => atBoot(program, ({ disk }) => disk.file('version').write(0, Uint8Array.of(2))),
   'a new timer every 20 ms': (program) => everyTick(program, () => {}),
   'timers that are 10 % longer': (program) =>
-    withHost(program, (host) => ({
+    withWrappedHost(program, (host) => ({
       after: (delay, timer) => host.after(Math.ceil(delay * 1.1), timer),
       resetTimer: (timer, delay) => host.resetTimer(timer, Math.ceil(delay * 1.1)),
     })),
@@ -26,7 +34,7 @@ export const HARMLESS_CHANGES: Readonly<Record<string, Change>> = {
   'a new heartbeat every 20 ms': (program, size) => everyTick(program, (host) => sendToAll(host, program, size)),
   'messages sent in the reverse order': sendInReverse,
   'requests and replies sent twice': (program) =>
-    withHost(program, (host) => ({
+    withWrappedHost(program, (host) => ({
       send(to, message) {
         host.send(to, message);
         host.send(to, message);
@@ -35,7 +43,7 @@ export const HARMLESS_CHANGES: Readonly<Record<string, Change>> = {
 };
 
 /** Returns the scenario with the change in all of its programs. */
-export function applyChange(scenario: Scenario, change: Change): Scenario {
+export function applyChange(scenario: Scenario, change: ProgramChange): Scenario {
   return {
     ...scenario,
     build(plan, bug) {
@@ -43,45 +51,6 @@ export function applyChange(scenario: Scenario, change: Change): Scenario {
       const changed = (node: NodeSpec): NodeSpec => ({ ...node, program: change(node.program, world.nodes.length) });
       return { ...world, nodes: world.nodes.map(changed) };
     },
-  };
-}
-
-/** Returns the program with another host. */
-function withHost(program: AnyProgram, change: (host: Host) => Partial<Host>): AnyProgram {
-  const hosts = new WeakMap<Host, Host>();
-  const changed = (host: Host): Host => {
-    let other = hosts.get(host);
-    if (other === undefined) hosts.set(host, (other = { ...delegate(host), ...change(host) }));
-    return other;
-  };
-  const { onSyncFailed } = program;
-  return {
-    ...program,
-    start: (host, options) => program.start(changed(host), options),
-    onMessage: (state, message, from, host) => program.onMessage(state, message, from, changed(host)),
-    onTimer: (state, timer, host) => program.onTimer(state, timer, changed(host)),
-    ...(onSyncFailed && {
-      onSyncFailed: (state, error, host) => onSyncFailed.call(program, state, error, changed(host)),
-    }),
-  };
-}
-
-function delegate(host: Host): Host {
-  const { id, clock, random, disk, probe, history } = host;
-  return {
-    id,
-    clock,
-    random,
-    disk,
-    probe,
-    history,
-    send: (to, message) => host.send(to, message),
-    sendWhenDurable: (to, message) => host.sendWhenDurable(to, message),
-    whenDurable: (timer) => host.whenDurable(timer),
-    after: (delay, timer) => host.after(delay, timer),
-    resetTimer: (timer, delay) => host.resetTimer(timer, delay),
-    cancelTimer: (timer) => host.cancelTimer(timer),
-    exit: (code) => host.exit(code),
   };
 }
 
@@ -129,7 +98,7 @@ function sendInReverse(program: AnyProgram): AnyProgram {
   const flush = (): void => {
     for (const send of waiting.splice(0).reverse()) send();
   };
-  const changed = withHost(program, (host) => ({
+  const changed = withWrappedHost(program, (host) => ({
     send: (to, message) => waiting.push(() => host.send(to, message)),
   }));
   return {

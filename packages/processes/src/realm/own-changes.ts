@@ -38,7 +38,7 @@ const SETTINGS: readonly Setting[] = [
   })),
 ];
 
-interface Change {
+interface PropertyChange {
   readonly shared: SharedObject;
   readonly key: PropertyKey;
   property: Property;
@@ -72,7 +72,7 @@ function has(list: readonly SharedObject[], shared: SharedObject): boolean {
 }
 
 /** Undoes all changes of an object, and passes each on. */
-function undoChanges(shared: SharedObject, onChange: (change: Change) => void): void {
+function undoChanges(shared: SharedObject, onChange: (change: PropertyChange) => void): void {
   const keys = shared.findChangedKeys();
   if (keys.length === 0) return;
   for (let at = 0; at < keys.length; at += 1) {
@@ -85,7 +85,7 @@ function undoChanges(shared: SharedObject, onChange: (change: Change) => void): 
   shared.takeSnapshot();
 }
 
-function noteLeak({ shared, key }: Change): void {
+function noteLeak({ shared, key }: PropertyChange): void {
   leaks[leaks.length] = { shared, key };
 }
 
@@ -148,7 +148,7 @@ export function findShownChanges(): OwnChanges | undefined {
 
 /** The changes of one life of a process. */
 export class OwnChanges {
-  #changes: Change[] = [];
+  #changes: PropertyChange[] = [];
   #registrations: Registration[] = [];
   #settings: unknown[] | undefined = undefined;
   #watched: SharedObject[] = [];
@@ -196,7 +196,7 @@ export class OwnChanges {
       change.property = change.shared.read(change.key);
       change.shared.restore(change.key);
     }
-    const keep = (change: Change): void => void (changes[changes.length] = change);
+    const keep = (change: PropertyChange): void => void (changes[changes.length] = change);
     for (let at = 0; at < redefined.length; at += 1) undoChanges(redefined[at]!, keep);
     const compared = this.#isLoading ? objects.all : watched;
     for (let at = 0; at < compared.length; at += 1) if (!compared[at]!.isUnchanged()) undoChanges(compared[at]!, keep);

@@ -1,6 +1,7 @@
 /** Reduces the calls of a host to a few kinds, so that a recording and its replay see the same calls. */
 import type { AnyProgram, Disk, Host, NodeClock, NodeId, TimerId, Typed } from '../node-contract.ts';
 import { payloadText } from '../payload.ts';
+import { wrapHost } from '../wrap-host.ts';
 
 export interface Tap {
   readonly clock: NodeClock;
@@ -31,7 +32,7 @@ export function onTappedTimer(program: AnyProgram, state: unknown, timer: Typed,
 }
 
 export function tappedHost(host: Host, tap: Tap): Host {
-  const { id, probe, history, random } = host;
+  const { id, random } = host;
   const after = (delay: number, timer: Typed | MessageTimer): TimerId =>
     tap.timer(timer, (started) => host.after(delay, started));
   const whenDurable = (timer: Typed | MessageTimer): void => {
@@ -39,15 +40,13 @@ export function tappedHost(host: Host, tap: Tap): Host {
     tap.timer(timer, (started) => host.whenDurable(started));
   };
   const int = (low: number, high: number): number => tap.result('random', () => random.int(low, high));
-  return {
-    id,
+  return wrapHost(host, {
     send: (to, message) => (to === id ? void after(0, { type: 'own-message', to, message }) : tap.send(to, message)),
     sendWhenDurable: (to, message) => whenDurable({ type: 'durable-message', to, message }),
     whenDurable,
     after,
     resetTimer: (timer, delay) => tap.result('reset', () => Number(host.resetTimer(timer, delay))) === 1,
     cancelTimer: (timer) => tap.cancelTimer(timer),
-    exit: (code) => host.exit(code),
     clock: tap.clock,
     random: {
       next: () => tap.result('random', () => random.next()),
@@ -56,9 +55,7 @@ export function tappedHost(host: Host, tap: Tap): Host {
       pick: (items) => items[int(0, items.length - 1)]!,
     },
     disk: tappedDisk(host.disk, tap),
-    probe,
-    history,
-  };
+  });
 }
 
 function tappedDisk(disk: Disk, tap: Tap): Disk {

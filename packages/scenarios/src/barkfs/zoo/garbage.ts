@@ -1,6 +1,7 @@
 /** Known bugs in how replicas and files are deleted. */
+import { wrapHost } from '@barksim/authoring/nodes';
 import { COMES_TO_REST, GARBAGE_DELETED } from '../properties/property-names.ts';
-import { assumeSuccess, changeSends } from './changed-master.ts';
+import { assumeSuccess } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const garbageBugs: readonly PlantedBarkfsBug[] = [
@@ -13,8 +14,10 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
     wrapMaster: (master) => ({
       ...master,
       onTimer(state, timer, host) {
-        const keeping = changeSends(host, (to, message) => {
-          if (message.type !== 'delete-replica' || state.machine.chunks.has(message.handle)) host.send(to, message);
+        const keeping = wrapHost(host, {
+          send(to, message) {
+            if (message.type !== 'delete-replica' || state.machine.chunks.has(message.handle)) host.send(to, message);
+          },
         });
         master.onTimer(state, timer, keeping);
       },
@@ -57,9 +60,11 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
     wrapMaster: (master) => ({
       ...master,
       onTimer(state, timer, host) {
-        const misnaming = changeSends(host, (to, message) => {
-          const isStale = message.type === 'delete-replica' && state.machine.chunks.has(message.handle);
-          host.send(to, isStale ? { ...message, version: 0 } : message);
+        const misnaming = wrapHost(host, {
+          send(to, message) {
+            const isStale = message.type === 'delete-replica' && state.machine.chunks.has(message.handle);
+            host.send(to, isStale ? { ...message, version: 0 } : message);
+          },
         });
         master.onTimer(state, timer, misnaming);
       },

@@ -18,7 +18,8 @@ import {
   type MetadataCheckpoint,
   type MetadataMachine,
 } from '@barksim/barkfs-nodes/barkfs';
-import { changeHost, type MasterHost } from './changed-master.ts';
+import { wrapHost } from '@barksim/authoring/nodes';
+import { type MasterHost } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const metadataBugs: readonly PlantedBarkfsBug[] = [
@@ -151,7 +152,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
 
 /** Returns a host that does not wait for the disk. */
 function withoutDurability(host: MasterHost): MasterHost {
-  return changeHost(host, {
+  return wrapHost(host, {
     sendWhenDurable: (to, message) => host.send(to, message),
     whenDurable: (timer) => void host.after(0, timer),
   });

@@ -1,5 +1,6 @@
 /** Known bugs in how the master follows chunk servers, and replaces lost replicas. */
 import type { ReplicaReport } from '@barksim/barkfs-nodes/barkfs';
+import { wrapHost } from '@barksim/authoring/nodes';
 import {
   COMES_TO_REST,
   CORE_CONVERGES,
@@ -11,7 +12,7 @@ import {
   SERVERS_REGISTERED,
   USABLE_AGAIN,
 } from '../properties/property-names.ts';
-import { assumeSuccess, changeSends } from './changed-master.ts';
+import { assumeSuccess } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const replicationBugs: readonly PlantedBarkfsBug[] = [
@@ -81,12 +82,14 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
     wrapMaster: (master) => ({
       ...master,
       onMessage(state, message, from, host) {
-        const confirming = changeSends(host, (to, reply) => {
-          const { type, session, term } = reply;
-          host.send(
-            to,
-            type === 'unknown-session' ? { type: 'heartbeat-reply', session, term, sentAt: 0, extended: [] } : reply,
-          );
+        const confirming = wrapHost(host, {
+          send(to, reply) {
+            const { type, session, term } = reply;
+            host.send(
+              to,
+              type === 'unknown-session' ? { type: 'heartbeat-reply', session, term, sentAt: 0, extended: [] } : reply,
+            );
+          },
         });
         master.onMessage(state, message, from, confirming);
       },

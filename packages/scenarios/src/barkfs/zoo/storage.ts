@@ -1,6 +1,6 @@
 /** Known bugs in how chunk servers store replicas, and in how they recover them. */
 import { REPLICA_LOG, type ChunkServerHost } from '@barksim/barkfs-nodes/barkfs';
-import { override } from '../../override.ts';
+import { withWrappedHost } from '@barksim/authoring/nodes';
 import type { ChunkServerProgram } from '../programs.ts';
 import {
   APPEND,
@@ -148,11 +148,5 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
 function withHost(
   change: (host: ChunkServerHost) => Partial<ChunkServerHost>,
 ): (chunkServer: ChunkServerProgram) => ChunkServerProgram {
-  return (chunkServer) => ({
-    ...chunkServer,
-    start: (host, options) => chunkServer.start(override(host, change(host)), options),
-    onMessage: (state, message, from, host) =>
-      chunkServer.onMessage(state, message, from, override(host, change(host))),
-    onTimer: (state, timer, host) => chunkServer.onTimer(state, timer, override(host, change(host))),
-  });
+  return (chunkServer) => withWrappedHost(chunkServer, change);
 }

@@ -1,5 +1,6 @@
 /** Known bugs in what a node persists, and in how it recovers from disk failures. */
 import { NOBODY, correctRaftRules, type LogEntry } from '@barksim/barkfs-nodes/raft';
+import { wrapHost } from '@barksim/authoring/nodes';
 import {
   ACKNOWLEDGED_ENTRIES_STAY,
   ACKNOWLEDGED_NOT_REFUSED,
@@ -202,7 +203,7 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
       ...program,
       start(host, options) {
         const log: typeof host.disk.log = (name) => override(host.disk.log<any>(name), { rewrite() {} });
-        return program.start(override(host, { disk: override(host.disk, { log }) }), options);
+        return program.start(wrapHost(host, { disk: override(host.disk, { log }) }), options);
       },
     }),
   }),

@@ -1,5 +1,6 @@
 /** Known bugs in elections: votes, pre-votes and timeouts. */
 import { NOBODY, correctRaftRules, lastLogIndex, lastLogTerm, quorumSize } from '@barksim/barkfs-nodes/raft';
+import { wrapHost } from '@barksim/authoring/nodes';
 import {
   CANDIDATE_GIVES_WAY,
   CATCH_UP,
@@ -32,7 +33,6 @@ import {
   VOTE_ONCE,
 } from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
-import { override } from '../../override.ts';
 import { afterInstall, ignores, sendsEarly } from './wrappers.ts';
 
 export const electionBugs: readonly PlantedRaftBug[] = [
@@ -245,7 +245,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
           message.type === 'append-entries' &&
           !correctRaftRules.previousEntryMatches(state, message.prevLogIndex, message.prevLogTerm);
         // Reports success for every existing timer.
-        const idleTimers = override(host, { resetTimer: (timer) => timer !== 0 });
+        const idleTimers = wrapHost(host, { resetTimer: (timer) => timer !== 0 });
         program.onMessage(state, message, from, isRefused ? idleTimers : host);
       },
     }),

@@ -1,5 +1,6 @@
 /** Known bugs in leaders: `nextIndex`, `matchIndex` and the window of each follower. */
 import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
+import { wrapHost } from '@barksim/authoring/nodes';
 import {
   ANSWERS_OF_THIS_SESSION,
   BOUNDED_WINDOW,
@@ -17,7 +18,6 @@ import {
   STABLE_LEADER,
 } from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
-import { override } from '../../override.ts';
 import { changesSent } from './wrappers.ts';
 
 export const replicationBugs: readonly PlantedRaftBug[] = [
@@ -161,7 +161,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
       ...program,
       onTimer(state, timer, host) {
         let isSkipping = false;
-        const skipping = override(host, {
+        const skipping = wrapHost(host, {
           send(to, message) {
             if (!isSkipping) host.send(to, message);
             if (message.type === 'install-snapshot' || message.type === 'install-snapshot-chunk') isSkipping = true;

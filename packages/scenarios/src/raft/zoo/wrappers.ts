@@ -8,7 +8,7 @@ import type {
   Snapshot,
 } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import { override } from '../../override.ts';
+import { wrapHost } from '@barksim/authoring/nodes';
 
 export type RaftWrapper = (program: RaftProgram) => RaftProgram;
 
@@ -17,8 +17,8 @@ export function withHost(change: (host: RaftHost, state: RaftState) => Partial<R
   return (program) => ({
     ...program,
     onMessage: (state, message, from, host) =>
-      program.onMessage(state, message, from, override(host, change(host, state))),
-    onTimer: (state, timer, host) => program.onTimer(state, timer, override(host, change(host, state))),
+      program.onMessage(state, message, from, wrapHost(host, change(host, state))),
+    onTimer: (state, timer, host) => program.onTimer(state, timer, wrapHost(host, change(host, state))),
   });
 }
 
