@@ -4,13 +4,11 @@
  */
 import fs from 'node:fs';
 import type { LoadFnOutput, LoadHookContext, ResolveFnOutput, ResolveHookContext } from 'node:module';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { findModule } from '@barksim/processes/find-module';
 import { transformSync, type OxcError } from 'oxc-transform';
 
 type Awaitable<Value> = Value | Promise<Value>;
-
-/** The extensions and index files that an import may leave out, in the order of Vite. */
-const OMITTED = ['.mjs', '.js', '.mts', '.ts', '.jsx', '.tsx', '/index.js', '/index.ts'];
 
 /** Finds imports that end with `.js`, `.ts` or no extension, and gives all importers the same copy of barksim. */
 export function resolve(
@@ -22,15 +20,9 @@ export function resolve(
   const { parentURL } = context;
   if (!/^\.{0,2}\//.test(specifier) || parentURL?.startsWith('file:') !== true || parentURL.includes('/node_modules/'))
     return nextResolve(specifier, context);
-  const { href, search, hash } = new URL(specifier, parentURL);
-  const exact = href.slice(0, href.length - search.length - hash.length);
-  const source = exact.replace(/\.(m?)js(x?)$/, '.$1ts$2');
-  const found = [exact, source, ...OMITTED.map((ending) => exact + ending)].find(isFile);
-  return nextResolve(found === undefined ? specifier : found + search + hash, context);
-}
-
-function isFile(url: string): boolean {
-  return fs.statSync(fileURLToPath(url), { throwIfNoEntry: false })?.isFile() === true;
+  const url = new URL(specifier, parentURL);
+  const { path: found } = findModule(fileURLToPath(url), fileURLToPath(parentURL), 'import');
+  return nextResolve(found === undefined ? specifier : pathToFileURL(found).href + url.search + url.hash, context);
 }
 
 /** Compiles TypeScript. The source map is part of the code, so that stack traces name the lines of the user. */

@@ -5,15 +5,8 @@
 import fs from 'node:fs';
 import { isBuiltin } from 'node:module';
 import path from 'node:path';
-import { ResolverFactory } from 'oxc-resolver';
+import { findModule } from '@barksim/processes/find-module';
 import { moduleRunnerTransformSync, transformSync } from 'oxc-transform';
-
-const resolver = new ResolverFactory({
-  conditionNames: ['browser', 'import', 'default'],
-  mainFields: ['browser', 'module', 'main'],
-  extensions: ['.mjs', '.js', '.mts', '.ts'],
-  extensionAlias: { '.js': ['.js', '.ts'], '.mjs': ['.mjs', '.mts'] },
-});
 
 /** Throws an error if a module cannot run in a browser. */
 export function packScenario(file: string): string {
@@ -52,7 +45,7 @@ function compile(module: string): { code: string; dependencies: readonly string[
 
 function resolve(name: string, importer: string): string {
   if (isBuiltin(name)) throw new Error(`${importer} imports ${name}`);
-  const { path: found, error } = resolver.sync(path.dirname(importer), name);
+  const { path: found, error } = findModule(name, importer, 'browser');
   if (found === undefined) throw new Error(error ?? `cannot find ${name}`);
   return found;
 }

@@ -1,10 +1,10 @@
-/** Finds the files of imported modules. */
+/** Finds the modules that a process imports, and their formats. */
 import { builtinModules } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ResolverFactory, type NapiResolveOptions } from 'oxc-resolver';
 import { outsideOfGuests } from '../guest/guest.ts';
 import { toHostPath } from '../modules/fs/paths.ts';
+import { findModule } from './find-module.ts';
 import { isInSameProject } from './project-boundary.ts';
 
 export type ModuleFormat = 'module' | 'commonjs' | 'json';
@@ -13,15 +13,6 @@ export interface ResolvedModule {
   readonly file: string;
   readonly format: ModuleFormat;
 }
-
-const SHARED_OPTIONS: NapiResolveOptions = {
-  moduleType: true,
-  // TypeScript files may import `./store.js` and mean `./store.ts`.
-  extensionAlias: { '.js': ['.js', '.ts', '.tsx'], '.mjs': ['.mjs', '.mts'], '.cjs': ['.cjs', '.cts'] },
-  extensions: ['.js', '.json', '.mjs', '.cjs', '.ts', '.mts', '.cts', '.tsx'],
-};
-const importResolver = new ResolverFactory({ ...SHARED_OPTIONS, conditionNames: ['node', 'import'] });
-const requireResolver = new ResolverFactory({ ...SHARED_OPTIONS, conditionNames: ['node', 'require'] });
 
 const resolved = new Map<string, ResolvedModule>();
 
@@ -37,7 +28,7 @@ export function resolveModule(specifier: string, importer: string, by: 'import' 
   let module = resolved.get(key);
   if (module !== undefined) return module;
   const request = specifier.startsWith('file:') ? fileURLToPath(specifier) : toHostPath(specifier);
-  const result = (by === 'import' ? importResolver : requireResolver).sync(path.dirname(importer), request);
+  const result = findModule(request, importer, by);
   const file = result.path;
   if (file === undefined || (path.isAbsolute(request) && !outsideOfGuests(() => isInSameProject(file, importer)))) {
     const reason = result.error ?? 'a simulated process sees no real files outside of its project';
