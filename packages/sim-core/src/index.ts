@@ -59,6 +59,7 @@ export { Stream } from './random/stream.ts';
 export { digest } from './fingerprint/digest.ts';
 export { deepFreeze } from './fingerprint/deep-freeze.ts';
 export { checkPlainData, containerOf, copyData } from './plain-data.ts';
+export { parseTaggedJson, toTaggedJson, type Tagged } from './tagged-json.ts';
 export { setTraps, trapModules } from './engine/traps.ts';
 
 // Credentials
