@@ -42,7 +42,7 @@ export interface CheckReport {
 }
 
 /** The part of the report that does not describe the file. */
-export type Outcome = Pick<CheckReport, 'verdict' | 'witness' | 'explanation' | 'notes'> & Partial<CheckReport>;
+export type Judgment = Pick<CheckReport, 'verdict' | 'witness' | 'explanation' | 'notes'> & Partial<CheckReport>;
 
 export function operationEntries(operations: readonly Operation[]): WitnessEntry[] {
   return operations.map((operation) => ({ id: operation.id, text: describeOperation(operation) }));

@@ -3,7 +3,7 @@ import { describeValue } from '../history/describe-operation.ts';
 import { groupBy } from '../history/group-by.ts';
 import type { BankOptions } from '../jepsen/bank-check.ts';
 import type { RecordedOperation } from '../readers/history-event.ts';
-import { operationEntries, type Outcome } from './check-report.ts';
+import { operationEntries, type Judgment } from './check-report.ts';
 import { JEPSEN_MODELS, type JepsenModel } from './history-model.ts';
 
 const WORST_FIRST = ['violation', 'unknown', 'ok'];
@@ -13,10 +13,10 @@ export function judgeByJepsen(
   recorded: readonly RecordedOperation[],
   model: JepsenModel,
   options: BankOptions,
-): Outcome {
+): Judgment {
   const keys = groupBy(recorded, ({ key }) => key);
   if (keys.size === 0) keys.set(undefined, []);
-  const outcomes = [...keys].map(([key, operations]): Outcome => {
+  const outcomes = [...keys].map(([key, operations]): Judgment => {
     const { verdict, explanations, witness, details } = JEPSEN_MODELS[model](operations, options);
     const prefix = key === undefined || explanations.length === 0 ? '' : `Key ${describeValue(key)}: `;
     return {

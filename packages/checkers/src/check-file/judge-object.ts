@@ -6,10 +6,10 @@ import { toOperations } from '../readers/to-operations.ts';
 import { checkRegisters } from '../registers/check-registers.ts';
 import { consistencyTable } from '../sessions/consistency-table.ts';
 import type { CheckFileOptions, PreparedHistory } from './check-file.ts';
-import { operationEntries, type ModelRow, type Outcome } from './check-report.ts';
+import { operationEntries, type ModelRow, type Judgment } from './check-report.ts';
 import { OBJECT_MODELS, type ObjectModelName } from './history-model.ts';
 
-export function judgeObject(prepared: PreparedHistory, model: ObjectModelName, options: CheckFileOptions): Outcome {
+export function judgeObject(prepared: PreparedHistory, model: ObjectModelName, options: CheckFileOptions): Judgment {
   const { operations, notes } = operationsOf(prepared);
   const specification: Specification = OBJECT_MODELS[model](prepared.initial);
   const verdict = checkObject(operations, model, specification, options);

@@ -7,14 +7,14 @@ import { isolationLevels } from '../transactions/isolation-levels.ts';
 import type { Transaction } from '../transactions/transaction.ts';
 import { valuesFromBefore } from '../transactions/values-from-before.ts';
 import type { CheckFileOptions, PreparedHistory } from './check-file.ts';
-import { transactionEntries, type ModelRow, type Outcome } from './check-report.ts';
+import { transactionEntries, type ModelRow, type Judgment } from './check-report.ts';
 import type { TransactionModel } from './history-model.ts';
 
 export function judgeTransactions(
   { file, level }: PreparedHistory,
   model: TransactionModel,
   options: CheckFileOptions,
-): Outcome {
+): Judgment {
   const transactions = file.transactions ?? toTransactions(file.recorded);
   const consistencyModel =
     level === undefined ? 'strict-serializable' : CONSISTENCY_MODELS.find((known) => known === level);
@@ -35,7 +35,7 @@ export function judgeTransactions(
   return { ...outcome, models };
 }
 
-function outcomeOf({ verdict, reason = '', anomalies, strongestPossible, notes }: AnomalyReport): Outcome {
+function outcomeOf({ verdict, reason = '', anomalies, strongestPossible, notes }: AnomalyReport): Judgment {
   const [first] = anomalies;
   return {
     verdict,
@@ -62,7 +62,7 @@ function judgeLevels(
   transactions: readonly Transaction[],
   level: PreparedHistory['level'],
   options: CheckFileOptions,
-): Outcome {
+): Judgment {
   const verdicts = isolationLevels(transactions, options);
   // Every isolation level respects sessions.
   const name = level === 'strong-session-serializable' ? 'serializable' : level?.replace(/-/g, ' ');

@@ -43,7 +43,7 @@ export interface ConsistencyTableOptions {
 /** Larger witnesses are not reduced one operation at a time. */
 const MAX_REDUCED_OPERATIONS = 150;
 
-type Finding = Omit<SessionModelVerdict, 'model'> & {
+type ModelFinding = Omit<SessionModelVerdict, 'model'> & {
   /** A cycle in the nodes of `history`, if there is no witness yet. */
   readonly cycle?: readonly OrderEdge[];
   readonly history?: SessionHistory;
@@ -61,7 +61,7 @@ export function consistencyTable(
       verdicts.push({ model, holds: 'yes' });
       continue;
     }
-    const judge = (history: readonly Operation[]): Finding => judgeModel(history, specification, model, maxSteps);
+    const judge = (history: readonly Operation[]): ModelFinding => judgeModel(history, specification, model, maxSteps);
     const finding = judge(operations);
     const needsWitness = finding.holds === 'no' && finding.witness === undefined;
     verdicts.push({ model, ...(needsWitness ? findWitness(operations, finding, judge) : finding) });
@@ -80,7 +80,7 @@ function judgeModel(
   specification: Specification,
   model: SessionModel,
   maxSteps: number,
-): Finding {
+): ModelFinding {
   if (model === 'linearizable') {
     const verdict = checkRegisters(operations, specification, { maxSteps });
     if (verdict.verdict === 'ok') return { holds: 'yes' };
@@ -115,22 +115,26 @@ function judgeModel(
   }
 }
 
-function judgeSequential(operations: readonly Operation[], specification: Specification, maxSteps: number): Finding {
+function judgeSequential(
+  operations: readonly Operation[],
+  specification: Specification,
+  maxSteps: number,
+): ModelFinding {
   const outcome = searchSequentialOrder(operations, specification, maxSteps);
   if (outcome === 'out-of-steps')
     return { holds: 'unknown', explanation: `the search for an order took more than ${maxSteps} steps` };
   return { holds: outcome === 'found' ? 'yes' : 'no' };
 }
 
-function ofCycle(cycle: readonly OrderEdge[] | undefined, history: SessionHistory): Finding {
+function ofCycle(cycle: readonly OrderEdge[] | undefined, history: SessionHistory): ModelFinding {
   return cycle === undefined ? { holds: 'yes' } : { holds: 'no', cycle, history };
 }
 
 /** Removes operations while the model still does not hold. Starts with those that are not in the cycle. */
 function findWitness(
   operations: readonly Operation[],
-  first: Finding,
-  judge: (history: readonly Operation[]) => Finding,
+  first: ModelFinding,
+  judge: (history: readonly Operation[]) => ModelFinding,
 ): Omit<SessionModelVerdict, 'model'> {
   let witness = operations.toSorted(byInvocation);
   let finding = first;
@@ -161,7 +165,7 @@ function operationsOf({ nodes }: SessionHistory, cycle: readonly OrderEdge[]): S
   return new Set([...involved, ...writes].flatMap(({ operation }) => operation ?? []));
 }
 
-function explain(witness: readonly Operation[], { cycle, history }: Finding): string {
+function explain(witness: readonly Operation[], { cycle, history }: ModelFinding): string {
   const described = `Operations: ${witness.map(describeOperation).join('; ')}.`;
   if (cycle === undefined)
     return `No order that respects the order of each client explains the results of all reads. ${described}`;

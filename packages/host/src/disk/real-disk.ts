@@ -7,7 +7,7 @@ import { DiskError, type Cell, type Disk, type File, type Log, type Typed } from
 import { FileStore } from './file-store.ts';
 import { Journal } from './journal.ts';
 import { withDiskErrors } from './system-calls.ts';
-import { ValueStore, type Change } from './value-store.ts';
+import { ValueStore, type StoredChange } from './value-store.ts';
 
 const DEFAULT_SEGMENT_BYTES = 16 * 2 ** 20;
 
@@ -22,7 +22,7 @@ export class RealDisk implements Disk {
   /** Bytes that were written and are not durable yet. */
   unsyncedBytes = 0;
   readonly #owner: DiskOwner;
-  readonly #journal: Journal<Change>;
+  readonly #journal: Journal<StoredChange>;
   readonly #values: ValueStore;
   readonly #files: FileStore;
   #writtenCount = 0;

@@ -5,7 +5,7 @@ import type { Journal, Place } from './journal.ts';
 import { withDiskErrors } from './system-calls.ts';
 
 /** The head of a journal entry. No entry depends on an earlier one, so old segments can be removed. */
-export type Change =
+export type StoredChange =
   | readonly [kind: 'record', log: string, index: number]
   | readonly [kind: 'bounds', log: string, firstIndex: number, lastIndex: number]
   /** Cells are listed in the order of `createdAt`. */
@@ -18,7 +18,7 @@ export type Change =
 const MAX_CACHED_BYTES = 2_048;
 
 interface Stored {
-  readonly change: Extract<Change, { 0: 'record' | 'cell' }>;
+  readonly change: Extract<StoredChange, { 0: 'record' | 'cell' }>;
   place: Place;
   cached: unknown;
 }
@@ -32,13 +32,13 @@ interface LogIndex {
 export class ValueStore {
   /** Size of the journal entries that are still needed. */
   liveBytes = 0;
-  readonly #journal: Journal<Change>;
+  readonly #journal: Journal<StoredChange>;
   readonly #onWrite: (bytes: number) => void;
   readonly #indexes = new Map<string, LogIndex>();
   readonly #logs = new Map<string, Log<any>>();
   readonly #cells = new Map<string, Stored>();
 
-  constructor(journal: Journal<Change>, onWrite: (bytes: number) => void) {
+  constructor(journal: Journal<StoredChange>, onWrite: (bytes: number) => void) {
     this.#journal = journal;
     this.#onWrite = onWrite;
   }
@@ -100,7 +100,7 @@ export class ValueStore {
   }
 
   /** Updates the index for an entry of the journal. */
-  apply(change: Change, place: Place, cached?: unknown): void {
+  apply(change: StoredChange, place: Place, cached?: unknown): void {
     switch (change[0]) {
       case 'record': {
         const log = this.#indexOf(change[1]);
@@ -136,7 +136,7 @@ export class ValueStore {
     }
   }
 
-  #write(subject: string, change: Change, value?: unknown): void {
+  #write(subject: string, change: StoredChange, value?: unknown): void {
     const place = withDiskErrors('write', subject, () => this.#journal.append(change, encode(value)));
     this.apply(change, place, place.bytes <= MAX_CACHED_BYTES ? value : undefined);
     this.#onWrite(place.bytes);

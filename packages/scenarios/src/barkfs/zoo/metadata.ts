@@ -19,7 +19,7 @@ import {
   type MetadataMachine,
 } from '@barksim/barkfs-nodes/barkfs';
 import { wrapHost } from '@barksim/authoring/nodes';
-import { type MasterHost } from './changed-master.ts';
+import type { MasterHost } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const metadataBugs: readonly PlantedBarkfsBug[] = [
