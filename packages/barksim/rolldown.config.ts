@@ -120,6 +120,19 @@ function fileAt(relative: string): string {
 // a native library. Development dependencies become part of the bundle.
 const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
 
+/**
+ * Entries and commands share these modules in many combinations. Each combination would be a file, and files take time to
+ * load. A chunk also gets what its modules import, unless an earlier chunk has it.
+ */
+const SHARED_CHUNKS = [
+  // `barksim --help` needs no other shared chunk.
+  { name: 'errors', test: /dist.*\b(did-you-mean|printable|failure-file|terminal|out-directory|usage-error)\.js$/ },
+  { name: 'engine', test: /sim-core.dist.(?!testing)/ },
+  { name: 'authoring', test: /authoring.dist/ },
+  { name: 'reports', test: /dist.*\b(violation-report|run-batch|batch-runner|divergence-text|tested-text)\.js$/ },
+  { name: 'project', test: /barksim.dist.(catalog|input.option-values)\.js$/ },
+];
+
 export const code: BuildOptions = {
   input: {
     main: fileAt('dist/main.js') + TRACEABLE,
@@ -145,6 +158,7 @@ export const code: BuildOptions = {
     sourcemapExcludeSources: true,
     comments: { legal: true, annotation: true, jsdoc: false },
     chunkFileNames: '[name]-[hash].js',
+    codeSplitting: { groups: SHARED_CHUNKS },
   },
 };
 
