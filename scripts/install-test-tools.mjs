@@ -1,6 +1,7 @@
 // @ts-check
 /** `npm run install-test-tools`: installs the programs without which some tests are skipped. It needs apt-get. */
 import { spawnSync } from 'node:child_process';
+// oxlint-disable-next-line eslint/no-restricted-imports -- the script must look where the tests look
 import { findBrowser } from '../packages/barksim/test/support/find-browser.mjs';
 
 const TOOLS = [

@@ -41,6 +41,17 @@ const FORBIDDEN = {
   'forbidden globals through globalThis': 'export const x = globalThis.Date.now();',
 };
 const SIMULATED_PACKAGES = ['sim-core', 'barkfs-nodes', 'scenarios', 'checkers'];
+/** A folder, a module that it must not import, and one that it may import. */
+const IMPORTS = [
+  ['sim-core/src', '@barksim/checkers', './time.ts'],
+  ['fuzzer/src', '@barksim/barkfs-nodes/raft', '@barksim/sim-core/internal'],
+  ['view/src', '@barksim/fuzzer', '@barksim/debugger'],
+  ['scenarios/src', '@barksim/sim-core', '@barksim/authoring/faults'],
+  ['course/src', '@barksim/authoring/internal', '@barksim/authoring'],
+  ['barkfs/src', '@barksim/host', 'barksim/host'],
+  ['barksim/src', '../../sim-core/src/time.ts', '@barksim/sim-core'],
+  ['barksim/test', '../../sim-core/src/time.ts', '../../src/index.ts'],
+];
 const FINE = 'packages/sim-core/src/fine.ts';
 const FLOATING = 'packages/barksim/src/floating.ts';
 const CLOCK = 'packages/barksim/src/clock.ts';
@@ -59,6 +70,10 @@ function pathOf(folder, what) {
 beforeAll(() => {
   for (const [what, code] of Object.entries(FORBIDDEN)) {
     for (const folder of SIMULATED_PACKAGES) write(pathOf(folder, what), code);
+  }
+  for (const [folder, forbidden, allowed] of IMPORTS) {
+    write(`packages/${folder}/forbidden.ts`, `export * from '${forbidden}';`);
+    write(`packages/${folder}/allowed.ts`, `export * from '${allowed}';`);
   }
   write(FINE, 'export const x = Math.floor(7 / 2) + Math.imul(3, 5) + Math.sqrt(4);');
   write(FLOATING, 'async function work(): Promise<void> {}\nexport function start(): void {\n  work();\n}\n');
@@ -93,6 +108,11 @@ describe('in code that runs in a simulation, the linter', () => {
   it('allows exact functions', () => {
     expect(violations.get(FINE)).toBeUndefined();
   });
+});
+
+it.each(IMPORTS)('in %s, the linter forbids to import %s, and allows %s', (folder) => {
+  expect(violations.get(`packages/${folder}/forbidden.ts`)).toEqual(['eslint(no-restricted-imports)']);
+  expect(violations.get(`packages/${folder}/allowed.ts`)).toBeUndefined();
 });
 
 it('the linter forbids promises that are not awaited', () => {

@@ -6,6 +6,7 @@
  * | `//< file-system/client.ts` | the whole file |
  * | `//< replicated-log/log.ts: Part, termAt` | these declarations or handlers, with their doc comments |
  */
+// oxlint-disable-next-line eslint/no-restricted-imports -- the command reads the files, outside of any simulation
 import fs from 'node:fs';
 import { withoutHoles } from './holes.ts';
 
