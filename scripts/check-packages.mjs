@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * `npm run check-packages`: packs every public package, and checks that it can be published: with publint, with
+ * `npm run check-packages`: packs both packages, and checks that they can be published: with publint, with
  * arethetypeswrong, and for a readme and a license. `-- --out FOLDER` keeps the tarballs.
  */
 import fs from 'node:fs';
@@ -10,8 +10,7 @@ import { parseArgs } from 'node:util';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
-import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
-import { packPackages, publicPackages } from './packages/pack-packages.mjs';
+import { packPackages, PUBLISHED } from './packages/pack-packages.mjs';
 
 /**
  * All packages are ES modules, which these cannot resolve.
@@ -58,17 +57,16 @@ const { values } = parseArgs({ options: { out: { type: 'string' } } });
 const folder =
   values.out === undefined ? fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-packages-')) : path.resolve(values.out);
 try {
-  const names = publicPackages(WORKSPACE_ROOT);
-  const tarballs = await packPackages(WORKSPACE_ROOT, names, folder);
+  const tarballs = await packPackages(PUBLISHED, folder);
   const problems = [];
   for (const [index, tarball] of tarballs.entries()) {
-    for (const problem of await problemsOf(tarball)) problems.push(`${names[index]}: ${problem}`);
+    for (const problem of await problemsOf(tarball)) problems.push(`${PUBLISHED[index]}: ${problem}`);
   }
   if (problems.length > 0) {
     console.error(problems.join('\n'));
     process.exitCode = 1;
   } else {
-    console.log(`${names.length} packages can be published.`);
+    console.log(`${PUBLISHED.join(' and ')} can be published.`);
   }
 } finally {
   if (values.out === undefined) fs.rmSync(folder, { recursive: true });

@@ -12,7 +12,7 @@ try {
   const { out } = parseArgs({ options: { out: { type: 'string' } } }).values;
   // npm changes to the root folder, but paths are relative to the folder of the user.
   const folder = out === undefined ? WORKSPACE_ROOT : path.resolve(process.env.INIT_CWD ?? '.', out);
-  const [tarball] = await packPackages(WORKSPACE_ROOT, ['barksim'], folder);
+  const [tarball] = await packPackages(['barksim'], folder);
   console.log(`Wrote ${tarball}\nTo use barksim in another project, run this in its folder:\n`);
   console.log(`  npm install --save-dev "${tarball}"`);
 } catch (error) {

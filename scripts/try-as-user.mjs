@@ -12,7 +12,8 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 import { nodeBinary } from './node-versions/node-binary.mjs';
-import { packPackages, publicPackages } from './packages/pack-packages.mjs';
+import { packPackages, PUBLISHED } from './packages/pack-packages.mjs';
+import { raftSwarmFiles } from './user-projects/raft-swarm.mjs';
 import {
   COMBINATIONS,
   packagesOf,
@@ -32,21 +33,33 @@ const PNPM = 'pnpm@12';
 const downloads = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-packages-'));
 
 /**
- * Starts in an empty folder. Then imports every other package.
+ * Starts in an empty folder. Then adds an exercise, barkfs, and a copy of the Raft swarm.
  *
  * @param {UserFolder} folder
  * @param {string[]} tarballs barksim first
  */
-async function tryEmptyFolder(folder, [barksim, ...libraries]) {
+async function tryEmptyFolder(folder, [barksim, barkfs]) {
   await folder.run('npm init --yes');
   await folder.run(`npm install --save-dev ${barksim}`);
   await followInit(folder, 'npx');
 
-  await folder.run(`npm install ${TYPESCRIPT} ${libraries.join(' ')}`);
+  await folder.run(`npm install ${TYPESCRIPT} ${barkfs}`);
   await folder.run('npx barksim learn replicated-master');
   await folder.run(`npx tsc ${TYPESCRIPT_FLAGS} sim/course/*/exercise.sim.ts`);
-  const imports = publicPackages(WORKSPACE_ROOT).map((name) => `await import('${name}');`);
-  await folder.run(`node --input-type=module --eval "${imports.join(' ')}"`);
+
+  const { exports } = JSON.parse(folder.read('node_modules/barksim/package.json'));
+  // Only vitest can load `barksim/vitest`.
+  const entries = Object.keys(exports).filter((entry) => !['./vitest', './package.json'].includes(entry));
+  const modules = ['barkfs', ...entries.map((entry) => `barksim${entry.slice(1)}`)];
+  folder.write({ 'imports.mjs': modules.map((name) => `import '${name}';`).join('\n') });
+  await folder.run('node imports.mjs');
+  await folder.run('npx barkfs --help');
+  if (fs.existsSync(path.join(folder.path, 'node_modules/barkfs/node_modules/barksim')))
+    throw new Error('barkfs has its own copy of barksim: expected one engine for both packages');
+
+  folder.write(raftSwarmFiles());
+  await folder.run(`npx tsc ${TYPESCRIPT_FLAGS} copy/raft.sim.ts`);
+  await folder.run('npx barksim fuzz copy/raft.sim.ts --seeds 10');
 }
 
 /**
@@ -202,15 +215,14 @@ try {
     options: { nodes: { type: 'string', default: process.versions.node.split('.')[0] }, tools: { type: 'string' } },
   }).values;
   if (tools === undefined) {
-    const libraries = publicPackages(WORKSPACE_ROOT).filter((name) => name !== 'barksim');
-    const tarballs = await packPackages(WORKSPACE_ROOT, ['barksim', ...libraries], downloads);
+    const tarballs = await packPackages(PUBLISHED, downloads);
     for (const node of nodes.split(',').map(Number)) {
       await attempt(node, 'an empty folder', (folder) => tryEmptyFolder(folder, tarballs));
       await rowOf({ ...COMBINATIONS[0], node }, tarballs[0]);
     }
   } else {
     const chosen = chooseTools(tools);
-    const [barksim] = await packPackages(WORKSPACE_ROOT, ['barksim'], downloads);
+    const [barksim] = await packPackages(['barksim'], downloads);
     const rows = ['| Node.js | package manager | test runner | modules | language |', '|---|---|---|---|---|'];
     for (const each of chosen) rows.push(await rowOf(each, barksim));
     console.log(`\n${rows.join('\n')}`);

@@ -1,4 +1,4 @@
-# Packs and checks all packages. Publishes them only if the version is typed in.
+# Packs and checks barksim and barkfs. Publishes them only if the version is typed in.
 #
 # Publishing uses the identity of this workflow, not a token. Each package on npmjs.com must name this workflow as its
 # trusted publisher.
@@ -25,7 +25,9 @@ jobs:
           node-version: 24
       - name: Check the version
         if: inputs.publish != ''
-        run: test "$VERSION" = "$(node -p 'require("./packages/barksim/package.json").version')"
+        run: |
+          test "$VERSION" = "$(node -p 'require("./packages/barksim/package.json").version')"
+          test "$VERSION" = "$(node -p 'require("./packages/barkfs/package.json").version')"
         env:
           VERSION: ${{ inputs.publish }}
       - run: .ci/run
@@ -53,9 +55,9 @@ jobs:
       - uses: actions/download-artifact@v7
         with:
           name: tarballs
-      # A second attempt publishes what is missing, and fails for the packages that exist.
+      # barkfs depends on barksim. A second attempt publishes what is missing, and fails for the packages that exist.
       - name: Publish
         run: |
           status=0
-          for tarball in ./*.tgz; do npm publish "$tarball" --access public --provenance || status=1; done
+          for tarball in ./barksim.tgz ./barkfs.tgz; do npm publish "$tarball" --access public --provenance || status=1; done
           exit $status

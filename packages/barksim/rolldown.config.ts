@@ -121,16 +121,14 @@ function fileAt(relative: string): string {
 const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
 
 /**
- * Entries and commands share these modules in many combinations. Each combination would be a file, and files take time to
- * load. A chunk also gets what its modules import, unless an earlier chunk has it.
+ * Entries and commands share these modules in many combinations. Each combination would be a file, and files take time
+ * to load. A chunk also gets what its modules import, unless an earlier chunk has it.
  */
 const SHARED_CHUNKS = [
-  // `barksim --help` needs no other shared chunk.
-  { name: 'errors', test: /dist.*\b(did-you-mean|printable|failure-file|terminal|out-directory|usage-error)\.js$/ },
+  // `barksim --help` needs no more of the engine.
+  { name: 'faults', test: /sim-core.dist.*\b(did-you-mean|printable|fault-shape|intervention)\.js$/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
-  { name: 'reports', test: /dist.*\b(violation-report|run-batch|batch-runner|divergence-text|tested-text)\.js$/ },
-  { name: 'project', test: /barksim.dist.(catalog|input.option-values)\.js$/ },
 ];
 
 export const code: BuildOptions = {
