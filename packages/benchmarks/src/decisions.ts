@@ -1,6 +1,6 @@
 /**
  * `node packages/benchmarks/dist/decisions.js [--write] [BUG ...]`: finds the event that decided a failure of each bug, and
- * prints a table. `--write` also updates the table in docs/reference/explain.md.
+ * prints a table. `--write` also updates the table in docs/internals/explaining.md.
  */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -10,7 +10,7 @@ import { Timeline } from '@barksim/sim-core';
 import { writeSection } from './write-section.ts';
 
 const KNOWN_SEEDS = new URL('../../scenarios/test/golden/known-bugs.json', import.meta.url);
-const PAGE = new URL('../../../docs/reference/explain.md', import.meta.url);
+const PAGE = new URL('../../../docs/internals/explaining.md', import.meta.url);
 /** Ten failures of different kinds. */
 const BUGS = ['E9', 'R17', 'X16', 'F5', 'N9', 'Q7', 'R1', 'E3', 'M1', 'F1'];
 

@@ -2,7 +2,7 @@
  * `node packages/benchmarks/dist/shrinking.js [--write] [--results FILE] [BUG ...]`: shrinks a failure of each known bug,
  * and prints a table.
  *
- * `--write` also updates the table in docs/reference/shrinking.md. `--results` appends each result to a file as soon as it
+ * `--write` also updates the table in docs/internals/shrinking.md. `--results` appends each result to a file as soon as it
  * is there, and skips the bugs that the file already has. So a measurement can be stopped and continued.
  *
  * Each bug has a process of its own, so that the processor time includes the start and the compilation of the code.
@@ -18,7 +18,7 @@ import { failureOf, replayOptions, runSeed } from '@barksim/sim-core';
 import { writeSection } from './write-section.ts';
 
 const KNOWN_SEEDS = new URL('../../scenarios/test/golden/known-bugs.json', import.meta.url);
-const PAGE = new URL('../../../docs/reference/shrinking.md', import.meta.url);
+const PAGE = new URL('../../../docs/internals/shrinking.md', import.meta.url);
 const LIMIT_MINUTES = 10;
 
 interface Shrunk {
