@@ -1,228 +1,253 @@
-/** Scenarios as a short description of a cluster: its nodes, faults and properties. */
+/** Turns the description of a cluster into a scenario: a function that draws plans, and one that builds their worlds. */
 import {
   checkArguments,
-  ContractError,
   isRuleOn,
-  rememberCaller,
   QUIET_LINK,
+  rememberCaller,
   SECOND,
   SeededStreams,
-  type DisabledRule,
   type DiskOptions,
-  type LinkOptions,
   type Micros,
+  type NetworkOptions,
   type NodeSpec,
-  type PlantedBug,
-  type RandomStream,
+  type Plan,
   type RandomStreams,
   type Rule,
   type Scenario,
-  type ExploreBounds,
-  type ExploreScope,
+  type WorldSpec,
 } from '@barksim/sim-core';
-import { toMicros, type Duration } from './duration.ts';
-import { FaultPlan, type FaultChoice } from './faults.ts';
-import { Cluster, type GroupProgram, type Groups, type NodeCounts, type NodeView, type ViewsOf } from './groups.ts';
+import {
+  checkDrawnRun,
+  checkFaultTimes,
+  checkGroupNames,
+  checkOptions,
+  checkRunOptions,
+  exposedValuesIn,
+  readProperties,
+} from './check-options.ts';
+import { toMicros } from './duration.ts';
+import { exploreScope } from './explore-scope.ts';
+import { FaultPlan } from './faults.ts';
+import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
+import { BugList } from './known-bugs.ts';
 import { learnTimeouts } from './learn-timeouts.ts';
+import { demandOf, drawsPhase, withPhase } from './liveness.ts';
+import { combineObservers } from './properties/combine-observers.ts';
 import { deadlinesOf, observeProperties } from './properties/observe-properties.ts';
-import type { Check, Property, RunRules } from './properties/property.ts';
-import { checkFaultTimes, checkGroupNames, checkOptions, exposedValuesIn, readProperties } from './scenario-options.ts';
-import { clusterSimplifications, type ClusterSettings } from './simplifications.ts';
+import type { Property, RunRules } from './properties/property.ts';
+import { forRun, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
+import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';
 
-/** The description of a cluster, for `defineScenario`. */
-export interface ScenarioOptions<G extends Groups, Settings> {
-  /** The name on the command line and in failure files. */
-  readonly name: string;
-  /** One line, for lists. Default: the groups and their sizes. */
-  readonly summary?: string;
-  /** Draws settings from the seed, such as the number of servers. Plain data. */
-  readonly settings?: (random: RandomStream) => Settings;
-  /** The nodes by group: a program, or `[count, program]`. A function gets the settings of the run. */
-  readonly nodes: G | ((settings: Settings) => G);
-  /** Conditions that must hold after every event. A check gets the nodes by group. */
-  readonly always?: Readonly<Record<string, Check<ViewsOf<G>>>>;
-  /** Conditions that must hold at the end of a run, when all faults have been over for some time. */
-  readonly atTheEnd?: Readonly<Record<string, Check<ViewsOf<G>>>>;
-  /** Ready-made properties, such as `linearizable()`. */
-  readonly properties?: readonly Property[];
-  /** Built-in rules to turn off, such as `process/answers`, or `process/answers:feed` for one group. */
-  readonly disable?: readonly DisabledRule[];
-  /** Default: no faults. */
-  readonly faults?: FaultChoice<Extract<keyof G, string>>;
-  /** Finds nodes by what they do, such as the leader. Faults then often affect them. */
-  readonly roles?: Readonly<Record<string, (nodes: ViewsOf<G>) => NodeView | undefined>>;
-  /** Known bugs by name: the programs that contain the bug, by group. `--bug NAME` plants it. */
-  readonly bugs?: Readonly<Record<string, { readonly [Name in keyof G]?: GroupProgram }>>;
-  /** The small cluster for `barksim explore`, which tries every order of events. */
-  readonly explore?: ExploreOptions<Extract<keyof G, string>, ViewsOf<G>>;
-  /** Duration of a run. All faults end after three fifths of it. Default: 10 s. */
-  readonly duration?: Duration;
-  /** Default: a healthy local network. */
-  readonly network?: Partial<LinkOptions>;
-  readonly disk?: DiskOptions;
-}
-
-/** The cluster and the limits of `barksim explore`. Small numbers go a long way: most bugs need few nodes and events. */
-export interface ExploreOptions<Name extends string, Views> extends Partial<ExploreBounds> {
-  /** Number of nodes by group. Default: at most three servers and two clients in a group. */
-  readonly nodes?: { readonly [Group in Name]?: number };
-  /** The search does not continue from a state for which this returns false, such as `terms <= 2`. */
-  readonly within?: (nodes: Views) => boolean;
-  /** Returns the part of a state that matters, by group. States that differ only in other parts are searched once. */
-  readonly relevant?: { readonly [Group in Name]?: (state: any) => unknown };
-  /** Groups of interchangeable nodes. States that differ only in the order of these nodes are searched once. */
-  readonly symmetric?: readonly NoInfer<Name>[];
-  /** Accepts programs that depend on clocks, and searches only runs in which no time passes. Default: false. */
-  readonly stopClocks?: boolean;
-}
+type Options = ScenarioOptions<Groups, any>;
 
 const DEFAULT_DURATION: Micros = 10 * SECOND;
 const DEFAULT_DISK: DiskOptions = { syncMinMicros: 100, syncMaxMicros: 500 };
 
-/** Returns a scenario for `simTest`, `assertHolds` and the command line. Throws ScenarioError if an option is invalid. */
+/**
+ * Returns a scenario for `simTest`, `assertHolds` and the command line. Throws ScenarioError if an option is invalid.
+ *
+ * @example
+ * import { defineScenario, nodeProcess } from 'barksim';
+ *
+ * export default defineScenario({
+ *   name: 'shop',
+ *   nodes: { shop: nodeProcess('./shop.js'), buyer: [3, nodeProcess('./buyer.js')] },
+ *   faults: ['crash', 'partition'],
+ * });
+ */
 export function defineScenario<const G extends Groups, Settings = undefined>(
   options: ScenarioOptions<G, Settings>,
 ): Scenario {
   const locate = rememberCaller(defineScenario);
-  return checkArguments(locate, () => createScenario(options as unknown as ScenarioOptions<Groups, any>, locate));
+  return checkArguments(locate, () => new Definition(options as unknown as Options, locate).scenario);
 }
 
-/** `locate` returns the file and line of the definition. */
-function createScenario(options: ScenarioOptions<Groups, any>, locate: () => string | undefined): Scenario {
-  checkOptions(options);
-  const { name, settings, nodes, bugs = {}, roles = {}, disable = [], network, disk = DEFAULT_DISK } = options;
-  const durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
-  const faultsEndMicros = Math.floor(durationMicros * 0.6);
-  const quietMicros = durationMicros - faultsEndMicros;
-  const faults = new FaultPlan(options.faults ?? []);
-  checkFaultTimes(faults, durationMicros);
-  const properties = readProperties(options, locate);
-  const isOn: RunRules['isOn'] = (rule, subject) => isRuleOn(disable, rule, subject);
-  const fixedCluster = typeof nodes === 'function' ? undefined : new Cluster(nodes);
-  const clusterFor = ({ drawn, counts }: ClusterSettings): Cluster =>
-    counts === undefined && fixedCluster !== undefined
-      ? fixedCluster
-      : new Cluster(typeof nodes === 'function' ? nodes(drawn) : nodes, counts);
-  /** Compiled programs of the fixed cluster by bug. Runs share them. */
-  const compiled = new Map<string | undefined, readonly NodeSpec[]>();
-  let timeouts = faults.timeouts;
-  const drawSettings = (streams: RandomStreams): ClusterSettings => ({
-    drawn: settings?.(streams.stream('settings')) ?? null,
-    faultsEndMicros,
-  });
+/** The checked options of a scenario, and what its runs share. */
+class Definition {
+  readonly scenario: Scenario;
+  readonly #options: Options;
+  /** Returns the file and line of the definition. */
+  readonly #locate: () => string | undefined;
+  readonly #durationMicros: Micros;
+  readonly #faults: FaultPlan;
+  readonly #properties: readonly Property[];
+  readonly #bugs: BugList;
+  /** Undefined if the nodes depend on the settings. */
+  readonly #fixedCluster: Cluster | undefined;
+  /** The compiled nodes of the fixed cluster, by bug. */
+  readonly #compiled = new Map<string | undefined, readonly NodeSpec[]>();
+  #timeouts: readonly Micros[] | undefined;
 
-  const sampleCluster = fixedCluster ?? clusterFor(drawSettings(new SeededStreams('')));
-  const { nodeKinds, hasClients } = sampleCluster;
-  if (fixedCluster !== undefined) checkGroupNames(options, faults.on, Object.keys(fixedCluster.programs));
+  constructor(options: Options, locate: () => string | undefined) {
+    checkOptions(options);
+    this.#options = options;
+    this.#locate = locate;
+    this.#durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
+    this.#faults = new FaultPlan(options.faults ?? []);
+    this.#properties = readProperties(options, locate);
+    this.#bugs = new BugList(options.bugs ?? {});
+    this.#fixedCluster = typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes);
+    this.#timeouts = this.#faults.timeouts;
 
-  const scenario: Scenario = {
-    name,
-    summary: options.summary ?? fixedCluster?.description ?? '',
-    description: options.summary ?? fixedCluster?.description ?? '',
-    nodeKinds: [...new Set(nodeKinds)],
-    hasClients,
-    locate,
-    disabledRules: disable,
-    // Faults that every run has say exactly what is lost.
-    losesMessages: (faults.isDrawn && faults.losesMessages) || (network?.lossPpm ?? 0) > 0,
-    durationMicros,
-    bugs: Object.keys(bugs).map((id) => plantedBug(id, properties)),
-    expectedCoverage: [...faults.expectedCoverage, ...exposedValuesIn(options)],
-    draw(streams) {
-      const drawn = drawSettings(streams);
-      if (faults.isDrawn) {
-        timeouts ??= learnTimeouts({ ...scenario, draw: (own) => ({ settings: drawSettings(own), faults: [] }) });
-      }
-      const targets = clusterFor(drawn).faultTargets(faults.on);
-      const cluster = { ...targets, roles: Object.keys(roles), endMicros: faultsEndMicros };
-      return { settings: drawn, faults: faults.draw(streams, cluster, timeouts ?? []) };
-    },
-    drawWithoutFaults: (streams) => ({
-      settings: { ...drawSettings(streams), drawsNoFaults: true },
-      faults: faults.fixed,
-    }),
-    simplifications: clusterSimplifications(clusterFor, faults.leastServers),
-    ...(nodeKinds.every(({ canCheckpoint }) => canCheckpoint) && {
-      exploreScope: () => ({
-        ...exploreScope(options.explore ?? {}, drawSettings(new SeededStreams('')), clusterFor, faults),
-        losesMessages: faults.losesMessages || (network?.lossPpm ?? 0) > 0,
+    // The settings of one seed stand for all, so that mistakes show when the scenario is defined.
+    const sample = this.#drawRun(new SeededStreams(''));
+    checkRunOptions(options, sample.settings);
+    checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(sample));
+    if (this.#fixedCluster !== undefined) checkGroupNames(options, this.#faults.on, this.#fixedCluster);
+    this.scenario = this.#describe(sample);
+  }
+
+  #describe(sample: Plan): Scenario {
+    const { name, draw, explore, network, liveness, faultsEnd, ...options } = this.#options;
+    const faults = this.#faults;
+    const { nodeKinds, hasClients } = this.#clusterFor(sample);
+    const summary = options.summary ?? this.#fixedCluster?.description ?? '';
+    const mayLose =
+      draw !== undefined || typeof network === 'function' || this.#networkFor(sample).defaults.lossPpm > 0;
+    const canExplore = nodeKinds.every(({ canCheckpoint }) => canCheckpoint) && (!draw || explore !== undefined);
+    return {
+      name,
+      summary,
+      description: options.description ?? summary,
+      narrated: options.narrated ?? false,
+      nodeKinds: [...new Set(nodeKinds)],
+      hasClients,
+      locate: this.#locate,
+      disabledRules: options.disable ?? [],
+      // Faults that every run has say exactly what is lost.
+      losesMessages: mayLose || (faults.isDrawn && faults.losesMessages),
+      durationMicros: this.#durationMicros,
+      bugs: this.#bugs.describe(this.#properties.map((property) => property.name)),
+      expectedCoverage: [...faults.expectedCoverage, ...exposedValuesIn(options), ...(options.expectedCoverage ?? [])],
+      draw: (streams) => this.#draw(streams),
+      drawWithoutFaults: (streams) => this.#drawWithoutFaults(streams),
+      ...(liveness && { withLiveness: (plan, streams) => this.#withPhase(plan, streams) }),
+      simplifications: [
+        ...(options.simplifications ?? []),
+        ...(draw === undefined ? fewerNodes(this.#clusterFor, faults.leastServers) : []),
+        ...(typeof faultsEnd === 'function' ? [] : [endFaultsEarlier((plan) => this.#faultsEndOf(plan))]),
+        ...(liveness === undefined ? [] : [startPhaseEarlier]),
+      ],
+      ...(canExplore && {
+        exploreScope: () => ({
+          ...exploreScope(explore ?? {}, sample.settings, this.#clusterFor, faults),
+          losesMessages: mayLose || faults.losesMessages,
+        }),
       }),
-    }),
-    earliestEndMicros: ({ settings: { faultsEndMicros: endMicros } }) => endMicros + quietMicros,
-    build(plan, bug) {
-      const planned = plan.settings as ClusterSettings;
-      const cluster = clusterFor(planned);
-      const replaced = bug === undefined ? {} : programsWithBug(name, bugs, bug);
-      // Faults that every run has may end a process too.
-      const rules = { isOn, hasDrawnFaults: planned.drawsNoFaults !== true || plan.faults.length > 0 };
-      const isShared = cluster === fixedCluster && rules.hasDrawnFaults;
-      const specs = (isShared ? compiled.get(bug) : undefined) ?? cluster.specify(replaced, rules);
-      if (isShared) compiled.set(bug, specs);
-      const checked = [...properties, ...cluster.builtInProperties.filter((each) => isOn(each.name as Rule))];
-      const run = {
-        ...rules,
-        programs: { ...cluster.programs, ...replaced },
-        faultsEndMicros: planned.faultsEndMicros,
-        durationMicros: planned.faultsEndMicros + quietMicros,
-      };
-      return {
-        nodes: specs,
-        network: { defaults: { ...QUIET_LINK, ...network } },
-        disk,
-        budget: faults.budget(cluster.faultTargets(faults.on).servers),
-        roles: cluster.roles(roles),
-        observer: observeProperties(cluster, checked, run),
-        deadlines: checkArguments(locate, () => deadlinesOf(cluster, checked, run)),
-        quietFromMicros: run.faultsEndMicros,
-      };
-    },
-  };
-  return scenario;
-}
+      earliestEndMicros: (plan) => this.#earliestEndOf(plan),
+      build: (plan, bug) => this.#build(plan, bug),
+    };
+  }
 
-function programsWithBug(
-  scenario: string,
-  bugs: NonNullable<ScenarioOptions<Groups, any>['bugs']>,
-  bug: string,
-): Readonly<Record<string, GroupProgram>> {
-  if (Object.hasOwn(bugs, bug)) return bugs[bug] as Readonly<Record<string, GroupProgram>>;
-  throw new ContractError(`${scenario} has no bug '${bug}': expected one of ${Object.keys(bugs).join(', ') || 'none'}`);
-}
+  #drawRun(streams: RandomStreams): DrawnRun<any> {
+    const { draw, settings } = this.#options;
+    if (draw !== undefined) return checkDrawnRun(draw(streams));
+    return { settings: settings?.(streams.stream('settings')) ?? null, faults: [] };
+  }
 
-function exploreScope(
-  { nodes, within, relevant, symmetric = [], stopClocks = false, ...bounds }: ExploreOptions<string, any>,
-  settings: ClusterSettings,
-  clusterFor: (settings: ClusterSettings) => Cluster,
-  faults: FaultPlan,
-): Omit<ExploreScope, 'losesMessages'> {
-  const whole = clusterFor(settings);
-  const counts = {
-    ...whole.countsOfAtMost(2, 'clients'),
-    ...whole.countsOfAtMost(3, 'servers'),
-    ...(nodes as NodeCounts | undefined),
-  };
-  const cluster = clusterFor({ ...settings, counts });
-  const { servers } = cluster.faultTargets(faults.on);
-  return {
-    plan: { settings: { ...settings, counts }, faults: [] },
-    bounds: { crashes: faults.allows('crash') ? 1 : 0, ...bounds },
-    servers,
-    symmetric: [...new Set(symmetric)].map((group) => {
-      const { groups } = cluster.roster;
-      if (Object.hasOwn(groups, group)) return groups[group]!;
-      throw new ContractError(
-        `unknown group '${group}' in \`explore.symmetric\`: expected one of ${Object.keys(groups).join(', ')}`,
-      );
-    }),
-    stopsClocks: stopClocks,
-    ...(within !== undefined && { isWithin: (view) => within(cluster.view(view)) }),
-    ...(relevant !== undefined && {
-      relevantState: (node, state) => relevant[cluster.groupOf(node)]?.(state) ?? state,
-    }),
-  };
-}
+  #draw(streams: RandomStreams): Plan {
+    const { requiresFaults: _requiresFaults, ...run } = this.#drawRun(streams);
+    const plan = { ...run, faults: [...this.#faults.fixed, ...run.faults, ...this.#drawKinds(run, streams)] };
+    const liveness = forRun(this.#options.liveness, plan.settings);
+    return liveness !== undefined && drawsPhase(liveness, streams) ? this.#withPhase(plan, streams) : plan;
+  }
 
-function plantedBug(id: string, properties: readonly Property[]): PlantedBug {
-  const expectedProperties = properties.map(({ name }) => name);
-  return { id, summary: id, source: '', expectedProperties, replaces: [], needs: [] };
+  /** Draws the kinds of faults that the option `faults` names. */
+  #drawKinds(plan: Plan, streams: RandomStreams): Plan['faults'] {
+    const faults = this.#faults;
+    if (!faults.isDrawn) return [];
+    this.#timeouts ??= learnTimeouts({
+      ...this.scenario,
+      draw: (own) => ({ settings: this.#drawRun(own).settings, faults: [] }),
+    });
+    const targets = this.#clusterFor(plan).faultTargets(faults.on);
+    const roles = Object.keys(this.#options.roles ?? {});
+    const endMicros = this.#faultsEndOf(plan) ?? this.#durationMicros;
+    return faults.draw(streams, { ...targets, roles, endMicros }, this.#timeouts);
+  }
+
+  #drawWithoutFaults(streams: RandomStreams): Plan {
+    const { requiresFaults = false, faults, ...run } = this.#drawRun(streams);
+    return { ...run, faults: [...this.#faults.fixed, ...(requiresFaults ? faults : [])], drawsNoFaults: true };
+  }
+
+  #withPhase(plan: Plan, streams: RandomStreams): Plan {
+    const liveness = forRun(this.#options.liveness!, plan.settings);
+    return withPhase(plan, liveness, this.#faultsEndOf(plan) ?? this.#durationMicros, streams);
+  }
+
+  readonly #clusterFor: ClusterFor = ({ settings, nodeCounts }) => {
+    if (nodeCounts === undefined && this.#fixedCluster !== undefined) return this.#fixedCluster;
+    const { nodes } = this.#options;
+    return new Cluster(forRun(nodes, settings), { counts: nodeCounts, isDrawn: typeof nodes === 'function' });
+  };
+
+  #networkFor({ settings }: Plan): NetworkOptions {
+    const network = forRun(this.#options.network ?? {}, settings);
+    return 'defaults' in network ? network : { defaults: { ...QUIET_LINK, ...network } };
+  }
+
+  /** Null if faults never end. */
+  #faultsEndOf({ settings, faultsEndMicros }: Pick<Plan, 'settings' | 'faultsEndMicros'>): Micros | null {
+    const { faultsEnd = Math.floor(this.#durationMicros * 0.6) } = this.#options;
+    const end = faultsEndMicros ?? forRun(faultsEnd, settings);
+    return typeof end === 'string' ? toMicros(end, '`faultsEnd`') : end;
+  }
+
+  /** If the shrinker ends the faults earlier, the run gets shorter by as much. */
+  #durationOf({ settings, faultsEndMicros }: Plan): Micros {
+    if (faultsEndMicros === undefined) return this.#durationMicros;
+    return this.#durationMicros + faultsEndMicros - (this.#faultsEndOf({ settings }) ?? faultsEndMicros);
+  }
+
+  #earliestEndOf(plan: Plan): Micros {
+    if (plan.liveness !== undefined) return plan.liveness.atMicros + plan.liveness.boundMicros;
+    if (typeof this.#options.faultsEnd !== 'function') return this.#durationOf(plan);
+    const { deadlines = [] } = this.#build(plan);
+    return deadlines.length === 0 ? this.#durationMicros : Math.max(...deadlines.map(({ atMicros }) => atMicros));
+  }
+
+  #build(plan: Plan, bug?: string): WorldSpec {
+    const { name, disable = [], disk = DEFAULT_DISK, roles = {}, observers = [], deadlines = [] } = this.#options;
+    const { settings } = plan;
+    const cluster = this.#clusterFor(plan);
+    const replaced = bug === undefined ? {} : this.#bugs.programsOf(bug, name);
+    const isOn: RunRules['isOn'] = (rule, subject) => isRuleOn(disable, rule, subject);
+    // Faults that every run has may end a process too.
+    const rules = { isOn, hasDrawnFaults: plan.drawsNoFaults !== true || plan.faults.length > 0 };
+    const properties = [...this.#properties, ...cluster.builtInProperties.filter((each) => isOn(each.name as Rule))];
+    const quietFromMicros = this.#faultsEndOf(plan);
+    const run = {
+      ...rules,
+      programs: { ...cluster.programs, ...replaced },
+      faultsEndMicros: quietFromMicros ?? this.#durationMicros,
+      durationMicros: this.#durationOf(plan),
+    };
+    const allObservers = [...observeProperties(cluster, properties, run), ...observers];
+    const servers = cluster.serversByGroup(this.#faults.on);
+    const liveness = forRun(this.#options.liveness, settings);
+    return {
+      nodes: this.#nodesOf(cluster, bug, replaced, rules),
+      network: this.#networkFor(plan),
+      disk: forRun(disk, settings),
+      budget: forRun(this.#options.budget, settings) ?? this.#faults.budget(servers.flat()),
+      roles: cluster.roles(roles, settings),
+      ...(allObservers.length > 0 && {
+        observer: (view, report) => combineObservers(allObservers.map((create) => create(view, report, plan))),
+      }),
+      deadlines: [
+        ...checkArguments(this.#locate, () => deadlinesOf(cluster, properties, run)),
+        ...forRun(deadlines, settings),
+      ],
+      ...(liveness && { liveness: demandOf(liveness, servers) }),
+      quietFromMicros,
+    };
+  }
+
+  /** Runs with drawn faults share the compiled programs of a fixed cluster. */
+  #nodesOf(cluster: Cluster, bug: string | undefined, replaced: Programs, rules: RunRules): readonly NodeSpec[] {
+    if (cluster !== this.#fixedCluster || !rules.hasDrawnFaults) return cluster.specify(replaced, rules);
+    if (!this.#compiled.has(bug)) this.#compiled.set(bug, cluster.specify(replaced, rules));
+    return this.#compiled.get(bug)!;
+  }
 }

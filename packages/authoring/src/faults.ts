@@ -128,22 +128,20 @@ export class FaultPlan {
   }
 
   draw(streams: RandomStreams, targets: FaultTargets, timeouts: readonly Micros[]): Fault[] {
-    const drawn = this.isDrawn
-      ? drawSwarmFaults(streams, {
-          ...targets,
-          decisiveMicros: timeouts,
-          trustsMonotonicClocks: false,
-          exceptions: Object.fromEntries(FAULT_KINDS.map((kind) => [kind, this.#exceptionFor(kind, targets)])),
-        })
-      : [];
-    return [...this.fixed, ...drawn];
+    return drawSwarmFaults(streams, {
+      ...targets,
+      decisiveMicros: timeouts,
+      trustsMonotonicClocks: false,
+      exceptions: Object.fromEntries(FAULT_KINDS.map((kind) => [kind, this.#exceptionFor(kind, targets)])),
+    });
   }
 
   budget(servers: readonly NodeId[]): FaultBudget {
-    const { impaired } = this.#limits;
+    const { damaged, impaired } = this.#limits;
     return {
       limits: [
-        { nodes: servers, mostDamaged: this.#mostDamaged(servers) },
+        // Faults that the scenario itself lists or draws are meant to happen.
+        ...(this.isDrawn || damaged !== undefined ? [{ nodes: servers, mostDamaged: this.#mostDamaged(servers) }] : []),
         ...(impaired === undefined
           ? []
           : [{ nodes: servers, mostImpaired: impaired, recoveryMicros: RECOVERY_MICROS }]),

@@ -7,11 +7,14 @@ import {
   type DurableView,
   type Micros,
   type Narrator,
+  type NodeClockOptions,
   type NodeId,
   type NodeKind,
   type NodeProgram,
   type NodeSpec,
   type OptionNames,
+  type Plan,
+  type ProgramVersion,
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
@@ -19,6 +22,7 @@ import type { FaultTargets } from './faults.ts';
 import { refuseForeignMessages } from './foreign-messages.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
 import type { Property, RunRules } from './properties/property.ts';
+import type { Role } from './scenario-options.ts';
 
 /** A program that depends on the names of the nodes, such as a Node.js process. */
 export interface PlacedProgram {
@@ -42,13 +46,24 @@ export type Group = GroupProgram | readonly [count: number, program: GroupProgra
 export type Groups = Readonly<Record<string, Group>>;
 
 /** The number of nodes in a group, and what is special about them. */
-export interface GroupDetails<Options = unknown> extends Pick<NodeSpec, 'clock' | 'disk' | 'capacity' | 'narrator'> {
-  /** Default: 1. */
+export interface GroupDetails<Options = unknown> extends Pick<NodeSpec, 'disk' | 'capacity' | 'narrator'> {
+  /** Default: 1. It may be 0 if `nodes` is a function. */
   readonly count?: number;
+  /** One name for each node, instead of `count`. Default: the name of the group and a number, from 1. */
+  readonly names?: readonly string[];
   /** Passed to `start`, for programs on the node contract. */
-  readonly options?: Options;
-  /** Other versions of the program, which the fault `restart-as` can start. */
-  readonly versions?: Readonly<Record<string, GroupProgram>>;
+  readonly options?: PerNode<Options>;
+  /** Default: an accurate clock. */
+  readonly clock?: PerNode<NodeClockOptions>;
+  /** Other versions that the fault `restart-as` can start: another program, or the same one with other options. */
+  readonly versions?: Readonly<Record<string, GroupProgram | OtherOptions<Options>>>;
+}
+
+/** A value for all nodes of a group, or a function that gets the position in the group, from 0, and the node's id. */
+export type PerNode<Value> = Value | ((position: number, id: NodeId) => Value);
+
+interface OtherOptions<Options = unknown> {
+  readonly withOptions: Options;
 }
 
 export interface DetailedGroup<P extends GroupProgram = GroupProgram> {
@@ -60,6 +75,7 @@ type OptionsOf<P> = P extends NodeProgram<any, any, any, infer Options> ? Option
 
 const DETAIL_NAMES: OptionNames<GroupDetails> = {
   count: true,
+  names: true,
   options: true,
   versions: true,
   clock: true,
@@ -68,7 +84,14 @@ const DETAIL_NAMES: OptionNames<GroupDetails> = {
   narrator: true,
 };
 
-/** A group with its own clocks, disks, capacity or program versions. */
+/**
+ * Returns a group with its own options, clocks, disks, capacity or program versions.
+ *
+ * @example
+ * import { group, nodeProcess } from 'barksim';
+ *
+ * const nodes = { server: group(nodeProcess('./server.js'), { count: 3, clock: { driftPpm: 200 } }) };
+ */
 export function group<P extends GroupProgram>(program: P, details: GroupDetails<OptionsOf<P>>): DetailedGroup<P> {
   return { program, details };
 }
@@ -110,6 +133,19 @@ export type Programs = Readonly<Record<string, GroupProgram>>;
 /** The number of nodes by group. */
 export type NodeCounts = Readonly<Record<string, number>>;
 
+/** Returns the cluster of a run. */
+export type ClusterFor = (plan: Pick<Plan, 'settings' | 'nodeCounts'>) => Cluster;
+
+interface ClusterChanges {
+  /** Replaces the number of nodes of some groups. */
+  readonly counts?: NodeCounts | undefined;
+  /** Whether the groups follow from the settings of a run. Some may then be empty. */
+  readonly isDrawn?: boolean;
+}
+
+/** Failure files contain counts, and anybody can edit them. */
+const MAX_COUNT = 10_000;
+
 /** A group in its detailed form. */
 interface PlacedGroup extends DetailedGroup {
   readonly name: string;
@@ -121,18 +157,21 @@ export class Cluster {
   readonly roster: Roster;
   readonly #groups: readonly PlacedGroup[];
 
-  /** `counts` replaces the number of nodes of some groups. Throws ContractError if a group is invalid. */
-  constructor(groups: Groups, counts: NodeCounts = {}) {
+  /** Throws ContractError if a group is invalid. */
+  constructor(groups: Groups, { counts = {}, isDrawn = false }: ClusterChanges = {}) {
     const names: string[] = [];
     this.#groups = Object.entries(groups).map(([name, given]) => {
       const { program, details } = detailed(given);
       checkProgram(program, name);
       checkOptionNames(details, DETAIL_NAMES, `group() of ${name}`);
       const isSingle = !Array.isArray(given) && !isDetailed(given);
-      const count = counts[name] ?? details.count ?? 1;
-      if (!Number.isInteger(count) || count < 1)
-        throw new ContractError(`group ${name} has ${count} nodes: expected an integer >= 1`);
-      const ids = Array.from({ length: count }, (_, place) => names.push(isSingle ? name : `${name}${place + 1}`) - 1);
+      const count = counts[name] ?? details.names?.length ?? details.count ?? 1;
+      const least = isDrawn ? 0 : 1;
+      if (!Number.isInteger(count) || count < least || count > MAX_COUNT)
+        throw new ContractError(`group ${name} has ${count} nodes: expected an integer from ${least} to ${MAX_COUNT}`);
+      const nameAt = (position: number): string =>
+        details.names?.[position] ?? (isSingle ? name : name + (position + 1));
+      const ids = Array.from({ length: count }, (_, position) => names.push(nameAt(position)) - 1);
       return { name, program, details, ids, isSingle };
     });
     if (names.length === 0)
@@ -162,7 +201,7 @@ export class Cluster {
     const programs = { ...this.programs, ...replaced };
     const all = [
       ...Object.values(programs),
-      ...this.#groups.flatMap(({ details }) => Object.values(details.versions ?? {})),
+      ...this.#groups.flatMap(({ details }) => Object.values(details.versions ?? {})).filter(isProgram),
     ];
     // The order is part of fingerprints.
     const ordered = [...all.filter((each) => !isPlaced(each)), ...all.filter(isPlaced)];
@@ -172,14 +211,18 @@ export class Cluster {
       return isOnContract(program) ? program : compileProgram(program, group, this.roster, messageTypes);
     };
     const nodes = this.#groups.flatMap(({ name: group, ids, details }): NodeSpec[] => {
-      const { count: _count, versions = {}, options = null, ...nodeDetails } = details;
+      const { count: _count, names: _names, versions = {}, options = null, clock, ...nodeDetails } = details;
       const given = programs[group] as GroupProgram;
       const program = compile(given, group);
-      const compiled = Object.entries(versions).map(([name, version]) => [name, { program: compile(version, group) }]);
-      return ids.map((id) => ({
+      const compiled = Object.entries(versions).map(([name, version]): [string, ProgramVersion] => [
+        name,
+        isProgram(version) ? { program: compile(version, group) } : { program, options: version.withOptions },
+      ]);
+      return ids.map((id, position) => ({
         name: this.roster.names[id] as string,
         program,
-        options,
+        options: forNode(options, position, id),
+        ...(clock && { clock: forNode(clock, position, id) }),
         ...(isPlaced(given) && given.narrator !== undefined ? { narrator: given.narrator } : {}),
         ...nodeDetails,
         ...(compiled.length === 0 ? {} : { versions: Object.fromEntries(compiled) }),
@@ -208,14 +251,23 @@ export class Cluster {
   }
 
   /** `on` has the names of the groups that count as servers. Default: all groups except clients. */
+  serversByGroup(on: readonly string[] | undefined): (readonly NodeId[])[] {
+    const groups = this.#serverGroups(on);
+    return (groups.length > 0 ? groups : this.#groups).map(({ ids }) => ids);
+  }
+
+  #serverGroups(on: readonly string[] | undefined): PlacedGroup[] {
+    return this.#groups.filter(({ name, program }) => on?.includes(name) ?? !isClient(program));
+  }
+
   faultTargets(
     on: readonly string[] | undefined,
   ): Pick<FaultTargets, 'nodeCount' | 'servers' | 'sparesClients' | 'versions' | 'hasCapacity' | 'nodeKinds'> {
-    const groups = this.#groups.filter(({ name, program }) => on?.includes(name) ?? !isClient(program));
+    const groups = this.#serverGroups(on);
     const [first, ...others] = groups.map(({ details }) => Object.keys(details.versions ?? {}));
     return {
       nodeCount: this.roster.names.length,
-      servers: (groups.length > 0 ? groups : this.#groups).flatMap(({ ids }) => ids),
+      servers: this.serversByGroup(on).flat(),
       sparesClients: on !== undefined,
       versions: (first ?? []).filter((version) => others.every((versions) => versions.includes(version))),
       nodeKinds: this.nodeKinds,
@@ -224,13 +276,15 @@ export class Cluster {
   }
 
   /** Returns the roles of the scenario, and each node's name as a role, so that faults can name nodes. */
-  roles(roles: Readonly<Record<string, (nodes: any) => NodeView | undefined>>): NonNullable<WorldSpec['roles']> {
-    return {
-      ...Object.fromEntries(this.roster.names.map((name, id) => [name, () => id])),
-      ...Object.fromEntries(
-        Object.entries(roles).map(([role, find]) => [role, (view: WorldView) => find(this.view(view))?.id]),
-      ),
+  roles(roles: Readonly<Record<string, Role>>, settings: unknown): NonNullable<WorldSpec['roles']> {
+    const idOf = (find: Role, view: WorldView): NodeId | undefined => {
+      const found = find(this.view(view), { view, settings });
+      return typeof found === 'number' ? found : found?.id;
     };
+    return Object.fromEntries([
+      ...this.roster.names.map((name, id) => [name, () => id]),
+      ...Object.entries(roles).map(([role, find]) => [role, (view: WorldView) => idOf(find, view)]),
+    ]);
   }
 
   /** Returns the nodes by group. They show the current state at any time. */
@@ -270,6 +324,14 @@ class LiveNodeView implements NodeView {
   get clockMicros(): Micros {
     return this.#view.monotonicClockOf(this.id);
   }
+}
+
+function forNode<Value>(option: PerNode<Value>, position: number, id: NodeId): Value {
+  return typeof option === 'function' ? (option as (position: number, id: NodeId) => Value)(position, id) : option;
+}
+
+function isProgram(version: GroupProgram | OtherOptions): version is GroupProgram {
+  return !('withOptions' in version);
 }
 
 function isDetailed(group: Group): group is DetailedGroup {

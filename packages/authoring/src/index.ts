@@ -1,7 +1,8 @@
 /** The names that most scenarios need. The entries in `entries/` have the others. All of them are public. */
 
 // Scenarios
-export { defineScenario, type ScenarioOptions } from './define-scenario.ts';
+export { defineScenario } from './define-scenario.ts';
+export type { ScenarioOptions } from './scenario-options.ts';
 export type { FaultOptions } from './faults.ts';
 export { group, type GroupDetails, type NodeView } from './groups.ts';
 export type { Fault, FaultKind, Scenario } from '@barksim/sim-core';

@@ -44,6 +44,8 @@ export interface Node<Message extends Typed = any> extends Omit<
    * passed to the handler.
    */
   after(delay: Duration, timer: string, data?: unknown): TimerId;
+  /** As on the node contract: `timer.type` names the handler, which gets `timer` as its data. `barksim/rpc` does this. */
+  after<Timer extends Typed>(delay: Duration, timer: Timer): TimerId;
   /** Calls the handler `timer` of the program once all earlier writes of this node are durable. */
   whenDurable(timer: string, data?: unknown): void;
 }
@@ -137,7 +139,8 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
   const { names, groups } = roster;
   const members = groups[group] as readonly NodeId[];
   const peers = members.filter((member) => member !== id);
-  const timerOf = (type: string, data: unknown): NamedTimer => {
+  const timerOf = (type: string | Typed, data: unknown): NamedTimer => {
+    if (typeof type === 'object' && type !== null) return timerOf(type.type, type);
     if (!Object.hasOwn(timers, type)) throw unknownName('timer', type, Object.keys(timers), `\`timers\` of ${group}`);
     return data === undefined ? { type } : { type, data };
   };
@@ -175,7 +178,7 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
     sendToGroup(message) {
       for (const member of members) host.send(member, message);
     },
-    after: (delay, timer, data) =>
+    after: (delay: Duration, timer: string | Typed, data?: unknown) =>
       host.after(typeof delay === 'string' ? toMicros(delay, 'delay of `after`') : delay, timerOf(timer, data)),
     whenDurable: (timer, data) => host.whenDurable(timerOf(timer, data)),
     resetTimer: (timer, delay) => host.resetTimer(timer, delay),

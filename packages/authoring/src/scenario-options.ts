@@ -1,182 +1,109 @@
-/** Validates the options of `defineScenario`. An option that nothing reads would let a scenario pass untested. */
-import {
-  checkLinkOptions,
-  checkName,
-  checkOptionNames,
-  ContractError,
-  EXPOSED,
-  formatMicros,
-  MILLISECOND,
-  QUIET_LINK,
-  RULES,
-  runCheck,
-  type DiskOptions,
-  type LinkOptions,
-  type Micros,
-  type OptionNames,
+/** The options of `defineScenario`. */
+import type {
+  Deadline,
+  DisabledRule,
+  DiskOptions,
+  FaultBudget,
+  LinkOptions,
+  NetworkOptions,
+  NodeId,
+  Observer,
+  Plan,
+  RandomStream,
+  RandomStreams,
+  Reporter,
+  Simplification,
+  WorldView,
 } from '@barksim/sim-core';
-import type { ExploreOptions, ScenarioOptions } from './define-scenario.ts';
-import type { FaultPlan } from './faults.ts';
-import { checkProgram, type Groups } from './groups.ts';
+import type { Duration } from './duration.ts';
+import type { ExploreOptions } from './explore-scope.ts';
+import type { FaultChoice } from './faults.ts';
+import type { Groups, NodeView, ViewsOf } from './groups.ts';
+import type { KnownBugs } from './known-bugs.ts';
+import type { LivenessOptions } from './liveness.ts';
 import type { Check, Property } from './properties/property.ts';
 
-type Options = ScenarioOptions<Groups, any>;
+/** A value for all runs, or a function that gets the settings of a run. */
+export type PerRun<Value, Settings> = Value | ((settings: Settings) => Value);
 
-const SCENARIO: OptionNames<Options> = {
-  name: true,
-  summary: true,
-  settings: true,
-  nodes: true,
-  always: true,
-  atTheEnd: true,
-  properties: true,
-  disable: true,
-  faults: true,
-  roles: true,
-  bugs: true,
-  explore: true,
-  duration: true,
-  network: true,
-  disk: true,
-};
-
-const EXPLORE: OptionNames<ExploreOptions<string, unknown>> = {
-  nodes: true,
-  within: true,
-  relevant: true,
-  symmetric: true,
-  stopClocks: true,
-  messages: true,
-  timers: true,
-  crashes: true,
-  duplicates: true,
-  operations: true,
-};
-
-const NETWORK: OptionNames<LinkOptions> = {
-  delay: true,
-  lossPpm: true,
-  duplicatePpm: true,
-  duplicateSpreadMicros: true,
-  reorderPpm: true,
-  reorderWindowMicros: true,
-  fifo: true,
-  burstLoss: true,
-  corruptPpm: true,
-  checksummed: true,
-  bytesPerSecond: true,
-  queueLimit: true,
-};
-
-const DISK: OptionNames<DiskOptions> = {
-  syncMinMicros: true,
-  syncMaxMicros: true,
-  syncDelay: true,
-  readDelay: true,
-  restartMicros: true,
-};
-
-/** Throws ContractError if an option is unknown or missing. */
-export function checkOptions(options: Options): void {
-  checkOptionNames(options, SCENARIO, 'defineScenario()');
-  const { name, nodes, explore = {}, network = {}, disk = {}, disable = [] } = options;
-  if (typeof name !== 'string' || name === '') throw new ContractError('the scenario has no name: expected `name`');
-  if (nodes === undefined || Array.isArray(nodes))
-    throw new ContractError('invalid `nodes`: expected programs by group, such as { server, client: [2, client] }');
-  checkOptionNames(explore, EXPLORE, '`explore`');
-  checkOptionNames(network, NETWORK, '`network`');
-  checkLinkOptions({ ...QUIET_LINK, ...network }, '`network`');
-  checkOptionNames(disk, DISK, '`disk`');
-  if (!Array.isArray(disable))
-    throw new ContractError("invalid `disable`: expected a list such as ['process/answers']");
-  for (const rule of disable) checkName(String(rule).split(':')[0]!, RULES, `rule '${rule}' to disable`);
+/** Returns the value of an option for a run. */
+export function forRun<Value>(option: PerRun<Value, any>, settings: unknown): Value {
+  return typeof option === 'function' ? (option as (settings: unknown) => Value)(settings) : option;
 }
 
-/** Drawn faults need some time to start and to end. */
-const MIN_DURATION: Micros = 200 * MILLISECOND;
+/** The description of a cluster, for `defineScenario`. */
+export interface ScenarioOptions<G extends Groups, NoInfer<Settings>> {
+  /** The name on the command line and in failure files. */
+  readonly name: string;
+  /** One line, for lists. Default: the groups and their sizes. */
+  readonly summary?: string;
+  /** The workload, the checks and the origin of the scenario, in a few sentences. Default: the summary. */
+  readonly description?: string;
 
-/** Throws ContractError if faults cannot happen within a run. */
-export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: Micros): void {
-  const run = `a run lasts ${formatMicros(durationMicros)}`;
-  if (isDrawn && durationMicros < MIN_DURATION)
-    throw new ContractError(
-      `${run}, which is too short for faults: expected a \`duration\` such as '30s'; a number means microseconds`,
-    );
-  const late = fixed.find(({ at }) => at > durationMicros);
-  if (late !== undefined)
-    throw new ContractError(
-      `the fault ${late.kind} starts at ${formatMicros(late.at)}, but ${run}: expected a longer \`duration\``,
-    );
+  /** Draws settings from the seed, such as the number of servers. Plain JSON. Other options can be functions of them. */
+  readonly settings?: (random: RandomStream) => Settings;
+  /**
+   * Like `settings`, but also draws faults of your own, in addition to `faults`. barksim then never changes the number
+   * of nodes by itself: see `simplifications`.
+   */
+  readonly draw?: (streams: RandomStreams) => DrawnRun<Settings>;
+
+  /** The nodes by group: a program, or `[count, program]`. */
+  readonly nodes: G | ((settings: Settings) => G);
+  /** The options of all links, or `{ defaults, links }`. Default: a healthy local network. */
+  readonly network?: PerRun<Partial<LinkOptions> | NetworkOptions, NoInfer<Settings>>;
+  /** Default: a sync takes 0.1 to 0.5 ms. */
+  readonly disk?: PerRun<DiskOptions, NoInfer<Settings>>;
+  /** Duration of a run. Default: 10 s. */
+  readonly duration?: Duration;
+
+  /** Default: no faults. */
+  readonly faults?: FaultChoice<Extract<keyof G, string>>;
+  /** The time by which all faults have ended, or null if they never end. Default: after three fifths of the run. */
+  readonly faultsEnd?: PerRun<Duration | null, NoInfer<Settings>>;
+  /** Limits the damage of faults, if `faults.atMost` cannot say it. A fault that exceeds the budget does not start. */
+  readonly budget?: PerRun<FaultBudget, NoInfer<Settings>>;
+  /** Finds nodes by what they do, such as the leader. Faults then often affect them. */
+  readonly roles?: Readonly<Record<string, Role<ViewsOf<G>, NoInfer<Settings>>>>;
+
+  /** Conditions that must hold after every event. A check gets the nodes by group. */
+  readonly always?: Readonly<Record<string, Check<ViewsOf<G>>>>;
+  /** Conditions that must hold at the end of a run, when all faults have been over for some time. */
+  readonly atTheEnd?: Readonly<Record<string, Check<ViewsOf<G>>>>;
+  /** Ready-made properties, such as `linearizable()`. */
+  readonly properties?: readonly Property[];
+  /** Each function creates an observer for a run. Observers see sent messages, and report any number of properties. */
+  readonly observers?: readonly CreateObserver<NoInfer<Settings>>[];
+  /** Conditions that must hold at a given time. */
+  readonly deadlines?: PerRun<readonly Deadline[], NoInfer<Settings>>;
+  /** Ends some runs with a phase in which only a part of the cluster is healed, and must make progress. */
+  readonly liveness?: PerRun<LivenessOptions<NoInfer<Settings>>, NoInfer<Settings>>;
+  /** Built-in rules to turn off, such as `process/answers`, or `process/answers:feed` for one group. */
+  readonly disable?: readonly DisabledRule[];
+  /** What a few hundred seeds should reach, such as `fault/crash` or names of `sometimes`. Campaigns list the rest. */
+  readonly expectedCoverage?: readonly string[];
+
+  /** Known bugs by name: the programs that contain the bug, by group. Or a list of bugs. `--bug NAME` plants one. */
+  readonly bugs?: KnownBugs<Extract<keyof G, string>>;
+  /** More ways for the shrinker to simplify a run, boldest first. All properties must apply to the simpler plan. */
+  readonly simplifications?: readonly Simplification<NoInfer<Settings>>[];
+  /** The small cluster for `barksim explore`, which tries every order of events. */
+  readonly explore?: ExploreOptions<Extract<keyof G, string>, ViewsOf<G>>;
+  /** Whether `barksim run` prints the notes of the nodes. Default: false. */
+  readonly narrated?: boolean;
 }
 
-/** Returns coverage such as `exposed/orders`, for each value that the source of a check reads by its name. */
-export function exposedValuesIn({ always = {}, atTheEnd = {} }: Options): string[] {
-  const source = [...Object.values(always), ...Object.values(atTheEnd)].join('\n');
-  const reads = source.matchAll(/\.exposed(?:\??\.([\w$]+)\b(?!\()|(?:\?\.)?\[['"]([^'"]+)['"]\])/g);
-  return [...new Set([...reads].map(([, member, key]) => `${EXPOSED}${member ?? key}`))];
+/** The result of the option `draw`. */
+export interface DrawnRun<Settings> extends Pick<Plan<Settings>, 'settings' | 'faults' | 'inputs'> {
+  /** Whether the checks expect these faults, as in a script. The seed `no-faults` then has them too. Default: false. */
+  readonly requiresFaults?: boolean;
 }
 
-/** Throws ContractError if an option names a group that the scenario does not have. */
-export function checkGroupNames(
-  { bugs = {} }: Options,
-  faultsOn: readonly string[] = [],
-  groups: readonly string[],
-): void {
-  for (const group of faultsOn) checkName(group, groups, `group '${group}' in \`faults.on\``);
-  for (const [bug, programs] of Object.entries(bugs)) {
-    for (const [group, program] of Object.entries(programs)) {
-      checkName(group, groups, `group '${group}' in the bug '${bug}'`);
-      checkProgram(program!, group);
-    }
-  }
-}
+/** Returns the node that has a role now, or its id. A fault does not start if no node has the role. */
+export type Role<Views = any, Settings = any> = (
+  nodes: Views,
+  run: { readonly view: WorldView; readonly settings: Settings },
+) => NodeView | NodeId | undefined;
 
-/** Returns the properties of `always`, `atTheEnd` and `properties`. Throws ContractError if one is invalid. */
-export function readProperties(options: Options, locate: () => string | undefined): Property[] {
-  const fromChecks = (option: 'always' | 'atTheEnd', isChecked: Property['isChecked']): Property[] =>
-    readChecks(option, options[option] ?? {}).map(([name, check]) => ({
-      name,
-      isChecked,
-      check(nodes, moment) {
-        const seen = runCheck(name, () => check(nodes, moment), locate);
-        return seen === undefined ? undefined : { seen };
-      },
-    }));
-  const { properties = [] } = options;
-  if (!Array.isArray(properties) || !properties.every(isProperty))
-    throw new ContractError('invalid `properties`: expected a list such as [linearizable()]; put checks into `always`');
-  return [
-    ...fromChecks('always', 'always'),
-    ...fromChecks('atTheEnd', ({ durationMicros }) => durationMicros),
-    ...properties,
-  ];
-}
-
-function readChecks(option: string, checks: Readonly<Record<string, Check>>): [name: string, check: Check][] {
-  if (Object.prototype.toString.call(checks) !== '[object Object]' || !Object.values(checks).every(isFunction))
-    throw new ContractError(
-      `invalid \`${option}\`: expected functions by name, such as { 'all are done': (nodes) => … }`,
-    );
-  const [name] = Object.entries(checks).find(([, check]) => dropsComparison(check)) ?? [];
-  if (name !== undefined)
-    throw new ContractError(
-      `the check '${name}' compares values, but has no result: expected \`return\` in its braces`,
-    );
-  return Object.entries(checks);
-}
-
-/** Recognizes `(nodes) => { a === b; }`, which can never fail: its body neither returns, throws nor calls anything. */
-function dropsComparison(check: Check): boolean {
-  const [, body = ''] = /(?:=>|\))\s*\{([^(){}]*)\}$/.exec(String(check)) ?? [];
-  return /[=!]=|[<>]/.test(body) && !/\b(?:return|throw)\b/.test(body);
-}
-
-function isFunction(value: unknown): boolean {
-  return typeof value === 'function';
-}
-
-function isProperty(property: Partial<Property> | undefined): boolean {
-  const { name, isChecked, check } = property ?? {};
-  const hasTime = isChecked === 'always' || isChecked === 'at the end' || isFunction(isChecked);
-  return typeof name === 'string' && hasTime && isFunction(check);
-}
+/** Creates the observer of a run. `plan` has the settings and the faults. */
+export type CreateObserver<Settings = any> = (view: WorldView, report: Reporter, plan: Plan<Settings>) => Observer;

@@ -1,47 +1,74 @@
-/** How the shrinker may simplify a run of any scenario: fewer nodes, and a shorter run. */
+/** How the shrinker may simplify a run: fewer nodes, simpler settings, and a shorter run. */
 import type { Fault, Micros, Plan, Simplification } from '@barksim/sim-core';
-import type { Cluster, NodeCounts } from './groups.ts';
+import type { ClusterFor } from './groups.ts';
+import { EARLIEST_PHASE_MICROS } from './liveness.ts';
 
-/** The settings in the plan of a scenario. */
-export interface ClusterSettings {
-  /** The result of the option `settings`. */
-  readonly drawn: unknown;
-  /** The number of nodes of groups that are smaller than in the scenario. */
-  readonly counts?: NodeCounts;
-  /** All faults have ended by then. */
-  readonly faultsEndMicros: Micros;
-  /** Set for the seed `no-faults`. */
-  readonly drawsNoFaults?: true;
+/** Returns simpler settings, or undefined if they would not suit the plan. */
+export type SettingsChange<Settings> = (
+  settings: Settings,
+  plan: Plan<Settings>,
+  failedAtMicros: Micros,
+) => Settings | undefined;
+
+/**
+ * Returns one simplification for each change of the settings.
+ *
+ * @example
+ * import { simplifySettings } from 'barksim/faults';
+ *
+ * const simplifications = simplifySettings<{ keyCount: number }>([(settings) => ({ ...settings, keyCount: 1 })]);
+ */
+export function simplifySettings<Settings>(changes: readonly SettingsChange<Settings>[]): Simplification<Settings>[] {
+  return changes.map((change) => (plan, failedAtMicros) => {
+    const settings = change(plan.settings, plan, failedAtMicros);
+    return settings === undefined ? undefined : { ...plan, settings };
+  });
+}
+
+/**
+ * Returns a simplification that moves all faults towards the start of the run. `share` is the part of the time before the
+ * first fault that it removes, from 0 to 1.
+ *
+ * @example
+ * import { startFaultsEarlier } from 'barksim/faults';
+ *
+ * const simplifications = [startFaultsEarlier(1), startFaultsEarlier(0.5)];
+ */
+export function startFaultsEarlier(share: number): Simplification {
+  return ({ faults, ...plan }) => {
+    const byMicros = Math.floor(share * Math.min(...faults.map(({ at }) => at)));
+    const earlier = faults.map((fault) => {
+      const { at, until } = fault as { at: Micros; until?: Micros };
+      return { ...fault, at: at - byMicros, ...(until !== undefined && { until: until - byMicros }) } as Fault;
+    });
+    return { ...plan, faults: earlier };
+  };
 }
 
 /** Servers are simplified only to `leastServers`, so that faults never affect a majority of them. */
-export function clusterSimplifications(
-  clusterFor: (settings: ClusterSettings) => Cluster,
-  leastServers: number,
-): Simplification[] {
-  const withFewer = (least: number, affects: 'clients' | 'servers'): Simplification =>
-    changeSettings((settings) => {
-      const counts = { ...settings.counts, ...clusterFor(settings).countsOfAtMost(least, affects) };
-      return Object.keys(counts).length === 0 ? settings : { ...settings, counts };
-    });
-  return [
-    withFewer(1, 'clients'),
-    withFewer(2, 'clients'),
-    withFewer(leastServers, 'servers'),
-    // Only for failures after the faults, because interventions have no effect there.
-    changeSettings((settings, { faults }, failedAtMicros) => {
-      const { faultsEndMicros: before } = settings;
-      return failedAtMicros < before
-        ? settings
-        : { ...settings, faultsEndMicros: Math.min(before, lastFaultEndMicros(faults, before)) };
-    }),
-  ];
+export function fewerNodes(clusterFor: ClusterFor, leastServers: number): Simplification[] {
+  const withAtMost =
+    (count: number, affects: 'clients' | 'servers'): Simplification =>
+    (plan) => {
+      const nodeCounts = { ...plan.nodeCounts, ...clusterFor(plan).countsOfAtMost(count, affects) };
+      return Object.keys(nodeCounts).length === 0 ? undefined : { ...plan, nodeCounts };
+    };
+  return [withAtMost(1, 'clients'), withAtMost(2, 'clients'), withAtMost(leastServers, 'servers')];
 }
 
-function changeSettings(
-  change: (settings: ClusterSettings, plan: Plan, failedAtMicros: Micros) => ClusterSettings,
-): Simplification {
-  return (plan, failedAtMicros) => ({ ...plan, settings: change(plan.settings, plan, failedAtMicros) });
+/** Only for failures after the faults, because interventions have no effect there. */
+export function endFaultsEarlier(faultsEndOf: (plan: Plan) => Micros | null): Simplification {
+  return (plan, failedAtMicros) => {
+    const before = faultsEndOf(plan);
+    if (before === null || failedAtMicros < before) return undefined;
+    const faultsEndMicros = lastFaultEndMicros(plan.faults, before);
+    return faultsEndMicros < before ? { ...plan, faultsEndMicros } : undefined;
+  };
+}
+
+export function startPhaseEarlier({ liveness, ...plan }: Plan): Plan | undefined {
+  if (liveness === undefined || liveness.atMicros <= EARLIEST_PHASE_MICROS) return undefined;
+  return { ...plan, liveness: { ...liveness, atMicros: EARLIEST_PHASE_MICROS } };
 }
 
 /** Returns when the last fault has ended. A fault that lasts longer than `untilMicros` counts from its start. */

@@ -91,7 +91,7 @@ describe('other data than plain data is refused with its path', () => {
   ])('in settings, and so is %s, which a failure file would change', (what, limit) => {
     const idle = program({ start: () => ({}) });
     const scenario = defineScenario({ name: 'drawn', settings: () => ({ limit }), nodes: { idle } });
-    expect(() => runSeed(scenario, '0')).toThrow(`settings.drawn.limit is ${what}: expected what a failure file`);
+    expect(() => runSeed(scenario, '0')).toThrow(`settings.limit is ${what}: expected what a failure file`);
   });
 });
 

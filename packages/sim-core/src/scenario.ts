@@ -21,10 +21,16 @@ import type { NodeInput, Schedule } from './recording/recording.ts';
 import type { Micros } from './time.ts';
 
 /** The random choices made before a run. Plain JSON. */
-export interface Plan {
+export interface Plan<Settings = any> {
   /** Settings of the scenario, such as cluster size, timeouts, network and workload. */
-  readonly settings: any;
+  readonly settings: Settings;
   readonly faults: readonly Fault[];
+  /** The number of nodes of groups that are smaller than in the scenario. Set by the shrinker. */
+  readonly nodeCounts?: Readonly<Record<string, number>>;
+  /** The time by which all faults have ended, if it is earlier than in the scenario. Set by the shrinker. */
+  readonly faultsEndMicros?: Micros;
+  /** Set for the seed `no-faults`. */
+  readonly drawsNoFaults?: boolean;
   /** Liveness phase at the end of the run. Most runs have none. */
   readonly liveness?: LivenessPhase;
   /** Outcomes that are decided instead of random. Added by the shrinker, or by hand. */
@@ -148,7 +154,10 @@ export interface PlantedBug {
  * Returns a simpler plan, or undefined if the plan cannot be simplified in this way. `failedAtMicros` is the virtual time
  * of the violation.
  */
-export type Simplification = (plan: Plan, failedAtMicros: Micros) => Plan | undefined;
+export type Simplification<Settings = any> = (
+  plan: Plan<Settings>,
+  failedAtMicros: Micros,
+) => Plan<Settings> | undefined;
 
 /** Limits of a search through all runs of a small cluster. */
 export interface ExploreBounds {

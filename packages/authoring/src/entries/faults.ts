@@ -4,7 +4,14 @@
 export { CRASH_POINTS, FAULT_KINDS, findFaultDefinition, targetsOf } from '@barksim/sim-core';
 export type { CrashPoint, Plan, RandomStreams, Simplification, Target } from '@barksim/sim-core';
 export type { FaultChoice, FaultLimits } from '../faults.ts';
-export { lastFaultEndMicros } from '../simplifications.ts';
+export type { DrawnRun, Role } from '../scenario-options.ts';
+
+// Shrinking
+export { lastFaultEndMicros, simplifySettings, startFaultsEarlier, type SettingsChange } from '../simplifications.ts';
+
+// Known bugs
+export type { KnownBug } from '../known-bugs.ts';
+export type { PlantedBug } from '@barksim/sim-core';
 
 // The swarm
 export { shuffled, type FaultDrawing } from '@barksim/sim-core';
@@ -15,7 +22,8 @@ export type { DamageLimit, FaultBudget } from '@barksim/sim-core';
 export { fewerThanReplicas, minorityOf, noneOf } from '../swarm/survivable-budget.ts';
 
 // Liveness phases
-export type { LivenessCore, LivenessDemand, LivenessPhase } from '@barksim/sim-core';
+export type { LivenessOptions } from '../liveness.ts';
+export type { LivenessCore } from '@barksim/sim-core';
 
 // Networks, disks, clocks and load
 export { QUIET_LINK } from '@barksim/sim-core';
@@ -27,7 +35,3 @@ export type {
   NetworkOptions,
   NodeClockOptions,
 } from '@barksim/sim-core';
-
-// Until all built-in scenarios use defineScenario
-export { ContractError } from '@barksim/sim-core';
-export type { NodeSpec, PlantedBug, ProgramVersion, WorldSpec } from '@barksim/sim-core';

@@ -1,14 +1,7 @@
 /** Observers, which check many properties at the speed of the engine, and narrators, which tell their failures. */
 export { NO_EXCEPTION } from '@barksim/sim-core';
-export type {
-  Deadline,
-  DurableView,
-  Observer,
-  ObserverFactory,
-  Reporter,
-  ViolationEvents,
-  WorldView,
-} from '@barksim/sim-core';
+export type { Deadline, DurableView, Observer, Reporter, ViolationEvents, WorldView } from '@barksim/sim-core';
+export type { CreateObserver } from '../scenario-options.ts';
 export type { Finding, RunFacts } from '../properties/property.ts';
 
 // Histories

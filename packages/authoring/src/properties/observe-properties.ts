@@ -33,10 +33,11 @@ export function deadlinesOf(cluster: Cluster, properties: readonly Property[], r
   });
 }
 
-export function observeProperties(cluster: Cluster, properties: readonly Property[], run: RunFacts): ObserverFactory {
+/** Returns the observer of the properties without a time, if there are any. */
+export function observeProperties(cluster: Cluster, properties: readonly Property[], run: RunFacts): ObserverFactory[] {
   const atOnce = properties.filter(({ isChecked }) => isChecked === 'always');
   const inTheEnd = properties.filter(({ isChecked }) => isChecked === 'at the end');
-  return (view, report) => {
+  const create: ObserverFactory = (view, report) => {
     const groups = cluster.view(view);
     const nodes = new Map<NodeId, NodeView>(
       Object.values(groups)
@@ -79,4 +80,5 @@ export function observeProperties(cluster: Cluster, properties: readonly Propert
       },
     };
   };
+  return atOnce.length + inTheEnd.length === 0 ? [] : [create];
 }

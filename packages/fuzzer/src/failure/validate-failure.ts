@@ -39,6 +39,9 @@ const failure = fields(
     plan: fields(
       { settings: anything, faults: listOf(faultProblem) },
       {
+        nodeCounts: anything,
+        faultsEndMicros: count,
+        drawsNoFaults: trueOrFalse,
         liveness,
         interventions: listOf(interventionProblem),
         reseed: fields({ atMicros: count, seed: text }),

@@ -15,9 +15,10 @@ import {
   USABLE_AGAIN,
 } from './properties/property-names.ts';
 import { findUnsuccessfulOperation } from './quiet-operations.ts';
-import type { BarkfsSettings } from './settings.ts';
+import { clusterOptions, type BarkfsSettings } from './settings.ts';
 
-export function barkfsDeadlines(settings: BarkfsSettings, options: BarkfsOptions): Deadline[] {
+export function barkfsDeadlines(settings: BarkfsSettings): Deadline[] {
+  const options = clusterOptions(settings);
   const { quietFromMicros, registrationBoundMicros, replicationBoundMicros, lastOperationsBoundMicros } = settings;
   if (quietFromMicros === null) return [];
   const deadlines: Deadline[] = [

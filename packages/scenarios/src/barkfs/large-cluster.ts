@@ -2,6 +2,8 @@
  * A large cluster that loses a rack, for benchmarks. It starts with its files, because writing them would take longer
  * than the rest of the run. The only property is that no replica is missing at the end.
  */
+import { defineScenario, MILLISECOND, SECOND, type Micros, type NodeId, type Scenario } from '@barksim/authoring';
+import type { Deadline } from '@barksim/authoring/observers';
 import {
   applyMasterOperation,
   type BarkfsOptions,
@@ -10,14 +12,11 @@ import {
   type MasterMetadata,
   type MasterOperation,
 } from '@barksim/barkfs-nodes/barkfs';
-import { MILLISECOND, SECOND, type Micros, type NodeId, type Scenario } from '@barksim/authoring';
-import type { Plan, WorldSpec } from '@barksim/authoring/faults';
-import type { Deadline } from '@barksim/authoring/observers';
-import { assembleBarkfsWorld, clusterOptions } from './cluster.ts';
+import { barkfsCluster, barkfsNodes } from './cluster.ts';
 import { newestMetadata } from './masters.ts';
 import { makeBarkfsPrograms } from './programs.ts';
 import { REPLICATION_RESTORED } from './properties/property-names.ts';
-import { QUICK_DISK, QUIET_NETWORK, type BarkfsSettings } from './settings.ts';
+import { clusterOptions, QUICK_DISK, QUIET_NETWORK, type BarkfsSettings } from './settings.ts';
 import { DEFAULT_WEIGHTS, type RandomWorkload } from './workload/workload.ts';
 
 export interface LargeClusterSize {
@@ -61,20 +60,18 @@ export function makeLargeCluster(size: LargeClusterSize): Scenario {
   const options = clusterOptions(settings);
   const programs = makeFilledPrograms(options, chunkCount);
   const rack = options.chunkServers.slice(0, lostServerCount);
-  const plan: Plan = { settings, faults: [{ kind: 'crash', at: LOSS_AT_MICROS, nodes: rack }] };
-  return {
+  return defineScenario({
+    ...barkfsCluster,
     name: 'barkfs/large-cluster',
     summary: 'a large cluster loses a rack',
     description: 'A benchmark. The masters copy the lost replicas to other chunk servers.',
-    durationMicros: lengthMicros,
-    bugs: [],
+    duration: lengthMicros,
     expectedCoverage: ['barkfs/re-replicated'],
-    draw: () => plan,
-    build(drawn): WorldSpec {
-      const { observer: _observer, ...world } = assembleBarkfsWorld(drawn, programs);
-      return { ...world, deadlines: [allReplicated(options, lengthMicros)] };
-    },
-  };
+    draw: () => ({ settings, faults: [{ kind: 'crash', at: LOSS_AT_MICROS, nodes: rack }] }),
+    nodes: (drawn) => barkfsNodes(drawn, programs),
+    observers: [],
+    deadlines: [allReplicated(options, lengthMicros)],
+  });
 }
 
 function allReplicated(options: BarkfsOptions, atMicros: Micros): Deadline {

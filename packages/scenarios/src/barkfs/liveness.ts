@@ -7,27 +7,22 @@
  */
 import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
-import type { LivenessCore, LivenessDemand, Plan, RandomStreams } from '@barksim/authoring/faults';
+import type { LivenessCore, LivenessOptions } from '@barksim/authoring/faults';
 import type { WorldView } from '@barksim/authoring/observers';
 import { findUnregistered } from './deadlines.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';
-import type { BarkfsSettings } from './settings.ts';
+import { clusterOptions, type BarkfsSettings } from './settings.ts';
 import type { WorkloadState } from './workload/client-program.ts';
 
-export const EARLIEST_PHASE_MICROS = SECOND;
 /** Enough time to remove a dead server, copy a chunk, and repeat both after a failure. */
 const BOUND_MICROS = 12 * SECOND;
 
-export function withBarkfsLiveness(plan: Plan, streams: RandomStreams): Plan {
-  const { quietFromMicros } = plan.settings as BarkfsSettings;
-  const atMicros = streams
-    .stream('plan/liveness')
-    .int(EARLIEST_PHASE_MICROS, Math.max(EARLIEST_PHASE_MICROS, quietFromMicros ?? EARLIEST_PHASE_MICROS));
-  return { ...plan, liveness: { atMicros, boundMicros: BOUND_MICROS, core: null } };
-}
-
-export function barkfsLivenessDemand(options: BarkfsOptions): LivenessDemand {
+/** Runs have the phase only on request. */
+export function barkfsLiveness(settings: BarkfsSettings): LivenessOptions {
+  const options = clusterOptions(settings);
   return {
+    within: BOUND_MICROS,
+    ppm: 0,
     property: CORE_CONVERGES,
     expected: `within ${formatMicros(BOUND_MICROS)}, every healed server is registered with all its replicas, and no operation is overdue`,
     chooseCore: (view, random) => chooseCore(view, random, options),

@@ -1,4 +1,6 @@
 /** The nodes of a real BarkFS cluster, with the safety properties of the swarm. Recordings name this scenario. */
+import { defineScenario, group, SECOND, type Scenario } from '@barksim/authoring';
+import type { DrawnRun } from '@barksim/authoring/faults';
 import {
   gatewayProgram,
   makeBarkfsOptions,
@@ -7,8 +9,6 @@ import {
   type MasterOptions,
 } from '@barksim/barkfs-nodes/barkfs';
 import { DEFAULT_RAFT_OPTIONS } from '@barksim/barkfs-nodes/raft';
-import { SECOND, type Scenario } from '@barksim/authoring';
-import { QUIET_LINK, type NodeSpec } from '@barksim/authoring/faults';
 import { chunkServerNarrator } from './narrators/chunk-server-narrator.ts';
 import { masterNarrator } from './narrators/master-narrator.ts';
 import { fileClientNarrator } from './narrators/words.ts';
@@ -28,16 +28,19 @@ const SAMPLE_OPERATIONS: readonly FileOperation[] = [
   { f: 'read', path: '/a', offset: 0, length: 4 },
 ];
 
-export const barkfsRecorded: Scenario = {
+const { master, chunkServer } = makeBarkfsPrograms();
+
+export const barkfsRecorded: Scenario = defineScenario({
   name: 'barkfs/recorded',
   summary: 'the nodes of a real cluster, for replays of `barkfs up --record`',
   description:
     'A recording provides the nodes, their options, the operations of the gateways and the kills. All safety properties ' +
     'of the swarm are checked. Without a recording, a gateway writes a file and reads it.',
-  durationMicros: 4 * SECOND,
+  duration: 4 * SECOND,
+  faultsEnd: null,
   bugs: barkfsZoo,
   expectedCoverage: ['barkfs/lease-granted'],
-  draw() {
+  draw(): DrawnRun<RecordedSettings> {
     const barkfs = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
     const options = { ...DEFAULT_RAFT_OPTIONS, clusterSize: 1, barkfs };
     const inputs = SAMPLE_OPERATIONS.map((operation, position) => {
@@ -46,25 +49,21 @@ export const barkfsRecorded: Scenario = {
     });
     return { settings: { names: ['m1', 'cs1', 'cs2', 'cs3', 'g1'], options }, faults: [], inputs };
   },
-  build({ settings, faults }, bugId) {
-    const { names, options } = settings as RecordedSettings;
+  nodes({ names, options }) {
     const { barkfs } = options;
-    const bug = barkfsZoo.find(({ id }) => id === bugId);
-    if (bugId !== undefined && bug === undefined)
-      throw new Error(`unknown bug '${bugId}': expected one of barkfs/swarm`);
-    const { master, chunkServer } = makeBarkfsPrograms(bug);
-    const nodes = names.map((name, id): NodeSpec => {
-      if (barkfs.masters.includes(id)) return { name, program: master, options, narrator: masterNarrator };
-      if (barkfs.chunkServers.includes(id))
-        return { name, program: chunkServer, options: barkfs, narrator: chunkServerNarrator };
-      return { name, program: gatewayProgram, options: barkfs, narrator: fileClientNarrator };
-    });
+    const namesOf = (nodes: readonly number[]): string[] => nodes.map((node) => names[node]!);
+    const gateways = names.slice(barkfs.masters.length + barkfs.chunkServers.length);
     return {
-      nodes,
-      // Faster than real machines. An operation then ends before the inputs that have waited for it.
-      network: { defaults: { ...QUIET_LINK, delay: { kind: 'uniform', minMicros: 10, maxMicros: 40 }, fifo: true } },
-      disk: { syncMinMicros: 20, syncMaxMicros: 80 },
-      observer: barkfsObserver(barkfs, { faults, quietFromMicros: null }),
+      m: group(master, { names: namesOf(barkfs.masters), options, narrator: masterNarrator }),
+      cs: group(chunkServer, { names: namesOf(barkfs.chunkServers), options: barkfs, narrator: chunkServerNarrator }),
+      g: group(gatewayProgram, { names: gateways, options: barkfs, narrator: fileClientNarrator }),
     };
   },
-};
+  // Faster than real machines. An operation then ends before the inputs that have waited for it.
+  network: { delay: { kind: 'uniform', minMicros: 10, maxMicros: 40 }, fifo: true },
+  disk: { syncMinMicros: 20, syncMaxMicros: 80 },
+  observers: [
+    (view, report, { settings, faults }) =>
+      barkfsObserver(view, report, settings.options.barkfs, { faults, quietFromMicros: null }),
+  ],
+});

@@ -1,21 +1,18 @@
 /** Roles that faults can target. They are resolved when the fault starts. */
-import type { BarkfsOptions, ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
-import type { NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
+import type { NodeId, NodeView } from '@barksim/authoring';
+import type { Role } from '@barksim/authoring/faults';
 import { findLeadingMaster } from './masters.ts';
+import { clusterOptions, type BarkfsSettings } from './settings.ts';
 
-export type BarkfsRoleName = 'primary' | 'secondary' | 'leader';
-
-export function barkfsRoles(options: BarkfsOptions): Record<BarkfsRoleName, (view: WorldView) => NodeId | undefined> {
-  return {
-    /** The chunk server whose lease expires last. */
-    primary: (view) => findPrimary(view, options)?.primary,
-    /** The first secondary of that lease. */
-    secondary: (view) => findPrimary(view, options)?.secondary,
-    /** The leading master. */
-    leader: (view) => findLeadingMaster(view, options)?.node,
-  };
-}
+export const barkfsRoles: Readonly<Record<string, Role<any, BarkfsSettings>>> = {
+  /** The chunk server whose lease expires last. */
+  primary: ({ cs }) => findPrimary(cs)?.primary,
+  /** The first secondary of that lease. */
+  secondary: ({ cs }) => findPrimary(cs)?.secondary,
+  /** The leading master. */
+  leader: (_nodes, { view, settings }) => findLeadingMaster(view, clusterOptions(settings))?.node,
+};
 
 interface LeaseHolder {
   readonly primary: NodeId;
@@ -23,15 +20,14 @@ interface LeaseHolder {
   readonly remainingMicros: number;
 }
 
-function findPrimary(view: WorldView, options: BarkfsOptions): LeaseHolder | undefined {
+function findPrimary(servers: readonly NodeView<ChunkServerState>[]): LeaseHolder | undefined {
   let best: LeaseHolder | undefined;
-  for (const server of options.chunkServers) {
-    const state: ChunkServerState = view.stateOf(server);
-    if (!view.isUp(server)) continue;
+  for (const { id, isUp, state, clockMicros } of servers) {
+    if (!isUp) continue;
     for (const { lease } of state.replicas.values()) {
-      const remainingMicros = lease === null ? 0 : lease.expiresAt - view.monotonicClockOf(server);
+      const remainingMicros = lease === null ? 0 : lease.expiresAt - clockMicros;
       if (lease === null || remainingMicros <= (best === undefined ? 0 : best.remainingMicros)) continue;
-      best = { primary: server, secondary: lease.secondaries[0], remainingMicros };
+      best = { primary: id, secondary: lease.secondaries[0], remainingMicros };
     }
   }
   return best;

@@ -1,8 +1,9 @@
 /** Settings of a BarkFS scenario. They are part of the plan, and stored in failure files. */
-import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
-import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
 import { QUIET_LINK, type DiskOptions, type NetworkOptions, type NodeClockOptions } from '@barksim/authoring/faults';
+import { makeBarkfsOptions, type BarkfsOptions, type MasterOptions } from '@barksim/barkfs-nodes/barkfs';
+import { DEFAULT_RAFT_OPTIONS, type RaftOptions } from '@barksim/barkfs-nodes/raft';
+import { checkCounts } from '../count-limit.ts';
 import type { Workload } from './workload/workload.ts';
 
 export interface BarkfsSettings {
@@ -32,3 +33,24 @@ export interface BarkfsSettings {
 
 export const QUIET_NETWORK: NetworkOptions = { defaults: QUIET_LINK };
 export const QUICK_DISK: DiskOptions = { syncMinMicros: 200 * MICROSECOND, syncMaxMicros: 2 * MILLISECOND };
+
+export function clusterOptions(settings: BarkfsSettings): BarkfsOptions {
+  const { masterCount, chunkServerCount } = settings;
+  checkCounts({ masterCount, chunkServerCount });
+  const masters = Array.from({ length: masterCount }, (_, position) => position);
+  const chunkServers = Array.from({ length: chunkServerCount }, (_, position) => masterCount + position);
+  return makeBarkfsOptions({ masters, chunkServers }, settings.options);
+}
+
+export function masterOptions(settings: BarkfsSettings, barkfs: BarkfsOptions): MasterOptions {
+  return {
+    ...DEFAULT_RAFT_OPTIONS,
+    clusterSize: settings.masterCount,
+    preVote: true,
+    checkQuorum: true,
+    // Disks may reorder writes.
+    awaitsDurableSnapshots: true,
+    ...settings.raft,
+    barkfs,
+  };
+}

@@ -1,8 +1,14 @@
 /** How the shrinker may simplify a plan of the BarkFS swarm. All properties still apply to the simplified plan. */
-import { MILLISECOND, type Micros, type Scenario } from '@barksim/authoring';
-import { lastFaultEndMicros, QUIET_LINK, type Plan, type Simplification } from '@barksim/authoring/faults';
-import { simplifySettings, startFaultsEarlier, startPhaseAt, type SettingsChange } from '../simplification.ts';
-import { EARLIEST_PHASE_MICROS } from './liveness.ts';
+import { MILLISECOND, type Micros } from '@barksim/authoring';
+import {
+  lastFaultEndMicros,
+  QUIET_LINK,
+  simplifySettings,
+  startFaultsEarlier,
+  type Plan,
+  type SettingsChange,
+  type Simplification,
+} from '@barksim/authoring/faults';
 import type { BarkfsSettings } from './settings.ts';
 import { DAMAGES_LOGS } from './swarm/draw-faults.ts';
 import { SWARM_RUN_MICROS } from './swarm/draw-settings.ts';
@@ -13,7 +19,7 @@ type Change = SettingsChange<BarkfsSettings>;
 /** Without `create`, there would be no files. */
 const OPERATIONS = OPERATION_KINDS.filter((kind) => kind !== 'create');
 
-const SIMPLIFICATIONS: readonly Simplification[] = [
+export const barkfsSimplifications: readonly Simplification<BarkfsSettings>[] = [
   ...[1, 0.5, 0.25].map(startFaultsEarlier),
   ...simplifySettings<BarkfsSettings>([
     (settings) => ({ ...settings, workloads: settings.workloads.slice(0, 1) }),
@@ -36,7 +42,6 @@ const SIMPLIFICATIONS: readonly Simplification[] = [
     eachWorkload(() => ({ lastOperations: [] })),
     withEarlierQuiet,
   ]),
-  startPhaseAt(EARLIEST_PHASE_MICROS),
 ];
 
 function withOptions(changes: BarkfsSettings['options']): Change {
@@ -81,19 +86,3 @@ function withEarlierQuiet(
   const stopWorkload = eachWorkload(({ stopAtMicros }) => ({ stopAtMicros: stopAtMicros + earlier - quietFromMicros }));
   return stopWorkload({ ...settings, quietFromMicros: earlier }, { settings, faults }, failedAtMicros);
 }
-
-export const barkfsShrinking = {
-  simplifications: SIMPLIFICATIONS,
-  /** All deadlines have passed by then. */
-  earliestEndMicros({ settings, liveness }: Plan): Micros {
-    if (liveness !== undefined) return liveness.atMicros + liveness.boundMicros;
-    const {
-      quietFromMicros,
-      registrationBoundMicros,
-      replicationBoundMicros,
-      lastOperationsBoundMicros = 0,
-    } = settings as BarkfsSettings;
-    const longest = Math.max(registrationBoundMicros, replicationBoundMicros, lastOperationsBoundMicros);
-    return (quietFromMicros ?? SWARM_RUN_MICROS) + longest;
-  },
-} satisfies Partial<Scenario>;

@@ -1,8 +1,8 @@
-import type { Scenario } from '@barksim/authoring';
-import type { Plan } from '@barksim/authoring/faults';
-import { buildBarkfsWorld, clusterOptions } from './cluster.ts';
-import { withBarkfsLiveness } from './liveness.ts';
-import { barkfsShrinking } from './simplifications.ts';
+import { defineScenario, type Scenario } from '@barksim/authoring';
+import { barkfsCluster } from './cluster.ts';
+import { barkfsLiveness } from './liveness.ts';
+import { clusterOptions } from './settings.ts';
+import { barkfsSimplifications } from './simplifications.ts';
 import { barkfsBudget, drawFaults, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
 import { SWARM_RUN_MICROS, drawSettings } from './swarm/draw-settings.ts';
 import { barkfsZoo } from './zoo/index.ts';
@@ -10,7 +10,8 @@ import { barkfsZoo } from './zoo/index.ts';
 /** Probability that a run has a liveness phase, in parts per million. */
 const LIVENESS_PPM = 150_000;
 
-export const barkfsSwarm: Scenario = {
+export const barkfsSwarm: Scenario = defineScenario({
+  ...barkfsCluster,
   name: 'barkfs/swarm',
   summary: 'one to three masters and three to six chunk servers, with random faults, settings and workloads',
   description:
@@ -18,7 +19,7 @@ export const barkfsSwarm: Scenario = {
     'a good replica. The last fault ends after 8.5 s. Then every server must be registered within 3 s, and every chunk ' +
     'fully replicated within 6 s. Finally, every client creates a file, writes to it and reads it back. In some runs, only ' +
     'a core of nodes is healed, and must work while the others stay faulty.',
-  durationMicros: SWARM_RUN_MICROS,
+  duration: SWARM_RUN_MICROS,
   bugs: barkfsZoo,
   expectedCoverage: [
     ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),
@@ -64,10 +65,9 @@ export const barkfsSwarm: Scenario = {
   draw(streams) {
     const settings = drawSettings(streams.stream('plan'));
     const nodeCount = settings.masterCount + settings.chunkServerCount + settings.workloads.length;
-    const plan: Plan = { settings, faults: drawFaults(streams, clusterOptions(settings), nodeCount) };
-    return streams.stream('plan/liveness').chance(LIVENESS_PPM) ? withBarkfsLiveness(plan, streams) : plan;
+    return { settings, faults: drawFaults(streams, clusterOptions(settings), nodeCount) };
   },
-  withLiveness: withBarkfsLiveness,
-  ...barkfsShrinking,
-  build: (plan, bugId) => ({ ...buildBarkfsWorld(plan, bugId), budget: barkfsBudget(clusterOptions(plan.settings)) }),
-};
+  budget: (settings) => barkfsBudget(clusterOptions(settings)),
+  liveness: (settings) => ({ ...barkfsLiveness(settings), ppm: LIVENESS_PPM }),
+  simplifications: barkfsSimplifications,
+});

@@ -2,12 +2,13 @@
  * A narrated run. A client writes to a file. Then a chunk server crashes, the leading master crashes, and a replica
  * becomes corrupt. The client reads the file back unchanged. The notes in the trace explain each step.
  */
-import { readRecords, REPLICA_FILE_PREFIX, type FileOperation, type ReadResult } from '@barksim/barkfs-nodes/barkfs';
-import { MILLISECOND, SECOND, type Scenario } from '@barksim/authoring';
-import type { Plan, WorldSpec } from '@barksim/authoring/faults';
+import { defineScenario, MILLISECOND, SECOND, type Scenario } from '@barksim/authoring';
+import type { Plan } from '@barksim/authoring/faults';
 import { payloadText } from '@barksim/authoring/nodes';
 import type { Deadline, WorldView } from '@barksim/authoring/observers';
-import { buildBarkfsWorld } from './cluster.ts';
+import { readRecords, REPLICA_FILE_PREFIX, type FileOperation, type ReadResult } from '@barksim/barkfs-nodes/barkfs';
+import { barkfsCluster } from './cluster.ts';
+import { barkfsDeadlines } from './deadlines.ts';
 import { FILE_WHOLE } from './properties/property-names.ts';
 import type { BarkfsSettings } from './settings.ts';
 import { QUICK_DISK, QUIET_NETWORK } from './settings.ts';
@@ -94,7 +95,8 @@ const FILE_WHOLE_AT_END: Deadline = {
   check: findFileDifference,
 };
 
-export const barkfsTour: Scenario = {
+export const barkfsTour: Scenario = defineScenario({
+  ...barkfsCluster,
   name: 'barkfs/tour',
   narrated: true,
   summary: 'a narrated run: a file survives the loss of a chunk server, of the leading master, and of a replica',
@@ -102,8 +104,7 @@ export const barkfsTour: Scenario = {
     'There are three masters, five chunk servers, and three replicas of every chunk. A client writes to a file. Then a ' +
     'chunk server and the leading master crash permanently, and a replica becomes corrupt. The other masters elect a ' +
     'leader, which replaces the lost replicas. At the end, the client must read everything that it wrote.',
-  durationMicros: RUN_MICROS,
-  bugs: [],
+  duration: RUN_MICROS,
   expectedCoverage: [
     'fault/crash',
     'fault/bit-rot',
@@ -113,8 +114,5 @@ export const barkfsTour: Scenario = {
     'barkfs/checksum-failure-caught',
   ],
   draw: () => PLAN,
-  build(plan: Plan, bugId?: string): WorldSpec {
-    const world = buildBarkfsWorld(plan, bugId);
-    return { ...world, deadlines: [...(world.deadlines ?? []), FILE_WHOLE_AT_END] };
-  },
-};
+  deadlines: (settings) => [...barkfsDeadlines(settings), FILE_WHOLE_AT_END],
+});

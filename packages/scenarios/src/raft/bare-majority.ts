@@ -2,13 +2,19 @@
  * Tests liveness when only a bare majority is left. In other scenarios all nodes recover, which can resolve a deadlock
  * and hide it. TigerBeetle's liveness mode has the same idea.
  */
-import { MILLISECOND, MINUTE, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import {
+  defineScenario,
+  MILLISECOND,
+  MINUTE,
+  SECOND,
+  type Fault,
+  type RandomStream,
+  type Scenario,
+} from '@barksim/authoring';
 import type { Plan, RandomStreams, Target } from '@barksim/authoring/faults';
-import { buildRaftWorld } from './cluster.ts';
+import { raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
-import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, RUN_MICROS } from './settings.ts';
-import { raftShrinking } from './simplifications.ts';
-import { raftZoo } from './zoo/index.ts';
+import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
 const SERVERS = [0, 1, 2];
 
@@ -45,7 +51,7 @@ function drawSingleServerFaults(random: RandomStream): Fault[] {
 }
 
 /** One server crashes permanently within the last second before the other faults end. */
-export function drawBareMajority(streams: RandomStreams): Plan {
+export function drawBareMajority(streams: RandomStreams): Plan<RaftSettings> {
   const random = streams.stream('faults');
   const faults = drawSingleServerFaults(random);
   faults.push({
@@ -57,17 +63,14 @@ export function drawBareMajority(streams: RandomStreams): Plan {
   return { settings: drawSettings(streams.stream('plan')), faults };
 }
 
-export const raftBareMajority: Scenario = {
+export const raftBareMajority: Scenario = defineScenario({
+  ...raftCluster,
   name: 'raft/bare-majority',
   summary: 'one of three servers crashes permanently after many faults; the other two must make progress',
   description:
     'Crashes, partitions and message loss make the terms and logs of three servers diverge. Then one server crashes ' +
     'permanently and all other faults end. Every election now needs both remaining servers, so a bug that keeps one ' +
     'of them from voting stops the cluster.',
-  durationMicros: RUN_MICROS,
-  bugs: raftZoo,
   expectedCoverage: ['fault/crash', 'raft/candidate-to-leader', 'raft/pre-candidate-overtaken', 'raft/log-truncated'],
   draw: drawBareMajority,
-  ...raftShrinking,
-  build: buildRaftWorld,
-};
+});

@@ -1,5 +1,6 @@
 /** The scenario of the benchmarks: a cluster with common faults, of any length. */
 import {
+  defineScenario,
   MILLISECOND,
   MINUTE,
   SECOND,
@@ -8,10 +9,10 @@ import {
   type RandomStream,
   type Scenario,
 } from '@barksim/authoring';
-import { QUIET_LINK, type Plan, type RandomStreams, type Target } from '@barksim/authoring/faults';
-import { buildRaftWorld } from './cluster.ts';
+import { QUIET_LINK, type Target } from '@barksim/authoring/faults';
+import { raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
-import { DEFAULT_RAFT_SETTINGS, RUN_MICROS } from './settings.ts';
+import { DEFAULT_RAFT_SETTINGS } from './settings.ts';
 
 const SETTINGS: RaftSettings = {
   ...DEFAULT_RAFT_SETTINGS,
@@ -44,21 +45,20 @@ function drawFaults(random: RandomStream, lengthMicros: Micros): Fault[] {
 
 /** Faults occur until `lengthMicros`. The run itself may be longer. */
 export function makeRaftBench(lengthMicros: Micros): Scenario {
-  return {
+  return defineScenario({
+    ...raftCluster,
     name: 'raft/bench',
     summary: 'message loss, duplication, partitions and crashes; used by the benchmarks',
     description:
       'Five servers and three clients on a network that loses 5 % and duplicates 2 % of all messages, with a crash ' +
       'or a partition about every two seconds. All properties except progress are checked.',
-    durationMicros: RUN_MICROS,
     bugs: [],
     expectedCoverage: ['fault/partition', 'fault/crash'],
-    draw: (streams: RandomStreams): Plan => ({
+    draw: (streams) => ({
       settings: SETTINGS,
       faults: drawFaults(streams.stream('faults'), lengthMicros),
     }),
-    build: buildRaftWorld,
-  };
+  });
 }
 
 export const raftBench: Scenario = makeRaftBench(2 * MINUTE);

@@ -1,10 +1,10 @@
 /** Clocks that drift and jump. Raft uses clocks only for timeouts, so it must stay safe. */
-import { MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import type { RaftSettings } from './settings.ts';
+import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import type { NodeClockOptions, Plan } from '@barksim/authoring/faults';
-import { withRaftLiveness } from './liveness.ts';
-import { buildRaftWorld } from './cluster.ts';
-import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, RUN_MICROS } from './settings.ts';
-import { raftShrinking } from './simplifications.ts';
+import { raftLiveness } from './liveness.ts';
+import { raftCluster } from './cluster.ts';
+import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 import { raftZoo } from './zoo/index.ts';
 
 const NODES = DEFAULT_RAFT_SETTINGS.raft.clusterSize + DEFAULT_RAFT_SETTINGS.clientCount;
@@ -45,21 +45,19 @@ function drawClockFaults(random: RandomStream): Fault[] {
   return faults;
 }
 
-function draw(plan: RandomStream, faults: RandomStream): Plan {
+function draw(plan: RandomStream, faults: RandomStream): Plan<RaftSettings> {
   return { settings: { ...DEFAULT_RAFT_SETTINGS, clocks: drawClocks(plan) }, faults: drawClockFaults(faults) };
 }
 
-export const raftClockSkew: Scenario = {
+export const raftClockSkew: Scenario = defineScenario({
+  ...raftCluster,
   name: 'raft/clock-skew',
   summary: 'clocks drift by up to 45 % and jump, and nodes are paused',
   description:
     'Clocks run fast or slow, wall clocks jump by up to a minute, and nodes are paused. Followers time out too ' +
     'early, and leaders lose their leadership. Safety does not depend on timing (§5.6).',
-  durationMicros: RUN_MICROS,
   bugs: raftZoo.filter((bug) => bug.id !== 'E9'),
   expectedCoverage: ['fault/clock-drift', 'fault/clock-step', 'fault/pause', 'raft/leader-to-follower'],
   draw: (streams) => draw(streams.stream('plan'), streams.stream('faults')),
-  ...raftShrinking,
-  build: buildRaftWorld,
-  withLiveness: withRaftLiveness,
-};
+  liveness: raftLiveness,
+});

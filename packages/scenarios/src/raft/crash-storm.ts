@@ -1,12 +1,10 @@
 /** Servers and clients lose power continuously, often several at once, often the leader. */
-import { MILLISECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import { defineScenario, MILLISECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import type { Target } from '@barksim/authoring/faults';
-import { withRaftLiveness } from './liveness.ts';
-import { buildRaftWorld } from './cluster.ts';
+import { raftLiveness } from './liveness.ts';
+import { raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
-import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, RUN_MICROS } from './settings.ts';
-import { raftShrinking } from './simplifications.ts';
-import { raftZoo } from './zoo/index.ts';
+import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
 /**
  * Disks are slow, so that most crashes lose unsynced writes. Snapshots are frequent, so that most restarts load one.
@@ -37,18 +35,15 @@ function drawCrashes(random: RandomStream): Fault[] {
   return faults;
 }
 
-export const raftCrashStorm: Scenario = {
+export const raftCrashStorm: Scenario = defineScenario({
+  ...raftCluster,
   name: 'raft/crash-storm',
   summary: 'servers and clients crash and restart continuously, often the leader',
   description:
     'About five crashes per second, 40 % of them of the leader. Nodes are down for 10 milliseconds to two seconds, ' +
     'and most crashes lose unsynced writes. Votes, terms and acknowledged entries must survive, and no operation ' +
     'may take effect twice (MIT 6.5840: ReliableChurn, SnapshotInstallCrash).',
-  durationMicros: RUN_MICROS,
-  bugs: raftZoo,
   expectedCoverage: ['fault/crash', 'raft/candidate-to-follower', 'raft/snapshot-installed'],
   draw: (streams) => ({ settings: SETTINGS, faults: drawCrashes(streams.stream('faults')) }),
-  ...raftShrinking,
-  build: buildRaftWorld,
-  withLiveness: withRaftLiveness,
-};
+  liveness: raftLiveness,
+});

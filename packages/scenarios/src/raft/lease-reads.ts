@@ -1,12 +1,10 @@
 /** Lease reads on clocks that drift apart (dissertation 6.4.1). */
-import { MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import type { NodeClockOptions, Plan, RandomStreams, Target } from '@barksim/authoring/faults';
-import { buildRaftWorld } from './cluster.ts';
+import { raftCluster } from './cluster.ts';
 import { withTrueDriftBound } from './drift-bound.ts';
 import type { RaftSettings } from './settings.ts';
-import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, RUN_MICROS } from './settings.ts';
-import { raftShrinking } from './simplifications.ts';
-import { raftZoo } from './zoo/index.ts';
+import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
 const SERVERS = [0, 1, 2, 3, 4];
 
@@ -77,7 +75,7 @@ function drawClockFaults(random: RandomStream): Fault[] {
   ];
 }
 
-export function drawLeaseReads(streams: RandomStreams, withSkew: boolean): Plan {
+export function drawLeaseReads(streams: RandomStreams, withSkew: boolean): Plan<RaftSettings> {
   const faults = drawFaults(streams.stream('faults'));
   if (!withSkew) return { settings: withTrueDriftBound(SETTINGS, faults), faults };
   const settings = { ...SETTINGS, clocks: drawClocks(streams.stream('clocks')) };
@@ -87,7 +85,8 @@ export function drawLeaseReads(streams: RandomStreams, withSkew: boolean): Plan 
 
 /** Without skew, all clocks are accurate and leases last longer. The rest of the run's plan is the same. */
 export function makeRaftLeaseReads(withSkew: boolean): Scenario {
-  return {
+  return defineScenario({
+    ...raftCluster,
     name: 'raft/lease-reads',
     summary: 'leaders serve reads from their lease, while they are partitioned and clocks drift',
     description:
@@ -95,8 +94,6 @@ export function makeRaftLeaseReads(withSkew: boolean): Scenario {
       'off from the other servers, but not from the clients, for about as long as a lease lasts. They also pause, ' +
       'crash and transfer leadership. Clocks run up to 40 % fast or slow, and leases allow for that, so no read may ' +
       'be stale.',
-    durationMicros: RUN_MICROS,
-    bugs: raftZoo,
     expectedCoverage: [
       'fault/partition',
       'raft/lease-read',
@@ -106,9 +103,7 @@ export function makeRaftLeaseReads(withSkew: boolean): Scenario {
       'raft/leader-to-follower',
     ],
     draw: (streams) => drawLeaseReads(streams, withSkew),
-    ...raftShrinking,
-    build: buildRaftWorld,
-  };
+  });
 }
 
 export const raftLeaseReads: Scenario = makeRaftLeaseReads(true);

@@ -5,20 +5,18 @@
  * - If a server of the core is leader, every server of the core has committed new entries, and every client receives
  *   replies.
  * - If a server outside of the core is leader, it hears from at least one other server. Nothing else is required: its
- *   links   may be too slow to commit anything, but good enough to keep it leader (dissertation 6.2).
+ *   links may be too slow to commit anything, but good enough to keep it leader (dissertation 6.2).
  * - If there is no such leader, new entries were committed, and a client was served or more entries are in progress.
  */
 import { lastLogIndex, type KeyValueClientState, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, SECOND, type NodeId, type RandomStream } from '@barksim/authoring';
-import type { LivenessCore, LivenessDemand, Plan, RandomStreams } from '@barksim/authoring/faults';
+import type { LivenessCore, LivenessOptions } from '@barksim/authoring/faults';
 import type { WorldView } from '@barksim/authoring/observers';
 import { findSilentClient } from './deadlines.ts';
 import { hasDamagedEntry, hasLostDisk, isInRepair } from './properties/disk-state.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';
-import { RUN_MICROS } from './settings.ts';
 
-export const EARLIEST_PHASE_MICROS = SECOND;
 /** Allows for several split votes, which are likely when election timeouts are similar. */
 const BOUND_MICROS = 8 * SECOND;
 
@@ -27,28 +25,12 @@ interface PhaseStart {
   readonly commitIndex: number;
 }
 
-/** Adds a liveness phase to the plan. It starts while faults are still active. */
-export function withRaftLiveness(plan: Plan, streams: RandomStreams): Plan {
-  const settings = plan.settings as RaftSettings;
-  const latest = Math.max(EARLIEST_PHASE_MICROS, settings.quietFromMicros ?? RUN_MICROS);
-  const atMicros = streams.stream('plan/liveness').int(EARLIEST_PHASE_MICROS, latest);
-  // PreVote and CheckQuorum: otherwise a server outside of the core could disrupt it forever (dissertation 6.2, 9.6).
-  // No spare servers and no tasks: the core must be a majority of the configuration.
-  const raft = { ...settings.raft, preVote: true, checkQuorum: true, spareCount: 0 };
-  const operators = settings.operators.map((operator) => ({ ...operator, tasks: [] }));
-  // A leader with slow links may take longer than a client would wait.
-  const client = { ...settings.client, giveUpAfterTries: 0 };
+/** Runs have the phase only on request. */
+export function raftLiveness({ raft: { clusterSize }, clientCount }: RaftSettings): LivenessOptions<RaftSettings> {
   return {
-    settings: { ...settings, raft, client, operators },
-    faults: plan.faults,
-    liveness: { atMicros, boundMicros: BOUND_MICROS, core: null },
-  };
-}
-
-export function raftLivenessDemand(settings: RaftSettings): LivenessDemand {
-  const { clusterSize } = settings.raft;
-  const { clientCount } = settings;
-  return {
+    within: BOUND_MICROS,
+    ppm: 0,
+    adaptSettings,
     property: CORE_CONVERGES,
     expected:
       `a healed majority commits new entries within ${formatMicros(BOUND_MICROS)}; ` +
@@ -62,6 +44,18 @@ export function raftLivenessDemand(settings: RaftSettings): LivenessDemand {
         return findLaggingServer(view, servers, start) ?? findSilentClient(view, core.clients, BOUND_MICROS / 2);
       return findStandstill(view, core, clusterSize, start);
     },
+  };
+}
+
+function adaptSettings(settings: RaftSettings): RaftSettings {
+  return {
+    ...settings,
+    // PreVote and CheckQuorum: otherwise a server outside of the core could disrupt it forever (dissertation 6.2, 9.6).
+    // No spare servers and no tasks: the core must be a majority of the configuration.
+    raft: { ...settings.raft, preVote: true, checkQuorum: true, spareCount: 0 },
+    operators: settings.operators.map((operator) => ({ ...operator, tasks: [] })),
+    // A leader with slow links may take longer than a client would wait.
+    client: { ...settings.client, giveUpAfterTries: 0 },
   };
 }
 

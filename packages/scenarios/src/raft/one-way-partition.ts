@@ -1,10 +1,8 @@
 /** One-way partitions around the leader, as in the Cloudflare incident of 2 November 2020. */
-import { MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import { withRaftLiveness } from './liveness.ts';
-import { buildRaftWorld } from './cluster.ts';
-import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, RUN_MICROS } from './settings.ts';
-import { raftShrinking } from './simplifications.ts';
-import { raftZoo } from './zoo/index.ts';
+import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import { raftLiveness } from './liveness.ts';
+import { raftCluster } from './cluster.ts';
+import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
 function drawOneWayPartitions(random: RandomStream): Fault[] {
   const faults: Fault[] = [];
@@ -21,7 +19,8 @@ function drawOneWayPartitions(random: RandomStream): Fault[] {
   return faults;
 }
 
-export const raftOneWayPartition: Scenario = {
+export const raftOneWayPartition: Scenario = defineScenario({
+  ...raftCluster,
   name: 'raft/one-way-partition',
   summary: 'links fail in one direction: the leader can only send, or only receive',
   description:
@@ -29,11 +28,7 @@ export const raftOneWayPartition: Scenario = {
     'cannot receive commits nothing, but its heartbeats prevent elections. A follower that cannot hear the leader ' +
     'keeps starting elections. Without PreVote and CheckQuorum, the cluster may be unavailable until the fault ' +
     'ends. It must stay safe, and recover afterwards.',
-  durationMicros: RUN_MICROS,
-  bugs: raftZoo,
   expectedCoverage: ['fault/one-way-partition', 'raft/leader-to-follower'],
   draw: (streams) => ({ settings: DEFAULT_RAFT_SETTINGS, faults: drawOneWayPartitions(streams.stream('faults')) }),
-  ...raftShrinking,
-  build: buildRaftWorld,
-  withLiveness: withRaftLiveness,
-};
+  liveness: raftLiveness,
+});

@@ -1,11 +1,9 @@
 /** All servers lose power at the same time, repeatedly. */
-import { MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import { withRaftLiveness } from './liveness.ts';
-import { buildRaftWorld } from './cluster.ts';
+import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import { raftLiveness } from './liveness.ts';
+import { raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
-import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, RUN_MICROS } from './settings.ts';
-import { raftShrinking } from './simplifications.ts';
-import { raftZoo } from './zoo/index.ts';
+import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
 const SETTINGS: RaftSettings = {
   ...DEFAULT_RAFT_SETTINGS,
@@ -32,18 +30,15 @@ function drawPowerLosses(random: RandomStream): Fault[] {
   return faults;
 }
 
-export const raftPowerLoss: Scenario = {
+export const raftPowerLoss: Scenario = defineScenario({
+  ...raftCluster,
   name: 'raft/power-loss',
   summary: 'all servers lose power at the same time, and lose unsynced writes',
   description:
     'Power fails for the whole cluster several times, and every server restarts from its disk. Acknowledged writes ' +
     'must survive. A server that acknowledges before its sync loses data here, although it survives single crashes ' +
     '(Jepsen on NATS 2.12.1; MIT 6.5840: SnapshotAllCrash).',
-  durationMicros: RUN_MICROS,
-  bugs: raftZoo,
   expectedCoverage: ['fault/crash', 'raft/candidate-to-leader'],
   draw: (streams) => ({ settings: SETTINGS, faults: drawPowerLosses(streams.stream('faults')) }),
-  ...raftShrinking,
-  build: buildRaftWorld,
-  withLiveness: withRaftLiveness,
-};
+  liveness: raftLiveness,
+});

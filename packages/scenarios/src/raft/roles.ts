@@ -1,43 +1,29 @@
 /** Roles that faults of a Raft scenario can target. A role is resolved when the fault starts. */
+import type { NodeView } from '@barksim/authoring';
+import type { Role } from '@barksim/authoring/faults';
 import { isVoter, lastLogIndex, type RaftState } from '@barksim/barkfs-nodes/raft';
-import type { NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/observers';
 
-export type RaftRoleName = 'leader' | 'best-follower' | 'worst-follower';
+type Server = NodeView<RaftState>;
 
-export function raftRoles(clusterSize: number): Record<RaftRoleName, (view: WorldView) => NodeId | undefined> {
-  return {
-    /** The running leader with the latest term. */
-    leader: (view) => findLeader(view, clusterSize),
-    /** The voter with the longest log, which is the most likely next leader. */
-    'best-follower': (view) => findFollower(view, clusterSize, true),
-    /** The voter with the shortest log, which must not become the next leader if it lacks committed entries. */
-    'worst-follower': (view) => findFollower(view, clusterSize, false),
-  };
+export const raftRoles: Readonly<Record<string, Role>> = {
+  leader: ({ n }) => findLeader(n),
+  /** The most likely next leader. */
+  'best-follower': ({ n }) => findHighest(votingFollowers(n), lastLogIndex),
+  /** It must not become the next leader if it lacks committed entries. */
+  'worst-follower': ({ n }) => findHighest(votingFollowers(n), (state) => -lastLogIndex(state)),
+};
+
+/** Returns the running leader with the latest term. */
+export function findLeader(servers: readonly Server[]): Server | undefined {
+  const leaders = servers.filter(({ isUp, state }) => isUp && state.role === 'leader');
+  return findHighest(leaders, ({ currentTerm }) => currentTerm);
 }
 
-function findLeader(view: WorldView, clusterSize: number): NodeId | undefined {
-  let leader: NodeId | undefined;
-  let leaderTerm = -1;
-  for (let node = 0; node < clusterSize; node += 1) {
-    const state: RaftState = view.stateOf(node);
-    if (!view.isUp(node) || state.role !== 'leader' || state.currentTerm <= leaderTerm) continue;
-    leader = node;
-    leaderTerm = state.currentTerm;
-  }
-  return leader;
+function votingFollowers(servers: readonly Server[]): Server[] {
+  return servers.filter(({ id, isUp, state }) => isUp && state.role !== 'leader' && isVoter(state.configuration, id));
 }
 
-function findFollower(view: WorldView, clusterSize: number, wantsLongest: boolean): NodeId | undefined {
-  let found: NodeId | undefined;
-  let foundLast = 0;
-  for (let node = 0; node < clusterSize; node += 1) {
-    const state: RaftState = view.stateOf(node);
-    if (!view.isUp(node) || state.role === 'leader' || !isVoter(state.configuration, node)) continue;
-    const last = lastLogIndex(state);
-    if (found !== undefined && (wantsLongest ? last <= foundLast : last >= foundLast)) continue;
-    found = node;
-    foundLast = last;
-  }
-  return found;
+/** Of equal servers, returns the first. */
+function findHighest(servers: readonly Server[], valueOf: (state: RaftState) => number): Server | undefined {
+  return servers.toSorted((one, other) => valueOf(other.state) - valueOf(one.state))[0];
 }

@@ -1,9 +1,15 @@
 /** How the shrinker may simplify a plan of a Raft scenario. All properties still apply to the simplified plan. */
-import { MILLISECOND, SECOND, type Micros, type Scenario } from '@barksim/authoring';
-import { lastFaultEndMicros, QUIET_LINK, type LinkOptions, type Plan } from '@barksim/authoring/faults';
+import { MILLISECOND, SECOND } from '@barksim/authoring';
+import {
+  lastFaultEndMicros,
+  QUIET_LINK,
+  simplifySettings,
+  type LinkOptions,
+  type Plan,
+  type SettingsChange,
+  type Simplification,
+} from '@barksim/authoring/faults';
 import type { OperatorOptions, RaftOptions } from '@barksim/barkfs-nodes/raft';
-import { simplifySettings, startPhaseAt, type SettingsChange } from '../simplification.ts';
-import { EARLIEST_PHASE_MICROS } from './liveness.ts';
 import { RUN_MICROS, type RaftSettings } from './settings.ts';
 
 type Change = SettingsChange<RaftSettings>;
@@ -13,7 +19,7 @@ const SHORTEST_BUSY_MICROS = 100 * MILLISECOND;
 /** Several of the longest election timeouts. */
 const SHORT_BOUND_MICROS = 2 * SECOND;
 
-const CHANGES: readonly Change[] = [
+export const raftSimplifications: readonly Simplification<RaftSettings>[] = simplifySettings<RaftSettings>([
   (settings) => ({ ...settings, operators: [] }),
   ...[0, 0.25, 0.5, 0.75].map(withEarlierQuiet),
   // A healed core must commit new entries, so it needs clients.
@@ -61,18 +67,7 @@ const CHANGES: readonly Change[] = [
   withoutOperator(1),
   withoutOperator(0),
   ...[4, 3, 2, 1, 0].flatMap((task) => [withoutTask(1, task), withoutTask(0, task)]),
-];
-
-/** For all Raft scenarios. */
-export const raftShrinking = {
-  simplifications: [...simplifySettings(CHANGES), startPhaseAt(EARLIEST_PHASE_MICROS)],
-  /** All nodes have caught up by then. */
-  earliestEndMicros({ settings, liveness }: Plan): Micros {
-    if (liveness !== undefined) return liveness.atMicros + liveness.boundMicros;
-    const { quietFromMicros, progressBoundMicros } = settings as RaftSettings;
-    return (quietFromMicros ?? RUN_MICROS) + progressBoundMicros;
-  },
-} satisfies Partial<Scenario>;
+]);
 
 function raft(options: Partial<RaftOptions>) {
   return (settings: RaftSettings): RaftSettings => ({ ...settings, raft: { ...settings.raft, ...options } });

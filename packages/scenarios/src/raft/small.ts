@@ -83,12 +83,7 @@ export const raftSmall = defineScenario({
       }),
     'a committed entry is durable on a majority': ({ server }) => findUnsafeCommit(server),
   },
-  bugs: Object.fromEntries(
-    raftZoo.map(({ id, rules, wrap }) => {
-      const program = makeRaftProgram(rules);
-      return [id, { server: wrap?.(program) ?? program }];
-    }),
-  ),
+  bugs: raftZoo.map(({ id, summary, programs }) => ({ id, summary, programs: () => ({ server: programs().n }) })),
   explore: {
     timers: 2,
     messages: 8,

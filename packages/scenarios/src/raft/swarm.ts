@@ -1,18 +1,16 @@
 /** Draws a whole run from the seed: cluster, network, disks, clocks, workload and faults. Made for large campaigns. */
-import type { Scenario } from '@barksim/authoring';
-import type { Plan, RandomStreams } from '@barksim/authoring/faults';
+import { defineScenario, type Scenario } from '@barksim/authoring';
+import type { LivenessOptions, Plan, RandomStreams } from '@barksim/authoring/faults';
 import { drawBareMajority } from './bare-majority.ts';
-import { buildRaftWorld } from './cluster.ts';
+import { raftCluster } from './cluster.ts';
 import { withTrueDriftBound } from './drift-bound.ts';
 import { drawLeaseReads } from './lease-reads.ts';
-import { withRaftLiveness } from './liveness.ts';
-import { RUN_MICROS } from './settings.ts';
-import { raftShrinking } from './simplifications.ts';
+import { raftLiveness } from './liveness.ts';
+import type { RaftSettings } from './settings.ts';
 import { drawFaults, raftBudget, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
 import { drawMembership } from './swarm/draw-membership.ts';
 import { drawSettings } from './swarm/draw-settings.ts';
 import { drawSituations } from './swarm/draw-situations.ts';
-import { raftZoo } from './zoo/index.ts';
 
 /** Probability that a run has a liveness phase, in parts per million. */
 const LIVENESS_PPM = 150_000;
@@ -24,26 +22,33 @@ const LIVENESS_PPM = 150_000;
 const LEASE_READS_PPM = 120_000;
 const BARE_MAJORITY_PPM = 50_000;
 
-function draw(streams: RandomStreams): Plan {
+interface SwarmSettings extends RaftSettings {
+  /** The other scenario, if the run is drawn like one of its runs. */
+  readonly focus?: 'lease-reads' | 'bare-majority';
+}
+
+function draw(streams: RandomStreams): Plan<SwarmSettings> {
   const focus = streams.stream('plan/focus');
-  if (focus.chance(LEASE_READS_PPM)) return drawLeaseReads(streams, true);
-  if (focus.chance(BARE_MAJORITY_PPM)) return drawBareMajority(streams);
-  return drawEverything(streams);
+  if (focus.chance(LEASE_READS_PPM)) return withFocus('lease-reads', drawLeaseReads(streams, true));
+  if (focus.chance(BARE_MAJORITY_PPM)) return withFocus('bare-majority', drawBareMajority(streams));
+  const drawn = drawMembership(streams.stream('plan/membership'), drawSettings(streams));
+  const { settings } = drawn;
+  const faults = [...drawFaults(streams, settings), ...drawn.faults, ...drawSituations(streams, settings)];
+  return { settings: withTrueDriftBound(settings, faults), faults };
 }
 
-function drawEverything(streams: RandomStreams): Plan {
-  const { settings, faults: membershipFaults } = drawMembership(
-    streams.stream('plan/membership'),
-    drawSettings(streams),
-  );
-  const faults = [...drawFaults(streams, settings), ...membershipFaults, ...drawSituations(streams, settings)];
-  const plan: Plan = { settings: withTrueDriftBound(settings, faults), faults };
-  // The core of a liveness phase is a majority of all servers, which may not be a quorum after a membership change.
-  const mayHavePhase = settings.operators.length === 0;
-  return streams.stream('plan/liveness').chance(LIVENESS_PPM) && mayHavePhase ? withRaftLiveness(plan, streams) : plan;
+function withFocus(focus: NonNullable<SwarmSettings['focus']>, { settings, faults }: Plan): Plan<SwarmSettings> {
+  return { settings: { ...settings, focus }, faults };
 }
 
-export const raftSwarm: Scenario = {
+/** The core of a liveness phase is a majority of all servers, which may not be a quorum after a membership change. */
+function liveness(settings: SwarmSettings): LivenessOptions<RaftSettings> {
+  const mayHavePhase = settings.focus === undefined && settings.operators.length === 0;
+  return { ...raftLiveness(settings), ppm: mayHavePhase ? LIVENESS_PPM : 0 };
+}
+
+export const raftSwarm: Scenario = defineScenario({
+  ...raftCluster,
   name: 'raft/swarm',
   summary: 'cluster, timeouts, network, disks, workload and faults drawn from the seed',
   description:
@@ -52,8 +57,6 @@ export const raftSwarm: Scenario = {
     'end four seconds before the run does: until then every client must receive replies, and every node must catch ' +
     'up. In some runs a majority is healed permanently instead, and must make progress while other faults stay. One ' +
     'run in six is drawn like a run of raft/lease-reads or raft/bare-majority.',
-  durationMicros: RUN_MICROS,
-  bugs: raftZoo,
   expectedCoverage: [
     ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),
     'liveness/phase',
@@ -101,7 +104,6 @@ export const raftSwarm: Scenario = {
     'raft/log-repaired',
   ],
   draw,
-  build: (plan, bugId) => ({ ...buildRaftWorld(plan, bugId), budget: raftBudget(plan.settings) }),
-  withLiveness: withRaftLiveness,
-  ...raftShrinking,
-};
+  budget: raftBudget,
+  liveness,
+});

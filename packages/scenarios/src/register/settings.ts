@@ -1,17 +1,21 @@
-/** Random settings of a run of the register store. */
-import type { RegisterClientOptions } from '@barksim/barkfs-nodes/register';
+/** Random settings of a run of the register store, and how the shrinker may simplify them. */
 import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/authoring';
-import { QUIET_LINK, type DelayShape, type DiskOptions, type LinkOptions } from '@barksim/authoring/faults';
+import {
+  QUIET_LINK,
+  simplifySettings,
+  type DelayShape,
+  type DiskOptions,
+  type LinkOptions,
+  type SettingsChange,
+  type Simplification,
+} from '@barksim/authoring/faults';
+import type { RegisterClientOptions } from '@barksim/barkfs-nodes/register';
 
 export interface RegisterSettings {
   readonly clientCount: number;
   readonly client: RegisterClientOptions;
   readonly link: LinkOptions;
   readonly disk: DiskOptions;
-  /** Time at which the last fault has ended. */
-  readonly quietFromMicros: Micros;
-  /** Operations that start in the first half of this time must complete within it. */
-  readonly progressBoundMicros: Micros;
 }
 
 export const RUN_MICROS: Micros = 6 * SECOND;
@@ -44,7 +48,25 @@ export function drawSettings(random: RandomStream): RegisterSettings {
     },
     link: { ...QUIET_LINK, delay: random.pick(DELAYS), lossPpm: random.pick([0, 0, 20_000]) },
     disk: { syncMinMicros, syncMaxMicros: 3 * syncMinMicros },
-    quietFromMicros: QUIET_FROM_MICROS,
-    progressBoundMicros: RUN_MICROS - QUIET_FROM_MICROS,
   };
+}
+
+export const registerSimplifications: readonly Simplification<RegisterSettings>[] = simplifySettings<RegisterSettings>([
+  atMostClients(1),
+  atMostClients(2),
+  atMostClients(3),
+  client({ replicaCount: 3 }),
+  (settings) => ({ ...settings, link: QUIET_LINK }),
+  (settings) => ({ ...settings, link: { ...settings.link, lossPpm: 0 } }),
+  (settings) => ({ ...settings, disk: { syncMinMicros: 100, syncMaxMicros: 100 } }),
+  client({ keyCount: 1 }),
+  client({ thinkMinMicros: 80 * MILLISECOND, thinkMaxMicros: 80 * MILLISECOND }),
+]);
+
+function atMostClients(count: number): SettingsChange<RegisterSettings> {
+  return (settings) => ({ ...settings, clientCount: Math.min(settings.clientCount, count) });
+}
+
+function client(options: Partial<RegisterClientOptions>): SettingsChange<RegisterSettings> {
+  return (settings) => ({ ...settings, client: { ...settings.client, ...options } });
 }

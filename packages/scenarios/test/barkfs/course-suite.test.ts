@@ -8,7 +8,7 @@ import type { OperationRecord } from '@barksim/sim-core';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { readIntactReplica } from '../../src/barkfs/properties/replica-view.ts';
-import { clusterOptions } from '../../src/barkfs/cluster.ts';
+import { clusterOptions } from '../../src/barkfs/settings.ts';
 import { CHUNK_BYTES, perform, lastRead, results, runScripts, wait } from './script-runs.ts';
 
 const LARGE_DATA = makeRecord(1, 1, 5 * CHUNK_BYTES + 100);

@@ -1,10 +1,8 @@
 /** Each faulty program violates its property in the swarm. test/known-bugs.test.ts covers the remaining properties. */
 import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { MINUTE, runSeed } from '@barksim/sim-core';
-import type { Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../../test-kit.ts';
-import { assembleBarkfsWorld } from '../../src/barkfs/cluster.ts';
 import type { ProgramChanges } from '../../src/barkfs/programs.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import {
@@ -22,8 +20,8 @@ import {
   VERSION_MONOTONIC,
   WRITE_WHOLE,
 } from '../../src/barkfs/properties/property-names.ts';
-import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';
+import { swarmWith } from './script-runs.ts';
 
 const MAX_SEEDS = 300;
 
@@ -111,7 +109,7 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
 describe('properties of BarkFS', () => {
   it.each(sampled(MUTATIONS, 4))('%s', (_what, changes, property) => {
     const programs = makeBarkfsPrograms(changes);
-    const scenario: Scenario = { ...barkfsSwarm, build: (plan) => assembleBarkfsWorld(plan, programs) };
+    const scenario = swarmWith(programs);
     const seen: string[] = [];
     for (let seed = 0; seed < MAX_SEEDS && !seen.includes(property); seed += 1) {
       const violation = runSeed(scenario, String(seed)).violations[0];

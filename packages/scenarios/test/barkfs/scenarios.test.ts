@@ -71,7 +71,7 @@ describe('barkfs/swarm', () => {
   });
 
   it('rejects an unknown bug, and lists the known ones', () => {
-    expect(() => runSeed(barkfsSwarm, '1', { bug: 'B99' })).toThrow(/unknown bug 'B99': expected one of B19, B25, /);
+    expect(() => runSeed(barkfsSwarm, '1', { bug: 'B99' })).toThrow(/has no bug 'B99': expected one of B19, B25, /);
   });
 
   it('does not require re-replication of chunks without a replica', () => {

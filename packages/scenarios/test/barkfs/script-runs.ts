@@ -1,9 +1,13 @@
 /** Runs scripted clients with chosen faults, and returns their operations. */
+import { defineScenario } from '@barksim/authoring';
 import type { Fault, Micros, OperationRecord, RunReport, Scenario, WorldView } from '@barksim/sim-core';
 import { SECOND, runSeed } from '@barksim/sim-core';
-import { buildBarkfsWorld } from '../../src/barkfs/cluster.ts';
+import { barkfsCluster } from '../../src/barkfs/cluster.ts';
+import { barkfsDeadlines } from '../../src/barkfs/deadlines.ts';
+import type { BarkfsPrograms } from '../../src/barkfs/programs.ts';
 import type { BarkfsSettings } from '../../src/barkfs/settings.ts';
 import { QUICK_DISK, QUIET_NETWORK } from '../../src/barkfs/settings.ts';
+import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
 
 export const CHUNK_BYTES = 1024;
@@ -46,27 +50,21 @@ export function runScripts(run: ScriptRun, seed = '1'): ScriptOutcome {
     ...run.settings,
   };
   let operations: OperationRecord[][] = [];
-  const scenario: Scenario = {
-    name: 'barkfs/script',
-    summary: '',
-    description: '',
-    durationMicros,
-    bugs: [],
-    expectedCoverage: [],
-    draw: () => ({ settings, faults: run.faults ?? [] }),
-    build(plan) {
-      const world = buildBarkfsWorld(plan);
-      const look = (view: WorldView): undefined => {
-        const firstClient = settings.masterCount + settings.chunkServerCount;
-        operations = run.scripts.map((_, client) =>
-          view.history.operations.filter((record) => record.client === firstClient + client),
-        );
-        run.atTheEnd?.(view);
-      };
-      const atTheEnd = { property: 'script/end', atMicros: durationMicros, expected: 'the end', check: look };
-      return { ...world, deadlines: [...(world.deadlines ?? []), atTheEnd] };
-    },
+  const look = (view: WorldView): undefined => {
+    const firstClient = settings.masterCount + settings.chunkServerCount;
+    operations = run.scripts.map((_, client) =>
+      view.history.operations.filter((record) => record.client === firstClient + client),
+    );
+    run.atTheEnd?.(view);
   };
+  const atTheEnd = { property: 'script/end', atMicros: durationMicros, expected: 'the end', check: look };
+  const scenario = defineScenario({
+    ...barkfsCluster,
+    name: 'barkfs/script',
+    duration: durationMicros,
+    draw: () => ({ settings, faults: run.faults ?? [] }),
+    deadlines: [...barkfsDeadlines(settings), atTheEnd],
+  });
   const report = runSeed(scenario, seed, { strict: true });
   return { report, operations };
 }
@@ -79,4 +77,16 @@ export function lastRead(records: readonly OperationRecord[] | undefined): strin
 
 export function results(records: readonly OperationRecord[] | undefined): unknown[] {
   return (records ?? []).map((record) => record.result);
+}
+
+/** Returns the swarm with other programs. */
+export function swarmWith(programs: BarkfsPrograms): Scenario {
+  const byKind = new Map(Object.values(programs).map((program) => [program.kind, program]));
+  return {
+    ...barkfsSwarm,
+    build(plan) {
+      const world = barkfsSwarm.build(plan);
+      return { ...world, nodes: world.nodes.map((node) => ({ ...node, program: byKind.get(node.program.kind)! })) };
+    },
+  };
 }

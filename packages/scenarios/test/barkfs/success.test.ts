@@ -1,12 +1,10 @@
 /** BarkFS must be useful, not only safe: a system that never replies does not return wrong data either. */
 import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
-import type { Scenario } from '@barksim/sim-core';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { assembleBarkfsWorld } from '../../src/barkfs/cluster.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import { SUCCESS_AFTER_FAULTS, USABLE_AGAIN } from '../../src/barkfs/properties/property-names.ts';
-import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
+import { swarmWith } from './script-runs.ts';
 
 const REPLIES: readonly (readonly [string, BarkfsMessage['type']])[] = [
   ['write', 'mutation-reply'],
@@ -25,7 +23,7 @@ describe('barkfs/swarm', () => {
         },
       }),
     });
-    const scenario: Scenario = { ...barkfsSwarm, build: (plan) => assembleBarkfsWorld(plan, programs) };
+    const scenario = swarmWith(programs);
     for (let seed = 0; seed < 5; seed += 1) {
       const { violations } = runSeed(scenario, String(seed));
       expect([SUCCESS_AFTER_FAULTS, USABLE_AGAIN]).toContain(violations[0]?.property);

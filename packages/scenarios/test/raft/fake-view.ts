@@ -16,7 +16,7 @@ import {
   type Snapshot,
 } from '@barksim/barkfs-nodes/raft';
 import type { Disk, DurableView, NodeId, Observer, OperationRecord, Reporter, WorldView } from '@barksim/sim-core';
-import { raftObserver } from '../../src/raft/properties/raft-observer.ts';
+import { RaftObserver } from '../../src/raft/properties/raft-observer.ts';
 
 const FIRST: LoggedConfiguration = {
   index: 0,
@@ -72,14 +72,14 @@ export class FakeCluster {
   }
 
   newObserver(): Observer {
-    return raftObserver({
+    return new RaftObserver(this.view, this.#reporter(), {
       clusterSize: 5,
       spareCount: 0,
       clientCount: 2,
       quietFromMicros: 1_000,
       stableFromMicros: 1_400,
       catchUpMicros: 1_000,
-    })(this.view, this.#reporter());
+    });
   }
 
   get properties(): string[] {

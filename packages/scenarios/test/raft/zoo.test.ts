@@ -1,21 +1,14 @@
-import { correctClientRules, correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../../test-kit.ts';
 import * as propertyNames from '../../src/raft/properties/property-names.ts';
-import { replacedRules } from '../support/replaced-rules.ts';
 import { raftScenarios } from '../../src/raft/index.ts';
 import { raftFigure8 } from '../../src/raft/figure-8.ts';
 import { raftZoo } from '../../src/raft/zoo/index.ts';
 
 describe('the Raft zoo', () => {
   it('replaces one rule or wraps the program for each bug', () => {
-    for (const { rules, clientRules, replaces, wrap } of raftZoo) {
-      expect([...replacedRules(rules, correctRaftRules), ...replacedRules(clientRules, correctClientRules)]).toEqual(
-        replaces,
-      );
-      expect(replaces).toHaveLength(wrap === undefined ? 1 : 0);
-    }
+    for (const { replaces, wrap } of raftZoo) expect(replaces).toHaveLength(wrap === undefined ? 1 : 0);
   });
 
   it('has unique ids and existing properties', () => {

@@ -1,10 +1,8 @@
-import { correctRegisterRules } from '@barksim/barkfs-nodes/register';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { IS_LONG_RUN, sized } from '../../../../test-kit.ts';
 import { registerSwarm } from '../../src/register/index.ts';
 import { registerZoo } from '../../src/register/zoo.ts';
-import { replacedRules } from '../support/replaced-rules.ts';
 
 describe('register/swarm', () => {
   it('finds no violation with one unreliable disk', () => {
@@ -50,16 +48,12 @@ describe('register/swarm', () => {
   it('reports a wrong result where a client got it, not at the end of the run', () => {
     const { violations, events, lastEvents } = runSeed(registerSwarm, '22', { bug: 'A1', lastEvents: 1 });
     const [violation] = violations;
-    expect(violation!.property).toBe('register/linearizable');
+    expect(violation!.property).toBe('linearizable');
     expect(violation!.eventIndex).toBeLessThan(events);
     expect(lastEvents.every(({ i }) => i === violation!.eventIndex)).toBe(true);
     expect(lastEvents.filter(({ kind }) => kind === 'return')).toMatchObject([
       { node: expect.stringMatching(/^c/), type: 'ok' },
     ]);
-  });
-
-  it('replaces exactly the named rule for each bug', () => {
-    for (const { rules, replaces } of registerZoo) expect(replacedRules(rules, correctRegisterRules)).toEqual(replaces);
   });
 
   it('rejects an unknown bug', () => {

@@ -26,7 +26,7 @@ describe.each([raftSwarm, barkfsSwarm, registerSwarm].map((scenario) => [scenari
     it('have valid targets, and end before the quiet time, except for one permanent crash', () => {
       for (const plan of plans) {
         let permanentCrashes = 0;
-        const { nodes, roles } = scenario.build(plan);
+        const { nodes, roles, quietFromMicros } = scenario.build(plan);
         for (const fault of plan.faults) {
           expect(faultProblem(fault, 'it')).toBeUndefined();
           for (const target of targetsOf(fault)) {
@@ -35,8 +35,7 @@ describe.each([raftSwarm, barkfsSwarm, registerSwarm].map((scenario) => [scenari
           }
           if (fault.kind === 'crash' && endOf(fault) > scenario.durationMicros) permanentCrashes += 1;
           // Chunks may stay corrupt until they are rewritten.
-          else if (fault.kind !== 'bit-rot')
-            expect(endOf(fault)).toBeLessThanOrEqual((plan.settings.quietFromMicros as number) + SECOND);
+          else if (fault.kind !== 'bit-rot') expect(endOf(fault)).toBeLessThanOrEqual(quietFromMicros! + SECOND);
         }
         expect(permanentCrashes).toBeLessThanOrEqual(1);
       }

@@ -11,6 +11,9 @@ import type { Plan } from '../scenario.ts';
 import type { Micros } from '../time.ts';
 import type { Checkpoint } from './checkpoint.ts';
 
+/** A change of these fields affects a run from its start. */
+const SHAPE = ['settings', 'nodeCounts', 'faultsEndMicros', 'liveness'] as const;
+
 /** Queue entries that a new world creates from its plan. */
 const PLANNED: readonly number[] = [FAULT, DEADLINE, RESEED];
 /** The source of these entries is the position of a fault. */
@@ -41,8 +44,7 @@ export class PlanChange {
     // Faults of the same kind and time share random numbers.
     const isAlone = (fault: Fault): boolean =>
       [...before.faults, ...after.faults].filter(({ kind, at }) => kind === fault.kind && at === fault.at).length === 1;
-    this.#isAdaptable =
-      isEqual(before.settings, after.settings) && isEqual(before.liveness, after.liveness) && changed.every(isAlone);
+    this.#isAdaptable = SHAPE.every((field) => isEqual(before[field], after[field])) && changed.every(isAlone);
   }
 
   /** Whether the change has no effect before the checkpoint. */

@@ -1,9 +1,9 @@
 /** A fault at every message of a write, one after the other. */
-import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
-import { MILLISECOND, SECOND, type Fault, type NodeId, type Scenario } from '@barksim/authoring';
+import { defineScenario, MILLISECOND, SECOND, type Fault, type NodeId, type Scenario } from '@barksim/authoring';
 import type { Plan, RandomStreams } from '@barksim/authoring/faults';
 import type { Deadline } from '@barksim/authoring/observers';
-import { buildBarkfsWorld } from '../cluster.ts';
+import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
+import { barkfsCluster } from '../cluster.ts';
 import { FILE_WHOLE } from '../properties/property-names.ts';
 import { QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';
 import { makeRecord } from '../workload/records.ts';
@@ -83,14 +83,14 @@ const ALL_WRITTEN: Deadline = {
   },
 };
 
-export const barkfsEveryRpc: Scenario = {
+export const barkfsEveryRpc: Scenario = defineScenario({
+  ...barkfsCluster,
   name: 'barkfs/every-rpc',
   summary: 'a fault at every message of a write, one after the other',
   description:
     `A write to a new chunk takes ${MESSAGES.length} kinds of messages. A client writes ${TRIALS.length} files. Each ` +
     'time, the next kind is lost, or its receivers crash while they handle it. Every write must succeed.',
-  durationMicros: RUN_MICROS,
-  bugs: [],
+  duration: RUN_MICROS,
   expectedCoverage: [
     'effect/gray-failure',
     'effect/crash-at',
@@ -98,5 +98,5 @@ export const barkfsEveryRpc: Scenario = {
     'barkfs/duplicate-request-recognised',
   ],
   draw,
-  build: (plan, bugId) => ({ ...buildBarkfsWorld(plan, bugId), deadlines: [ALL_WRITTEN] }),
-};
+  deadlines: [ALL_WRITTEN],
+});

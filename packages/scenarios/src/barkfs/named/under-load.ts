@@ -1,12 +1,21 @@
 /** Builds a scenario in which clients read, write and append while one chosen thing goes wrong. */
+import {
+  defineScenario,
+  MILLISECOND,
+  SECOND,
+  type Fault,
+  type Micros,
+  type RandomStream,
+  type Scenario,
+} from '@barksim/authoring';
+import type { Deadline } from '@barksim/authoring/observers';
 import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
-import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream, type Scenario } from '@barksim/authoring';
-import type { Deadline } from '@barksim/authoring/observers';
-import { buildBarkfsWorld, clusterOptions } from '../cluster.ts';
+import { barkfsCluster } from '../cluster.ts';
+import { barkfsDeadlines } from '../deadlines.ts';
 import { lastOperations } from '../last-operations.ts';
-import { withBarkfsLiveness } from '../liveness.ts';
-import { QUICK_DISK, QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';
+import { barkfsLiveness } from '../liveness.ts';
+import { clusterOptions, QUICK_DISK, QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';
 import type { RandomWorkload, ScriptStep, Workload } from '../workload/workload.ts';
 
 export interface UnderLoad extends Pick<Scenario, 'name' | 'summary' | 'description' | 'expectedCoverage'> {
@@ -49,10 +58,10 @@ export function underLoad({
   atTheEnd,
   ...texts
 }: UnderLoad): Scenario {
-  return {
+  return defineScenario({
+    ...barkfsCluster,
     ...texts,
-    durationMicros: RUN_MICROS,
-    bugs: [],
+    duration: RUN_MICROS,
     draw(streams) {
       const consistency = streams.stream('plan').pick<BarkfsOptions['consistency']>(['paper', 'strict']);
       const workloads: Workload[] = [0, 1].map((client) => ({
@@ -78,14 +87,12 @@ export function underLoad({
       if (script !== undefined) workloads.push({ kind: 'script', steps: script(cluster) });
       return { settings, faults: faults(streams.stream('faults'), cluster) };
     },
-    withLiveness: withBarkfsLiveness,
-    build(plan, bugId) {
-      const world = buildBarkfsWorld(plan, bugId);
-      if (atTheEnd === undefined) return world;
-      const last = { atMicros: RUN_MICROS, ...atTheEnd(clusterOptions(plan.settings)) };
-      return { ...world, deadlines: [...(world.deadlines ?? []), last] };
-    },
-  };
+    deadlines: (settings) => [
+      ...barkfsDeadlines(settings),
+      ...(atTheEnd === undefined ? [] : [{ atMicros: RUN_MICROS, ...atTheEnd(clusterOptions(settings)) }]),
+    ],
+    liveness: barkfsLiveness,
+  });
 }
 
 /** Draws a time from a range in milliseconds. */

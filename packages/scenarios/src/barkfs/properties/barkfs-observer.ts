@@ -7,7 +7,7 @@
 import type { BarkfsMessage, BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import type { Fault, Micros, NodeId } from '@barksim/authoring';
 import { findFaultDefinition, targetsOf } from '@barksim/authoring/faults';
-import type { ObserverFactory } from '@barksim/authoring/observers';
+import type { Observer, Reporter, WorldView } from '@barksim/authoring/observers';
 import { checkReplicasAgree, checkDurability } from './durability-checks.ts';
 import { checkGarbage } from './garbage-checks.ts';
 import { checkHistory } from './history-checks.ts';
@@ -45,62 +45,65 @@ export interface PlannedFaults {
   readonly quietFromMicros: Micros | null;
 }
 
-export function barkfsObserver(options: BarkfsOptions, { faults, quietFromMicros }: PlannedFaults): ObserverFactory {
+export function barkfsObserver(
+  view: WorldView,
+  report: Reporter,
+  options: BarkfsOptions,
+  { faults, quietFromMicros }: PlannedFaults,
+): Observer {
   const damaged = new Set(faults.filter(mayCorruptReplicas).flatMap(targetsOf));
   // A target can be a role, which any server may have.
   const hasDiskFaults = (server: NodeId): boolean =>
     damaged.has(server) || [...damaged].some((target) => typeof target === 'string');
-  return (view, report) => {
-    const context: ObserverContext = {
-      view,
-      report,
-      options,
-      quietFromMicros,
-      hasBoundedDrift: faults.every(
-        (fault) => fault.kind !== 'clock-drift' || Math.abs(fault.driftPpm) <= options.maxDriftPpm,
-      ),
-      hasDiskFaults,
-      state: newObserverState(),
-    };
-    const firstServer = options.masters.length;
-    const firstClient = firstServer + options.chunkServers.length;
-    let sent: SentMessage[] = [];
-    return {
-      onSend(from, to, message: BarkfsMessage) {
-        if (CHECKED_TYPES.has(message.type)) sent.push({ from, to, message });
-      },
-      afterEvent(node) {
-        if (node >= firstClient) checkHistory(context);
-        else if (node >= firstServer) checkServer(context, node);
-        else if (node >= 0) checkMaster(context, node);
-        if (sent.length > 0) {
-          for (const { from, to, message } of sent) checkMessage(context, from, to, message);
-          sent = [];
-        }
-      },
-      afterAbort(node) {
-        if (node < firstServer) checkMaster(context, node);
-        else if (node < firstClient) onServerAbort(context, node);
-      },
-      onBoot(node) {
-        if (node < firstServer) context.state.appliedBy.delete(node);
-        else if (node < firstClient) onServerBoot(context, node);
-      },
-      atTheEnd() {
-        for (const handle of context.state.ledgers.keys()) {
-          checkDurability(context, handle);
-          checkReplicasAgree(context, handle);
-        }
-        checkFinalMetadata(context);
-        checkGarbage(context);
-        checkRest(context);
-      },
-      save: () => context.state,
-      load(saved: ObserverState) {
-        context.state = saved;
+  const context: ObserverContext = {
+    view,
+    report,
+    options,
+    quietFromMicros,
+    hasBoundedDrift: faults.every(
+      (fault) => fault.kind !== 'clock-drift' || Math.abs(fault.driftPpm) <= options.maxDriftPpm,
+    ),
+    hasDiskFaults,
+    state: newObserverState(),
+  };
+  const firstServer = options.masters.length;
+  const firstClient = firstServer + options.chunkServers.length;
+  let sent: SentMessage[] = [];
+  return {
+    onSend(from, to, message: BarkfsMessage) {
+      if (CHECKED_TYPES.has(message.type)) sent.push({ from, to, message });
+    },
+    afterEvent(node) {
+      if (node >= firstClient) checkHistory(context);
+      else if (node >= firstServer) checkServer(context, node);
+      else if (node >= 0) checkMaster(context, node);
+      if (sent.length > 0) {
+        for (const { from, to, message } of sent) checkMessage(context, from, to, message);
         sent = [];
-      },
-    };
+      }
+    },
+    afterAbort(node) {
+      if (node < firstServer) checkMaster(context, node);
+      else if (node < firstClient) onServerAbort(context, node);
+    },
+    onBoot(node) {
+      if (node < firstServer) context.state.appliedBy.delete(node);
+      else if (node < firstClient) onServerBoot(context, node);
+    },
+    atTheEnd() {
+      for (const handle of context.state.ledgers.keys()) {
+        checkDurability(context, handle);
+        checkReplicasAgree(context, handle);
+      }
+      checkFinalMetadata(context);
+      checkGarbage(context);
+      checkRest(context);
+    },
+    save: () => context.state,
+    load(saved: ObserverState) {
+      context.state = saved;
+      sent = [];
+    },
   };
 }
 

@@ -2,6 +2,8 @@
  * Follows the log of the masters, and checks the operations that they apply. Keeps its own metadata, because each master
  * may lag behind, and may restart.
  */
+import type { NodeId } from '@barksim/authoring';
+import { digest } from '@barksim/authoring/nodes';
 import type { OnceHeader } from '@barksim/authoring/rpc';
 import {
   applyMasterOperation,
@@ -14,8 +16,6 @@ import {
   type OperationResult,
 } from '@barksim/barkfs-nodes/barkfs';
 import { SERVICE, type LogEntry } from '@barksim/barkfs-nodes/raft';
-import type { NodeId } from '@barksim/authoring';
-import { digest } from '@barksim/authoring/nodes';
 import { copyLedger } from './chunk-ledger.ts';
 import { checkChangedFiles, checkNothingToRestore, checkReferences, recordChunksOf } from './file-checks.ts';
 import { parentOf } from './namespace-model.ts';

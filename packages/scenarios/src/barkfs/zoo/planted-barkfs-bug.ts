@@ -1,11 +1,21 @@
 /** A known bug of GFS-like systems: the correct programs with one rule replaced, or with one program wrapped. */
 import type { PlantedBug } from '@barksim/authoring/faults';
-import type { ProgramChanges } from '../programs.ts';
+import type { AnyProgram } from '@barksim/authoring/nodes';
+import { makeBarkfsPrograms, type ProgramChanges } from '../programs.ts';
 
-export interface PlantedBarkfsBug extends PlantedBug, ProgramChanges {}
+export interface PlantedBarkfsBug extends PlantedBug, ProgramChanges {
+  programs(): { readonly m: AnyProgram; readonly cs: AnyProgram; readonly c: AnyProgram };
+}
 
-/** Fills in the names of the replaced rules. */
-export function barkfsBug(bug: Omit<PlantedBarkfsBug, 'replaces'>): PlantedBarkfsBug {
+/** Fills in the names of the replaced rules, and the programs. */
+export function barkfsBug(bug: Omit<PlantedBarkfsBug, 'replaces' | 'programs'>): PlantedBarkfsBug {
   const rules = { ...bug.masterRules, ...bug.chunkServerRules, ...bug.fileClientRules, ...bug.raftRules };
-  return { ...bug, replaces: Object.keys(rules) };
+  return {
+    ...bug,
+    replaces: Object.keys(rules),
+    programs() {
+      const { master, chunkServer, fileClient } = makeBarkfsPrograms(bug);
+      return { m: master, cs: chunkServer, c: fileClient };
+    },
+  };
 }

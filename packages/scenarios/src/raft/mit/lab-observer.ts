@@ -1,10 +1,10 @@
 /**
- * The observer of a lab test. Adds the budgets of the test to the properties of Raft. A message that exceeds its budget
+ * The observer of a lab test. It checks the budgets of the test. A message that exceeds its budget
  * is a violation when it is sent.
  */
 import { SNAPSHOT_CELL, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
-import type { Observer, ObserverFactory, Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Observer, Reporter, WorldView } from '@barksim/authoring/observers';
 import type { Budget, Counted, LabSettings } from './lab-settings.ts';
 import { MESSAGE_BUDGET, STORAGE_BUDGET } from './property-names.ts';
 
@@ -20,7 +20,6 @@ const REQUESTS: ReadonlySet<RaftMessage['type']> = new Set<RaftMessage['type']>(
 ]);
 
 interface LabMemory {
-  readonly raft: unknown;
   readonly counts: number[];
   readonly settled: number;
   readonly longestLog: number;
@@ -30,12 +29,7 @@ interface LabMemory {
 /** Coverage contains the length of the longest log under this name. */
 export const LONGEST_LOG = 'mit/longest-log';
 
-export function labObserver(raft: ObserverFactory, settings: LabSettings): ObserverFactory {
-  return (view, report) => new LabObserver(raft(view, report), view, report, settings);
-}
-
-class LabObserver implements Observer {
-  readonly #raft: Observer;
+export class LabObserver implements Observer {
   readonly #view: WorldView;
   readonly #report: Reporter;
   readonly #clusterSize: number;
@@ -50,8 +44,7 @@ class LabObserver implements Observer {
   #longestLog = 0;
   #snapshotIndices: number[] = [];
 
-  constructor(raft: Observer, view: WorldView, report: Reporter, settings: LabSettings) {
-    this.#raft = raft;
+  constructor(view: WorldView, report: Reporter, settings: LabSettings) {
     this.#view = view;
     this.#report = report;
     this.#clusterSize = settings.raft.clusterSize;
@@ -63,13 +56,8 @@ class LabObserver implements Observer {
   }
 
   afterEvent(node: NodeId): void {
-    this.#raft.afterEvent(node);
     if (node >= 0 && node < this.#clusterSize) this.#checkStorage(node);
     this.#settle(this.#view.nowMicros);
-  }
-
-  afterAbort(node: NodeId): void {
-    this.#raft.afterAbort?.(node);
   }
 
   #checkStorage(node: NodeId): void {
@@ -92,7 +80,6 @@ class LabObserver implements Observer {
   }
 
   onSend(from: NodeId, to: NodeId, message: RaftMessage): void {
-    this.#raft.onSend?.(from, to, message);
     if (from >= this.#clusterSize) return;
     const now = this.#view.nowMicros;
     for (let i = this.#settled; i < this.#budgets.length; i += 1) {
@@ -123,18 +110,15 @@ class LabObserver implements Observer {
   }
 
   onBoot(node: NodeId): void {
-    this.#raft.onBoot?.(node);
     if (node < this.#clusterSize) this.#snapshotIndices[node] = (this.#view.stateOf(node) as RaftState).snapshotIndex;
   }
 
   atTheEnd(): void {
     this.#settle(this.#view.nowMicros);
-    this.#raft.atTheEnd?.();
   }
 
   save(): LabMemory {
     return {
-      raft: this.#raft.save(),
       counts: this.#counts.slice(),
       settled: this.#settled,
       longestLog: this.#longestLog,
@@ -143,7 +127,6 @@ class LabObserver implements Observer {
   }
 
   load(saved: LabMemory): void {
-    this.#raft.load(saved.raft);
     this.#counts = saved.counts.slice();
     this.#settled = saved.settled;
     this.#longestLog = saved.longestLog;

@@ -1,10 +1,12 @@
 /** Turns a test of the MIT labs into a scenario. */
-import { MILLISECOND, type Micros, type RandomStream, type Scenario } from '@barksim/authoring';
-import type { Plan, PlantedBug } from '@barksim/authoring/faults';
+import { defineScenario, MILLISECOND, type Micros, type RandomStream, type Scenario } from '@barksim/authoring';
+import type { DrawnRun } from '@barksim/authoring/faults';
 import { DEFAULT_RAFT_SETTINGS, type RaftSettings } from '../settings.ts';
 import { raftZoo } from '../zoo/index.ts';
+import type { PlantedRaftBug } from '../zoo/planted-raft-bug.ts';
+import { labCluster } from './lab-cluster.ts';
 import { LabScript } from './lab-script.ts';
-import { buildLabWorld } from './lab-world.ts';
+import type { LabSettings } from './lab-settings.ts';
 import { AGREEMENT } from './property-names.ts';
 
 /** By default, the tester is the only client, and servers take no snapshots. */
@@ -39,26 +41,24 @@ export interface LabTest {
 
 export function labScenario(test: LabTest): Scenario {
   const { name, title, summary, description, durationMicros, bugs = [], expectedCoverage = [] } = test;
-  return {
+  return defineScenario({
+    ...labCluster(test.servers),
     name,
     summary,
     description: `MIT 6.5840, ${title}. ${description}`,
-    durationMicros,
+    duration: durationMicros,
     bugs: raftZoo.filter(({ id }) => bugs.includes(id)).map(withAgreement),
     expectedCoverage,
-    draw: (streams) => drawPlan(test, streams.stream('script')),
-    // The checks of a test expect the faults of its script.
-    drawWithoutFaults: (streams) => drawPlan(test, streams.stream('script')),
-    build: buildLabWorld,
-  };
+    draw: (streams) => drawScript(test, streams.stream('script')),
+  });
 }
 
 /** A bug that stops the cluster violates a demand of the test before it violates a deadline of Raft. */
-function withAgreement(bug: PlantedBug): PlantedBug {
+function withAgreement(bug: PlantedRaftBug): PlantedRaftBug {
   return { ...bug, expectedProperties: [...bug.expectedProperties, AGREEMENT] };
 }
 
-function drawPlan(test: LabTest, random: RandomStream): Plan {
+function drawScript(test: LabTest, random: RandomStream): DrawnRun<LabSettings> {
   const script = new LabScript(test.servers, random);
   script.waitBetween(900 * MILLISECOND, 1_000 * MILLISECOND);
   test.write(script);
@@ -76,5 +76,6 @@ function drawPlan(test: LabTest, random: RandomStream): Plan {
       maxSnapshotChars: test.maxSnapshotChars ?? null,
     },
     faults: script.faults,
+    requiresFaults: true,
   };
 }

@@ -1,11 +1,14 @@
 /** A known Raft bug: the correct protocol with one rule replaced, or with its program wrapped. */
+import type { PlantedBug } from '@barksim/authoring/faults';
+import type { AnyProgram } from '@barksim/authoring/nodes';
 import {
   correctClientRules,
   correctRaftRules,
+  makeKeyValueClient,
+  makeRaftProgram,
   type KeyValueClientRules,
   type RaftRules,
 } from '@barksim/barkfs-nodes/raft';
-import type { PlantedBug } from '@barksim/authoring/faults';
 import type { RaftWrapper } from './wrappers.ts';
 
 /** Faults and features without which a bug has no effect. */
@@ -27,25 +30,24 @@ export type RaftBugNeed =
 
 export interface PlantedRaftBug extends PlantedBug {
   readonly needs: readonly RaftBugNeed[];
-  readonly rules: RaftRules;
-  readonly clientRules: KeyValueClientRules;
-  /** Wraps the server's program, for bugs that no rule decides. See `wrappers.ts`. */
-  readonly wrap?: RaftWrapper;
-}
-
-interface BugDefinition extends Omit<PlantedRaftBug, 'replaces' | 'rules' | 'clientRules'> {
   /** The faulty rule, for bugs of servers. */
   readonly rules?: Partial<RaftRules>;
   /** The faulty rule, for bugs of clients. */
   readonly clientRules?: Partial<KeyValueClientRules>;
+  /** Wraps the server's program, for bugs that no rule decides. See `wrappers.ts`. */
+  readonly wrap?: RaftWrapper;
+  programs(): { readonly n: AnyProgram; readonly c: AnyProgram };
 }
 
-/** Completes the rule tables with the correct rules. */
-export function raftBug({ rules = {}, clientRules = {}, ...bug }: BugDefinition): PlantedRaftBug {
+/** Fills in the names of the replaced rules, and the programs. */
+export function raftBug(bug: Omit<PlantedRaftBug, 'replaces' | 'programs'>): PlantedRaftBug {
+  const { rules, clientRules, wrap } = bug;
   return {
     ...bug,
-    replaces: [...Object.keys(rules), ...Object.keys(clientRules)],
-    rules: { ...correctRaftRules, ...rules },
-    clientRules: { ...correctClientRules, ...clientRules },
+    replaces: Object.keys({ ...rules, ...clientRules }),
+    programs() {
+      const server = makeRaftProgram({ ...correctRaftRules, ...rules });
+      return { n: wrap?.(server) ?? server, c: makeKeyValueClient({ ...correctClientRules, ...clientRules }) };
+    },
   };
 }

@@ -16,7 +16,7 @@ import {
   type SwarmException,
   type SwarmExceptions,
 } from '@barksim/authoring/faults';
-import { QUIET_FROM_MICROS, type RegisterSettings } from '../settings.ts';
+import { QUIET_FROM_MICROS, type RegisterSettings } from './settings.ts';
 
 /** Faults that only the first replica gets. A misdirected read may cause a wrong write. */
 const FORGETFUL: readonly FaultKind[] = [

@@ -1,0 +1,242 @@
+/** Validates the options of `defineScenario`. An option that nothing reads would let a scenario pass untested. */
+import {
+  checkLinkOptions,
+  checkName,
+  checkOptionNames,
+  ContractError,
+  EXPOSED,
+  formatMicros,
+  MILLISECOND,
+  QUIET_LINK,
+  RULES,
+  runCheck,
+  type DiskOptions,
+  type LinkOptions,
+  type Micros,
+  type OptionNames,
+} from '@barksim/sim-core';
+import { toMicros } from './duration.ts';
+import type { ExploreOptions } from './explore-scope.ts';
+import type { FaultPlan } from './faults.ts';
+import { checkProgram, type Cluster, type GroupProgram, type Groups } from './groups.ts';
+import type { LivenessOptions } from './liveness.ts';
+import type { Check, Property } from './properties/property.ts';
+import { forRun, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
+
+type Options = ScenarioOptions<Groups, any>;
+
+const SCENARIO: OptionNames<Options> = {
+  name: true,
+  summary: true,
+  description: true,
+  settings: true,
+  draw: true,
+  nodes: true,
+  network: true,
+  disk: true,
+  duration: true,
+  faults: true,
+  faultsEnd: true,
+  budget: true,
+  roles: true,
+  always: true,
+  atTheEnd: true,
+  properties: true,
+  observers: true,
+  deadlines: true,
+  liveness: true,
+  disable: true,
+  expectedCoverage: true,
+  bugs: true,
+  simplifications: true,
+  explore: true,
+  narrated: true,
+};
+
+const EXPLORE: OptionNames<ExploreOptions<string, unknown>> = {
+  nodes: true,
+  within: true,
+  relevant: true,
+  symmetric: true,
+  stopClocks: true,
+  messages: true,
+  timers: true,
+  crashes: true,
+  duplicates: true,
+  operations: true,
+};
+
+const DRAWN_RUN: OptionNames<DrawnRun<unknown>> = { settings: true, faults: true, inputs: true, requiresFaults: true };
+
+const LIVENESS: OptionNames<LivenessOptions> = {
+  within: true,
+  ppm: true,
+  adaptSettings: true,
+  property: true,
+  expected: true,
+  chooseCore: true,
+  begin: true,
+  check: true,
+};
+
+const LINK: OptionNames<LinkOptions> = {
+  delay: true,
+  lossPpm: true,
+  duplicatePpm: true,
+  duplicateSpreadMicros: true,
+  reorderPpm: true,
+  reorderWindowMicros: true,
+  fifo: true,
+  burstLoss: true,
+  corruptPpm: true,
+  checksummed: true,
+  bytesPerSecond: true,
+  queueLimit: true,
+};
+
+const DISK: OptionNames<DiskOptions> = {
+  syncMinMicros: true,
+  syncMaxMicros: true,
+  syncDelay: true,
+  readDelay: true,
+  restartMicros: true,
+};
+
+/** Throws ContractError if an option is unknown or missing. */
+export function checkOptions(options: Options): void {
+  checkOptionNames(options, SCENARIO, 'defineScenario()');
+  const { name, nodes, explore = {}, disable = [] } = options;
+  if (typeof name !== 'string' || name === '') throw new ContractError('the scenario has no name: expected `name`');
+  if (nodes === undefined || Array.isArray(nodes))
+    throw new ContractError('invalid `nodes`: expected programs by group, such as { server, client: [2, client] }');
+  checkOptionNames(explore, EXPLORE, '`explore`');
+  if (options.settings !== undefined && options.draw !== undefined)
+    throw new ContractError(
+      'the scenario has `settings` and `draw`: expected one of them; `draw` returns the settings',
+    );
+  for (const option of ['observers', 'simplifications'] as const) {
+    const list = options[option] ?? [];
+    if (!Array.isArray(list) || !list.every(isFunction))
+      throw new ContractError(`invalid \`${option}\`: expected a list of functions`);
+  }
+  if (!Array.isArray(disable))
+    throw new ContractError("invalid `disable`: expected a list such as ['process/answers']");
+  for (const rule of disable) checkName(String(rule).split(':')[0]!, RULES, `rule '${rule}' to disable`);
+}
+
+/** Throws ContractError unless this is a result of the option `draw`. */
+export function checkDrawnRun(run: DrawnRun<unknown>): DrawnRun<unknown> {
+  checkOptionNames(run, DRAWN_RUN, 'the result of `draw`');
+  if (run.settings !== undefined && Array.isArray(run.faults)) return run;
+  throw new ContractError(
+    'invalid result of `draw`: expected { settings, faults }, such as { settings: {}, faults: [] }',
+  );
+}
+
+/** Checks the options that may depend on the settings of a run. Throws ContractError. */
+export function checkRunOptions(options: Options, settings: unknown): void {
+  const network = forRun(options.network ?? {}, settings);
+  const hasLinks = typeof network === 'object' && 'defaults' in network;
+  if (hasLinks) checkOptionNames(network, { defaults: true, links: true }, '`network`');
+  const link = hasLinks ? network.defaults : network;
+  checkOptionNames(link, LINK, '`network`');
+  checkLinkOptions({ ...QUIET_LINK, ...link }, '`network`');
+  checkOptionNames(forRun(options.disk ?? {}, settings), DISK, '`disk`');
+  if (options.liveness === undefined) return;
+  const liveness = forRun(options.liveness, settings);
+  checkOptionNames(liveness, LIVENESS, '`liveness`');
+  toMicros(liveness.within, '`liveness.within`');
+}
+
+/** Drawn faults need some time to start and to end. */
+const MIN_DURATION: Micros = 200 * MILLISECOND;
+
+/** Throws ContractError if faults cannot happen within a run. */
+export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: Micros, endMicros: Micros | null): void {
+  const run = `a run lasts ${formatMicros(durationMicros)}`;
+  if (endMicros !== null && endMicros > durationMicros)
+    throw new ContractError(`\`faultsEnd\` is ${formatMicros(endMicros)}, but ${run}: expected a longer \`duration\``);
+  if (isDrawn && durationMicros < MIN_DURATION)
+    throw new ContractError(
+      `${run}, which is too short for faults: expected a \`duration\` such as '30s'; a number means microseconds`,
+    );
+  if (isDrawn && endMicros !== null && endMicros < MIN_DURATION / 2)
+    throw new ContractError(
+      `\`faultsEnd\` is ${formatMicros(endMicros)}, which is too early for faults: expected '6s' or so`,
+    );
+  const late = fixed.find(({ at }) => at > durationMicros);
+  if (late !== undefined)
+    throw new ContractError(
+      `the fault ${late.kind} starts at ${formatMicros(late.at)}, but ${run}: expected a longer \`duration\``,
+    );
+}
+
+/** Returns coverage such as `exposed/orders`, for each value that the source of a check reads by its name. */
+export function exposedValuesIn({ always = {}, atTheEnd = {} }: Pick<Options, 'always' | 'atTheEnd'>): string[] {
+  const source = [...Object.values(always), ...Object.values(atTheEnd)].join('\n');
+  const reads = source.matchAll(/\.exposed(?:\??\.([\w$]+)\b(?!\()|(?:\?\.)?\[['"]([^'"]+)['"]\])/g);
+  return [...new Set([...reads].map(([, member, key]) => `${EXPOSED}${member ?? key}`))];
+}
+
+/** Throws ContractError if an option names a group that the scenario does not have. */
+export function checkGroupNames({ bugs = {} }: Options, faultsOn: readonly string[] = [], { roster }: Cluster): void {
+  const groups = Object.keys(roster.groups);
+  for (const group of faultsOn) checkName(group, groups, `group '${group}' in \`faults.on\``);
+  // The programs of a listed bug are created when it is planted.
+  for (const [bug, programs] of Object.entries(Array.isArray(bugs) ? {} : bugs)) {
+    for (const [group, program] of Object.entries(programs as object)) {
+      checkName(group, groups, `group '${group}' in the bug '${bug}'`);
+      checkProgram(program as GroupProgram, group);
+    }
+  }
+}
+
+/** Returns the properties of `always`, `atTheEnd` and `properties`. Throws ContractError if one is invalid. */
+export function readProperties(options: Options, locate: () => string | undefined): Property[] {
+  const fromChecks = (option: 'always' | 'atTheEnd', isChecked: Property['isChecked']): Property[] =>
+    readChecks(option, options[option] ?? {}).map(([name, check]) => ({
+      name,
+      isChecked,
+      check(nodes, moment) {
+        const seen = runCheck(name, () => check(nodes, moment), locate);
+        return seen === undefined ? undefined : { seen };
+      },
+    }));
+  const { properties = [] } = options;
+  if (!Array.isArray(properties) || !properties.every(isProperty))
+    throw new ContractError('invalid `properties`: expected a list such as [linearizable()]; put checks into `always`');
+  return [
+    ...fromChecks('always', 'always'),
+    ...fromChecks('atTheEnd', ({ durationMicros }) => durationMicros),
+    ...properties,
+  ];
+}
+
+function readChecks(option: string, checks: Readonly<Record<string, Check>>): [name: string, check: Check][] {
+  if (Object.prototype.toString.call(checks) !== '[object Object]' || !Object.values(checks).every(isFunction))
+    throw new ContractError(
+      `invalid \`${option}\`: expected functions by name, such as { 'all are done': (nodes) => … }`,
+    );
+  const [name] = Object.entries(checks).find(([, check]) => dropsComparison(check)) ?? [];
+  if (name !== undefined)
+    throw new ContractError(
+      `the check '${name}' compares values, but has no result: expected \`return\` in its braces`,
+    );
+  return Object.entries(checks);
+}
+
+/** Recognizes `(nodes) => { a === b; }`, which can never fail: its body neither returns, throws nor calls anything. */
+function dropsComparison(check: Check): boolean {
+  const [, body = ''] = /(?:=>|\))\s*\{([^(){}]*)\}$/.exec(String(check)) ?? [];
+  return /[=!]=|[<>]/.test(body) && !/\b(?:return|throw)\b/.test(body);
+}
+
+function isFunction(value: unknown): boolean {
+  return typeof value === 'function';
+}
+
+function isProperty(property: Partial<Property> | undefined): boolean {
+  const { name, isChecked, check } = property ?? {};
+  const hasTime = isChecked === 'always' || isChecked === 'at the end' || isFunction(isChecked);
+  return typeof name === 'string' && hasTime && isFunction(check);
+}

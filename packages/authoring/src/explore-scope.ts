@@ -1,0 +1,52 @@
+/** The option `explore`. */
+import { ContractError, type ExploreBounds, type ExploreScope } from '@barksim/sim-core';
+import type { FaultPlan } from './faults.ts';
+import type { ClusterFor, NodeCounts } from './groups.ts';
+
+/** The cluster and the limits of `barksim explore`. Small numbers go a long way: most bugs need few nodes and events. */
+export interface ExploreOptions<Name extends string, Views> extends Partial<ExploreBounds> {
+  /** Number of nodes by group. Default: at most three servers and two clients in a group. */
+  readonly nodes?: { readonly [Group in Name]?: number };
+  /** The search does not continue from a state for which this returns false, such as `terms <= 2`. */
+  readonly within?: (nodes: Views) => boolean;
+  /** Returns the part of a state that matters, by group. States that differ only in other parts are searched once. */
+  readonly relevant?: { readonly [Group in Name]?: (state: any) => unknown };
+  /** Groups of interchangeable nodes. States that differ only in the order of these nodes are searched once. */
+  readonly symmetric?: readonly NoInfer<Name>[];
+  /** Accepts programs that depend on clocks, and searches only runs in which no time passes. Default: false. */
+  readonly stopClocks?: boolean;
+}
+
+/** `settings` are those of the seed that is explored. */
+export function exploreScope(
+  { nodes, within, relevant, symmetric = [], stopClocks = false, ...bounds }: ExploreOptions<string, any>,
+  settings: unknown,
+  clusterFor: ClusterFor,
+  faults: FaultPlan,
+): Omit<ExploreScope, 'losesMessages'> {
+  const whole = clusterFor({ settings });
+  const nodeCounts = {
+    ...whole.countsOfAtMost(2, 'clients'),
+    ...whole.countsOfAtMost(3, 'servers'),
+    ...(nodes as NodeCounts | undefined),
+  };
+  const cluster = clusterFor({ settings, nodeCounts });
+  const { servers } = cluster.faultTargets(faults.on);
+  return {
+    plan: { settings, nodeCounts, faults: [] },
+    bounds: { crashes: faults.allows('crash') ? 1 : 0, ...bounds },
+    servers,
+    symmetric: [...new Set(symmetric)].map((group) => {
+      const { groups } = cluster.roster;
+      if (Object.hasOwn(groups, group)) return groups[group]!;
+      throw new ContractError(
+        `unknown group '${group}' in \`explore.symmetric\`: expected one of ${Object.keys(groups).join(', ')}`,
+      );
+    }),
+    stopsClocks: stopClocks,
+    ...(within !== undefined && { isWithin: (view) => within(cluster.view(view)) }),
+    ...(relevant !== undefined && {
+      relevantState: (node, state) => relevant[cluster.groupOf(node)]?.(state) ?? state,
+    }),
+  };
+}

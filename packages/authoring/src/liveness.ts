@@ -1,0 +1,95 @@
+/** The option `liveness`. `sim-core/src/liveness/liveness.ts` describes the phase. */
+import {
+  ContractError,
+  formatMicros,
+  SECOND,
+  shuffled,
+  type LivenessCore,
+  type LivenessDemand,
+  type Micros,
+  type NodeId,
+  type Plan,
+  type RandomStream,
+  type RandomStreams,
+  type WorldView,
+} from '@barksim/sim-core';
+import { toMicros, type Duration } from './duration.ts';
+
+/**
+ * The liveness phase heals a core of nodes permanently, while all other faults stay. By default, the core is a random
+ * bare majority of each group of servers, and all clients. Each client must then complete an operation.
+ */
+export interface LivenessOptions<Settings = any> extends Partial<LivenessDemand> {
+  /** Time limit for the core, such as `'5s'`. */
+  readonly within: Duration;
+  /** Probability that a run has the phase, in parts per million. `--liveness` gives it to all. Default: 150,000. */
+  readonly ppm?: number;
+  /** Returns the settings for a run with the phase, if the system needs others. Default: the same. */
+  adaptSettings?(settings: Settings): Settings;
+}
+
+const DEFAULT_PPM = 150_000;
+const STREAM = 'plan/liveness';
+
+/** The system has started by then. */
+export const EARLIEST_PHASE_MICROS: Micros = SECOND;
+
+export function drawsPhase({ ppm = DEFAULT_PPM }: LivenessOptions, streams: RandomStreams): boolean {
+  return ppm > 0 && streams.stream(STREAM).chance(ppm);
+}
+
+/** Adds a liveness phase to the plan. It starts while faults are still active. */
+export function withPhase(plan: Plan, options: LivenessOptions, faultsEndMicros: Micros, streams: RandomStreams): Plan {
+  const atMicros = streams.stream(STREAM).int(Math.min(EARLIEST_PHASE_MICROS, faultsEndMicros), faultsEndMicros);
+  return {
+    ...plan,
+    settings: options.adaptSettings?.(plan.settings) ?? plan.settings,
+    liveness: { atMicros, boundMicros: boundOf(options), core: null },
+  };
+}
+
+/** `servers` has the nodes of each group of servers. */
+export function demandOf(options: LivenessOptions, servers: readonly (readonly NodeId[])[]): LivenessDemand {
+  const boundMicros = boundOf(options);
+  const goal = options.check === undefined ? 'each client completes an operation' : 'the healed nodes make progress';
+  const {
+    property = 'a healed core makes progress',
+    expected = `${goal} within ${formatMicros(boundMicros)}, while the other nodes stay faulty`,
+    chooseCore = (view, random) => chooseMajorities(view, random, servers),
+    check = (view, { clients }) => findWaitingClient(view, clients, view.nowMicros - boundMicros),
+    begin,
+  } = options;
+  return { property, expected, chooseCore, check, ...(begin && { begin }) };
+}
+
+function boundOf({ within }: LivenessOptions): Micros {
+  return toMicros(within, '`liveness.within`');
+}
+
+function chooseMajorities(
+  { nodeCount }: WorldView,
+  random: RandomStream,
+  servers: readonly (readonly NodeId[])[],
+): LivenessCore {
+  const clients = Array.from({ length: nodeCount }, (_, node) => node).filter((node) => !servers.flat().includes(node));
+  const majorities = servers.flatMap((group) => shuffled(random, group).slice(0, (group.length >> 1) + 1));
+  return { members: [...majorities, ...clients], clients };
+}
+
+/** An operation that started before the phase does not count: its reply may have been in flight. */
+function findWaitingClient(view: WorldView, clients: readonly NodeId[], sinceMicros: Micros): string | undefined {
+  const operations = view.history.operations.filter(({ client }) => clients.includes(client));
+  if (operations.length === 0) {
+    throw new ContractError(
+      'the liveness phase has nothing to check, because no client has recorded an operation: expected clients such ' +
+        'as storeClients(), the servers in `faults.on`, or `liveness.check`',
+    );
+  }
+  const served = new Set(
+    operations
+      .filter(({ outcome, invokedAtMicros }) => outcome === 'ok' && invokedAtMicros >= sinceMicros)
+      .map(({ client }) => client),
+  );
+  const waiting = operations.find(({ client }) => !served.has(client));
+  return waiting && `${view.nameOf(waiting.client)} has completed none since ${formatMicros(sinceMicros)}`;
+}

@@ -1,0 +1,217 @@
+/** The options of `defineScenario` that the swarms of Raft and BarkFS need. */
+import { NO_FAULTS, runSeed, SeededStreams } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { simplifySettings } from '../src/entries/faults.ts';
+import type { NodeProgram } from '../src/entries/nodes.ts';
+import type { CreateObserver } from '../src/entries/observers.ts';
+import { endCall, newCaller, onCallTimer, startCall, type CallTimer } from '../src/entries/rpc.ts';
+import { defineScenario, group, program, SECOND, storeClients, type Fault, type Node } from '../src/index.ts';
+
+const idle = program({ start: () => ({}) });
+const crash: Fault = { kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND };
+const seeds = (count: number): string[] => Array.from({ length: count }, (_, seed) => `${seed}`);
+
+const greeter = program({
+  start(node: Node<{ type: 'hello' }>) {
+    node.sendToPeers({ type: 'hello' });
+    return {};
+  },
+  on: { hello() {} },
+});
+
+describe('drawn settings', () => {
+  const keeper: NodeProgram<{ value: number }, never, never, number> = {
+    kind: 'keeper',
+    messageTypes: [],
+    timerTypes: [],
+    start: (_host, value) => ({ value }),
+    onMessage() {},
+    onTimer() {},
+  };
+  const scenario = defineScenario({
+    name: 'drawn',
+    settings: (random) => ({ count: random.int(0, 3), lossPpm: random.int(1, 100), syncMicros: random.int(1, 100) }),
+    nodes: ({ count }) => ({
+      first: group(idle, { names: ['only'] }),
+      keeper: group(keeper, {
+        count,
+        options: (position, id) => 10 * position + id,
+        clock: (at) => ({ driftPpm: at }),
+      }),
+    }),
+    network: ({ lossPpm }) => ({ lossPpm }),
+    disk: ({ syncMicros }) => ({ syncMinMicros: syncMicros, syncMaxMicros: syncMicros }),
+    simplifications: simplifySettings([(settings) => ({ ...settings, lossPpm: 0 })]),
+  });
+  const settings = { count: 2, lossPpm: 7, syncMicros: 9 };
+
+  it('decide the network, the disks, and the options and clocks of single nodes', () => {
+    expect(scenario.build({ settings, faults: [] })).toMatchObject({
+      network: { defaults: { lossPpm: 7 } },
+      disk: { syncMinMicros: 9 },
+      nodes: [{ name: 'only' }, { name: 'keeper1', options: 1 }, { options: 12, clock: { driftPpm: 1 } }],
+    });
+  });
+
+  it('may leave a group empty', () => {
+    expect(scenario.build({ settings: { ...settings, count: 0 }, faults: [] }).nodes).toHaveLength(1);
+  });
+
+  it('are simplified first in the ways of the scenario', () => {
+    expect(scenario.simplifications![0]!({ settings, faults: [] }, 0)?.settings.lossPpm).toBe(0);
+  });
+});
+
+describe('faults of `draw`', () => {
+  const define = (requiresFaults: boolean, faults: Fault[] = [crash]) =>
+    defineScenario({
+      name: 'own',
+      nodes: { server: [5, idle] },
+      draw: () => ({ settings: {}, faults, requiresFaults }),
+    });
+
+  it('are left out of the run without faults, unless the checks require them', () => {
+    expect(runSeed(define(false), '1').plan.faults).toEqual([crash]);
+    expect(runSeed(define(false), NO_FAULTS).plan.faults).toEqual([]);
+    expect(runSeed(define(true), NO_FAULTS).plan.faults).toEqual([crash]);
+  });
+
+  it('may damage disks', () => {
+    const { coverage } = runSeed(define(false, [{ ...crash, kind: 'crash-and-wipe' }]), '1');
+    expect(coverage).toMatchObject({ 'fault/crash-and-wipe': 1 });
+  });
+
+  it('keep all nodes when the run is simplified', () => {
+    const scenario = define(false);
+    const plan = scenario.draw(new SeededStreams('1'));
+    expect(scenario.simplifications!.map((simplify) => simplify(plan, 0)?.nodeCounts).filter(Boolean)).toEqual([]);
+  });
+});
+
+describe('observers', () => {
+  const atMostMessages =
+    (limit: number): CreateObserver =>
+    (_view, report) => {
+      let count = 0;
+      return {
+        afterEvent() {},
+        onSend(from) {
+          count += 1;
+          if (count > limit) report.violation(`at most ${limit}`, `${limit} messages`, `${count}`, [from]);
+        },
+        save: () => count,
+        load: (saved) => (count = saved),
+      };
+    };
+
+  it('see sent messages, beside other observers and checks', () => {
+    const violationWith = (...limits: number[]) => {
+      const observers = limits.map(atMostMessages);
+      const scenario = defineScenario({ name: 'a', nodes: { n: [3, greeter] }, observers, always: { a: () => true } });
+      return runSeed(scenario, '1').violations[0]?.property;
+    };
+    expect([violationWith(6, 7), violationWith(6, 5), violationWith(4, 6)]).toEqual([
+      undefined,
+      'at most 5',
+      'at most 4',
+    ]);
+  });
+
+  it('need the methods for checkpoints', () => {
+    const scenario = defineScenario({ name: 'a', nodes: { idle }, observers: [() => ({ afterEvent() {} }) as never] });
+    expect(() => runSeed(scenario, '1')).toThrow(/an observer has no method save\(\)/);
+  });
+});
+
+describe('the liveness phase', () => {
+  const server = program({
+    start: () => ({}),
+    on: {
+      get: (_state, { id }: any, client, node) => node.send(client, { type: 'answer', id }),
+      put: (_state, { id }: any, client, node) => node.send(client, { type: 'answer', id }),
+    },
+  });
+  const withClientsThatAsk = (position: (attempt: number) => number) =>
+    defineScenario({
+      name: 'store',
+      nodes: {
+        server: [3, server],
+        client: storeClients<any>({
+          request: (request, node, attempt) => [node.group('server')[position(attempt)]!, request],
+          answers: { answer: (message) => message },
+        }),
+      },
+      duration: '3s',
+      draw: () => ({ settings: {}, faults: [0, 1, 2].map((node) => ({ ...crash, nodes: [node] })) }),
+      liveness: { within: '1s', ppm: 500_000 },
+    });
+  const reportsOf = (position: (attempt: number) => number) =>
+    seeds(20).map((seed) => runSeed(withClientsThatAsk(position), seed));
+
+  it('ends some runs, and passes if any healed majority serves the clients', () => {
+    const reports = reportsOf((attempt) => attempt % 3);
+    expect(new Set(reports.map(({ plan }) => plan.liveness?.core?.members.length))).toEqual(new Set([undefined, 3]));
+    expect(reports.flatMap(({ violations }) => violations)).toEqual([]);
+  });
+
+  it('finds clients that depend on one server', () => {
+    const [violation] = reportsOf(() => 0).flatMap(({ violations }) => violations);
+    expect(violation).toMatchObject({
+      property: 'a healed core makes progress',
+      seen: expect.stringMatching(/^client/),
+    });
+  });
+
+  it('is an error if there is nothing to check', () => {
+    const scenario = defineScenario({ name: 'idle', nodes: { idle }, liveness: { within: '1s' } });
+    expect(() => runSeed(scenario, '1', { liveness: true })).toThrow(/the liveness phase has nothing to check/);
+  });
+});
+
+it('a listed bug has a description, and its programs are created once', () => {
+  let count = 0;
+  const programs = () => ((count += 1), { n: greeter });
+  const scenario = defineScenario({
+    name: 'a',
+    nodes: { n: [2, idle] },
+    bugs: [{ id: 'G', source: 'here', programs }],
+  });
+  expect([scenario.bugs[0]?.source, count]).toEqual(['here', 0]);
+  expect([...seeds(2).map((seed) => runSeed(scenario, seed, { bug: 'G' }).events), count]).toEqual([2, 2, 1]);
+});
+
+it('a table of handlers can call other nodes over a network that loses messages', () => {
+  type Message = { type: 'ping' | 'pong'; number: number };
+  const callee = program({
+    start: (_node: Node<Message>) => ({}),
+    on: { ping: (_state, { number }, from, node) => node.send(from, { type: 'pong', number }) },
+  });
+  const caller = program({
+    start(node: Node<Message>) {
+      const calls = newCaller<Message>({ service: node.group('callee'), attemptTimeoutMicros: 5_000 }, node.random);
+      const request = (number: number): Message => ({ type: 'ping', number });
+      startCall(calls, { request, owner: 0, callee: node.find('callee'), deadlineMicros: 9 * SECOND }, node);
+      return { calls, attempts: 0 };
+    },
+    on: { pong: (state, { number }, _from, node) => (state.attempts = endCall(state.calls, number, node)!.attempts) },
+    timers: { call: (state, node, { number }: CallTimer) => onCallTimer(state.calls, number, node) },
+  });
+  const scenario = defineScenario({
+    name: 'call',
+    nodes: { callee, caller },
+    faults: [{ ...crash, at: 0 }],
+    atTheEnd: { 'was repeated and answered': (nodes) => nodes.caller.state.attempts > 1 },
+  });
+  expect(runSeed(scenario, '1', { strict: true }).violations).toEqual([]);
+});
+
+it.each([
+  ['`settings` and `draw`', { settings: () => ({}), draw: () => ({ settings: {}, faults: [] }) }],
+  ['invalid result of `draw`', { draw: () => ({ faults: [] }) }],
+  ['invalid `observers`', { observers: [{}] }],
+  ['`liveness.within`', { liveness: {} }],
+  ["unknown option 'loss' of `network`", { network: () => ({ loss: 1 }) }],
+  ['`faultsEnd` is 20', { faultsEnd: '20s' }],
+])('an invalid option is refused: %s', (text, options) => {
+  expect(() => defineScenario({ name: 'a', nodes: { idle }, ...(options as object) })).toThrow(text);
+});
