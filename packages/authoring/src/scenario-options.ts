@@ -32,7 +32,7 @@ export function forRun<Value>(option: PerRun<Value, any>, settings: unknown): Va
 }
 
 /** The description of a cluster, for `defineScenario`. */
-export interface ScenarioOptions<G extends Groups, NoInfer<Settings>> {
+export interface ScenarioOptions<G extends Groups, Settings> {
   /** The name on the command line and in failure files. */
   readonly name: string;
   /** One line, for lists. Default: the groups and their sizes. */
