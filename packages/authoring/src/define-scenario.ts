@@ -55,7 +55,7 @@ const DEFAULT_DISK: DiskOptions = { syncMinMicros: 100, syncMaxMicros: 500 };
  *   faults: ['crash', 'partition'],
  * });
  */
-export function defineScenario<const G extends Groups, Settings = undefined>(
+export function defineScenario<const G extends Groups, Settings = any>(
   options: ScenarioOptions<G, Settings>,
 ): Scenario {
   const locate = rememberCaller(defineScenario);
