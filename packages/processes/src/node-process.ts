@@ -21,6 +21,7 @@ import { ANSWERS } from './answers.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
 import { findReplacements } from './loader/replacements.ts';
 import { processNarrator } from './narrator.ts';
+import { checkPrivateParts } from './node-internals/private-parts.ts';
 import {
   createProcessProgram,
   MESSAGE_TYPES,
@@ -105,6 +106,7 @@ const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'resta
  */
 export function nodeProcess(file: string | URL, options: ProcessOptions = {}): NodeProcess {
   withoutGuards(() => checkNodeVersion());
+  checkPrivateParts();
   const locate = rememberCaller(nodeProcess);
   const caller = findCaller();
   const { createProgram, ...described } = checkArguments(locate, () => describeProcess(file, options, caller));

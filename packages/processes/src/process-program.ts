@@ -8,16 +8,13 @@ import {
   type NodeProgram,
   type Rule,
 } from '@barksim/sim-core';
-import {
-  Guest,
-  UNSETTLED_AWAIT,
-  type DurabilityTimer,
-  type GuestOptions,
-  type SystemCallTimer,
-} from './guest/guest.ts';
-import { createInspector } from './inspector.ts';
 import { createGlobals } from './guest/guest-globals.ts';
+import type { GuestOptions } from './guest/guest-options.ts';
+import type { DurabilityTimer } from './guest/guest-syncs.ts';
+import { Guest, UNSETTLED_AWAIT } from './guest/guest.ts';
 import type { Life } from './guest/life.ts';
+import type { SystemCallTimer } from './guest/thread-pool.ts';
+import { createInspector } from './inspector.ts';
 import { ModuleLoader } from './loader/module-loader.ts';
 import { BuiltinModules } from './modules/builtin-modules.ts';
 import type { UnansweredRequest } from './modules/unanswered-requests.ts';
@@ -89,7 +86,7 @@ export function findUnansweredRequest(
   untilMicros: Micros,
 ): UnansweredRequest | undefined {
   const guest = lives.get(state)?.guest;
-  return guest?.unansweredRequests.find(fromMicros, untilMicros, guest.eventMicros);
+  return guest?.unansweredRequests.find(fromMicros, untilMicros, guest.clock.eventMicros);
 }
 
 export function createProcessProgram(
@@ -170,7 +167,7 @@ export function createProcessProgram(
     },
     onSyncFailed(state, error, host) {
       const life = lives.get(state)!;
-      handle(life, state, host as Host, () => life.guest.onSyncFailed(error));
+      handle(life, state, host as Host, () => life.guest.syncs.onSyncFailed(error));
     },
     nodeKind: NODE_PROCESS,
   };
@@ -201,9 +198,9 @@ function fire({ guest, tcp }: Life, timer: ProcessTimer): void {
     case 'setImmediate':
       return guest.timers.fireImmediates();
     case 'system-call':
-      return guest.onSystemCall(timer.call);
+      return guest.threadPool.onSystemCall(timer.call);
     case 'durable':
-      return guest.onDurable(timer.wait);
+      return guest.syncs.onDurable(timer.wait);
     case 'tcp':
       return tcp.onTimer(timer);
   }

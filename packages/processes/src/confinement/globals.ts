@@ -1,5 +1,5 @@
 /** Classifies the global variables. */
-import { findCurrentGlobals } from '../guest/guest.ts';
+import { findCurrentGlobals } from '../guest/current-guest.ts';
 import { findDenials, namesIn, refusalOf, type Classification } from './classification.ts';
 
 export const GLOBALS: Classification = {

@@ -1,8 +1,10 @@
 import process from 'node:process';
 import { ScenarioError } from '@barksim/sim-core';
 
-/** The major versions of Node.js for which the tables in this folder are complete, and on which the tests run. */
+/** The major versions of Node.js for which the tables of classified members are complete, and on which the tests run. */
 export const TESTED_MAJORS = [20, 22, 24, 26];
+
+export const TESTED_VERSIONS = `${TESTED_MAJORS.slice(0, -1).join(', ')} or ${TESTED_MAJORS.at(-1)}`;
 
 const VARIABLE = 'BARKSIM_ALLOW_UNTESTED_NODE';
 
@@ -11,7 +13,7 @@ export function checkNodeVersion(version = process.versions.node, env = process.
   if (TESTED_MAJORS.includes(Number.parseInt(version)) || env[VARIABLE] === '1') return;
   throw new ScenarioError(
     `simulated processes are not tested on Node.js ${version}, where they might reach the real disk or network: ` +
-      `use Node.js ${TESTED_MAJORS.slice(0, -1).join(', ')} or ${TESTED_MAJORS.at(-1)}, or set ${VARIABLE}=1 to try anyway`,
+      `use Node.js ${TESTED_VERSIONS}, or set ${VARIABLE}=1 to try anyway`,
     undefined,
   );
 }

@@ -1,7 +1,7 @@
 /** Tries each fault at each system call of a store, one after the other. */
 import { callFromEventLoop, type Fault } from '@barksim/sim-core';
-import type { FileCall } from '../modules/fs/system-calls.ts';
 import { BLOCK_BYTES } from '../modules/fs/volume.ts';
+import type { FileCall } from '../node-internals/fs/system-calls.ts';
 import {
   FAULT_WINDOW,
   runDurabilityCase,

@@ -4,8 +4,9 @@
  */
 import { QUIET_LINK, runSeed, SECOND, type Fault, type NodeProgram, type Scenario } from '@barksim/sim-core';
 import { checkNodeVersion } from '../confinement/node-version.ts';
-import type { Guest, GuestOptions } from '../guest/guest.ts';
-import type { FileCall, FileCallHook } from '../modules/fs/system-calls.ts';
+import type { GuestOptions } from '../guest/guest-options.ts';
+import type { Guest } from '../guest/guest.ts';
+import type { FileCall, FileCallHook } from '../node-internals/fs/system-calls.ts';
 import { createProcessProgram } from '../process-program.ts';
 
 /** A store that keeps one number. Both functions may return promises. */

@@ -9,7 +9,8 @@ export function createConsole(guest: Guest): Console {
   const console = new Console({ stdout, stderr });
   // Node's own timers of the console read a real clock.
   const startedAt = new Map<string, number>();
-  const elapsed = (label: string): string => `${label}: ${(guest.monotonicMicros() - startedAt.get(label)!) / 1_000}ms`;
+  const elapsed = (label: string): string =>
+    `${label}: ${(guest.clock.monotonicMicros() - startedAt.get(label)!) / 1_000}ms`;
   const timeLog = (label = 'default', ...details: unknown[]): void => {
     if (startedAt.has(label)) stdout.write(format(elapsed(label), ...details));
   };
@@ -21,7 +22,7 @@ export function createConsole(guest: Guest): Console {
         guest.reportAssertion(`${format('Assertion failed', ...details)} (${locateCaller(currentStack())})`);
     },
     time(label = 'default') {
-      startedAt.set(label, guest.monotonicMicros());
+      startedAt.set(label, guest.clock.monotonicMicros());
     },
     timeLog,
     timeEnd(label = 'default') {

@@ -42,7 +42,7 @@ export function createProcess(guest: Guest): GuestProcess {
     throw new ProcessEnded();
   };
   const hrtime = (since?: readonly [number, number]): [number, number] => {
-    const micros = guest.monotonicMicros() - (since === undefined ? 0 : since[0] * 1e6 + since[1] / 1_000);
+    const micros = guest.clock.monotonicMicros() - (since === undefined ? 0 : since[0] * 1e6 + since[1] / 1_000);
     return [Math.floor(micros / 1e6), (micros % 1e6) * 1_000];
   };
   const guestProcess = Object.assign(new EventEmitter(), {
@@ -71,8 +71,8 @@ export function createProcess(guest: Guest): GuestProcess {
       guest.busyLoops.countTurn('ticks');
       process.nextTick(callback, ...args);
     },
-    hrtime: Object.assign(hrtime, { bigint: () => BigInt(guest.monotonicMicros()) * 1_000n }),
-    uptime: () => guest.uptimeMicros / 1e6,
+    hrtime: Object.assign(hrtime, { bigint: () => BigInt(guest.clock.monotonicMicros()) * 1_000n }),
+    uptime: () => guest.clock.uptimeMicros / 1e6,
     cwd: () => guest.workingDirectory,
     chdir(directory: string) {
       const status = fs.statSync(directory, { throwIfNoEntry: false });

@@ -14,12 +14,12 @@ import {
   type SourceMap,
   type TransformOptions,
 } from 'oxc-transform';
-import { outsideOfGuests } from '../guest/guest.ts';
+import { outsideOfGuests } from '../guest/current-guest.ts';
 import { findNamedObjects } from '../realm/own-changes.ts';
 import type { SharedObject } from '../realm/shared-object.ts';
-import type { ModuleFormat } from './resolve-module.ts';
 import { findDeclaredChecks } from './declared-checks.ts';
 import { inlineSourceMap } from './inline-source-map.ts';
+import type { ModuleFormat } from './resolve-module.ts';
 import { registerSource } from './source-positions.ts';
 
 const TYPESCRIPT: TransformOptions = {

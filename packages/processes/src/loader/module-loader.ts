@@ -2,7 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { outsideOfGuests, type Guest } from '../guest/guest.ts';
+import { outsideOfGuests } from '../guest/current-guest.ts';
+import type { Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import type { BuiltinModules } from '../modules/builtin-modules.ts';
 import { toSimulatedPath } from '../modules/fs/paths.ts';

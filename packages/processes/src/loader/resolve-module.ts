@@ -2,7 +2,7 @@
 import { builtinModules } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { outsideOfGuests } from '../guest/guest.ts';
+import { outsideOfGuests } from '../guest/current-guest.ts';
 import { toHostPath } from '../modules/fs/paths.ts';
 import { findModule } from './find-module.ts';
 import { isInSameProject } from './project-boundary.ts';

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isOfPromiseHooks } from '../node-internals/ticks.ts';
 
 /** The source maps of each loaded file. The first one belongs to the code that runs. Empty for unchanged files. */
 const mapsByFile = new Map<string, readonly SourceMap[]>();
@@ -106,7 +107,7 @@ export function locateTopLevelCall(stack: string, main: string): string | undefi
   const [called, caller, ...others] = programFrames(stack);
   if (caller?.file !== main || others.length > 0 || isInPackage(called!.file)) return undefined;
   // Otherwise the function has only created the promise, for example with `new Promise` or `fetch`.
-  const [, creator] = stack.split('\n').filter((line) => !line.includes('node:internal/promise_hooks'));
+  const [, creator] = stack.split('\n').filter((line) => !isOfPromiseHooks(line));
   return creator === called!.text ? describeFrame(caller) : undefined;
 }
 

@@ -1,7 +1,8 @@
 /** `node:async_hooks`. Node's own hooks would go on calling the program for other processes, and after the run. */
 import asyncHooks from 'node:async_hooks';
 import { copyModule } from '../confinement/modules.ts';
-import { findCurrentGuest, type Guest } from '../guest/guest.ts';
+import { findCurrentGuest } from '../guest/current-guest.ts';
+import type { Guest } from '../guest/guest.ts';
 
 const CALLBACKS = ['init', 'before', 'after', 'destroy', 'promiseResolve'] as const;
 

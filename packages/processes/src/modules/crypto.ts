@@ -3,7 +3,7 @@ import crypto from 'node:crypto';
 import { copyModule } from '../confinement/modules.ts';
 import type { Guest } from '../guest/guest.ts';
 import { drawInt, drawTimedUuid, drawUuid, fillWithRandomBytes } from '../realm/randomness.ts';
-import { callBackLater } from './thread-pool.ts';
+import { callBackLater } from '../guest/thread-pool.ts';
 import { simulatedSubtle } from './web-crypto.ts';
 
 /** Functions that use the thread pool if their last argument is a callback. Some have a synchronous version of another name. */

@@ -1,6 +1,6 @@
 /** `MessageChannel` within a process. Node's own ports deliver messages only after the run. */
 import { EventEmitter } from 'node:events';
-import { currentGuest } from '../guest/guest.ts';
+import { currentGuest } from '../guest/current-guest.ts';
 
 type Listener = (event: { readonly type: string; readonly data: unknown; readonly target: MessagePort }) => void;
 

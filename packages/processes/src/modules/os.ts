@@ -27,7 +27,7 @@ export function createOs(guest: Guest, { ownAddress }: HostNames): object {
     release: () => '6.1.0',
     version: () => '#1 SMP',
     machine: () => 'x86_64',
-    uptime: () => guest.monotonicMicros() / 1e6,
+    uptime: () => guest.clock.monotonicMicros() / 1e6,
     cpus: () => [{ model: 'simulated', speed: 1_000, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } }],
     availableParallelism: () => 1,
     loadavg: () => [0, 0, 0],

@@ -39,8 +39,8 @@ export function createPerformance(guest: Guest): {
   readonly performance: Performance;
   readonly PerformanceObserver: typeof PerformanceObserver;
 } {
-  const timeOrigin = guest.wallMicros() / 1_000;
-  const now = (): number => guest.uptimeMicros / 1_000;
+  const timeOrigin = guest.clock.wallMicros() / 1_000;
+  const now = (): number => guest.clock.uptimeMicros / 1_000;
   let entries: readonly Entry[] = [];
   const observers = new Set<(entry: Entry) => void>();
 

@@ -1,6 +1,6 @@
 /** Replaces the parts of JavaScript and Node.js, besides `Date` and `performance`, that read the real clock. */
 import buffer from 'node:buffer';
-import { currentGuest } from '../guest/guest.ts';
+import { currentGuest } from '../guest/current-guest.ts';
 import { createVirtualDate, wallMillis } from './virtual-date.ts';
 
 export type Property = readonly [owner: object, key: string, property: PropertyDescriptor];
@@ -28,7 +28,8 @@ function dateFormatProperties({ prototype }: typeof Intl.DateTimeFormat): Proper
 }
 
 function temporalProperties({ Now, Instant }: any): Property[] {
-  const instant = (): any => Instant.fromEpochNanoseconds(BigInt(Math.floor(currentGuest().wallMicros())) * 1_000n);
+  const instant = (): any =>
+    Instant.fromEpochNanoseconds(BigInt(Math.floor(currentGuest().clock.wallMicros())) * 1_000n);
   const zonedDateTimeISO = (zone = 'UTC'): any => instant().toZonedDateTimeISO(zone);
   return valueProperties(Now, {
     instant,
@@ -78,7 +79,7 @@ export function platformClocks(): Property[] {
   const stamps = new WeakMap<Event, number>();
   const timeStamp = {
     get(this: Event) {
-      if (!stamps.has(this)) stamps.set(this, currentGuest().uptimeMicros / 1_000);
+      if (!stamps.has(this)) stamps.set(this, currentGuest().clock.uptimeMicros / 1_000);
       return stamps.get(this);
     },
   };

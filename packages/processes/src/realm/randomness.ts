@@ -1,5 +1,5 @@
 /** Random numbers of the running process. They come from the random stream of its node. */
-import { currentGuest } from '../guest/guest.ts';
+import { currentGuest } from '../guest/current-guest.ts';
 import { wallMillis } from './virtual-date.ts';
 
 /** Like `Math.random`, with 53 random bits. */

@@ -9,33 +9,35 @@ import { SourceMap } from 'node:module';
 import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import type { Realm } from '@barksim/sim-core';
-import { denySharedFunctions } from '../confinement/bindings.ts';
 import { denyGlobals } from '../confinement/globals.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
-import { currentGuest, endTerminatedCode, findCurrentGlobals, findCurrentGuest, type Guest } from '../guest/guest.ts';
+import { currentGuest, endTerminatedCode, findCurrentGlobals, findCurrentGuest } from '../guest/current-guest.ts';
 import { OWN_GLOBALS } from '../guest/guest-globals.ts';
 import { Immediate, Timeout } from '../guest/guest-timers.ts';
+import type { Guest } from '../guest/guest.ts';
+import { notSimulated } from '../guest/not-simulated.ts';
 import { WORKING_DIRECTORY } from '../guest/process-object.ts';
 import { DECORATOR_HELPERS } from '../loader/decorators.ts';
-import { SIMULATED_COMPRESSORS } from '../modules/compression.ts';
-import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../modules/diagnostics-channel.ts';
-import { fileBinding, SIMULATED_FILE_CALLS } from '../modules/fs/file-binding.ts';
-import { SIMULATED_FILE_JOBS } from '../modules/fs/file-jobs.ts';
-import { SIMULATED_WATCH, watchPrototype } from '../modules/fs/file-watching.ts';
-import { SimulatedResponse } from '../modules/http.ts';
 import { MessageChannel } from '../modules/message-channel.ts';
-import { nameBinding, SIMULATED_NAME_CALLS } from '../modules/name-binding.ts';
+import { simulatedSubtle } from '../modules/web-crypto.ts';
+import { denySharedFunctions } from '../node-internals/classified-bindings.ts';
+import { SIMULATED_COMPRESSORS } from '../node-internals/compression.ts';
+import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../node-internals/diagnostics-channel.ts';
+import { fileBinding, SIMULATED_FILE_CALLS } from '../node-internals/fs/file-binding.ts';
+import { SIMULATED_FILE_JOBS } from '../node-internals/fs/file-jobs.ts';
+import { SIMULATED_WATCH, watchPrototype } from '../node-internals/fs/file-watching.ts';
+import { SimulatedResponse } from '../node-internals/http.ts';
+import { nameBinding, SIMULATED_NAME_CALLS } from '../node-internals/name-binding.ts';
+import { runTicksAndReactions } from '../node-internals/ticks.ts';
 import { DEFINING_FUNCTIONS } from './defining-functions.ts';
 import { cloneInPlace, streamBlob } from './event-loop-work.ts';
 import { languageClocks, platformClocks, valueProperties, type Property } from './hidden-clocks.ts';
-import { simulatedSubtle } from '../modules/web-crypto.ts';
 import { languageReplacements } from './locale.ts';
 import { abandonIsolation, checkIsolation, endIsolation, startIsolation } from './own-changes.ts';
 import { unwatchPromises, watchPromises } from './promise-reactions.ts';
+import { drawFloat, drawUuid, fillWithRandomBytes } from './randomness.ts';
 import { SharedObjects } from './shared-objects.ts';
 import { STACK_TRACES } from './stack-traces.ts';
 import { endDiagnosis, startDiagnosis } from './suspects.ts';
-import { drawFloat, drawUuid, fillWithRandomBytes } from './randomness.ts';
 import { abortAfter, TIMER_FUNCTIONS } from './timer-functions.ts';
 import { compileNow, instantiateNow } from './web-assembly.ts';
 
@@ -67,7 +69,7 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   [globalThis, { MessageChannel, queueMicrotask: queueGuestMicrotask, ...globalTimers }],
   [Error, STACK_TRACES],
   [Math, { random: drawFloat }],
-  [performance, { now: () => currentGuest().uptimeMicros / 1_000 }],
+  [performance, { now: () => currentGuest().clock.uptimeMicros / 1_000 }],
   [Buffer, clearedBuffers],
   [globalThis, { structuredClone: cloneInPlace }],
   [Blob.prototype, { stream: streamBlob }],
@@ -201,7 +203,7 @@ export const processRealm: Realm = {
   checkCaller() {
     let hasRun = false;
     void Promise.resolve().then(() => (hasRun = true));
-    (process as unknown as { _tickCallback(): void })._tickCallback();
+    runTicksAndReactions();
     if (hasRun) return;
     throw new Error(
       'a run with Node.js processes was started in a promise reaction, for example after `await`: ' +

@@ -3,7 +3,7 @@
  * not depend on which part of barksim has started the run.
  */
 import { fileURLToPath } from 'node:url';
-import { findCurrentGuest } from '../guest/guest.ts';
+import { findCurrentGuest } from '../guest/current-guest.ts';
 import { isProgramFile } from '../loader/source-positions.ts';
 
 /** The frames of barksim come before those of asynchronous callers, which would be cut off. */

@@ -4,7 +4,7 @@
  */
 import crypto from 'node:crypto';
 import asyncHooks from 'node:async_hooks';
-import { findCurrentGuest } from '../guest/guest.ts';
+import { findCurrentGuest } from '../guest/current-guest.ts';
 import { currentStack, locateCall } from '../loader/source-positions.ts';
 import { describeProperty } from './own-changes.ts';
 import { SharedObjects } from './shared-objects.ts';

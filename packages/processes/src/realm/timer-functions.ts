@@ -1,6 +1,6 @@
 /** The functions of `node:timers` and `node:timers/promises`, for the running process. */
 import { promisify } from 'node:util';
-import { currentGuest } from '../guest/guest.ts';
+import { currentGuest } from '../guest/current-guest.ts';
 import type { Timeout } from '../guest/guest-timers.ts';
 
 interface WaitOptions {

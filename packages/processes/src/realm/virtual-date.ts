@@ -1,7 +1,7 @@
 /** `Date` with the wall clock of the running process. */
-import { currentGuest } from '../guest/guest.ts';
+import { currentGuest } from '../guest/current-guest.ts';
 
-export const wallMillis = (): number => Math.floor(currentGuest().wallMicros() / 1_000);
+export const wallMillis = (): number => Math.floor(currentGuest().clock.wallMicros() / 1_000);
 
 /** The result shares its prototype with `RealDate`, so that `instanceof` accepts the dates of both. */
 export function createVirtualDate(RealDate: DateConstructor): object {

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { builtinModules, isBuiltin } from 'node:module';
 import { expect, it } from 'vitest';
 import { withGuards } from '@barksim/sim-core/internal';
-import { listSharedObjects } from '../../src/confinement/bindings.ts';
+import { listSharedObjects } from '../../src/node-internals/classified-bindings.ts';
 import { findUnclassified, namesIn } from '../../src/confinement/classification.ts';
 import { GLOBALS } from '../../src/confinement/globals.ts';
 import { MODULE_ALIASES, MODULES, realModule, REFUSED_MODULES } from '../../src/confinement/modules.ts';

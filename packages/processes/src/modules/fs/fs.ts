@@ -7,14 +7,12 @@ import path from 'node:path/posix';
 import { callbackify } from 'node:util';
 import { copyModule, denyMembers } from '../../confinement/modules.ts';
 import type { Guest } from '../../guest/guest.ts';
+import { runInThreadPool } from '../../node-internals/fs/file-binding.ts';
+import { functionsWithJobs } from '../../node-internals/fs/file-jobs.ts';
+import { openDirectory } from '../../node-internals/fs/open-directory.ts';
 import { fileError } from '../system-error.ts';
-import { runInThreadPool } from './file-binding.ts';
-import { functionsWithJobs } from './file-jobs.ts';
 import { isPath, textOf } from './paths.ts';
 import { createStatWatching } from './status-watching.ts';
-import { ENTRY_TYPES } from './system-calls.ts';
-
-type Callback = (error: Error | null, result?: unknown) => void;
 
 export function createFs(guest: Guest): typeof fs {
   const later =
@@ -63,36 +61,6 @@ function withFunctionsOf(module: typeof fs, Stream: new (name: any, options: any
       return Reflect.construct(target, [name, complete], newTarget) as object;
     },
   });
-}
-
-/** Like `fs.opendirSync`. Node's class `Dir` reads the entries from a handle. */
-function openDirectory(name: fs.PathLike, options?: any): fs.Dir {
-  const isRecursive = options?.recursive === true;
-  const root = textOf(name);
-  const entries = fs.readdirSync(name, { withFileTypes: true, recursive: isRecursive });
-  let rest: unknown[] | null = entries.flatMap((entry) => [
-    path.relative(root, path.join(entry.parentPath, entry.name)),
-    typeOf(entry),
-  ]);
-  const finish = (request: { oncomplete: Callback } | undefined, result: unknown): unknown => {
-    if (request !== undefined) setImmediate(() => request.oncomplete(null, result));
-    return result;
-  };
-  const handle = {
-    read(_encoding: string, _count: number, request?: { oncomplete: Callback }) {
-      const result = rest === null || rest.length === 0 ? null : rest;
-      rest = null;
-      return finish(request, result);
-    },
-    close: (request?: { oncomplete: Callback }) => finish(request, undefined),
-  };
-  const Dir = fs.Dir as unknown as new (handle: object, path: string, options: object) => fs.Dir;
-  return new Dir(handle, root, { encoding: 'utf8', ...options, recursive: false });
-}
-
-function typeOf(entry: fs.Dirent): number {
-  if (entry.isDirectory()) return ENTRY_TYPES.directory;
-  return entry.isSymbolicLink() ? ENTRY_TYPES.link : ENTRY_TYPES.file;
 }
 
 /** Like `fs.cpSync`. */

@@ -10,7 +10,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { DiskError, type Disk, type File } from '@barksim/sim-core';
-import { outsideOfGuests, type Guest } from '../../guest/guest.ts';
+import { outsideOfGuests } from '../../guest/current-guest.ts';
+import type { Guest } from '../../guest/guest.ts';
 import { WORKING_DIRECTORY } from '../../guest/process-object.ts';
 import { fileError } from '../system-error.ts';
 import { findChangedEntries, type FileChange } from './file-changes.ts';
@@ -134,7 +135,7 @@ export class Volume {
   }
 
   #nowMillis(): number {
-    return this.#guest.wallMicros() / 1_000;
+    return this.#guest.clock.wallMicros() / 1_000;
   }
 
   // Names.
@@ -366,7 +367,7 @@ export class Volume {
     const { inodes } = this.#table('fsync');
     this.#unnamed ??= new Set(this.#use('fsync', undefined, (disk) => disk.fileNames()).map(inodeOfFile));
     const deleted = [...this.#unnamed].filter((inode) => inodes[inode] === undefined);
-    this.#guest.whenDurable((error) => {
+    this.#guest.syncs.whenDurable((error) => {
       if (error === undefined) this.#free(deleted, isOpen);
       // The disk may have lost changes of names.
       else this.#unnamed = undefined;

@@ -1,14 +1,26 @@
-/** `node:http`: Node's own client, server and parser, over simulated sockets. */
+/**
+ * `node:http`: Node's own client, server and parser, over simulated sockets. Assumes that:
+ *
+ * - `_storeHeader` writes the text of all headers to `_header`;
+ * - a request without an agent uses the option `_defaultAgent`;
+ * - a listening server keeps its parsers and its real interval under the symbols that `findInternal` gets;
+ * - the listener of a socket that answers errors is named `socketOnError`.
+ */
 import http from 'node:http';
 import type net from 'node:net';
 import type { Micros } from '@barksim/sim-core';
-import { findCurrentGuest, type Guest } from '../guest/guest.ts';
-import { callableClass } from './callable-class.ts';
+import { realModule } from '../confinement/modules.ts';
+import { findCurrentGuest } from '../guest/current-guest.ts';
+import type { Guest } from '../guest/guest.ts';
+import { callableClass } from '../modules/callable-class.ts';
 import type { SimulatedNet } from './net.ts';
+import { assumeMembers, findSymbol } from './private-parts.ts';
 
 const KEEP_ALIVE_MILLIS = 5_000;
 
-// Private parts of Node's `http`.
+assumeMembers('http.OutgoingMessage', new http.OutgoingMessage(), '_header', '_storeHeader');
+assumeMembers('HTTPParser', realModule('_http_common').HTTPParser, 'kOnMessageBegin');
+
 interface Parser {
   readonly constructor: { readonly kOnMessageBegin: number };
   readonly socket: net.Socket | null;
@@ -26,7 +38,7 @@ const waitingSince = new WeakMap<object, Micros>();
 /** Shared by all parsers, because Node uses them again for other connections. */
 function noteMessageBegin(this: Parser): void {
   const guest = findCurrentGuest();
-  if (guest !== null) waitingSince.set(this, guest.uptimeMicros);
+  if (guest !== null) waitingSince.set(this, guest.clock.uptimeMicros);
 }
 
 const DATE = '\r\nDate: ';
@@ -41,7 +53,7 @@ class ServerResponse extends http.ServerResponse {
   constructor(...args: ConstructorParameters<typeof http.ServerResponse>) {
     super(...args);
     const guest = findCurrentGuest();
-    guest?.unansweredRequests.add(this, guest.eventMicros);
+    guest?.unansweredRequests.add(this, guest.clock.eventMicros);
   }
 
   /** Node caches the `Date` header in real time. Replaces it in the text of the headers, so that their order remains. */
@@ -49,7 +61,7 @@ class ServerResponse extends http.ServerResponse {
     const internals = http.ServerResponse.prototype as unknown as { _storeHeader(first: string, all: unknown): void };
     internals._storeHeader.call(this, firstLine, headers);
     const guest = findCurrentGuest();
-    guest?.unansweredRequests.noteAnswer(this, guest.eventMicros);
+    guest?.unansweredRequests.noteAnswer(this, guest.clock.eventMicros);
     const message = this as unknown as { _header: string };
     const start = this.sendDate && !hasDate(headers) ? message._header.indexOf(DATE) + DATE.length : 0;
     if (start < DATE.length) return;
@@ -64,7 +76,7 @@ export const SimulatedResponse = callableClass(ServerResponse);
 /** Closes connections whose requests do not arrive within `headersTimeout` and `requestTimeout`, in virtual time. */
 function checkTimeouts(server: http.Server, guest: Guest): void {
   const connections = findInternal(server, 'http.server.connections') as { active(): Parser[] };
-  const now = guest.uptimeMicros;
+  const now = guest.clock.uptimeMicros;
   for (const parser of connections.active()) {
     const { socket, incoming } = parser;
     const waitedMillis = (now - (waitingSince.get(parser) ?? now)) / 1_000;
@@ -79,8 +91,7 @@ function checkTimeouts(server: http.Server, guest: Guest): void {
 }
 
 function findInternal(server: http.Server, description: string): unknown {
-  const symbol = Object.getOwnPropertySymbols(server).find((each) => each.description === description)!;
-  return (server as unknown as ServerInternals)[symbol];
+  return (server as unknown as ServerInternals)[findSymbol(server, description)];
 }
 
 export function createHttp(guest: Guest, { module: simulatedNet, simulateServer }: SimulatedNet): typeof http {

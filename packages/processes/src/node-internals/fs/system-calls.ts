@@ -7,10 +7,10 @@ import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
 import type { Guest } from '../../guest/guest.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
-import { fileError } from '../system-error.ts';
-import type { ChangeType, FileChange } from './file-changes.ts';
-import { textOf } from './paths.ts';
-import { BLOCK_BYTES, Volume, type Inode } from './volume.ts';
+import type { ChangeType, FileChange } from '../../modules/fs/file-changes.ts';
+import { textOf } from '../../modules/fs/paths.ts';
+import { BLOCK_BYTES, Volume, type Inode } from '../../modules/fs/volume.ts';
+import { fileError } from '../../modules/system-error.ts';
 
 type Path = string | Uint8Array;
 type Encoding = BufferEncoding | 'buffer' | undefined;
@@ -275,7 +275,7 @@ export class SystemCalls {
   /** Returns before the data is durable, because time does not pass during a call. Until then, nothing is sent. */
   fsync(descriptor: number): void {
     this.#beginOn('fsync', descriptor);
-    this.#guest.syncWithoutWaiting();
+    this.#guest.syncs.syncWithoutWaiting();
   }
 
   fdatasync(descriptor: number): void {

@@ -3,11 +3,11 @@
  * `Atomics`. A program can reach a real socket without any refused function, for example through the parent of a simulated
  * class. It then fails here.
  */
-import process from 'node:process';
-import { isProgramRunning } from '../guest/guest.ts';
+import { findDenials, type Classification } from '../confinement/classification.ts';
+import { isProgramRunning } from '../guest/current-guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
-import { SIMULATED_FILE_CALLS } from '../modules/fs/file-binding.ts';
-import { findDenials, type Classification } from './classification.ts';
+import { SIMULATED_FILE_CALLS } from './fs/file-binding.ts';
+import { binding } from './private-parts.ts';
 
 export interface SharedObject extends Classification {
   /** Names it in errors. */
@@ -15,8 +15,6 @@ export interface SharedObject extends Classification {
   /** Undefined if this version of Node.js does not have it. */
   readonly owner: object | undefined;
 }
-
-const { binding } = process as unknown as { binding(name: string): any };
 
 function ofBinding(name: string, classification: Classification): SharedObject {
   return { name: `Node's binding ${name}`, owner: binding(name), ...classification };

@@ -1,12 +1,15 @@
 /**
  * Node's own `dns` module runs on the functions of an internal binding. During a run, these functions use the names of the
  * simulated network instead. Node's `net` and `dgram` look names up in this way too.
+ *
+ * Assumes that Node.js looks these functions up in the binding for each call, and waits for `oncomplete` of its request.
  */
 import { isIP } from 'node:net';
 import process from 'node:process';
-import { currentGuest } from '../guest/guest.ts';
-import { HostNames } from './host-names.ts';
-import { errnoOf } from './system-error.ts';
+import { currentGuest } from '../guest/current-guest.ts';
+import { HostNames } from '../modules/host-names.ts';
+import { errnoOf } from '../modules/system-error.ts';
+import { binding } from './private-parts.ts';
 
 interface Request {
   oncomplete(error: string | number | null, ...results: unknown[]): void;
@@ -14,10 +17,12 @@ interface Request {
 
 type Server = readonly [address: string, port: number];
 
-export const { binding } = process as unknown as {
-  binding(name: 'cares_wrap'): { ChannelWrap: { prototype: object } };
-};
-export const nameBinding = binding('cares_wrap');
+export const nameBinding = binding<{ ChannelWrap: { prototype: object } }>(
+  'cares_wrap',
+  'ChannelWrap',
+  'getaddrinfo',
+  'getnameinfo',
+);
 
 /** As in glibc. */
 const RESOLVER_TIMEOUT_MILLIS = 5_000;

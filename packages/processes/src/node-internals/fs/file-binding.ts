@@ -1,13 +1,18 @@
 /**
  * Node's own `fs` module runs on the functions of an internal binding. During a run, these functions use the files of the
  * running process instead. So everything above them behaves as in Node.js: streams, file handles, checks of arguments.
+ *
+ * Assumes that Node.js looks these functions up in the binding for each call, and passes a request or `kUsePromises` to
+ * asynchronous ones. `system-calls.ts` assumes their parameters and results.
  */
 import { AsyncResource } from 'node:async_hooks';
 import fs from 'node:fs';
-import { findCurrentGuest, isProgramRunning, type Guest } from '../../guest/guest.ts';
+import { findCurrentGuest, isProgramRunning } from '../../guest/current-guest.ts';
+import type { Guest } from '../../guest/guest.ts';
 import { notSimulated } from '../../guest/not-simulated.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
-import { isPath } from './paths.ts';
+import { isPath } from '../../modules/fs/paths.ts';
+import { binding } from '../private-parts.ts';
 import { SystemCalls } from './system-calls.ts';
 
 type Call = (...args: any[]) => unknown;
@@ -27,8 +32,7 @@ interface FileBinding {
   readonly kUsePromises: symbol;
 }
 
-const { binding } = process as unknown as { binding(name: 'fs'): FileBinding & Record<string, Call> };
-export const fileBinding = binding('fs');
+export const fileBinding = binding<FileBinding & Record<string, Call>>('fs', 'FSReqCallback', 'kUsePromises');
 const { FSReqCallback, kUsePromises } = fileBinding;
 
 /** The time that a call takes in Node's thread pool. Calls can overtake one another. */
@@ -62,7 +66,7 @@ export function findFileOwner(): Guest | null {
 
 /** Runs `call` like a thread of Node's pool. */
 function startCall(guest: Guest, call: () => unknown, callBack: CallBack): void {
-  guest.callInThread(MIN_CALL_MICROS + ((guest.randomUint32() >>> 0) % CALL_SPREAD_MICROS), () => {
+  guest.threadPool.call(MIN_CALL_MICROS + ((guest.randomUint32() >>> 0) % CALL_SPREAD_MICROS), () => {
     let result: unknown;
     try {
       result = call();

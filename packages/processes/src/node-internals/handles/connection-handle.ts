@@ -1,16 +1,17 @@
 /** The handle of a TCP connection, or of a connection to a Unix socket. */
 import { realModule } from '../../confinement/modules.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
+import { addressOf } from '../../modules/host-names.ts';
+import { errnoOf } from '../../modules/system-error.ts';
 import type { Port } from '../../tcp/segment.ts';
 import type { TcpConnection } from '../../tcp/tcp-connection.ts';
-import { addressOf } from '../host-names.ts';
-import { errnoOf } from '../system-error.ts';
-import { BaseHandle, binding, type AddressOutput, type HandleContext } from './base-handle.ts';
+import { binding } from '../private-parts.ts';
+import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
 
 const HTTPParser: new () => { close(): void } = realModule('_http_common').HTTPParser;
 
 interface StreamBinding {
-  /** Shared with Node's stream code: the outcome of the last read or write. */
+  /** Assumes that Node's stream code takes the outcome of the last read or write from here, at the indexes below. */
   readonly streamBaseState: Int32Array;
   readonly kReadBytesOrError: number;
   readonly kArrayBufferOffset: number;
@@ -18,9 +19,15 @@ interface StreamBinding {
   readonly kLastWriteWasAsync: number;
 }
 
-const { streamBaseState, kReadBytesOrError, kArrayBufferOffset, kBytesWritten, kLastWriteWasAsync } = binding(
-  'stream_wrap',
-) as StreamBinding;
+const { streamBaseState, kReadBytesOrError, kArrayBufferOffset, kBytesWritten, kLastWriteWasAsync } =
+  binding<StreamBinding>(
+    'stream_wrap',
+    'streamBaseState',
+    'kReadBytesOrError',
+    'kArrayBufferOffset',
+    'kBytesWritten',
+    'kLastWriteWasAsync',
+  );
 
 /** A request of Node's stream code, which is completed later. */
 interface PendingRequest {

@@ -2,14 +2,15 @@
 import { isIP } from 'node:net';
 import type { NodeId } from '@barksim/sim-core';
 import type { GuestHandle } from '../../guest/guest.ts';
+import { addressOf } from '../../modules/host-names.ts';
+import { errnoOf } from '../../modules/system-error.ts';
 import type { Datagram, UdpSocket } from '../../udp/udp-stack.ts';
-import { addressOf } from '../host-names.ts';
-import { errnoOf } from '../system-error.ts';
-import { BaseHandle, binding, type AddressOutput, type HandleContext } from './base-handle.ts';
+import { binding } from '../private-parts.ts';
+import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
 
 const MAX_BYTES = 65_507;
 const BUFFER_BYTES = 212_992;
-const { UV_UDP_REUSEADDR } = (binding('udp_wrap') as { constants: { UV_UDP_REUSEADDR: number } }).constants;
+const { UV_UDP_REUSEADDR } = binding<{ constants: { UV_UDP_REUSEADDR: number } }>('udp_wrap', 'constants').constants;
 
 const MULTICAST = /^2(?:2[4-9]|3\d)\./;
 const BROADCAST = /^(?:255\.255\.255\.255|10\.0\.255\.255)$/;

@@ -1,9 +1,11 @@
 /**
  * Node.js 26 reads or writes a whole file in one native job. During a run, a job makes the separate system calls of earlier
  * versions instead, so that a seed gives the same run on all of them.
+ *
+ * Assumes that Node.js creates a job, sets its `ondone`, and calls `run` before the function of `fs` returns.
  */
 import fs from 'node:fs';
-import { currentGuest } from '../../guest/guest.ts';
+import { currentGuest } from '../../guest/current-guest.ts';
 import { notSimulated } from '../../guest/not-simulated.ts';
 import { fileBinding, findFileOwner, finishReadFile, type ReadFileContext } from './file-binding.ts';
 

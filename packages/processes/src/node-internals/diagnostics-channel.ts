@@ -10,7 +10,7 @@ type ActiveChannel = Record<
   (entry: object, ...rest: unknown[]) => unknown
 >;
 
-/** The class of channels that have subscribers. Node.js does not export it. */
+/** The class of channels that have subscribers. Node.js does not export it. Assumes that a channel changes to it. */
 function findActivePrototype(): ActiveChannel {
   const active = channel('barksim');
   const ignore = (): void => {};

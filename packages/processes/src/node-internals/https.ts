@@ -1,11 +1,11 @@
-/** `node:https`: the simulated `http`, on connections that only look encrypted. */
+/** `node:https`: the simulated `http`, on connections that only look encrypted. Assumes `_defaultAgent`, like `http.ts`. */
 import type http from 'node:http';
 import type https from 'node:https';
 import type net from 'node:net';
 import type tls from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
-import { callableClass } from './callable-class.ts';
-import { markEncrypted } from './tls.ts';
+import { callableClass } from '../modules/callable-class.ts';
+import { markEncrypted } from '../modules/tls.ts';
 
 const PORT = 443;
 

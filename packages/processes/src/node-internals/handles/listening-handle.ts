@@ -1,7 +1,7 @@
 /** The handle of a listening server. */
 import type { GuestHandle } from '../../guest/guest.ts';
+import { errnoOf } from '../../modules/system-error.ts';
 import type { Port } from '../../tcp/segment.ts';
-import { errnoOf } from '../system-error.ts';
 import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
 import { ConnectionHandle } from './connection-handle.ts';
 

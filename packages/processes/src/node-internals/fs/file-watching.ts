@@ -1,13 +1,17 @@
 /**
  * `fs.watch`: Node's own watchers, over simulated handles. They have the limits of Linux. For example, a watch on a file
  * ends when another file is renamed to its name.
+ *
+ * Assumes that a watcher calls `start` of a native `FSEvent`, and gets changes through its `onchange`.
  */
 import path from 'node:path/posix';
-import { currentGuest, type Guest } from '../../guest/guest.ts';
-import { errnoOf } from '../system-error.ts';
+import { currentGuest } from '../../guest/current-guest.ts';
+import type { Guest } from '../../guest/guest.ts';
+import type { ChangeType } from '../../modules/fs/file-changes.ts';
+import { textOf } from '../../modules/fs/paths.ts';
+import { errnoOf } from '../../modules/system-error.ts';
+import { binding } from '../private-parts.ts';
 import { systemCallsOf } from './file-binding.ts';
-import type { ChangeType } from './file-changes.ts';
-import { textOf } from './paths.ts';
 
 /** A handle that Node.js has created, but not started. */
 interface WatchHandle {
@@ -15,8 +19,7 @@ interface WatchHandle {
   onchange?(status: number, type: ChangeType, name: string | Buffer): void;
 }
 
-const { binding } = process as unknown as { binding(name: 'fs_event_wrap'): { FSEvent: { prototype: object } } };
-export const watchPrototype = binding('fs_event_wrap').FSEvent.prototype;
+export const watchPrototype: object = binding('fs_event_wrap', 'FSEvent').FSEvent.prototype;
 
 /** Takes the place of `FSEvent.start` during a run. Returns an error number, or 0. */
 function start(

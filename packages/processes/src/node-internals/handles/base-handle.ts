@@ -2,16 +2,16 @@
  * What all handles share. Node's `net` and `dgram` use handles of libuv. The handles in this folder have the same methods,
  * return values and callbacks, over simulated connections. Everything above is Node's own code.
  *
- * This depends on private parts of Node.js. The tests run on every supported version.
+ * Assumes that Node.js needs no native object behind a handle, as long as it is an instance of `TCP`.
  */
 import type { Guest } from '../../guest/guest.ts';
+import type { HostNames } from '../../modules/host-names.ts';
 import type { Port } from '../../tcp/segment.ts';
 import type { TcpStack } from '../../tcp/tcp-stack.ts';
 import type { UdpStack } from '../../udp/udp-stack.ts';
-import type { HostNames } from '../host-names.ts';
+import { binding } from '../private-parts.ts';
 
-export const { binding } = process as unknown as { binding(name: string): any };
-const NativeTcp = (binding('tcp_wrap') as { TCP: { prototype: object } }).TCP;
+const NativeTcp: { prototype: object } = binding('tcp_wrap', 'TCP').TCP;
 
 /** Everything that handles of a process use. */
 export interface HandleContext {

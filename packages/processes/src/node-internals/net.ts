@@ -1,13 +1,19 @@
-/** `node:net`: Node's own sockets and servers, over simulated handles. */
+/**
+ * `node:net`: Node's own sockets and servers, over simulated handles. Assumes that `connect` and `_listen2` create a real
+ * handle only if `_handle` is empty, and that `connect` resets a destroyed socket as `renewHandle` does.
+ */
 import net from 'node:net';
 import type { Timeout } from '../guest/guest-timers.ts';
-import { callableClass } from './callable-class.ts';
+import { callableClass } from '../modules/callable-class.ts';
+import { errnoOf } from '../modules/system-error.ts';
 import type { HandleContext } from './handles/base-handle.ts';
 import { ConnectionHandle } from './handles/connection-handle.ts';
 import { ListeningHandle } from './handles/listening-handle.ts';
-import { errnoOf } from './system-error.ts';
+import { assumeMembers, findSymbol, required } from './private-parts.ts';
 
-// Private parts of Node's `net`.
+assumeMembers('net.Socket', new net.Socket(), '_handle', '_onTimeout', '_undestroy');
+assumeMembers('net.Server', net.Server.prototype, '_listen2');
+
 interface SocketInternals {
   _handle: any;
   _onTimeout(): void;
@@ -16,22 +22,23 @@ interface SocketInternals {
   _sockname: unknown;
 }
 type NormalizedArgs = [options: any, callback: (() => void) | null];
-const { _normalizeArgs } = net as unknown as { _normalizeArgs(args: readonly unknown[]): NormalizedArgs };
-const [IS_NORMALIZED] = Object.getOwnPropertySymbols(_normalizeArgs([])) as [symbol];
+/** Turns the arguments of `connect` into options and a callback. Assumes that it marks the result with one symbol. */
+const normalize: (args: readonly unknown[]) => NormalizedArgs = required(
+  'net._normalizeArgs',
+  Reflect.get(net, '_normalizeArgs'),
+);
+const IS_NORMALIZED = required('the symbol of normalized arguments', Object.getOwnPropertySymbols(normalize([]))[0]);
 
 /** Node passes on arguments that it has already normalized. */
 function normalizeArgs(args: readonly any[]): NormalizedArgs {
-  return Array.isArray(args[0]) && IS_NORMALIZED in args[0] ? (args[0] as NormalizedArgs) : _normalizeArgs(args);
+  return Array.isArray(args[0]) && IS_NORMALIZED in args[0] ? (args[0] as NormalizedArgs) : normalize(args);
 }
 
-function findSymbol(description: string): symbol {
-  return Object.getOwnPropertySymbols(new net.Socket()).find((symbol) => symbol.description === description)!;
-}
 /** Node's `net` keeps the timer of a socket under this symbol, and refreshes it after each read and write. */
-const TIMEOUT = findSymbol('timeout');
+const TIMEOUT = findSymbol(new net.Socket(), 'timeout');
 /** The buffer of the option `onread`, and the function that returns the next one. */
-const BUFFER = findSymbol('kBuffer');
-const NEXT_BUFFER = findSymbol('kBufferGen');
+const BUFFER = findSymbol(new net.Socket(), 'kBuffer');
+const NEXT_BUFFER = findSymbol(new net.Socket(), 'kBufferGen');
 
 const MAX_TIMEOUT_MILLIS = 2 ** 31 - 1;
 

@@ -1,8 +1,12 @@
-/** `node:dgram`: Node's own sockets, over simulated handles. */
+/**
+ * `node:dgram`: Node's own sockets, over simulated handles. Assumes that a socket has its handle in an object under the
+ * symbol `state symbol`, and reads it from there for each call.
+ */
 import dgram from 'node:dgram';
-import { callableClass } from './callable-class.ts';
+import { callableClass } from '../modules/callable-class.ts';
 import type { HandleContext } from './handles/base-handle.ts';
 import { UdpHandle } from './handles/udp-handle.ts';
+import { findSymbol } from './private-parts.ts';
 
 interface SocketState {
   handle: (Record<PropertyKey, unknown> & { close(): void }) | null;
@@ -11,8 +15,7 @@ interface SocketState {
 export function createDgram(context: HandleContext): typeof dgram {
   /** Takes the place of the handle that Node has created, which has not opened a real socket yet. */
   function replaceHandle(socket: dgram.Socket): void {
-    const symbol = Object.getOwnPropertySymbols(socket).find(({ description }) => description === 'state symbol')!;
-    const state = (socket as unknown as Record<symbol, SocketState>)[symbol]!;
+    const state = (socket as unknown as Record<symbol, SocketState>)[findSymbol(socket, 'state symbol')]!;
     const { handle: native } = state;
     // An aborted signal has already closed the socket.
     if (native === null) return;

@@ -1,9 +1,12 @@
 /**
  * Node's own `zlib` compresses in its thread pool, whose work would end after the run. During a run, its native objects do
  * the work at once, and call back later.
+ *
+ * Assumes that `write` and `writeSync` take the same arguments, and that the only function passed to `init` is the callback.
  */
-import { findCurrentGuest } from '../guest/guest.ts';
-import { callBackLater } from './thread-pool.ts';
+import { findCurrentGuest } from '../guest/current-guest.ts';
+import { callBackLater } from '../guest/thread-pool.ts';
+import { binding } from './private-parts.ts';
 
 type Method = (this: Compressor, ...args: unknown[]) => void;
 
@@ -14,8 +17,6 @@ interface Compressor {
   /** Set by Node.js. */
   onerror: Method;
 }
-
-const { binding } = process as unknown as { binding(name: 'zlib'): Record<string, { prototype?: Compressor }> };
 
 /** The functions of Node.js that the native objects call after each write. */
 const callbacks = new WeakMap<Compressor, Method>();
@@ -46,6 +47,8 @@ function simulate({ init, write }: Compressor): Pick<Compressor, 'init' | 'write
 }
 
 /** The prototypes of the native classes, with the methods that take the place of their own. */
-export const SIMULATED_COMPRESSORS = Object.values(binding('zlib')).flatMap(({ prototype }) =>
+export const SIMULATED_COMPRESSORS = Object.values(
+  binding<Record<string, { prototype?: Compressor }>>('zlib', 'Zlib'),
+).flatMap(({ prototype }) =>
   prototype === undefined || !('writeSync' in prototype) ? [] : [[prototype, simulate(prototype)] as const],
 );

@@ -2,10 +2,11 @@
 import dns from 'node:dns';
 import { promisify } from 'node:util';
 import { denyMembers } from '../confinement/modules.ts';
+import { required } from './private-parts.ts';
 
 type Functions = Record<string, (...args: any[]) => any>;
 
-/** A resolver whose queries another one can answer. */
+/** Assumes that a resolver sends each query to its `_handle`, so that two resolvers can share one. */
 type Resolver = (dns.Resolver | dns.promises.Resolver) & { _handle: unknown };
 
 /** Returns the functions of a resolver, such as `resolve4`, so that they work without it. */
@@ -21,7 +22,7 @@ export function createDns(): typeof dns {
   // Node's own module has a default resolver for the whole process.
   const resolver = new dns.Resolver() as Resolver;
   const promised = new dns.promises.Resolver() as Resolver;
-  promised._handle = resolver._handle;
+  promised._handle = required('_handle of dns.Resolver', resolver._handle);
   const shared = {
     /** A new resolver, because queries in progress keep their servers. */
     setServers(servers: readonly string[]) {

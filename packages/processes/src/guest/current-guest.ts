@@ -1,0 +1,73 @@
+/**
+ * Says whose code is running. The code of all processes runs in this realm. Each event runs until nothing is left that could
+ * run at once, so the code of two processes never mixes.
+ */
+import { REFUSED } from '@barksim/sim-core';
+import { handleFatalError } from '../node-internals/ticks.ts';
+import type { GuestGlobals } from './guest-globals.ts';
+import type { Guest } from './guest.ts';
+import { watchRefusals } from './not-simulated.ts';
+import { ProcessEnded } from './process-ended.ts';
+
+let current: Guest | null = null;
+
+watchRefusals((what, call) => {
+  current?.print(`barksim refused ${call}`);
+  current?.probe.sometimes(REFUSED + what);
+});
+
+/** Returns the process whose code is running, or null if the code does not belong to one. */
+export function findCurrentGuest(): Guest | null {
+  return current;
+}
+
+/** The process whose exposed values are being read. Its functions may use its globals, but no clock or timer. */
+let exposing: Guest | null = null;
+
+export function setCurrentGuest(guest: Guest | null): void {
+  current = guest;
+}
+
+export function setExposingGuest(guest: Guest | null): void {
+  exposing = guest;
+}
+
+/** Returns the globals of the process whose code is running. */
+export function findCurrentGlobals(): GuestGlobals | undefined {
+  return (current ?? exposing)?.globals;
+}
+
+/** Whether code of a program is running: that of the current process, or a function that it has passed to `expose`. */
+export function isProgramRunning(): boolean {
+  return (current ?? exposing) !== null;
+}
+
+/** Runs code of barksim that needs the real platform, while a process is running. */
+export function outsideOfGuests<Result>(body: () => Result): Result {
+  const [before, exposingBefore] = [current, exposing];
+  current = exposing = null;
+  try {
+    return body();
+  } finally {
+    current = before;
+    exposing = exposingBefore;
+  }
+}
+
+/** Returns the process whose code is running. */
+export function currentGuest(): Guest {
+  if (current === null) {
+    throw new Error(
+      'time, timers or randomness were used outside of any simulated process: expected only virtual time and named random streams in scenarios and properties',
+    );
+  }
+  return current;
+}
+
+/** Ends the code that is running if its execution was terminated, which skips the ends of all calls. */
+export function endTerminatedCode(): void {
+  exposing = null;
+  if (current === null) return;
+  handleFatalError(new ProcessEnded(), false);
+  current = null;
+}

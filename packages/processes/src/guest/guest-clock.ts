@@ -1,0 +1,40 @@
+/**
+ * The clocks of a process. Code takes no virtual time, but each reading is later than the one before, so that a loop that
+ * polls the clock ends.
+ */
+import type { NodeClock } from '@barksim/sim-core';
+
+/** The wall clock of a node starts at 0. Programs expect a date of the present. */
+const EPOCH_MICROS = 1_700_000_000_000_000;
+
+export class GuestClock {
+  readonly #clock: NodeClock;
+  readonly #bootMicros: number;
+  #lastReadingMicros = 0;
+
+  constructor(clock: NodeClock) {
+    this.#clock = clock;
+    this.#bootMicros = clock.monotonic();
+  }
+
+  /** The monotonic clock of the node at the current event. For barksim itself: no program notices this reading. */
+  get eventMicros(): number {
+    return this.#clock.monotonic();
+  }
+
+  /** Microseconds on the monotonic clock of the node. */
+  monotonicMicros(): number {
+    const now = this.#clock.monotonic();
+    this.#lastReadingMicros = Math.max(now, this.#lastReadingMicros + 1);
+    return this.#lastReadingMicros;
+  }
+
+  /** Microseconds since 1970. */
+  wallMicros(): number {
+    return EPOCH_MICROS + this.#clock.wall() + this.monotonicMicros() - this.#clock.monotonic();
+  }
+
+  get uptimeMicros(): number {
+    return this.monotonicMicros() - this.#bootMicros;
+  }
+}

@@ -1,0 +1,27 @@
+import type { Rule } from '@barksim/sim-core';
+import type { FileCallHook } from '../node-internals/fs/system-calls.ts';
+import type { Guest } from './guest.ts';
+
+/** What a simulated process runs, and in which surroundings. */
+export interface GuestOptions {
+  /** The program file. */
+  readonly file: string;
+  /** The directory of its `package.json`. The program can read the real files in it. */
+  readonly packageDirectory: string;
+  readonly env: Readonly<Record<string, string>>;
+  readonly args: readonly string[];
+  /** Servers that must accept connections before the program starts for the first time, such as `server1:8080`. */
+  readonly waitFor: readonly string[];
+  /** The names of all nodes, which are their host names, by node id. */
+  readonly hostNames: readonly string[];
+  /** Whether a built-in rule applies to this process. Default: only `process/no-busy-loop` does. */
+  readonly isOn?: (rule: Rule) => boolean;
+  /** Can make system calls on files fail. */
+  readonly fileCallHook?: FileCallHook;
+  /** Modules that the program gets instead of the installed ones, by specifier. */
+  readonly substitutes?: Readonly<Record<string, unknown>>;
+  /** Texts to replace in files, by absolute path. */
+  readonly replacements?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Gets what the program file exports. */
+  readonly onLoaded?: (exports: unknown, guest: Guest) => unknown;
+}

@@ -1,0 +1,71 @@
+/** Node's thread pool, in virtual time. */
+import type { Typed } from '@barksim/sim-core';
+import type { Guest } from './guest.ts';
+
+const THREADS = 4;
+
+/** Fires when a system call runs that Node.js gives to its thread pool. */
+export interface SystemCallTimer extends Typed {
+  readonly type: 'system-call';
+  readonly call: number;
+}
+
+export class ThreadPool {
+  readonly #guest: Guest;
+  readonly #waitingCalls = new Map<number, { readonly durationMicros: number; readonly call: () => void }>();
+  #lastCall = 0;
+  #lastStartedCall = 0;
+  #busyThreads = 0;
+
+  constructor(guest: Guest) {
+    this.#guest = guest;
+  }
+
+  get keepsRunning(): boolean {
+    return this.#waitingCalls.size > 0;
+  }
+
+  /** Runs a system call in a thread of the pool, where it takes this long. Until then, the process does not end. */
+  call(durationMicros: number, call: () => void): void {
+    this.#lastCall += 1;
+    this.#waitingCalls.set(this.#lastCall, { durationMicros, call });
+    this.#startCalls();
+  }
+
+  #startCalls(): void {
+    while (this.#busyThreads < THREADS && this.#lastStartedCall < this.#lastCall) {
+      this.#busyThreads += 1;
+      this.#lastStartedCall += 1;
+      const timer: SystemCallTimer = { type: 'system-call', call: this.#lastStartedCall };
+      const { durationMicros } = this.#waitingCalls.get(timer.call)!;
+      this.#guest.use((host) => host.after(durationMicros, timer));
+    }
+  }
+
+  onSystemCall(id: number): void {
+    const { call } = this.#waitingCalls.get(id)!;
+    this.#waitingCalls.delete(id);
+    this.#busyThreads -= 1;
+    this.#startCalls();
+    this.#guest.enter(call);
+  }
+}
+
+/** Does work at once that Node.js gives to its thread pool, which would end after the run. Calls back in a later event. */
+export function callBackLater<Result>(
+  guest: Guest,
+  callback: (error: Error | null, result?: Result) => void,
+  work: () => Result,
+): void {
+  let complete: () => void;
+  try {
+    const result = work();
+    complete = () => callback(null, result);
+  } catch (error) {
+    complete = () => callback(error as Error);
+  }
+  guest.timers.setImmediate(() => {
+    guest.busyLoops.reset();
+    complete();
+  }, []);
+}
