@@ -126,7 +126,7 @@ const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDepende
  */
 const SHARED_CHUNKS = [
   // `barksim --help` needs no more of the engine.
-  { name: 'faults', test: /sim-core.dist.*\b(did-you-mean|printable|fault-shape|intervention)\.js$/ },
+  { name: 'faults', test: /sim-core.dist.*\b(did-you-mean|printable|fault-shape|intervention|failure)\.js$/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
 ];

@@ -20,6 +20,13 @@ export type { SimulationOptions } from './simulation-test/options.ts';
  *
  * `scenario` may also be the name of a scenario of the project, or the path of a file that exports one scenario.
  * Await or return the result, and give the test a time limit that is long enough.
+ *
+ * @example
+ * import { test } from 'node:test';
+ * import { assertHolds } from 'barksim';
+ * import scenario from './counter.sim.ts';
+ *
+ * test('the counter holds', () => assertHolds(scenario, { seeds: 200 }));
  */
 export function assertHolds(scenario: Scenario | string | URL, options: SimulationOptions = {}): Promise<void> {
   return whenAwaited(() => check(scenario, options).catch(withoutUsageStack));

@@ -13,12 +13,26 @@ const TRACE_WIDTH = 100;
 /**
  * Runs one seed. The same scenario, seed and options give the same report. A violation is part of the report. Rejects if
  * a program or the scenario breaks the rules of the engine.
+ *
+ * @example
+ * import { runSeed } from 'barksim/runner';
+ * import scenario from './counter.sim.ts';
+ *
+ * const { verdict, violations } = await runSeed(scenario, '7', { bug: 'answers-before-saving' });
  */
 export function runSeed(scenario: Scenario, seed: string, options: RunOptions = {}): Promise<RunReport> {
   return core.callFromEventLoop(() => core.runSeed(scenario, seed, options));
 }
 
-/** Runs a saved failure again, and tells whether it still occurs. */
+/**
+ * Runs a saved failure again, and tells whether it still occurs.
+ *
+ * @example
+ * import { readFailureFile, replayFailure } from 'barksim/runner';
+ * import scenario from './counter.sim.ts';
+ *
+ * const replay = await replayFailure(scenario, readFailureFile('failure.json'));
+ */
 export function replayFailure(scenario: Scenario, failure: Failure): Promise<Replay> {
   return core.callFromEventLoop(() => replayWithStory(scenario, failure));
 }
@@ -32,12 +46,26 @@ export function replayWithStory(scenario: Scenario, failure: Failure, trace?: (l
 /**
  * Runs a scenario with many seeds: at least one, unless it is interrupted. Throws if a seed cannot run, or if a worker
  * fails.
+ *
+ * @example
+ * import { firstSeeds, runCampaign } from 'barksim/runner';
+ * import scenario from './counter.sim.ts';
+ *
+ * const { failures } = await runCampaign({ scenario, seeds: firstSeeds(500), bail: true });
  */
 export function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
   return fuzzer.runCampaign(options, { withStory, describeTrace });
 }
 
-/** Returns the smallest failure that was found, or undefined if the failure does not occur any more. */
+/**
+ * Returns the smallest failure that was found, or undefined if the failure does not occur any more.
+ *
+ * @example
+ * import { readFailureFile, shrinkFailure } from 'barksim/runner';
+ * import scenario from './counter.sim.ts';
+ *
+ * const smaller = await shrinkFailure(scenario, readFailureFile('failure.json'));
+ */
 export async function shrinkFailure(
   scenario: Scenario,
   failure: Failure,

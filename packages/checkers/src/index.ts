@@ -1,5 +1,5 @@
 export type { Operation } from './history/operation.ts';
-export { byReturn, isPending } from './history/operation.ts';
+export { isPending } from './history/operation.ts';
 export { MalformedHistory } from './history/malformed-history.ts';
 
 export {
@@ -47,10 +47,6 @@ export {
 } from './transactions/isolation-levels.ts';
 
 export { checkFile, type CheckFileOptions } from './check-file/check-file.ts';
-export { chartHistory } from './chart/chart-file.ts';
-export type { ChartBar, HistoryChart } from './chart/history-chart.ts';
 export type { CheckReport, ModelRow, WitnessEntry } from './check-file/check-report.ts';
 export { HISTORY_FORMATS, type HistoryFormat } from './check-file/history-format.ts';
 export { HISTORY_MODELS, type HistoryModel } from './check-file/history-model.ts';
-export { readSessions } from './readers/sessions.ts';
-export { tryJson } from './readers/exact-json.ts';

@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { findOracle, skipEvenInCi } from '../../../test-kit.ts';
-import { isolationLevels, readSessions } from '../src/index.ts';
+import { isolationLevels } from '../src/index.ts';
+import { readSessions } from '../src/readers/sessions.ts';
 
 interface Case {
   readonly id: string;

@@ -29,6 +29,15 @@ export interface Exploration extends SearchResult {
 
 const DEFAULT_MAX_STATES = 10_000_000;
 
+/**
+ * Searches all states of a scenario within bounds. Stops at the first violation.
+ *
+ * @example
+ * import { explore } from 'barksim/runner';
+ * import scenario from './counter.sim.ts';
+ *
+ * const { end, states } = explore(scenario, { maxStates: 100_000 });
+ */
 export function explore(scenario: Scenario, options: ExplorationOptions = {}): Exploration {
   const steps = exploreInSteps(scenario, options);
   for (;;) {

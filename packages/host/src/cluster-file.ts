@@ -21,7 +21,14 @@ export interface Address {
   readonly port: number;
 }
 
-/** Keeps fields that it does not know. Throws SetupError. */
+/**
+ * Reads the names and addresses of the nodes. Keeps fields that it does not know. Throws SetupError.
+ *
+ * @example
+ * import { readClusterFile } from 'barksim/host';
+ *
+ * const { nodes } = readClusterFile('cluster.json');
+ */
 export function readClusterFile(file: string): Cluster {
   try {
     const cluster = JSON.parse(fs.readFileSync(file, 'utf8'));
@@ -40,24 +47,56 @@ export function readClusterFile(file: string): Cluster {
   }
 }
 
+/**
+ * Returns the position of a node in the cluster. Throws SetupError for an unknown name.
+ *
+ * @example
+ * import { nodeIdOf, readClusterFile } from 'barksim/host';
+ *
+ * const id = nodeIdOf(readClusterFile('cluster.json'), 'server');
+ */
 export function nodeIdOf({ nodes }: Cluster, name: string): NodeId {
   const id = nodes.findIndex((node) => node.name === name);
   if (id >= 0) return id;
   throw new SetupError(`unknown node "${name}": expected one of ${nodes.map((node) => node.name).join(', ')}`);
 }
 
+/**
+ * Splits an address into host and port.
+ *
+ * @example
+ * import { parseAddress } from 'barksim/host';
+ *
+ * const { host, port } = parseAddress('127.0.0.1:7001');
+ */
 export function parseAddress(address: string): Address {
   const [, ipv6, host = ipv6, port] = /^(?:\[([\da-f:]+)\]|([\w.-]+)):(\d+)$/i.exec(address) ?? [];
   if (host !== undefined && Number(port) >= 1 && Number(port) <= 65_535) return { host, port: Number(port) };
   throw new SetupError(`invalid address ${JSON.stringify(address)}: expected host and port, such as "127.0.0.1:7401"`);
 }
 
+/**
+ * Whether only this machine can reach the address.
+ *
+ * @example
+ * import { isLoopback } from 'barksim/host';
+ *
+ * isLoopback('127.0.0.1:7001'); // true
+ */
 export function isLoopback(address: string): boolean {
   const { host } = parseAddress(address);
   return host === 'localhost' || host === '::1' || (net.isIPv4(host) && host.startsWith('127.'));
 }
 
-/** Throws SetupError if the address is not available. */
+/**
+ * Lets a server listen. Throws SetupError if the address is not available.
+ *
+ * @example
+ * import http from 'node:http';
+ * import { listen } from 'barksim/host';
+ *
+ * await listen(http.createServer(), '127.0.0.1:8080');
+ */
 export function listen(server: net.Server, address: string): Promise<void> {
   return new Promise((resolve, reject) => {
     server.on('error', ({ code, message }: NodeJS.ErrnoException) => {

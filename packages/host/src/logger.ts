@@ -2,7 +2,14 @@
 
 export type Logger = (level: 'info' | 'warn' | 'error', event: string, fields?: object) => void;
 
-/** Writes to standard error. */
+/**
+ * Returns a logger that writes one JSON object per line to standard error.
+ *
+ * @example
+ * import { jsonLogger } from 'barksim/host';
+ *
+ * const log = jsonLogger('server');
+ */
 export function jsonLogger(node: string): Logger {
   return (level, event, fields) => {
     process.stderr.write(`${JSON.stringify({ time: new Date().toISOString(), level, node, event, ...fields })}\n`);

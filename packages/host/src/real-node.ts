@@ -26,7 +26,16 @@ export interface NodeEnd {
   readonly error?: unknown;
 }
 
-/** Prepares the disk of a new node. `startNode` never does, so that a program can notice a lost disk. */
+/**
+ * Prepares the disk of a new node. `startNode` never does, so that a program can notice a lost disk.
+ *
+ * @example
+ * import { formatNode, nodeOfScenario, readClusterFile } from 'barksim/host';
+ * import scenario from './counter.sim.ts';
+ *
+ * const cluster = readClusterFile('cluster.json');
+ * await formatNode({ ...nodeOfScenario(scenario, 'server'), cluster, directory: 'data/server' });
+ */
 export async function formatNode({ cluster, name, program, options, directory }: NodeOptions): Promise<void> {
   if (fs.existsSync(directory) && fs.readdirSync(directory).length > 0)
     throw new SetupError(`cannot format ${directory}: expected an empty directory`);
@@ -36,7 +45,17 @@ export async function formatNode({ cluster, name, program, options, directory }:
   await disk.close();
 }
 
-/** Recovers the disk of a node, and boots its program. Throws SetupError. */
+/**
+ * Recovers the disk of a node, and boots its program. Throws SetupError.
+ *
+ * @example
+ * import { nodeOfScenario, readClusterFile, startNode } from 'barksim/host';
+ * import scenario from './counter.sim.ts';
+ *
+ * const cluster = readClusterFile('cluster.json');
+ * const node = await startNode({ ...nodeOfScenario(scenario, 'server'), cluster, directory: 'data/server' });
+ * process.exitCode = (await node.ended).code;
+ */
 export function startNode<State, Options>(options: NodeOptions<State, Options>): Promise<RealNode<State>> {
   return RealNode.start(options);
 }

@@ -2,7 +2,15 @@ import { SeededStreams, type Scenario } from '@barksim/sim-core';
 import type { NodeOptions } from './node-options.ts';
 import { SetupError } from './setup-error.ts';
 
-/** Returns the program and the options that a node has in a scenario, with the settings of seed 0. */
+/**
+ * Returns the program and the options that a node has in a scenario, with the settings of seed 0.
+ *
+ * @example
+ * import { nodeOfScenario } from 'barksim/host';
+ * import scenario from './counter.sim.ts';
+ *
+ * const { program, options } = nodeOfScenario(scenario, 'server');
+ */
 export function nodeOfScenario(scenario: Scenario, name: string): Pick<NodeOptions, 'name' | 'program' | 'options'> {
   const { nodes } = scenario.build(scenario.draw(new SeededStreams('0')));
   const node = nodes.find((each) => each.name === name);

@@ -38,9 +38,29 @@ export const history = inside.history;
 /**
  * Checks the property `name`. It holds if the condition is true or undefined. It is violated if the condition is a text
  * that says what is wrong, or false, for which `seen` says it. Any other condition is a usage error.
+ *
+ * @example
+ * import { always } from 'barksim/inside';
+ *
+ * const checkBalance = (balance: number) => always(balance >= 0, 'no debt', `the balance is ${balance}`);
  */
 export const always = inside.always;
-/** Counts that an interesting state was reached. */
+/**
+ * Counts that an interesting state was reached.
+ *
+ * @example
+ * import { sometimes } from 'barksim/inside';
+ *
+ * process.on('SIGTERM', () => sometimes('the server is asked to stop'));
+ */
 export const sometimes = inside.sometimes;
-/** Shows a value to the properties of the scenario: `node.state.exposed[name]`. `read` returns plain data. */
+/**
+ * Shows a value to the properties of the scenario: `node.state.exposed[name]`. `read` returns plain data.
+ *
+ * @example
+ * import { expose } from 'barksim/inside';
+ *
+ * const orders: string[] = [];
+ * expose('orders', () => orders);
+ */
 export const expose = inside.expose;

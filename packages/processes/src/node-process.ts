@@ -103,6 +103,11 @@ const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'resta
  * Runs a program file, in TypeScript or JavaScript, as it is: with its packages from `node_modules`, and with simulated
  * clocks, network and disk. `file` is relative to the nearest directory with a `package.json` above the file that calls
  * this. Throws ScenarioError if it does not exist, or if an option is invalid.
+ *
+ * @example
+ * import { nodeProcess } from 'barksim';
+ *
+ * const server = nodeProcess('src/server.ts', { env: ({ peers }) => ({ PEERS: peers.join() }) });
  */
 export function nodeProcess(file: string | URL, options: ProcessOptions = {}): NodeProcess {
   withoutGuards(() => checkNodeVersion());

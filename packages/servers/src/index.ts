@@ -39,6 +39,11 @@ function serverProcess(program: URL, settings: object): NodeProcess {
 /**
  * Redis 7.2 without a cluster: strings, hashes, lists, sets, sorted sets, transactions, pub/sub and Lua scripts. Port 6379.
  * By default, a crash loses nothing that the server has confirmed.
+ *
+ * @example
+ * import { redisServer } from 'barksim/servers';
+ *
+ * const nodes = { redis: redisServer({ persistence: 'everysec' }) };
  */
 export function redisServer(options: RedisOptions = {}): NodeProcess {
   checkOptions(redisServer, options, REDIS);
@@ -46,14 +51,28 @@ export function redisServer(options: RedisOptions = {}): NodeProcess {
   return serverProcess(program, { port: 6379, persistence: 'always', ...options } satisfies RedisSettings);
 }
 
-/** memcached 1.6, with its text protocol and its binary protocol. Port 11211. */
+/**
+ * memcached 1.6, with its text protocol and its binary protocol. Port 11211.
+ *
+ * @example
+ * import { memcachedServer } from 'barksim/servers';
+ *
+ * const nodes = { cache: memcachedServer() };
+ */
 export function memcachedServer(options: ServerOptions = {}): NodeProcess {
   checkOptions(memcachedServer, options, SERVER);
   const program = new URL('../dist/memcached/main.js', import.meta.url);
   return serverProcess(program, { port: 11_211, ...options } satisfies ListenOptions);
 }
 
-/** Core NATS: subjects, queue groups, headers, request and reply, without JetStream. Port 4222. */
+/**
+ * Core NATS: subjects, queue groups, headers, request and reply, without JetStream. Port 4222.
+ *
+ * @example
+ * import { natsServer } from 'barksim/servers';
+ *
+ * const nodes = { nats: natsServer({ port: 4223 }) };
+ */
 export function natsServer(options: ServerOptions = {}): NodeProcess {
   checkOptions(natsServer, options, SERVER);
   const program = new URL('../dist/nats/main.js', import.meta.url);
@@ -63,6 +82,11 @@ export function natsServer(options: ServerOptions = {}): NodeProcess {
 /**
  * One Kafka broker: topics, idempotent producers and consumer groups, without transactions. Port 9092. By default, a crash
  * loses nothing that the broker has confirmed.
+ *
+ * @example
+ * import { kafkaServer } from 'barksim/servers';
+ *
+ * const nodes = { kafka: kafkaServer() };
  */
 export function kafkaServer(options: KafkaOptions = {}): NodeProcess {
   checkOptions(kafkaServer, options, KAFKA);

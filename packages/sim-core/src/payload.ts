@@ -6,25 +6,53 @@
  */
 export type Payload = string | Uint8Array;
 
-/** Returns the bytes, for files and checksums. They must not be changed. */
+/**
+ * Returns the bytes, for files and checksums. They must not be changed.
+ *
+ * @example
+ * import { payloadBytes } from 'barksim/nodes';
+ *
+ * payloadBytes('woof')[0]; // 119
+ */
 export function payloadBytes(payload: Payload): Uint8Array {
   return typeof payload === 'string' ? Buffer.from(payload, 'latin1') : payload;
 }
 
-/** Returns the bytes as text with one character per byte. */
+/**
+ * Returns the bytes as text with one character per byte.
+ *
+ * @example
+ * import { payloadText } from 'barksim/nodes';
+ *
+ * payloadText(Uint8Array.of(104, 105)); // 'hi'
+ */
 export function payloadText(payload: Payload): string {
   if (typeof payload === 'string') return payload;
   return Buffer.from(payload.buffer, payload.byteOffset, payload.length).toString('latin1');
 }
 
-/** Returns one payload with the bytes of all parts. */
+/**
+ * Returns one payload with the bytes of all parts.
+ *
+ * @example
+ * import { joinPayloads } from 'barksim/nodes';
+ *
+ * const payload = joinPayloads(['wo', 'of']);
+ */
 export function joinPayloads(parts: readonly Payload[]): Payload {
   if (parts.every((part) => typeof part === 'string')) return parts.join('');
   const filled = parts.filter((part) => part.length > 0);
   return filled.length === 1 ? filled[0]! : Buffer.concat(filled.map(payloadBytes));
 }
 
-/** Whether two payloads have the same bytes. */
+/**
+ * Whether two payloads have the same bytes.
+ *
+ * @example
+ * import { payloadsAreEqual } from 'barksim/nodes';
+ *
+ * payloadsAreEqual('hi', Uint8Array.of(104, 105)); // true
+ */
 export function payloadsAreEqual(left: Payload, right: Payload): boolean {
   if (typeof left === 'string' && typeof right === 'string') return left === right;
   return Buffer.compare(payloadBytes(left), payloadBytes(right)) === 0;
@@ -38,7 +66,14 @@ const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   return remainder;
 });
 
-/** Returns the CRC-32 of the bytes that `checksum` covers, followed by `payload[from..to)`. Pass 0 to start. */
+/**
+ * Returns the CRC-32 of the bytes that `checksum` covers, followed by `payload[from..to)`. Pass 0 to start.
+ *
+ * @example
+ * import { extendChecksum } from 'barksim/nodes';
+ *
+ * const checksum = extendChecksum(extendChecksum(0, 'wo'), 'of'); // the same as for 'woof'
+ */
 export function extendChecksum(checksum: number, payload: Payload, from = 0, to = payload.length): number {
   if (from >= to) return checksum;
   if (typeof payload !== 'string') {

@@ -29,7 +29,14 @@ export function formatDuration(micros: Micros): string {
   return `${micros / size}${unit}`;
 }
 
-/** Formats a time in seconds, with six decimals: `12.000345s`. */
+/**
+ * Formats a time in seconds, with six decimals: `12.000345s`.
+ *
+ * @example
+ * import { formatMicros } from 'barksim';
+ *
+ * formatMicros(1_500_000); // '1.500000s'
+ */
 export function formatMicros(micros: Micros): string {
   const sign = micros < 0 ? '-' : '';
   const absolute = micros < 0 ? -micros : micros;

@@ -1,7 +1,14 @@
 /** Changes what a program does through its host, without changing the program. */
 import type { Host, NodeProgram, Typed } from './node-contract.ts';
 
-/** Returns a host that passes every call on to `host`, except for the members in `changes`. */
+/**
+ * Returns a host that passes every call on to `host`, except for the members in `changes`.
+ *
+ * @example
+ * import { wrapHost, type Host } from 'barksim/nodes';
+ *
+ * const muted = (host: Host) => wrapHost(host, { send() {} });
+ */
 export function wrapHost<Message extends Typed, Timer extends Typed>(
   host: Host<Message, Timer>,
   changes: NoInfer<Partial<Host<Message, Timer>>>,
@@ -28,7 +35,15 @@ export function wrapHost<Message extends Typed, Timer extends Typed>(
   };
 }
 
-/** Returns a program whose handlers all get a wrapped host. `changesOf` runs once for each host. */
+/**
+ * Returns a program whose handlers all get a wrapped host. `changesOf` runs once for each host.
+ *
+ * @example
+ * import { withWrappedHost, type AnyProgram } from 'barksim/nodes';
+ *
+ * const withEarlyReplies = (program: AnyProgram) =>
+ *   withWrappedHost(program, (host) => ({ sendWhenDurable: (to, message) => host.send(to, message) }));
+ */
 export function withWrappedHost<State, Message extends Typed, Timer extends Typed, Options>(
   program: NodeProgram<State, Message, Timer, Options>,
   changesOf: NoInfer<(host: Host<Message, Timer>) => Partial<Host<Message, Timer>>>,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { chartHistory, checkFile, type CheckFileOptions } from '@barksim/checkers';
+import { checkFile, type CheckFileOptions } from '@barksim/checkers';
+import { chartHistory } from '@barksim/checkers/internal';
 import { renderHistoryPage } from '../src/history/render-history.ts';
 
 const STALE = [

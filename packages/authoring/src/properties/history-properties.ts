@@ -1,6 +1,5 @@
 /** Ready-made properties of what clients see. Each judges the operations that the clients have recorded. */
 import {
-  byReturn,
   checkListAppend,
   checkPrefixes,
   consistencyTable,
@@ -9,6 +8,7 @@ import {
   type Specification,
   type Transaction,
 } from '@barksim/checkers';
+import { byReturn } from '@barksim/checkers/internal';
 import {
   checkOptionNames,
   ContractError,

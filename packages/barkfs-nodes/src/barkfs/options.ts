@@ -122,6 +122,14 @@ const DEFAULTS: Omit<BarkfsOptions, 'masters' | 'chunkServers'> = {
   narrate: false,
 };
 
+/**
+ * Returns the options that all nodes of a file system share: the defaults, with `changes`.
+ *
+ * @example
+ * import { makeBarkfsOptions } from 'barksim/barkfs';
+ *
+ * const options = makeBarkfsOptions({ masters: [0, 1, 2], chunkServers: [3, 4, 5, 6] });
+ */
 export function makeBarkfsOptions(
   topology: Pick<BarkfsOptions, 'masters' | 'chunkServers'>,
   changes: Partial<BarkfsOptions> = {},

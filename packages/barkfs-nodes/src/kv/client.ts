@@ -86,6 +86,14 @@ export const correctClientRules = {
 /** Decisions of a client. A known bug replaces one of them. */
 export type KeyValueClientRules = typeof correctClientRules;
 
+/**
+ * Returns the program of a client that sends random operations to the key-value store, and records them.
+ *
+ * @example
+ * import { makeKeyValueClient } from 'barksim/raft';
+ *
+ * const program = makeKeyValueClient();
+ */
 export function makeKeyValueClient(rules: KeyValueClientRules = correctClientRules): KeyValueClientProgram {
   return {
     kind: 'kv-client',

@@ -40,7 +40,14 @@ import { cutLog, FIRST_BOOT, readHardState, readLog, readSnapshot } from './stor
 
 export type RaftProgram = NodeProgram<RaftState, RaftMessage, RaftTimer, RaftOptions>;
 
-/** Returns the program of a Raft node that uses `rules` and replicates a service. */
+/**
+ * Returns the program of a Raft node that uses `rules` and replicates a service.
+ *
+ * @example
+ * import { DEFAULT_RAFT_OPTIONS, makeRaftProgram } from 'barksim/raft';
+ *
+ * const node = { program: makeRaftProgram(), options: { ...DEFAULT_RAFT_OPTIONS, clusterSize: 3, preVote: true } };
+ */
 export function makeRaftProgram(
   rules: RaftRules = correctRaftRules,
   { machine, leaderProgram }: RaftService = keyValueService,

@@ -3,17 +3,16 @@ import fs from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { text as textOf } from 'node:stream/consumers';
 import {
-  chartHistory,
   checkFile,
   CONSISTENCY_MODELS,
   HISTORY_FORMATS,
   HISTORY_MODELS,
   MalformedHistory,
-  tryJson,
   type CheckFileOptions,
   type CheckReport,
   type ModelRow,
 } from '@barksim/checkers';
+import { chartHistory, tryJson } from '@barksim/checkers/internal';
 import { withPrintableTexts, wrapped } from '@barksim/debugger';
 import { writeAtomically } from '@barksim/fuzzer';
 import { renderHistoryPage } from '@barksim/view';

@@ -13,7 +13,14 @@ export interface BarksimConfig {
   readonly failures?: string;
 }
 
-/** Type-checks the default export of `barksim.config.ts`. */
+/**
+ * Type-checks the default export of `barksim.config.ts`.
+ *
+ * @example
+ * import { defineConfig } from 'barksim';
+ *
+ * export default defineConfig({ scenarios: 'test/*.sim.ts', failures: 'test/failures' });
+ */
 export function defineConfig(config: BarksimConfig): BarksimConfig {
   return config;
 }

@@ -18,6 +18,11 @@ const CHILD = path.join(import.meta.dirname, 'jest-child.js');
  * of the project, or the path of a file that exports one scenario.
  *
  * Await or return the result. The time limit of jest does not apply, but each run has one.
+ *
+ * @example
+ * import { assertHolds } from 'barksim/jest';
+ *
+ * await assertHolds('sim/counter.sim.ts', { seeds: 200 });
  */
 export function assertHolds(scenario: string | URL, options: SimulationOptions = {}): Promise<void> {
   return whenAwaited(async () => {

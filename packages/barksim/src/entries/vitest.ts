@@ -28,6 +28,12 @@ type SimTest = (name: string, scenario: Scenario, options?: SimulationOptions) =
  * a seed differ, or if the seeds did not reach what the options expect. Each recorded failure is a test of its own.
  *
  * The tests have no time limit of their own, but each run has one.
+ *
+ * @example
+ * import { simTest } from 'barksim/vitest';
+ * import scenario from './counter.sim.ts';
+ *
+ * simTest('the counter holds', scenario, { seeds: 200 });
  */
 export const simTest: SimTest & { readonly only: SimTest; readonly skip: SimTest } = Object.assign(
   simTestOf(test, describe),
@@ -73,6 +79,16 @@ type DurabilityTest = (name: string, store: Store, options?: DurabilityOptions) 
  * store. Each time, the store must still have the last accepted value, or the one that was being written.
  *
  * The test file runs again in a simulated process, with simulated files. There, everything else from vitest does nothing.
+ *
+ * @example
+ * import fs from 'node:fs';
+ * import { durabilityTest } from 'barksim/vitest';
+ *
+ * // Fails: a power loss can leave the file empty.
+ * durabilityTest('a plain file', {
+ *   write: (value) => fs.writeFileSync('value', String(value)),
+ *   read: () => Number(fs.readFileSync('value', 'utf8')),
+ * });
  */
 export const durabilityTest: DurabilityTest & { readonly only: DurabilityTest; readonly skip: DurabilityTest } =
   Object.assign(durabilityTestOf(test), { only: durabilityTestOf(test.only), skip: durabilityTestOf(test.skip) });

@@ -44,7 +44,15 @@ export interface PreparedHistory {
   readonly initial: unknown;
 }
 
-/** Checks the text of a history file. Throws MalformedHistory if the text or an option is invalid. */
+/**
+ * Checks the text of a history file. Throws MalformedHistory if the text or an option is invalid.
+ *
+ * @example
+ * import fs from 'node:fs';
+ * import { checkFile } from 'barksim/checkers';
+ *
+ * const report = checkFile(fs.readFileSync('history.edn', 'utf8'), { model: 'cas-register' });
+ */
 export function checkFile(text: string, options: CheckFileOptions = {}): CheckReport {
   const { file: name = '', nowMillis = (): number => 0 } = options;
   const prepared = prepareHistory(text, options);

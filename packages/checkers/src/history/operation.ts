@@ -31,7 +31,14 @@ export interface Operation {
   readonly line?: number;
 }
 
-/** Whether the operation has no known result. */
+/**
+ * Whether the operation has no known result.
+ *
+ * @example
+ * import { isPending } from 'barksim/checkers';
+ *
+ * isPending({ returnedOrder: Infinity }); // true
+ */
 export function isPending({ returnedOrder }: Pick<Operation, 'returnedOrder'>): boolean {
   return returnedOrder === Infinity;
 }

@@ -50,7 +50,20 @@ const DEFAULT_MAX_STEPS = 10_000_000;
 const FIRST_BUDGET = 10_000;
 const BUDGET_FACTOR = 32;
 
-/** Checks whether a history is linearizable. Throws MalformedHistory if the specification does not accept an operation. */
+/**
+ * Checks whether a history is linearizable. Throws MalformedHistory if the specification does not accept an operation.
+ *
+ * @example
+ * import { checkLinearizability, register } from 'barksim/checkers';
+ *
+ * const verdict = checkLinearizability(
+ *   [
+ *     { id: 0, client: 'a', f: 'write', value: 1, invokedOrder: 0, returnedOrder: 1 },
+ *     { id: 1, client: 'b', f: 'read', result: 1, invokedOrder: 2, returnedOrder: 3 },
+ *   ],
+ *   register(),
+ * );
+ */
 export function checkLinearizability(
   operations: readonly Operation[],
   specification: Specification,

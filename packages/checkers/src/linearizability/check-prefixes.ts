@@ -13,6 +13,11 @@ const REGISTERS = ['register', 'cas-register', 'key-value'];
 /**
  * Checks whether a history is linearizable. If not, returns the verdict on its shortest prefix that is not linearizable
  * either: the operation `blocked` has the first return that cannot be right.
+ *
+ * @example
+ * import { checkPrefixes, keyValue, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkPrefixes(operations, keyValue());
  */
 export function checkPrefixes(
   operations: readonly Operation[],

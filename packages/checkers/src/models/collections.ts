@@ -11,6 +11,11 @@ type Elements = readonly string[];
 /**
  * `add`, `remove`, `contains` and `read`, which returns all elements. `add` and `remove` may return whether they
  * changed the set.
+ *
+ * @example
+ * import { checkLinearizability, setModel, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkLinearizability(operations, setModel());
  */
 export function setModel(): Specification<Elements> {
   return {
@@ -69,12 +74,26 @@ function splitByElement(operations: readonly Operation[]): readonly (readonly Op
   return [...groupBy(onElements, ({ value }) => canonicalText(value)).values()];
 }
 
-/** `enqueue` and `dequeue`, first in, first out. `dequeue` returns nil if the queue is empty. */
+/**
+ * `enqueue` and `dequeue`, first in, first out. `dequeue` returns nil if the queue is empty.
+ *
+ * @example
+ * import { checkLinearizability, queue, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkLinearizability(operations, queue());
+ */
 export function queue(): Specification<readonly unknown[]> {
   return elementList('queue', 'enqueue', 'dequeue');
 }
 
-/** `push` and `pop`, last in, first out. `pop` returns nil if the stack is empty. */
+/**
+ * `push` and `pop`, last in, first out. `pop` returns nil if the stack is empty.
+ *
+ * @example
+ * import { checkLinearizability, stack, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkLinearizability(operations, stack());
+ */
 export function stack(): Specification<readonly unknown[]> {
   return elementList('stack', 'push', 'pop');
 }

@@ -4,7 +4,14 @@ import { malformedOperation } from '../history/malformed-history.ts';
 import { isPending, type Operation } from '../history/operation.ts';
 import { IMPOSSIBLE, type Specification } from './specification.ts';
 
-/** `add`, `increment`, `decrement` and `read`. The default amount is 1. Only the results of `read` are checked. */
+/**
+ * `add`, `increment`, `decrement` and `read`. The default amount is 1. Only the results of `read` are checked.
+ *
+ * @example
+ * import { checkLinearizability, counter, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkLinearizability(operations, counter());
+ */
 export function counter(initial: ExactNumber = 0): Specification<ExactNumber> {
   return {
     name: 'counter',
@@ -27,7 +34,14 @@ function amountOf(operation: Operation): number | bigint {
   throw malformedOperation(operation, `has the argument ${describeValue(amount)}`, 'a number');
 }
 
-/** `acquire` and `release`. As in Knossos, any client may release the mutex. */
+/**
+ * `acquire` and `release`. As in Knossos, any client may release the mutex.
+ *
+ * @example
+ * import { checkLinearizability, mutex, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkLinearizability(operations, mutex());
+ */
 export function mutex(): Specification<boolean> {
   return {
     name: 'mutex',

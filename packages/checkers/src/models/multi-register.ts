@@ -16,7 +16,14 @@ export type RegisterStep = readonly [f: string, key: unknown, value?: unknown];
 /** Values by the canonical text of the key. */
 type Registers = Readonly<Record<string, unknown>>;
 
-/** Every register has the same initial value. */
+/**
+ * Every register has the same initial value.
+ *
+ * @example
+ * import { checkLinearizability, multiRegister, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkLinearizability(operations, multiRegister(0));
+ */
 export function multiRegister(initial: unknown = null): Specification<Registers> {
   return {
     name: 'multi-register',

@@ -9,17 +9,38 @@ import { malformedOperation } from '../history/malformed-history.ts';
 import { isPending, type Operation } from '../history/operation.ts';
 import { IMPOSSIBLE, type Specification } from './specification.ts';
 
-/** `read` and `write`. */
+/**
+ * `read` and `write`.
+ *
+ * @example
+ * import { checkLinearizability, register, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkLinearizability(operations, register(0));
+ */
 export function register(initial: unknown = null): Specification {
   return registerModel('register', ['read', 'write'], initial);
 }
 
-/** `read`, `write` and `cas` (compare-and-set). */
+/**
+ * `read`, `write` and `cas` (compare-and-set).
+ *
+ * @example
+ * import { casRegister, checkLinearizability, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkLinearizability(operations, casRegister(0));
+ */
 export function casRegister(initial: unknown = null): Specification {
   return registerModel('cas-register', ['read', 'write', 'cas'], initial);
 }
 
-/** Every key has the initial value at first. `null` stands for an absent key. */
+/**
+ * Every key has the initial value at first. `null` stands for an absent key.
+ *
+ * @example
+ * import { checkLinearizability, keyValue, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkLinearizability(operations, keyValue(''));
+ */
 export function keyValue(initial: unknown = null): Specification {
   const describeState = (value: unknown): string => (value === null ? 'absent' : describeValue(value));
   return { ...registerModel('key-value', ['get', 'put', 'cas', 'append'], initial), describeState };

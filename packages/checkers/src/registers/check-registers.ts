@@ -30,7 +30,14 @@ export interface KeyValueOptions extends LinearizabilityOptions {
   readonly initial?: unknown;
 }
 
-/** Checks whether the history of a key-value store is linearizable. */
+/**
+ * Checks whether the history of a key-value store is linearizable.
+ *
+ * @example
+ * import { checkKeyValueHistory, type KeyValueOperation } from 'barksim/checkers';
+ *
+ * const check = (operations: KeyValueOperation[]) => checkKeyValueHistory(operations, { initial: '' });
+ */
 export function checkKeyValueHistory(
   operations: readonly KeyValueOperation[],
   options: KeyValueOptions = {},
@@ -38,7 +45,14 @@ export function checkKeyValueHistory(
   return checkRegisters(operations, keyValue(options.initial), options);
 }
 
-/** Checks whether a history of registers is linearizable. For `register`, `casRegister` and `keyValue`. */
+/**
+ * Checks whether a history of registers is linearizable. For `register`, `casRegister` and `keyValue`.
+ *
+ * @example
+ * import { checkRegisters, keyValue, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => checkRegisters(operations, keyValue());
+ */
 export function checkRegisters(
   operations: readonly Operation[],
   specification: Specification,

@@ -49,7 +49,14 @@ type ModelFinding = Omit<SessionModelVerdict, 'model'> & {
   readonly history?: SessionHistory;
 };
 
-/** Returns which consistency models hold. For `register`, `casRegister` and `keyValue`. */
+/**
+ * Returns which consistency models hold. For `register`, `casRegister` and `keyValue`.
+ *
+ * @example
+ * import { consistencyTable, keyValue, type Operation } from 'barksim/checkers';
+ *
+ * const check = (operations: Operation[]) => consistencyTable(operations, keyValue());
+ */
 export function consistencyTable(
   operations: readonly Operation[],
   specification: Specification,

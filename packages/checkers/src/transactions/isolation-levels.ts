@@ -67,7 +67,14 @@ const WEAKEST_FORBIDDING: Readonly<Record<ReadAnomaly, IsolationLevel>> = {
   'non-repeatable-read': 'repeatable read',
 };
 
-/** Returns verdicts from the weakest to the strongest level. Without times, there is none for strict serializable. */
+/**
+ * Returns verdicts from the weakest to the strongest level. Without times, there is none for strict serializable.
+ *
+ * @example
+ * import { isolationLevels, type Transaction } from 'barksim/checkers';
+ *
+ * const check = (transactions: Transaction[]) => isolationLevels(transactions);
+ */
 export function isolationLevels(
   transactions: readonly Transaction[],
   { maxSteps = 1_000_000 }: IsolationOptions = {},

@@ -20,7 +20,14 @@ const DEFAULT_WIDTH = 100;
 const DEFAULT_EVENTS = 8;
 const LABEL_WIDTH = 10;
 
-/** Describes a failure in words. `replayCommand` reproduces the run. Undefined: no command does. */
+/**
+ * Describes a failure in words. `replayCommand` reproduces the run. Undefined: no command does.
+ *
+ * @example
+ * import { describeFailure, readFailureFile } from 'barksim/runner';
+ *
+ * console.log(describeFailure(readFailureFile('failure.json'), 'npx barksim replay failure.json'));
+ */
 export function describeFailure(
   given: Failure,
   replayCommand: string | undefined,

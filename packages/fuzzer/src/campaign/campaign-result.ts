@@ -61,6 +61,12 @@ export type CampaignVerdict =
 /**
  * Returns the verdict that the command line and the test runners report. Nondeterminism comes before errors and
  * violations, because it may have caused them.
+ *
+ * @example
+ * import { firstSeeds, runCampaign, verdictOf } from 'barksim/runner';
+ * import scenario from './counter.sim.ts';
+ *
+ * console.log(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(500) })));
  */
 export function verdictOf(result: CampaignResult): CampaignVerdict {
   if (result.endedBy === 'interrupted') return 'interrupted';

@@ -19,6 +19,11 @@ export function shrunkFileOf(original: string): string {
 
 /**
  * Writes the file atomically and returns its path. Creates the directory, and replaces an earlier file of the same run.
+ *
+ * @example
+ * import { readFailureFile, writeFailureFile } from 'barksim/runner';
+ *
+ * const file = writeFailureFile('sim/failures', readFailureFile('failure.json'));
  */
 export function writeFailureFile(directory: string, failure: Failure): string {
   return writeFailureAs(path.join(directory, failureFileName(failure)), failure);
@@ -35,7 +40,14 @@ export function writeFailureAs(file: string, failure: Failure): string {
   return file;
 }
 
-/** Reads a failure file. Throws InputFileError if the file is missing or invalid. */
+/**
+ * Reads a failure file. Throws InputFileError if the file is missing or invalid.
+ *
+ * @example
+ * import { readFailureFile } from 'barksim/runner';
+ *
+ * const { seed, violation } = readFailureFile('failure.json');
+ */
 export function readFailureFile(file: string): Failure {
   return readVersionedFile(file, FORMAT) as Failure;
 }

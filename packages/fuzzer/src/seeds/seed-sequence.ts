@@ -39,7 +39,14 @@ export function isSampled({ first, firstOfAll = first }: SeedSequence, seed: str
   return BigInt(seed) - firstOfAll < FIRST_SAMPLED || BigInt(seed) % SAMPLE_STEP === 0n;
 }
 
-/** Returns the seeds `0` to `count - 1`. */
+/**
+ * Returns the seeds `0` to `count - 1`.
+ *
+ * @example
+ * import { firstSeeds } from 'barksim/runner';
+ *
+ * const seeds = firstSeeds(500);
+ */
 export function firstSeeds(count: number | undefined): SeedSequence {
   return { first: 0n, count };
 }

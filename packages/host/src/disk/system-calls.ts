@@ -65,7 +65,14 @@ export function syncPathNow(file: string): void {
   if (flags !== undefined) withFile(file, flags, fs.fdatasyncSync);
 }
 
-/** Creates a directory and its parents durably, for the owner only. */
+/**
+ * Creates a directory and its parents durably, for the owner only.
+ *
+ * @example
+ * import { makeDirectory } from 'barksim/host';
+ *
+ * makeDirectory('data/server');
+ */
 export function makeDirectory(directory: string): void {
   if (fs.existsSync(directory)) return;
   makeDirectory(path.dirname(directory));
@@ -73,7 +80,14 @@ export function makeDirectory(directory: string): void {
   syncPathNow(path.dirname(directory));
 }
 
-/** Replaces a file atomically and durably. Only its owner can read it. */
+/**
+ * Replaces a file atomically and durably. Only its owner can read it.
+ *
+ * @example
+ * import { replaceFile } from 'barksim/host';
+ *
+ * replaceFile('data/pid', String(process.pid));
+ */
 export function replaceFile(file: string, text: string): void {
   fs.writeFileSync(`${file}.new`, text, { mode: 0o600, flush: true });
   fs.renameSync(`${file}.new`, file);

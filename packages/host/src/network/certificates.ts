@@ -10,7 +10,15 @@ const VALID_DAYS = 3_650;
 /** Returns the credentials of a node. HTTPS clients accept them for `hosts`. */
 export type Authority = (name: string, hosts?: readonly string[]) => Promise<Credentials>;
 
-/** The key of the authority stays in memory, so nobody can create further certificates later. */
+/**
+ * Creates an authority for the TLS certificates of a cluster. Its key stays in memory, so nobody can create further
+ * certificates later.
+ *
+ * @example
+ * import { createAuthority } from 'barksim/host';
+ *
+ * const authority = await createAuthority();
+ */
 export async function createAuthority(): Promise<Authority> {
   // Running nodes do not need this large library.
   const x509 = await import('@peculiar/x509');

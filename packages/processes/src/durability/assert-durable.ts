@@ -26,6 +26,11 @@ export interface DurabilityTest extends DurabilityOptions {
 /**
  * Checks that a store survives crashes, power failures, I/O errors and full disks at each of its system calls. `file` is a
  * module that exports `write` and `read`. Throws an error with a table of all cases if the store fails.
+ *
+ * @example
+ * import { assertDurable } from 'barksim';
+ *
+ * await assertDurable('sim/store.ts');
  */
 export async function assertDurable(file: string | URL, options: DurabilityOptions = {}): Promise<void> {
   const absolute = file instanceof URL ? fileURLToPath(file) : path.resolve(file);

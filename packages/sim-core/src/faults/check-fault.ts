@@ -15,7 +15,14 @@ export function checkFault(fault: Fault, position: number, nodeCount: number, ro
   }
 }
 
-/** All targets of a fault, in the order of its fields. */
+/**
+ * All targets of a fault, in the order of its fields.
+ *
+ * @example
+ * import { targetsOf } from 'barksim/faults';
+ *
+ * targetsOf({ kind: 'crash', at: 0, until: 1_000, nodes: [0, 2] }); // [0, 2]
+ */
 export function targetsOf(fault: Fault): readonly Target[] {
   const values = fault as unknown as Readonly<Record<string, Targets | undefined>>;
   const targets: Target[] = [];

@@ -82,6 +82,15 @@ export function drawEveryNode({ random, cluster }: FaultDrawing): NodeId[] {
   return Array.from({ length: cluster.nodeCount }, (_, node) => node);
 }
 
+/**
+ * Returns a copy of the items in a random order.
+ *
+ * @example
+ * import type { Node } from 'barksim';
+ * import { shuffled } from 'barksim/faults';
+ *
+ * const twoPeers = (node: Node) => shuffled(node.random, node.peers).slice(0, 2);
+ */
 export function shuffled<T>(random: RandomStream, items: readonly T[]): T[] {
   const left = [...items];
   const order: T[] = [];

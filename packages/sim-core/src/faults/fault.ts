@@ -24,7 +24,14 @@ const BY_KIND: ReadonlyMap<unknown, FaultDefinition> = new Map(
   FAULT_DEFINITIONS.map((definition) => [definition.kind, definition]),
 );
 
-/** Returns undefined for an unknown kind. */
+/**
+ * Returns the definition of a kind of fault, or undefined for an unknown kind.
+ *
+ * @example
+ * import { findFaultDefinition } from 'barksim/faults';
+ *
+ * findFaultDefinition('partition')?.family; // 'partitions'
+ */
 export function findFaultDefinition(kind: unknown): FaultDefinition | undefined {
   return BY_KIND.get(kind);
 }

@@ -27,7 +27,14 @@ const bits = new DataView(new ArrayBuffer(8));
 const nameDigests = new Map<string, number>();
 const MAX_NAMES = 10_000;
 
-/** Returns the digest of plain data. Throws ContractError with the path to anything else, which starts with `name`. */
+/**
+ * Returns the digest of plain data. Throws ContractError with the path to anything else, which starts with `name`.
+ *
+ * @example
+ * import { digest } from 'barksim/nodes';
+ *
+ * const isSame = digest({ term: 1 }) === digest({ term: 1 }); // true
+ */
 export function digest(value: unknown, name = 'value'): number {
   try {
     return digestOf(value);

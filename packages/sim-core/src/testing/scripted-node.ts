@@ -52,6 +52,15 @@ export class ScriptedNode<State, Message extends Typed, Timer extends Typed, Opt
 /**
  * Returns a node of a scenario by its name, with the settings of a seed. The node knows the other nodes, but they do not
  * run. Throws RangeError if there is no node with this name.
+ *
+ * @example
+ * import { scriptNode } from 'barksim/testing';
+ * import scenario from './counter.sim.ts';
+ *
+ * const server = scriptNode(scenario, 'server');
+ * server.receive(1, { type: 'add', id: 1, value: 5 });
+ * server.endSync();
+ * console.log(server.host.sent);
  */
 export function scriptNode(scenario: Scenario, name: string, seed = '0'): ScriptedNode<any, any, any, unknown> {
   const { nodes } = scenario.build(scenario.draw(new SeededStreams(seed)));

@@ -2,7 +2,8 @@
  * Renders a checked history as one self-contained HTML page. The chart is an SVG with a lane per client. The distance
  * between two events is constant, whatever their times are. A printed page shows the chart in strips.
  */
-import type { ChartBar, CheckReport, HistoryChart, ModelRow } from '@barksim/checkers';
+import type { CheckReport, ModelRow } from '@barksim/checkers';
+import type { ChartBar, HistoryChart } from '@barksim/checkers/internal';
 import { PAGE_SCRIPT, PAGE_STYLE } from './page-assets.ts';
 
 const LANE_HEIGHT = 46;

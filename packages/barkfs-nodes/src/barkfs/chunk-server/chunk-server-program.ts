@@ -31,6 +31,14 @@ import { scrub, startScrub } from './scrubber.ts';
 /** Written at the first boot, to detect a replaced disk. */
 export const FORMAT_CELL = 'format';
 
+/**
+ * Returns the program of a chunk server, which stores replicas.
+ *
+ * @example
+ * import { makeChunkServerProgram } from 'barksim/barkfs';
+ *
+ * const program = makeChunkServerProgram();
+ */
 export function makeChunkServerProgram(
   rules: ChunkServerRules = correctChunkServerRules,
 ): NodeProgram<ChunkServerState, BarkfsMessage, ChunkServerTimer, BarkfsOptions> {

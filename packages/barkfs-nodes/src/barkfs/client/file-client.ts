@@ -36,6 +36,14 @@ export interface FileClient {
   onTimer(state: FileClientState, timer: FileClientTimer, host: FileClientHost): readonly EndedOperation[];
 }
 
+/**
+ * Returns the client library. A node program keeps its state, and passes messages and timers on to it.
+ *
+ * @example
+ * import { makeFileClient } from 'barksim/barkfs';
+ *
+ * const files = makeFileClient();
+ */
 export function makeFileClient(rules: FileClientRules = correctFileClientRules): FileClient {
   return {
     createState,

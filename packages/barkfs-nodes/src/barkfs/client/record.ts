@@ -8,7 +8,14 @@ const ID = String.raw`[\w.-]{1,64}`;
 const VALID_ID = new RegExp(`^${ID}$`);
 const HEADER = String.raw`#([\da-f]{8})/(\d{1,10})/(${ID})#`;
 
-/** Returns the bytes to append. The id must be unique in the file. */
+/**
+ * Returns the bytes to append. The id must be unique in the file.
+ *
+ * @example
+ * import { encodeRecord } from 'barksim/barkfs';
+ *
+ * const record = encodeRecord('order-17', 'woof');
+ */
 export function encodeRecord(id: string, data: Payload): Payload {
   if (!VALID_ID.test(id))
     throw new RangeError(`the record id is '${id}'; expected 1 to 64 letters, digits, '_', '.' or '-'`);
@@ -25,6 +32,11 @@ export interface FoundRecord {
 /**
  * Returns the intact records in a part of a file, each once. Records do not span chunks. To read a large file, pass one
  * chunk after the other, with the same `seen`.
+ *
+ * @example
+ * import { encodeRecord, readRecords } from 'barksim/barkfs';
+ *
+ * const [{ id, data }] = readRecords(encodeRecord('order-17', 'woof'));
  */
 export function readRecords(bytes: Payload, seen = new Set<string>()): FoundRecord[] {
   const found: FoundRecord[] = [];

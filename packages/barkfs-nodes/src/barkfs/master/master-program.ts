@@ -40,6 +40,14 @@ import { checkRound, onVersionAdopted, onVersionsApplied, proposeVersions } from
 export type MetadataMachine = StateMachine<MasterMetadata, MasterOperation>;
 export type MasterProgram = NodeProgram<MasterState, any, any, MasterOptions>;
 
+/**
+ * Returns the program of a master, which replicates the metadata with Raft.
+ *
+ * @example
+ * import { makeMasterProgram } from 'barksim/barkfs';
+ *
+ * const program = makeMasterProgram();
+ */
 export function makeMasterProgram(
   rules: MasterRules = correctMasterRules,
   raftRules: RaftRules = correctRaftRules,

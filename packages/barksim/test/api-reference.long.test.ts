@@ -1,0 +1,124 @@
+/** Generates the pages in docs/reference/api, one for each entry, and checks their examples. `-u` updates the pages. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import manifest from '../package.json' with { type: 'json' };
+import { readTemplate } from '../src/templates.ts';
+import { findDeclaration, readExports, type Declaration, type Export } from './support/api-declarations.ts';
+import { installPackages } from './support/install-packages.ts';
+import { workingDirectory } from './support/spawn-barksim.ts';
+import { typeErrors } from './support/type-errors.ts';
+
+const PAGES = path.join(import.meta.dirname, '../../../docs/reference/api');
+
+const ENTRIES = await Promise.all(
+  Object.entries(manifest.exports)
+    .flatMap(([subpath, files]) => (typeof files === 'string' ? [] : [{ entry: `barksim${subpath.slice(1)}`, files }]))
+    .map(async ({ entry, files }) => ({ entry, exports: await readExports(files) })),
+);
+const PUBLIC_NAMES = new Set(ENTRIES.flatMap(({ exports }) => exports.map(({ name }) => name)));
+
+/** Raft and BarkFS also export their parts, for properties and known bugs. One table lists those. */
+function isPart(entry: string, { name, examples }: Export): boolean {
+  return /\/(raft|barkfs)$/.test(entry) && examples.length === 0 && !/^make|Options$/.test(name);
+}
+
+const block = (code: string): string => `\`\`\`ts\n${code.trim()}\n\`\`\``;
+const cell = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAll('|', '\\|');
+const codeCell = (code: string): string =>
+  `\`\` ${cell(code.replaceAll(/\/\*.*?\*\/|;$/gs, '')).trim()} \`\``.replace(/^`` ([^`]*) ``$/, '`$1`');
+
+function table(heading: string, rows: readonly (readonly [code: string, description: string])[]): string[] {
+  const lines = rows.map(([code, description]) => `| ${codeCell(code)} | ${cell(description)} |`);
+  return rows.length === 0 ? [] : [[`| ${heading} | description |`, '|---|---|', ...lines].join('\n')];
+}
+
+function describe({
+  name,
+  code,
+  description,
+  members,
+  examples,
+  defaults = [],
+}: Declaration & Partial<Export>): string[] {
+  return [
+    `### ${name}`,
+    block(code),
+    description,
+    defaults.length === 0 ? '' : `Defaults: ${defaults.map(codeCell).join(', ')}.`,
+    ...table(
+      'member',
+      members.map((member) => [member.code, member.description]),
+    ),
+    ...examples.map((example) => `Example:\n\n${block(example)}`),
+  ];
+}
+
+/** Returns the options that the declarations name, but no entry exports. Their fields have defaults too. */
+function unexportedOptions(declarations: readonly Declaration[]): Declaration[] {
+  const all = new Set(declarations);
+  for (const { file, code } of all) {
+    for (const [name] of code.matchAll(/\b[A-Z]\w*(?:Options|Settings|Test)\b/g)) {
+      const found = PUBLIC_NAMES.has(name) ? undefined : findDeclaration(file, name);
+      if (found !== undefined) all.add(found);
+    }
+  }
+  return [...all].slice(declarations.length);
+}
+
+function describeEntry(entry: string, exports: readonly Export[]): string {
+  const whole = exports.filter((each) => !isPart(entry, each));
+  const parts = exports.filter((each) => isPart(entry, each));
+  const ofKind = (kind: Export['kind']): Export[] => whole.filter((each) => each.kind === kind);
+  const isConstant = ({ code }: Export): boolean => code.startsWith('const');
+  const sections = {
+    Functions: ofKind('function').flatMap(describe),
+    Classes: ofKind('value')
+      .filter((each) => !isConstant(each))
+      .flatMap(describe),
+    Constants: table(
+      'constant',
+      ofKind('value')
+        .filter(isConstant)
+        .map(({ code, description }) => [code.slice('const '.length), description]),
+    ),
+    Types: [...ofKind('type'), ...unexportedOptions(whole)].flatMap(describe),
+    'Parts of the protocol': table(
+      'name',
+      parts.map(({ kind, name, code, description }) => [
+        kind === 'function' ? code.slice('function '.length) : name,
+        description,
+      ]),
+    ),
+  };
+  const paragraphs = [
+    `# ${entry}`,
+    'A test generates this page from the doc comments. See also [the other entries](../api.md).',
+    ...Object.entries(sections).flatMap(([title, texts]) => (texts.length === 0 ? [] : [`## ${title}`, ...texts])),
+  ];
+  return `${paragraphs.filter((text) => text !== '').join('\n\n')}\n`;
+}
+
+it.each(ENTRIES)('each function of $entry has a description and an example', ({ entry, exports }) => {
+  const functions = exports.filter((each) => each.kind === 'function' && !isPart(entry, each));
+  const incomplete = functions.filter(({ description, examples }) => description === '' || examples.length === 0);
+  expect(incomplete.map(({ name }) => name)).toEqual([]);
+});
+
+it('the examples have no type errors', () => {
+  installPackages();
+  const write = (file: string, text: string): void => fs.writeFileSync(path.join(workingDirectory(), file), text);
+  // Examples that need a scenario import the one of `barksim init`.
+  write('counter.sim.ts', readTemplate('counter.sim.ts'));
+  for (const { entry, exports } of ENTRIES) {
+    for (const { name, examples } of exports)
+      for (const [i, example] of examples.entries()) write(`${path.basename(entry)}-${name}-${i}.ts`, example);
+  }
+  expect(typeErrors({ moduleDetection: 'force', skipLibCheck: true })).toBe('');
+});
+
+it.each(ENTRIES)('the page of $entry is up to date', async ({ entry, exports }) => {
+  const page = `${path.basename(entry)}.md`;
+  expect(fs.readFileSync(`${PAGES}.md`, 'utf8')).toContain(`[\`${entry}\`](api/${page})`);
+  await expect(describeEntry(entry, exports)).toMatchFileSnapshot(path.join(PAGES, page));
+});

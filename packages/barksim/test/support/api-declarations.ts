@@ -1,0 +1,114 @@
+/** Reads what an entry exports: declarations and doc comments from `types/`, default arguments from `bundle/`. */
+import fs from 'node:fs';
+import { parseSync } from 'rolldown/utils';
+
+export interface Documented {
+  /** The source, without its doc comment. */
+  readonly code: string;
+  /** The doc comment, without its examples. */
+  readonly description: string;
+  readonly examples: readonly string[];
+}
+
+export interface Declaration extends Documented {
+  readonly name: string;
+  /** The file in `types/`. */
+  readonly file: string;
+  /** Of interfaces and classes. `code` then ends before the members. */
+  readonly members: readonly Documented[];
+}
+
+interface TypesFile {
+  /** By the name inside the file. Overloads share a name. */
+  readonly declarations: Map<string, Declaration>;
+  readonly imports: Map<string, { readonly file: string; readonly name: string }>;
+  /** The name inside the file, by the exported name. */
+  readonly exports: Map<string, string>;
+}
+
+const files = new Map<string, TypesFile>();
+
+function readTypes(file: string): TypesFile {
+  if (!files.has(file)) files.set(file, parseTypes(file));
+  return files.get(file)!;
+}
+
+function parseTypes(file: string): TypesFile {
+  const text = fs.readFileSync(new URL(`../../types/${file}`, import.meta.url), 'utf8');
+  const { program, comments } = parseSync('types.d.ts', text);
+  const documented = (start: number, end: number): Documented => {
+    const comment = comments.findLast((each) => each.end <= start);
+    const isDoc = comment?.value.startsWith('*') === true && text.slice(comment.end, start).trim() === '';
+    const parts = (isDoc ? comment.value : '').replaceAll(/^ *\* ?/gm, '').split('@example');
+    const [description = '', ...examples] = parts.map((part) => part.trim());
+    // The bundler appends `$1` to a name that two modules use.
+    return {
+      code: text.slice(start, end).replaceAll(/^declare |\breadonly (?=\w+\??:)|\$\d+/g, ''),
+      description,
+      examples,
+    };
+  };
+  const parsed: TypesFile = { declarations: new Map(), imports: new Map(), exports: new Map() };
+  for (const node of program.body as any[]) {
+    if (node.type === 'ImportDeclaration') {
+      const from = node.source.value.replace(/^\.\/(.*)\.js$/, '$1.d.ts');
+      if (from === node.source.value) continue;
+      for (const { local, imported } of node.specifiers)
+        parsed.imports.set(local.name, { file: from, name: imported.name });
+    } else if (node.type === 'ExportNamedDeclaration') {
+      for (const { local, exported } of node.specifiers) parsed.exports.set(exported.name, local.name);
+    } else {
+      const { name } = node.id ?? node.declarations[0].id;
+      const members = (node.body?.body ?? []).filter(({ key }: any) => key?.type !== 'PrivateIdentifier');
+      const own = documented(node.start, members.length > 0 ? node.body.start : node.end);
+      const overloaded = parsed.declarations.get(name);
+      parsed.declarations.set(name, {
+        ...(overloaded === undefined ? own : { ...overloaded, code: `${overloaded.code}\n${own.code}` }),
+        name: name.replace(/\$\d+/, ''),
+        file,
+        members: members.map(({ start, end }: any) => documented(start, end)),
+      });
+    }
+  }
+  return parsed;
+}
+
+/** Returns the declaration that a name stands for inside a file. */
+export function findDeclaration(file: string, name: string): Declaration | undefined {
+  const { declarations, imports } = readTypes(file);
+  const source = imports.get(name);
+  if (source === undefined) return declarations.get(name);
+  return findDeclaration(source.file, readTypes(source.file).exports.get(source.name)!);
+}
+
+export interface Export extends Declaration {
+  readonly kind: 'function' | 'value' | 'type';
+  /** Such as `initial = null`. Declarations do not have them. */
+  readonly defaults: readonly string[];
+}
+
+/** Returns the exports of an entry, given its `types` and `default` in package.json. */
+export async function readExports({ types, default: code }: Readonly<Record<string, string>>): Promise<Export[]> {
+  const file = types!.replace('./types/', '');
+  const values = await import(new URL(`../../${code}`, import.meta.url).href);
+  return Array.from(readTypes(file).exports, ([name, local]): Export => {
+    const declaration = { ...findDeclaration(file, local)!, name, defaults: [] };
+    if (!(name in values)) return { ...declaration, kind: 'type' };
+    if (typeof values[name] !== 'function' || declaration.code.startsWith('class'))
+      return { ...declaration, kind: 'value' };
+    const defaults = declaration.code.startsWith('function') ? defaultsOf(String(values[name])) : [];
+    return { ...declaration, kind: 'function', defaults };
+  });
+}
+
+function defaultsOf(source: string): string[] {
+  const [{ params }] = parseSync('function.js', source).program.body as any[];
+  const inPattern = (pattern: any): string[] => {
+    if (pattern.type === 'ObjectPattern')
+      return pattern.properties.flatMap(({ value }: any) => (value ? inPattern(value) : []));
+    if (pattern.type !== 'AssignmentPattern') return [];
+    if (pattern.left.type === 'ObjectPattern') return inPattern(pattern.left);
+    return [source.slice(pattern.start, pattern.end).replaceAll(/\/\*.*?\*\/ |\$\d+/g, '')];
+  };
+  return params.flatMap(inPattern).filter((text: string) => !text.endsWith('= {}'));
+}
