@@ -8,7 +8,7 @@ import type { DiskSave } from './disk/disk-save.ts';
 import type { Host, NodeId, Typed } from './node-contract.ts';
 import type { Micros } from './time.ts';
 
-/** What all nodes of one kind can do and need. */
+/** The abilities and needs that all nodes of one kind share. */
 export interface NodeKind<State = any> {
   /** Names the kind in errors, such as `Node.js process`. */
   readonly name: string;

@@ -2,7 +2,7 @@ import type { Rule } from '@barksim/sim-core';
 import type { FileCallHook } from '../node-internals/fs/system-calls.ts';
 import type { Guest } from './guest.ts';
 
-/** What a simulated process runs, and in which surroundings. */
+/** The program of a simulated process, and its surroundings. */
 export interface GuestOptions {
   /** The program file. */
   readonly file: string;

@@ -1,4 +1,20 @@
-/** One life of a simulated process, from its start until it exits or its node crashes. */
+/**
+ * One life of a simulated process, from its start until it exits or its node crashes, and its event loop.
+ *
+ * Ticks and promise reactions run in Node's own queues. Everything else is an event of the engine: a message, the timers
+ * that are due, the immediates, the end of a system call. The model leaves out:
+ *
+ * - The time that code takes, which would depend on the real machine. Busy code makes no timer late. The fault `pause`
+ *   stands for a blocked event loop.
+ * - The phases of libuv. Virtual time orders events instead. An immediate is due after a microsecond, so it always precedes
+ *   a `setTimeout(0)` of the same event, although Node.js may run either first.
+ * - Parallel threads, because a run has one. Calls on files wait in `thread-pool.ts`. Compression and cryptography do their
+ *   work at once, and call back in an immediate.
+ * - Blocking, because the thread runs all other nodes too. Synchronous calls on files take no time, and `guest-syncs.ts`
+ *   holds back the effects of the code after `fsyncSync`.
+ * - Signals from outside, limits of memory, and callbacks of the garbage collector. No fault sends a signal, and the real
+ *   heap is not deterministic.
+ */
 import { inspect } from 'node:util';
 import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
 import { currentStack, inOneLine, locateCaller, withPlace } from '../loader/source-positions.ts';

@@ -1,6 +1,22 @@
 /**
  * One end of a TCP connection: segments, cumulative acknowledgements, a window, retransmission and resets.
  *
+ * The model keeps what a program can observe: bytes arrive in order and in arbitrary pieces, writes wait for a slow reader,
+ * and connections are refused, reset, half closed or time out. It leaves out:
+ *
+ * - Congestion control and estimates of the round trip. The window is fixed, and the timeout starts at 200 ms. These
+ *   mechanisms change when bytes arrive, which the faults of links vary anyway. Do not measure throughput here.
+ * - Selective acknowledgements. Lost segments are sent again one by one, which only takes longer.
+ * - The advertised window. A receiver that does not read acknowledges no new segments. That stops the sender too, and needs
+ *   no probes.
+ * - The third step of the handshake, and the backlog. A process accepts at the first `syn`, because its code takes no time
+ *   in which a backlog could fill.
+ * - TIME_WAIT. A random number identifies a connection, so old segments do not reach a new one. Ports never run out.
+ * - Keep-alive probes, which Linux by default starts after two hours. An idle connection to a machine without power stays
+ *   open, even after `setKeepAlive` with a short delay.
+ * - A kernel that runs beside the process. This state belongs to the process, which keeps the model small. A paused
+ *   process acknowledges no data, and the last segments of an ended one are never sent again.
+ *
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
 import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';

@@ -2,7 +2,14 @@
  * The wall clock and the monotonic clock of one node. Both can drift, freeze and jitter. The wall clock also has an
  * offset, steps and slews. Timers follow the rate of the monotonic clock, but not its jitter.
  *
- * Not modeled: differences between the clocks of several processors, and time servers.
+ * The model leaves out:
+ *
+ * - Time servers. Nothing corrects a clock by itself. Faults have their effects instead: steps, slews and leap seconds.
+ * - Differences between the clocks of several processors, because a node runs one handler at a time.
+ * - Time that passes in a handler, which would depend on the real machine. All readings in one handler are equal, and only
+ *   pauses, slow nodes and busy workers make a timer late.
+ * - The reset of the monotonic clock at a reboot. The node contract promises that it continues across restarts.
+ * - Dates and time zones, which are a matter of the program. Without an offset, the wall clock starts at 0.
  *
  * When a clock fault starts or ends, `restore` removes all faults, the `add...` methods apply the active ones, and
  * `settle` makes the change effective. Time gained or lost by drift remains. Steps and slews are undone.

@@ -2,8 +2,16 @@
  * The disk of one node: a page cache and a durable image. A power loss keeps only the durable image. A killed process
  * leaves both intact. One sync runs at a time, and covers all writes before its start (group commit).
  *
- * Reads are served from the page cache, and take no time. Only `File.prefetch` waits for the disk. Not modeled: the
- * operating system writing back the cache without a sync.
+ * The model is about which data survives. It leaves out:
+ *
+ * - Writing back the cache without a sync. A power loss discards all unsynced writes, so that a missing sync shows soon.
+ *   Faults let some of them survive (`power-loss.ts`).
+ * - Syncs of single files. A sync covers the whole disk, so one counter says what is durable. Any later sync
+ *   therefore saves a program that has forgotten to sync a file or its directory.
+ * - The time of reads and writes, because handlers cannot wait. The cache holds everything. Only syncs and `File.prefetch`
+ *   take time, and on a healthy disk that does not depend on their size.
+ * - A layout of blocks, and a capacity. Programs see neither on a healthy disk. Faults damage records, cells and sectors of
+ *   files directly, and `disk-full` sets a capacity.
  *
  * Writes are numbered. A write is durable once `durableCount` has reached its number.
  */
