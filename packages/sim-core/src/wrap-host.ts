@@ -1,6 +1,8 @@
 /** Changes what a program does through its host, without changing the program. */
 import type { Host, NodeProgram, Typed } from './node-contract.ts';
 
+type HostChanges<Message extends Typed, Timer extends Typed> = Partial<Omit<Host<Message, Timer>, 'resolvesNames'>>;
+
 /**
  * Returns a host that passes every call on to `host`, except for the members in `changes`.
  *
@@ -11,28 +13,42 @@ import type { Host, NodeProgram, Typed } from './node-contract.ts';
  */
 export function wrapHost<Message extends Typed, Timer extends Typed>(
   host: Host<Message, Timer>,
-  changes: NoInfer<Partial<Host<Message, Timer>>>,
+  changes: NoInfer<HostChanges<Message, Timer>>,
 ): Host<Message, Timer> {
-  const { id, clock, random, disk, probe, history } = host;
-  return {
-    id,
-    clock,
-    random,
-    disk,
-    probe,
-    history,
-    get resolvesNames() {
-      return host.resolvesNames ?? true;
-    },
-    send: (to, message) => host.send(to, message),
-    sendWhenDurable: (to, message) => host.sendWhenDurable(to, message),
-    whenDurable: (timer) => host.whenDurable(timer),
-    after: (delay, timer) => host.after(delay, timer),
-    resetTimer: (timer, delay) => host.resetTimer(timer, delay),
-    cancelTimer: (timer) => host.cancelTimer(timer),
-    exit: (code) => host.exit(code),
-    ...changes,
-  };
+  return Object.assign(new ForwardingHost(host), changes);
+}
+
+/** A class, because V8 makes an object literal with a getter a slow dictionary. */
+class ForwardingHost implements Host {
+  readonly id: Host['id'];
+  readonly clock: Host['clock'];
+  readonly random: Host['random'];
+  readonly disk: Host['disk'];
+  readonly probe: Host['probe'];
+  readonly history: Host['history'];
+  readonly #host: Host;
+
+  constructor(host: Host) {
+    this.#host = host;
+    this.id = host.id;
+    this.clock = host.clock;
+    this.random = host.random;
+    this.disk = host.disk;
+    this.probe = host.probe;
+    this.history = host.history;
+  }
+
+  get resolvesNames(): boolean {
+    return this.#host.resolvesNames ?? true;
+  }
+
+  readonly send: Host['send'] = (to, message) => this.#host.send(to, message);
+  readonly sendWhenDurable: Host['sendWhenDurable'] = (to, message) => this.#host.sendWhenDurable(to, message);
+  readonly whenDurable: Host['whenDurable'] = (timer) => this.#host.whenDurable(timer);
+  readonly after: Host['after'] = (delay, timer) => this.#host.after(delay, timer);
+  readonly resetTimer: Host['resetTimer'] = (id, delay) => this.#host.resetTimer(id, delay);
+  readonly cancelTimer: Host['cancelTimer'] = (id) => this.#host.cancelTimer(id);
+  readonly exit: Host['exit'] = (code) => this.#host.exit(code);
 }
 
 /**
@@ -46,7 +62,7 @@ export function wrapHost<Message extends Typed, Timer extends Typed>(
  */
 export function withWrappedHost<State, Message extends Typed, Timer extends Typed, Options>(
   program: NodeProgram<State, Message, Timer, Options>,
-  changesOf: NoInfer<(host: Host<Message, Timer>) => Partial<Host<Message, Timer>>>,
+  changesOf: NoInfer<(host: Host<Message, Timer>) => HostChanges<Message, Timer>>,
 ): NodeProgram<State, Message, Timer, Options> {
   const hosts = new WeakMap<Host<Message, Timer>, Host<Message, Timer>>();
   const wrapped = (host: Host<Message, Timer>): Host<Message, Timer> => {
