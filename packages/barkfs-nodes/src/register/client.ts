@@ -3,10 +3,11 @@
  * and Dolev). Each operation has two phases. The client queries a quorum for the latest value, and then stores a value
  * on a quorum: a new one for a write, the latest one for a read.
  *
- * The client has one operation in progress at a time. An operation that takes too long has an unknown outcome.
+ * The client has one operation in progress at a time. It calls each replica. If a call fails, the outcome is unknown.
  */
-import type { Micros, NodeId, OperationId, TimerId } from '@barksim/authoring';
+import type { Micros, OperationId } from '@barksim/authoring';
 import type { Host, NodeProgram } from '@barksim/authoring/nodes';
+import { endCall, newCaller, onCallTimer, startCall, type Caller, type CallTimer } from '@barksim/authoring/rpc';
 import type { Answer, RegisterMessage, Stamp } from './messages.ts';
 import { isLater, NEVER, REGISTER_MESSAGE_TYPES } from './messages.ts';
 import type { RegisterRules } from './register-rules.ts';
@@ -22,7 +23,7 @@ export interface RegisterClientOptions {
   readonly writePpm: number;
   readonly thinkMinMicros: Micros;
   readonly thinkMaxMicros: Micros;
-  /** Delay before a retry, and number of attempts before the client gives up. */
+  /** Time to wait for a reply, and number of attempts of a call. */
   readonly retryMicros: Micros;
   readonly giveUpAfterTries: number;
   /** Monotonic time after which no operation starts. */
@@ -35,22 +36,19 @@ interface Operation {
   /** Undefined for a read. */
   readonly value: number | undefined;
   phase: 'query' | 'store';
-  /** Number of the current request. Each phase has a new one. */
-  request: number;
-  answered: NodeId[];
+  /** Number of replies in this phase. */
+  replyCount: number;
   stamp: Stamp;
   text: string;
-  tries: number;
 }
 
 export interface RegisterClientState {
   readonly options: RegisterClientOptions;
-  lastRequest: number;
+  readonly caller: Caller<RegisterMessage>;
   operation: Operation | null;
-  retryTimer: TimerId;
 }
 
-export type RegisterTimer = { readonly type: 'next-operation' } | { readonly type: 'retry' };
+export type RegisterTimer = { readonly type: 'next-operation' } | CallTimer;
 
 type ClientHost = Host<RegisterMessage, RegisterTimer>;
 
@@ -60,15 +58,18 @@ export function makeRegisterClientProgram(
   return {
     kind: 'register-client',
     messageTypes: REGISTER_MESSAGE_TYPES,
-    timerTypes: ['next-operation', 'retry'],
+    timerTypes: ['next-operation', 'call'],
     start(host, options) {
-      // Replies to requests from before a restart must not count.
-      const lastRequest = host.random.int(0, 1_000_000_000) * 1_000;
+      const service = Array.from({ length: options.replicaCount }, (_, replica) => replica);
+      const caller = newCaller<RegisterMessage>({ service, attemptTimeoutMicros: options.retryMicros }, host.random);
       think(options, host);
-      return { options, lastRequest, operation: null, retryTimer: 0 };
+      return { options, caller, operation: null };
     },
-    onMessage: (state, message, from, host) => onMessage(rules, state, message, from, host),
-    onTimer: (state, timer, host) => (timer.type === 'retry' ? retry(state, host) : startOperation(state, host)),
+    onMessage: (state, message, _from, host) => onMessage(rules, state, message, host),
+    onTimer(state, timer, host) {
+      if (timer.type === 'next-operation') startOperation(state, host);
+      else if (onCallTimer(state.caller, timer.number, host) !== undefined) giveUp(state, host);
+    },
   };
 }
 
@@ -82,61 +83,40 @@ function startOperation(state: RegisterClientState, host: ClientHost): void {
   const key = host.random.int(0, options.keyCount - 1);
   const value = host.random.chance(options.writePpm) ? host.random.int(1, 4_000_000_000) : undefined;
   const id = host.history.invoke(value === undefined ? { f: 'get', key } : { f: 'put', key, value });
-  state.operation = { id, key, value, phase: 'query', request: 0, answered: [], stamp: NEVER, text: '', tries: 0 };
+  state.operation = { id, key, value, phase: 'query', replyCount: 0, stamp: NEVER, text: '' };
   startPhase(state, state.operation, host);
 }
 
 /** Sends the request of a phase to all replicas. */
-function startPhase(state: RegisterClientState, operation: Operation, host: ClientHost): void {
-  state.lastRequest += 1;
-  operation.request = state.lastRequest;
-  operation.answered = [];
-  sendToMissing(state, operation, host);
-  state.retryTimer = host.after(state.options.retryMicros, { type: 'retry' });
+function startPhase({ caller, options }: RegisterClientState, operation: Operation, host: ClientHost): void {
+  const { key, stamp, text, phase } = operation;
+  operation.replyCount = 0;
+  const request = (number: number): RegisterMessage =>
+    phase === 'query'
+      ? { type: 'query', request: number, key }
+      : { type: 'store', request: number, key, stamp: { ...stamp }, text };
+  for (const callee of caller.options.service)
+    startCall(caller, { request, callee, maxAttempts: options.giveUpAfterTries }, host);
 }
 
-function sendToMissing({ options }: RegisterClientState, operation: Operation, host: ClientHost): void {
-  const { request, key, stamp, text } = operation;
-  for (let replica = 0; replica < options.replicaCount; replica += 1) {
-    if (operation.answered.includes(replica)) continue;
-    host.send(
-      replica,
-      operation.phase === 'query'
-        ? { type: 'query', request, key }
-        : { type: 'store', request, key, stamp: { ...stamp }, text },
-    );
-  }
+function cancelCalls({ caller }: RegisterClientState, host: ClientHost): void {
+  for (const number of Array.from(caller.open.keys())) endCall(caller, number, host);
 }
 
-function retry(state: RegisterClientState, host: ClientHost): void {
-  const { operation, options } = state;
-  if (operation === null) return;
-  operation.tries += 1;
-  if (operation.tries < options.giveUpAfterTries) {
-    sendToMissing(state, operation, host);
-    state.retryTimer = host.after(options.retryMicros, { type: 'retry' });
-    return;
-  }
-  host.history.unknown(operation.id, 'too few replicas answered');
+function giveUp(state: RegisterClientState, host: ClientHost): void {
+  cancelCalls(state, host);
+  host.history.unknown(state.operation!.id, 'too few replicas answered');
   state.operation = null;
-  think(options, host);
+  think(state.options, host);
 }
 
-function onMessage(
-  rules: RegisterRules,
-  state: RegisterClientState,
-  message: RegisterMessage,
-  replica: NodeId,
-  host: ClientHost,
-): void {
+function onMessage(rules: RegisterRules, state: RegisterClientState, message: RegisterMessage, host: ClientHost): void {
   const { operation, options } = state;
-  if (operation === null || message.request !== operation.request || operation.answered.includes(replica)) return;
-  const isOfPhase = operation.phase === 'query' ? message.type === 'answer' : message.type === 'stored';
-  if (!isOfPhase) return;
-  operation.answered.push(replica);
+  if (operation === null || endCall(state.caller, message.request, host) === undefined) return;
+  operation.replyCount += 1;
   if (message.type === 'answer') recordAnswer(operation, message);
-  if (operation.answered.length < rules.quorumSize(options.replicaCount, options.mostForgetful)) return;
-  host.cancelTimer(state.retryTimer);
+  if (operation.replyCount < rules.quorumSize(options.replicaCount, options.mostForgetful)) return;
+  cancelCalls(state, host);
   if (operation.phase === 'query') {
     // A read stores the value too, so that later reads do not return an older one.
     if (operation.value !== undefined) {

@@ -46,7 +46,7 @@ describe('register/swarm', () => {
   );
 
   it('reports a wrong result where a client got it, not at the end of the run', () => {
-    const { violations, events, lastEvents } = runSeed(registerSwarm, '22', { bug: 'A1', lastEvents: 1 });
+    const { violations, events, lastEvents } = runSeed(registerSwarm, '89', { bug: 'A1', lastEvents: 1 });
     const [violation] = violations;
     expect(violation!.property).toBe('linearizable');
     expect(violation!.eventIndex).toBeLessThan(events);
