@@ -71,6 +71,7 @@ const DRAWN_RUN: OptionNames<DrawnRun<unknown>> = { settings: true, faults: true
 const LIVENESS: OptionNames<LivenessOptions> = {
   within: true,
   ppm: true,
+  startsDuringFault: true,
   adaptSettings: true,
   property: true,
   expected: true,

@@ -16,7 +16,7 @@ import {
 import { toMicros, type Duration } from './duration.ts';
 
 /**
- * The liveness phase heals a core of nodes permanently, while all other faults stay. By default, the core is a random
+ * The liveness phase heals a core of nodes permanently, while all other faults stay. By default, the core is a
  * bare majority of each group of servers, and all clients. Each client must then complete an operation.
  */
 export interface LivenessOptions<Settings = any> extends Partial<LivenessDemand> {
@@ -24,6 +24,8 @@ export interface LivenessOptions<Settings = any> extends Partial<LivenessDemand>
   readonly within: Duration;
   /** Probability that a run has the phase, in parts per million. `--liveness` gives it to all. Default: 150,000. */
   readonly ppm?: number;
+  /** Whether the phase starts during a random fault, which then stays. Otherwise at any time. Default: true. */
+  readonly startsDuringFault?: boolean;
   /** Returns the settings for a run with the phase, if the system needs others. Default: the same. */
   adaptSettings?(settings: Settings): Settings;
 }
@@ -40,7 +42,16 @@ export function drawsPhase({ ppm = DEFAULT_PPM }: LivenessOptions, streams: Rand
 
 /** Adds a liveness phase to the plan. It starts while faults are still active. */
 export function withPhase(plan: Plan, options: LivenessOptions, faultsEndMicros: Micros, streams: RandomStreams): Plan {
-  const atMicros = streams.stream(STREAM).int(Math.min(EARLIEST_PHASE_MICROS, faultsEndMicros), faultsEndMicros);
+  const random = streams.stream(STREAM);
+  const earliest = Math.min(EARLIEST_PHASE_MICROS, faultsEndMicros);
+  const windows = plan.faults
+    .map((fault) => {
+      const { at, until = at } = fault as { at: Micros; until?: Micros };
+      return [Math.max(at, earliest), Math.min(until - 1, faultsEndMicros)] as const;
+    })
+    .filter(([from, to]) => options.startsDuringFault !== false && from <= to);
+  const [from, to] = windows.length === 0 ? [earliest, faultsEndMicros] : random.pick(windows);
+  const atMicros = random.int(from, to);
   return {
     ...plan,
     settings: options.adaptSettings?.(plan.settings) ?? plan.settings,
@@ -66,13 +77,20 @@ function boundOf({ within }: LivenessOptions): Micros {
   return toMicros(within, '`liveness.within`');
 }
 
+/** Prefers running servers, so that those that are down stay down. */
 function chooseMajorities(
-  { nodeCount }: WorldView,
+  view: WorldView,
   random: RandomStream,
   servers: readonly (readonly NodeId[])[],
 ): LivenessCore {
-  const clients = Array.from({ length: nodeCount }, (_, node) => node).filter((node) => !servers.flat().includes(node));
-  const majorities = servers.flatMap((group) => shuffled(random, group).slice(0, (group.length >> 1) + 1));
+  const clients = Array.from({ length: view.nodeCount }, (_, node) => node).filter(
+    (node) => !servers.flat().includes(node),
+  );
+  const majorities = servers.flatMap((group) =>
+    shuffled(random, group)
+      .toSorted((one, other) => Number(view.isUp(other)) - Number(view.isUp(one)))
+      .slice(0, (group.length >> 1) + 1),
+  );
   return { members: [...majorities, ...clients], clients };
 }
 

@@ -82,6 +82,19 @@ export interface Program<State, Message extends Typed> {
 /**
  * Defines a program, and checks its types. Annotate the parameter of `start` with the messages of the cluster:
  * `start: (node: Node<Message>) => ({ ... })`.
+ *
+ * @example
+ * import { program, type Node } from 'barksim';
+ *
+ * const echo = program({
+ *   start: (_node: Node<{ type: 'ping' | 'pong' }>) => ({ pings: 0 }),
+ *   on: {
+ *     ping(state, _message, from, node) {
+ *       state.pings += 1;
+ *       node.send(from, { type: 'pong' });
+ *     },
+ *   },
+ * });
  */
 export function program<State, Message extends Typed>(table: Program<State, Message>): Program<State, Message> {
   return table;

@@ -18,7 +18,9 @@ export type SettingsChange<Settings> = (
  *
  * const simplifications = simplifySettings<{ keyCount: number }>([(settings) => ({ ...settings, keyCount: 1 })]);
  */
-export function simplifySettings<Settings>(changes: readonly SettingsChange<Settings>[]): Simplification<Settings>[] {
+export function simplifySettings<Settings = any>(
+  changes: readonly SettingsChange<Settings>[],
+): Simplification<Settings>[] {
   return changes.map((change) => (plan, failedAtMicros) => {
     const settings = change(plan.settings, plan, failedAtMicros);
     return settings === undefined ? undefined : { ...plan, settings };
@@ -71,7 +73,14 @@ export function startPhaseEarlier({ liveness, ...plan }: Plan): Plan | undefined
   return { ...plan, liveness: { ...liveness, atMicros: EARLIEST_PHASE_MICROS } };
 }
 
-/** Returns when the last fault has ended. A fault that lasts longer than `untilMicros` counts from its start. */
+/**
+ * Returns when the last fault has ended. A fault that lasts longer than `untilMicros` counts from its start.
+ *
+ * @example
+ * import { lastFaultEndMicros } from 'barksim/faults';
+ *
+ * lastFaultEndMicros([{ kind: 'crash', nodes: [0], at: 1_000, until: 5_000 }], 10_000); // 5000
+ */
 export function lastFaultEndMicros(faults: readonly Fault[], untilMicros: Micros): Micros {
   const ends = faults.map((fault) => {
     const { at, until = at, healSpreadMicros = 0 } = fault as { at: Micros; until?: Micros; healSpreadMicros?: Micros };

@@ -190,7 +190,7 @@ it('a table of handlers can call other nodes over a network that loses messages'
     start(node: Node<Message>) {
       const calls = newCaller<Message>({ service: node.group('callee'), attemptTimeoutMicros: 5_000 }, node.random);
       const request = (number: number): Message => ({ type: 'ping', number });
-      startCall(calls, { request, owner: 0, callee: node.find('callee'), deadlineMicros: 9 * SECOND }, node);
+      startCall(calls, { request, callee: node.find('callee') }, node);
       return { calls, attempts: 0 };
     },
     on: { pong: (state, { number }, _from, node) => (state.attempts = endCall(state.calls, number, node)!.attempts) },

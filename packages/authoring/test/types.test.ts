@@ -35,6 +35,17 @@ describe('the types of a scenario', () => {
       atTheEnd: { 'states have types': ({ client: { state } }) => state.waitsFor },
     });
   });
+
+  it('give other options the settings that `draw` returns', () => {
+    defineScenario({
+      name: 'types',
+      draw: (streams) => ({ settings: { count: streams.stream('count').int(1, 3) }, faults: [] }),
+      nodes(settings) {
+        expectTypeOf(settings).toEqualTypeOf<{ count: number }>();
+        return { server: [settings.count, server] };
+      },
+    });
+  });
 });
 
 type Change = { readonly type: 'lock' | 'unlock'; readonly key: string };

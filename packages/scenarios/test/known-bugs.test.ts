@@ -25,7 +25,7 @@ const swarms = scenarios.filter(({ name }) => name.endsWith('/swarm'));
 function findSeed(swarm: Scenario, bug: PlantedBug): KnownSeed {
   const family = swarm.name.slice(0, swarm.name.indexOf('/') + 1);
   const others = scenarios.filter(
-    ({ name, bugs }) => name.startsWith(family) && name !== swarm.name && bugs.includes(bug),
+    ({ name, bugs }) => name.startsWith(family) && name !== swarm.name && bugs.some(({ id }) => id === bug.id),
   );
   for (const scenario of [swarm, ...others]) {
     for (let seed = 0; seed < MAX_SEEDS; seed += 1) {

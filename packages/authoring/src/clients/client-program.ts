@@ -83,7 +83,20 @@ const DEFAULT_ATTEMPTS = 10;
 /** Probability that a client pauses for a while, in parts per million. */
 const PAUSE_PPM = 20_000;
 
-/** Creates clients for operations of your own. `workload` draws the requests. */
+/**
+ * Creates clients for operations of your own. `workload` draws the requests.
+ *
+ * @example
+ * import { createClient } from 'barksim';
+ * import { keyValue } from 'barksim/checkers';
+ *
+ * type Get = { type: 'get'; id: number; key: string };
+ *
+ * const reader = createClient<Get, Get | { type: 'answer'; id: number; result: unknown }>(
+ *   { records: keyValue(), draw: (random, id) => ({ type: 'get', id, key: random.pick(['a', 'b']) }) },
+ *   { request: (request, node) => [node.find('server'), request], answers: { answer: (message) => message } },
+ * );
+ */
 export function createClient<Request extends ClientRequest, Message extends Typed>(
   workload: Workload<Request>,
   options: ClientOptions<Request, Message>,

@@ -15,7 +15,17 @@ export type StoreRequest =
   | (Request<'get'> & { readonly key: string })
   | (Request<'put'> & { readonly key: string; readonly value: string });
 
-/** Clients of a key-value store. The result of a `get` is the value, or null if the key is absent. */
+/**
+ * Clients of a key-value store. The result of a `get` is the value, or null if the key is absent.
+ *
+ * @example
+ * import { storeClients, type StoreRequest } from 'barksim';
+ *
+ * const client = storeClients<StoreRequest | { type: 'answer'; id: number; result: unknown }>({
+ *   request: (request, node) => [node.find('server'), request],
+ *   answers: { answer: (message) => message },
+ * });
+ */
 export function storeClients<Message extends Typed>({
   keys = ['x', 'y'],
   ...options
@@ -38,7 +48,17 @@ export type RegisterRequest =
   | (Request<'write'> & { readonly value: string })
   | (Request<'cas'> & { readonly expected: unknown; readonly value: string });
 
-/** Clients of a register. The result of `cas` (compare-and-set) is whether it replaced the expected value. */
+/**
+ * Clients of a register. The result of `cas` (compare-and-set) is whether it replaced the expected value.
+ *
+ * @example
+ * import { registerClients, type RegisterRequest } from 'barksim';
+ *
+ * const client = registerClients<RegisterRequest | { type: 'answer'; id: number; result: unknown }>({
+ *   request: (request, node) => [node.find('server'), request],
+ *   answers: { answer: (message) => message },
+ * });
+ */
 export function registerClients<Message extends Typed>(
   options: ClientOptions<RegisterRequest, Message>,
 ): Client<Message> {
@@ -60,7 +80,17 @@ export function registerClients<Message extends Typed>(
 /** The requests of `counterClients`. */
 export type CounterRequest = Request<'read'> | (Request<'add'> & { readonly value: number });
 
-/** Clients of a counter. The result of a `read` is a number. */
+/**
+ * Clients of a counter. The result of a `read` is a number.
+ *
+ * @example
+ * import { counterClients, type CounterRequest } from 'barksim';
+ *
+ * const client = counterClients<CounterRequest | { type: 'answer'; id: number; result: unknown }>({
+ *   request: (request, node) => [node.find('server'), request],
+ *   answers: { answer: (message) => message },
+ * });
+ */
 export function counterClients<Message extends Typed>(
   options: ClientOptions<CounterRequest, Message>,
 ): Client<Message> {
@@ -77,7 +107,17 @@ export function counterClients<Message extends Typed>(
 /** The requests of `setClients`. */
 export type SetRequest = Request<'read'> | (Request<'add'> & { readonly value: string });
 
-/** Clients of a set that only grows. The result of a `read` is a list of all elements. */
+/**
+ * Clients of a set that only grows. The result of a `read` is a list of all elements.
+ *
+ * @example
+ * import { setClients, type SetRequest } from 'barksim';
+ *
+ * const client = setClients<SetRequest | { type: 'answer'; id: number; result: unknown }>({
+ *   request: (request, node) => [node.find('server'), request],
+ *   answers: { answer: (message) => message },
+ * });
+ */
 export function setClients<Message extends Typed>(options: ClientOptions<SetRequest, Message>): Client<Message> {
   return createClient(
     {
@@ -92,7 +132,17 @@ export function setClients<Message extends Typed>(options: ClientOptions<SetRequ
 /** The requests of `queueClients`. */
 export type QueueRequest = Request<'dequeue'> | (Request<'enqueue'> & { readonly value: string });
 
-/** Clients of a queue. The result of a `dequeue` is the element, or null if the queue is empty. */
+/**
+ * Clients of a queue. The result of a `dequeue` is the element, or null if the queue is empty.
+ *
+ * @example
+ * import { queueClients, type QueueRequest } from 'barksim';
+ *
+ * const client = queueClients<QueueRequest | { type: 'answer'; id: number; result: unknown }>({
+ *   request: (request, node) => [node.find('server'), request],
+ *   answers: { answer: (message) => message },
+ * });
+ */
 export function queueClients<Message extends Typed>(options: ClientOptions<QueueRequest, Message>): Client<Message> {
   return createClient(
     {
@@ -107,7 +157,17 @@ export function queueClients<Message extends Typed>(options: ClientOptions<Queue
 /** The requests of `lockClients`. */
 export type LockRequest = Request<'acquire' | 'release'>;
 
-/** Clients that acquire and release a lock, and never give up. Check them with `mutualExclusion()`. */
+/**
+ * Clients that acquire and release a lock, and never give up. Check them with `mutualExclusion()`.
+ *
+ * @example
+ * import { lockClients, type LockRequest } from 'barksim';
+ *
+ * const client = lockClients<LockRequest | { type: 'answer'; id: number }>({
+ *   request: (request, node) => [node.find('server'), request],
+ *   answers: { answer: (message) => message },
+ * });
+ */
 export function lockClients<Message extends Typed>(
   options: Omit<ClientOptions<LockRequest, Message>, 'attempts'>,
 ): Client<Message> {
@@ -123,7 +183,14 @@ export function lockClients<Message extends Typed>(
   );
 }
 
-/** Whether the client has acquired the lock, and has not started to release it. */
+/**
+ * Whether the client has acquired the lock, and has not started to release it.
+ *
+ * @example
+ * import { holdsLock, type NodeView } from 'barksim';
+ *
+ * const holderOf = (clients: readonly NodeView[]) => clients.find(({ isUp, state }) => isUp && holdsLock(state));
+ */
 export function holdsLock({ last, current }: ClientState): boolean {
   return last?.request.type === 'acquire' && current === null;
 }
@@ -139,6 +206,14 @@ export type TransactionRequest = Request<'txn'> & { readonly value: readonly Tra
 /**
  * Clients of a database of lists. The result of a transaction is the list of its steps, in which each `r` has the list
  * that it read: `[['r', 'x', ['client1-1']], ['append', 'y', 'client1-2']]`.
+ *
+ * @example
+ * import { transactionClients, type TransactionRequest } from 'barksim';
+ *
+ * const client = transactionClients<TransactionRequest | { type: 'answer'; id: number; result: unknown }>({
+ *   request: (request, node) => [node.find('server'), request],
+ *   answers: { answer: (message) => message },
+ * });
  */
 export function transactionClients<Message extends Typed>({
   keys = ['x', 'y', 'z'],

@@ -40,6 +40,11 @@ const SEQUENTIAL = {
 /**
  * Each operation takes effect at one instant between its request and its answer (Herlihy and Wing, 1990). The violation
  * is reported at the first answer that cannot be right. `model` is the data type, if the clients do not tell.
+ *
+ * @example
+ * import { linearizable } from 'barksim';
+ *
+ * const properties = [linearizable()];
  */
 export function linearizable(model?: Specification): Property {
   return historyProperty(LINEARIZABLE, model, (operations, specification) =>
@@ -50,6 +55,11 @@ export function linearizable(model?: Specification): Property {
 /**
  * The operations have an order that explains all results, and that respects the order of each client (Lamport, 1979).
  * Clients may see old values. For registers and key-value stores.
+ *
+ * @example
+ * import { sequentiallyConsistent } from 'barksim';
+ *
+ * const properties = [sequentiallyConsistent()];
  */
 export function sequentiallyConsistent(model?: Specification): Property {
   return historyProperty(SEQUENTIAL, model, (operations, specification) => {
@@ -65,6 +75,11 @@ export function sequentiallyConsistent(model?: Specification): Property {
 /**
  * An acknowledged write is never lost: the last read of each object sees it, or a later write. Earlier reads may be
  * wrong.
+ *
+ * @example
+ * import { noLostWrites } from 'barksim';
+ *
+ * const properties = [noLostWrites()];
  */
 export function noLostWrites(model?: Specification): Property {
   const name = 'no acknowledged write is lost';
@@ -84,7 +99,14 @@ export function noLostWrites(model?: Specification): Property {
   };
 }
 
-/** Transactions have the same effect as if they ran one after the other. For `transactionClients`. */
+/**
+ * Transactions have the same effect as if they ran one after the other. For `transactionClients`.
+ *
+ * @example
+ * import { serializable } from 'barksim';
+ *
+ * const properties = [serializable()];
+ */
 export function serializable(): Property {
   return {
     name: 'serializable',
@@ -101,7 +123,14 @@ export function serializable(): Property {
   };
 }
 
-/** At most one of the `lockClients` holds the lock. */
+/**
+ * At most one of the `lockClients` holds the lock.
+ *
+ * @example
+ * import { mutualExclusion } from 'barksim';
+ *
+ * const properties = [mutualExclusion()];
+ */
 export function mutualExclusion(): Property {
   return {
     name: 'at most one client holds the lock',
@@ -122,6 +151,11 @@ export function mutualExclusion(): Property {
 /**
  * No two operations get the same result: for ids, tickets and counters. `f` restricts this to operations of one kind, such
  * as `increment`.
+ *
+ * @example
+ * import { uniqueResults } from 'barksim';
+ *
+ * const properties = [uniqueResults('increment')];
  */
 export function uniqueResults(f?: string): Property {
   return {
@@ -153,7 +187,14 @@ export function uniqueResults(f?: string): Property {
   };
 }
 
-/** After all faults have ended, each client completes an operation within this time. Default: 2 s. */
+/**
+ * After all faults have ended, each client completes an operation within this time. Default: 2 s.
+ *
+ * @example
+ * import { progress } from 'barksim';
+ *
+ * const properties = [progress({ within: '3s' })];
+ */
 export function progress(options: { readonly within?: Duration } = {}): Property {
   checkOptionNames(options, { within: true }, 'progress()');
   const { within = '2s' } = options;
@@ -257,6 +298,13 @@ function lastReturned(history: History, witness: readonly Pick<Operation, 'id' |
 /**
  * Returns the event in which a wrong answer arrived, and as its evidence the last answer before the request. A stale
  * read contradicts that answer.
+ *
+ * @example
+ * import { contradictionOf, type Reporter, type WorldView } from 'barksim/observers';
+ *
+ * function reportStaleRead({ history }: WorldView, report: Reporter, read: { id: number }, write: { id: number }) {
+ *   report.violation('fresh reads', 'the last value', 'an old one', [], contradictionOf(history, read, [read, write]));
+ * }
  */
 export function contradictionOf(
   { operations }: History,

@@ -12,6 +12,7 @@ import type { OnceHeader } from './reply-table.ts';
 /** As the callee of a call: the node that leads the service. */
 export const LEADER: NodeId = -1;
 
+/** The options of `newCaller`. */
 export interface CallerOptions {
   /** The nodes of the replicated service. */
   readonly service: readonly NodeId[];
@@ -19,6 +20,7 @@ export interface CallerOptions {
   readonly attemptTimeoutMicros: Micros;
 }
 
+/** The calls of one node. Plain data, for its state. */
 export interface Caller<Request extends Typed = Typed> {
   readonly options: CallerOptions;
   leader: FollowedLeader;
@@ -31,6 +33,7 @@ export interface Caller<Request extends Typed = Typed> {
   open: Map<number, Call<Request>>;
 }
 
+/** A call in progress. */
 export interface Call<Request extends Typed = Typed> {
   readonly number: number;
   readonly request: Request;
@@ -49,18 +52,27 @@ export interface Call<Request extends Typed = Typed> {
   timer: TimerId;
 }
 
-export interface NewCall<Request extends Typed> extends Pick<Call, 'owner' | 'callee' | 'deadlineMicros'> {
+/** The arguments of `startCall`. */
+export interface NewCall<Request extends Typed> {
+  /** A node, or `LEADER`. */
+  readonly callee: NodeId;
   /** Returns the request with this number. */
   readonly request: (number: number) => Request;
+  /** What the call is for, such as the id of an operation. Default: 0. */
+  readonly owner?: number;
+  /** On the caller's monotonic clock. Default: none. */
+  readonly deadlineMicros?: Micros;
   /** Default: no limit until the deadline. */
   readonly maxAttempts?: number;
 }
 
+/** The timer of a call. Pass its number to `onCallTimer`. */
 export interface CallTimer {
   readonly type: 'call';
   readonly number: number;
 }
 
+/** The `node` of a handler, or the host of a program on the node contract. */
 export type CallHost<Request extends Typed = any> = Pick<
   Host<Request, CallTimer>,
   'send' | 'after' | 'cancelTimer' | 'clock' | 'random'
@@ -70,15 +82,36 @@ const MAX_FIRST_NUMBER = 2 ** 32 - 1;
 /** The distance between two possible first numbers. */
 const NUMBERS_PER_BOOT = 2 ** 20;
 
+/**
+ * Returns the state of a node that calls others. Create it at every start of the node.
+ *
+ * @example
+ * import type { Node } from 'barksim';
+ * import { newCaller } from 'barksim/rpc';
+ *
+ * function start(node: Node) {
+ *   return { caller: newCaller({ service: node.group('server'), attemptTimeoutMicros: 50_000 }, node.random) };
+ * }
+ */
 export function newCaller<Request extends Typed>(options: CallerOptions, random: RandomStream): Caller<Request> {
   const nextNumber = random.int(1, MAX_FIRST_NUMBER) * NUMBERS_PER_BOOT;
   return { options, leader: followFirst(options.service), nextNumber, open: new Map() };
 }
 
-/** Sends the request, and returns the number of the call. */
+/**
+ * Sends the request, and returns the number of the call.
+ *
+ * @example
+ * import type { Node } from 'barksim';
+ * import { startCall, LEADER, type Caller } from 'barksim/rpc';
+ *
+ * function ask(caller: Caller, node: Node) {
+ *   startCall(caller, { callee: LEADER, request: (number) => ({ type: 'get', number }), maxAttempts: 5 }, node);
+ * }
+ */
 export function startCall<Request extends Typed>(
   caller: Caller<Request>,
-  { request, owner, callee, deadlineMicros, maxAttempts = Infinity }: NewCall<Request>,
+  { request, owner = 0, callee, deadlineMicros = Infinity, maxAttempts = Infinity }: NewCall<Request>,
   host: CallHost<Request>,
 ): number {
   const number = caller.nextNumber;
@@ -115,7 +148,17 @@ function wait(call: Call, delayMicros: Micros, host: CallHost): void {
   call.timer = host.after(Math.min(delayMicros, leftMicros), { type: 'call', number: call.number });
 }
 
-/** Ends a call, because its reply has arrived or because it is cancelled. Returns undefined if it has ended before. */
+/**
+ * Ends a call, because its reply has arrived or because it is cancelled. Returns undefined if it has ended before.
+ *
+ * @example
+ * import type { Node } from 'barksim';
+ * import { endCall, type Caller } from 'barksim/rpc';
+ *
+ * function onReply(caller: Caller, reply: { number: number }, node: Node) {
+ *   if (endCall(caller, reply.number, node) !== undefined) node.probe.note('the first reply has arrived');
+ * }
+ */
 export function endCall<Request extends Typed>(
   caller: Caller<Request>,
   number: number,
@@ -128,7 +171,17 @@ export function endCall<Request extends Typed>(
   return call;
 }
 
-/** Sends the request again, or ends and returns the call if it has failed. */
+/**
+ * Handles the timer `call`. Sends the request again, or ends and returns the call if it has failed.
+ *
+ * @example
+ * import type { Node } from 'barksim';
+ * import { onCallTimer, type Caller, type CallTimer } from 'barksim/rpc';
+ *
+ * function onTimer(caller: Caller, timer: CallTimer, node: Node) {
+ *   if (onCallTimer(caller, timer.number, node) !== undefined) node.probe.note('the call has failed');
+ * }
+ */
 export function onCallTimer<Request extends Typed>(
   caller: Caller<Request>,
   number: number,
@@ -148,7 +201,17 @@ export function onCallTimer<Request extends Typed>(
   return undefined;
 }
 
-/** The node does not lead. Asks the one that it has named, or tries again later if it knows none. */
+/**
+ * Handles the reply that `from` does not lead. Asks the node that it has `named`, or tries later if that is -1.
+ *
+ * @example
+ * import type { Node } from 'barksim';
+ * import { onOtherLeader, type Caller } from 'barksim/rpc';
+ *
+ * function onRefusal(caller: Caller, reply: { number: number; leader: number }, from: number, node: Node) {
+ *   onOtherLeader(caller, reply.number, from, reply.leader, node);
+ * }
+ */
 export function onOtherLeader<Request extends Typed>(
   caller: Caller<Request>,
   number: number,
@@ -163,7 +226,17 @@ export function onOtherLeader<Request extends Typed>(
   else postpone(call, host);
 }
 
-/** Tries again later. Also for a callee that is overloaded. */
+/**
+ * Tries again later. Also for a callee that is overloaded.
+ *
+ * @example
+ * import type { Node } from 'barksim';
+ * import { postponeCall, type Caller } from 'barksim/rpc';
+ *
+ * function onBusy(caller: Caller, reply: { number: number }, node: Node) {
+ *   postponeCall(caller, reply.number, node);
+ * }
+ */
 export function postponeCall<Request extends Typed>(
   caller: Caller<Request>,
   number: number,
@@ -181,13 +254,32 @@ function postpone(call: Call, host: CallHost): void {
 const MIN_BACKOFF_MICROS = 10 * MILLISECOND;
 const MAX_DOUBLINGS = 4;
 
-/** Returns the delay after this number of failed attempts. It doubles with each of them, and has a random part. */
+/**
+ * Returns the delay after this number of failed attempts: 10 to 20 ms after the first. It doubles up to four times.
+ *
+ * @example
+ * import type { Node } from 'barksim';
+ * import { backoffMicros } from 'barksim/rpc';
+ *
+ * function retryLater(attempts: number, node: Node) {
+ *   node.after(backoffMicros(attempts, node.random), 'retry');
+ * }
+ */
 export function backoffMicros(attempts: number, random: RandomStream): Micros {
   const micros = MIN_BACKOFF_MICROS << Math.min(Math.max(attempts - 1, 0), MAX_DOUBLINGS);
   return micros + random.int(0, micros);
 }
 
-/** Returns the part of a request that must be executed at most once. `request` is the number of its call. */
+/**
+ * Returns the part of a request that must be executed at most once. `request` is the number of its call.
+ *
+ * @example
+ * import { onceHeader, type Caller } from 'barksim/rpc';
+ *
+ * function requestOf(caller: Caller, session: number, number: number) {
+ *   return { type: 'add', once: onceHeader(caller, session, number) };
+ * }
+ */
 export function onceHeader(caller: Caller<any>, session: number, request: number): OnceHeader {
   const [oldest = request] = caller.open.keys();
   return { session, request, firstOpen: oldest };

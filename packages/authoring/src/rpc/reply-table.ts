@@ -16,12 +16,14 @@ export interface OnceHeader {
   readonly firstOpen: number;
 }
 
+/** The sessions of a service. An empty table is `{ nextSession: 1, sessions: new Map() }`. */
 export interface ReplyTable<Reply = any> {
   nextSession: number;
   /** In order of last use. */
   sessions: Map<number, CallerSession<Reply>>;
 }
 
+/** The session of one caller. */
 export interface CallerSession<Reply = any> extends RepliesOf<Reply> {
   readonly caller: NodeId;
   /** Number of the call that opened the session. */
@@ -34,7 +36,15 @@ export interface RepliesOf<Reply = any> {
   replies: Map<number, Reply>;
 }
 
-/** Returns the number of the session. A repeated request returns the same one. */
+/**
+ * Returns the number of the session. A repeated request returns the same one.
+ *
+ * @example
+ * import { openSession, type ReplyTable } from 'barksim/rpc';
+ *
+ * const table: ReplyTable = { nextSession: 1, sessions: new Map() };
+ * const session = openSession(table, 4, 1001, 100); // node 4 has asked in its call 1001
+ */
 export function openSession(table: ReplyTable, caller: NodeId, request: number, maxSessions: number): number {
   for (const [number, session] of table.sessions) {
     if (session.caller === caller && session.openedBy === request) return number;
@@ -52,6 +62,13 @@ export function openSession(table: ReplyTable, caller: NodeId, request: number, 
 /**
  * Returns the session of a request, or undefined if it is closed. Its first request closes the earlier sessions of the same
  * caller, so that requests from before a restart cannot take effect any more.
+ *
+ * @example
+ * import { useSession, type OnceHeader, type ReplyTable } from 'barksim/rpc';
+ *
+ * function isOpen(table: ReplyTable, once: OnceHeader) {
+ *   return useSession(table, once) !== undefined;
+ * }
  */
 export function useSession<Reply>(
   table: ReplyTable<Reply>,
@@ -72,6 +89,14 @@ export function useSession<Reply>(
 /**
  * Returns whether to execute a request. `repeated`: there is a stored reply. `ended`: the caller does not wait for a reply
  * any more, so the request must not be executed either. Drops replies that the caller does not need.
+ *
+ * @example
+ * import { admitRequest, type OnceHeader, type RepliesOf } from 'barksim/rpc';
+ *
+ * function executeOnce(known: RepliesOf<string>, once: OnceHeader, execute: () => string) {
+ *   if (admitRequest(known, once) === 'new') known.replies.set(once.request, execute());
+ *   return known.replies.get(once.request);
+ * }
  */
 export function admitRequest(known: RepliesOf, { request, firstOpen }: OnceHeader): 'new' | 'repeated' | 'ended' {
   if (firstOpen > known.firstOpen) {
@@ -95,6 +120,14 @@ interface SavedSession<Reply> extends Omit<CallerSession<Reply>, 'replies'> {
   readonly replies: readonly (readonly [number, Reply])[];
 }
 
+/**
+ * Returns a copy of the table that JSON can store.
+ *
+ * @example
+ * import { saveReplyTable, type ReplyTable } from 'barksim/rpc';
+ *
+ * const snapshotOf = (table: ReplyTable) => JSON.stringify(saveReplyTable(table));
+ */
 export function saveReplyTable<Reply>({ nextSession, sessions }: ReplyTable<Reply>): SavedReplyTable<Reply> {
   const save = ([number, session]: [number, CallerSession<Reply>]): SavedSession<Reply> => ({
     number,
@@ -104,6 +137,14 @@ export function saveReplyTable<Reply>({ nextSession, sessions }: ReplyTable<Repl
   return { nextSession, sessions: Array.from(sessions, save) };
 }
 
+/**
+ * Returns the table that `saveReplyTable` has stored.
+ *
+ * @example
+ * import { loadReplyTable } from 'barksim/rpc';
+ *
+ * const tableOf = (snapshot: string) => loadReplyTable(JSON.parse(snapshot));
+ */
 export function loadReplyTable<Reply>({ nextSession, sessions }: SavedReplyTable<Reply>): ReplyTable<Reply> {
   const load = ({ number, ...session }: SavedSession<Reply>): [number, CallerSession<Reply>] => [
     number,

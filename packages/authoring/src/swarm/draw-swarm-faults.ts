@@ -20,6 +20,7 @@ import type {
 import { FAULT_DEFINITIONS, hasFeature, MILLISECOND, SECOND } from '@barksim/sim-core';
 import { drawCalendar, drawInstant, type StormCalendar } from './storm-calendar.ts';
 
+/** The options of `drawSwarmFaults`. */
 export interface SwarmOptions extends SwarmCluster {
   /** Timeouts after which the protocol acts, such as its election timeout. Many faults last about as long. */
   readonly decisiveMicros: readonly Micros[];
@@ -31,6 +32,7 @@ export interface SwarmOptions extends SwarmCluster {
  */
 export type SwarmExceptions = Readonly<Partial<Record<FaultKind, SwarmException | false>>>;
 
+/** How often a scenario draws a kind, and how. Default: as the kind is defined. */
 export interface SwarmException {
   readonly frequency?: FaultFrequency;
   readonly draw?: DrawFaults;
@@ -51,7 +53,24 @@ const NETWORK_FAMILIES = ['partitions', 'links'];
 /** Minimum time from the start of a fault to the cluster's end. */
 const MIN_LENGTH_MICROS: Micros = 100 * MILLISECOND;
 
-/** Draws the faults of a run. Returns them in the order in which they start. */
+/**
+ * Draws the faults of a run. Returns them in the order in which they start.
+ *
+ * @example
+ * import { MILLISECOND, SECOND } from 'barksim';
+ * import { drawSwarmFaults, type RandomStreams } from 'barksim/faults';
+ *
+ * const drawFaults = (streams: RandomStreams) =>
+ *   drawSwarmFaults(streams, {
+ *     nodeCount: 5,
+ *     servers: [0, 1, 2],
+ *     roles: [],
+ *     endMicros: 6 * SECOND,
+ *     decisiveMicros: [150 * MILLISECOND],
+ *     trustsMonotonicClocks: false,
+ *     exceptions: { crash: { frequency: 'often' }, 'restart-as': false, 'slow-service': false, 'lost-workers': false },
+ *   });
+ */
 export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): Fault[] {
   const calendar = drawCalendar(streams.stream('faults/calendar'), options.endMicros);
   const isOn = new Map<string, boolean>();
@@ -104,7 +123,14 @@ function drawLength(random: RandomStream, decisiveMicros: readonly Micros[]): Mi
   return random.int(500 * MILLISECOND, 3 * SECOND);
 }
 
-/** The kinds that a swarm of state machines may draw. */
+/**
+ * The kinds that a swarm of state machines may draw.
+ *
+ * @example
+ * import { drawnKinds } from 'barksim/faults';
+ *
+ * const expectedCoverage = drawnKinds({ 'sync-lies': false }).map((kind) => `fault/${kind}`);
+ */
 export function drawnKinds(exceptions: SwarmExceptions): FaultKind[] {
   return FAULT_DEFINITIONS.filter(({ needs }) => needs === undefined)
     .map(({ kind }) => kind as FaultKind)

@@ -23,6 +23,7 @@ export function barkfsLiveness(settings: BarkfsSettings): LivenessOptions {
   return {
     within: BOUND_MICROS,
     ppm: 0,
+    startsDuringFault: false,
     property: CORE_CONVERGES,
     expected: `within ${formatMicros(BOUND_MICROS)}, every healed server is registered with all its replicas, and no operation is overdue`,
     chooseCore: (view, random) => chooseCore(view, random, options),

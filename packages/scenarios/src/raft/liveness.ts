@@ -30,6 +30,7 @@ export function raftLiveness({ raft: { clusterSize }, clientCount }: RaftSetting
   return {
     within: BOUND_MICROS,
     ppm: 0,
+    startsDuringFault: false,
     adaptSettings,
     property: CORE_CONVERGES,
     expected:
