@@ -40,7 +40,7 @@ describe('the types of a scenario', () => {
     defineScenario({
       name: 'types',
       draw: (streams) => ({ settings: { count: streams.stream('count').int(1, 3) }, faults: [] }),
-      nodes(settings) {
+      nodes: (settings) => {
         expectTypeOf(settings).toEqualTypeOf<{ count: number }>();
         return { server: [settings.count, server] };
       },
