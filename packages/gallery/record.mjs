@@ -119,7 +119,7 @@ for (const id of positionals) {
     const file = isDefect ? recordDefect(id) : recordIncident(id);
     const failure = readJson(file);
     console.log(`${id}, seed ${failure.seed}, ${failure.events} events\n${describeStory(failure)}\n`);
-    fs.writeFileSync(path.join(PAGES, 'pictures', `${id}.svg`), barksim('export', file, '--format', 'svg'));
+    fs.writeFileSync(path.join(PAGES, 'pictures', `${id}.svg`), barksim('view', file, '--format', 'svg'));
     replacePart(path.join(PAGES, `${id}.md`), 'run', describeRun(id, failure));
     replacePart(path.join(PAGES, `${id}.md`), 'try', (isDefect ? describeDefect : describeIncident)(id, failure));
   } catch (error) {

@@ -2,16 +2,16 @@
 import path from 'node:path';
 import { didYouMean, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { findProject, type Project } from './config/project.ts';
+import { PROGRAMS_PREFIX, type Programs } from './config/programs.ts';
 import { loadScenarioFile, loadScenarioFiles } from './config/scenario-files.ts';
-import { quoted } from './output/command-lines.ts';
 import { DEFAULT_OUT_DIRECTORY } from './output/out-directory.ts';
-import { UsageError } from './usage-error.ts';
+import { unknownName, UsageError } from './usage-error.ts';
 
 export interface Catalog {
   /** The user's project is searched here and in the directories above. */
   readonly directory: string;
   /** The scenario that the user has named on the command line. */
-  readonly named?: string;
+  readonly named?: string | Programs;
   /** Takes time. Tests pass scenarios of their own. */
   loadBuiltIn(): Promise<BuiltInScenarios>;
 }
@@ -31,23 +31,28 @@ export interface FoundScenario {
 }
 
 /**
- * Finds a scenario by its name, by the path of a file that exports only this one, or by the processes of `barksim up`.
+ * Finds a scenario by its name or by the path of a file that exports only this one, or makes one of program files.
  * This may run any file, so `wanted` must come from the user. `preferred` chooses among the scenarios of a file.
  */
-export async function findScenario(catalog: Catalog, wanted: string, preferred?: string): Promise<FoundScenario> {
+export async function findScenario(
+  catalog: Catalog,
+  wanted: string | Programs,
+  preferred?: string,
+): Promise<FoundScenario> {
   const project = await findProject(catalog.directory);
   const failures = path.relative('', project.failures);
-  if (isUpScenario(wanted)) {
-    const { createUpScenario } = await import('./config/up-scenario.ts');
-    return { scenario: createUpScenario(wanted), catalogUrl: catalogUrlOf('up', wanted), failures };
+  if (typeof wanted !== 'string') {
+    const { createProgramsScenario } = await import('./config/programs-scenario.ts');
+    const catalogUrl = catalogUrlOf('programs', JSON.stringify(wanted));
+    return { scenario: createProgramsScenario(wanted), catalogUrl, failures };
   }
-  if (isScenarioFile(wanted)) {
+  if (isSourceFile(wanted)) {
     const file = path.resolve(wanted);
     const { scenarios } = await loadScenarioFile(file, project.directory);
     const scenario = scenarios.find(({ name }) => name === preferred) ?? onlyScenario(scenarios, wanted);
     return { scenario, catalogUrl: catalogUrlOf('file', file), failures };
   }
-  return findByName(catalog, project, wanted, '; run `barksim list` to see all scenarios');
+  return findByName(catalog, project, wanted, 'run `barksim list` to see all scenarios');
 }
 
 /**
@@ -56,9 +61,9 @@ export async function findScenario(catalog: Catalog, wanted: string, preferred?:
  */
 export async function findRecordedScenario(catalog: Catalog, name: string): Promise<FoundScenario> {
   if (catalog.named !== undefined) return findScenario(catalog, catalog.named, name);
-  if (isUpScenario(name))
-    throw new UsageError(`it names programs to run. If you trust them, add --scenario ${quoted(name)}`);
-  const remedy = '; expected one from `barksim list`, or name its file with --scenario';
+  if (name.startsWith(PROGRAMS_PREFIX))
+    throw new UsageError('it comes from program files: name them with --programs, and repeat their options');
+  const remedy = 'expected one from `barksim list`, or name its file with --scenario';
   return findByName(catalog, await findProject(catalog.directory), name, remedy);
 }
 
@@ -74,17 +79,11 @@ async function findByName(catalog: Catalog, project: Project, wanted: string, re
   const scenario = builtIn.scenarios.find(({ name }) => name === wanted);
   if (scenario !== undefined) return { scenario, catalogUrl: builtIn.url, failures: DEFAULT_OUT_DIRECTORY };
   const names = [...files, builtIn].flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
-  const hint = didYouMean(wanted, names) || remedy;
-  throw new UsageError(`unknown scenario ${JSON.stringify(wanted)}${hint}`);
+  throw unknownName('scenario', wanted, names, remedy);
 }
 
-/** Whether an argument describes the processes of `barksim up`. */
-export function isUpScenario(argument: string): boolean {
-  return argument.startsWith('up ');
-}
-
-/** Whether an argument is the path of a scenario file, not the name of a scenario. */
-export function isScenarioFile(argument: string): boolean {
+/** Whether an argument is the path of a source file, not the name of a scenario. */
+export function isSourceFile(argument: string): boolean {
   return /\.[cm]?[jt]sx?$/.test(argument);
 }
 
@@ -95,8 +94,8 @@ function onlyScenario(scenarios: readonly Scenario[], file: string): Scenario {
   throw new UsageError(`${file} has ${scenarios.length} scenarios: expected one of their names, ${names}`);
 }
 
-/** The module reads the file or the processes from the query. */
-function catalogUrlOf(source: 'file' | 'up', value: string): string {
+/** The module reads the file or the programs from the query. */
+function catalogUrlOf(source: 'file' | 'programs', value: string): string {
   const url = new URL(import.meta.resolve('./config/scenario-file-catalog.js'));
   url.searchParams.set(source, value);
   return url.href;

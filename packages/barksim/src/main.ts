@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** The `barksim` program. */
+import { Console } from 'node:console';
 import fs from 'node:fs';
 import path from 'node:path';
 import { runCommandLine } from './command-line.ts';
@@ -29,7 +30,11 @@ process.on('uncaughtException', (error) => {
 });
 
 // A module can keep a reference to a real clock when it loads. Strict runs set the traps before the scenarios load.
-if (process.argv.includes('--strict')) (await import('@barksim/sim-core')).setTraps();
+if (process.argv.includes('--strict') || process.argv.includes('--verify'))
+  (await import('@barksim/sim-core')).setTraps();
+
+// Scenarios may print, but standard output belongs to the result or the protocol.
+if (process.argv.includes('--json') || process.argv.includes('--dap')) globalThis.console = new Console(process.stderr);
 
 const { version } = JSON.parse(fs.readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as {
   version: string;

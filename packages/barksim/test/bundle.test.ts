@@ -26,6 +26,6 @@ describe('the bundled command line', () => {
     const breakOutput = 'data:text/javascript,JSON.stringify=()=>{throw%20new%20Error("broken")}';
     const { status, stderr } = await barksim(['list', '--json'], { env: { NODE_OPTIONS: `--import=${breakOutput}` } });
     expect(status).toBe(3);
-    expect(stderr).toMatch(/at list \(.*packages\/barksim\/src\/commands\/list\.ts:\d+:\d+\)/);
+    expect(stderr).toMatch(/at Object\.execute \(.*packages\/barksim\/src\/commands\/list\.ts:\d+:\d+\)/);
   });
 });

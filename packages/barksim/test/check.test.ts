@@ -58,9 +58,9 @@ describe('barksim check', () => {
     expect(stdout).toMatch(/unknown/);
   });
 
-  it('writes a page with --html', async () => {
+  it('writes a page with --out', async () => {
     const page = path.join(workingDirectory(), 'page.html');
-    const { stderr } = await inThisProcess(['check', file, '--html', page]);
+    const { stderr } = await inThisProcess(['check', file, '--out', page]);
     expect(stderr).toContain(`wrote ${page}`);
     expect(fs.readFileSync(page, 'utf8')).toMatch(/^<!doctype html>/);
   });
@@ -70,7 +70,7 @@ describe('barksim check', () => {
     [['FILE', '--model', 'tree'], /"tree".*expected one of register/],
     [['FILE', '--format', 'xml'], /"xml".*expected one of jsonl/],
     [['FILE', '--max-steps', 'many'], /invalid --max-steps "many": expected an integer/],
-    [['FILE', '--html', '/no/such/directory/page.html'], /--html: cannot write .*: no such directory/],
+    [['FILE', '--out', '/no/such/directory/page.html'], /--out: cannot write .*: no such directory/],
   ])('refuses %j', async (args, message) => {
     const { status, stdout, stderr } = await inThisProcess([
       'check',

@@ -93,8 +93,8 @@ it.each(sampled(LADDER, 4))('$name: the solution passes, and wrong solutions do 
   expect(judged['skeleton']).not.toBe('none');
 });
 
-it('an unknown demonstration is an error that lists all', async () => {
-  const { status, stderr } = await barksim(['show', 'everything']);
+it('an unknown topic is an error that suggests a demonstration', async () => {
+  const { status, stderr } = await barksim(['learn', 'pacel']);
   expect(status).toBe(2);
-  expect(stderr).toMatch(/^barksim: unknown demonstration "everything": expected one of cap, pacelc, .*\n$/);
+  expect(stderr).toBe('barksim: unknown topic "pacel"; did you mean pacelc?\n');
 });

@@ -84,7 +84,7 @@ describe.skipIf(process.platform === 'win32')('on a full disk', () => {
       path.join(workingDirectory(), 'history.edn'),
       '{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n',
     );
-    const { status, stdout, stderr } = inShell(`${FULL_DISK}$BARKSIM check history.edn --html page.html`);
+    const { status, stdout, stderr } = inShell(`${FULL_DISK}$BARKSIM check history.edn --out page.html`);
     expect(status).toBe(3);
     expect(stdout).toMatch(/^history\.edn: ok/);
     expect(stderr).toMatch(/^barksim: cannot write the page page\.html: /);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { parseDuration, parseSeeds } from '../src/input/option-values.ts';
+import { asMicros, asSeeds, parseValue } from '../src/input/option-values.ts';
 import { counted, grouped, rate, span } from '../src/output/numbers.ts';
 
-describe('parseDuration', () => {
+describe('asMicros', () => {
   const durations: [string, number][] = [
     ['1us', 1],
     ['500ms', 500_000],
@@ -13,25 +13,25 @@ describe('parseDuration', () => {
     ['24h', 86_400_000_000],
   ];
   it.each(durations)('reads %s as %i microseconds', (typed, micros) =>
-    expect(parseDuration('--until', typed)).toBe(micros),
+    expect(parseValue('--until', typed, asMicros)).toBe(micros),
   );
 
   it.each(['', '60', 's', '-1s', '1e3s', '0s', '0.1us', '5 minutes', '9999999999999h', 'Infinitys'])(
     'refuses %j',
     (typed) => {
-      expect(() => parseDuration('--until', typed)).toThrow(
+      expect(() => parseValue('--until', typed, asMicros)).toThrow(
         `invalid --until ${JSON.stringify(typed)}: expected a duration such as 500ms, 60s or 2m`,
       );
     },
   );
 });
 
-describe('parseSeeds', () => {
+describe('asSeeds', () => {
   it('reads a number of seeds, or a range that includes both ends', () => {
-    expect(parseSeeds('2000')).toEqual({ first: 0n, count: 2000 });
-    expect(parseSeeds('100..199')).toEqual({ first: 100n, count: 100 });
-    expect(parseSeeds('7..7')).toEqual({ first: 7n, count: 1 });
-    expect(parseSeeds('18446744073709551616..18446744073709551617')).toEqual({ first: 2n ** 64n, count: 2 });
+    expect(asSeeds('2000')).toEqual({ first: 0n, count: 2000 });
+    expect(asSeeds('100..199')).toEqual({ first: 100n, count: 100 });
+    expect(asSeeds('7..7')).toEqual({ first: 7n, count: 1 });
+    expect(asSeeds('18446744073709551616..18446744073709551617')).toEqual({ first: 2n ** 64n, count: 2 });
   });
 });
 

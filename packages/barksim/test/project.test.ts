@@ -81,8 +81,8 @@ describe("the user's scenarios", () => {
     expect(run).toMatchObject({ verdict: 'pass', events: 2 });
     const fuzz = parsed(await barksim(['fuzz', 'sim/pair.sim.ts', '--seeds', '3', '--workers', '2', '--json']));
     expect(fuzz).toMatchObject({ scenario: 'pair', seedsRun: 3, failures: [] });
-    const verify = parsed(await barksim(['verify', 'pair', '--seeds', '2', '--processes', '1', '--json']));
-    expect(verify).toMatchObject({ seeds: 2, mismatches: [], error: null, checks: { otherProcess: 2 } });
+    const verify = parsed(await barksim(['fuzz', 'pair', '--verify', '--seeds', '2', '--verify-every', '1', '--json']));
+    expect(verify).toMatchObject({ seedsRun: 2, nondeterministic: [], error: null, verifiedSeeds: 2 });
   });
 
   it('have TypeScript lines in their stack traces', async () => {
@@ -125,12 +125,12 @@ export default defineConfig({ scenarios: 'simulations/*.ts', failures: 'found' }
   });
 
   it.each([
-    [{ scenario: 'a' }, 'unknown field "scenario" in barksim.config.ts; did you mean scenarios?'],
-    [{ seeds: 5 }, 'unknown field "seeds" in barksim.config.ts: expected scenarios or failures'],
-    [{ scenarios: [1] }, /^invalid field scenarios in barksim\.config\.ts: expected a glob pattern .* not \[ 1 \]$/],
+    [{ scenario: 'a' }, "unknown option 'scenario' of barksim.config.ts; did you mean scenarios?"],
+    [{ seeds: 5 }, "unknown option 'seeds' of barksim.config.ts: expected one of scenarios, failures"],
+    [{ scenarios: [1] }, /^invalid option 'scenarios' of barksim\.config\.ts: expected a glob pattern .* not \[ 1 \]$/],
     [
       { failures: '' },
-      "invalid field failures in barksim.config.ts: expected a directory such as 'sim/failures', not ''",
+      "invalid option 'failures' of barksim.config.ts: expected a directory such as 'sim/failures', not ''",
     ],
     [undefined, 'invalid barksim.config.ts: expected `export default defineConfig({ … })`'],
   ])('cannot be %j', (config, message) => {

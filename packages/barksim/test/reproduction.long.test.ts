@@ -96,7 +96,7 @@ describe('every seed and command of a report reproduces its failure', () => {
 
     const page = read(`out/${filesIn('out').find((name) => name.endsWith('.html'))!}`).split('<script')[0]!;
     const replay = commandsIn(stdout).find((args) => args.startsWith('replay'))!;
-    const later = ['replay', 'explain', 'debug', 'export --format svg'].map(
+    const later = ['replay', 'replay --explain', 'debug', 'view --format svg'].map(
       (command) => inShell(`$BARKSIM ${replay.replace('replay', command)} < /dev/null`).stdout,
     );
     const reports = [stdout, read('out/report.json'), read('out/report.xml'), page, ...later].join('\n');
@@ -115,9 +115,9 @@ describe('every seed and command of a report reproduces its failure', () => {
 
   it('for programs without a scenario', async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'my job.mjs'), JOB);
-    const options = ['--env', 'LIMIT=1 %', '--faults', 'crash', '--until', '2s', '--bail', '--no-shrink'];
-    const { stdout } = await barksim(['up', 'job=my job.mjs', ...options, '--workers', '1', '--reporter', 'github']);
-    const commands = commandsIn(stdout).map((args) => args.replaceAll('%2520', '%20').replaceAll('%2525', '%25'));
+    const options = ['--env', 'LIMIT=1 %', '--faults', 'crash', '--duration', '2s', '--bail', '--no-shrink'];
+    const { stdout } = await barksim(['fuzz', 'job=my job.mjs', ...options, '--workers', '1', '--reporter', 'github']);
+    const commands = commandsIn(stdout).map((args) => args.replaceAll('%25', '%'));
     expect(commands.map((args) => args.split(' ')[0])).toEqual(['replay', 'run']);
     expectToReproduce(commands, 'process/no-crash');
   });

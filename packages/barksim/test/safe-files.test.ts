@@ -14,7 +14,7 @@ const write = (name: string, text: string): void => fs.writeFileSync(inDirectory
 
 describe.each([
   ['a script', (script: string) => script, /unknown scenario .*--scenario/],
-  ['programs', (script: string) => `up ${script.replaceAll(' ', '%20')}`, /If you trust them, add --scenario 'up /],
+  ['programs', (script: string) => `programs/${script}`, /name them with --programs/],
 ])('a received file that names %s', (_what, nameOf, refusal) => {
   it('runs nothing, with any command', async () => {
     const script = inDirectory('marker.cjs');
@@ -33,7 +33,10 @@ describe.each([
 
     const file = inDirectory(failures[0].file);
     for (const args of [
-      ...['replay', 'shrink', 'explain', 'view', 'debug', 'export'].map((command) => [command, file]),
+      ...['replay', 'replay --explain', 'shrink', 'view', 'view --format svg', 'debug'].map((command) => [
+        ...command.split(' '),
+        file,
+      ]),
       ...['replay', 'debug'].map((command) => [command, inDirectory('recording')]),
       ['merge', inDirectory('shard')],
     ]) {
@@ -43,9 +46,16 @@ describe.each([
     }
     const launch = JSON.stringify({ seq: 1, type: 'request', command: 'launch', arguments: { target: file } });
     const input = `Content-Length: ${Buffer.byteLength(launch)}\r\n\r\n${launch}`;
-    expect((await barksim(['dap'], { input })).stdout).toMatch(refusal);
+    expect((await barksim(['debug', '--dap'], { input })).stdout).toMatch(refusal);
     expect(filesIn('.')).not.toContain('marker.txt');
   });
+});
+
+it('a single file is imported only if it is certainly a scenario', async () => {
+  write('server.cjs', `require('node:fs').writeFileSync('marker.txt', '');`);
+  const { status, stderr } = await barksim(['run', 'server.cjs']);
+  expect(stderr).toContain('cannot tell whether server.cjs is a program or a scenario: write server=server.cjs');
+  expect({ status, files: filesIn('.') }).toEqual({ status: 2, files: ['server.cjs'] });
 });
 
 /** Every credential of these tests repeats this text, so that any three of its characters give it away. */
@@ -93,8 +103,8 @@ describe('credentials', () => {
       '--reporter',
       each,
     ]);
-    const options = ['--faults', 'none', '--until', '1s', '--seeds', '1', '--no-shrink', '--out', 'out'];
-    const found = await barksim(['up', 'server.mjs', 'client.mjs', ...env, ...options, ...reporters], {
+    const options = ['--faults', 'none', '--duration', '1s', '--seeds', '1', '--no-shrink', '--out', 'out'];
+    const found = await barksim(['fuzz', 'server.mjs', 'client.mjs', ...env, ...options, ...reporters], {
       env: { GITHUB_STEP_SUMMARY: 'out/summary.md' },
     });
     expect(found.status).toBe(1);
@@ -107,16 +117,16 @@ describe('credentials', () => {
       path.join(workingDirectory(), 'job.mjs'),
       `import fs from 'node:fs'; fs.writeFileSync('done', '');`,
     );
-    const masked = await barksim(['run', 'up job.mjs --env=API_TOKEN=******** --faults=none']);
+    const masked = await barksim(['run', 'job=job.mjs', '--env', 'API_TOKEN=********', '--faults=none']);
     expect(masked).toMatchObject({ status: 4, stderr: expect.stringContaining('API_TOKEN was masked') });
 
     // These runs have the real values again.
-    const real = `${args!.split(' ')[0]} --scenario 'up server.mjs client.mjs --env=${env[1]} --env=${env[3]} --faults=none --until=1s'`;
+    const real = `${args!.split(' ')[0]} --programs server.mjs client.mjs ${env.join(' ')} --faults none --duration 1s`;
     const outputs = [
       found,
       replayed,
       inShell(`$BARKSIM replay ${real} --trace out/real.jsonl --json`),
-      inShell(`$BARKSIM export ${real} --format jsonl --all`),
+      inShell(`$BARKSIM view ${real} --format jsonl --all`),
     ];
     expect(outputs.map(({ status }) => status)).toEqual([1, 1, 1, 0]);
     for (const { stdout, stderr } of outputs) expect(stdout + stderr).not.toMatch(PIECES);

@@ -113,7 +113,7 @@ describe('the page of a failure of Node.js processes', () => {
         console.log('status ' + response.status);
         throw new Error('no more orders');`,
     };
-    const page = await openPage(context, findFailure(files, 'up server.mjs client.mjs --faults none').page);
+    const page = await openPage(context, findFailure(files, 'fuzz server.mjs client.mjs --faults none').page);
     await page.getByRole('button', { name: 'Everything' }).click();
     const text = await page.getByRole('listbox').innerText();
     expect(text).toContain('server receives GET /orders from client');

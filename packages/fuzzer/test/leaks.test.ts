@@ -6,7 +6,7 @@ import { diagnose } from '../src/verify/diagnose.ts';
 
 const CATALOG = new URL('support/leaky-catalog.mjs', import.meta.url).href;
 
-// Set before the import, as in the workers of `verify`, to catch references that modules store when they are loaded.
+// Set before the import, as in the workers of a strict campaign, to catch references that modules store when they are loaded.
 setTraps();
 const { findScenario, LEAKS } = (await import(CATALOG)) as {
   findScenario(name: string): Scenario;
@@ -128,7 +128,7 @@ const DEPENDENCES: Record<string, [dependsOn: string, summary: RegExp, path: str
 
 describe('`diagnose` finds the cause of', () => {
   it.each(Object.entries(DEPENDENCES))('%s', (leak, [dependsOn, summary, path]) => {
-    const mismatch = { seed: '1', check: 'repeated', first: '', second: '' } as const;
+    const mismatch = { seed: '1', isInChildProcess: false };
     const { dependence, divergence } = diagnose(findScenario(`leak/${leak}`), CATALOG, mismatch, {}, ['2', '1']);
     expect(dependence).toBe(dependsOn);
     expect(divergence.summary).toMatch(summary);

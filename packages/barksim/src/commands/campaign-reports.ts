@@ -1,6 +1,8 @@
 /** What `fuzz` and `merge` have in common: options for reports, and the exit status of a campaign. */
 import path from 'node:path';
+import type { InferredOptionTypes } from 'yargs';
 import {
+  DEPENDENCE_IN_WORDS,
   makeDirectory,
   verdictOf,
   writeAtomically,
@@ -8,10 +10,10 @@ import {
   type CampaignVerdict,
   type SeedOptions,
 } from '@barksim/fuzzer';
-import { didYouMean, EXPOSED, type Scenario } from '@barksim/sim-core';
+import { EXPOSED, type Scenario } from '@barksim/sim-core';
 import { bugOf } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { UsageError } from '../usage-error.ts';
+import { unknownName, UsageError } from '../usage-error.ts';
 import { githubReporter } from '../output/campaign-github.ts';
 import { jsonReporter } from '../output/campaign-json.ts';
 import { junitReporter } from '../output/campaign-junit.ts';
@@ -20,8 +22,7 @@ import { textReporter } from '../output/campaign-text.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { checkWritable, describeFileError } from '../output/out-directory.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
-import { flagOption, listOption, valueOption, type TypedOptions } from './command.ts';
-import { DETAILS_OPTION } from './shared-options.ts';
+import { DETAILS_OPTION, JSON_OPTION } from './shared-options.ts';
 
 const REPORTERS: Readonly<Record<string, CampaignReporter>> = {
   text: textReporter,
@@ -33,12 +34,15 @@ const REPORTERS: Readonly<Record<string, CampaignReporter>> = {
 const REPORTER_NAMES = Object.keys(REPORTERS);
 
 export const REPORT_OPTIONS = {
-  reporter: valueOption(
-    `Add a report: ${REPORTER_NAMES.join(', ')}. Can be repeated. NAME=FILE writes json or junit to a file`,
-    { defaultDescription: 'text' },
-  ),
-  json: { type: 'boolean', describe: 'Print the result as one JSON object, like --reporter json' },
-  ...DETAILS_OPTION,
+  reporter: {
+    type: 'string',
+    array: true,
+    nargs: 1,
+    describe: `Add a report: ${REPORTER_NAMES.join(', ')}. Can be repeated. NAME=FILE writes json or junit to a file`,
+    defaultDescription: 'text',
+  },
+  details: DETAILS_OPTION,
+  json: JSON_OPTION,
 } as const;
 
 /** A report, and the file that it is written to. Without a file, it is printed. */
@@ -54,10 +58,10 @@ export class CampaignReports {
   readonly #showsDetails: boolean;
 
   /** The text is always printed, unless standard output has a document. Throws UsageError if an option is invalid. */
-  constructor(terminal: Terminal, options: TypedOptions) {
+  constructor(terminal: Terminal, args: InferredOptionTypes<typeof REPORT_OPTIONS>) {
     this.#terminal = terminal;
-    this.#showsDetails = flagOption(options, 'details');
-    const names = new Set([...listOption(options, 'reporter'), ...(flagOption(options, 'json') ? ['json'] : [])]);
+    this.#showsDetails = args.details === true;
+    const names = new Set([...(args.reporter ?? []), ...(args.json === true ? ['json'] : [])]);
     const destinations = [...names].map(parseDestination);
     const printed = destinations.filter(({ file }) => file === undefined);
     const document = printed.find(({ reporter }) => reporter.isDocument);
@@ -82,7 +86,8 @@ export class CampaignReports {
     };
     // Before the violations, which it may have caused.
     const [first] = result.nondeterministic;
-    if (first !== undefined) printError(this.#terminal, describeDivergence(this.#terminal, first.divergence));
+    const cause = first?.dependence && `It depends on ${first.dependence}: ${DEPENDENCE_IN_WORDS[first.dependence]}.`;
+    if (first !== undefined) printError(this.#terminal, describeDivergence(this.#terminal, first.divergence, cause));
     const isWritten = this.#publish((reporter) => reporter.report(report, this.#terminal));
     return isWritten ? exitStatus(report) : EXIT.harness;
   }
@@ -115,10 +120,7 @@ export class CampaignReports {
 function parseDestination(typed: string): Destination {
   const [, name, , file] = /^([^=]*)(=(.*))?$/s.exec(typed) as unknown as [string, string, string?, string?];
   const reporter = Object.hasOwn(REPORTERS, name) ? REPORTERS[name] : undefined;
-  if (reporter === undefined) {
-    const hint = didYouMean(name, REPORTER_NAMES) || `: expected one of ${REPORTER_NAMES.join(', ')}`;
-    throw new UsageError(`unknown reporter ${JSON.stringify(name)}${hint}`);
-  }
+  if (reporter === undefined) throw unknownName('reporter', name, REPORTER_NAMES);
   if (file === undefined) return { name, reporter, file };
   if (file === '') throw new UsageError(`invalid --reporter ${typed}: expected a file after =`);
   if (!reporter.isDocument) throw new UsageError(`--reporter ${name} cannot be written to a file: omit =${file}`);

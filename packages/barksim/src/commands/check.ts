@@ -16,21 +16,12 @@ import { chartHistory, tryJson } from '@barksim/checkers/internal';
 import { withPrintableTexts, wrapped } from '@barksim/debugger';
 import { writeAtomically } from '@barksim/fuzzer';
 import { renderHistoryPage } from '@barksim/view';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { parseInteger } from '../input/option-values.ts';
+import { EXIT } from '../exit-status.ts';
+import { asInteger, asPath } from '../input/option-values.ts';
 import { checkWritable, describeFileError } from '../output/out-directory.ts';
-import { print, printError, type Terminal } from '../output/terminal.ts';
+import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import {
-  argument,
-  flagOption,
-  pathOption,
-  textOption,
-  valueOption,
-  type Command,
-  type CommandContext,
-  type TypedOptions,
-} from './command.ts';
+import { defineCommand } from './command.ts';
 import { JSON_OPTION } from './shared-options.ts';
 
 const STANDARD_INPUT = '-';
@@ -38,61 +29,54 @@ const MAX_STEPS = 1_000_000_000;
 const MODEL_WIDTH = 30;
 const HOLDS_WIDTH = 9;
 
-export const checkCommand: Command = {
-  positional: [
-    'file',
-    'A history as JSON lines, or of Jepsen, Knossos, Elle, Porcupine or dbcop; - reads standard input',
-  ],
+const STATUSES = { ok: EXIT.pass, violation: EXIT.violation, unknown: EXIT.inconclusive } as const;
+
+export const checkCommand = defineCommand({
+  positionals: {
+    file: {
+      type: 'string',
+      demandOption: true,
+      describe: 'A history as JSON lines, or of Jepsen, Knossos, Elle, Porcupine or dbcop; - reads standard input',
+    },
+  },
   options: {
-    model: valueOption(
-      `A data type: ${HISTORY_MODELS.join(', ')}; or an isolation level: ${CONSISTENCY_MODELS.join(', ')}`,
-      { defaultDescription: 'inferred' },
-    ),
-    format: valueOption(HISTORY_FORMATS.join(', '), { defaultDescription: 'inferred' }),
-    initial: valueOption('Initial value of a register as JSON, such as 0'),
-    'max-steps': valueOption('Maximum number of steps of the search'),
+    model: {
+      type: 'string',
+      describe: `A data type: ${HISTORY_MODELS.join(', ')}; or an isolation level: ${CONSISTENCY_MODELS.join(', ')}`,
+      defaultDescription: 'inferred',
+    },
+    format: { choices: HISTORY_FORMATS, describe: 'Format of the file', defaultDescription: 'inferred' },
+    initial: { coerce: parseInitial, describe: 'Initial value of a register as JSON, such as 0' },
+    'max-steps': { coerce: asInteger(1, MAX_STEPS), describe: 'Maximum number of steps of the search' },
     table: { type: 'boolean', describe: 'Show which consistency models hold' },
-    html: valueOption('Write a page that shows the history to this file'),
-    ...JSON_OPTION,
+    out: { coerce: asPath, describe: 'Write an HTML page that shows the history to this file' },
+    json: JSON_OPTION,
   },
   examples: [
     ['$0 check history.edn', 'Check a file'],
     ['cat run.edn | $0 check -', 'Check standard input'],
-    ['$0 check etcd.log --html etcd.html', 'Show the operations that violate the model'],
+    ['$0 check etcd.log --out etcd.html', 'Show the operations that violate the model'],
     ['$0 check txns.edn --model snapshot-isolation', 'Check an isolation level'],
   ],
-  execute: check,
-};
-
-const STATUSES = { ok: EXIT.pass, violation: EXIT.violation, unknown: EXIT.inconclusive } as const;
-
-async function check({ terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
-  const file = argument(typed, 'file');
-  const options = readOptions(file, typed);
-  const page = pathOption(typed, 'html');
-  if (page !== undefined) checkWritable('--html', page);
-  const text = file === STANDARD_INPUT ? await textOf(terminal.input) : readText(file);
-  const { report, html } = checkText(text, options, page !== undefined);
-  if (flagOption(typed, 'json')) print(terminal, JSON.stringify(report));
-  else describe(terminal, report);
-  const status = STATUSES[report.verdict];
-  return page === undefined || writePage(terminal, page, html) || status === EXIT.violation ? status : EXIT.harness;
-}
-
-function readOptions(file: string, typed: TypedOptions): CheckFileOptions {
-  const [model, format, initial, steps] = ['model', 'format', 'initial', 'max-steps'].map((name) =>
-    textOption(typed, name),
-  );
-  return {
-    file,
-    table: flagOption(typed, 'table'),
-    nowMillis: () => performance.now(),
-    ...(model === undefined ? {} : { model }),
-    ...(format === undefined ? {} : { format }),
-    ...(initial === undefined ? {} : { initial: parseInitial(initial) }),
-    ...(steps === undefined ? {} : { maxSteps: parseInteger('--max-steps', steps, 1, MAX_STEPS) }),
-  };
-}
+  async execute({ terminal }, { file, model, format, initial, 'max-steps': maxSteps, table, out, json }) {
+    const options: CheckFileOptions = {
+      file,
+      table: table === true,
+      nowMillis: () => performance.now(),
+      ...(model !== undefined && { model }),
+      ...(format !== undefined && { format }),
+      ...(initial !== undefined && { initial }),
+      ...(maxSteps !== undefined && { maxSteps }),
+    };
+    if (out !== undefined) checkWritable('--out', out);
+    const text = file === STANDARD_INPUT ? await textOf(terminal.input) : readText(file);
+    const { report, html } = checkText(text, options, out !== undefined);
+    if (json === true) printJson(terminal, report);
+    else describe(terminal, report);
+    const status = STATUSES[report.verdict];
+    return out === undefined || writePage(terminal, out, html) || status === EXIT.violation ? status : EXIT.harness;
+  },
+});
 
 /** Text that is not JSON is a string. */
 function parseInitial(typed: string): unknown {

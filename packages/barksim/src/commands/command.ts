@@ -1,7 +1,8 @@
-/** The interface of a command, and readers for its options. */
-import type { Options } from 'yargs';
+/** The interface of a command. Its options are those of yargs, and determine the type of its arguments. */
+import type { InferredOptionTypes, Options } from 'yargs';
 import type { Catalog } from '../catalog.ts';
 import type { ExitStatus } from '../exit-status.ts';
+import { parseValue } from '../input/option-values.ts';
 import type { Terminal } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -9,9 +10,6 @@ export interface CommandContext {
   readonly catalog: Catalog;
   readonly terminal: Terminal;
 }
-
-/** The options as the user typed them. Each command parses its own, so that errors can say what was expected. */
-export type TypedOptions = Readonly<Record<string, unknown>>;
 
 /** A line in the table of all commands. */
 export interface CommandEntry {
@@ -29,45 +27,44 @@ export function nameOfCommand({ usage }: CommandEntry): string {
   return usage.split(' ')[0] as string;
 }
 
-export interface Command {
-  /** The argument in `usage`. */
-  readonly positional?: readonly [name: string, describe: string];
-  readonly options: Readonly<Record<string, Options>>;
-  readonly examples: readonly (readonly [string, string])[];
-  execute(context: CommandContext, options: TypedOptions): Promise<ExitStatus> | ExitStatus;
+type OptionTable = Readonly<Record<string, Options>>;
+
+/** An option with `coerce` takes a value, and needs no `type`. `coerce` is a parser of `option-values.ts`. */
+export interface Command<Positionals extends OptionTable = OptionTable, Own extends OptionTable = OptionTable> {
+  /** The arguments in `usage`. */
+  readonly positionals?: Positionals;
+  readonly options: Own;
+  readonly examples: readonly (readonly [command: string, meaning: string])[];
+  execute(
+    context: CommandContext,
+    args: InferredOptionTypes<Positionals> & InferredOptionTypes<Own>,
+  ): Promise<ExitStatus> | ExitStatus;
 }
 
-/** An option that takes a value. The command parses it. */
-export function valueOption(describe: string, defaults: Pick<Options, 'default' | 'defaultDescription'> = {}): Options {
-  return { type: 'string', requiresArg: true, describe, ...defaults };
+/** Infers the type of the arguments of `execute`. */
+export function defineCommand<const Positionals extends OptionTable, const Own extends OptionTable>(
+  command: Command<Positionals, Own>,
+): Command {
+  return command as Command;
 }
 
-/** Returns undefined if the option is not given. */
-export function textOption(options: TypedOptions, name: string): string | undefined {
-  const value = options[name];
-  if (value === undefined) return undefined;
-  if (Array.isArray(value)) throw new UsageError(`--${name} is given ${value.length} times: expected one`);
-  if (value === false) throw new UsageError(`unknown option --no-${name}: --${name} takes a value`);
-  return String(value);
+/** Completes an option for yargs: it needs a value, and only an array can be repeated. */
+export function completeOption(name: string, option: Options): Options {
+  if (option.type === 'boolean') return option;
+  const parse = (typed: unknown): unknown => {
+    if (typed === false) throw new UsageError(`unknown option --no-${name}: --${name} takes a value`);
+    return parseValue(`--${name}`, String(typed), option.coerce ?? String);
+  };
+  const coerce = (typed: unknown): unknown => {
+    if (!Array.isArray(typed)) return parse(typed);
+    if (option.array === true) return typed.map(parse);
+    throw new UsageError(`--${name} is given ${typed.length} times: expected one`);
+  };
+  return { type: 'string', requiresArg: true, ...option, coerce };
 }
 
-/** Returns all values of an option that can be repeated. */
-export function listOption(options: TypedOptions, name: string): string[] {
-  return [options[name] ?? []].flat().map((value) => textOption({ [name]: value }, name) as string);
-}
-
-/** Returns the path of a file or directory, or undefined if the option is not given. */
-export function pathOption(options: TypedOptions, name: string): string | undefined {
-  const path = textOption(options, name);
-  if (path === '') throw new UsageError(`invalid --${name} "": expected a path`);
-  return path;
-}
-
-export function flagOption(options: TypedOptions, name: string): boolean {
-  return options[name] === true;
-}
-
-/** Returns the argument of the command, such as the scenario. */
-export function argument(options: TypedOptions, name: string): string {
-  return String(options[name]);
+/** Throws UsageError if one of the options is given. For modes that depend on an argument, which yargs cannot check. */
+export function refuseOptions<Args>(args: Args, names: readonly (keyof Args & string)[], problem: string): void {
+  const given = names.find((name) => args[name] !== undefined);
+  if (given !== undefined) throw new UsageError(`--${given} ${problem}`);
 }

@@ -1,8 +1,10 @@
-/** `barksim debug <scenario | file>`: steps forward and back through a run. */
+/** `barksim debug`: steps forward and back through a run, in the terminal or in an editor. */
 import fs from 'node:fs';
+import type { InferredOptionTypes, Options } from 'yargs';
 import {
   nameTarget,
   printable,
+  startDebugAdapter,
   startDebugSession,
   startScreen,
   targetOfFailure,
@@ -10,74 +12,91 @@ import {
   type ScreenRun,
 } from '@barksim/debugger';
 import { shrunkFileOf } from '@barksim/fuzzer';
-import { findScenario, isScenarioFile, type Catalog } from '../catalog.ts';
+import { isSourceFile } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { parseSeed } from '../input/option-values.ts';
+import { asHarnessError } from '../harness-error.ts';
+import { readFailure } from '../input/failure-file.ts';
+import { asSeed } from '../input/option-values.ts';
 import { isRecordingFolder, readRecording } from '../input/recording-folder.ts';
-import { printHarnessError } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import {
-  argument,
-  flagOption,
-  textOption,
-  valueOption,
-  type Command,
-  type CommandContext,
-  type TypedOptions,
-} from './command.ts';
-import { readFailure } from './replay.ts';
-import { RUN_OPTIONS, SCENARIO_OPTION, SEED_TIME_OPTION, seedOptions, seedTime } from './shared-options.ts';
-import { runTraced } from './traced-run.ts';
+import { completeOption, defineCommand, refuseOptions, type CommandContext } from './command.ts';
+import { runLimited } from './limited-run.ts';
+import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
+import { RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from './shared-options.ts';
 
-/** Options of a scenario. A failure file has values of its own. */
-const SCENARIO_OPTIONS = ['seed', 'until', 'bug', 'liveness'] as const;
+/** These choose the run. An editor sends them in its launch request. */
+const TARGET_OPTIONS = {
+  seed: { coerce: asSeed, describe: 'Any text or number', defaultDescription: '0' },
+  until: RUN_OPTIONS.until,
+  bug: RUN_OPTIONS.bug,
+  liveness: RUN_OPTIONS.liveness,
+  ...SCENARIO_OPTIONS,
+} as const;
 
-export const debugCommand: Command = {
-  positional: ['target', 'A scenario, a failure file, or the folder with a recording'],
+type TargetArguments = Partial<InferredOptionTypes<typeof TARGET_OPTIONS>>;
+
+export const debugCommand = defineCommand({
+  positionals: {
+    target: {
+      type: 'string',
+      array: true,
+      describe: 'A failure file, the folder with a recording, a scenario, or program files',
+    },
+  },
   options: {
-    seed: valueOption('Any text or number', { defaultDescription: '0' }),
-    until: RUN_OPTIONS.until,
-    bug: RUN_OPTIONS.bug,
-    liveness: RUN_OPTIONS.liveness,
+    ...TARGET_OPTIONS,
     lines: { type: 'boolean', describe: 'Type commands line by line, instead of using the whole terminal' },
-    ...SCENARIO_OPTION,
-    ...SEED_TIME_OPTION,
+    'seed-time': SEED_TIME_OPTION,
+    dap: {
+      type: 'boolean',
+      conflicts: [...Object.keys(TARGET_OPTIONS), 'lines', 'seed-time'],
+      describe: 'Serve an editor on standard input and output (Debug Adapter Protocol). The editor chooses the run',
+    },
   },
   examples: [
+    ['$0 debug sim/failures/FILE.json', 'Debug a saved failure'],
     ['$0 debug raft/figure-8 --seed 18 --bug R1', 'Debug a scenario'],
-    ['$0 debug barksim-failures/FILE.json', 'Debug a saved failure'],
     ['$0 debug raft/steady < commands.txt', 'Read the commands of the debugger from a file'],
   ],
-  execute: debug,
-};
+  async execute(context, args) {
+    const { target: words = [] } = args;
+    if (args.dap === true && words.length > 0)
+      throw new UsageError('--dap takes no target: the editor chooses the run');
+    if (args.dap === true) return serveEditor(context);
+    const { input, output, hasColor, hasScreen } = context.terminal;
+    const isScreen = hasScreen && args.lines !== true;
+    const runs = await findRuns(context, words, args, isScreen);
+    const { target, catalogUrl } = runs[0];
+    const { scenario, seed, name: _name, recorded: _recorded, ...options } = target;
+    // The session starts by running the seed to its end. This part is synchronous, and has a time limit.
+    const { ended } = await runLimited({ scenario, seed, options, catalogUrl, limitMillis: args['seed-time'] }, () => ({
+      ended: isScreen
+        ? startScreen({ runs, input, output, hasColor }).then(() => 0)
+        : startDebugSession({ target, input, output, hasColor }),
+    })).catch(asHarnessError(`cannot run ${nameTarget(target)}`));
+    return (await ended) === 0 ? EXIT.pass : EXIT.usage;
+  },
+});
 
-async function debug({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
-  const { input, output, hasColor } = terminal;
-  const isScreen = terminal.hasScreen && !flagOption(typed, 'lines');
-  const runs = await findRuns(catalog, argument(typed, 'target'), typed, isScreen);
-  const { target, catalogUrl } = runs[0];
-  const { scenario, seed, name: _name, recorded: _recorded, ...options } = target;
-  // The session starts by running the seed to its end. This part is synchronous, and has a time limit.
-  const work = async (): Promise<number> => {
-    if (!isScreen) return startDebugSession({ target, input, output, hasColor });
-    await startScreen({ runs, input, output, hasColor });
-    return 0;
-  };
-  const started = await runTraced(terminal, {
-    work,
-    trace: undefined,
-    limitMillis: seedTime(typed),
-    scenario,
-    seed,
-    options,
-    catalogUrl,
+async function serveEditor(context: CommandContext): Promise<ExitStatus> {
+  const { input, output } = context.terminal;
+  await startDebugAdapter({
+    input,
+    output,
+    async findTarget(launch) {
+      const { target } = launch;
+      if (typeof target !== 'string' || target === '')
+        throw new UsageError('missing "target" in the launch configuration: expected a failure file or a scenario');
+      const given = Object.entries<Options>(TARGET_OPTIONS).filter(([name]) => launch[name] !== undefined);
+      const args = given.map(([name, option]) => {
+        const { array, coerce = Boolean } = completeOption(name, option);
+        return [name, coerce(array === true ? [launch[name]].flat() : launch[name])];
+      });
+      const [run] = await findRuns(context, [target], Object.fromEntries(args), true);
+      return run.target;
+    },
   });
-  if (started === 'interrupted') return EXIT.interrupted;
-  if ('error' in started) {
-    printHarnessError(terminal, `cannot run ${nameTarget(target)}`, started.error);
-    return EXIT.harness;
-  }
-  return (await started.result) === 0 ? EXIT.pass : EXIT.usage;
+  return EXIT.pass;
 }
 
 interface FoundRun extends ScreenRun {
@@ -85,12 +104,27 @@ interface FoundRun extends ScreenRun {
 }
 
 /** Returns the run to debug. For the screen, a smaller run comes first if the shrinker has found one. */
-export async function findRuns(
-  catalog: Catalog,
-  name: string,
-  typed: TypedOptions,
+async function findRuns(
+  context: CommandContext,
+  words: readonly string[],
+  args: TargetArguments,
   isScreen: boolean,
 ): Promise<[FoundRun, ...FoundRun[]]> {
+  const [name] = words;
+  if (name === undefined) throw new UsageError('missing target; usage: `barksim debug <target>`');
+  if (words.length > 1 || !(isRecordingFolder(name) || isFailureFile(name))) {
+    refuseOptions(args, ['scenario', 'programs'], `needs a failure file or a recording: ${name} is a scenario itself`);
+    const { scenario, catalogUrl } = await openScenario(context, words, args);
+    const target = targetOfSeed(scenario, args.seed ?? '0', seedOptions(scenario, args));
+    return [{ target, description: printable(nameTarget(target)), catalogUrl }];
+  }
+  const kind = isRecordingFolder(name) ? 'a recording' : 'a failure file';
+  refuseOptions(
+    args,
+    ['seed', 'until', 'bug', 'liveness'],
+    `cannot be used with ${kind}: ${name} has a value of its own`,
+  );
+  const { catalog } = await withScenarioOptions(context, args);
   if (isRecordingFolder(name)) {
     const { scenario, seed, options, catalogUrl } = await readRecording(catalog, name);
     return [
@@ -101,17 +135,6 @@ export async function findRuns(
       },
     ];
   }
-  if (!isFailureFile(name)) {
-    if (catalog.named !== undefined)
-      throw new UsageError(`--scenario needs a failure file or a recording: ${name} is a scenario itself`);
-    const { scenario, catalogUrl } = await findScenario(catalog, name);
-    const seed = textOption(typed, 'seed');
-    const target = targetOfSeed(scenario, seed === undefined ? '0' : parseSeed(seed), seedOptions(scenario, typed));
-    return [{ target, description: printable(nameTarget(target)), catalogUrl }];
-  }
-  const given = SCENARIO_OPTIONS.find((option) => typed[option] !== undefined);
-  if (given !== undefined)
-    throw new UsageError(`--${given} cannot be used with a failure file: ${name} has a value of its own`);
   const open = async (file: string, suffix = ''): Promise<FoundRun> => {
     const { failure, scenario, catalogUrl } = await readFailure(catalog, file);
     const target = targetOfFailure(scenario, failure);
@@ -123,6 +146,6 @@ export async function findRuns(
 }
 
 function isFailureFile(name: string): boolean {
-  if (isScenarioFile(name)) return false;
+  if (isSourceFile(name)) return false;
   return name.endsWith('.json') || fs.statSync(name, { throwIfNoEntry: false })?.isFile() === true;
 }

@@ -3,131 +3,110 @@ import { performance } from 'node:perf_hooks';
 import { describeFailure, storyInLines, withStory } from '@barksim/debugger';
 import { exploreInSteps, type Exploration, type ExplorationOptions } from '@barksim/explorer';
 import { ContractError, failureOf, type ExploreBounds, type Failure, type Scenario } from '@barksim/sim-core';
-import { findBug, findScenario } from '../catalog.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { parseInteger } from '../input/option-values.ts';
+import { findBug } from '../catalog.ts';
+import { EXIT } from '../exit-status.ts';
+import { asHarnessError } from '../harness-error.ts';
+import { asInteger } from '../input/option-values.ts';
 import { replayLine } from '../output/command-lines.ts';
 import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
-import { createSearchProgress } from '../output/progress.ts';
+import { createSearchProgress, withProgress } from '../output/progress.ts';
 import { describeSearch, describeUnconfirmed } from '../output/search-text.ts';
-import { print, printHarnessError, type Terminal } from '../output/terminal.ts';
+import { print, printJson, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import {
-  argument,
-  flagOption,
-  pathOption,
-  textOption,
-  valueOption,
-  type Command,
-  type CommandContext,
-  type TypedOptions,
-} from './command.ts';
+import { defineCommand } from './command.ts';
 import { untilInterrupted } from './interruption.ts';
-import { JSON_OPTION, OUT_OPTION, RUN_OPTIONS, SCENARIO_ARGUMENT } from './shared-options.ts';
+import { openScenario } from './named-scenario.ts';
+import { JSON_OPTION, OUT_OPTION, RUN_OPTIONS } from './shared-options.ts';
 
 const DEFAULT_STATES = '10000000';
 /** More states need more memory than a typed array can have. */
 const MAX_STATES = 100_000_000;
 
-const BOUNDS: Readonly<Record<keyof ExploreBounds, readonly [description: string, most: number]>> = {
-  messages: ['Maximum number of messages in flight at the same time', 30],
-  timers: ['Maximum number of timers that fire in a run', 1_000],
-  crashes: ['Maximum number of crashes in a run', 100],
-  duplicates: ['Maximum number of messages that arrive twice in a run', 100],
-  operations: ['Maximum number of operations of clients in a run', 100],
-};
+function boundOption(counted: string, most: number) {
+  return {
+    coerce: asInteger(0, most),
+    describe: `Maximum number of ${counted}`,
+    defaultDescription: 'as the scenario says',
+  };
+}
 
-export const exploreCommand: Command = {
-  positional: SCENARIO_ARGUMENT,
+const BOUND_OPTIONS = {
+  messages: boundOption('messages in flight at the same time', 30),
+  timers: boundOption('timers that fire in a run', 1_000),
+  crashes: boundOption('crashes in a run', 100),
+  duplicates: boundOption('messages that arrive twice in a run', 100),
+  operations: boundOption('operations of clients in a run', 100),
+} satisfies Record<keyof ExploreBounds, unknown>;
+
+export const exploreCommand = defineCommand({
+  positionals: {
+    scenario: {
+      type: 'string',
+      demandOption: true,
+      describe: 'A name from `barksim list`, or a file such as sim/store.sim.ts',
+    },
+  },
   options: {
-    ...Object.fromEntries(
-      Object.entries(BOUNDS).map(([name, [description]]) => [
-        name,
-        valueOption(description, { defaultDescription: 'as the scenario says' }),
-      ]),
-    ),
-    states: valueOption('Stop after this many states', { default: DEFAULT_STATES }),
+    ...BOUND_OPTIONS,
+    states: { coerce: asInteger(1, MAX_STATES), default: DEFAULT_STATES, describe: 'Stop after this many states' },
     bug: RUN_OPTIONS.bug,
-    ...OUT_OPTION,
-    ...JSON_OPTION,
+    out: OUT_OPTION,
+    json: JSON_OPTION,
   },
   examples: [
     ['$0 explore sim/paxos.sim.ts', 'Try every order of events in a small cluster'],
     ['$0 explore sim/paxos.sim.ts --timers 4 --crashes 1', 'Search longer runs, with a crash'],
   ],
-  execute: explore,
-};
+  async execute(context, args) {
+    const { terminal, scenario, failures } = await openScenario(context, [args.scenario], {});
+    const { out, bug } = args;
+    if (out !== undefined) checkOutDirectory(out);
+    const options: ExplorationOptions = {
+      ...(bug !== undefined && { bug: findBug(scenario, bug) }),
+      bounds: Object.fromEntries(Object.entries(args).filter(([name]) => Object.hasOwn(BOUND_OPTIONS, name))),
+      maxStates: args.states,
+    };
+    const { result, wallMillis } = await search(terminal, scenario, options).catch((error: unknown) => {
+      if (error instanceof ContractError) throw new UsageError(`cannot explore ${scenario.name}: ${error.message}`);
+      return asHarnessError(`cannot explore ${scenario.name}`)(error);
+    });
+    if (result === undefined) return EXIT.interrupted;
+    const found = result.report && failureOf(scenario, result.report);
+    const failure = found && withStory(scenario, found);
+    const file = failure && saveFailure(terminal, out ?? failures, failure);
+    if (args.json === true) printJson(terminal, asJson(scenario, result, wallMillis, failure, file));
+    else {
+      if (failure !== undefined)
+        print(terminal, `${describeFailure(failure, file && replayLine(terminal, file), terminal)}\n`);
+      else if (result.violation !== undefined)
+        print(terminal, `${describeUnconfirmed(terminal, scenario, result.violation)}\n`);
+      print(terminal, describeSearch(terminal, scenario, options.bug, result, wallMillis));
+    }
+    if (result.violation !== undefined) return EXIT.violation;
+    return result.end === 'complete' && (result.undecidedStates ?? 0) === 0 ? EXIT.pass : EXIT.inconclusive;
+  },
+});
 
-interface Ended {
-  readonly result: Exploration | undefined;
-  readonly wallMillis: number;
-}
-
-async function explore({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
-  const { scenario, failures } = await findScenario(catalog, argument(typed, 'scenario'));
-  const out = pathOption(typed, 'out');
-  if (out !== undefined) checkOutDirectory(out);
-  const bug = textOption(typed, 'bug');
-  const options: ExplorationOptions = {
-    ...(bug !== undefined && { bug: findBug(scenario, bug) }),
-    bounds: typedBounds(typed),
-    maxStates: parseInteger('--states', textOption(typed, 'states') as string, 1, MAX_STATES),
-  };
-  let ended: Ended;
-  try {
-    ended = await untilInterrupted((signal) => search(terminal, scenario, options, signal));
-  } catch (error) {
-    if (error instanceof ContractError) throw new UsageError(`cannot explore ${scenario.name}: ${error.message}`);
-    printHarnessError(terminal, `cannot explore ${scenario.name}`, error);
-    return EXIT.harness;
-  }
-  const { result, wallMillis } = ended;
-  if (result === undefined) return EXIT.interrupted;
-  const found = result.report && failureOf(scenario, result.report);
-  const failure = found && withStory(scenario, found);
-  const file = failure && saveFailure(terminal, out ?? failures, failure);
-  if (flagOption(typed, 'json')) print(terminal, JSON.stringify(asJson(scenario, result, wallMillis, failure, file)));
-  else {
-    if (failure !== undefined)
-      print(terminal, `${describeFailure(failure, file && replayLine(terminal, file), terminal)}\n`);
-    else if (result.violation !== undefined)
-      print(terminal, `${describeUnconfirmed(terminal, scenario, result.violation)}\n`);
-    print(terminal, describeSearch(terminal, scenario, options.bug, result, wallMillis));
-  }
-  if (result.violation !== undefined) return EXIT.violation;
-  return result.end === 'complete' && (result.undecidedStates ?? 0) === 0 ? EXIT.pass : EXIT.inconclusive;
-}
-
-function typedBounds(typed: TypedOptions): Partial<ExploreBounds> {
-  return Object.fromEntries(
-    Object.entries(BOUNDS).flatMap(([name, [, most]]) => {
-      const text = textOption(typed, name);
-      return text === undefined ? [] : [[name, parseInteger(`--${name}`, text, 0, most)]];
-    }),
-  );
-}
-
-async function search(
+/** The result is undefined after an interruption. */
+function search(
   terminal: Terminal,
   scenario: Scenario,
   options: ExplorationOptions,
-  signal: AbortSignal,
-): Promise<Ended> {
+): Promise<{ result: Exploration | undefined; wallMillis: number }> {
   const startedAt = performance.now();
-  const progress = createSearchProgress(terminal, options.maxStates as number);
-  try {
-    for (const steps = exploreInSteps(scenario, options); ;) {
-      const { done, value } = steps.next();
-      const wallMillis = performance.now() - startedAt;
-      if (done === true) return { result: value, wallMillis };
-      progress.update({ ...value, wallMillis });
-      // Lets signals arrive.
-      await new Promise(setImmediate);
-      if (signal.aborted) return { result: undefined, wallMillis };
-    }
-  } finally {
-    progress.end();
-  }
+  return withProgress(createSearchProgress(terminal, options.maxStates!), (onProgress) =>
+    untilInterrupted(async (signal) => {
+      for (const steps = exploreInSteps(scenario, options); ;) {
+        const { done, value } = steps.next();
+        const wallMillis = performance.now() - startedAt;
+        if (done === true) return { result: value, wallMillis };
+        onProgress({ ...value, wallMillis });
+        // Lets signals arrive.
+        await new Promise(setImmediate);
+        if (signal.aborted) return { result: undefined, wallMillis };
+      }
+    }),
+  );
 }
 
 function asJson(

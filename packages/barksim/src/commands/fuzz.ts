@@ -1,191 +1,199 @@
-/** `barksim fuzz <scenario>`: runs a campaign over many seeds. */
+/** `barksim fuzz`: runs a campaign over many seeds of a scenario, or of program files. */
+import os from 'node:os';
+import path from 'node:path';
+import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
-import { callFromEventLoop, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, type Failure } from '@barksim/sim-core';
 import {
   describeError,
+  findRecordedFailures,
   firstSeeds,
   identifyCampaign,
+  SEED_LIMIT_MILLIS,
   seedsOfShard,
+  writeAtomically,
   writeShardFile,
   type CampaignFailure,
   type CampaignResult,
   type SeedOptions,
   type SeedSequence,
-  type Shard,
 } from '@barksim/fuzzer';
-import { findScenario, type Catalog } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { parseDuration, parseSeeds, parseShard } from '../input/option-values.ts';
+import { Interruption } from '../harness-error.ts';
+import { asInteger, asMillis, asSeeds, asShard } from '../input/option-values.ts';
+import { replayRecordedFile } from '../input/recorded-file.ts';
 import { failuresByProperty, type CampaignReport, type RecordedFailure } from '../output/campaign-report.ts';
 import { checkOutDirectory, describeFileError, saveFailure } from '../output/out-directory.ts';
 import { SHOWN_PER_PROPERTY } from '../output/campaign-text.ts';
-import { writeFailurePage } from '../output/failure-page.ts';
-import { createProgress } from '../output/progress.ts';
-import { printError, printHarnessError, type Terminal } from '../output/terminal.ts';
+import { pageFileOf, renderFailurePage } from '../output/failure-page.ts';
+import { createProgress, withProgress } from '../output/progress.ts';
+import { printError, printHarnessError } from '../output/terminal.ts';
 import { runCampaign } from '../runs.ts';
 import { UsageError } from '../usage-error.ts';
 import { CampaignReports, REPORT_OPTIONS } from './campaign-reports.ts';
-import {
-  argument,
-  flagOption,
-  pathOption,
-  textOption,
-  valueOption,
-  type Command,
-  type CommandContext,
-  type TypedOptions,
-} from './command.ts';
+import { defineCommand } from './command.ts';
 import { untilInterrupted } from './interruption.ts';
-import { replayRecordedFailures } from './recorded-failures.ts';
-import {
-  OUT_OPTION,
-  RUN_OPTIONS,
-  SCENARIO_ARGUMENT,
-  SEED_TIME_OPTION,
-  seedOptions,
-  seedTime,
-  workerCount,
-  WORKERS_OPTION,
-} from './shared-options.ts';
+import { runLimited } from './limited-run.ts';
+import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT, type OpenScenario } from './named-scenario.ts';
+import { OUT_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from './shared-options.ts';
 import { saveShrunk, shrinkWithProgress } from './shrink.ts';
 
 const DEFAULT_SEEDS = 1_000;
+const DEFAULT_SEEDS_OF_PROGRAMS = 100;
+const DEFAULT_VERIFY_EVERY = 64;
+const MAX_WORKERS = 256;
 
-export const fuzzCommand: Command = {
-  positional: SCENARIO_ARGUMENT,
-  options: {
-    seeds: valueOption('Number of seeds, starting at 0, or a range such as 100..199', {
-      defaultDescription: `${DEFAULT_SEEDS}, or no limit with --time`,
-    }),
-    shard: valueOption('Run only a part of the seeds, such as 2/4. Then `merge` the --out directories of all parts'),
-    time: valueOption('Start no new seeds after this much time, such as 30s'),
-    bail: { type: 'boolean', describe: 'Stop at the first failing seed' },
-    shrink: {
-      type: 'boolean',
-      default: true,
-      describe: 'Find a smaller run for the first failure of each property. --no-shrink saves time',
-    },
-    ...RUN_OPTIONS,
-    ...SEED_TIME_OPTION,
-    ...WORKERS_OPTION,
-    ...OUT_OPTION,
-    ...REPORT_OPTIONS,
+const OPTIONS = {
+  seeds: {
+    coerce: asSeeds,
+    describe: 'Number of seeds, starting at 0, or a range such as 100..199',
+    defaultDescription: `${DEFAULT_SEEDS}; ${DEFAULT_SEEDS_OF_PROGRAMS} for program files; no limit with --time`,
   },
+  shard: {
+    coerce: asShard,
+    describe: 'Run only a part of the seeds, such as 2/4. Then `merge` the --out directories of all parts',
+  },
+  time: { coerce: asMillis, describe: 'Start no new seeds after this much time, such as 30s' },
+  bail: { type: 'boolean', describe: 'Stop at the first failing seed' },
+  shrink: {
+    type: 'boolean',
+    default: true,
+    describe: 'Find a smaller run for the first failure of each property. --no-shrink saves time',
+  },
+  ...RUN_OPTIONS,
+  verify: { type: 'boolean', describe: 'Like --strict, but compare more runs, and find the cause if they differ' },
+  'verify-every': {
+    coerce: asInteger(1, 1_000_000),
+    implies: 'verify',
+    describe: 'Also run every Nth seed through Immer, and in another process',
+    defaultDescription: String(DEFAULT_VERIFY_EVERY),
+  },
+  'seed-time': SEED_TIME_OPTION,
+  workers: { coerce: asInteger(1, MAX_WORKERS), describe: 'Number of threads', defaultDescription: 'one per core' },
+  out: OUT_OPTION,
+  ...REPORT_OPTIONS,
+  ...PROGRAM_OPTIONS,
+} as const;
+
+type FuzzArguments = InferredOptionTypes<typeof OPTIONS>;
+
+export const fuzzCommand = defineCommand({
+  positionals: SCENARIO_ARGUMENT,
+  options: OPTIONS,
   examples: [
     ['$0 fuzz raft/swarm --seeds 2000', 'Run 2,000 seeds'],
     ['$0 fuzz raft/swarm --bug E9 --bail', 'See how fast a known bug is found'],
+    ['$0 fuzz n1,n2,n3=src/server.ts --env PEERS=n1,n2,n3 --faults crash', 'Run a program on three hosts'],
+    ['$0 fuzz barkfs/swarm --verify --seeds 200', 'Check that the runs are deterministic'],
     ['$0 fuzz barkfs/swarm --time 30s --reporter junit=results.xml', 'Run in a CI job'],
     ['$0 fuzz raft/swarm --time 10m --shard 2/4', 'Run in the second of four CI jobs'],
   ],
-  execute: fuzz,
-};
+  execute: async (context, args) => fuzz(readPlan(await openScenario(context, args.scenario, args), args)),
+});
 
-interface FuzzPlan {
-  readonly scenario: Scenario;
-  readonly catalogUrl: string;
+interface FuzzPlan extends OpenScenario {
+  readonly args: FuzzArguments;
   /** The seeds of all shards. */
   readonly seeds: SeedSequence;
-  readonly shard: Shard | undefined;
   readonly options: SeedOptions;
-  readonly timeBudgetMillis: number | undefined;
-  readonly seedLimitMillis: number;
   readonly workers: number;
-  readonly bail: boolean;
-  readonly shrinks: boolean;
   readonly out: string;
-  /** Whether to write an HTML page beside failure files. Not in the project, where the files are kept as tests. */
-  readonly writesPages: boolean;
-  /** Directory of the recorded failures. */
-  readonly failures: string;
 }
 
-async function fuzz({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
-  const plan = await readPlan(catalog, typed);
-  const { scenario, options, workers } = plan;
-  const reports = new CampaignReports(terminal, typed);
+function readPlan(opened: OpenScenario, args: FuzzArguments): FuzzPlan {
+  const { shard } = args;
+  const usualCount = opened.isPrograms ? DEFAULT_SEEDS_OF_PROGRAMS : DEFAULT_SEEDS;
+  const seeds = args.seeds ?? firstSeeds(args.time === undefined ? usualCount : undefined);
+  const count = seeds.count ?? Infinity;
+  if (shard !== undefined && shard.count > count)
+    throw new UsageError(
+      `--shard ${shard.number}/${shard.count} has no seeds: expected at most ${count} shards for ${count} seeds`,
+    );
+  return {
+    ...opened,
+    args,
+    seeds,
+    options: seedOptions(opened.scenario, { ...args, strict: args.verify === true || args.strict }),
+    // A worker without a seed would only take time to start.
+    workers: Math.min(args.workers ?? os.availableParallelism(), Math.ceil(count / (shard?.count ?? 1))),
+    out: args.out ?? opened.failures,
+  };
+}
+
+async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
+  const { terminal, scenario, args, options, workers } = plan;
+  const reports = new CampaignReports(terminal, args);
   checkOutDirectory(plan.out);
   const files = new Map<string, string>();
-  let recorded: RecordedFailure[] | 'interrupted';
+  let recorded: RecordedFailure[];
   let result: CampaignResult;
   try {
-    recorded = await replayRecorded(terminal, plan);
-    if (recorded === 'interrupted') return EXIT.interrupted;
-    result = await runPlan(terminal, plan, files);
+    recorded = await replayRecorded(plan);
+    result = await runPlan(plan, files);
     if (result.broken?.isUsageError === true) throw new UsageError(result.broken.message);
   } catch (error) {
-    if (error instanceof UsageError) throw error;
+    if (error instanceof UsageError || error instanceof Interruption) throw error;
     reports.reportError(scenario.name, printHarnessError(terminal, `cannot fuzz ${scenario.name}`, error));
     return EXIT.harness;
   }
-  const isSaved = await callFromEventLoop(() => saveShard(terminal, plan, result, files));
-  const { failures, smallFiles } = await shrinkFirstFailures(terminal, plan, result, recorded, files);
-  if (plan.writesPages) await writePages(terminal, plan, result, files, smallFiles);
+  const isSaved = await callFromEventLoop(() => saveShard(plan, result, files));
+  const { failures, smallFiles } = await shrinkFirstFailures(plan, result, recorded, files);
+  // No pages in the project, where the failure files are kept as tests.
+  if (args.out !== undefined) await writePages(plan, result, files, smallFiles);
   const campaign = { result: { ...result, failures }, recorded, files, smallFiles, options, workers };
   const status = reports.report(scenario, campaign);
   return isSaved ? status : EXIT.harness;
 }
 
-async function readPlan(catalog: Catalog, typed: TypedOptions): Promise<FuzzPlan> {
-  const { scenario, catalogUrl, failures } = await findScenario(catalog, argument(typed, 'scenario'));
-  const [seeds, time] = ['seeds', 'time'].map((name) => textOption(typed, name));
-  const sequence = seeds === undefined ? firstSeeds(time === undefined ? DEFAULT_SEEDS : undefined) : parseSeeds(seeds);
-  const typedShard = textOption(typed, 'shard');
-  const shard = typedShard === undefined ? undefined : parseShard(typedShard);
-  const count = sequence.count ?? Infinity;
-  if (shard !== undefined && shard.count > count)
-    throw new UsageError(`--shard ${typedShard} has no seeds: expected at most ${count} shards for ${count} seeds`);
-  return {
-    scenario,
-    catalogUrl,
-    seeds: sequence,
-    shard,
-    options: seedOptions(scenario, typed),
-    timeBudgetMillis: time === undefined ? undefined : parseDuration('--time', time) / 1_000,
-    seedLimitMillis: seedTime(typed),
-    // A worker without a seed would only take time to start.
-    workers: Math.min(workerCount(typed), Math.ceil(count / (shard?.count ?? 1))),
-    bail: flagOption(typed, 'bail'),
-    shrinks: flagOption(typed, 'shrink'),
-    out: pathOption(typed, 'out') ?? failures,
-    writesPages: pathOption(typed, 'out') !== undefined,
-    failures,
-  };
-}
-
 /** Shards do not run recorded failures: each would report the same ones. */
-async function replayRecorded(terminal: Terminal, plan: FuzzPlan): Promise<RecordedFailure[] | 'interrupted'> {
-  if (plan.shard !== undefined || plan.options.bug !== undefined) return [];
-  return replayRecordedFailures(terminal, plan.failures, { ...plan, limitMillis: plan.seedLimitMillis });
+async function replayRecorded({
+  terminal,
+  scenario,
+  catalogUrl,
+  failures,
+  args,
+}: FuzzPlan): Promise<RecordedFailure[]> {
+  if (args.shard !== undefined || args.bug !== undefined) return [];
+  const limits = { catalogUrl, limitMillis: args['seed-time'] };
+  const recorded: RecordedFailure[] = [];
+  for (const file of findRecordedFailures(failures, scenario.name)) {
+    const { replay, similar } = await replayRecordedFile(scenario, file, (run, work) =>
+      runLimited({ ...run, ...limits }, work),
+    );
+    if (replay.divergence !== undefined) throw new Error(`nondeterminism: ${replay.divergence.summary}`);
+    const similarFile = similar && saveFailure(terminal, path.dirname(file), similar.failure);
+    recorded.push({ file: similarFile ?? file, failure: similar?.failure ?? replay.failure });
+  }
+  return recorded;
 }
 
 /** Runs the campaign. Saves each failure as soon as it is found, so that an interruption loses none. */
-async function runPlan(terminal: Terminal, plan: FuzzPlan, files: Map<string, string>): Promise<CampaignResult> {
-  const { scenario, shard, timeBudgetMillis, seedLimitMillis, bail, workers, catalogUrl } = plan;
+function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignResult> {
+  const { terminal, scenario, workers, catalogUrl, args } = plan;
+  const { shard, time: timeBudgetMillis } = args;
   const seeds = shard === undefined ? plan.seeds : seedsOfShard(plan.seeds, shard);
-  const progress = createProgress(terminal, { seeds: seeds.count, timeBudgetMillis });
   const save = ({ seed, failure }: CampaignFailure): void => {
     const file = failure === undefined ? undefined : saveFailure(terminal, plan.out, failure);
     if (file !== undefined) files.set(seed, file);
   };
-  try {
-    return await untilInterrupted((signal) =>
+  return withProgress(createProgress(terminal, { seeds: seeds.count, timeBudgetMillis }), (onProgress) =>
+    untilInterrupted((signal) =>
       runCampaign({
         scenario,
         seeds,
         isShard: shard !== undefined,
         run: plan.options,
         returnsBroken: true,
-        bail,
-        workers: { count: workers, catalogUrl, seedLimitMillis },
+        bail: args.bail === true,
+        workers: { count: workers, catalogUrl, seedLimitMillis: args['seed-time'] ?? SEED_LIMIT_MILLIS },
         signal,
-        onProgress: (state) => progress.update(state),
+        onProgress,
         onFailure: save,
-        ...(timeBudgetMillis === undefined ? {} : { timeBudgetMillis }),
+        ...(timeBudgetMillis !== undefined && { timeBudgetMillis }),
+        ...(args.verify === true && { verify: { every: args['verify-every'] ?? DEFAULT_VERIFY_EVERY, catalogUrl } }),
       }),
-    );
-  } finally {
-    progress.end();
-  }
+    ),
+  );
 }
 
 /**
@@ -193,8 +201,7 @@ async function runPlan(terminal: Terminal, plan: FuzzPlan, files: Map<string, st
  * recorded failure violates, because it is small already.
  */
 async function shrinkFirstFailures(
-  terminal: Terminal,
-  { scenario, shrinks }: FuzzPlan,
+  { terminal, scenario, args }: FuzzPlan,
   result: CampaignResult,
   recorded: readonly RecordedFailure[],
   files: ReadonlyMap<string, string>,
@@ -202,7 +209,7 @@ async function shrinkFirstFailures(
   const smallFiles = new Map<string, string>();
   const shrunk = new Map<string, Failure>();
   // A smaller run of a nondeterministic scenario would not fail again.
-  if (!shrinks || result.endedBy === 'interrupted' || result.nondeterministic.length > 0)
+  if (!args.shrink || result.endedBy === 'interrupted' || result.nondeterministic.length > 0)
     return { failures: result.failures, smallFiles };
   const known = recorded.map(({ failure }) => failure?.violation.property);
   await untilInterrupted(async (signal) => {
@@ -222,18 +229,19 @@ async function shrinkFirstFailures(
 
 /** Writes a page for each failure that the report names. Pages for hundreds of similar ones would only take space. */
 async function writePages(
-  terminal: Terminal,
   plan: FuzzPlan,
   result: CampaignResult,
   files: ReadonlyMap<string, string>,
   smallFiles: ReadonlyMap<string, string>,
 ): Promise<void> {
+  const { terminal } = plan;
   const named = [...failuresByProperty(result).values()].flatMap((failures) => failures.slice(0, SHOWN_PER_PROPERTY));
   for (const { seed } of named) {
     const file = files.get(seed);
     if (file === undefined) continue;
     try {
-      await writeFailurePage(terminal, plan, [smallFiles.get(seed) ?? [], file].flat() as [string]);
+      const shown = [smallFiles.get(seed) ?? [], file].flat() as [string];
+      writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown));
     } catch (error) {
       printError(terminal, printable(`barksim: cannot write a page beside ${file}: ${describeError(error)}`));
     }
@@ -242,8 +250,7 @@ async function writePages(
 
 /** Writes the result of a shard for `merge`. Returns false if this fails. */
 function saveShard(
-  terminal: Terminal,
-  { scenario, seeds, shard, options, workers, out }: FuzzPlan,
+  { terminal, scenario, seeds, args: { shard }, options, workers, out }: FuzzPlan,
   result: CampaignResult,
   files: ReadonlyMap<string, string>,
 ): boolean {

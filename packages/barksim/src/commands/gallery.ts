@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { describeFailure, withStory, wrapped } from '@barksim/debugger';
 import { incidents, type Incident } from '@barksim/scenarios';
-import { callFromEventLoop, didYouMean } from '@barksim/sim-core';
+import { callFromEventLoop } from '@barksim/sim-core';
 import { findUpwards } from '../config/project.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import {
@@ -26,51 +26,62 @@ import {
 import { quoted, runLine } from '../output/command-lines.ts';
 import { counted } from '../output/numbers.ts';
 import { alignedRows } from '../output/tables.ts';
-import { print, type Terminal } from '../output/terminal.ts';
-import { UsageError } from '../usage-error.ts';
-import { flagOption, textOption, type Command, type CommandContext, type TypedOptions } from './command.ts';
+import { print, printJson, type Terminal } from '../output/terminal.ts';
+import { unknownName, UsageError } from '../usage-error.ts';
+import { defineCommand, refuseOptions } from './command.ts';
+import { JSON_OPTION } from './shared-options.ts';
 
 type Entry = Defect | Incident;
 
-export const galleryCommand: Command = {
-  positional: ['entry', 'One of the list, such as kafkajs or redis-2013'],
+export const galleryCommand = defineCommand({
+  positionals: { entry: { type: 'string', describe: 'One of the list, such as kafkajs or redis-2013' } },
   options: {
-    check: { type: 'boolean', describe: 'Check that the recorded run fails, and that its control passes' },
+    check: {
+      type: 'boolean',
+      conflicts: 'hunt',
+      describe: 'Check that the recorded run fails, and that its control passes',
+    },
     hunt: { type: 'boolean', describe: 'Search for the failure again, and report seeds and time' },
-    copy: { type: 'boolean', describe: 'Copy the scenario of a defect to barksim-gallery/, to run and change it' },
+    copy: {
+      type: 'boolean',
+      conflicts: ['check', 'hunt', 'json'],
+      describe: 'Copy the scenario of a defect to barksim-gallery/, to run and change it',
+    },
+    json: JSON_OPTION,
   },
   examples: [
     ['$0 gallery', 'List the entries'],
     ['$0 gallery redis-2013', 'Show how Redis lost writes'],
     ['$0 gallery --check', 'Check all entries'],
   ],
-  execute: gallery,
-};
+  execute({ catalog, terminal }, args) {
+    const defects = listDefects(catalog.directory);
+    const all = [...defects, ...incidents];
+    const entry = args.entry === undefined ? undefined : findEntry(all, args.entry);
+    const isJson = args.json === true;
+    if (args.copy === true) return copy(terminal, entry, catalog.directory);
+    if (args.check === true || args.hunt === true)
+      return runAll(terminal, entry === undefined ? all : [entry], args.hunt === true ? hunt : check, isJson);
+    if (entry === undefined) return list(terminal, defects, isJson);
+    refuseOptions(args, ['json'], 'needs --check or --hunt to run an entry');
+    return isDefect(entry) ? showDefect(terminal, entry) : showIncident(terminal, entry);
+  },
+});
 
 const isDefect = (entry: Entry): entry is Defect => 'package' in entry;
-
-async function gallery({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
-  const [mode, other] = ['check', 'hunt', 'copy'].filter((name) => flagOption(typed, name));
-  if (other !== undefined) throw new UsageError(`cannot combine --${mode} and --${other}: expected one of them`);
-  const defects = listDefects(catalog.directory);
-  const all = [...defects, ...incidents];
-  const id = textOption(typed, 'entry');
-  const entry = id === undefined ? undefined : findEntry(all, id);
-  if (mode === 'copy') return copy(terminal, entry, catalog.directory);
-  if (mode !== undefined) return runAll(terminal, entry === undefined ? all : [entry], mode === 'hunt' ? hunt : check);
-  if (entry === undefined) return list(terminal, defects);
-  return isDefect(entry) ? showDefect(terminal, entry) : showIncident(terminal, entry);
-}
 
 function findEntry(all: readonly Entry[], id: string): Entry {
   const entry = all.find((each) => each.id === id);
   if (entry !== undefined) return entry;
   const ids = all.map((each) => each.id);
-  const hint = didYouMean(id, ids) || '; run `barksim gallery` to see all entries';
-  throw new UsageError(`unknown entry ${JSON.stringify(id)}${hint}`);
+  throw unknownName('entry', id, ids, 'run `barksim gallery` to see all entries');
 }
 
-function list(terminal: Terminal, defects: readonly Defect[]): ExitStatus {
+function list(terminal: Terminal, defects: readonly Defect[], isJson: boolean): ExitStatus {
+  if (isJson) {
+    printJson(terminal, { entries: [...defects, ...incidents].map(({ id, title }) => ({ id, title })) });
+    return EXIT.pass;
+  }
   const sections = { 'Defects in published packages': defects, 'Well-known outages, as small models': incidents };
   for (const [heading, entries] of Object.entries(sections))
     print(terminal, `${terminal.style.strong(heading)}\n${alignedRows(entries.map(({ id, title }) => [id, title]))}\n`);
@@ -136,6 +147,7 @@ async function runAll(
   terminal: Terminal,
   entries: readonly Entry[],
   run: (exhibit: Exhibit) => ExhibitResult | Promise<ExhibitResult>,
+  isJson: boolean,
 ): Promise<ExitStatus> {
   const missing: Entry[] = entries.filter((entry) => isDefect(entry) && !isInstalled(entry));
   // In the repository, CI must not pass without an entry.
@@ -145,15 +157,17 @@ async function runAll(
       `the packages of ${id} are not installed in their versions: run \`barksim gallery ${id} --copy\``,
     );
   }
-  let failed = 0;
+  const results: (ExhibitResult & { readonly id: string })[] = [];
   for (const entry of entries.filter((each) => !missing.includes(each))) {
     const exhibit = isDefect(entry) ? await exhibitOfDefect(entry) : exhibitOfIncident(entry);
     const { isGood, text } = await callFromEventLoop(() => run(exhibit));
-    if (!isGood) failed += 1;
-    print(terminal, `${isGood ? 'ok    ' : terminal.style.bad('failed')}  ${entry.id}: ${text}`);
+    results.push({ id: entry.id, isGood, text });
+    if (!isJson) print(terminal, `${isGood ? 'ok    ' : terminal.style.bad('failed')}  ${entry.id}: ${text}`);
   }
-  print(terminal, `\n${entries.length - missing.length - failed} ok, ${failed} failed`);
-  if (missing.length > 0)
+  const failed = results.filter(({ isGood }) => !isGood).length;
+  if (isJson) printJson(terminal, { entries: results, notInstalled: missing.map(({ id }) => id) });
+  else print(terminal, `\n${results.length - failed} ok, ${failed} failed`);
+  if (missing.length > 0 && !isJson)
     print(terminal, `Not run: ${counted(missing.length, 'defect')} whose packages are not installed. See --copy.`);
   return failed > 0 ? EXIT.violation : EXIT.pass;
 }

@@ -5,17 +5,18 @@ import path from 'node:path';
 import { exercisePrograms, LADDER, readExerciseFile, skeletonOf, solutionOf, type Exercise } from '@barksim/course';
 import { wrapped } from '@barksim/debugger';
 import { makeDirectory } from '@barksim/fuzzer';
-import { didYouMean } from '@barksim/sim-core';
 import { loadScenarioFile } from '../config/scenario-files.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
+import { asSeed } from '../input/option-values.ts';
 import { describeFileError } from '../output/out-directory.ts';
 import { alignedRows } from '../output/tables.ts';
 import { print, type Terminal } from '../output/terminal.ts';
 import { checkSeeds } from '../simulation-test/check-seeds.ts';
 import type { SimulationTest } from '../simulation-test/options.ts';
 import { SimulationError } from '../simulation-test/simulation-error.ts';
-import { UsageError } from '../usage-error.ts';
-import type { Command, CommandContext, TypedOptions } from './command.ts';
+import { unknownName, UsageError } from '../usage-error.ts';
+import { defineCommand, refuseOptions } from './command.ts';
+import { DEMONSTRATION_NAMES, showDemonstration } from './learn-demonstration.ts';
 
 const DIRECTORY = 'sim/course';
 const PROGRESS_FILE = path.join(DIRECTORY, 'progress.json');
@@ -49,30 +50,37 @@ const ACTIONS: Readonly<Record<string, (terminal: Terminal, progress: Progress) 
     solution,
   };
 
-export const learnCommand: Command = {
-  positional: ['action', `One of ${Object.keys(ACTIONS).join(', ')}, or the name of an exercise`],
-  options: {},
+export const learnCommand = defineCommand({
+  positionals: {
+    topic: {
+      type: 'string',
+      describe: `An action: ${Object.keys(ACTIONS).join(', ')}. An exercise. Or a demonstration: ${DEMONSTRATION_NAMES.join(', ')}`,
+    },
+  },
+  options: { seed: { coerce: asSeed, describe: 'Seed of a demonstration', defaultDescription: '1' } },
   examples: [
     ['$0 learn', 'Get the next exercise, or test your solution'],
     ['$0 learn watch', 'Test your solution each time you save it'],
     ['$0 learn hint', 'Show one more hint'],
     ['$0 learn election', 'Get this exercise'],
     ['$0 learn solution', 'Show our solution of the last exercise that you have solved'],
+    ['$0 learn cap', 'See what a partition does to a replicated value'],
   ],
-  execute: learn,
-};
-
-function learn({ terminal }: CommandContext, { action = 'test' }: TypedOptions): Promise<ExitStatus> | ExitStatus {
-  const actions = Object.keys(ACTIONS);
-  const exercises = LADDER.map(({ name }) => name);
-  const wanted = String(action);
-  if (exercises.includes(wanted)) return choose(terminal, readProgress(), wanted);
-  if (actions.includes(wanted)) return ACTIONS[wanted]!(terminal, readProgress());
-  const help =
-    didYouMean(wanted, [...actions, ...exercises]) ||
-    `: expected one of ${actions.join(', ')}, or an exercise from \`${terminal.commandName} learn list\``;
-  throw new UsageError(`unknown action ${JSON.stringify(wanted)}${help}`);
-}
+  execute({ terminal }, args) {
+    const { topic = 'test', seed = '1' } = args;
+    if (DEMONSTRATION_NAMES.includes(topic)) return showDemonstration(terminal, topic, seed);
+    const actions = Object.keys(ACTIONS);
+    const exercises = LADDER.map(({ name }) => name);
+    if (!actions.includes(topic) && !exercises.includes(topic)) {
+      const remedy = 'expected one from `barksim learn --help`, or an exercise from `barksim learn list`';
+      throw unknownName('topic', topic, [...actions, ...exercises, ...DEMONSTRATION_NAMES], remedy);
+    }
+    refuseOptions(args, ['seed'], 'is only for demonstrations, such as cap');
+    return actions.includes(topic)
+      ? ACTIONS[topic]!(terminal, readProgress())
+      : choose(terminal, readProgress(), topic);
+  },
+});
 
 /** Goes on with this exercise, even if it was solved before. */
 function choose(terminal: Terminal, progress: Progress, wanted: string): Promise<ExitStatus> {

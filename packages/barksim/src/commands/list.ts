@@ -4,11 +4,11 @@ import { wrapped } from '@barksim/debugger';
 import { FAULT_DEFINITIONS, type FaultDefinition, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { findProject } from '../config/project.ts';
 import { loadScenarioFiles, type ScenarioFile } from '../config/scenario-files.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
+import { EXIT } from '../exit-status.ts';
 import { span } from '../output/numbers.ts';
 import { faultDefaultText, faultRangeText, faultUnit } from '../output/fault-fields.ts';
-import { print, type Terminal } from '../output/terminal.ts';
-import { flagOption, type Command, type CommandContext, type TypedOptions } from './command.ts';
+import { print, printJson, type Terminal } from '../output/terminal.ts';
+import { defineCommand } from './command.ts';
 import { JSON_OPTION } from './shared-options.ts';
 
 /** Column width of a bug's id. */
@@ -16,31 +16,27 @@ const ID_WIDTH = 5;
 /** A scenario with more bugs shows only their number. */
 const MAX_IDS = 8;
 
-export const listCommand: Command = {
+export const listCommand = defineCommand({
   options: {
     'built-in': { type: 'boolean', describe: 'List the built-in scenarios and their known bugs' },
-    faults: { type: 'boolean', describe: 'List the kinds of faults and their parameters' },
-    ...JSON_OPTION,
+    faults: { type: 'boolean', conflicts: 'built-in', describe: 'List the kinds of faults and their parameters' },
+    json: JSON_OPTION,
   },
   examples: [],
-  execute: list,
-};
-
-async function list({ catalog, terminal }: CommandContext, options: TypedOptions): Promise<ExitStatus> {
-  const isJson = flagOption(options, 'json');
-  if (flagOption(options, 'faults')) {
-    if (isJson) print(terminal, JSON.stringify({ faults: FAULT_DEFINITIONS.map(faultAsJson) }));
-    else printFaults(terminal);
+  async execute({ catalog, terminal }, { 'built-in': isBuiltInOnly = false, faults = false, json = false }) {
+    if (faults) {
+      if (json) printJson(terminal, { faults: FAULT_DEFINITIONS.map(faultAsJson) });
+      else printFaults(terminal);
+      return EXIT.pass;
+    }
+    const files = isBuiltInOnly ? [] : await loadScenarioFiles(await findProject(catalog.directory));
+    const { scenarios: builtIn } = await catalog.loadBuiltIn();
+    if (json) printJson(terminal, asJson(files, builtIn));
+    else if (isBuiltInOnly) printBuiltIn(terminal, builtIn);
+    else printOverview(terminal, files, builtIn);
     return EXIT.pass;
-  }
-  const isBuiltInOnly = flagOption(options, 'built-in');
-  const files = isBuiltInOnly ? [] : await loadScenarioFiles(await findProject(catalog.directory));
-  const { scenarios: builtIn } = await catalog.loadBuiltIn();
-  if (isJson) print(terminal, JSON.stringify(asJson(files, builtIn)));
-  else if (isBuiltInOnly) printBuiltIn(terminal, builtIn);
-  else printOverview(terminal, files, builtIn);
-  return EXIT.pass;
-}
+  },
+});
 
 function asJson(files: readonly ScenarioFile[], builtIn: readonly Scenario[]): object {
   const describe = (scenario: Scenario, file: string | null): object => {

@@ -1,37 +1,37 @@
 /** `barksim merge <directories..>`: reports the shards of a campaign as one campaign. */
 import { InputFileError, mergeShards, readShardFiles, withCampaignGaps } from '@barksim/fuzzer';
 import { findRecordedScenario } from '../catalog.ts';
-import type { ExitStatus } from '../exit-status.ts';
 import { UsageError } from '../usage-error.ts';
 import { CampaignReports, REPORT_OPTIONS } from './campaign-reports.ts';
-import { listOption, type Command, type CommandContext, type TypedOptions } from './command.ts';
-import { SCENARIO_OPTION } from './shared-options.ts';
+import { defineCommand } from './command.ts';
+import { SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
 
-export const mergeCommand: Command = {
-  positional: ['directories', 'The --out directories of all shards'],
-  options: { ...SCENARIO_OPTION, ...REPORT_OPTIONS },
+export const mergeCommand = defineCommand({
+  positionals: {
+    directories: { type: 'string', array: true, demandOption: true, describe: 'The --out directories of all shards' },
+  },
+  options: { ...REPORT_OPTIONS, ...SCENARIO_OPTIONS },
   examples: [
     ['$0 merge shards/*', 'Report all shards as one campaign'],
     ['$0 merge shards/* --reporter github', 'Report in a job of GitHub Actions'],
   ],
-  execute: merge,
-};
-
-async function merge({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
-  const reports = new CampaignReports(terminal, typed);
-  const { campaign, ...merged } = readShards(listOption(typed, 'directories'));
-  const { scenario } = await findRecordedScenario(catalog, campaign.scenario).catch((error: unknown) => {
-    throw error instanceof UsageError ? new UsageError(`cannot merge the campaign: ${error.message}`) : error;
-  });
-  const result = withCampaignGaps(scenario, merged.result);
-  return reports.report(scenario, {
-    ...merged,
-    result,
-    recorded: [],
-    smallFiles: new Map(),
-    options: campaign.options,
-  });
-}
+  async execute(context, args) {
+    const { catalog, terminal } = await withScenarioOptions(context, args);
+    const reports = new CampaignReports(terminal, args);
+    const { campaign, ...merged } = readShards(args.directories);
+    const { scenario } = await findRecordedScenario(catalog, campaign.scenario).catch((error: unknown) => {
+      throw error instanceof UsageError ? new UsageError(`cannot merge the campaign: ${error.message}`) : error;
+    });
+    const result = withCampaignGaps(scenario, merged.result);
+    return reports.report(scenario, {
+      ...merged,
+      result,
+      recorded: [],
+      smallFiles: new Map(),
+      options: campaign.options,
+    });
+  },
+});
 
 function readShards(directories: readonly string[]): ReturnType<typeof mergeShards> {
   try {

@@ -9,51 +9,39 @@ import {
   type RunReport,
 } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
+import { asHarnessError } from '../harness-error.ts';
 import { readRecording } from '../input/recording-folder.ts';
 import { replayLine } from '../output/command-lines.ts';
 import { saveFailure } from '../output/out-directory.ts';
-import { print, printError, printHarnessError } from '../output/terminal.ts';
+import { print, printError, printJson } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
-import { UsageError } from '../usage-error.ts';
-import { flagOption, pathOption, type CommandContext, type TypedOptions } from './command.ts';
-import { seedTime, shownEvents } from './shared-options.ts';
-import { runTraced } from './traced-run.ts';
+import type { CommandContext } from './command.ts';
+import { runLimited } from './limited-run.ts';
+import type { ReplayArguments } from './replay.ts';
 
 export async function replayRecording(
   { catalog, terminal }: CommandContext,
-  folder: string,
-  typed: TypedOptions,
+  args: ReplayArguments,
 ): Promise<ExitStatus> {
-  if (typed['inspect-brk'] !== undefined)
-    throw new UsageError('--inspect-brk needs a failure file: replay the recording without it first');
+  const { file: folder } = args;
   const run = await readRecording(catalog, folder);
   const { scenario, seed, options, omittedCount } = run;
   if (omittedCount > 0)
     printError(terminal, `barksim: ${omittedCount} events are left out, because their causes are not recorded`);
-  const traceName = pathOption(typed, 'trace');
-  const trace = traceName === undefined ? undefined : new TraceFile(traceName);
-  const work = (): RunReport =>
-    runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT, ...(trace && { trace: trace.add }) });
-  const ended = await runTraced(terminal, { ...run, work, trace, limitMillis: seedTime(typed) });
-  if (ended === 'interrupted') return EXIT.interrupted;
-  if ('error' in ended) {
-    printHarnessError(terminal, `cannot replay ${folder}`, ended.error);
-    return EXIT.harness;
-  }
-  const report = ended.result;
+  const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
+  const report = await runLimited({ ...run, trace, limitMillis: args['seed-time'] }, () =>
+    runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT, ...(trace && { trace: trace.add }) }),
+  ).catch(asHarnessError(`cannot replay ${folder}`));
   const { violations, events } = report;
   const verdict = violations[0]?.property === FOLLOWS_RECORDING ? 'inconclusive' : report.verdict;
   const failure = verdict === 'violation' ? withStory(scenario, failureOf(scenario, report)!) : undefined;
-  const file = failure && saveFailure(terminal, run.failures, failure);
-  if (flagOption(typed, 'json'))
-    print(terminal, JSON.stringify({ scenario: scenario.name, verdict, violations, events, file: file ?? null }));
+  const file = failure && saveFailure(terminal, args.out ?? run.failures, failure);
+  const shown = { ...terminal, events: args.events };
+  if (args.json === true)
+    printJson(terminal, { scenario: scenario.name, verdict, violations, events, file: file ?? null });
   else if (failure === undefined) print(terminal, describeEnd(report));
-  else
-    print(
-      terminal,
-      describeFailure(failure, replayLine(terminal, file ?? folder), { ...terminal, ...shownEvents(typed) }),
-    );
-  return EXIT[verdict];
+  else print(terminal, describeFailure(failure, replayLine(terminal, file ?? folder), shown));
+  return trace?.report(terminal, EXIT[verdict]) ?? EXIT[verdict];
 }
 
 function describeEnd({ violations: [divergence], inconclusive, events, simulatedMicros }: RunReport): string {

@@ -1,6 +1,6 @@
-/** `barksim run <scenario>`: runs one seed. */
+/** `barksim run`: runs one seed of a scenario, or of program files. */
 import { performance } from 'node:perf_hooks';
-import { describeFailure, storyInLines, withStory, type ReportOptions } from '@barksim/debugger';
+import { describeFailure, storyInLines, withStory } from '@barksim/debugger';
 import {
   callFromEventLoop,
   failureOf,
@@ -8,11 +8,9 @@ import {
   NO_FAULTS,
   nodeNamesOf,
   runSeed,
-  ScenarioError,
   WorldSource,
   type Failure,
   type RunReport,
-  type Scenario,
   type TraceLine,
   type Verdict,
 } from '@barksim/sim-core/internal';
@@ -24,76 +22,83 @@ import {
   type Gap,
   type SeedOptions,
 } from '@barksim/fuzzer';
-import { bugOf, findScenario } from '../catalog.ts';
+import { bugOf } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { parseSeed } from '../input/option-values.ts';
+import { asHarnessError } from '../harness-error.ts';
+import { asSeed } from '../input/option-values.ts';
 import { replayLine, runLine } from '../output/command-lines.ts';
 import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
-import { print, printError, printHarnessError, type Terminal } from '../output/terminal.ts';
+import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { describeRun, describeForNarration } from '../output/run-text.ts';
 import { describeUnexpected, unexpectedProperties } from '../output/unexpected-text.ts';
-import {
-  argument,
-  flagOption,
-  pathOption,
-  textOption,
-  valueOption,
-  type Command,
-  type CommandContext,
-  type TypedOptions,
-} from './command.ts';
+import { defineCommand } from './command.ts';
+import { runLimited, type LimitedRun } from './limited-run.ts';
+import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT } from './named-scenario.ts';
 import {
   DETAILS_OPTION,
   EVENTS_OPTION,
   JSON_OPTION,
   OUT_OPTION,
   RUN_OPTIONS,
-  SCENARIO_ARGUMENT,
   SEED_TIME_OPTION,
   seedOptions,
-  seedTime,
-  shownEvents,
+  TRACE_OPTION,
 } from './shared-options.ts';
-import { runTraced } from './traced-run.ts';
 
-export const runCommand: Command = {
-  positional: SCENARIO_ARGUMENT,
+export const runCommand = defineCommand({
+  positionals: SCENARIO_ARGUMENT,
   options: {
-    seed: valueOption('Any text or number. The seed no-faults draws no faults', { default: '0' }),
+    seed: { coerce: asSeed, default: '0', describe: 'Any text or number. The seed no-faults draws no faults' },
     ...RUN_OPTIONS,
-    ...SEED_TIME_OPTION,
-    trace: valueOption('Write every event to this file, as JSON lines'),
+    'seed-time': SEED_TIME_OPTION,
+    trace: TRACE_OPTION,
     notes: {
       type: 'boolean',
       describe: 'Print faults and the notes of nodes',
-      defaultDescription: 'only for narrated scenarios',
+      defaultDescription: 'for program files and narrated scenarios',
     },
-    ...EVENTS_OPTION,
-    ...DETAILS_OPTION,
-    ...OUT_OPTION,
-    ...JSON_OPTION,
+    events: EVENTS_OPTION,
+    details: DETAILS_OPTION,
+    out: OUT_OPTION,
+    json: JSON_OPTION,
+    ...PROGRAM_OPTIONS,
   },
   examples: [
     ['$0 run raft/swarm --seed 8812', 'Run a seed'],
     ['$0 run raft/figure-8 --seed 18 --bug R1', 'See how a known bug fails'],
+    ['$0 run src/server.ts test/client.ts', 'Run two programs on the hosts server and client, and see their output'],
   ],
-  execute: run,
-};
+  async execute(context, args) {
+    const { terminal, scenario, catalogUrl, failures, isPrograms } = await openScenario(context, args.scenario, args);
+    const options = seedOptions(scenario, args);
+    const isJson = args.json === true;
+    // The default directory may be read-only: the run then reports a violation without a failure file.
+    if (args.out !== undefined) checkOutDirectory(args.out);
+    return run(terminal, {
+      scenario,
+      catalogUrl,
+      seed: args.seed,
+      options,
+      isJson,
+      limitMillis: args['seed-time'],
+      shownEvents: args.events,
+      isNarrated: (args.notes ?? (isPrograms || scenario.narrated === true)) && !isJson,
+      showsDetails: args.details === true,
+      out: args.out ?? failures,
+      trace: args.trace === undefined ? undefined : new TraceFile(args.trace),
+    });
+  },
+});
 
-interface RunPlan {
-  readonly scenario: Scenario;
-  readonly catalogUrl: string;
-  readonly seed: string;
+interface RunPlan extends LimitedRun {
   readonly options: SeedOptions;
   readonly isJson: boolean;
   readonly isNarrated: boolean;
   readonly showsDetails: boolean;
+  readonly shownEvents: number | undefined;
   readonly out: string;
-  readonly trace: TraceFile | undefined;
-  readonly limitMillis: number;
-  readonly shown: Pick<ReportOptions, 'events'>;
 }
 
 interface RunOutcome {
@@ -108,53 +113,24 @@ interface RunOutcome {
   readonly divergence: Divergence | undefined;
 }
 
-async function run({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
-  const { scenario, catalogUrl, failures } = await findScenario(catalog, argument(typed, 'scenario'));
-  const isJson = flagOption(typed, 'json');
-  const out = pathOption(typed, 'out');
-  const trace = pathOption(typed, 'trace');
-  const seed = parseSeed(textOption(typed, 'seed') as string);
-  const options = seedOptions(scenario, typed);
-  const limitMillis = seedTime(typed);
-  const shown = shownEvents(typed);
-  // The default directory may be read-only: the run then reports a violation without a failure file.
-  if (out !== undefined) checkOutDirectory(out);
-  const notes = typed['notes'] === undefined ? scenario.narrated === true : flagOption(typed, 'notes');
-  return runPlan(terminal, {
-    scenario,
-    catalogUrl,
-    seed,
-    options,
-    isJson,
-    limitMillis,
-    shown,
-    isNarrated: notes && !isJson,
-    showsDetails: flagOption(typed, 'details'),
-    out: out ?? failures,
-    trace: trace === undefined ? undefined : new TraceFile(trace),
-  });
-}
-
-async function runPlan(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
+async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   const { scenario, seed, options, isJson } = plan;
   const startedAt = performance.now();
   const narration: string[] = [];
-  const ended = await runTraced(terminal, {
-    ...plan,
-    work: () => runSeed(scenario, seed, { ...options, ...traceOptions(terminal, plan, narration) }),
-  });
-  // Not during the run, because a reader such as `less` could block it until its time limit.
-  for (const text of narration) print(terminal, text);
-  if (ended === 'interrupted') return EXIT.interrupted;
-  if ('error' in ended) {
-    if (ended.error instanceof ScenarioError) throw ended.error;
-    const error = printHarnessError(terminal, `cannot run ${scenario.name}, seed ${seed}`, ended.error);
-    if (isJson) print(terminal, JSON.stringify({ ...identity(plan), verdict: 'error', error, violations: [] }));
-    return EXIT.harness;
-  }
+  const work = (): RunReport => runSeed(scenario, seed, { ...options, ...traceOptions(terminal, plan, narration) });
+  const report = await runLimited(plan, work)
+    .catch(
+      asHarnessError(`cannot run ${scenario.name}, seed ${seed}`, {
+        ...identity(plan),
+        verdict: 'error',
+        violations: [],
+      }),
+    )
+    // Not during the run, because a reader such as `less` could block it until its time limit.
+    .finally(() => narration.forEach((text) => print(terminal, text)));
   const wallMillis = Math.round(performance.now() - startedAt);
-  const outcome = await callFromEventLoop(() => examine(terminal, plan, ended.result, wallMillis));
-  if (isJson) print(terminal, JSON.stringify(asJson(plan, outcome)));
+  const outcome = await callFromEventLoop(() => examine(terminal, plan, report, wallMillis));
+  if (isJson) printJson(terminal, asJson(plan, outcome));
   else printOutcome(terminal, plan, outcome);
   if (outcome.divergence !== undefined) {
     printError(terminal, describeDivergence(terminal, outcome.divergence));
@@ -165,7 +141,7 @@ async function runPlan(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
     return EXIT.harness;
   }
   const status = EXIT[verdictOfRun(outcome)];
-  return ended.isTraced || status === EXIT.violation ? status : EXIT.harness;
+  return plan.trace?.report(terminal, status) ?? status;
 }
 
 /** Returns no options if there is neither a trace nor a narration, because runs without a trace are faster. */
@@ -220,12 +196,12 @@ function verdictOfRun({ report, gaps }: RunOutcome): Verdict {
 }
 
 function printOutcome(terminal: Terminal, plan: RunPlan, outcome: RunOutcome): void {
-  const { scenario, seed, options, shown, showsDetails } = plan;
+  const { scenario, seed, options, shownEvents, showsDetails } = plan;
   const { report, failure, file } = outcome;
   if (report.verdict !== 'violation') print(terminal, describeRun(terminal, outcome, showsDetails));
   if (failure === undefined) return;
   const reproduce = file === undefined ? runLine(terminal, scenario.name, seed, options) : replayLine(terminal, file);
-  print(terminal, describeFailure(failure, reproduce, { ...terminal, ...shown }));
+  print(terminal, describeFailure(failure, reproduce, { ...terminal, events: shownEvents }));
   const unexpected = describeUnexpected(terminal, bugOf(scenario, options.bug), report.violations);
   if (unexpected !== '') print(terminal, unexpected);
 }

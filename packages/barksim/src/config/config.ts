@@ -1,5 +1,5 @@
 /** The config file of a project: `barksim.config.ts`. */
-import { checkFields, type Fields } from '../input/option-values.ts';
+import { checkOptions, type Fields } from '../input/option-values.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** The content of `barksim.config.ts`. */
@@ -41,6 +41,6 @@ function isText(value: unknown): boolean {
 export function checkConfig(config: unknown, file: string): BarksimConfig {
   if (typeof config !== 'object' || config === null || Array.isArray(config))
     throw new UsageError(`invalid ${file}: expected \`export default defineConfig({ … })\``);
-  checkFields(config, FIELDS, (name) => `field ${name} in ${file}`);
+  checkOptions(config, FIELDS, file);
   return config;
 }

@@ -1,17 +1,11 @@
-/** Reads the file of a recorded failure. Its scenario may have changed since. */
+/** Replays the file of a recorded failure. Its scenario may have changed since. */
 import { adaptFailure, describeError, findOutdatedName, InputFileError, readFailureFile } from '@barksim/fuzzer';
 import type { Failure, Scenario } from '@barksim/sim-core';
+import { replayAndSearch, type Limiter, type SearchedReplay } from '../replay-and-search.ts';
 import { UsageError } from '../usage-error.ts';
 
-export interface RecordedFile {
-  /** With the current node ids of the scenario. */
-  readonly failure: Failure;
-  /** Throws UsageError if a name in the plan is outdated. Call this if the failure does not occur any more. */
-  readonly checkNames: () => void;
-}
-
-/** Throws UsageError if the file is broken, or if the scenario cannot run its plan any more. */
-export function readRecordedFile(scenario: Scenario, file: string): RecordedFile {
+/** Rejects with UsageError if the file is broken or outdated. */
+export async function replayRecordedFile(scenario: Scenario, file: string, limit: Limiter): Promise<SearchedReplay> {
   let recorded: Failure;
   try {
     recorded = readFailureFile(file);
@@ -28,11 +22,11 @@ export function readRecordedFile(scenario: Scenario, file: string): RecordedFile
     const [reason] = describeError(error).split('\n');
     throw outdated(`cannot run its plan (${reason})`, 'Correct the plan');
   }
-  return {
-    failure,
-    checkNames: () => {
-      const name = findOutdatedName(scenario, recorded);
-      if (name !== undefined) throw outdated(`has no ${name}`, 'Write its new name into the file');
-    },
-  };
+  const searched = await replayAndSearch(scenario, failure, limit);
+  const { replay, similar } = searched;
+  // A failure may be gone only because its plan names something that was renamed.
+  const isGone = replay.failure === undefined && replay.divergence === undefined && similar === undefined;
+  const name = isGone ? findOutdatedName(scenario, recorded) : undefined;
+  if (name !== undefined) throw outdated(`has no ${name}`, 'Write its new name into the file');
+  return searched;
 }

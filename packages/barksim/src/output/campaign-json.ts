@@ -26,6 +26,7 @@ export const jsonReporter: CampaignReporter = {
       undecided: result.undecided,
       error: result.broken ?? null,
       nondeterministic: result.nondeterministic,
+      verifiedSeeds: result.verifiedSeeds,
       events,
       simulatedMicros: result.simulatedMicros,
       eventsPerSecond: Math.round((1_000 * events) / Math.max(wallMillis, 1)),

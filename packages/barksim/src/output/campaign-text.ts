@@ -76,6 +76,9 @@ export function describeTotals({ style }: Terminal, { result, options, workers }
     `  ${counted(result.events, 'event')}, ${span(result.simulatedMicros)} of virtual time`,
     `  in ${span(result.wallMillis * 1_000)} with ${counted(workers, 'worker')}: ${rate(result.events / seconds)} events/s, ${rate(result.seedsRun / seconds)} seeds/s`,
     `  fingerprint ${result.fingerprint}`,
+    ...(result.verifiedSeeds === 0
+      ? []
+      : [`  each seed ran twice, and ${grouped(result.verifiedSeeds)} also through Immer and in another process`]),
   ].join('\n');
 }
 

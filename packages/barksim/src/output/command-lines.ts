@@ -5,51 +5,34 @@ import { formatDuration, NO_FAULTS } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
 export function runLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
-  return withOptions(
-    [terminal.commandName, 'run', quoted(terminal.namedScenario ?? scenario), '--seed', quoted(seed)],
-    options,
-  );
+  return scenarioLine(terminal, 'run', scenario, ['--seed', seed, ...wordsOf(options)]);
+}
+
+export function debugLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
+  return scenarioLine(terminal, 'debug', scenario, ['--seed', seed, ...wordsOf({ ...options, strict: false })]);
 }
 
 /** Returns the command that shows again why a seed cannot run. */
 export function brokenSeedLine(terminal: Terminal, scenario: string, broken: BrokenSeed, options: SeedOptions): string {
-  if (broken.isEndless === true) return endlessSeedLine(terminal, scenario, broken.seed, options);
-  return runLine(terminal, scenario, broken.seed, broken.needsStrict === true ? { ...options, strict: true } : options);
+  const { seed, isEndless, needsStrict } = broken;
+  if (isEndless !== true)
+    return runLine(terminal, scenario, seed, needsStrict ? { ...options, strict: true } : options);
+  // Every campaign starts with the run without faults.
+  const seeds = seed === NO_FAULTS ? '1' : `${seed}..${seed}`;
+  return scenarioLine(terminal, 'fuzz', scenario, ['--seeds', seeds, '--seed-time', '5s', ...wordsOf(options)]);
 }
 
-/** Runs only this seed, and stops it after 5 seconds. */
-export function endlessSeedLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
-  return withOptions(
-    [
-      terminal.commandName,
-      'fuzz',
-      quoted(terminal.namedScenario ?? scenario),
-      '--seeds',
-      // Every campaign starts with the run without faults.
-      seed === NO_FAULTS ? '1' : `${seed}..${seed}`,
-      '--seed-time',
-      '5s',
-    ],
-    options,
-  );
+function scenarioLine(terminal: Terminal, command: string, scenario: string, options: readonly string[]): string {
+  return commandLine(terminal, [command, ...(terminal.namedScenario?.words ?? [scenario]), ...options]);
 }
 
-function withOptions(parts: string[], options: SeedOptions): string {
-  if (options.untilMicros !== undefined) parts.push('--until', formatDuration(options.untilMicros));
-  if (options.bug !== undefined) parts.push('--bug', quoted(options.bug));
-  if (options.liveness === true) parts.push('--liveness');
-  if (options.strict === true) parts.push('--strict');
-  return parts.join(' ');
-}
-
-export function debugLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
-  return withOptions(
-    [terminal.commandName, 'debug', quoted(terminal.namedScenario ?? scenario), '--seed', quoted(seed)],
-    {
-      ...options,
-      strict: false,
-    },
-  );
+function wordsOf({ untilMicros, bug, liveness, strict }: SeedOptions): string[] {
+  return [
+    ...(untilMicros === undefined ? [] : ['--until', formatDuration(untilMicros)]),
+    ...(bug === undefined ? [] : ['--bug', bug]),
+    ...(liveness === true ? ['--liveness'] : []),
+    ...(strict === true ? ['--strict'] : []),
+  ];
 }
 
 export function replayLine(terminal: Terminal, file: string): string {
@@ -58,9 +41,12 @@ export function replayLine(terminal: Terminal, file: string): string {
 
 /** A command that reads a failure file. */
 export function fileLine(terminal: Terminal, command: string, file: string): string {
-  const { commandName, namedScenario } = terminal;
-  const option = namedScenario === undefined ? '' : ` --scenario ${quoted(namedScenario)}`;
-  return `${commandName} ${command} ${quoted(file)}${option}`;
+  const named = terminal.namedScenario;
+  return commandLine(terminal, [command, file, ...(named === undefined ? [] : [named.option, ...named.words])]);
+}
+
+function commandLine({ commandName }: Terminal, words: readonly string[]): string {
+  return [commandName, ...words.map(quoted)].join(' ');
 }
 
 export function quoted(word: string): string {

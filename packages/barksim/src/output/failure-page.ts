@@ -1,6 +1,6 @@
-/** Writes the page of a failure beside its file. */
+/** The HTML page of a failure. */
 import { nameRun, withStory } from '@barksim/debugger';
-import { adaptFailure, readFailureFile, writeAtomically } from '@barksim/fuzzer';
+import { adaptFailure, readFailureFile } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { recordFailure, renderPage, type FailureRun } from '@barksim/view';
 import type { FoundScenario } from '../catalog.ts';
@@ -9,8 +9,13 @@ import { readPagePart } from '../page/page-parts.ts';
 import { replayLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
 
-/** Returns the path of the page. `files` has the failure files that it shows, with the shrunk one first. */
-export async function writeFailurePage(
+/** Returns the path of the page beside a failure file. */
+export function pageFileOf(file: string): string {
+  return file.replace(/(\.small)?(\.json)?$/, '.html');
+}
+
+/** `files` has the failure files that the page shows, with the shrunk one first. */
+export async function renderFailurePage(
   terminal: Terminal,
   { scenario, catalogUrl }: Pick<FoundScenario, 'scenario' | 'catalogUrl'>,
   files: readonly [string, ...string[]],
@@ -32,13 +37,11 @@ export async function writeFailurePage(
       }),
     });
   }
-  const page = files[0].replace(/(\.small)?(\.json)?$/, '.html');
   const parts = {
     styles: readPagePart('page.css'),
     program: readPagePart('program.js'),
     simulator,
     notices: readPagePart('program-notices.txt') + readPagePart('built-in-simulator-notices.txt'),
   };
-  writeAtomically(page, renderPage({ runs }, parts));
-  return page;
+  return renderPage({ runs }, parts);
 }

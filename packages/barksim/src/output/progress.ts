@@ -84,6 +84,18 @@ export function createDecisionProgress(terminal: Terminal): ProgressDisplay<Deci
   }));
 }
 
+/** Runs `work`, which gets the function that shows its progress. */
+export async function withProgress<Progress, Result>(
+  shown: ProgressDisplay<Progress>,
+  work: (onProgress: (progress: Progress) => void) => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await work((progress) => shown.update(progress));
+  } finally {
+    shown.end();
+  }
+}
+
 function display<Progress>(terminal: Terminal, stageOf: (progress: Progress) => Stage): ProgressDisplay<Progress> {
   const shown = terminal.isWatched ? progressBar(terminal) : progressLines(terminal);
   return { update: (progress) => shown.update(stageOf(progress)), end: () => shown.end() };

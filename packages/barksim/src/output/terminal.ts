@@ -23,7 +23,7 @@ export interface Terminal {
   /** The command that started this program, for command lines that users can copy. */
   readonly commandName: string;
   /** The scenario file or the programs that those command lines must name, because the project does not have them. */
-  readonly namedScenario?: string | undefined;
+  readonly namedScenario?: { readonly option: '--scenario' | '--programs'; readonly words: readonly string[] };
 }
 
 export function createTerminal(
@@ -51,6 +51,10 @@ export function print(terminal: Terminal, text: string): void {
   terminal.output.write(text);
   // A separate write: Node.js does not report a partial write to a full disk, but the next write fails.
   terminal.output.write('\n');
+}
+
+export function printJson(terminal: Terminal, result: object): void {
+  print(terminal, JSON.stringify(result));
 }
 
 export function printError(terminal: Terminal, text: string): void {

@@ -8,8 +8,10 @@
 import fs from 'node:fs';
 import { temporaryName } from '@barksim/fuzzer';
 import { toPlainJson, type TraceLine } from '@barksim/sim-core';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { UsageError } from '../usage-error.ts';
 import { describeFileError } from './out-directory.ts';
+import { printError, type Terminal } from './terminal.ts';
 
 const BUFFERED_CHARACTERS = 64 * 1024;
 
@@ -56,8 +58,7 @@ export class TraceFile {
     this.#buffered = 0;
   }
 
-  /** Finishes the trace. Returns the error if it is incomplete, unless the reader closed the pipe. */
-  complete(): string | undefined {
+  complete(): void {
     if (this.#problem === undefined) this.#flush();
     try {
       fs.closeSync(this.#descriptor);
@@ -65,12 +66,15 @@ export class TraceFile {
     } catch (error) {
       this.#problem ??= error;
     }
+    if (this.#problem !== undefined) this.#removeUnfinished();
+  }
+
+  /** Returns the exit status of the command. An incomplete trace is an error, unless the reader closed the pipe. */
+  report(terminal: Terminal, status: ExitStatus): ExitStatus {
     const problem = this.#problem as NodeJS.ErrnoException | undefined;
-    if (problem === undefined) return undefined;
-    this.#removeUnfinished();
-    return problem.code === 'EPIPE'
-      ? undefined
-      : `cannot write the trace ${this.#target}: ${describeFileError(problem)}`;
+    if (problem === undefined || problem.code === 'EPIPE') return status;
+    printError(terminal, `barksim: cannot write the trace ${this.#target}: ${describeFileError(problem)}`);
+    return status === EXIT.violation ? status : EXIT.harness;
   }
 
   /** Deletes the trace of a run that did not end. */

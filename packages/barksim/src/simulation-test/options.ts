@@ -4,7 +4,7 @@ import { firstSeeds, type SeedOptions, type SeedSequence } from '@barksim/fuzzer
 import { NO_FAULTS, type Scenario } from '@barksim/sim-core';
 import { findBug } from '../catalog.ts';
 import { isScenario } from '../config/scenario-files.ts';
-import { checkFields, parseDuration, parseSeeds, type Fields } from '../input/option-values.ts';
+import { asMillis, asSeeds, checkOptions, parseValue, type Fields } from '../input/option-values.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** Options of `simTest` and `assertHolds`. */
@@ -80,10 +80,8 @@ export function checkArguments(scenario: unknown, options: unknown, failures: st
     throw new UsageError(
       `${scenario.name} was created in another context of node:vm: pass the path of its file instead`,
     );
-  if (typeof options !== 'object' || options === null || Array.isArray(options))
-    throw new UsageError(`invalid options: expected an object such as { seeds: 100 }, not ${inspect(options)}`);
-  checkFields(options, OPTIONS, (name) => `option ${name}`);
-  const checked: SimulationOptions = options;
+  checkOptions(options, OPTIONS, 'the test');
+  const checked = options as SimulationOptions;
   if (checked.violates !== undefined && checked.mustCover !== undefined)
     throw new UsageError('violates ends a test at the first violation, before mustCover is checked: write two tests');
   return { ...checked, failures: checked.failures ?? failures };
@@ -105,7 +103,7 @@ export interface SeedChoice {
 export function chooseSeeds({ seeds: expectedCount = DEFAULT_SEEDS }: SimulationOptions): SeedChoice {
   // An empty variable counts as missing, because CI systems define variables without a value.
   const { BARKSIM_SEED: seed = '', BARKSIM_SEEDS: seeds = '', BARKSIM_TIME: time = '' } = process.env;
-  const limits = { timeMillis: time === '' ? Infinity : parseDuration('BARKSIM_TIME', time) / 1_000, expectedCount };
+  const limits = { timeMillis: time === '' ? Infinity : parseValue('BARKSIM_TIME', time, asMillis), expectedCount };
   if (seed !== '') {
     if (seeds !== '') throw new UsageError('BARKSIM_SEED and BARKSIM_SEEDS are both set; unset one of them');
     // Every campaign starts with this seed.
@@ -114,7 +112,7 @@ export function chooseSeeds({ seeds: expectedCount = DEFAULT_SEEDS }: Simulation
       throw new UsageError(`invalid BARKSIM_SEED ${JSON.stringify(seed)}: expected a seed such as 17`);
     return { ...limits, seeds: { first: BigInt(seed), count: 1 }, variable: 'BARKSIM_SEED' };
   }
-  if (seeds !== '') return { ...limits, seeds: parseSeeds(seeds, 'BARKSIM_SEEDS'), variable: 'BARKSIM_SEEDS' };
+  if (seeds !== '') return { ...limits, seeds: parseValue('BARKSIM_SEEDS', seeds, asSeeds), variable: 'BARKSIM_SEEDS' };
   if (time !== '') return { ...limits, seeds: firstSeeds(undefined), variable: 'BARKSIM_TIME' };
   return { ...limits, seeds: firstSeeds(expectedCount), variable: undefined };
 }

@@ -42,6 +42,17 @@ const drifting = {
   },
 };
 
+/** Nondeterministic: depends on the time zone in which the module was loaded. */
+const offsetMinutes = Math.abs(new Date(0).getTimezoneOffset());
+const local = {
+  ...steady,
+  name: 'odd/local',
+  build(plan, bug) {
+    const spec = steady.build(plan, bug);
+    return { ...spec, nodes: spec.nodes.map((node) => ({ ...node, clock: { driftPpm: offsetMinutes } })) };
+  },
+};
+
 const broken = {
   ...steady,
   name: 'odd/broken',
@@ -96,7 +107,7 @@ const swarm = {
   bugs: steady.bugs.filter(({ id }) => id === 'E3').map((bug) => ({ ...bug, expectedProperties: ['odd/never'] })),
 };
 
-export const scenarios = [leaky, drifting, broken, undecided, endless, spinning, swarm];
+export const scenarios = [leaky, drifting, local, broken, undecided, endless, spinning, swarm];
 
 export function findScenario(name) {
   return scenarios.find((scenario) => scenario.name === name);

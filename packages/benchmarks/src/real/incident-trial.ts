@@ -22,7 +22,7 @@ export async function incidentTrial(folder: string): Promise<void> {
   barksim('replay', 'barkfs-data/recording');
   const failure = `barksim-failures/${fs.readdirSync(path.join(folder, 'barksim-failures'))[0]}`;
   barksim('shrink', failure);
-  barksim('explain', failure.replace(/json$/, 'small.json'));
+  barksim('replay', '--explain', failure.replace(/json$/, 'small.json'));
   console.log(`\nThe recording and the failure files are in ${folder}.`);
 }
 

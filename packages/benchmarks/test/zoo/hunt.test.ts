@@ -1,4 +1,4 @@
-import type { PlantedBug, Scenario } from '@barksim/sim-core';
+import { runSeed, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { runHunts, type Hunt } from '../../src/zoo/hunt.ts';
 
@@ -17,9 +17,11 @@ async function resultsOf(hunts: readonly Hunt[], count: number, signal = new Abo
 }
 
 it('a hunt ends at the first violation, with the same result for any number of workers', async () => {
+  let passing = 0n;
+  while (runSeed(tokenRing, String(passing), { bug: D1.id }).verdict === 'violation') passing += 1n;
   const hunts = [
     hunt({ firstSeed: 1_000n }),
-    hunt({ limit: 1 }),
+    hunt({ firstSeed: passing, limit: 1 }),
     hunt({ bug: { ...D1, expectedProperties: ['ring/token-lost'] } }),
     hunt({ bug: { ...D1, id: 'unknown' } }),
   ];

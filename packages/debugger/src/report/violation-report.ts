@@ -13,7 +13,7 @@ export interface ReportOptions {
   /** Maximum number of characters in a line. Default: 100. */
   readonly width?: number;
   /** Number of events to show, with all their details. Default: 8 if the failure has no story, otherwise none. */
-  readonly events?: number;
+  readonly events?: number | undefined;
 }
 
 const DEFAULT_WIDTH = 100;

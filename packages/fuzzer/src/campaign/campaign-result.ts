@@ -5,6 +5,7 @@ import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
 import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
 import type { BatchResult, BrokenSeed, UndecidedSeed } from '../seeds/run-batch.ts';
 import type { Divergence } from '../divergence/compare-trails.ts';
+import type { Dependence } from '../verify/diagnose.ts';
 
 /**
  * Why a campaign ended. `first-run`: the run without faults has a violation or a gap. Sorted: if the shards of a campaign
@@ -25,6 +26,8 @@ export interface CampaignFailure {
 export interface NondeterministicSeed {
   readonly seed: string;
   readonly divergence: Divergence;
+  /** The cause, if the campaign was verified and has diagnosed this seed. */
+  readonly dependence?: Dependence;
 }
 
 /** The result of a campaign. */
@@ -36,6 +39,8 @@ export interface CampaignResult {
   readonly undecided: readonly UndecidedSeed[];
   readonly broken: BrokenSeed | undefined;
   readonly nondeterministic: readonly NondeterministicSeed[];
+  /** Number of seeds that also ran through Immer and in another process. 0 without `verify`. */
+  readonly verifiedSeeds: number;
   readonly events: number;
   readonly simulatedMicros: number;
   readonly coverage: Readonly<Record<string, number>>;
@@ -94,6 +99,7 @@ type BatchTotals = Pick<
 
 export class CampaignTotals {
   seedsRun = 0;
+  verifiedSeeds = 0;
   events = 0;
   simulatedMicros = 0;
   broken: BrokenSeed | undefined = undefined;
@@ -130,6 +136,7 @@ export class CampaignTotals {
       undecided: this.undecided,
       broken: this.broken,
       nondeterministic: this.nondeterministic,
+      verifiedSeeds: this.verifiedSeeds,
       events: this.events,
       simulatedMicros: this.simulatedMicros,
       // Sorted, so that the result does not depend on the order of the seeds.

@@ -62,6 +62,7 @@ function mergeResults(shards: readonly CampaignResult[]): CampaignResult {
   for (const shard of shards) {
     totals.add(shard);
     totals.nondeterministic.push(...shard.nondeterministic);
+    totals.verifiedSeeds += shard.verifiedSeeds;
   }
   for (const seeds of [totals.undecided, totals.nondeterministic]) seeds.sort(bySeed);
   totals.failures.push(...withFirstStories(shards.flatMap(({ failures }) => failures).sort(bySeed)));

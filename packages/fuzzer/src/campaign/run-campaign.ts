@@ -1,6 +1,6 @@
 /**
  * Runs a scenario with many seeds, without a trace. A failing seed runs again to record its last events. A
- * sample of the seeds also runs twice in strict mode. Both detect nondeterminism.
+ * sample of the seeds also runs twice in strict mode. Both detect nondeterminism. `verify` checks more.
  *
  * The seed `no-faults` runs first. It counts only if it ends the campaign, with a violation or a gap.
  *
@@ -9,7 +9,6 @@
  */
 import { performance } from 'node:perf_hooks';
 import { callFromEventLoop, NO_FAULTS, type Failure, type Scenario } from '@barksim/sim-core';
-import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import { examineFailure } from '../failure/examine-failure.ts';
 import { withCampaignGaps } from '../rules/campaign-gaps.ts';
@@ -17,6 +16,7 @@ import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOption
 import { rejectBrokenSeed, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
 import { checkSeeds, isSampled, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
 import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
+import { Verifier, type VerifyOptions } from '../verify/verifier.ts';
 import { BatchSize } from './batch-size.ts';
 import { CampaignTotals, type CampaignEnd, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
 
@@ -42,6 +42,8 @@ export interface CampaignOptions {
   readonly seedLimitMillis?: number;
   /** Whether a sample of the seeds also runs twice in strict mode. Default: true. Benchmarks turn it off. */
   readonly checksSample?: boolean;
+  /** Runs every seed several times, and diagnoses mismatches. Needs `strict` in `run`. */
+  readonly verify?: VerifyOptions;
   readonly examinedPerProperty?: number;
   /**
    * If a seed cannot run, return the result with the reason in `broken`. By default, `runCampaign` throws, because an
@@ -84,6 +86,9 @@ class Campaign {
   readonly #options: CampaignOptions;
   readonly #teller: CampaignTeller | undefined;
   readonly #runner: BatchRunner;
+  readonly #verifier: Verifier | undefined;
+  /** Fingerprints of the seeds that run in a child process at the end. */
+  readonly #verified = new Map<string, string>();
   readonly #totals = new CampaignTotals();
   readonly #batchSize = new BatchSize();
   readonly #startedAt = performance.now();
@@ -101,6 +106,7 @@ class Campaign {
     const { scenario, runner, workers, seedLimitMillis } = options;
     const run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis, teller?.describeTrace);
     this.#runner = runner ?? (workers === undefined ? new InlineRunner(scenario, run) : new PoolRunner(workers));
+    this.#verifier = options.verify && new Verifier(scenario, options.seeds, options.run ?? {}, options.verify);
   }
 
   async run(): Promise<CampaignResult> {
@@ -112,6 +118,7 @@ class Campaign {
     } finally {
       await this.#runner.close();
     }
+    await this.#compareInChildProcess();
     return this.#totals.result(this.#options.scenario.name, this.#endedBy ?? 'seeds', this.#wallMillis());
   }
 
@@ -138,8 +145,9 @@ class Campaign {
       if (left <= 0) return;
       const seeds = seedsAt(this.#options.seeds, this.#nextSeed, Math.min(this.#batchSize.current, left));
       const position = this.#nextBatch++;
+      const throughImmer = this.#verifier?.choose(seeds, this.#nextSeed);
       this.#nextSeed += seeds.length;
-      const result = await this.#runBatch(seeds);
+      const result = await this.#runBatch(seeds, throughImmer);
       if (result === undefined) return;
       this.#batchSize.learn(result.seedsRun, result.wallMillis);
       this.#waiting.set(position, result);
@@ -148,18 +156,28 @@ class Campaign {
   }
 
   /** Returns undefined if the campaign has ended in the meantime. */
-  async #runBatch(seeds: readonly string[]): Promise<BatchResult | undefined> {
+  async #runBatch(seeds: readonly string[], throughImmer?: readonly string[]): Promise<BatchResult | undefined> {
     const { scenario, run = {}, bail = false, checksSample = true } = this.#options;
     const sample = checksSample
       ? { sample: seeds.filter((seed) => seed === NO_FAULTS || isSampled(this.#options.seeds, seed)) }
       : {};
     try {
-      return await this.#runner.run({ scenario: scenario.name, seeds, options: run, bail, ...sample });
+      const task = { scenario: scenario.name, seeds, options: run, bail, ...sample };
+      return await this.#runner.run({ ...task, ...(throughImmer && { throughImmer }) });
     } catch (error) {
       if (this.#endedBy !== undefined) return undefined;
       const reason = error instanceof Error ? error.message : String(error);
       throw new Error(`a worker failed on seeds ${seeds[0]} to ${seeds.at(-1)}: ${reason}`, { cause: error });
     }
+  }
+
+  async #compareInChildProcess(): Promise<void> {
+    const { signal } = this.#options;
+    if (this.#verifier === undefined || this.#verified.size === 0 || this.#endedBy === 'broken') return;
+    const mismatches = await this.#verifier.compareInChildProcess(this.#verified, signal);
+    if (signal?.aborted === true) this.#endedBy = 'interrupted';
+    else this.#totals.verifiedSeeds = this.#verified.size;
+    for (const seed of mismatches) await callFromEventLoop(() => this.#addNondeterministic(seed, true));
   }
 
   #addFinished(): void {
@@ -184,6 +202,7 @@ class Campaign {
     // Ignore later seeds than the one that ended the campaign.
     if (this.#endedBy === 'bail' || this.#endedBy === 'broken') return;
     this.#totals.add(batch);
+    for (const [seed, fingerprint] of batch.verified) this.#verified.set(seed, fingerprint);
     for (const seed of batch.nondeterministic) this.#addNondeterministic(seed);
     for (const failing of batch.failing) this.#addFailure(failing);
     if (batch.broken !== undefined) this.#endedBy = 'broken';
@@ -209,18 +228,20 @@ class Campaign {
     const { scenario, run = {} } = this.#options;
     const options = failing.isStrict ? { ...run, strict: true } : run;
     const { failure, divergence } = examineFailure(scenario, seed, options, failing.fingerprint);
-    if (divergence !== undefined) this.#addDivergence(seed, divergence);
+    if (divergence !== undefined && !this.#hasMismatch(seed)) this.#totals.nondeterministic.push({ seed, divergence });
     const told = examined === 0 ? failure && this.#teller?.withStory(scenario, failure) : undefined;
     this.#report({ seed, property, eventIndex, failure: told ?? failure });
   }
 
-  #addNondeterministic(seed: string): void {
-    this.#addDivergence(seed, findDivergence(this.#options.scenario, seed, this.#options.run ?? {}));
+  #addNondeterministic(seed: string, isInChildProcess = false): void {
+    if (this.#hasMismatch(seed)) return;
+    const { scenario, run = {} } = this.#options;
+    const diagnosed = this.#verifier?.explain(seed, isInChildProcess);
+    this.#totals.nondeterministic.push(diagnosed ?? { seed, divergence: findDivergence(scenario, seed, run) });
   }
 
-  #addDivergence(seed: string, divergence: Divergence): void {
-    const { nondeterministic } = this.#totals;
-    if (!nondeterministic.some((known) => known.seed === seed)) nondeterministic.push({ seed, divergence });
+  #hasMismatch(seed: string): boolean {
+    return this.#totals.nondeterministic.some((known) => known.seed === seed);
   }
 
   #report(failure: CampaignFailure): void {

@@ -33,6 +33,7 @@ import {
 import type { SeedOptions } from '../seeds/run-batch.ts';
 import { seedsAt, type SeedSequence, type Shard } from '../seeds/seed-sequence.ts';
 import { runStoppable } from '../seeds/stoppable.ts';
+import { DEPENDENCE_IN_WORDS } from '../verify/diagnose.ts';
 import { CAMPAIGN_ENDS, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
 
 export interface ShardResult {
@@ -95,7 +96,10 @@ const shardFile = fields({
       seedsRun: count,
       failures: listOf(fields({ seed: text, property: text, eventIndex: count, file: textOrNull })),
       undecided: listOf(fields({ seed: text, reasons: listOf(text) })),
-      nondeterministic: listOf(fields({ seed: text, divergence: anything })),
+      nondeterministic: listOf(
+        fields({ seed: text, divergence: anything }, { dependence: oneOf(Object.keys(DEPENDENCE_IN_WORDS)) }),
+      ),
+      verifiedSeeds: count,
       events: count,
       simulatedMicros: count,
       coverage: recordOf(count),

@@ -17,6 +17,7 @@ import {
 } from '@barksim/sim-core';
 import type { Gap } from '../rules/gap.ts';
 import { findRunGaps } from '../rules/run-gaps.ts';
+import { findMismatches } from '../verify/verify-batch.ts';
 import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
 import { SeedTimeoutError } from './seed-watch.ts';
@@ -33,6 +34,8 @@ export interface BatchTask {
   readonly bail: boolean;
   /** The seeds that also run twice in strict mode. These runs do not count in the totals. */
   readonly sample?: readonly string[];
+  /** Verifies the batch (`verify-batch.ts`), and runs these seeds through Immer. The options must be strict. */
+  readonly throughImmer?: readonly string[];
 }
 
 /** A seed whose run violates a property. */
@@ -84,6 +87,8 @@ export interface BatchResult {
   readonly undecided: readonly UndecidedSeed[];
   /** Seeds whose two strict runs differ. */
   readonly nondeterministic: readonly string[];
+  /** The seeds of `throughImmer` that have run, with their fingerprints. */
+  readonly verified: readonly (readonly [seed: string, fingerprint: string])[];
   /** The seed that ended the batch, and so the campaign. */
   readonly broken: BrokenSeed | undefined;
   readonly wallMillis: number;
@@ -97,7 +102,7 @@ export function runBatch(
   task: Omit<BatchTask, 'scenario'>,
   run: RunInBatch = runSeed,
 ): BatchResult {
-  const { seeds, options, bail, sample } = task;
+  const { seeds, options, bail, sample, throughImmer } = task;
   // A strict run sets these traps permanently. A seed must not depend on whether its thread has had one.
   if (sample !== undefined) trapModules();
   const startedAt = performance.now();
@@ -107,6 +112,8 @@ export function runBatch(
   const failing: ViolatingSeed[] = [];
   const undecided: UndecidedSeed[] = [];
   const nondeterministic: string[] = [];
+  /** Only if the batch is verified. */
+  const fingerprints = new Map<string, string>();
   let broken: BrokenSeed | undefined;
   let tested = NOTHING_TESTED;
   let gaps: readonly Gap[] = [];
@@ -117,7 +124,8 @@ export function runBatch(
     let runs: RunsOfSeed;
     try {
       const runWith = (chosen: RunOptions): RunReport => run(scenario, seed, chosen, position);
-      runs = runChecked(runWith, options, sample?.includes(seed) === true);
+      const isRepeated = throughImmer === undefined && (options.strict === true || sample?.includes(seed) === true);
+      runs = runChecked(runWith, options, isRepeated);
       if (seed === NO_FAULTS && runs.judged.verdict !== 'violation' && !runs.isMismatch)
         gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
     } catch (error) {
@@ -126,6 +134,7 @@ export function runBatch(
     }
     const { report, judged, isMismatch } = runs;
     if (isMismatch) nondeterministic.push(seed);
+    if (throughImmer !== undefined) fingerprints.set(seed, report.fingerprint);
     seedsRun += 1;
     events += report.events;
     simulatedMicros += report.simulatedMicros;
@@ -147,6 +156,9 @@ export function runBatch(
     }
     if (bail && (violation !== undefined || isMismatch)) break;
   }
+  const runAgain = (seed: string, handlers: 'direct' | 'immer'): RunReport =>
+    run(scenario, seed, { ...options, handlers }, seeds.indexOf(seed));
+  if (throughImmer !== undefined) nondeterministic.push(...findMismatches(fingerprints, throughImmer, runAgain));
   return {
     seedsRun,
     events,
@@ -159,6 +171,7 @@ export function runBatch(
     failing,
     undecided,
     nondeterministic,
+    verified: [...fingerprints].filter(([seed]) => throughImmer?.includes(seed)),
     broken,
     wallMillis: performance.now() - startedAt,
   };
@@ -172,8 +185,8 @@ interface RunsOfSeed {
   readonly isMismatch: boolean;
 }
 
-function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions, isSampled: boolean): RunsOfSeed {
-  if (!isSampled && options.strict !== true) {
+function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions, isRepeated: boolean): RunsOfSeed {
+  if (!isRepeated) {
     const report = run(options);
     return { report, judged: report, isMismatch: false };
   }

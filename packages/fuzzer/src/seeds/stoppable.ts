@@ -3,14 +3,7 @@
  * terminates the execution, which also skips all `catch` and `finally` blocks.
  */
 import vm from 'node:vm';
-import {
-  liftGuards,
-  runSeed,
-  type RunOptions,
-  type RunReport,
-  type Scenario,
-  type TraceLine,
-} from '@barksim/sim-core/internal';
+import { liftGuards, runSeed, type RunOptions, type Scenario, type TraceLine } from '@barksim/sim-core/internal';
 import { SeedTimeoutError } from './seed-watch.ts';
 
 export type Stoppable<Result> =
@@ -49,28 +42,37 @@ const SHOWN_LINES = 12;
 /** Formats trace lines, each as a line of text. */
 export type DescribeTrace = (lines: readonly TraceLine[]) => string[];
 
-/** Returns a `runSeed` with a wall-clock limit. It throws SeedTimeoutError, with the last events of the run. */
-export function runSeedWithin(
+export interface RunToLimit {
+  readonly scenario: Scenario;
+  readonly seed: string;
+  readonly options: RunOptions;
+}
+
+/** Calls `work`, which executes `run`. After the time limit, throws SeedTimeoutError with the last events of the run. */
+export function callWithin<Result>(
   limitMillis: number,
+  run: RunToLimit,
+  work: () => Result,
   describeTrace?: DescribeTrace,
-): (...run: Parameters<typeof runSeed>) => RunReport {
-  return (scenario, seed, options = {}) => {
-    const ended = runStoppable(() => runSeed(scenario, seed, options), limitMillis);
-    if (ended.end === 'done') return ended.result;
-    if (ended.end === 'interrupted') throw new Error('the run was interrupted');
-    const stopped = `no result after ${limitMillis / 1_000} s of wall-clock time`;
-    const lines = traceInfiniteLoop(scenario, seed, options, limitMillis);
-    throw new SeedTimeoutError(0, `${stopped}; ${describeInfiniteLoop(lines, describeTrace)}`);
-  };
+): Result {
+  const ended = runStoppable(work, limitMillis);
+  if (ended.end === 'done') return ended.result;
+  if (ended.end === 'interrupted') throw new Error('the run was interrupted');
+  const stopped = `no result after ${limitMillis / 1_000} s of wall-clock time`;
+  throw new SeedTimeoutError(
+    0,
+    `${stopped}; ${describeInfiniteLoop(traceInfiniteLoop(run, limitMillis), describeTrace)}`,
+  );
+}
+
+/** Returns a `runSeed` with a wall-clock limit. */
+export function runSeedWithin(limitMillis: number, describeTrace?: DescribeTrace): typeof runSeed {
+  return (scenario, seed, options = {}) =>
+    callWithin(limitMillis, { scenario, seed, options }, () => runSeed(scenario, seed, options), describeTrace);
 }
 
 /** Runs the seed again with a trace, and returns the last lines before it hangs. Undefined if the run ends. */
-function traceInfiniteLoop(
-  scenario: Scenario,
-  seed: string,
-  options: RunOptions,
-  limitMillis: number,
-): TraceLine[] | undefined {
+function traceInfiniteLoop({ scenario, seed, options }: RunToLimit, limitMillis: number): TraceLine[] | undefined {
   const lines: TraceLine[] = [];
   const trace = (line: TraceLine): void => {
     lines.push(line);

@@ -1,4 +1,5 @@
 /** Entry point of a worker thread, which runs batches of seeds. */
+import { Console } from 'node:console';
 import { callFromEventLoop, runSeed, setTraps } from '@barksim/sim-core';
 import { loadScenario } from './load-scenario.ts';
 import { runBatch, type BatchResult, type BatchTask } from './run-batch.ts';
@@ -8,6 +9,9 @@ export interface WorkerTask extends BatchTask {
   readonly catalogUrl: string;
   readonly begun: SeedsBegun;
 }
+
+// Scenarios may print, but standard output belongs to the report.
+globalThis.console = new Console(process.stderr);
 
 export default async function runTask(task: WorkerTask): Promise<BatchResult> {
   // Before the import, to catch modules that store a reference such as `const { now } = Date`.

@@ -7,10 +7,10 @@ import type { Readable } from 'node:stream';
 import { deserialize } from 'node:v8';
 import { fileURLToPath } from 'node:url';
 import type { EventWindow, EventTrail } from '@barksim/sim-core';
-import type { VerifyOptions } from './verify-batch.ts';
+import type { SeedOptions } from '../seeds/run-batch.ts';
 
 export type ProcessWork =
-  | { readonly kind: 'outcomes'; readonly seeds: readonly string[] }
+  | { readonly kind: 'fingerprints'; readonly seeds: readonly string[] }
   | {
       readonly kind: 'trail';
       /** Seeds to run first. */
@@ -23,7 +23,7 @@ export type ProcessWork =
 export interface ProcessRequest {
   readonly catalogUrl: string;
   readonly scenario: string;
-  readonly options: VerifyOptions;
+  readonly options: SeedOptions;
   readonly work: ProcessWork;
 }
 
@@ -63,11 +63,11 @@ export function recordInChildProcess(request: ProcessRequest, environment: Envir
   return deserialize(output[REPLY] as unknown as Buffer) as EventTrail;
 }
 
-/** Runs seeds in a child process, and calls `onOutcome` after each of them. Rejects if the process fails. */
+/** Runs seeds in a child process, and calls `onRun` after each of them. Rejects if the process fails. */
 export function runInChildProcess(
   request: ProcessRequest,
   environment: Environment,
-  onOutcome: (seed: string, outcome: string) => void,
+  onRun: (seed: string, fingerprint: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
@@ -78,7 +78,7 @@ export function runInChildProcess(
     let errors = '';
     child.stderr?.on('data', (chunk: Buffer) => (errors = (errors + String(chunk)).slice(-4_000)));
     const replies = createInterface({ input: child.stdio[REPLY] as Readable });
-    replies.on('line', (line) => onOutcome(...(JSON.parse(line) as [string, string])));
+    replies.on('line', (line) => onRun(...(JSON.parse(line) as [string, string])));
     const allRead = new Promise<void>((done) => replies.on('close', () => done()));
     const stop = (): void => void child.kill('SIGKILL');
     if (signal.aborted) stop();

@@ -1,4 +1,4 @@
-/** `barksim explain <file>`: finds the event that decided a failure. */
+/** `barksim replay --explain`: finds the event that decided a failure. */
 import {
   drawRisk,
   findDecision,
@@ -9,42 +9,36 @@ import {
   targetOfSeed,
   tellDecision,
   wrapped,
-  type Decision,
 } from '@barksim/debugger';
 import { runAsFound } from '@barksim/fuzzer';
 import { callFromEventLoop, Timeline, type Failure, type Scenario } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
+import type { FailureWithScenario } from '../input/failure-file.ts';
 import { debugLine, fileLine } from '../output/command-lines.ts';
 import { grouped } from '../output/numbers.ts';
-import { createDecisionProgress } from '../output/progress.ts';
-import { print, type Terminal } from '../output/terminal.ts';
-import { argument, flagOption, type Command, type CommandContext, type TypedOptions } from './command.ts';
-import { readFailure } from './replay.ts';
-import { JSON_OPTION, SCENARIO_OPTION } from './shared-options.ts';
+import { createDecisionProgress, withProgress } from '../output/progress.ts';
+import { print, printJson, type Terminal } from '../output/terminal.ts';
+import type { ReplayArguments } from './replay.ts';
 
-export const explainCommand: Command = {
-  positional: ['file', 'A failure file'],
-  options: { ...SCENARIO_OPTION, ...JSON_OPTION },
-  examples: [['$0 explain sim/failures/FILE.json', 'Show when it was decided, and what followed']],
-  execute: explain,
-};
-
-async function explain({ catalog, terminal }: CommandContext, typed: TypedOptions): Promise<ExitStatus> {
-  const file = argument(typed, 'file');
-  const { scenario, failure } = await readFailure(catalog, file);
+export async function explainFailure(
+  terminal: Terminal,
+  { scenario, failure }: FailureWithScenario,
+  { file, json }: ReplayArguments,
+): Promise<ExitStatus> {
   const { timeline, command, isAsFound } = await callFromEventLoop(() => openRun(terminal, scenario, failure, file));
-  const decision = await findWithProgress(terminal, timeline);
-  const isJson = flagOption(typed, 'json');
+  const decision = await withProgress(createDecisionProgress(terminal), (onProgress) =>
+    findDecision(timeline, onProgress),
+  );
   if (decision === undefined) {
     const text = `Gone: ${failure.violation.property} does not fail any more.`;
-    print(terminal, isJson ? JSON.stringify({ event: null }) : text);
+    print(terminal, json === true ? JSON.stringify({ event: null }) : text);
     return EXIT.pass;
   }
   const story = await callFromEventLoop(() => tellDecision(timeline, decision));
   const { totalEvents: events } = timeline;
   const seed = isAsFound || failure.foundIn === undefined ? (failure.failingSeed?.seed ?? null) : null;
-  if (isJson) {
-    print(terminal, JSON.stringify({ seed, command, events, ...decision, story: story.map(({ text }) => text) }));
+  if (json === true) {
+    printJson(terminal, { seed, command, events, ...decision, story: story.map(({ text }) => text) });
     return EXIT.violation;
   }
   const { style, width } = terminal;
@@ -82,13 +76,4 @@ function openRun(terminal: Terminal, scenario: Scenario, failure: Failure, file:
   const target = targetOfFailure(scenario, failure);
   const command = fileLine(terminal, 'debug', file);
   return { timeline: new Timeline(scenario, target.seed, target), command, isAsFound: false };
-}
-
-async function findWithProgress(terminal: Terminal, timeline: Timeline): Promise<Decision | undefined> {
-  const progress = createDecisionProgress(terminal);
-  try {
-    return await findDecision(timeline, (state) => progress.update(state));
-  } finally {
-    progress.end();
-  }
 }

@@ -1,4 +1,4 @@
-/** `barksim up`: program files without a scenario. */
+/** `run` and `fuzz` with program files without a scenario. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -39,10 +39,10 @@ beforeEach(() => {
 
 const ONE_SEED = ['--seeds', '1', '--faults', 'none', '--json'];
 
-describe('barksim up', () => {
+describe('with program files, barksim', () => {
   it('runs programs on hosts with names of their own', async () => {
-    const options = ['--env', 'GREETING= says hello', '--faults', 'none', '--seed', '1', '--until', '500ms'];
-    const { status, stdout } = await barksim(['up', 'n1,n2=server.ts', 'client.ts', ...options]);
+    const options = ['--env', 'GREETING= says hello', '--faults', 'none', '--seed', '1', '--duration', '500ms'];
+    const { status, stdout } = await barksim(['run', 'n1,n2=server.ts', 'client.ts', ...options]);
     expect(stdout).toContain('client    n2 says hello (client.ts:5)');
     expect(status).toBe(0);
   });
@@ -50,32 +50,32 @@ describe('barksim up', () => {
   it('saves an error that no program catches as a failure to replay', async (context) => {
     skipUnlessLongRun(context);
     const options = ['--faults', 'crash', '--seeds', '20', '--bail', '--no-shrink', '--out', 'found'];
-    const { status, stdout } = await barksim(['up', 'n1,n2=server.ts', 'client.ts', ...options]);
+    const { status, stdout } = await barksim(['fuzz', 'n1,n2=server.ts', 'client.ts', ...options]);
     expect(stdout).toMatch(/seen {6}uncaught TypeError: fetch failed: .+ \(client\.ts:5\)/);
     expect(status).toBe(1);
-    const named = ['--scenario', 'up n1,n2=server.ts client.ts --faults=crash'];
+    const named = ['--programs', 'n1,n2=server.ts', 'client.ts', '--faults', 'crash'];
     const replay = await barksim(['replay', `found/${failureFilesIn('found')[0]}`, ...named]);
     expect(replay.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
   });
 
   it.each([
-    ['an exit code other than 0', ['exits.ts'], 'process/no-crash'],
+    ['an exit code other than 0', ['exits=exits.ts'], 'process/no-crash'],
     ['a request without an answer', ['n2=silent.ts', 'client.ts'], 'process/answers'],
   ])('reports %s', async (_what, programs, property) => {
-    const { failures } = parsed(await barksim(['up', ...programs, ...ONE_SEED]));
+    const { failures } = parsed(await barksim(['fuzz', ...programs, ...ONE_SEED]));
     expect(failures).toMatchObject([{ property }]);
   });
 
   it('names the function of an infinite loop', async () => {
-    const { error } = parsed(await barksim(['up', 'loops.ts', '--seed-time', '3s', ...ONE_SEED]));
+    const { error } = parsed(await barksim(['fuzz', 'loops=loops.ts', '--seed-time', '3s', ...ONE_SEED]));
     expect(error.message).toContain('It is in loop (loops.ts:4)');
   });
 
   it('prints the output before an infinite loop, and names its function, in a single run', async (context) => {
     skipUnlessLongRun(context);
     const { status, stdout, stderr } = await barksim([
-      'up',
-      'loops.ts',
+      'run',
+      'loops=loops.ts',
       '--seed',
       '1',
       '--faults',
@@ -89,14 +89,14 @@ describe('barksim up', () => {
   });
 
   it.each([
-    [['sever.ts'], 'unknown program file sever.ts: expected a path relative to '],
+    [['sever.ts', 'client.ts'], 'unknown program file sever.ts: expected a path relative to '],
     [['n1,n1=server.ts'], 'two processes are named n1: expected a different name for each'],
     [['n 1=server.ts'], 'invalid name "n 1" in n 1=server.ts: expected a host name such as n1'],
-    [['server.ts', '--env', 'PEERS'], 'invalid --env "PEERS": expected NAME=VALUE'],
-    [['server.ts', '--faults', 'crsh'], 'unknown fault "crsh"; did you mean crash?'],
-    [['server.ts', '--faults', 'x'], 'unknown fault "x": expected none, or some of bridge-partition, '],
+    [['n1=server.ts', '--env', 'PEERS'], 'invalid --env "PEERS": expected NAME=VALUE'],
+    [['n1=server.ts', '--faults', 'crsh'], 'unknown kind in --faults "crsh"; did you mean crash?'],
+    [['n1=server.ts', '--faults', 'x'], 'unknown kind in --faults "x": expected one of bridge-partition, '],
   ])('%j is refused', async (args, message) => {
-    const { status, stderr } = await barksim(['up', ...args]);
+    const { status, stderr } = await barksim(['fuzz', ...args]);
     expect(stderr).toContain(`barksim: ${message}`);
     expect(status).toBe(2);
   });

@@ -1,0 +1,32 @@
+/** Program files that run together without a scenario, as the command line names them. */
+import { formatDuration, maskVariable, type FaultKind, type Micros } from '@barksim/sim-core';
+
+/** Plain data, because worker threads get it as JSON. */
+export interface Programs {
+  /** Each is a file, or host names and a file: `n1,n2=src/server.ts`. */
+  readonly files: readonly string[];
+  /** Each is `NAME=VALUE`. */
+  readonly env: readonly string[] | undefined;
+  readonly faults: readonly FaultKind[] | undefined;
+  readonly duration: Micros | undefined;
+  readonly disable: readonly string[] | undefined;
+}
+
+/** The name of their scenario starts with this. The rest is only a label: it never says which files to run. */
+export const PROGRAMS_PREFIX = 'programs/';
+
+export function splitVariable(definition: string): [name: string, value: string] {
+  const at = definition.indexOf('=');
+  return [definition.slice(0, at), definition.slice(at + 1)];
+}
+
+/** Returns the arguments of a command that runs these programs again. Credentials are masked. */
+export function wordsOfPrograms({ files, env = [], faults, duration, disable = [] }: Programs): string[] {
+  return [
+    ...files,
+    ...env.map(splitVariable).flatMap(([name, value]) => ['--env', `${name}=${maskVariable(name, value)}`]),
+    ...(faults === undefined ? [] : ['--faults', faults.join(',') || 'none']),
+    ...(duration === undefined ? [] : ['--duration', formatDuration(duration)]),
+    ...disable.flatMap((rule) => ['--disable', rule]),
+  ];
+}

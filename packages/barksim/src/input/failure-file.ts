@@ -1,0 +1,58 @@
+/** Reads a failure file for a command, and finds its scenario. */
+import {
+  adaptFailure,
+  describeError,
+  InputFileError,
+  readFailureFile,
+  runStoppable,
+  type Stoppable,
+} from '@barksim/fuzzer';
+import { replayOptions, WorldSource, type Failure, type Scenario } from '@barksim/sim-core/internal';
+import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../catalog.ts';
+import { UsageError } from '../usage-error.ts';
+
+/** Time limit for building a world, which normally takes some milliseconds. */
+const MAX_BUILD_MILLIS = 10_000;
+
+export interface FailureWithScenario extends FoundScenario {
+  readonly failure: Failure;
+}
+
+/** Reads a failure file and finds its scenario. Throws UsageError if the file is invalid. */
+export async function readFailure(catalog: Catalog, file: string): Promise<FailureWithScenario> {
+  const { failure, ...found } = await readWithScenario(catalog, file);
+  return { failure: adaptPlan(found.scenario, failure, file), ...found };
+}
+
+async function readWithScenario(catalog: Catalog, file: string): Promise<FailureWithScenario> {
+  try {
+    const failure = readFailureFile(file);
+    const found = await findRecordedScenario(catalog, failure.scenario);
+    if (failure.options.bug !== null) findBug(found.scenario, failure.options.bug);
+    return { failure, ...found };
+  } catch (error) {
+    if (error instanceof InputFileError) throw new UsageError(error.message);
+    if (error instanceof UsageError) throw new UsageError(`cannot run ${file}: ${error.message}`);
+    throw error;
+  }
+}
+
+/**
+ * Adapts the failure to the current nodes of the scenario. Throws UsageError if no world can be built from the plan, for
+ * example because a user edited it.
+ */
+function adaptPlan(scenario: Scenario, failure: Failure, file: string): Failure {
+  const invalid = (why: string): UsageError => new UsageError(`invalid plan of ${scenario.name} in ${file}: ${why}`);
+  let built: Stoppable<Failure>;
+  try {
+    built = runStoppable(() => {
+      const adapted = adaptFailure(scenario, failure);
+      new WorldSource(scenario, failure.seed, replayOptions(adapted)).create();
+      return adapted;
+    }, MAX_BUILD_MILLIS);
+  } catch (error) {
+    throw invalid(describeError(error));
+  }
+  if (built.end !== 'done') throw invalid(`the world is not built after ${MAX_BUILD_MILLIS / 1_000} s`);
+  return built.result;
+}

@@ -1,0 +1,76 @@
+/**
+ * The additional checks of a campaign with `verify`. They compare the strict fingerprints of several runs of a seed.
+ *
+ * - Every seed runs twice, with other seeds in between (`verify-batch.ts`).
+ * - One seed in N also runs through Immer.
+ * - The same seeds also run in a child process with another time zone and locale (`child-process.ts`).
+ *
+ * The first mismatches are diagnosed in separate processes (`diagnose.ts`).
+ */
+import type { Scenario } from '@barksim/sim-core';
+import type { NondeterministicSeed } from '../campaign/campaign-result.ts';
+import { unrecordedDivergence } from '../divergence/compare-trails.ts';
+import { comparedRuns } from '../divergence/find-divergence.ts';
+import type { SeedOptions } from '../seeds/run-batch.ts';
+import { seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
+import { runInChildProcess } from './child-process.ts';
+import { diagnose } from './diagnose.ts';
+
+/** Maximum number of mismatches to diagnose. The rest are only listed. */
+const MAX_DIAGNOSED = 3;
+/** Number of seeds to run first when diagnosing whether a run depends on earlier runs. */
+const HISTORY = 3;
+
+export interface VerifyOptions {
+  /** One seed in this many also runs through Immer, which takes about five times as long, and in a child process. */
+  readonly every: number;
+  /** URL of a module that exports `findScenario(name)`. Child processes import it. */
+  readonly catalogUrl: string;
+}
+
+export class Verifier {
+  readonly #scenario: Scenario;
+  readonly #seeds: SeedSequence;
+  readonly #run: SeedOptions;
+  readonly #options: VerifyOptions;
+  #diagnosed = 0;
+
+  constructor(scenario: Scenario, seeds: SeedSequence, run: SeedOptions, options: VerifyOptions) {
+    this.#scenario = scenario;
+    this.#seeds = seeds;
+    this.#run = run;
+    this.#options = options;
+  }
+
+  /** Returns the seeds that get all checks. `start` is the position of the batch in the campaign. */
+  choose(batch: readonly string[], start: number): string[] {
+    return batch.filter((_, offset) => (start + offset) % this.#options.every === 0);
+  }
+
+  /** Returns the seeds whose runs have another fingerprint in a child process. Rejects if the process fails. */
+  async compareInChildProcess(fingerprints: ReadonlyMap<string, string>, signal?: AbortSignal): Promise<string[]> {
+    // In reverse order, so that each seed follows different seeds than before.
+    const work = { kind: 'fingerprints', seeds: [...fingerprints.keys()].toReversed() } as const;
+    const request = { catalogUrl: this.#options.catalogUrl, scenario: this.#scenario.name, options: this.#run, work };
+    const mismatches: string[] = [];
+    const compare = (seed: string, fingerprint: string): void => {
+      if (fingerprint !== fingerprints.get(seed)) mismatches.unshift(seed);
+    };
+    await runInChildProcess(request, 'foreign', compare, signal ?? new AbortController().signal);
+    return mismatches;
+  }
+
+  /** Finds the cause of a mismatch. Blocks while it runs the seed in several processes. */
+  explain(seed: string, isInChildProcess: boolean): NondeterministicSeed {
+    if (this.#diagnosed >= MAX_DIAGNOSED) {
+      const runs = comparedRuns(this.#scenario, seed, this.#run, ['one run', 'the other']);
+      const summary = `two runs of seed ${seed} differ; only the first ${MAX_DIAGNOSED} mismatches are diagnosed`;
+      return { seed, divergence: unrecordedDivergence(summary, runs) };
+    }
+    this.#diagnosed += 1;
+    const first = seedsAt(this.#seeds, 0, Math.min(this.#seeds.count ?? HISTORY, HISTORY));
+    const history = [...first.filter((other) => other !== seed), seed];
+    const mismatch = { seed, isInChildProcess };
+    return { seed, ...diagnose(this.#scenario, this.#options.catalogUrl, mismatch, this.#run, history) };
+  }
+}
