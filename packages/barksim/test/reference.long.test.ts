@@ -12,13 +12,11 @@ async function help(...command: string[]): Promise<string> {
 
 /** Returns a section for each command, with its help. */
 async function describeCommands(): Promise<string> {
-  const commands = Array.from((await help()).matchAll(/^ {2}barksim (\w+)(?: [<[].*?)? {2,}\S/gm), ([, name]) => name!);
+  const commands = Array.from((await help()).matchAll(/^ {2}(\w+) {2,}\S/gm), ([, name]) => name!);
   const sections = [];
   for (const command of commands) {
-    // Every command has these two options.
-    const text = (await help(command))
-      .replaceAll(/^ +(?:-h, )?--(?:help|version) .*\n/gm, '')
-      .replace(/^Options:\n$/m, '');
+    // The introduction has these options.
+    const text = (await help(command)).replace(/^For program files:\n.*?\n\n/ms, '');
     sections.push(`## ${command}\n\n\`\`\`text\n${text.trimEnd()}\n\`\`\`\n`);
   }
   return sections.join('\n');

@@ -1,6 +1,6 @@
 /**
  * Finds what may make two runs of a seed differ: calls whose results do not follow from the seed, and changes that
- * `own-changes.ts` does not undo. Only `verify` uses this, because it slows runs down.
+ * `own-changes.ts` does not undo. Only `--verify` uses this, because it slows runs down.
  */
 import crypto from 'node:crypto';
 import asyncHooks from 'node:async_hooks';

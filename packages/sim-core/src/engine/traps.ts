@@ -4,7 +4,7 @@
  * throw during a run, and behave normally otherwise. Traps are permanent.
  *
  * Traps do not catch values that a module computes when it is loaded, such as the time zone or an Intl formatter. The
- * `verify` command detects those by running the seed in another process.
+ * option `--verify` detects those by running the seed in another process.
  */
 import { ContractError } from './contract-error.ts';
 import { describeRefusal, GUARDED_ALWAYS, GUARDED_MODULES, GUARDED_STRICTLY } from './guarded-calls.ts';
