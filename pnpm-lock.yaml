@@ -154,9 +154,6 @@ importers:
       package-manager-detector:
         specifier: 1.10.0
         version: 1.10.0
-      picocolors:
-        specifier: 1.1.1
-        version: 1.1.1
       rolldown:
         specifier: 1.2.19
         version: 1.2.19

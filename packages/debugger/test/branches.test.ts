@@ -1,6 +1,6 @@
 import { runSeed, SECOND, Timeline, type TimelineEvent, type TraceLine } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { ChangeError, openBranch, runBranch, type Change } from '../src/index.ts';
+import { ChangeError, openBranch, runBranch, type BranchChange } from '../src/index.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const scenario = relayScenario(25);
@@ -13,7 +13,7 @@ function findEvent(accepts: (header: TraceLine) => boolean): number {
 const rumor = findEvent(({ kind, type }) => kind === 'message' && type === 'rumor');
 const timer = findEvent(({ kind }) => kind === 'timer');
 
-function eventsOf(change: Change): TimelineEvent[] {
+function eventsOf(change: BranchChange): TimelineEvent[] {
   const branch = openBranch(timeline, runBranch(timeline, change));
   return Array.from({ length: branch.totalEvents + 1 }, (_, index) => branch.eventAt(index));
 }
@@ -48,7 +48,7 @@ describe('a branch', () => {
 
   it('is the run with a timer that fires earlier, later or never', () => {
     const { atMicros, header } = timeline.eventAt(timer);
-    const nextTimer = (change: Change): number | undefined =>
+    const nextTimer = (change: BranchChange): number | undefined =>
       eventsOf(change).find(
         (event) => event.atMicros >= atMicros && event.header.kind === 'timer' && event.header.node === header.node,
       )?.atMicros;
@@ -80,7 +80,7 @@ describe('a branch', () => {
   });
 
   it('says what it cannot change', () => {
-    const problem = (change: Change): string => {
+    const problem = (change: BranchChange): string => {
       try {
         return runBranch(timeline, change).sentence;
       } catch (error) {

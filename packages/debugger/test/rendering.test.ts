@@ -1,9 +1,7 @@
 import { lookUp } from '@barksim/sim-core/internal';
 import { describe, expect, it } from 'vitest';
 import { describeChange } from '../src/rendering/changes.ts';
-import { createPalette } from '../src/rendering/palette.ts';
 import { formatPath, parsePath } from '../src/rendering/paths.ts';
-import { describeDetail, faultInOneLine } from '../src/rendering/trace-lines.ts';
 import { inOneLine, payloadInOneLine } from '../src/rendering/values.ts';
 import { splitWords } from '../src/session/debug-session.ts';
 
@@ -82,32 +80,9 @@ describe('values on one line', () => {
   });
 });
 
-describe('faults', () => {
-  it('are described with the names of nodes and roles', () => {
-    const nameOf = (node: number): string => `n${node + 1}`;
-    const fault = { kind: 'one-way-partition', at: 1_500_000, from: ['leader', 2], to: [] } as const;
-    expect(faultInOneLine(fault, nameOf, 80)).toBe('at 1.500000s, from leader n3, to all others');
-  });
-});
-
 describe('splitWords', () => {
   it('splits at spaces, except in quotes, and stops at a comment', () => {
     expect(splitWords('state n2 replies["c1 7"]  # why')).toEqual(['state', 'n2', 'replies["c1 7"]']);
     expect(splitWords('next "a b"')).toEqual(['next', 'a b']);
-  });
-});
-
-describe('effects of link faults', () => {
-  const details = (kind: string, data?: unknown): string =>
-    describeDetail(
-      { i: 7, atMicros: 0, kind, from: 'n1', to: 'n2', type: 'Vote', data },
-      { palette: createPalette(false), width: 80, nameOf: String, describe: () => undefined },
-    ).trim();
-
-  it('are described', () => {
-    expect(details('drop', { reason: 'corrupted' })).toBe('n1 -> n2  Vote  lost (corrupted)');
-    expect(details('hold')).toBe('n1 -> n2  Vote  blocked: link is clogged');
-    expect(details('replay')).toBe('n1 -> n2  Vote  duplicated; the copy arrives much later');
-    expect(details('damage', { type: 'Vote', term: 19 })).toBe('n1 -> n2  Vote  corrupted in flight:  { term: 19 }');
   });
 });

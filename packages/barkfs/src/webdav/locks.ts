@@ -5,7 +5,7 @@
 import { posix } from 'node:path';
 import { HttpError } from '../gateway/http-error.ts';
 import { encodePath, isWithin } from '../gateway/paths.ts';
-import { element, escapeXml } from './xml.ts';
+import { element, textNode } from './xml.ts';
 
 const MAX_LOCKS_PER_CLIENT = 1_000;
 
@@ -57,7 +57,7 @@ export function describeLock({ token, owner, path, isDeep, isShared, expiresAtMi
     'activelock',
     describeLockKind(isShared),
     element('depth', isDeep ? 'infinity' : '0'),
-    element('owner', escapeXml(owner)),
+    element('owner', textNode(owner)),
     element('timeout', `Second-${Math.ceil((expiresAtMillis - performance.now()) / 1_000)}`),
     element('locktoken', element('href', token)),
     element('lockroot', element('href', encodePath(path))),

@@ -7,7 +7,7 @@ import { encodePath } from '../gateway/paths.ts';
 import { checkConditions, etagOf } from './conditions.ts';
 import { headerOf, replyWithXml, xmlOf, type Exchange } from './exchange.ts';
 import { describeLock, describeLockKind, type Locks } from './locks.ts';
-import { element, elementsIn, escapeXml } from './xml.ts';
+import { element, elementsIn, emptyCopy } from './xml.ts';
 
 /** Browsers do not run such files, so an upload cannot read the token of whoever opens it. */
 export const CONTENT_TYPE = 'application/octet-stream';
@@ -65,10 +65,6 @@ function propertiesOf(entry: Entry, locks: Locks): Map<string, string> {
 
 function namedProperties(body: Element | undefined): Element[] {
   return body === undefined ? [] : elementsIn(body, 'prop').flatMap(({ children }) => Array.from(children));
-}
-
-function emptyCopy({ localName, namespaceURI }: Element): string {
-  return `<${localName} xmlns="${escapeXml(namespaceURI ?? '')}"/>`;
 }
 
 function propstat(status: number, properties: readonly string[]): string {

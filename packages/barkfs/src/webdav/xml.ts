@@ -1,5 +1,5 @@
 /** The XML of WebDAV. The parser neither loads nor expands entities that a document defines. */
-import { DOMParser, onErrorStopParsing, type Element } from '@xmldom/xmldom';
+import { DOMImplementation, DOMParser, onErrorStopParsing, XMLSerializer, type Element } from '@xmldom/xmldom';
 import { HttpError } from '../gateway/http-error.ts';
 
 export function parseXml(text: string): Element {
@@ -19,8 +19,16 @@ export function textIn(parent: Element, name: string): string | undefined {
   return elementsIn(parent, name)[0]?.textContent ?? undefined;
 }
 
-export function escapeXml(text: string): string {
-  return text.replace(/[<>&"]/g, (character) => `&#${character.charCodeAt(0)};`);
+const DOCUMENT = new DOMImplementation().createDocument(null, '');
+
+/** Returns a text as XML. */
+export function textNode(text: string): string {
+  return new XMLSerializer().serializeToString(DOCUMENT.createTextNode(text));
+}
+
+/** Returns an element with the same name and namespace, and without content, as XML. */
+export function emptyCopy({ localName, namespaceURI }: Element): string {
+  return new XMLSerializer().serializeToString(DOCUMENT.createElementNS(namespaceURI, localName!));
 }
 
 /** Returns one of WebDAV's elements. The content is XML. */

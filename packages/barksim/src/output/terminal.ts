@@ -1,6 +1,5 @@
 /** The streams of the command line. Results go to standard output, everything else to standard error. */
-import picocolors from 'picocolors';
-import { printable, type Style } from '@barksim/debugger';
+import { createPalette, printable, type Style } from '@barksim/debugger';
 
 const DEFAULT_WIDTH = 100;
 const MIN_WIDTH = 60;
@@ -38,8 +37,8 @@ export function createTerminal(
     output: stdout,
     errors: stderr,
     width: Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, stdout.columns ?? DEFAULT_WIDTH)),
-    style: styleFor(stdout, env),
-    errorStyle: styleFor(stderr, env),
+    style: createPalette(hasColor(stdout, env)),
+    errorStyle: createPalette(hasColor(stderr, env)),
     hasColor: hasColor(stdout, env),
     isWatched: stderr.isTTY === true && !isContinuousIntegration && env['TERM'] !== 'dumb',
     hasScreen: stdin.isTTY === true && stdout.isTTY === true && env['TERM'] !== 'dumb',
@@ -85,9 +84,4 @@ function hasColor(stream: NodeJS.WriteStream, env: NodeJS.ProcessEnv): boolean {
 
 function isSet(value: string | undefined): boolean {
   return value !== undefined && value !== '';
-}
-
-function styleFor(stream: NodeJS.WriteStream, env: NodeJS.ProcessEnv): Style {
-  const colors = picocolors.createColors(hasColor(stream, env));
-  return { bad: (text) => colors.red(text), strong: (text) => colors.bold(text), faint: (text) => colors.dim(text) };
 }

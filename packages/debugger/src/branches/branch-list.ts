@@ -1,6 +1,6 @@
 /** The branches of a run, by name. */
 import type { Timeline } from '@barksim/sim-core';
-import type { Change } from './change.ts';
+import type { BranchChange } from './change.ts';
 import { openBranch, runBranch, type Branch } from './run-branch.ts';
 
 export class BranchList {
@@ -12,14 +12,14 @@ export class BranchList {
   }
 
   /** Runs a branch. The name says what has changed, such as `drop-357`. Throws ChangeError if nothing can change. */
-  run(change: Change): string {
+  run(change: BranchChange): string {
     const branch = runBranch(this.#timeline, change);
     const name = this.#nameOf(change);
     this.#branches.set(name, branch);
     return name;
   }
 
-  #nameOf(change: Change): string {
+  #nameOf(change: BranchChange): string {
     const { plan, scenario, bug } = this.#timeline;
     switch (change.action) {
       case 'without':

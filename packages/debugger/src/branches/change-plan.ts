@@ -10,7 +10,7 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
-import { ChangeError, type Change } from './change.ts';
+import { ChangeError, type BranchChange } from './change.ts';
 
 export interface ChangedPlan {
   readonly plan: Plan;
@@ -21,7 +21,7 @@ export interface ChangedPlan {
 const CRASH_MICROS = SECOND;
 
 /** Throws ChangeError if the run has no such event, node or fault. */
-export function changePlan(timeline: Timeline, change: Change): ChangedPlan {
+export function changePlan(timeline: Timeline, change: BranchChange): ChangedPlan {
   const { plan } = timeline;
   if (change.action === 'without') {
     const fault = plan.faults[change.fault];
@@ -47,7 +47,7 @@ export function changePlan(timeline: Timeline, change: Change): ChangedPlan {
 
 function crashNode(
   timeline: Timeline,
-  { event, node, durationMicros = CRASH_MICROS }: Extract<Change, { readonly action: 'crash' }>,
+  { event, node, durationMicros = CRASH_MICROS }: Extract<BranchChange, { readonly action: 'crash' }>,
 ): ChangedPlan {
   const { plan } = timeline;
   const { nodes } = timeline.scenario.build(plan, timeline.bug);
@@ -70,7 +70,7 @@ function quietFrom({ scenario, plan, bug }: Timeline): Micros {
   return Math.min(scenario.build(plan, bug).quietFromMicros ?? Infinity, plan.liveness?.atMicros ?? Infinity);
 }
 
-type EventChange = Exclude<Change, { readonly action: 'without' | 'crash' | 'reseed' }>;
+type EventChange = Exclude<BranchChange, { readonly action: 'without' | 'crash' | 'reseed' }>;
 
 /** The actions of interventions on messages and timers. */
 const ACTIONS: Readonly<Record<EventChange['action'], Readonly<Record<string, Intervention['action']>>>> = {

@@ -4,7 +4,7 @@
  */
 import type { Micros, NodeId } from '@barksim/sim-core';
 
-export type Change =
+export type BranchChange =
   /** Loses the message that the event handled, or removes its timer. */
   | { readonly action: 'drop'; readonly event: number }
   /** Delays the message or timer. */

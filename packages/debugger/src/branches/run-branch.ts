@@ -14,12 +14,12 @@ import {
 } from '@barksim/sim-core';
 import { tellEvents } from '../story/tell-events.ts';
 import type { ToldEvent } from '../story/told-event.ts';
-import type { Change } from './change.ts';
+import type { BranchChange } from './change.ts';
 import { changePlan } from './change-plan.ts';
 
 /** Plain data. `openBranch` gives access to the events. */
 export interface Branch {
-  readonly change: Change;
+  readonly change: BranchChange;
   readonly plan: Plan;
   readonly untilMicros: Micros;
   readonly events: number;
@@ -34,7 +34,7 @@ export interface Branch {
 const EXTRA_MICROS = SECOND;
 
 /** Runs a branch of the run. Throws ChangeError if the run has nothing that the change could affect. */
-export function runBranch(timeline: Timeline, change: Change): Branch {
+export function runBranch(timeline: Timeline, change: BranchChange): Branch {
   const { plan, description } = changePlan(timeline, change);
   const untilMicros = endOfBranch(timeline, plan);
   const branch = timeline.withPlan(plan, untilMicros);

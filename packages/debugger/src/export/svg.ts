@@ -3,6 +3,7 @@
  * colors follow the theme of the reader.
  */
 import { formatMicros, targetsOf, type Fault } from '@barksim/sim-core';
+import { escapeMarkup } from '../rendering/markup.ts';
 import { nameRun } from '../report/run-name.ts';
 import { wrapped } from '../report/wrapped.ts';
 import type { RunStep } from '../story/run-step.ts';
@@ -139,7 +140,7 @@ export function toSvg(run: ExportedRun): string {
   return `${tag(
     'svg',
     { xmlns: 'http://www.w3.org/2000/svg', width: WIDTH, height, viewBox: `0 0 ${WIDTH} ${height}`, role: 'img' },
-    `\n${tag('title', {}, escape(`${violation.property}: ${violation.seen}`))}\n${parts.join('\n')}\n`,
+    `\n${tag('title', {}, escapeMarkup(`${violation.property}: ${violation.seen}`))}\n${parts.join('\n')}\n`,
   )}\n`;
 }
 
@@ -163,7 +164,7 @@ function labelBetween(x1: number, y1: number, x2: number, y2: number, name: stri
 }
 
 function textAt(x: number, y: number, kind: string, text: string): string {
-  return tag('text', { ...(kind !== '' && { class: kind }), x, y, dy: '0.35em' }, escape(text));
+  return tag('text', { ...(kind !== '' && { class: kind }), x, y, dy: '0.35em' }, escapeMarkup(text));
 }
 
 function tag(name: string, attributes: Readonly<Record<string, string | number>>, content?: string): string {
@@ -179,8 +180,4 @@ function round(value: number): number {
 
 function shortened(text: string, length: number): string {
   return text.length <= length ? text : `${text.slice(0, Math.max(1, Math.floor(length) - 1))}…`;
-}
-
-function escape(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

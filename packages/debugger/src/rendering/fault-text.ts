@@ -1,44 +1,24 @@
-/** Describes the fields of a fault, with the names of nodes and formatted times. Omits the kind. */
+/** Describes the fields of a fault, with the names of nodes and formatted times. */
 import { findFaultDefinition, formatMicros, type Fault, type FieldType } from '@barksim/sim-core';
 
-export interface FaultTextOptions {
-  readonly nameOf: (node: number) => string;
-  /** Formats all other values. */
-  readonly show: (value: unknown) => string;
-  /** Whether to include the start time, which a trace line already has. */
-  readonly withBeginning: boolean;
-}
+const TYPES_WITH_NODES: readonly (FieldType | undefined)[] = ['target', 'targets', 'groups', 'pairs'];
 
-export function describeFault(fault: Fault, options: FaultTextOptions): string {
+/** Omits the kind and the start, which the event of the fault has. `show` formats values that are not nodes or times. */
+export function describeFault(fault: Fault, nodeNames: readonly string[], show: (value: unknown) => string): string {
   const types = new Map(findFaultDefinition(fault.kind)?.fields.map(({ name, type }) => [name, type]));
-  const words: string[] = [];
-  for (const [field, value] of Object.entries(fault)) {
-    if (field === 'kind' || (field === 'at' && !options.withBeginning)) continue;
-    const isInstant = field === 'at' || field === 'until';
-    words.push(
-      `${field} ${isInstant ? formatMicros(value as number) : describeField(types.get(field), value, options)}`,
-    );
-  }
-  return words.join(', ');
+  return Object.entries(fault)
+    .filter(([field]) => field !== 'kind' && field !== 'at')
+    .map(([field, value]) => {
+      if (field === 'until') return `until ${formatMicros(value as number)}`;
+      return `${field} ${TYPES_WITH_NODES.includes(types.get(field)) ? describeTargets(value, nodeNames) : show(value)}`;
+    })
+    .join(', ');
 }
 
-function describeField(type: FieldType | undefined, value: unknown, { nameOf, show }: FaultTextOptions): string {
-  switch (type) {
-    case 'target':
-    case 'targets':
-    case 'groups':
-    case 'pairs':
-      return describeTargets(value, nameOf);
-    default:
-      return show(value);
-  }
-}
-
-function describeTargets(value: unknown, nameOf: (node: number) => string): string {
-  if (typeof value === 'number') return nameOf(value);
-  if (!Array.isArray(value)) return String(value);
+function describeTargets(value: unknown, nodeNames: readonly string[]): string {
+  if (!Array.isArray(value)) return (typeof value === 'number' ? nodeNames[value] : undefined) ?? String(value);
   if (value.length === 0) return 'all others';
   return value
-    .map((item) => (Array.isArray(item) ? `{${describeTargets(item, nameOf)}}` : describeTargets(item, nameOf)))
+    .map((item) => (Array.isArray(item) ? `{${describeTargets(item, nodeNames)}}` : describeTargets(item, nodeNames)))
     .join(' ');
 }

@@ -1,133 +1,140 @@
-/** Formats trace lines: an event on one line, and its effects below it. */
-import { formatMicros, type Fault, type TraceLine } from '@barksim/sim-core';
+/** Formats trace lines, for reports and for the debugger: an event on one line, and its effects indented below it. */
+import { EVENT_KINDS, formatMicros, type Fault, type TraceLine } from '@barksim/sim-core';
+import { printable } from '../report/printable.ts';
 import { visibleLength } from './columns.ts';
 import { describeFault } from './fault-text.ts';
-import type { Palette } from './palette.ts';
+import { PLAIN, type Palette, type Style } from './palette.ts';
 import { inOneLine, payloadInOneLine, textInOneLine } from './values.ts';
 
 export interface LineStyle {
   readonly palette: Palette;
   /** Maximum number of characters in a line. */
   readonly width: number;
-  readonly nameOf: (node: number) => string;
-  /** Describes a message or timer of a Node.js process. Returns undefined for other nodes. */
-  readonly describe: (payload: unknown, node: string) => string | undefined;
+  /** Indexed by node. Faults refer to nodes by index. */
+  readonly nodeNames: readonly string[];
+  /** Describes a message or timer in the words of its node. Returns undefined to show its fields. */
+  readonly describe?: (payload: unknown, node: string) => string | undefined;
 }
 
+const GAP = '  ';
 const DETAIL_INDENT = '       ';
 /** Minimum number of characters of a payload, even if the line then exceeds the width. */
 const MIN_PAYLOAD_WIDTH = 24;
 
-interface Wording {
-  readonly words: readonly string[];
-  /** Returns the end of the line, cut to the remaining width. */
-  readonly rest?: (width: number) => string;
-}
-
-/** `#4711  12.000345s  n2 <- n3  AppendEntries  { term: 3 }`. */
+/** Such as `#4711  12.000345s  n2 <- n3  AppendEntries  { term: 3 }`. */
 export function describeEvent(line: TraceLine, style: LineStyle): string {
-  const { palette, width } = style;
-  const { words, rest } = wordEvent(line, style);
-  return join([palette.heading(`#${line.i}`), palette.time(formatMicros(line.atMicros)), ...words], rest, width);
-}
-
-function wordEvent(line: TraceLine, style: LineStyle): Wording {
-  const { palette, nameOf } = style;
-  const node = palette.node(line.node ?? '');
-  const type = palette.type(line.type ?? '');
-  const payload = (rest: number): string => showPayload(line.data, line.node ?? '', style, rest);
-  switch (line.kind) {
-    case 'message':
-      return { words: [`${node} <- ${palette.node(line.from ?? '')}`, type], rest: payload };
-    case 'timer':
-      return { words: [node, `timer ${type}`], rest: payload };
-    case 'sync':
-      return { words: [node, 'sync ends'] };
-    case 'release':
-      return { words: [node, 'resumes work that awaited a sync'] };
-    case 'restart':
-      return { words: [node, 'restarts'] };
-    case 'fault':
-    case 'heal':
-      return { words: [`${line.kind} ${type}`], rest: (width) => faultInOneLine(line.data as Fault, nameOf, width) };
-    case 'fault-step':
-      return { words: [`fault ${type}: next step`] };
-    case 'deadline':
-      return { words: [`deadline ${type}`] };
-    case 'liveness':
-      return { words: [`liveness ${type}`], rest: payload };
-    default:
-      return { words: [node, line.kind, type] };
-  }
+  const { strong, time } = style.palette;
+  return describeAfter(`${strong(`#${line.i}`)}${GAP}${time(formatMicros(line.atMicros))}${GAP}`, line, style);
 }
 
 /** Describes an effect of an event, such as a sent message. */
-export function describeDetail(line: TraceLine, style: LineStyle): string {
-  const { words, rest } = wordDetail(line, style);
-  return DETAIL_INDENT + join(words, rest, style.width - DETAIL_INDENT.length);
+export function describeEffect(line: TraceLine, style: LineStyle): string {
+  return describeAfter(DETAIL_INDENT, line, style);
+}
+
+/** Describes a line without its index and time. The result has no control characters. */
+export function describeTraceLine(line: TraceLine, nodeNames: readonly string[]): string {
+  return printable(describeAfter('', line, { palette: PLAIN, width: Infinity, nodeNames }));
+}
+
+/** Aligns the indexes and times of the events, and cuts each line to the width. */
+export function formatTraceLines(
+  lines: readonly TraceLine[],
+  { style, width, nodeNames }: Pick<LineStyle, 'width' | 'nodeNames'> & { readonly style: Style },
+): string[] {
+  const indexWidth = Math.max(0, ...lines.map((line) => String(line.i).length));
+  const timeWidth = Math.max(0, ...lines.map((line) => formatMicros(line.atMicros).length));
+  return lines.map((line) => {
+    const isEvent = EVENT_KINDS.has(line.kind);
+    const index = `#${line.i}`.padStart(indexWidth + 1);
+    const position = `${GAP}${index}${GAP}${formatMicros(line.atMicros).padStart(timeWidth)}${GAP}`;
+    const margin = isEvent ? position : ' '.repeat(position.length) + GAP;
+    const whole = describeTraceLine(line, nodeNames);
+    const room = width - margin.length;
+    const text = whole.length <= room ? whole : `${whole.slice(0, Math.max(0, room - 3))}...`;
+    if (line.kind === 'violation') return margin + style.bad(text);
+    return isEvent ? style.faint(margin) + text : style.faint(margin + text);
+  });
 }
 
 /** Shows a message or timer of a node. */
 export function showPayload(payload: unknown, node: string, { describe }: LineStyle, width: number): string {
-  const text = describe(payload, node);
+  const text = describe?.(payload, node);
   return text === undefined ? payloadInOneLine(payload, width) : textInOneLine(text, width);
 }
 
-function wordDetail(line: TraceLine, style: LineStyle): Wording {
-  const { palette } = style;
+function describeAfter(margin: string, line: TraceLine, style: LineStyle): string {
+  const [words, rest] = wordLine(line, style);
+  const start = margin + words.filter((word) => visibleLength(word) > 0).join(GAP);
+  const end = rest?.(Math.max(MIN_PAYLOAD_WIDTH, style.width - visibleLength(start) - GAP.length)) ?? '';
+  return end === '' ? start : start + GAP + end;
+}
+
+/** `rest` returns the end of the line, cut to the remaining width. */
+type Wording = readonly [words: readonly string[], rest?: (width: number) => string];
+
+function wordLine(line: TraceLine, style: LineStyle): Wording {
+  const { palette, nodeNames } = style;
+  const { kind, data } = line;
   const node = palette.node(line.node ?? '');
-  const path = `${palette.node(line.from ?? '')} -> ${palette.node(line.to ?? '')}`;
+  const from = palette.node(line.from ?? '');
+  const link = `${from} -> ${palette.node(line.to ?? '')}`;
   const type = palette.type(line.type ?? '');
-  switch (line.kind) {
+  const fields = (width: number): string => payloadInOneLine(data, width);
+  const payload = (width: number): string => showPayload(data, line.node ?? line.from ?? '', style, width);
+  switch (kind) {
+    case 'message':
+      return [[`${node} <- ${from}`, type], payload];
+    case 'timer':
+      return [[node, `timer ${type}`], payload];
+    case 'sync':
+      return [[node, 'sync ends']];
+    case 'release':
+      return [[node, 'resumes work that awaited a sync']];
+    case 'restart':
+      return [[node, 'restarts']];
+    case 'fault':
+    case 'heal':
+      return [
+        [`${kind} ${type}`],
+        (width) => describeFault(data as Fault, nodeNames, (value) => inOneLine(value, width)),
+      ];
+    case 'fault-step':
+      return [[`fault ${type}: next step`]];
+    case 'deadline':
+    case 'liveness':
+      return [[`${kind} ${type}`], fields];
     case 'crash-point':
-      return { words: [node, `crashes at ${type}`] };
+      return [[node, `crashes at ${type}`]];
     case 'send':
-      return { words: [path, type], rest: (width) => showPayload(line.data, line.from ?? '', style, width) };
+      return [[link, type], payload];
     case 'drop':
-      return { words: [path, type, palette.removed(`lost (${dropReason(line.data)})`)] };
+      return [[link, type, palette.bad(`lost (${(data as { reason?: string } | undefined)?.reason})`)]];
     case 'duplicate':
-      return { words: [path, type, 'duplicated'] };
+      return [[link, type, 'duplicated']];
     case 'replay':
-      return { words: [path, type, 'duplicated; the copy arrives much later'] };
+      return [[link, type, 'duplicated; the copy arrives much later']];
     case 'hold':
-      return { words: [path, type, 'blocked: link is clogged'] };
+      return [[link, type, 'blocked: link is clogged']];
     case 'damage':
-      return {
-        words: [path, type, palette.removed('corrupted in flight:')],
-        rest: (width) => payloadInOneLine(line.data, width),
-      };
+      return [[link, type, palette.bad('corrupted in flight:')], fields];
     case 'note':
-      return { words: ['note:', String(line.data)] };
-    case 'invoke': {
-      const { id, operation } = line.data as { id: number; operation: unknown };
-      return { words: [node, `operation ${id} starts`], rest: (width) => inOneLine(operation, width) };
-    }
+      return [['note:', String(data)]];
+    case 'invoke':
     case 'return': {
-      const { id, result } = line.data as { id: number; result: unknown };
-      return { words: [node, `operation ${id} ends ${line.type ?? ''}`], rest: (width) => inOneLine(result, width) };
+      const { id, operation, result } = (data ?? {}) as { id?: number; operation?: unknown; result?: unknown };
+      const [what, value] = kind === 'invoke' ? ['starts', operation] : [`ends ${line.type}`, result];
+      return [[node, `operation ${id} ${what}`], (width) => inOneLine(value, width)];
     }
     case 'boot':
-      return { words: [node, 'boots'] };
+      return [[node, 'boots']];
     case 'exit':
-      return { words: [node, palette.removed(String(line.data))] };
+      return [[node, palette.bad(String(data))]];
     case 'sync-failed':
-      return { words: [node, palette.removed('sync failed: its writes are lost')] };
+      return [[node, palette.bad('sync failed: its writes are lost')]];
+    case 'violation':
+      return [[`violation of ${type}`]];
     default:
-      return { words: [line.kind, type], rest: (width) => payloadInOneLine(line.data, width) };
+      return [[node, kind, type], fields];
   }
-}
-
-function join(words: readonly string[], rest: Wording['rest'], width: number): string {
-  const start = words.filter((word) => word !== '').join('  ');
-  const end = rest?.(Math.max(MIN_PAYLOAD_WIDTH, width - visibleLength(start) - 2)) ?? '';
-  return end === '' ? start : `${start}  ${end}`;
-}
-
-function dropReason(data: unknown): string {
-  return String((data as { reason?: unknown } | undefined)?.reason ?? 'unknown reason');
-}
-
-/** Describes a fault without its kind. Cuts each value to the width. */
-export function faultInOneLine(fault: Fault, nameOf: (node: number) => string, width: number): string {
-  return describeFault(fault, { nameOf, show: (value) => inOneLine(value, width), withBeginning: true });
 }

@@ -1,6 +1,6 @@
 /** Formats the story of a failure. */
 import { formatMicros, type Story } from '@barksim/sim-core';
-import type { Style } from './style.ts';
+import type { Style } from '../rendering/palette.ts';
 import { wrapped } from './wrapped.ts';
 
 /** Returns the events, with index and time, and the nodes below them. */

@@ -1,11 +1,11 @@
 /** Describes a failure: the violated property, its story, and the command that reproduces it. */
 import { countFaults, formatMicros, type Failure } from '@barksim/sim-core';
+import { PLAIN, type Style } from '../rendering/palette.ts';
+import { formatTraceLines } from '../rendering/trace-lines.ts';
 import { withPrintableTexts } from './printable.ts';
 import { nameRun } from './run-name.ts';
 import { describeStarvation } from './starvation-text.ts';
 import { formatStory } from './story-text.ts';
-import { PLAIN, type Style } from './style.ts';
-import { formatTraceLines } from './trace-text.ts';
 import { wrapped } from './wrapped.ts';
 
 export interface ReportOptions {

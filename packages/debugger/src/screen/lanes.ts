@@ -52,7 +52,7 @@ export class Lanes {
   }
 
   draw({ header, arrival, losses }: RunStep, nodeNames: readonly string[]): string {
-    const { quiet, removed, type, heading } = this.#palette;
+    const { faint, bad, type, strong } = this.#palette;
     const signs = new Array<string>(this.width).fill(' ');
     const paints = new Array<Paint | undefined>(this.width);
     const put = (column: number, sign: string, paint: Paint | undefined): void => {
@@ -60,7 +60,7 @@ export class Lanes {
       signs[column] = sign;
       paints[column] = paint;
     };
-    if (this.#laneWidth > 0) for (const node of this.#nodes) put(this.#columnOf(node), '│', quiet);
+    if (this.#laneWidth > 0) for (const node of this.#nodes) put(this.#columnOf(node), '│', faint);
     const at = this.#columnOf(header.node);
     const from = this.#columnOf(arrival?.from);
     if (from >= 0 && at >= 0 && from !== at) {
@@ -75,10 +75,10 @@ export class Lanes {
       const step = Math.sign(this.#columnOf(loss.to) - start);
       // The arrow of the message that arrived is more important.
       if (start < 0 || signs[start + step] !== ' ') continue;
-      if (this.#laneWidth > MIN_LANE_WIDTH) put(start + step, '─', removed);
-      put(start + step * (this.#laneWidth > MIN_LANE_WIDTH ? 2 : 1), '×', removed);
+      if (this.#laneWidth > MIN_LANE_WIDTH) put(start + step, '─', bad);
+      put(start + step * (this.#laneWidth > MIN_LANE_WIDTH ? 2 : 1), '×', bad);
     }
-    put(at, '●', heading);
+    put(at, '●', strong);
     if (header.kind === 'fault' || header.kind === 'heal') {
       for (const target of targetsOf(header.data as Fault))
         if (typeof target === 'number')

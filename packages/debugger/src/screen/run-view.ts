@@ -203,33 +203,33 @@ export class RunView {
   }
 
   #drawHeader(): string[] {
-    const { heading, error, quiet } = this.#palette;
+    const { strong, error, faint } = this.#palette;
     const { timeline, position, end } = this.#cursor;
     const { violation } = timeline;
     const what = this.#rows === this.#all ? 'all events' : 'story';
     return [
-      `${heading(this.#description)}  ${quiet(`${what}, event ${position} of ${end}`)}`,
+      `${strong(this.#description)}  ${faint(`${what}, event ${position} of ${end}`)}`,
       violation === undefined ? 'No property was violated in this run.' : error(`✗ ${violation.seen}`),
     ];
   }
 
   #drawEvents(height: number): string[] {
     const { nodes } = this.#cursor.vocabulary;
-    const { heading, quiet, error } = this.#palette;
+    const { strong, faint, error } = this.#palette;
     const numberWidth = String(this.#cursor.end).length + 2;
     const shown = this.#rows === this.#story ? this.#storyNodes : nodes;
     const lanes = new Lanes(shown, this.#palette, this.#size.columns - numberWidth - 2);
     const selected = this.#rows.rowOf(this.#cursor.position);
     const first = Math.max(0, Math.min(selected - (height >> 1), this.#rows.count - height));
-    const lines = [' '.repeat(numberWidth + 1) + heading(lanes.heading)];
+    const lines = [' '.repeat(numberWidth + 1) + strong(lanes.heading)];
     for (let row = first; row < Math.min(first + height, this.#rows.count); row += 1) {
       const step = this.#rows.at(row);
       const isViolation = step.index === this.#cursor.timeline.violation?.eventIndex;
       const number = `#${step.index}`.padStart(numberWidth - 1);
       const text = `${isViolation ? '✗ ' : ''}${step.sentences.map((sentence) => sentence.text).join('; ')}`;
-      const paint = isViolation ? error : row === selected ? heading : step.isMinor ? quiet : undefined;
+      const paint = isViolation ? error : row === selected ? strong : step.isMinor ? faint : undefined;
       lines.push(
-        `${row === selected ? heading('›') : ' '}${quiet(number)} ${lanes.draw(step, nodes)} ${paint?.(text) ?? text}`,
+        `${row === selected ? strong('›') : ' '}${faint(number)} ${lanes.draw(step, nodes)} ${paint?.(text) ?? text}`,
       );
     }
     while (lines.length <= height) lines.push('');
@@ -244,7 +244,7 @@ export class RunView {
     const title = `── #${position}  ${formatMicros(event.atMicros)} `;
     const more = hidden === 0 ? '' : ` space: ${hidden} more ${hidden === 1 ? 'line' : 'lines'} ──`;
     const separator = title.padEnd(this.#size.columns - more.length, '─') + more;
-    return [this.#palette.quiet(separator), ...all.slice(this.#scrolled, this.#scrolled + height)];
+    return [this.#palette.faint(separator), ...all.slice(this.#scrolled, this.#scrolled + height)];
   }
 
   #describeEvent(): readonly string[] {
@@ -255,10 +255,10 @@ export class RunView {
     const commands = timeline.hasCheckpoints ? ['changed', 'why', 'state'] : ['why', 'message', 'state'];
     const answerTo = (command: string): readonly string[] =>
       command === 'why' && position > LAST_EVENT_WITH_WHY && timeline.hasCheckpoints
-        ? [this.#palette.quiet('w: why this event happened')]
+        ? [this.#palette.faint('w: why this event happened')]
         : this.#session.execute(command).lines;
     const lines = [
-      ...sentences.map(({ text }) => this.#palette.heading(text)),
+      ...sentences.map(({ text }) => this.#palette.strong(text)),
       ...losses.map(({ name, to }) => `lost: ${name} to ${to}`),
       ...(violation?.eventIndex === position ? [`expected: ${violation.expected}`, `seen: ${violation.seen}`] : []),
       ...(header.node === undefined ? [] : commands.flatMap(answerTo)),
@@ -270,6 +270,6 @@ export class RunView {
   #drawFooter(): string {
     if (this.#prompt.isOpen) return `:${this.#prompt.text}█`;
     const other = this.#story === undefined ? '' : `  tab ${this.#rows === this.#all ? 'story' : 'all events'}`;
-    return this.#palette.quiet(`↑↓ event  ← cause  → effect${other}  : command  ? help  q quit`);
+    return this.#palette.faint(`↑↓ event  ← cause  → effect${other}  : command  ? help  q quit`);
   }
 }

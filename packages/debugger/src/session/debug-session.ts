@@ -11,7 +11,7 @@ import { CommandError, type CommandContext } from './command.ts';
 import { COMMANDS, findCommand, quit } from './commands/command-table.ts';
 import { describeViolation, showPosition } from './commands/show-position.ts';
 
-export interface Answer {
+export interface CommandAnswer {
   readonly lines: readonly string[];
   /** Whether the command is unknown or has invalid arguments. */
   readonly isInvalid: boolean;
@@ -53,10 +53,10 @@ export class DebugSession {
   }
 
   prompt(): string {
-    return this.#context.style.palette.prompt(`(${this.#context.cursor.position}) `);
+    return this.#context.style.palette.strong(`(${this.#context.cursor.position}) `);
   }
 
-  execute(line: string): Answer {
+  execute(line: string): CommandAnswer {
     const [name, ...words] = splitWords(line);
     if (name === undefined) return { lines: [], isInvalid: false, isEnd: false };
     try {
@@ -77,7 +77,7 @@ export class DebugSession {
   }
 
   /** Repeats the last command if it was a navigation command. */
-  repeat(): Answer {
+  repeat(): CommandAnswer {
     return this.execute(this.#lastNavigation);
   }
 

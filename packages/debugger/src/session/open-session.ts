@@ -21,7 +21,7 @@ export function openSession(target: DebugTarget, hasColor: boolean, width: () =>
     get width() {
       return width();
     },
-    nameOf: (node) => cursor.nameOf(node),
+    nodeNames: cursor.vocabulary.nodes,
     describe: (payload, node) => cursor.inspectors.get(node)?.describe?.(payload as Typed),
   });
   return { cursor, session, palette };

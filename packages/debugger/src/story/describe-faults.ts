@@ -37,11 +37,11 @@ export function describeFaults(
     .filter(({ fault, status }) => (status === 'active' || status === 'over') && isRelevant(fault, relevant))
     .map(({ fault }) => fault)
     .sort((a, b) => Number(isHarmful(a)) - Number(isHarmful(b)) || a.at - b.at);
-  const nameOf = (node: number): string => world.view.nameOf(node);
+  const nodeNames = world.nodes.map(({ name }) => name);
   return active.slice(-MAX_FAULTS).flatMap((fault) => {
     const event = events.find(({ atMicros, header }) => atMicros === fault.at && header.type === fault.kind);
     if (event === undefined) return [];
-    return [{ eventIndex: event.index, atMicros: fault.at, text: faultInWords(fault, nameOf) }];
+    return [{ eventIndex: event.index, atMicros: fault.at, text: faultInWords(fault, nodeNames) }];
   });
 }
 
@@ -83,8 +83,8 @@ function isRelevant(fault: Fault, relevant: RelevantFaults | undefined): boolean
 }
 
 /** Such as `Fault crash: nodes n1, until 1.500000s`. */
-export function faultInWords(fault: Fault, nameOf: (node: number) => string): string {
-  return `Fault ${fault.kind}: ${describeFault(fault, { nameOf, show: describeValue, withBeginning: false })}`;
+export function faultInWords(fault: Fault, nodeNames: readonly string[]): string {
+  return `Fault ${fault.kind}: ${describeFault(fault, nodeNames, describeValue)}`;
 }
 
 function isHarmful({ kind }: Fault): boolean {

@@ -128,7 +128,7 @@ export class RunNarrator {
   }
 
   #describeSystemEvent({ kind, type, data }: TraceLine): string {
-    if (kind === 'fault') return faultInWords(data as Fault, (node) => this.#nodeNames[node] as string);
+    if (kind === 'fault') return faultInWords(data as Fault, this.#nodeNames);
     if (kind === 'heal') return `Fault ${type} ends`;
     return kind === 'deadline' ? `The deadline of ${type} passes` : `${kind} ${type}`;
   }

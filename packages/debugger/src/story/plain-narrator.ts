@@ -8,7 +8,7 @@ import {
   type Sentence,
   type TraceLine,
 } from '@barksim/sim-core';
-import { changesBetween, describeOperand, describeOperation, describeValue, type Change } from './values.ts';
+import { changesBetween, describeOperand, describeOperation, describeValue, type ValueDifference } from './values.ts';
 
 const MAX_CHANGES = 3;
 /** Ids of timers change all the time, and mean nothing to a reader. */
@@ -124,7 +124,7 @@ function describeHandler({ header, node, hasBooted, before, after, lines }: Narr
   return [{ text: `${node} handles ${cause}: ${texts.join(', ')}`, importance: 2 }];
 }
 
-function toldChanges(before: unknown, after: unknown): Change[] {
+function toldChanges(before: unknown, after: unknown): ValueDifference[] {
   return changesBetween(before, after).filter(({ path }) => !TIMER.test(path));
 }
 
@@ -134,7 +134,7 @@ function describeMessage({ type, data }: TraceLine): string {
   return Object.keys(content).length === 0 || text.length > MAX_CONTENT_LENGTH ? String(type) : `${type} ${text}`;
 }
 
-function describeChange({ path, before, after }: Change): string {
+function describeChange({ path, before, after }: ValueDifference): string {
   return before === undefined
     ? `${path} is ${describeValue(after)}`
     : `${path} changes from ${describeValue(before)} to ${describeValue(after)}`;

@@ -29,7 +29,7 @@ export function describeOperation(operation: unknown): string {
   ].join(' ');
 }
 
-export interface Change {
+export interface ValueDifference {
   readonly path: string;
   readonly before: unknown;
   readonly after: unknown;
@@ -40,7 +40,7 @@ const MAX_DEPTH = 3;
 const INDEX = /^(0|[1-9]\d{0,14})$/;
 
 /** Returns the values that differ, such as `leader`, `values["x"]` or `replicas[1].version`. */
-export function changesBetween(before: unknown, after: unknown, path = '', depth = 0): Change[] {
+export function changesBetween(before: unknown, after: unknown, path = '', depth = 0): ValueDifference[] {
   if (Object.is(before, after)) return [];
   const [left, right] = [entriesOf(before), entriesOf(after)];
   if (left === undefined || right === undefined || depth === MAX_DEPTH) return [{ path, before, after }];

@@ -4,6 +4,7 @@
  */
 import type { CheckReport, ModelRow } from '@barksim/checkers';
 import type { ChartBar, HistoryChart } from '@barksim/checkers/internal';
+import { escapeMarkup } from '@barksim/debugger';
 import { PAGE_SCRIPT, PAGE_STYLE } from './page-assets.ts';
 
 const LANE_HEIGHT = 46;
@@ -25,15 +26,15 @@ export function renderHistoryPage(report: CheckReport, chart: HistoryChart): str
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escapeText(title)}: ${verdict}</title>
+<title>${escapeMarkup(title)}: ${verdict}</title>
 <style>${PAGE_STYLE}</style>
 </head>
 <body>
 <header>
-<h1>${escapeText(title)} <span class="verdict ${verdict}">${verdict}</span></h1>
-<p>${escapeText(summary)}</p>
+<h1>${escapeMarkup(title)} <span class="verdict ${verdict}">${verdict}</span></h1>
+<p>${escapeMarkup(summary)}</p>
 </header>
-${explanation === '' ? '' : `<section class="why"><h2>Why</h2><p>${escapeText(explanation)}</p></section>`}
+${explanation === '' ? '' : `<section class="why"><h2>Why</h2><p>${escapeMarkup(explanation)}</p></section>`}
 <section class="chart"><h2>History</h2>
 ${legend(chart)}
 ${drawChart(chart)}
@@ -62,14 +63,14 @@ function legend(chart: HistoryChart): string {
 
 function list(heading: string, entries: readonly string[]): string {
   if (entries.length === 0) return '';
-  return `<section><h2>${heading}</h2><ol>${entries.map((entry) => `<li>${escapeText(entry)}</li>`).join('')}</ol></section>`;
+  return `<section><h2>${heading}</h2><ol>${entries.map((entry) => `<li>${escapeMarkup(entry)}</li>`).join('')}</ol></section>`;
 }
 
 function modelTable(models: readonly ModelRow[]): string {
   if (models.length === 0) return '';
   const rows = models.map(
     ({ model, holds, explanation = '' }, row) =>
-      `<tr><td>${escapeText(model)}</td><td class="${holds}">${holds}</td><td>${explanation !== '' && explanation === models[row - 1]?.explanation ? 'same as above' : escapeText(explanation)}</td></tr>`,
+      `<tr><td>${escapeMarkup(model)}</td><td class="${holds}">${holds}</td><td>${explanation !== '' && explanation === models[row - 1]?.explanation ? 'same as above' : escapeMarkup(explanation)}</td></tr>`,
   );
   return `<section><h2>Models</h2><table><thead><tr><th>model</th><th>holds</th><th>why</th></tr></thead><tbody>${rows.join('')}</tbody></table></section>`;
 }
@@ -98,7 +99,7 @@ function drawChart(chart: HistoryChart): string {
     const height = LANE_HEIGHT + (rows - 1) * ROW_HEIGHT;
     const stripe = number % 2 === 0 ? 'even' : 'odd';
     names.push(
-      `<rect class="lane ${stripe}" x="0" y="${y}" width="${NAME_WIDTH}" height="${height}"/><text class="name" x="8" y="${y + 27}">${escapeText(lane.name)}</text>`,
+      `<rect class="lane ${stripe}" x="0" y="${y}" width="${NAME_WIDTH}" height="${height}"/><text class="name" x="8" y="${y + 27}">${escapeMarkup(lane.name)}</text>`,
     );
     parts.push(`<rect class="lane ${stripe}" x="0" y="${y}" width="${width}" height="${height}"/>`);
     for (const { bar, row } of placed)
@@ -169,10 +170,6 @@ function drawBar(bar: ChartBar, x: number, end: number, y: number, statesMet: re
   const classes = ['bar', bar.role, bar.isWitness ? 'witness' : '', isOpen ? 'pending' : '']
     .filter((name) => name !== '')
     .join(' ');
-  const detail = escapeText(`${bar.text}${states}${why}`);
-  return `<g class="${classes}" tabindex="0" data-detail="${detail}"><title>${detail}</title><rect x="${x.toFixed(1)}" y="${y}" width="${width.toFixed(1)}" height="20" rx="4"/><text x="${(x + 5).toFixed(1)}" y="${y + 14}">${escapeText(text)}</text></g>`;
-}
-
-function escapeText(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+  const detail = escapeMarkup(`${bar.text}${states}${why}`);
+  return `<g class="${classes}" tabindex="0" data-detail="${detail}"><title>${detail}</title><rect x="${x.toFixed(1)}" y="${y}" width="${width.toFixed(1)}" height="20" rx="4"/><text x="${(x + 5).toFixed(1)}" y="${y + 14}">${escapeMarkup(text)}</text></g>`;
 }

@@ -1,6 +1,7 @@
 /** Renders the page of a failure: one HTML file that needs no network. */
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
+import { escapeMarkup } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 import { APP_ID, CONTENT_ID, SIMULATOR_ID, type PageContent } from '../page/page-content.ts';
 
@@ -20,7 +21,7 @@ export function renderPage(content: PageContent, { styles, program, simulator, n
   const { violation, scenario, story } = failure;
   const lines = story?.lines.map(
     ({ eventIndex, atMicros, text }) =>
-      `<li><b>#${eventIndex}</b> <time>${formatMicros(atMicros)}</time> ${escapeHtml(text)}</li>`,
+      `<li><b>#${eventIndex}</b> <time>${formatMicros(atMicros)}</time> ${escapeMarkup(text)}</li>`,
   );
   const policy = [
     "default-src 'none'",
@@ -34,13 +35,13 @@ export function renderPage(content: PageContent, { styles, program, simulator, n
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width">
-<title>${escapeHtml(`${violation.property} in ${scenario}`)}</title>
+<title>${escapeMarkup(`${violation.property} in ${scenario}`)}</title>
 <style>${styles}</style>
 </head>
 <body>
 <div id="${APP_ID}"><main class="plain">
-<h1><small>Must hold</small> <span>${escapeHtml(violation.expected)}</span> <small>Seen</small> <b class="bad">${escapeHtml(violation.seen)}</b></h1>
-<p class="meta">${escapeHtml(`${violation.property} · ${name}`)} · <code>${escapeHtml(command)}</code></p>
+<h1><small>Must hold</small> <span>${escapeMarkup(violation.expected)}</span> <small>Seen</small> <b class="bad">${escapeMarkup(violation.seen)}</b></h1>
+<p class="meta">${escapeMarkup(`${violation.property} · ${name}`)} · <code>${escapeMarkup(command)}</code></p>
 <ol>
 ${lines?.join('\n') ?? ''}
 </ol>
@@ -54,10 +55,6 @@ ${notices.replaceAll('-->', '')}
 </body>
 </html>
 `;
-}
-
-function escapeHtml(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 }
 
 function renderData(id: string, text: string): string {

@@ -15,10 +15,10 @@ export interface FailureRun {
   /** The command that runs the failure again. */
   readonly command: string;
   /** The run itself, if the page cannot execute it. */
-  readonly recording?: Recording;
+  readonly recording?: RecordedPageRun;
 }
 
-export interface Recording {
+export interface RecordedPageRun {
   readonly run: PageRun;
   /** Details of the last events. */
   readonly details: readonly EventDetails[];

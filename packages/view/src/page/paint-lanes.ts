@@ -1,6 +1,6 @@
 /** Draws a lane for each node, the messages between them, and the events in view. */
 import type { PageEvent, PageRun, PhaseKind } from '../run/page-run.ts';
-import type { Palette } from './palette.ts';
+import type { PageColors } from './palette.ts';
 import { findLastAtMost, type Row } from './rows.ts';
 
 export interface LaneScene {
@@ -13,7 +13,7 @@ export interface LaneScene {
   readonly width: number;
   readonly height: number;
   readonly scrollTop: number;
-  readonly palette: Palette;
+  readonly palette: PageColors;
   /** Distance of an event from the top of its row. */
   readonly anchor: number;
   readonly font: string;

@@ -2,7 +2,7 @@
 import type { RiskPoint } from '@barksim/debugger';
 import type { Micros } from '@barksim/sim-core';
 import type { PageRun } from '../run/page-run.ts';
-import type { Palette } from './palette.ts';
+import type { PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
 
 export interface StripScene {
@@ -13,7 +13,7 @@ export interface StripScene {
   readonly from: Micros;
   readonly to: Micros;
   readonly width: number;
-  readonly palette: Palette;
+  readonly palette: PageColors;
   readonly font: string;
 }
 
@@ -111,7 +111,7 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
 /** Draws how likely the violation was, from left to right. */
 function paintRisk(
   g: CanvasRenderingContext2D,
-  palette: Palette,
+  palette: PageColors,
   points: readonly (readonly [x: number, share: number])[],
 ): void {
   const [first] = points;

@@ -2,11 +2,11 @@
 
 const NAMES = ['paper', 'ink', 'soft', 'faint', 'line', 'accent', 'busy', 'bad', 'good', 'fault'] as const;
 
-export type Palette = Readonly<Record<(typeof NAMES)[number], string>>;
+export type PageColors = Readonly<Record<(typeof NAMES)[number], string>>;
 
-export function readPalette(): Palette {
+export function readPalette(): PageColors {
   const style = getComputedStyle(document.documentElement);
-  return Object.fromEntries(NAMES.map((name) => [name, style.getPropertyValue(`--${name}`).trim()])) as Palette;
+  return Object.fromEntries(NAMES.map((name) => [name, style.getPropertyValue(`--${name}`).trim()])) as PageColors;
 }
 
 /** Sets the size of a canvas in CSS pixels. Returns its context, cleared and scaled to the screen. */

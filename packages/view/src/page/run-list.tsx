@@ -5,7 +5,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { formatMicros } from '@barksim/sim-core';
 import type { PageEvent } from '../run/page-run.ts';
 import { paintLanes } from './paint-lanes.ts';
-import { prepareCanvas, type Palette } from './palette.ts';
+import { prepareCanvas, type PageColors } from './palette.ts';
 import { arrangeRows, describeGap, findLastAtMost, type Row } from './rows.ts';
 import type { PageState } from './state.ts';
 import { TextMeasure } from './text-height.ts';
@@ -42,7 +42,7 @@ function layOut(width: number, height: number, nodeCount: number, rem: number): 
   return { rem, width, height, lanes, textLeft: left + step * nodeCount + 0.6 * rem };
 }
 
-export function RunList({ state, palette }: { state: PageState; palette: ReadonlySignal<Palette> }): JSX.Element {
+export function RunList({ state, palette }: { state: PageState; palette: ReadonlySignal<PageColors> }): JSX.Element {
   const list = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSignal({ width: 0, height: 0, rem: 16 });

@@ -5,7 +5,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Micros } from '@barksim/sim-core';
 import type { PageRun } from '../run/page-run.ts';
 import { paintStrip, STRIP_LEFT, STRIP_RIGHT, stripHeight } from './paint-strip.ts';
-import { prepareCanvas, type Palette } from './palette.ts';
+import { prepareCanvas, type PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
 import type { PageState } from './state.ts';
 
@@ -23,7 +23,7 @@ function wholeRun({ events, endMicros }: PageRun): TimeSpan {
   return { from: Math.max(0, from), to: Math.max(1, endMicros) };
 }
 
-export function RunStrip({ state, palette }: { state: PageState; palette: ReadonlySignal<Palette> }): JSX.Element {
+export function RunStrip({ state, palette }: { state: PageState; palette: ReadonlySignal<PageColors> }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const cursor = useRef<HTMLDivElement>(null);
   const width = useSignal(0);

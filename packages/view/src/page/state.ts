@@ -1,6 +1,6 @@
 /** The state of the page. Components read the signals, and call the functions. */
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { Change, RiskPoint } from '@barksim/debugger';
+import type { BranchChange, RiskPoint } from '@barksim/debugger';
 import type { EventDetails, PageEvent, PageRun } from '../run/page-run.ts';
 import type { OpenRun } from '../simulator/simulator.ts';
 import type { FailureRun, PageContent } from './page-content.ts';
@@ -84,7 +84,7 @@ export class PageState {
   }
 
   /** Runs the active run with one change, in a new tab. */
-  async branch(change: Change): Promise<void> {
+  async branch(change: BranchChange): Promise<void> {
     const { open, source } = this.tab.value;
     if (open === undefined) return;
     const branch = await this.#wait(this.#simulator.branch(open.id, change));

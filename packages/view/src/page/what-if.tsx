@@ -1,5 +1,5 @@
 /** Changes that the reader can try at the selected event. Each runs as a branch. */
-import type { Change } from '@barksim/debugger';
+import type { BranchChange } from '@barksim/debugger';
 import type { JSX } from 'preact';
 import type { PageEvent, PageRun } from '../run/page-run.ts';
 import type { PageState } from './state.ts';
@@ -24,7 +24,7 @@ export function WhatIf({ state, event }: { state: PageState; event: PageEvent })
 function changesAt(
   { index: event, kind, node, from, atMicros, type }: PageEvent,
   { nodeNames, faults }: PageRun,
-): readonly (readonly [question: string, change: Change])[] {
+): readonly (readonly [question: string, change: BranchChange])[] {
   if (kind === 'fault') {
     const fault = faults.find((other) => other.atMicros === atMicros && other.kind === type);
     return fault === undefined ? [] : [['this fault had not occurred', { action: 'without', fault: fault.position }]];

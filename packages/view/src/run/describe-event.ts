@@ -31,7 +31,7 @@ export class EventDescriber {
     this.#session = new DebugSession(this.#cursor, {
       palette: createPalette(false),
       width: DISK_WIDTH,
-      nameOf: (node) => this.#cursor.nameOf(node),
+      nodeNames: this.#cursor.vocabulary.nodes,
       describe: () => undefined,
     });
   }

@@ -139,8 +139,7 @@ class RunRecorder {
   }
 
   #describeFault(fault: Fault): string {
-    const nameOf = (node: number): string => this.nodeNames[node] as string;
-    return describeFault(fault, { nameOf, show: String, withBeginning: false });
+    return describeFault(fault, this.nodeNames, String);
   }
 
   /** Call this after every event. */

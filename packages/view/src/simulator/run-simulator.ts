@@ -6,7 +6,7 @@ import {
   runBranch,
   summarizeDecision,
   withStory,
-  type Change,
+  type BranchChange,
 } from '@barksim/debugger';
 import { failureFileName, formatFailure, Timeline, type Failure, type Scenario } from '@barksim/sim-core/internal';
 import { EventDescriber } from '../run/describe-event.ts';
@@ -47,7 +47,7 @@ export class RunSimulator implements Simulator {
     return this.#add(new Timeline(this.#scenario, seed, options), failure);
   }
 
-  branch(run: number, change: Change): OpenBranch {
+  branch(run: number, change: BranchChange): OpenBranch {
     const { timeline, failure } = this.#open[run]!;
     const branch = runBranch(timeline, change);
     const { sentence, firstDifference, plan, untilMicros } = branch;

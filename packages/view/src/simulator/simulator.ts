@@ -1,5 +1,5 @@
 /** Requests of the page to the simulator. A worker in the page replies, or a recording if the run needs Node.js. */
-import type { Change, Decision } from '@barksim/debugger';
+import type { BranchChange, Decision } from '@barksim/debugger';
 import type { Failure } from '@barksim/sim-core';
 import type { EventDetails, PageRun } from '../run/page-run.ts';
 
@@ -8,7 +8,7 @@ export interface Simulator {
   /** `run` is the id of an open run. */
   describe(run: number, event: number): EventDetails;
   /** Runs the open run with one change. */
-  branch(run: number, change: Change): OpenBranch;
+  branch(run: number, change: BranchChange): OpenBranch;
   /** Returns the failure file of a run that violates a property. */
   save(run: number): FailureFile;
   /** Finds the event that decided the violation. Takes some seconds. */

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { didYouMean, FAULT_KINDS, formatFailure, SECOND, type Fault, type Timeline } from '@barksim/sim-core';
 import type { Branch } from '../../branches/run-branch.ts';
-import { ChangeError, type Change } from '../../branches/change.ts';
+import { ChangeError, type BranchChange } from '../../branches/change.ts';
 import { failureIn } from '../../failure-in.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
 import { CommandError, type Command, type CommandContext } from '../command.ts';
@@ -43,7 +43,7 @@ const branch: Command = {
   },
 };
 
-function parseChange(context: CommandContext, [action, detail]: readonly string[]): Change {
+function parseChange(context: CommandContext, [action, detail]: readonly string[]): BranchChange {
   const { cursor } = context;
   const event = cursor.position;
   switch (action) {
@@ -95,7 +95,7 @@ function findFault({ cursor }: CommandContext, kind: string | undefined): number
 }
 
 function describeBranch({ branches, style }: CommandContext, name: string): string {
-  return `${style.palette.heading(name)}  ${branches.find(name)!.sentence}`;
+  return `${style.palette.strong(name)}  ${branches.find(name)!.sentence}`;
 }
 
 const branches: Command = {

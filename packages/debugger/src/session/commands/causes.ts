@@ -29,12 +29,11 @@ const why: Command = {
     const { cause, reads } = explainEvent(cursor.timeline, event);
     // State that has not changed for long explains nothing.
     const writes = reads.filter(({ index }) => index > 0);
-    const { heading } = style.palette;
+    const { strong } = style.palette;
     const shown = [describeAt(context, event)];
     if (!cursor.timeline.hasCheckpoints) return [...shown, ...describeOrigins(context, cause)];
-    if (cause !== undefined)
-      shown.push(heading(`the event that ${cause.how}`), `  ${describeAt(context, cause.index)}`);
-    if (writes.length > 0) shown.push(heading('the events that last changed what its handler read'));
+    if (cause !== undefined) shown.push(strong(`the event that ${cause.how}`), `  ${describeAt(context, cause.index)}`);
+    if (writes.length > 0) shown.push(strong('the events that last changed what its handler read'));
     for (const write of writes.slice(0, WRITES_SHOWN)) shown.push(...describeWrite(context, write));
     if (writes.length > WRITES_SHOWN) shown.push(`  and ${writes.length - WRITES_SHOWN} earlier events`);
     return shown;
@@ -53,19 +52,19 @@ function describeOrigins(context: CommandContext, cause: Cause | undefined): str
     if (!isRoutine) origins.push(`  ${describeAt(context, index)}`);
     index = event.cause?.index;
   }
-  return origins.length === 0 ? [] : [style.palette.heading('the events that led to it'), ...origins];
+  return origins.length === 0 ? [] : [style.palette.strong('the events that led to it'), ...origins];
 }
 
 function describeWrite(context: CommandContext, { index, paths }: StateWrite): string[] {
   const more = paths.length > PATHS_SHOWN ? ` and ${paths.length - PATHS_SHOWN} more` : '';
   const changed = `${paths.slice(0, PATHS_SHOWN).map(formatPath).join(', ')}${more}`;
-  return [`  ${describeAt(context, index)}`, `       ${context.style.palette.quiet(changed)}`];
+  return [`  ${describeAt(context, index)}`, `       ${context.style.palette.faint(changed)}`];
 }
 
 function describeAt({ cursor, style }: CommandContext, event: number): string {
   const header = cursor.headerAt(event);
   if (header !== undefined) return describeEvent(header, style);
-  return `${style.palette.heading('#0')}  start: all nodes have booted`;
+  return `${style.palette.strong('#0')}  start: all nodes have booted`;
 }
 
 const blame: Command = {

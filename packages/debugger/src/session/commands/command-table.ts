@@ -34,10 +34,10 @@ const help: Command = {
   examples: ['help', 'help next'],
   run({ style, cursor }, words) {
     const name = words[0];
-    if (name === undefined) return listCommands(style.palette.heading);
+    if (name === undefined) return listCommands(style.palette.strong);
     const command = findCommand(name);
     const lines = [
-      style.palette.heading(command.usage),
+      style.palette.strong(command.usage),
       `  ${command.summary}`,
       ...command.details.map((line) => `  ${line}`),
     ];

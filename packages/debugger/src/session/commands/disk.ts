@@ -49,17 +49,17 @@ function describeLog(name: string, log: LogSave, maxRecords: number, { style }: 
   const durableExtent = durable.length === 0 ? 'none' : `${durableFirstIndex}..${durableLast}`;
   const lines = [`  log ${style.palette.type(name)}  ${extent}, durable: ${durableExtent}`];
   const from = Math.max(0, records.length - maxRecords);
-  if (from > 0) lines.push(style.palette.quiet(`    ${from} earlier ${from === 1 ? 'record' : 'records'}`));
+  if (from > 0) lines.push(style.palette.faint(`    ${from} earlier ${from === 1 ? 'record' : 'records'}`));
   for (let at = from; at < records.length; at += 1) {
     const index = firstIndex + at;
     const isDurable = index <= durableLast && durable[index - durableFirstIndex] === records[at];
     const damage = log.damage?.find((one) => one.index === index);
     const mark =
       damage !== undefined
-        ? style.palette.removed(`  (${damage.code} on read: ${damage.label})`)
+        ? style.palette.bad(`  (${damage.code} on read: ${damage.label})`)
         : isDurable
           ? ''
-          : style.palette.removed('  (not durable)');
+          : style.palette.bad('  (not durable)');
     lines.push(`    ${index}  ${inOneLine(records[at], style.width - 24)}${mark}`);
   }
   return lines;
@@ -71,13 +71,13 @@ function describeCells(saved: DiskSave, { style }: CommandContext): string[] {
     const lines = [`  cell ${style.palette.type(name)}  ${value}`];
     if (cell.value !== cell.durable) {
       const durable = cell.durable === undefined ? 'none' : inOneLine(cell.durable, style.width - 24);
-      lines.push(style.palette.removed(`    not durable; durable value: ${durable}`));
+      lines.push(style.palette.bad(`    not durable; durable value: ${durable}`));
     }
     const damage = cell.damage?.at(-1);
     if (damage !== undefined) {
       const seen =
         damage.code === null ? `reads as ${inOneLine(damage.value, style.width - 24)}` : `${damage.code} on read`;
-      lines.push(style.palette.removed(`    damaged (${damage.label}): ${seen}`));
+      lines.push(style.palette.bad(`    damaged (${damage.label}): ${seen}`));
     }
     return lines;
   });
@@ -90,14 +90,14 @@ function describeFiles(saved: DiskSave, { style }: CommandContext): string[] {
     ];
     if (!areEqual(file.bytes, file.durable)) {
       lines.push(
-        style.palette.removed(
+        style.palette.bad(
           `    not durable; durable content: ${file.durable === undefined ? 'none' : `${extentOf(file.durable)}  ${startOf(file.durable)}`}`,
         ),
       );
     }
     for (const { label, offset, length, bytes } of file.damage ?? []) {
       const seen = bytes === null ? 'EIO on read' : `reads as ${startOf(bytes)}`;
-      lines.push(style.palette.removed(`    damaged (${label}): bytes ${offset} to ${offset + length}, ${seen}`));
+      lines.push(style.palette.bad(`    damaged (${label}): bytes ${offset} to ${offset + length}, ${seen}`));
     }
     return lines;
   });
@@ -108,8 +108,7 @@ function describeNamedFile({ path, bytes, durable }: NamedFile, { style }: Comma
   const show = (content: Uint8Array | undefined): string =>
     content === undefined ? 'none' : `${extentOf(content)}  ${textOrBytes(content, style.width - path.length - 24)}`;
   const lines = [`  ${style.palette.type(path)}  ${bytes === undefined ? 'deleted' : show(bytes)}`];
-  if (!areEqual(bytes, durable))
-    lines.push(style.palette.removed(`    not durable; durable content: ${show(durable)}`));
+  if (!areEqual(bytes, durable)) lines.push(style.palette.bad(`    not durable; durable content: ${show(durable)}`));
   return lines;
 }
 

@@ -21,11 +21,10 @@ export const explain: Command = {
     while (step.done !== true) step = steps.next();
     const decision = step.value;
     if (decision === undefined) return ['No property was violated in this run.'];
-    const colors = { bad: palette.error, strong: palette.heading, faint: palette.quiet };
     return [
-      palette.heading(summarizeDecision(decision)),
-      ...formatStory({ lines: tellDecision(timeline, decision), nodes: [] }, colors, width),
-      palette.heading('Risk after each event'),
+      palette.strong(summarizeDecision(decision)),
+      ...formatStory({ lines: tellDecision(timeline, decision), nodes: [] }, palette, width),
+      palette.strong('Risk after each event'),
       ...drawRisk(decision).map((line) => `  ${line}`),
     ];
   },

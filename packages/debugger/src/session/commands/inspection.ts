@@ -15,9 +15,10 @@ import {
 import type { DebugNode } from '../../cursor/debug-cursor.ts';
 import { describeChange, type ChangeLine } from '../../rendering/changes.ts';
 import { inColumns } from '../../rendering/columns.ts';
+import { describeFault } from '../../rendering/fault-text.ts';
 import { formatPath, parsePath, stepsFrom } from '../../rendering/paths.ts';
-import { describeDetail, describeEvent, faultInOneLine, showPayload } from '../../rendering/trace-lines.ts';
-import { inFull } from '../../rendering/values.ts';
+import { describeEffect, describeEvent, showPayload } from '../../rendering/trace-lines.ts';
+import { inFull, inOneLine } from '../../rendering/values.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
 import { describeViolation, showPosition } from './show-position.ts';
 
@@ -40,7 +41,7 @@ const where: Command = {
     const rows = nodeStatuses(cursor.world).map(({ node, kind, status, bootCount, held, parked }) => [
       style.palette.node(node),
       kind,
-      status === 'up' ? status : style.palette.removed(status),
+      status === 'up' ? status : style.palette.bad(status),
       bootCount > 1 ? `boot ${bootCount}` : '',
       [held > 0 ? `${held} awaiting a sync` : '', parked > 0 ? `${parked} events parked` : '']
         .filter(Boolean)
@@ -73,13 +74,13 @@ const list: Command = {
     if (around === 0) {
       const { header, lines } = cursor.event;
       const within = lines.filter(({ kind }) => kind !== 'violation');
-      return [describeEvent(header, style), ...within.map((line) => describeDetail(line, style))];
+      return [describeEvent(header, style), ...within.map((line) => describeEffect(line, style))];
     }
     const first = Math.max(1, cursor.position - around);
     const last = Math.min(cursor.end, cursor.position + around);
     const shown: string[] = cursor.position === 0 ? ['> start'] : [];
     for (const { header } of cursor.timeline.headers(first, last)) {
-      const mark = header.i === cursor.position ? style.palette.heading('> ') : '  ';
+      const mark = header.i === cursor.position ? style.palette.strong('> ') : '  ';
       shown.push(mark + describeEvent(header, style));
     }
     return shown;
@@ -161,10 +162,10 @@ const changed: Command = {
 };
 
 function describeBeforeAndAfter({ before, after }: ChangeLine, { style }: CommandContext): string {
-  const { removed, added } = style.palette;
+  const { bad, added } = style.palette;
   if (before === undefined) return `new: ${added(after ?? '')}`;
-  if (after === undefined) return `removed: ${removed(before)}`;
-  return `${removed(before)} -> ${added(after)}`;
+  if (after === undefined) return `removed: ${bad(before)}`;
+  return `${bad(before)} -> ${added(after)}`;
 }
 
 const flight: Command = {
@@ -262,11 +263,12 @@ const faults: Command = {
   run({ cursor, style }) {
     const all = faultStatuses(cursor.world);
     if (all.length === 0) return ['This run has no faults.'];
+    const show = (value: unknown): string => inOneLine(value, style.width - OTHER_COLUMNS_WIDTH);
     return cutRows(
       all.map(({ fault, status }) => [
-        status === 'active' ? style.palette.removed(status) : style.palette.quiet(status),
+        status === 'active' ? style.palette.bad(status) : style.palette.faint(status),
         style.palette.type(fault.kind),
-        faultInOneLine(fault, (node) => cursor.nameOf(node), style.width - OTHER_COLUMNS_WIDTH),
+        [`at ${formatMicros(fault.at)}`, describeFault(fault, style.nodeNames, show)].filter(Boolean).join(', '),
       ]),
     );
   },

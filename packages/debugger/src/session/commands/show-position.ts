@@ -1,6 +1,6 @@
 import { formatMicros, type ReportedViolation } from '@barksim/sim-core';
 import { changedFields } from '../../rendering/changes.ts';
-import { describeDetail, describeEvent } from '../../rendering/trace-lines.ts';
+import { describeEffect, describeEvent } from '../../rendering/trace-lines.ts';
 import type { CommandContext } from '../command.ts';
 
 const DETAIL_LINES = 12;
@@ -11,15 +11,15 @@ export function showPosition(context: CommandContext): string[] {
   const { header, lines, change } = cursor.event;
   const { palette } = style;
   const shown = [
-    cursor.position === 0 ? `${palette.heading('#0')}  start: all nodes have booted` : describeEvent(header, style),
+    cursor.position === 0 ? `${palette.strong('#0')}  start: all nodes have booted` : describeEvent(header, style),
   ];
   // The violation is described in full at the end.
   const within = cursor.position === 0 ? [] : lines.filter(({ kind }) => kind !== 'violation');
-  for (const line of within.slice(0, DETAIL_LINES)) shown.push(describeDetail(line, style));
+  for (const line of within.slice(0, DETAIL_LINES)) shown.push(describeEffect(line, style));
   if (within.length > DETAIL_LINES)
-    shown.push(palette.quiet(`       and ${within.length - DETAIL_LINES} more (see list 0)`));
+    shown.push(palette.faint(`       and ${within.length - DETAIL_LINES} more (see list 0)`));
   if (change !== undefined && change.patches.length > 0) {
-    shown.push(palette.quiet(`       changed ${changedFields(change).join(', ')} (see changed)`));
+    shown.push(palette.faint(`       changed ${changedFields(change).join(', ')} (see changed)`));
   }
   const { violation } = cursor.timeline;
   if (violation?.eventIndex === cursor.position) shown.push(...describeViolation(violation, context));
