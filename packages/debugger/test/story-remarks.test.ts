@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TimelineEvent, TraceLine } from '@barksim/sim-core';
+import { MessageFates } from '../src/model/message-fates.ts';
 import { describeSilence } from '../src/story/describe-silence.ts';
-import { MessageFates } from '../src/story/message-fates.ts';
 
 const first = { type: 'first' };
 const second = { type: 'second' };
@@ -41,15 +41,12 @@ describe('remarks of a story', () => {
       event(1, { node: 'a' }, [send(first), send(second)]),
       event(2, { node: 'b' }, [{ kind: 'drop', from: 'a', to: 'b', data: { message: second, reason: 'loss' } }]),
     ];
-    expect(new MessageFates(events).lostFrom('a', events[0]!.lines)).toMatchObject([{ type: 'second' }]);
+    expect(new MessageFates(events).lostAmong(events[0]!.lines)).toMatchObject([{ type: 'second' }]);
   });
 
   it('say who gets messages without sending any back, and who is silent', () => {
     const requests = [4, 5, 6].map((index) => event(index, arrival(first)));
-    const events = [event(1, { node: 'b' }, [{ from: 'b', to: 'a', data: second }]), ...requests].map((each) => ({
-      ...each,
-      changes: [],
-    }));
+    const events = [event(1, { node: 'b' }, [{ from: 'b', to: 'a', data: second }]), ...requests];
     expect(describeSilence(events, ['a', 'b'], 20_000)).toEqual([
       'a has sent nothing',
       'b has received 3 messages such as first from a since #4, and has sent none back',

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { PageEvent, PageRun } from '../src/run/page-run.ts';
+import type { OverviewEvent, RunOverview } from '@barksim/debugger';
 import { arrangeRows, chooseEvents, describeGap, findLastAtMost, type Level } from '../src/page/rows.ts';
 
 /** A run of eight events. Event 7 is the violation, and event 3 led to it through event 5. */
-const RUN: PageRun = {
+const RUN: RunOverview = {
   nodeNames: ['n1', 'n2'],
-  events: Array.from({ length: 8 }, (_, index): PageEvent => {
+  events: Array.from({ length: 8 }, (_, index): OverviewEvent => {
     const cause = new Map([
       [7, 5],
       [5, 3],
@@ -14,8 +14,10 @@ const RUN: PageRun = {
       index,
       atMicros: index * 100,
       kind: index % 2 === 0 ? 'sync' : 'message',
-      text: `n1 does ${index}`,
-      isTold: false,
+      sentences: [{ eventIndex: index, atMicros: index * 100, text: `n1 does ${index}` }],
+      isMinor: true,
+      losses: [],
+      routineLosses: [],
       ...(cause !== undefined && { cause }),
       ...(index === 2 && { story: 'n2 votes for n1' }),
     };

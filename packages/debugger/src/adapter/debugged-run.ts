@@ -1,11 +1,12 @@
 /** Answers the requests of an editor about a run. */
-import { explainEvent, findCause, nodeStatuses, shownState, type TraceLine } from '@barksim/sim-core/internal';
+import { findCause, nodeStatuses, shownState, type TraceLine } from '@barksim/sim-core/internal';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { EventCriterion } from '../cursor/event-criterion.ts';
-import { describeChange, type ChangeLine } from '../rendering/changes.ts';
-import { formatPath } from '../rendering/paths.ts';
-import { AllRows } from '../screen/event-rows.ts';
+import { summaryOf } from '../model/run-event.ts';
+import { describeBeforeAndAfter, describeChange, type ChangeLine } from '../rendering/changes.ts';
+import { PLAIN } from '../rendering/palette.ts';
+import { formatPath, listPaths } from '../rendering/paths.ts';
 import { parseCriterion } from '../session/commands/navigation.ts';
 import type { DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
@@ -30,7 +31,6 @@ export class DebuggedRun {
   readonly #session: DebugSession;
   readonly #stream: ProtocolStream;
   readonly #document: RunDocument;
-  readonly #events: AllRows;
   readonly #variables = new Variables();
   readonly #breakpoints = new Breakpoints();
   /** What to report after the response. */
@@ -41,8 +41,7 @@ export class DebuggedRun {
     this.#cursor = cursor;
     this.#session = session;
     this.#stream = stream;
-    this.#document = new RunDocument(cursor.timeline);
-    this.#events = new AllRows(cursor.timeline);
+    this.#document = new RunDocument(cursor.model);
     const { violation } = cursor.timeline;
     if (violation === undefined) return;
     const filter = { filter: 'violation', label: `Violation of ${violation.property}`, default: true };
@@ -82,7 +81,7 @@ export class DebuggedRun {
 
     next: () => this.#goTo(this.#cursor.position + 1, 'step'),
     stepBack: () => this.#goTo(this.#cursor.position - 1, 'step'),
-    stepIn: () => this.#goTo(this.#events.findEffect(this.#cursor.position) ?? this.#cursor.position + 1, 'step'),
+    stepIn: () => this.#goTo(this.#cursor.model.findEffect(this.#cursor.position) ?? this.#cursor.position + 1, 'step'),
     stepOut: () => this.#goTo(this.#findNextOfNode() ?? this.#cursor.end, 'step'),
     continue: () => {
       this.#stopAt(this.#breakpoints.findNext(this.#cursor), this.#cursor.end);
@@ -214,8 +213,7 @@ export class DebuggedRun {
   }
 
   #describeFrame(event: number): DebugProtocol.StackFrame {
-    const { sentences } = this.#events.at(event);
-    const name = `#${event} ${sentences.map(({ text }) => text).join('; ')}`;
+    const name = `#${event} ${summaryOf(this.#cursor.model.eventAt(event))}`;
     const line = this.#document.lineOf(event);
     const frame = { id: event + 1, name, line: line ?? 0, column: 1, canRestart: true };
     if (line === undefined) return frame;
@@ -245,7 +243,7 @@ export class DebuggedRun {
   }
 
   #explain(event: number): DebugProtocol.Variable[] {
-    const { cause, reads } = explainEvent(this.#cursor.timeline, event);
+    const { cause, writes, origins } = this.#cursor.model.findReasons(event);
     const describe = (index: number, name: string): DebugProtocol.Variable => ({
       name,
       value: index === 0 ? 'start of the run' : this.#describeFrame(index).name,
@@ -253,15 +251,12 @@ export class DebuggedRun {
     });
     return [
       ...(cause === undefined ? [] : [describe(cause.index, cause.how)]),
-      ...reads
-        .filter(({ index }) => index > 0)
-        .map(({ index, paths }) => describe(index, paths.map(formatPath).join(', '))),
+      ...writes.map(({ index, paths }) => describe(index, listPaths(paths))),
+      ...origins.map((index) => describe(index, 'led to it')),
     ];
   }
 }
 
-function toVariable({ path, before, after }: ChangeLine): DebugProtocol.Variable {
-  const value =
-    before === undefined ? `new: ${after}` : after === undefined ? `removed: ${before}` : `${before} -> ${after}`;
-  return { name: path, value, variablesReference: 0 };
+function toVariable(line: ChangeLine): DebugProtocol.Variable {
+  return { name: line.path, value: describeBeforeAndAfter(line, PLAIN), variablesReference: 0 };
 }

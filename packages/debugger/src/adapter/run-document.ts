@@ -1,27 +1,26 @@
 /** The text that an editor shows while it debugs a run: a line for each event. Breakpoints on its lines stop there. */
-import { formatMicros, type Timeline } from '@barksim/sim-core';
-import { narrateEvents } from '../story/tell-events.ts';
+import { formatMicros } from '@barksim/sim-core';
+import { summaryOf } from '../model/run-event.ts';
+import type { RunModel } from '../model/run-model.ts';
 
 /** Longer runs show only the events before the violation, or before the end. */
 const MAX_LINES = 5_000;
 
 export class RunDocument {
-  readonly #timeline: Timeline;
+  readonly #model: RunModel;
   readonly #first: number;
   readonly #last: number;
 
-  constructor(timeline: Timeline) {
-    this.#timeline = timeline;
-    this.#last = timeline.violation?.eventIndex ?? timeline.totalEvents;
+  constructor(model: RunModel) {
+    this.#model = model;
+    this.#last = model.violation?.eventIndex ?? model.timeline.totalEvents;
     this.#first = Math.max(1, this.#last - MAX_LINES + 1);
   }
 
   get text(): string {
-    return narrateEvents(this.#timeline, this.#first, this.#last)
-      .map(({ index, atMicros, sentences }) => {
-        const text = sentences.map((sentence) => sentence.text).join('; ');
-        return `#${index}  ${formatMicros(atMicros)}  ${text.replaceAll(/\s+/g, ' ')}`;
-      })
+    const events = this.#model.narrate(this.#first, this.#last).describeEvents();
+    return events
+      .map((event) => `#${event.index}  ${formatMicros(event.atMicros)}  ${summaryOf(event).replaceAll(/\s+/g, ' ')}`)
       .join('\n');
   }
 

@@ -10,6 +10,7 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
+import { RunModel } from '../model/run-model.ts';
 import { ChangeError, type BranchChange } from './change.ts';
 
 export interface ChangedPlan {
@@ -101,10 +102,10 @@ function intervene(timeline: Timeline, change: EventChange): ChangedPlan {
 }
 
 /** Such as `n1's vote request of term 2 to n3`. */
-function nameHandled({ scenario, plan, bug }: Timeline, { kind, node, from, type, data }: TraceLine): string {
+function nameHandled(timeline: Timeline, header: TraceLine): string {
+  const { kind, node, from, type } = header;
   if (kind === 'timer') return `${node}'s timer ${type}`;
-  const sender = scenario.build(plan, bug).nodes.find(({ name }) => name === from);
-  return `${from}'s ${sender?.narrator?.message?.(data) ?? type} to ${node}`;
+  return `${from}'s ${new RunModel(timeline).nodes.nameMessage(header)} to ${node}`;
 }
 
 function describe(change: EventChange, handled: string): string {

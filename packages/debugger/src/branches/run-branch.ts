@@ -12,8 +12,8 @@ import {
   type ReportedViolation,
   type Timeline,
 } from '@barksim/sim-core';
-import { tellEvents } from '../story/tell-events.ts';
-import type { ToldEvent } from '../story/told-event.ts';
+import type { NodeSentence } from '../model/run-event.ts';
+import { RunModel } from '../model/run-model.ts';
 import type { BranchChange } from './change.ts';
 import { changePlan } from './change-plan.ts';
 
@@ -74,9 +74,9 @@ const MAX_EVENTS = 500;
 
 /** Returns the first sentence about the branch that is not true of the run, and is as important as any of them. */
 function findTurningPoint(timeline: Timeline, branch: Timeline, firstDifference: number): string | undefined {
-  const tell = (run: Timeline): ToldEvent[] => {
+  const tell = (run: Timeline): readonly NodeSentence[] => {
     const last = Math.min(run.totalEvents, firstDifference + MAX_EVENTS);
-    return firstDifference > last ? [] : tellEvents(run, firstDifference, last);
+    return firstDifference > last ? [] : new RunModel(run).narrate(firstDifference, last).sentences;
   };
   const known = new Set(tell(timeline).map(withoutTimes));
   const told = tell(branch).filter((event) => !known.has(withoutTimes(event)));
@@ -85,6 +85,6 @@ function findTurningPoint(timeline: Timeline, branch: Timeline, firstDifference:
 }
 
 /** Times differ a little in every branch. */
-function withoutTimes({ text }: ToldEvent): string {
+function withoutTimes({ text }: NodeSentence): string {
   return text.replaceAll(/\d+\.\d+s/g, '');
 }

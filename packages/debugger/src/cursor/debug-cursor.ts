@@ -2,7 +2,8 @@
  * A position in the timeline of a run. At position i, event i has just been executed. At position 0, all nodes have
  * booted. The cursor prints nothing, so that other front ends than the terminal can use it.
  */
-import type { NodeInspector, Timeline, TimelineEvent, TraceLine, World } from '@barksim/sim-core/internal';
+import type { Timeline, TimelineEvent, TraceLine, World } from '@barksim/sim-core/internal';
+import { RunModel } from '../model/run-model.ts';
 import { matches, vocabularyOf, type EventCriterion, type EventVocabulary } from './event-criterion.ts';
 
 export type DebugNode = World['nodes'][number];
@@ -13,9 +14,8 @@ const HEADERS_KEPT = 10_000;
 
 export class DebugCursor {
   readonly timeline: Timeline;
+  readonly model: RunModel;
   readonly vocabulary: EventVocabulary;
-  /** By the name of the node. */
-  readonly inspectors: ReadonlyMap<string, NodeInspector>;
   readonly #headers = new Map<number, TraceLine>();
   #position = 0;
   /** The world at the position of the last access to `world`. */
@@ -23,9 +23,9 @@ export class DebugCursor {
 
   constructor(timeline: Timeline) {
     this.timeline = timeline;
+    this.model = new RunModel(timeline);
     this.#world = timeline.worldAt(0);
     this.vocabulary = vocabularyOf(this.#world);
-    this.inspectors = new Map(this.#world.nodes.map(({ name, nodeKind }) => [name, nodeKind.inspector]));
   }
 
   get position(): number {

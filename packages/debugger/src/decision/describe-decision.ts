@@ -1,13 +1,15 @@
 /** Describes when a failure was decided, and what followed. */
 import type { StoryLine, Timeline } from '@barksim/sim-core';
-import { failureIn } from '../failure-in.ts';
-import { tellEvent } from '../story/tell-events.ts';
-import { withStory } from '../story/tell-story.ts';
+import { summaryOf } from '../model/run-event.ts';
+import { RunModel } from '../model/run-model.ts';
+import { storyOf } from '../story/tell-story.ts';
 import type { Decision } from './find-decision.ts';
 import type { RiskPoint } from './risk-meter.ts';
 
 /** An event that raises the risk by less has not decided the failure. */
 const MIN_RISE = 0.25;
+/** Number of events before the decisive one that narrators see, because some sentences depend on them. */
+const EVENTS_BEFORE = 1_000;
 
 /** Such as `Decided at event 5365: 19 % -> 87 %`. */
 export function summarizeDecision({ event, before, after }: Decision): string {
@@ -20,12 +22,18 @@ export function summarizeDecision({ event, before, after }: Decision): string {
 
 /** Returns the event that decided the failure, and the story of the failure from there on. */
 export function tellDecision(timeline: Timeline, { event }: Decision): StoryLine[] {
-  const failure = failureIn(timeline);
-  const lines = failure === undefined ? [] : (withStory(timeline.scenario, failure).story?.lines ?? []);
+  const model = new RunModel(timeline);
+  const { lines } = storyOf(model);
   if (event === 0) return [...lines];
-  const { atMicros } = timeline.eventAt(event);
+  const decisive = model
+    .narrate(event - EVENTS_BEFORE, event)
+    .describeEvents()
+    .at(-1)!;
+  // The sentence about a minor event has its messages already.
+  const sent = decisive.isMinor ? '' : model.nodes.listSent(decisive.node, decisive.lines);
+  const text = `${summaryOf(decisive)}${sent === '' ? '' : `; it sends ${sent}`}`;
   return [
-    { eventIndex: event, atMicros, text: tellEvent(timeline, event) },
+    { eventIndex: event, atMicros: decisive.atMicros, text },
     ...lines.filter(({ eventIndex }) => eventIndex > event),
   ];
 }

@@ -40,8 +40,17 @@ export async function findDecision(
   }
 }
 
-/** Like `findDecision`, but pauses after every fork. */
-export function* findDecisionInSteps(timeline: Timeline): Generator<DecisionProgress, Decision | undefined> {
+/** Like `findDecision`, but blocks until it has the result. */
+export function findDecisionSync(timeline: Timeline): Decision | undefined {
+  const steps = findDecisionInSteps(timeline);
+  for (;;) {
+    const { done, value } = steps.next();
+    if (done === true) return value;
+  }
+}
+
+/** Pauses after every fork. */
+function* findDecisionInSteps(timeline: Timeline): Generator<DecisionProgress, Decision | undefined> {
   const { violation } = timeline;
   if (violation === undefined) return undefined;
   const meter = new RiskMeter(timeline, violation);

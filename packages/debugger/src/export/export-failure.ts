@@ -1,6 +1,7 @@
 /** Exports a failing run for other tools, and for issues and READMEs. */
 import type { Failure, Scenario } from '@barksim/sim-core';
-import { narrateFailure } from '../story/tell-story.ts';
+import { RunModel } from '../model/run-model.ts';
+import { tellStory } from '../story/tell-story.ts';
 import type { ExportedRun } from './exported-run.ts';
 import { toJsonLines } from './json-lines.ts';
 import { toMermaid } from './mermaid.ts';
@@ -31,7 +32,8 @@ export interface ExportOptions {
 
 /** Returns the text of the file. */
 export function exportFailure(scenario: Scenario, failure: Failure, { format, isComplete }: ExportOptions): string {
-  const narrated = narrateFailure(scenario, failure, isComplete === true ? MAX_EXPORTED_EVENTS : undefined);
-  const allSteps = narrated.describeAll();
-  return FORMATS[format]({ failure, steps: isComplete === true ? allSteps : narrated.storySteps, allSteps });
+  const options = { ...failure, ...(isComplete === true && { maxEvents: MAX_EXPORTED_EVENTS }) };
+  const { narration, chosenEvents } = tellStory(RunModel.ofFailure(scenario, failure), options);
+  const allEvents = narration.describeEvents();
+  return FORMATS[format]({ failure, events: isComplete === true ? allEvents : chosenEvents(), allEvents });
 }

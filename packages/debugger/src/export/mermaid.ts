@@ -1,7 +1,7 @@
 /** Formats a run as a sequence diagram of Mermaid, which GitHub and GitLab draw in issues and READMEs. */
+import { nodesIn, withoutLosses, type EventSentence } from '../model/run-event.ts';
 import { wrapped } from '../report/wrapped.ts';
-import type { StepSentence } from '../story/run-step.ts';
-import { predicateOf, shownNodes, type ExportedRun } from './exported-run.ts';
+import type { ExportedRun } from './exported-run.ts';
 
 /** Maximum number of characters in a line of a note. Longer lines make the diagram wider. */
 const NOTE_WIDTH = 36;
@@ -9,8 +9,8 @@ const NOTE_WIDTH = 36;
 const WIDTH_PER_NODE = 26;
 
 export function toMermaid(run: ExportedRun): string {
-  const { steps, failure } = run;
-  const nodes = shownNodes(failure, steps);
+  const { events, failure } = run;
+  const nodes = nodesIn(events, failure.violation.nodes, failure.nodeNames);
   const idOf = (name: string): string => (isWord(name) ? name : `node${nodes.indexOf(name) + 1}`);
   const fullWidth = Math.max(NOTE_WIDTH, nodes.length * WIDTH_PER_NODE);
   const everyone = [...new Set([nodes[0] as string, nodes.at(-1) as string])].map(idOf).join(',');
@@ -21,7 +21,7 @@ export function toMermaid(run: ExportedRun): string {
       .map(escape)
       .join('<br/>')}`;
   const lines = nodes.map((name) => `  participant ${idOf(name)}${isWord(name) ? '' : ` as ${escape(name)}`}`);
-  for (const { index, arrival, sentences, isMinor, losses } of steps) {
+  for (const { index, arrival, sentences, isMinor, losses } of events) {
     if (arrival !== undefined) lines.push(`  ${idOf(arrival.from)}->>${idOf(arrival.to)}: ${escape(arrival.name)}`);
     for (const [node, texts] of isMinor ? [] : textsByNode(sentences)) {
       const [over, width] = node === undefined ? [everyone, fullWidth] : [idOf(node), NOTE_WIDTH];
@@ -40,11 +40,18 @@ export function toMermaid(run: ExportedRun): string {
   ].join('\n');
 }
 
-function textsByNode(sentences: readonly StepSentence[]): Map<string | undefined, string[]> {
+function textsByNode(sentences: readonly EventSentence[]): Map<string | undefined, string[]> {
   const texts = new Map<string | undefined, string[]>();
   for (const sentence of sentences)
     texts.set(sentence.node, [...(texts.get(sentence.node) ?? []), predicateOf(sentence)]);
   return texts;
+}
+
+/** Returns the sentence without the name of its node, because the note stands over the node. */
+function predicateOf(sentence: EventSentence): string {
+  const { node } = sentence;
+  const text = withoutLosses(sentence);
+  return node !== undefined && text.startsWith(node) ? text.slice(node.length).replace(/^:? /, '') : text;
 }
 
 /** Whether a name can be the id of a participant. */

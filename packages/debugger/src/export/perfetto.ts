@@ -3,8 +3,8 @@
  * events. Faults and operations are spans.
  */
 import { toPlainJson, type Fault, type Micros, type OperationId } from '@barksim/sim-core';
+import { summaryOf, type TracedEvent } from '../model/run-event.ts';
 import { nameRun } from '../report/run-name.ts';
-import type { RunStep } from '../story/run-step.ts';
 import type { ExportedRun } from './exported-run.ts';
 
 /** An event takes no virtual time. Its bar has at most this share of the length of the run, so that it can be seen. */
@@ -23,11 +23,11 @@ interface Bar {
   dur: number;
 }
 
-export function toPerfetto({ failure, steps, allSteps }: ExportedRun): string {
+export function toPerfetto({ failure, events, allEvents }: ExportedRun): string {
   const { nodeNames, violation } = failure;
   // Thread 0 has the events without a node, such as faults.
   const threads = ['simulator', ...nodeNames];
-  const bars = placeBars(steps, (node) => Math.max(0, threads.indexOf(node)));
+  const bars = placeBars(events, (node) => Math.max(0, threads.indexOf(node)));
   const traceEvents: TraceEvent[] = [
     { ph: 'M', name: 'process_name', args: { name: nameRun(failure) } },
     ...threads.flatMap((name, tid) => [
@@ -35,14 +35,15 @@ export function toPerfetto({ failure, steps, allSteps }: ExportedRun): string {
       { ph: 'M', name: 'thread_sort_index', tid, args: { sort_index: tid } },
     ]),
   ];
-  for (const { index, header, arrival, sentences } of steps) {
+  for (const event of events) {
+    const { index, header, arrival, cause = -1 } = event;
     const { kind, type, data } = header;
     const bar = bars.get(index) as Bar;
     const { tid, ts } = bar;
     const name = arrival?.name ?? type ?? kind;
-    const args = { event: index, kind, text: sentences.map(({ text }) => text).join('; '), data: toPlainJson(data) };
+    const args = { event: index, kind, text: summaryOf(event), data: toPlainJson(data) };
     traceEvents.push({ ph: 'X', cat: EVENT_CATEGORY, name, ...bar, args });
-    const start = bars.get(arrival?.sentAt ?? -1);
+    const start = arrival && bars.get(cause);
     if (start !== undefined) {
       const flow = { cat: EVENT_CATEGORY, name, id: index };
       traceEvents.push({ ph: 's', ...flow, tid: start.tid, ts: start.ts }, { ph: 'f', bp: 'e', ...flow, tid, ts });
@@ -53,7 +54,7 @@ export function toPerfetto({ failure, steps, allSteps }: ExportedRun): string {
       traceEvents.push({ ph: 'b', ...span, ts }, { ph: 'e', ...span, ts: Math.min(until, violation.atMicros) });
     }
   }
-  for (const { id, node, text, from, to = violation.atMicros } of operationsOf(allSteps)) {
+  for (const { id, node, text, from, to = violation.atMicros } of operationsOf(allEvents)) {
     const span = { cat: 'operation', name: text, id: `operation ${id}`, tid: threads.indexOf(node) };
     traceEvents.push({ ph: 'b', ...span, ts: from }, { ph: 'e', ...span, ts: to });
   }
@@ -73,12 +74,12 @@ export function toPerfetto({ failure, steps, allSteps }: ExportedRun): string {
 }
 
 /** Bars of one thread do not overlap. */
-function placeBars(steps: readonly RunStep[], threadOf: (node: string) => number): Map<number, Bar> {
-  const duration = (steps.at(-1)?.atMicros ?? 0) - (steps[0]?.atMicros ?? 0);
+function placeBars(events: readonly TracedEvent[], threadOf: (node: string) => number): Map<number, Bar> {
+  const duration = (events.at(-1)?.atMicros ?? 0) - (events[0]?.atMicros ?? 0);
   const longest = Math.max(1, Math.round(duration * BAR_SHARE));
   const bars = new Map<number, Bar>();
   const latest = new Map<number, Bar>();
-  for (const { index, atMicros, header } of steps) {
+  for (const { index, atMicros, header } of events) {
     const tid = threadOf(header.node ?? '');
     const previous = latest.get(tid);
     const ts = Math.max(atMicros, previous === undefined ? 0 : previous.ts + NANOSECOND);
@@ -99,9 +100,9 @@ interface ExportedOperation {
   to?: Micros;
 }
 
-function operationsOf(steps: readonly RunStep[]): ExportedOperation[] {
+function operationsOf(events: readonly TracedEvent[]): ExportedOperation[] {
   const operations = new Map<OperationId, ExportedOperation>();
-  for (const { kind, node, atMicros, data } of steps.flatMap(({ lines }) => lines)) {
+  for (const { kind, node, atMicros, data } of events.flatMap(({ lines }) => lines)) {
     if (kind === 'invoke') {
       const { id, operation } = data as { readonly id: OperationId; readonly operation: unknown };
       operations.set(id, { id, node: node as string, text: JSON.stringify(toPlainJson(operation)), from: atMicros });

@@ -2,6 +2,7 @@
  * Writes a log for ShiViz, which draws the order of events from vector clocks. The first line is the regular expression
  * that ShiViz reads the log with. The second line would separate several runs, and is empty.
  */
+import { summaryOf } from '../model/run-event.ts';
 import type { ExportedRun } from './exported-run.ts';
 
 /** ShiViz adds `^` and `$`. */
@@ -13,20 +14,19 @@ const SYSTEM = 'simulator';
 /** The number of exported events of each node that happened before an instant. */
 type Clock = Readonly<Record<string, number>>;
 
-export function toShiViz({ steps, allSteps }: ExportedRun): string {
-  const exported = new Map(steps.map((step) => [step.index, step]));
+export function toShiViz({ events, allEvents }: ExportedRun): string {
+  const exported = new Map(events.map((event) => [event.index, event]));
   const clocks = new Map<string, Clock>();
   /** Clocks of senders, by event and sender. */
   const sent = new Map<string, Clock>();
   const lines: string[] = [];
-  for (const { index, header, arrival, lines: effects } of allSteps) {
+  for (const { index, header, arrival, cause, lines: effects } of allEvents) {
     const host = header.node ?? SYSTEM;
-    const clock = merge(clocks.get(host) ?? {}, sent.get(`${arrival?.sentAt} ${arrival?.from}`) ?? {});
-    const step = exported.get(index);
-    if (step !== undefined) {
+    const clock = merge(clocks.get(host) ?? {}, sent.get(`${cause} ${arrival?.from}`) ?? {});
+    const event = exported.get(index);
+    if (event !== undefined) {
       clock[host] = (clock[host] ?? 0) + 1;
-      const text = step.sentences.map((sentence) => sentence.text).join('; ');
-      lines.push(`${host.replaceAll(/\s/g, '_')} ${JSON.stringify(clock)} #${index} ${text}`);
+      lines.push(`${host.replaceAll(/\s/g, '_')} ${JSON.stringify(clock)} #${index} ${summaryOf(event)}`);
     }
     clocks.set(host, clock);
     for (const { kind, from } of effects)

@@ -3,11 +3,11 @@
  * colors follow the theme of the reader.
  */
 import { formatMicros, targetsOf, type Fault } from '@barksim/sim-core';
+import { nodesIn, withoutLosses, type TracedEvent } from '../model/run-event.ts';
 import { escapeMarkup } from '../rendering/markup.ts';
 import { nameRun } from '../report/run-name.ts';
 import { wrapped } from '../report/wrapped.ts';
-import type { RunStep } from '../story/run-step.ts';
-import { shownNodes, type ExportedRun } from './exported-run.ts';
+import type { ExportedRun } from './exported-run.ts';
 
 const WIDTH = 980;
 const MARGIN = 20;
@@ -48,16 +48,16 @@ const STYLE = `
 `;
 
 interface Row {
-  readonly step: RunStep;
+  readonly event: TracedEvent;
   /** The center of the first line. */
   readonly y: number;
   readonly lines: readonly string[];
 }
 
 export function toSvg(run: ExportedRun): string {
-  const { failure, steps } = run;
+  const { failure, events } = run;
   const { violation } = failure;
-  const nodes = shownNodes(failure, steps);
+  const nodes = nodesIn(events, failure.violation.nodes, failure.nodeNames);
   const laneWidth = Math.min(MAX_LANE_WIDTH, LANES_WIDTH / nodes.length);
   const laneOf = (name: string): number => MARGIN + TIME_WIDTH + (nodes.indexOf(name) + 0.5) * laneWidth;
   const textLeft = MARGIN + TIME_WIDTH + nodes.length * laneWidth + 10;
@@ -70,21 +70,21 @@ export function toSvg(run: ExportedRun): string {
   ];
   const top = MARGIN + title.length * LINE_HEIGHT + 2 * LINE_HEIGHT;
   let bottom = top + LINE_HEIGHT;
-  const rows = steps.map((step): Row => {
-    const lines = step.sentences.flatMap(({ text }) => wrap(text, textLeft));
+  const rows = events.map((event): Row => {
+    const lines = event.sentences.flatMap((sentence) => wrap(withoutLosses(sentence), textLeft));
     const y = bottom + ROW_GAP;
-    bottom = y + Math.max(Math.max(1, lines.length) * LINE_HEIGHT, step.losses.length * LOSS_HEIGHT + 8);
-    return { step, y, lines };
+    bottom = y + Math.max(Math.max(1, lines.length) * LINE_HEIGHT, event.losses.length * LOSS_HEIGHT + 8);
+    return { event, y, lines };
   });
   const last = rows.at(-1);
   const height = bottom + 2 * MARGIN + LINE_HEIGHT;
-  const rowOf = new Map(rows.map((row) => [row.step.index, row]));
+  const rowOf = new Map(rows.map((row) => [row.event.index, row]));
 
   const parts = [
     tag('style', {}, STYLE),
     tag('rect', { class: 'paper', width: WIDTH, height, rx: 6 }),
     ...title.map(({ line, kind }, at) => textAt(MARGIN, MARGIN + (at + 0.5) * LINE_HEIGHT, kind, line)),
-    ...(last?.step.index === violation.eventIndex
+    ...(last?.event.index === violation.eventIndex
       ? [
           tag('rect', {
             class: 'band',
@@ -100,14 +100,14 @@ export function toSvg(run: ExportedRun): string {
       tag('path', { class: 'lane', d: `M${laneOf(name)} ${top + 12}V${bottom}` }),
     ]),
   ];
-  for (const { step, y, lines } of rows) {
-    const { header, arrival, losses, atMicros } = step;
-    parts.push(textAt(MARGIN, y, 'small', `#${step.index}`));
+  for (const { event, y, lines } of rows) {
+    const { header, arrival, losses, atMicros } = event;
+    parts.push(textAt(MARGIN, y, 'small', `#${event.index}`));
     parts.push(textAt(MARGIN + TIME_WIDTH - 12, y, 'small end', formatMicros(atMicros)));
     if (arrival !== undefined && arrival.from !== arrival.to) {
       const [from, to] = [laneOf(arrival.from), laneOf(arrival.to)];
       // If the picture does not have the event that sent the message, the arrow starts a little above.
-      const start = rowOf.get(arrival.sentAt ?? -1)?.y ?? y - LINE_HEIGHT;
+      const start = rowOf.get(event.cause ?? -1)?.y ?? y - LINE_HEIGHT;
       parts.push(arrow(from, start, to, y), labelBetween(from, start, to, y, arrival.name));
     }
     for (const [place, { from, to, name }] of losses.entries()) {
@@ -131,7 +131,7 @@ export function toSvg(run: ExportedRun): string {
     }
     parts.push(
       ...lines.map((line, at) =>
-        textAt(textLeft, y + at * LINE_HEIGHT, isFault ? 'fault' : step.isMinor ? 'minor' : '', line),
+        textAt(textLeft, y + at * LINE_HEIGHT, isFault ? 'fault' : event.isMinor ? 'minor' : '', line),
       ),
     );
   }

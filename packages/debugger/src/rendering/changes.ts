@@ -3,6 +3,7 @@
  * state before the event.
  */
 import { lookUp, type StateChange } from '@barksim/sim-core/internal';
+import type { Palette } from './palette.ts';
 import { formatPath } from './paths.ts';
 import { inOneLine } from './values.ts';
 
@@ -32,6 +33,12 @@ export function describeChange(change: StateChange): ChangeLine[] {
       },
     ];
   });
+}
+
+export function describeBeforeAndAfter({ before, after }: ChangeLine, { bad, added }: Palette): string {
+  if (before === undefined) return `new: ${added(after ?? '')}`;
+  if (after === undefined) return `removed: ${bad(before)}`;
+  return `${bad(before)} -> ${added(after)}`;
 }
 
 /** Members of a Set have no path of their own, so the change has the path of the Set. */

@@ -12,6 +12,12 @@ export function formatPath(path: readonly unknown[]): string {
   return text === '' ? '(state)' : text;
 }
 
+/** Such as `term, log[3] and 2 more`. */
+export function listPaths(paths: readonly (readonly unknown[])[], max = Infinity): string {
+  const shown = paths.slice(0, max).map(formatPath).join(', ');
+  return paths.length > max ? `${shown} and ${paths.length - max} more` : shown;
+}
+
 /** Reads `log[3].term`, `log.3.term` and `replies["c1/7"]`. Returns undefined if the path is invalid. */
 export function parsePath(text: string): PathStep[] | undefined {
   const steps: PathStep[] = [];

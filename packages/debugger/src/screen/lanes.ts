@@ -1,7 +1,7 @@
 /** Draws the part of a row with a column for each node: the event, its message, and what was lost. */
 import { targetsOf, type Fault } from '@barksim/sim-core';
+import type { TracedEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
-import type { RunStep } from '../story/run-step.ts';
 
 const MIN_LANE_WIDTH = 3;
 /** Lanes are wider only if the names need it. */
@@ -51,7 +51,7 @@ export class Lanes {
     return lane < 0 ? -1 : lane * this.#laneWidth + this.#middle;
   }
 
-  draw({ header, arrival, losses }: RunStep, nodeNames: readonly string[]): string {
+  draw({ header, arrival, losses }: TracedEvent, nodeNames: readonly string[]): string {
     const { faint, bad, type, strong } = this.#palette;
     const signs = new Array<string>(this.width).fill(' ');
     const paints = new Array<Paint | undefined>(this.width);

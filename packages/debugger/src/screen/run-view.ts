@@ -6,14 +6,13 @@
 import { formatMicros } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
-import { shownNodes } from '../export/exported-run.ts';
+import { nodesIn, summaryOf, withoutLosses, type TracedEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
 import type { DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
-import { narrateFailure } from '../story/tell-story.ts';
+import { tellStory } from '../story/tell-story.ts';
 import type { DebugTarget } from '../target.ts';
 import { CommandPrompt } from './command-prompt.ts';
-import { AllRows, StoryRows, type EventRows } from './event-rows.ts';
 import { cut, wrap } from './fit.ts';
 import type { Key } from './key.ts';
 import { Lanes } from './lanes.ts';
@@ -25,6 +24,14 @@ export interface ScreenSize {
 
 /** A request that the caller of the view has to carry out. */
 export type ViewRequest = 'quit' | 'other-run';
+
+/** The events that the screen shows: those of the story, or all events of the run. */
+interface EventRows {
+  readonly count: number;
+  at(row: number): TracedEvent;
+  /** Returns the row of an event, or of the last one before it. */
+  rowOf(event: number): number;
+}
 
 /** Lines above the events: the run, the violation, and the names of the nodes. */
 const HEADER_HEIGHT = 3;
@@ -55,9 +62,9 @@ export class RunView {
   readonly #palette: Palette;
   readonly #prompt: CommandPrompt;
   readonly #description: string;
-  readonly #all: AllRows;
+  readonly #all: EventRows;
   /** Undefined if the run has no violation. */
-  readonly #story: StoryRows | undefined;
+  readonly #story: EventRows | undefined;
   readonly #storyNodes: readonly string[] = [];
   #rows: EventRows;
   #size: ScreenSize = { columns: 80, rows: 24 };
@@ -76,16 +83,18 @@ export class RunView {
     this.#palette = palette;
     this.#prompt = new CommandPrompt(session);
     this.#description = description;
-    this.#all = new AllRows(cursor.timeline);
-    const { timeline, vocabulary } = cursor;
-    const { violation } = timeline;
+    const { model } = cursor;
+    const { violation } = model;
+    this.#all = { count: cursor.end + 1, at: (row) => model.eventAt(row), rowOf: (event) => event };
     if (violation !== undefined) {
-      const { seed, plan, bug = null, untilMicros } = timeline;
-      const options = { bug, untilMicros, strict: false };
-      const failure = { ...target, seed, plan, options, violation, nodeNames: vocabulary.nodes };
-      const steps = narrateFailure(timeline.scenario, failure).storySteps;
-      this.#story = new StoryRows(steps);
-      this.#storyNodes = shownNodes(failure, steps);
+      const events = tellStory(model, target).chosenEvents();
+      const rowOf = (event: number): number =>
+        Math.max(
+          0,
+          events.findLastIndex(({ index }) => index <= event),
+        );
+      this.#story = { count: events.length, at: (row) => events[row]!, rowOf };
+      this.#storyNodes = nodesIn(events, violation.nodes, model.nodes.names);
     }
     this.#rows = this.#story ?? this.#all;
     this.#select(this.#rows.rowOf(violation?.eventIndex ?? 0));
@@ -118,7 +127,7 @@ export class RunView {
         this.#goTo(findCause(this.#cursor.timeline, this.#cursor.position)?.index);
         break;
       case 'right':
-        this.#goTo(this.#all.findEffect(this.#cursor.position));
+        this.#goTo(this.#cursor.model.findEffect(this.#cursor.position));
         break;
       case 'v':
         this.#goTo(this.#cursor.timeline.violation?.eventIndex);
@@ -223,13 +232,13 @@ export class RunView {
     const first = Math.max(0, Math.min(selected - (height >> 1), this.#rows.count - height));
     const lines = [' '.repeat(numberWidth + 1) + strong(lanes.heading)];
     for (let row = first; row < Math.min(first + height, this.#rows.count); row += 1) {
-      const step = this.#rows.at(row);
-      const isViolation = step.index === this.#cursor.timeline.violation?.eventIndex;
-      const number = `#${step.index}`.padStart(numberWidth - 1);
-      const text = `${isViolation ? '✗ ' : ''}${step.sentences.map((sentence) => sentence.text).join('; ')}`;
-      const paint = isViolation ? error : row === selected ? strong : step.isMinor ? faint : undefined;
+      const event = this.#rows.at(row);
+      const isViolation = event.index === this.#cursor.timeline.violation?.eventIndex;
+      const number = `#${event.index}`.padStart(numberWidth - 1);
+      const text = `${isViolation ? '✗ ' : ''}${summaryOf(event)}`;
+      const paint = isViolation ? error : row === selected ? strong : event.isMinor ? faint : undefined;
       lines.push(
-        `${row === selected ? strong('›') : ' '}${faint(number)} ${lanes.draw(step, nodes)} ${paint?.(text) ?? text}`,
+        `${row === selected ? strong('›') : ' '}${faint(number)} ${lanes.draw(event, nodes)} ${paint?.(text) ?? text}`,
       );
     }
     while (lines.length <= height) lines.push('');
@@ -258,7 +267,7 @@ export class RunView {
         ? [this.#palette.faint('w: why this event happened')]
         : this.#session.execute(command).lines;
     const lines = [
-      ...sentences.map(({ text }) => this.#palette.strong(text)),
+      ...sentences.map((sentence) => this.#palette.strong(withoutLosses(sentence))),
       ...losses.map(({ name, to }) => `lost: ${name} to ${to}`),
       ...(violation?.eventIndex === position ? [`expected: ${violation.expected}`, `seen: ${violation.seen}`] : []),
       ...(header.node === undefined ? [] : commands.flatMap(answerTo)),

@@ -22,7 +22,7 @@ export function openSession(target: DebugTarget, hasColor: boolean, width: () =>
       return width();
     },
     nodeNames: cursor.vocabulary.nodes,
-    describe: (payload, node) => cursor.inspectors.get(node)?.describe?.(payload as Typed),
+    describe: (payload, node) => cursor.model.nodes.inspectorOf(node).describe?.(payload as Typed),
   });
   return { cursor, session, palette };
 }

@@ -2,7 +2,8 @@
  * Chooses the sentences that explain a violation: those about the same subjects, such as `key "x"`, `entry 7` or
  * `term 3`. Subjects that few sentences mention count more, and so do turning points and recent events.
  */
-import { describeCount, predicateOf, withRemark, type ToldEvent } from './told-event.ts';
+import { withRemark } from '../model/run-event.ts';
+import { describeCount, predicateOf, type MergedSentence } from './merge-sentences.ts';
 
 /**
  * Quoted texts, paths, small numbers with the noun before them (`entries 3 to 5`), large numbers, and names with a
@@ -34,12 +35,12 @@ export interface Explained {
 }
 
 /** Returns the chosen sentences in their order. */
-export function chooseSentences(all: readonly ToldEvent[], explained: Explained): ToldEvent[] {
+export function chooseSentences(all: readonly MergedSentence[], explained: Explained): MergedSentence[] {
   const events = all.length <= MAX_SENTENCES ? all : all.filter(({ importance }) => importance > 0);
   if (events.length <= MAX_SENTENCES) return events.map(describeCount);
   const scores = scoreAll(events, explained);
   const repeats = findRepeats(events);
-  const chosen = new Map<ToldEvent, ToldEvent>();
+  const chosen = new Map<MergedSentence, MergedSentence>();
   const alike = new Map<string, number>();
   const texts = new Set<string>();
   let best = 0;
@@ -64,12 +65,12 @@ export function chooseSentences(all: readonly ToldEvent[], explained: Explained)
 
 /** The sentences of a node that differ only in numbers. */
 interface Repeat {
-  readonly first: ToldEvent;
-  last: ToldEvent;
+  readonly first: MergedSentence;
+  last: MergedSentence;
   count: number;
 }
 
-function findRepeats(events: readonly ToldEvent[]): Map<string, Repeat> {
+function findRepeats(events: readonly MergedSentence[]): Map<string, Repeat> {
   const repeats = new Map<string, Repeat>();
   for (const event of events) {
     const pattern = patternOf(event);
@@ -82,7 +83,7 @@ function findRepeats(events: readonly ToldEvent[]): Map<string, Repeat> {
 }
 
 /** Returns the sentence without numbers and remarks. The names of nodes stay. */
-function patternOf({ text }: ToldEvent): string {
+function patternOf({ text }: MergedSentence): string {
   return text.replace(/ \[.*\]$/, '').replace(/(?<![\w-])[\d.]+s?(?!\w)/g, '#');
 }
 
@@ -93,9 +94,9 @@ interface Score {
 }
 
 function scoreAll(
-  events: readonly ToldEvent[],
+  events: readonly MergedSentence[],
   { violation, nodeNames, evidence, isDeadline }: Explained,
-): Map<ToldEvent, Score> {
+): Map<MergedSentence, Score> {
   const subjects = events.map(({ text }) => subjectsOf(text, nodeNames));
   const mentions = new Map<string, number>();
   for (const subject of subjects.flatMap((each) => [...each])) mentions.set(subject, (mentions.get(subject) ?? 0) + 1);
@@ -103,7 +104,7 @@ function scoreAll(
   const isNode = (subject: string): boolean => nodeNames.includes(subject);
   // Most sentences are about one of the nodes, which makes them relevant only if the violation says nothing else.
   const namesOnlyNodes = [...wanted].every((subject) => isNode(subject) || !mentions.has(subject));
-  const scores = new Map<ToldEvent, Score>();
+  const scores = new Map<MergedSentence, Score>();
   for (const [place, event] of events.entries()) {
     const shared = [...subjects[place]!].filter((subject) => wanted.has(subject));
     const isEvidence = event.eventIndex === evidence;

@@ -7,11 +7,10 @@ import {
   type Micros,
   type NodeId,
   type StoryLine,
+  type TimelineEvent,
 } from '@barksim/sim-core';
 import { faultStatuses, type World } from '@barksim/sim-core/internal';
-import { describeFault } from '../rendering/fault-text.ts';
-import type { RecordedEvent } from './recorded-events.ts';
-import { describeValue } from './values.ts';
+import { faultInWords } from '../model/describe-event.ts';
 
 const MAX_FAULTS = 3;
 const MAX_INTERVENTIONS = 4;
@@ -30,7 +29,7 @@ export interface RelevantFaults {
 /** Returns the last relevant faults, and prefers harmful ones. `relevant` is undefined if the run needs all its faults. */
 export function describeFaults(
   world: World,
-  events: readonly RecordedEvent[],
+  events: readonly TimelineEvent[],
   relevant: RelevantFaults | undefined,
 ): StoryLine[] {
   const active = faultStatuses(world)
@@ -49,7 +48,7 @@ export function describeFaults(
  * Returns a line for each action among the interventions of a plan. The line of `drop` stands at the first message that an
  * intervention loses, and the others at the start.
  */
-export function describeInterventions(all: readonly Intervention[], events: readonly RecordedEvent[]): StoryLine[] {
+export function describeInterventions(all: readonly Intervention[], events: readonly TimelineEvent[]): StoryLine[] {
   const firstDrop = events.find(({ lines }) =>
     lines.some(({ kind, data }) => kind === 'drop' && (data as { readonly reason: string }).reason === 'intervention'),
   );
@@ -80,11 +79,6 @@ function isRelevant(fault: Fault, relevant: RelevantFaults | undefined): boolean
   const targets = targetsOf(fault);
   const isNear = targets.length === 0 || targets.some((target) => relevant.nodes.includes(target as NodeId));
   return isNear && endOf(fault) >= relevant.sinceMicros;
-}
-
-/** Such as `Fault crash: nodes n1, until 1.500000s`. */
-export function faultInWords(fault: Fault, nodeNames: readonly string[]): string {
-  return `Fault ${fault.kind}: ${describeFault(fault, nodeNames, describeValue)}`;
 }
 
 function isHarmful({ kind }: Fault): boolean {

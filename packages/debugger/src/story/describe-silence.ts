@@ -1,6 +1,5 @@
 /** Describes who has sent nothing for a long time. Explains why a deadline has passed. */
-import type { Micros } from '@barksim/sim-core';
-import type { RecordedEvent } from './recorded-events.ts';
+import type { Micros, TimelineEvent } from '@barksim/sim-core';
 
 const MAX_LINES = 3;
 /** Fewer messages without a reply are not unusual. */
@@ -19,12 +18,12 @@ interface Unanswered {
 
 /** `nodes` are the running nodes that the violation involves. */
 export function describeSilence(
-  events: readonly RecordedEvent[],
+  events: readonly TimelineEvent[],
   nodes: readonly string[],
   endMicros: Micros,
 ): string[] {
   const unanswered = new Map<string, Unanswered>();
-  const lastSent = new Map<string, RecordedEvent>();
+  const lastSent = new Map<string, TimelineEvent>();
   for (const event of events) {
     const { kind, node, from, type } = event.header;
     if (kind === 'message') {

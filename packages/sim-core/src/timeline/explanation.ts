@@ -12,8 +12,11 @@ import type { Timeline } from './timeline.ts';
 export interface Explanation {
   /** The event that sent the message, set the timer or began the sync. Undefined for other events, and for corrupted messages. */
   readonly cause: Cause | undefined;
-  /** The values that the handler read, by the event that last changed it. Latest event first. */
-  readonly reads: readonly StateWrite[];
+  /**
+   * The values that the handler read, by the event that last changed it. Latest event first.
+   * Undefined if the run cannot tell.
+   */
+  readonly reads: readonly StateWrite[] | undefined;
 }
 
 export interface StateWrite {
@@ -58,9 +61,10 @@ function findCauseAfter(timeline: Timeline, start: number, index: number): Cause
   return cause;
 }
 
-/** Returns nothing for runs without checkpoints, in which the search for writes would take too long. */
-function findReads(timeline: Timeline, index: number): StateWrite[] {
-  if (index === 0 || !timeline.hasCheckpoints) return [];
+/** Returns undefined for runs without checkpoints, in which the search for writes would take too long. */
+function findReads(timeline: Timeline, index: number): StateWrite[] | undefined {
+  if (!timeline.hasCheckpoints) return undefined;
+  if (index === 0) return [];
   const world = timeline.worldAt(index - 1);
   const recorder = new ReadRecorder();
   world.runner = recorder;

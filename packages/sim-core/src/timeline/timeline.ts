@@ -43,7 +43,7 @@ export interface TimelineEvent {
   readonly lines: readonly TraceLine[];
   /** The change of the node's state. Undefined if the event ran no handler. */
   readonly change: StateChange | undefined;
-  /** Known only in runs without checkpoints. `explainEvent` finds it in all runs. */
+  /** `eventAt` knows it only in runs without checkpoints. `explainEvent` finds it in all runs. */
   readonly cause?: Cause | undefined;
 }
 
@@ -271,14 +271,17 @@ export class Timeline {
     return this.#window[index - start] as TimelineEvent;
   }
 
-  /** Returns the events from `first` to `last` or the end of the run. A message is the same object in all of them. */
-  eventsBetween(first: number, last: number): TimelineEvent[] {
+  /**
+   * Returns the events from `first` to `last` or the end of the run. A message is the same object in all of them.
+   * `findsCauses` adds the causes since the checkpoint before `first`.
+   */
+  eventsBetween(first: number, last: number, findsCauses = !this.hasCheckpoints): TimelineEvent[] {
     this.#check(first);
     const events: TimelineEvent[] = [];
     let lines: TraceLine[] = [];
     let cause: Cause | undefined;
     const world = this.worldAt(Math.max(0, first - 1), (listened) => {
-      if (this.hasCheckpoints) return (line) => lines.push(line);
+      if (!findsCauses) return (line) => lines.push(line);
       const finder = new CauseFinder(listened);
       return (line) => {
         if (EVENT_KINDS.has(line.kind)) cause = finder.causeOf(line);
@@ -309,7 +312,7 @@ export class Timeline {
           header,
           lines: eventLines,
           change: runner.lastChange,
-          ...(!this.hasCheckpoints && { cause }),
+          ...(findsCauses && { cause }),
         });
       }
     });

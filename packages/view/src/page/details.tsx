@@ -1,7 +1,8 @@
 /** Everything about the selected event: its changes, its causes, the message, and the node after it. */
 import type { JSX } from 'preact';
+import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
-import type { PageEvent } from '../run/page-run.ts';
+import { textOf } from './rows.ts';
 import type { PageState } from './state.ts';
 import { WhatIf } from './what-if.tsx';
 
@@ -12,12 +13,16 @@ export function Details({ state }: { state: PageState }): JSX.Element {
   const { events, nodeNames } = state.run.value;
   if (event === undefined) return <aside aria-label="Selected event" />;
   const details = state.details.value?.index === event.index ? state.details.value : undefined;
-  const name = event.node === undefined ? undefined : nodeNames[event.node];
+  const name = event.node;
+  const textAt = (index: number): string => {
+    const earlier = events[index - events[0]!.index];
+    return earlier === undefined ? '' : textOf(earlier);
+  };
   return (
     <aside aria-label="Selected event" tabIndex={0}>
-      <h2>{event.text}</h2>
+      <h2>{textOf(event)}</h2>
       <p class="meta">
-        {`Event ${event.index} of ${events.at(-1)!.index.toLocaleString('en')} at ${formatMicros(event.atMicros)}: ${nameEvent(event, nodeNames)}`}
+        {`Event ${event.index} of ${events.at(-1)!.index.toLocaleString('en')} at ${formatMicros(event.atMicros)}: ${nameEvent(event)}`}
       </p>
       {state.canBranch && <WhatIf state={state} event={event} />}
       {event.output !== undefined && (
@@ -50,7 +55,7 @@ export function Details({ state }: { state: PageState }): JSX.Element {
             {details.reasons.map(({ index, relation }) => (
               <li key={index}>
                 <button type="button" onClick={() => state.goTo(index)}>
-                  <b>{`#${index}`}</b> {events[index - events[0]!.index]?.text ?? ''} <small>{relation}</small>
+                  <b>{`#${index}`}</b> {textAt(index)} <small>{relation}</small>
                 </button>
               </li>
             ))}
@@ -91,8 +96,8 @@ export function Details({ state }: { state: PageState }): JSX.Element {
   );
 }
 
-function nameEvent({ kind, type, from, label }: PageEvent, nodeNames: readonly string[]): string {
-  if (kind === 'message') return `${label} from ${nodeNames[from!]}`;
+function nameEvent({ kind, type, arrival }: OverviewEvent): string {
+  if (arrival !== undefined) return `${arrival.name} from ${arrival.from}`;
   return type === undefined ? kind : `${kind} ${type}`;
 }
 

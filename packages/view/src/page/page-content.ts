@@ -1,6 +1,6 @@
 /** What `barksim view` writes into the page. */
+import type { EventDetails, RunOverview } from '@barksim/debugger';
 import type { Failure } from '@barksim/sim-core';
-import type { EventDetails, PageRun } from '../run/page-run.ts';
 
 export interface PageContent {
   readonly runs: readonly FailureRun[];
@@ -15,11 +15,11 @@ export interface FailureRun {
   /** The command that runs the failure again. */
   readonly command: string;
   /** The run itself, if the page cannot execute it. */
-  readonly recording?: RecordedPageRun;
+  readonly recording?: RunRecording;
 }
 
-export interface RecordedPageRun {
-  readonly run: PageRun;
+export interface RunRecording {
+  readonly run: RunOverview;
   /** Details of the last events. */
   readonly details: readonly EventDetails[];
 }

@@ -1,10 +1,10 @@
 /** Draws a lane for each node, the messages between them, and the events in view. */
-import type { PageEvent, PageRun, PhaseKind } from '../run/page-run.ts';
+import type { NodePhase, RunOverview } from '@barksim/debugger';
 import type { PageColors } from './palette.ts';
 import { findLastAtMost, type Row } from './rows.ts';
 
 export interface LaneScene {
-  readonly run: PageRun;
+  readonly run: RunOverview;
   readonly rows: readonly Row[];
   /** Position of the selected event. */
   readonly selected: number;
@@ -75,6 +75,10 @@ class LanePainter {
     return top - this.#scene.scrollTop + (isGap ? height / 2 : this.#scene.anchor);
   }
 
+  #laneOf(node: string): number {
+    return this.#scene.lanes[this.#scene.run.nodeNames.indexOf(node)]!;
+  }
+
   #yOf(position: number): number {
     return this.#yOfRow(this.#rowOf(position));
   }
@@ -109,7 +113,7 @@ class LanePainter {
     }
   }
 
-  #paintPhase(kind: PhaseKind, x: number, from: number, to: number): void {
+  #paintPhase(kind: NodePhase['kind'], x: number, from: number, to: number): void {
     const { palette } = this.#scene;
     const g = this.#g;
     switch (kind) {
@@ -135,30 +139,30 @@ class LanePainter {
   }
 
   paintMessages(row: Row): void {
-    const { run, lanes, palette } = this.#scene;
+    const { run, palette } = this.#scene;
     const event = run.events[row.first]!;
-    const { node, from, cause, label = '', lost = [] } = event;
+    const { arrival, cause, losses, routineLosses } = event;
     const y = this.#yOfRow(row);
     const isSelected = row.first === this.#scene.selected;
     const isViolation = event.index === this.#violation;
-    if (node !== undefined && from !== undefined && from !== node && cause !== undefined && cause >= this.#firstIndex) {
-      const sentAt = this.#yOf(this.#findOrigin(event, cause - this.#firstIndex));
+    if (arrival !== undefined && arrival.from !== arrival.to && cause !== undefined && cause >= this.#firstIndex) {
+      const sentAt = this.#yOf(this.#findOrigin(arrival.from, cause - this.#firstIndex));
       const color = isViolation ? palette.bad : isSelected ? palette.accent : palette.soft;
-      const [x1, x2] = [lanes[from]!, lanes[node]!];
+      const [x1, x2] = [this.#laneOf(arrival.from), this.#laneOf(arrival.to)];
       this.#arrow(x1, Math.min(sentAt, y), x2, y, color, isSelected || isViolation ? 2 : 1.1);
-      this.#labels.push({ text: label, x: (x1 + x2) / 2, y: (sentAt + y) / 2, room: Math.abs(x2 - x1), color });
+      this.#labels.push({ text: arrival.name, x: (x1 + x2) / 2, y: (sentAt + y) / 2, room: Math.abs(x2 - x1), color });
     }
-    if (node === undefined) return;
-    for (const to of new Set(lost.map((message) => message.to))) {
-      const x = lanes[node]! + (lanes[to]! - lanes[node]!) * LOST_PART;
-      this.#line(lanes[node]!, y, x, y + 10, palette.bad, 1.2, [4, 3]);
+    for (const { from, to } of [...losses, ...routineLosses]) {
+      const start = this.#laneOf(from);
+      const x = start + (this.#laneOf(to) - start) * LOST_PART;
+      this.#line(start, y, x, y + 10, palette.bad, 1.2, [4, 3]);
       this.#line(x - 4, y + 6, x + 4, y + 14, palette.bad, 1.8);
       this.#line(x - 4, y + 14, x + 4, y + 6, palette.bad, 1.8);
     }
   }
 
   /** A node often decides to send in one event, and sends after a sync. Returns the first one that has a row. */
-  #findOrigin({ from }: PageEvent, sentIn: number): number {
+  #findOrigin(from: string, sentIn: number): number {
     const { events } = this.#scene.run;
     for (let position = sentIn; position > 0;) {
       if (!this.#rowOf(position).isGap) return position;
@@ -170,13 +174,13 @@ class LanePainter {
   }
 
   paintEvent(row: Row): void {
-    const { run, lanes, palette, selected } = this.#scene;
+    const { run, palette, selected } = this.#scene;
     const { node, index } = run.events[row.first]!;
     if (node === undefined) return;
     const isSelected = row.first === selected;
     const g = this.#g;
     g.beginPath();
-    g.arc(lanes[node]!, this.#yOfRow(row), isSelected ? SELECTED_DOT : DOT, 0, 2 * Math.PI);
+    g.arc(this.#laneOf(node), this.#yOfRow(row), isSelected ? SELECTED_DOT : DOT, 0, 2 * Math.PI);
     g.fillStyle = index === this.#violation ? palette.bad : isSelected ? palette.accent : palette.ink;
     g.fill();
     g.strokeStyle = palette.paper;

@@ -1,12 +1,11 @@
 /** Draws the whole run from left to right: a line for each node, faults, events and the violation. */
-import type { RiskPoint } from '@barksim/debugger';
+import type { RiskPoint, RunOverview } from '@barksim/debugger';
 import type { Micros } from '@barksim/sim-core';
-import type { PageRun } from '../run/page-run.ts';
 import type { PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
 
 export interface StripScene {
-  readonly run: PageRun;
+  readonly run: RunOverview;
   /** How likely the violation was after some of the events. Empty if unknown. */
   readonly risk: readonly RiskPoint[];
   /** The part of the run in view. */
@@ -26,14 +25,14 @@ const MAX_LANES_HEIGHT = 96;
 const AXIS = 18;
 const TICK_SPACE = 130;
 
-function laneHeight({ nodeNames }: PageRun): number {
+function laneHeight({ nodeNames }: RunOverview): number {
   return Math.max(MIN_LANE, Math.min(MAX_LANE, MAX_LANES_HEIGHT / nodeNames.length));
 }
 
 /** Height of the curve above the lanes. */
 const CURVE = 44;
 
-export function stripHeight(run: PageRun, risk: readonly RiskPoint[]): number {
+export function stripHeight(run: RunOverview, risk: readonly RiskPoint[]): number {
   return (risk.length > 0 ? CURVE : 0) + TOP + run.nodeNames.length * laneHeight(run) + AXIS;
 }
 
@@ -80,11 +79,13 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
   }
   // Darker where more events are.
   const columns = Math.ceil(right - STRIP_LEFT) + 1;
+  const ids = new Map(nodeNames.map((name, id) => [name, id]));
   const counts = new Uint32Array(columns * nodeNames.length);
   const last = findLastAtMost(events, to, (event) => event.atMicros);
   for (let position = findLastAtMost(events, from, (event) => event.atMicros); position <= last; position += 1) {
     const { node, atMicros } = events[position]!;
-    if (node !== undefined && atMicros >= from) counts[node * columns + Math.floor((atMicros - from) * scale)]! += 1;
+    if (node !== undefined && atMicros >= from)
+      counts[ids.get(node)! * columns + Math.floor((atMicros - from) * scale)]! += 1;
   }
   g.fillStyle = palette.ink;
   for (const [at, count] of counts.entries()) {

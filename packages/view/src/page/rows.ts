@@ -1,11 +1,11 @@
 /** The rows of a run: shown events, and gaps that stand for the events between them. */
-import type { PageEvent, PageRun } from '../run/page-run.ts';
+import type { OverviewEvent, RunOverview } from '@barksim/debugger';
 
 /** `causes`: the events of the story, and those that led to them. */
 export type Level = 'story' | 'causes' | 'all';
 
 export interface Row {
-  /** Positions in `PageRun.events`. Both are the same unless the row is a gap. */
+  /** Positions in `RunOverview.events`. Both are the same unless the row is a gap. */
   readonly first: number;
   readonly last: number;
   readonly isGap: boolean;
@@ -23,7 +23,7 @@ export interface Choice {
 }
 
 /** Returns for each event whether it has a row. */
-export function chooseEvents({ events, violation }: PageRun, { level, query, opened }: Choice): readonly boolean[] {
+export function chooseEvents({ events, violation }: RunOverview, { level, query, opened }: Choice): readonly boolean[] {
   const words = query.toLowerCase().split(/\s+/).filter(Boolean);
   const first = events[0]?.index ?? 0;
   const isShown =
@@ -41,8 +41,14 @@ export function chooseEvents({ events, violation }: PageRun, { level, query, ope
   return isShown;
 }
 
-function containsAll({ index, kind, type = '', label = '', text, story = '' }: PageEvent, words: string[]): boolean {
-  const content = `#${index} ${kind} ${type} ${label} ${text} ${story}`.toLowerCase();
+/** Returns the sentences of an event, each on a line. Those of the story may differ. */
+export function textOf({ sentences, story }: OverviewEvent, tellsStory = false): string {
+  return (tellsStory ? story : undefined) ?? sentences.map(({ text }) => text).join('\n');
+}
+
+function containsAll(event: OverviewEvent, words: string[]): boolean {
+  const { index, kind, type = '', arrival, story = '' } = event;
+  const content = `#${index} ${kind} ${type} ${arrival?.name ?? ''} ${textOf(event)} ${story}`.toLowerCase();
   return words.every((word) => content.includes(word));
 }
 
@@ -86,7 +92,7 @@ export function findLastAtMost<T>(items: readonly T[], wanted: number, keyOf: (i
 const MAX_KINDS = 3;
 
 /** Such as `2 sync`, or `11 events: 5 heartbeat, 3 sync, 2 vote, …`. */
-export function describeGap(events: readonly PageEvent[], { first, last }: Row): string {
+export function describeGap(events: readonly OverviewEvent[], { first, last }: Row): string {
   const counts = new Map<string, number>();
   for (let position = first; position <= last; position += 1) {
     const { kind, type = kind } = events[position]!;

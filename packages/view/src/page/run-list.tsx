@@ -2,11 +2,11 @@
 import { useComputed, useSignal, useSignalEffect, type ReadonlySignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
-import type { PageEvent } from '../run/page-run.ts';
 import { paintLanes } from './paint-lanes.ts';
 import { prepareCanvas, type PageColors } from './palette.ts';
-import { arrangeRows, describeGap, findLastAtMost, type Row } from './rows.ts';
+import { arrangeRows, describeGap, findLastAtMost, textOf, type Row } from './rows.ts';
 import type { PageState } from './state.ts';
 import { TextMeasure } from './text-height.ts';
 
@@ -180,13 +180,9 @@ function pixels(sizes: Readonly<Record<string, number>>): string {
     .join('; ');
 }
 
-function textOf({ text, story }: PageEvent, tellsStory: boolean): string {
-  return tellsStory ? (story ?? text) : text;
-}
-
 interface EventRowProps {
   readonly row: Row;
-  readonly event: PageEvent;
+  readonly event: OverviewEvent;
   readonly isSelected: boolean;
   readonly tellsStory: boolean;
   readonly violation: string | undefined;
@@ -205,8 +201,8 @@ function EventRow({
   onSelect,
   onEvent,
 }: EventRowProps): JSX.Element {
-  const { index, atMicros, isTold, story, kind } = event;
-  const isMinor = !isTold && story === undefined;
+  const { index, atMicros, story, kind } = event;
+  const isMinor = event.isMinor && story === undefined;
   return (
     <div
       id={`event-${index}`}

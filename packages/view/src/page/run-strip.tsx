@@ -2,8 +2,8 @@
 import { useComputed, useSignal, useSignalEffect, type ReadonlySignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { RunOverview } from '@barksim/debugger';
 import type { Micros } from '@barksim/sim-core';
-import type { PageRun } from '../run/page-run.ts';
 import { paintStrip, STRIP_LEFT, STRIP_RIGHT, stripHeight } from './paint-strip.ts';
 import { prepareCanvas, type PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
@@ -18,7 +18,7 @@ interface TimeSpan {
 }
 
 /** Without the time before the first event. */
-function wholeRun({ events, endMicros }: PageRun): TimeSpan {
+function wholeRun({ events, endMicros }: RunOverview): TimeSpan {
   const from = Math.floor((events[1]?.atMicros ?? 0) - (endMicros - (events[1]?.atMicros ?? 0)) * 0.02);
   return { from: Math.max(0, from), to: Math.max(1, endMicros) };
 }

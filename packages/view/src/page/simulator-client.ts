@@ -1,5 +1,5 @@
 /** Calls the simulator in the worker of the page, or shows runs that were recorded. */
-import type { FailureRun, RecordedPageRun } from './page-content.ts';
+import type { FailureRun, RunRecording } from './page-content.ts';
 import type { Simulator, SimulatorAnswer, SimulatorCall } from '../simulator/simulator.ts';
 
 type Promised<Method> = Method extends (...args: infer Args) => infer Result
@@ -15,7 +15,7 @@ export interface SimulatorClient extends Methods {
 
 /** Shows recorded runs. */
 export function showRecordings(runs: readonly FailureRun[]): SimulatorClient {
-  const recordingOf = (id: number): RecordedPageRun => runs[id]!.recording!;
+  const recordingOf = (id: number): RunRecording => runs[id]!.recording!;
   return {
     canBranch: false,
     async open(failure) {

@@ -1,7 +1,6 @@
 /** The state of the page. Components read the signals, and call the functions. */
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { BranchChange, RiskPoint } from '@barksim/debugger';
-import type { EventDetails, PageEvent, PageRun } from '../run/page-run.ts';
+import type { BranchChange, EventDetails, OverviewEvent, RiskPoint, RunOverview } from '@barksim/debugger';
 import type { OpenRun } from '../simulator/simulator.ts';
 import type { FailureRun, PageContent } from './page-content.ts';
 import { chooseEvents, type Level } from './rows.ts';
@@ -35,7 +34,7 @@ export class PageState {
   readonly isBusy = signal(false);
   readonly tab = computed(() => this.tabs.value[this.activeTab.value]!);
   readonly run = computed(() => this.tab.value.open?.run ?? EMPTY_RUN);
-  readonly event = computed((): PageEvent | undefined => this.run.value.events[this.selected.value]);
+  readonly event = computed((): OverviewEvent | undefined => this.run.value.events[this.selected.value]);
   readonly isShown = computed(() =>
     chooseEvents(this.run.value, { level: this.level.value, query: this.query.value, opened: this.opened.value }),
   );
@@ -191,8 +190,8 @@ export class PageState {
   }
 }
 
-const EMPTY_RUN: PageRun = { nodeNames: [], events: [], phases: [], faults: [], violation: null, endMicros: 0 };
+const EMPTY_RUN: RunOverview = { nodeNames: [], events: [], phases: [], faults: [], violation: null, endMicros: 0 };
 
-function positionOf({ events }: PageRun, index: number): number {
+function positionOf({ events }: RunOverview, index: number): number {
   return Math.max(0, Math.min(events.length - 1, index - (events[0]?.index ?? 0)));
 }

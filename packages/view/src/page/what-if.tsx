@@ -1,12 +1,11 @@
 /** Changes that the reader can try at the selected event. Each runs as a branch. */
-import type { BranchChange } from '@barksim/debugger';
+import type { BranchChange, OverviewEvent, RunOverview } from '@barksim/debugger';
 import type { JSX } from 'preact';
-import type { PageEvent, PageRun } from '../run/page-run.ts';
 import type { PageState } from './state.ts';
 
 const DELAY_MICROS = 200_000;
 
-export function WhatIf({ state, event }: { state: PageState; event: PageEvent }): JSX.Element | null {
+export function WhatIf({ state, event }: { state: PageState; event: OverviewEvent }): JSX.Element | null {
   const changes = changesAt(event, state.run.value);
   if (changes.length === 0) return null;
   return (
@@ -22,16 +21,16 @@ export function WhatIf({ state, event }: { state: PageState; event: PageEvent })
 }
 
 function changesAt(
-  { index: event, kind, node, from, atMicros, type }: PageEvent,
-  { nodeNames, faults }: PageRun,
+  { index: event, kind, node, arrival, atMicros, type }: OverviewEvent,
+  { nodeNames, faults }: RunOverview,
 ): readonly (readonly [question: string, change: BranchChange])[] {
   if (kind === 'fault') {
     const fault = faults.find((other) => other.atMicros === atMicros && other.kind === type);
     return fault === undefined ? [] : [['this fault had not occurred', { action: 'without', fault: fault.position }]];
   }
   if (node === undefined) return [];
-  const crash = [`${nodeNames[node]} had crashed here`, { action: 'crash', event, node }] as const;
-  if (kind === 'message' && from !== node) {
+  const crash = [`${node} had crashed here`, { action: 'crash', event, node: nodeNames.indexOf(node) }] as const;
+  if (arrival !== undefined && arrival.from !== node) {
     return [
       ['this message had been lost', { action: 'drop', event }],
       ['it had come 0.2 s later', { action: 'delay', event, delayMicros: DELAY_MICROS }],

@@ -1,3 +1,2 @@
 export { serveSimulator, type WorkerScope } from './run-simulator.ts';
 export type * from './simulator.ts';
-export type * from '../run/page-run.ts';

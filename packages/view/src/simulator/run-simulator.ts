@@ -1,17 +1,18 @@
 /** Executes runs for the page, in a worker inside of it. */
 import {
+  DebugCursor,
+  describeDetails,
   failureIn,
-  findDecisionInSteps,
+  findDecisionSync,
   openBranch,
+  recordOverview,
   runBranch,
+  storyOf,
   summarizeDecision,
-  withStory,
   type BranchChange,
+  type EventDetails,
 } from '@barksim/debugger';
 import { failureFileName, formatFailure, Timeline, type Failure, type Scenario } from '@barksim/sim-core/internal';
-import { EventDescriber } from '../run/describe-event.ts';
-import type { EventDetails } from '../run/page-run.ts';
-import { recordRun } from '../run/run-recorder.ts';
 import type {
   FailureFile,
   FoundDecision,
@@ -25,16 +26,10 @@ import type {
 /** Number of events whose state changes are recorded at once. */
 const WINDOW_SIZE = 2_000;
 
-interface OpenTimeline {
-  readonly timeline: Timeline;
-  /** The violation may be that of another run. */
-  readonly failure: Failure;
-  describer?: EventDescriber;
-}
-
 export class RunSimulator implements Simulator {
   readonly #scenario: Scenario;
-  readonly #open: OpenTimeline[] = [];
+  /** By id. `origin` is the failure that the run repeats, or from which it branched. */
+  readonly #open: { readonly cursor: DebugCursor; readonly origin: Failure }[] = [];
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;
@@ -48,41 +43,35 @@ export class RunSimulator implements Simulator {
   }
 
   branch(run: number, change: BranchChange): OpenBranch {
-    const { timeline, failure } = this.#open[run]!;
-    const branch = runBranch(timeline, change);
-    const { sentence, firstDifference, plan, untilMicros } = branch;
-    const changed = { ...failure, plan, options: { ...failure.options, untilMicros } };
-    return { ...this.#add(openBranch(timeline, branch), changed), sentence, firstDifference };
+    const { cursor, origin } = this.#open[run]!;
+    const branch = runBranch(cursor.timeline, change);
+    const { sentence, firstDifference } = branch;
+    return { ...this.#add(openBranch(cursor.timeline, branch), origin), sentence, firstDifference };
   }
 
   save(run: number): FailureFile {
-    const failure = failureIn(this.#open[run]!.timeline);
+    const failure = failureIn(this.#open[run]!.cursor.timeline);
     if (failure === undefined) throw new Error('the run has no violation');
     return { name: failureFileName(failure).replace(/json$/, 'branch.json'), text: formatFailure(failure) };
   }
 
   decide(run: number): FoundDecision {
-    const { timeline } = this.#open[run]!;
-    const steps = findDecisionInSteps(timeline);
-    for (;;) {
-      const { done, value } = steps.next();
-      if (done !== true) continue;
-      if (value === undefined) throw new Error('the run has no violation');
-      return { ...value, sentence: summarizeDecision(value) };
-    }
+    const decision = findDecisionSync(this.#open[run]!.cursor.timeline);
+    if (decision === undefined) throw new Error('the run has no violation');
+    return { ...decision, sentence: summarizeDecision(decision) };
   }
 
-  #add(timeline: Timeline, failure: Failure): OpenRun {
-    this.#open.push({ timeline, failure });
-    const { scenario, violation } = timeline;
-    const story = violation && withStory(scenario, { ...failure, violation }).story;
-    return { id: this.#open.length - 1, run: recordRun(timeline, violation && (story?.lines ?? [])) };
+  #add(timeline: Timeline, origin: Failure): OpenRun {
+    const cursor = new DebugCursor(timeline);
+    const { model } = cursor;
+    this.#open.push({ cursor, origin });
+    return { id: this.#open.length - 1, run: recordOverview(model, model.violation && storyOf(model, origin).lines) };
   }
 
   describe(run: number, event: number): EventDetails {
-    const open = this.#open[run]!;
-    open.describer ??= new EventDescriber(open.timeline);
-    return open.describer.describe(event);
+    const { cursor } = this.#open[run]!;
+    cursor.moveTo(event);
+    return describeDetails(cursor);
   }
 }
 

@@ -1,7 +1,6 @@
 /** Requests of the page to the simulator. A worker in the page replies, or a recording if the run needs Node.js. */
-import type { BranchChange, Decision } from '@barksim/debugger';
+import type { BranchChange, Decision, EventDetails, RunOverview } from '@barksim/debugger';
 import type { Failure } from '@barksim/sim-core';
-import type { EventDetails, PageRun } from '../run/page-run.ts';
 
 export interface Simulator {
   open(failure: Failure): OpenRun;
@@ -17,7 +16,7 @@ export interface Simulator {
 
 export interface OpenRun {
   readonly id: number;
-  readonly run: PageRun;
+  readonly run: RunOverview;
 }
 
 export interface OpenBranch extends OpenRun {

@@ -1,6 +1,6 @@
 /** Commands that explain an event by earlier events. */
-import { explainEvent, findLastWrite, type Cause, type StateWrite, type Typed } from '@barksim/sim-core/internal';
-import { formatPath } from '../../rendering/paths.ts';
+import { findLastWrite } from '@barksim/sim-core/internal';
+import { formatPath, listPaths } from '../../rendering/paths.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
 import { inOneLine } from '../../rendering/values.ts';
 import type { Command, CommandContext } from '../command.ts';
@@ -8,7 +8,6 @@ import { completePath, findValue, parseNode } from './inspection.ts';
 import { parseDestination } from './navigation.ts';
 
 const WRITES_SHOWN = 12;
-const ORIGINS_SHOWN = 8;
 const PATHS_SHOWN = 8;
 const VALUE_WIDTH = 60;
 
@@ -26,40 +25,19 @@ const why: Command = {
   run(context, words) {
     const { cursor, style } = context;
     const event = words[0] === undefined ? cursor.position : parseDestination(context, words[0]);
-    const { cause, reads } = explainEvent(cursor.timeline, event);
-    // State that has not changed for long explains nothing.
-    const writes = reads.filter(({ index }) => index > 0);
-    const { strong } = style.palette;
+    const { cause, writes, origins } = cursor.model.findReasons(event);
+    const { strong, faint } = style.palette;
+    const earlier = (index: number): string => `  ${describeAt(context, index)}`;
     const shown = [describeAt(context, event)];
-    if (!cursor.timeline.hasCheckpoints) return [...shown, ...describeOrigins(context, cause)];
-    if (cause !== undefined) shown.push(strong(`the event that ${cause.how}`), `  ${describeAt(context, cause.index)}`);
+    if (origins.length > 0) shown.push(strong('the events that led to it'), ...origins.map(earlier));
+    if (cause !== undefined) shown.push(strong(`the event that ${cause.how}`), earlier(cause.index));
     if (writes.length > 0) shown.push(strong('the events that last changed what its handler read'));
-    for (const write of writes.slice(0, WRITES_SHOWN)) shown.push(...describeWrite(context, write));
+    for (const { index, paths } of writes.slice(0, WRITES_SHOWN))
+      shown.push(earlier(index), `       ${faint(listPaths(paths, PATHS_SHOWN))}`);
     if (writes.length > WRITES_SHOWN) shown.push(`  and ${writes.length - WRITES_SHOWN} earlier events`);
     return shown;
   },
 };
-
-/** Describes the requests, timers and other events that led to an event, latest first. Skips acknowledgements etc. */
-function describeOrigins(context: CommandContext, cause: Cause | undefined): string[] {
-  const { cursor, style } = context;
-  const origins: string[] = [];
-  let index = cause?.index;
-  while (index !== undefined && origins.length < ORIGINS_SHOWN) {
-    const event = cursor.timeline.eventAt(index);
-    const { node = '', data } = event.header;
-    const isRoutine = data !== undefined && cursor.inspectors.get(node)?.isRoutine?.(data as Typed) === true;
-    if (!isRoutine) origins.push(`  ${describeAt(context, index)}`);
-    index = event.cause?.index;
-  }
-  return origins.length === 0 ? [] : [style.palette.strong('the events that led to it'), ...origins];
-}
-
-function describeWrite(context: CommandContext, { index, paths }: StateWrite): string[] {
-  const more = paths.length > PATHS_SHOWN ? ` and ${paths.length - PATHS_SHOWN} more` : '';
-  const changed = `${paths.slice(0, PATHS_SHOWN).map(formatPath).join(', ')}${more}`;
-  return [`  ${describeAt(context, index)}`, `       ${context.style.palette.faint(changed)}`];
-}
 
 function describeAt({ cursor, style }: CommandContext, event: number): string {
   const header = cursor.headerAt(event);

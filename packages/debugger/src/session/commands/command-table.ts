@@ -3,10 +3,9 @@ import { didYouMean } from '@barksim/sim-core';
 import { CommandError, type Command } from '../command.ts';
 import { BRANCHES } from './branches.ts';
 import { CAUSES } from './causes.ts';
-import { disk } from './disk.ts';
 import { explain } from './explain.ts';
 import { history } from './history.ts';
-import { INSPECTION } from './inspection.ts';
+import { disk, INSPECTION } from './inspection.ts';
 import { NAVIGATION } from './navigation.ts';
 import { TEXT } from './text.ts';
 

@@ -1,6 +1,6 @@
 /** `explain`: finds the event that decided the failure. */
 import { drawRisk, summarizeDecision, tellDecision } from '../../decision/describe-decision.ts';
-import { findDecisionInSteps } from '../../decision/find-decision.ts';
+import { findDecisionSync } from '../../decision/find-decision.ts';
 import { formatStory } from '../../report/story-text.ts';
 import type { Command } from '../command.ts';
 
@@ -16,10 +16,7 @@ export const explain: Command = {
   ],
   examples: ['explain'],
   run({ cursor: { timeline }, style: { palette, width } }) {
-    const steps = findDecisionInSteps(timeline);
-    let step = steps.next();
-    while (step.done !== true) step = steps.next();
-    const decision = step.value;
+    const decision = findDecisionSync(timeline);
     if (decision === undefined) return ['No property was violated in this run.'];
     return [
       palette.strong(summarizeDecision(decision)),

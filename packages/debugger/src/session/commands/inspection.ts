@@ -13,8 +13,9 @@ import {
   type StatePath,
 } from '@barksim/sim-core/internal';
 import type { DebugNode } from '../../cursor/debug-cursor.ts';
-import { describeChange, type ChangeLine } from '../../rendering/changes.ts';
+import { describeBeforeAndAfter, describeChange } from '../../rendering/changes.ts';
 import { inColumns } from '../../rendering/columns.ts';
+import { describeDisk, RECORDS_SHOWN } from '../../rendering/disk-text.ts';
 import { describeFault } from '../../rendering/fault-text.ts';
 import { formatPath, parsePath, stepsFrom } from '../../rendering/paths.ts';
 import { describeEffect, describeEvent, showPayload } from '../../rendering/trace-lines.ts';
@@ -155,18 +156,11 @@ const changed: Command = {
     if (change.patches.length === 0)
       return [`${style.palette.node(header.node ?? '')}: this event did not change the state.`];
     const lines = describeChange(change);
-    const rows = lines.slice(0, CHANGES_SHOWN).map((line) => [line.path, describeBeforeAndAfter(line, context)]);
+    const rows = lines.slice(0, CHANGES_SHOWN).map((line) => [line.path, describeBeforeAndAfter(line, style.palette)]);
     const more = lines.length > CHANGES_SHOWN ? [`  and ${lines.length - CHANGES_SHOWN} more`] : [];
     return [`${style.palette.node(header.node ?? '')} changed:`, ...inColumns(rows), ...more];
   },
 };
-
-function describeBeforeAndAfter({ before, after }: ChangeLine, { style }: CommandContext): string {
-  const { bad, added } = style.palette;
-  if (before === undefined) return `new: ${added(after ?? '')}`;
-  if (after === undefined) return `removed: ${bad(before)}`;
-  return `${bad(before)} -> ${added(after)}`;
-}
 
 const flight: Command = {
   names: ['flight', 'f'],
@@ -272,6 +266,24 @@ const faults: Command = {
       ]),
     );
   },
+};
+
+export const disk: Command = {
+  names: ['disk', 'd'],
+  usage: 'disk [node] [n]',
+  maxWords: 2,
+  group: 'inspection',
+  summary: 'show logs, cells and files of a node, and whether they are durable or damaged',
+  details: [
+    'Shows the last n records of each log (default 5). A power loss would lose everything that is marked "not durable".',
+  ],
+  examples: ['disk n2', 'd n2 20'],
+  run(context, words) {
+    const node = parseNode(context, words[0]);
+    const records = parseCount(words[1], RECORDS_SHOWN, 1, 'number of records');
+    return describeDisk(node, context.style, records);
+  },
+  complete: ({ cursor }) => cursor.vocabulary.nodes,
 };
 
 function cutRows(rows: readonly (readonly string[])[]): string[] {

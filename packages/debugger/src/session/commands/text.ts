@@ -15,7 +15,7 @@ const message: Command = {
   run({ cursor, style }) {
     const { data, type, node = '' } = cursor.event.header;
     if (data === undefined) return ['This event has no message and no timer.'];
-    const text = cursor.inspectors.get(node)?.textOf?.(data as Typed);
+    const text = cursor.model.nodes.inspectorOf(node).textOf?.(data as Typed);
     if (text !== undefined) return text.trimEnd().split(/\r?\n/);
     const [first, ...rest] = inFull(data, style.width, style.palette.hasColor);
     return [`${style.palette.type(type ?? '')}: ${first}`, ...rest];

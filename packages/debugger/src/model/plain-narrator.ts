@@ -8,11 +8,16 @@ import {
   type Sentence,
   type TraceLine,
 } from '@barksim/sim-core';
-import { changesBetween, describeOperand, describeOperation, describeValue, type ValueDifference } from './values.ts';
+import {
+  changesBetween,
+  describeOperand,
+  describeOperation,
+  describeValue,
+  isWorthTelling,
+  type ValueDifference,
+} from './short-texts.ts';
 
 const MAX_CHANGES = 3;
-/** Ids of timers change all the time, and mean nothing to a reader. */
-const TIMER = /timer$/i;
 /** Longer messages are not shown. Their effect tells more. */
 const MAX_CONTENT_LENGTH = 24;
 
@@ -125,7 +130,7 @@ function describeHandler({ header, node, hasBooted, before, after, lines }: Narr
 }
 
 function toldChanges(before: unknown, after: unknown): ValueDifference[] {
-  return changesBetween(before, after).filter(({ path }) => !TIMER.test(path));
+  return changesBetween(before, after).filter(isWorthTelling);
 }
 
 function describeMessage({ type, data }: TraceLine): string {

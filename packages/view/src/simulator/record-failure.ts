@@ -1,13 +1,13 @@
 /** Records a failure that a page cannot execute, for example because it runs Node.js processes. */
 import type { Failure, Scenario } from '@barksim/sim-core';
-import type { RecordedPageRun } from '../page/page-content.ts';
-import { RunSimulator } from '../simulator/run-simulator.ts';
+import type { RunRecording } from '../page/page-content.ts';
+import { RunSimulator } from './run-simulator.ts';
 
 /** Earlier events have no details. They would make the page too large. */
 const MAX_DETAILS = 2_000;
 
 /** Call this from the event loop if the scenario has processes. */
-export function recordFailure(scenario: Scenario, failure: Failure): RecordedPageRun {
+export function recordFailure(scenario: Scenario, failure: Failure): RunRecording {
   const simulator = new RunSimulator(scenario);
   const { id, run } = simulator.open(failure);
   const details = run.events.slice(-MAX_DETAILS).map(({ index }) => simulator.describe(id, index));

@@ -50,6 +50,11 @@ export function changesBetween(before: unknown, after: unknown, path = '', depth
   });
 }
 
+/** Whether a change matters to a reader. Ids of timers change all the time, and mean nothing. */
+export function isWorthTelling({ path }: { readonly path: string }): boolean {
+  return !/timer$/i.test(path);
+}
+
 function entriesOf(value: unknown): ReadonlyMap<unknown, unknown> | undefined {
   if (value instanceof Map) return value;
   if (typeof value !== 'object' || value === null || value instanceof Set) return undefined;

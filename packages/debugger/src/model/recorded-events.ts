@@ -1,4 +1,4 @@
-/** The events before a violation, with the states of the affected nodes before and after each event. */
+/** The events of a part of a run, with the states of the affected nodes before and after each event. */
 import type { Timeline, TimelineEvent } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
 
@@ -18,14 +18,12 @@ export interface RecordedRun {
   readonly events: readonly RecordedEvent[];
   /** The states of all nodes before the first event. */
   readonly firstStates: ReadonlyMap<string, unknown>;
-  /** Masks credentials in a text about states. The lines of the events are masked already. */
-  readonly mask: (text: string) => string;
 }
 
 /** Returns the events from `first` on. `finalWorld` is the world after the last one. */
 export function recordEvents(timeline: Timeline, first: number, finalWorld: World): RecordedRun {
   // A run that fails at boot has no events.
-  const events = finalWorld.eventCount === 0 ? [] : timeline.eventsBetween(first, finalWorld.eventCount);
+  const events = finalWorld.eventCount === 0 ? [] : timeline.eventsBetween(first, finalWorld.eventCount, true);
   const bootStates = findBootStates(events, statesOf(finalWorld));
   const firstWorld = timeline.worldAt(first - 1);
   const firstStates = statesOf(firstWorld);
@@ -44,7 +42,7 @@ export function recordEvents(timeline: Timeline, first: number, finalWorld: Worl
     for (const { node, after } of changes) states.set(node, after);
     return { ...event, changes };
   });
-  return { events: recorded, firstStates, mask: finalWorld.secrets.mask };
+  return { events: recorded, firstStates };
 }
 
 function statesOf({ nodes }: World): Map<string, unknown> {

@@ -1,47 +1,34 @@
-/** `disk`: shows the contents of a node's disk, and what is durable. */
-import type { NamedFile } from '@barksim/sim-core/internal';
-import type { DebugNode } from '../../cursor/debug-cursor.ts';
-import { inOneLine, textInOneLine } from '../../rendering/values.ts';
-import { parseCount, type Command, type CommandContext } from '../command.ts';
-import { parseNode } from './inspection.ts';
+/** Describes the contents of a node's disk, and what is durable. */
+import type { DiskSave, NamedFile } from '@barksim/sim-core/internal';
+import type { DebugNode } from '../cursor/debug-cursor.ts';
+import type { LineStyle } from './trace-lines.ts';
+import { inOneLine, textInOneLine } from './values.ts';
 
-type DiskSave = ReturnType<DebugNode['disk']['save']>;
+type DiskStyle = Pick<LineStyle, 'palette' | 'width'>;
 type LogSave = DiskSave['logs'][number][1];
 
+export const RECORDS_SHOWN = 5;
 const BYTES_SHOWN = 16;
 
-export const disk: Command = {
-  names: ['disk', 'd'],
-  usage: 'disk [node] [n]',
-  maxWords: 2,
-  group: 'inspection',
-  summary: 'show logs, cells and files of a node, and whether they are durable or damaged',
-  details: [
-    'Shows the last n records of each log (default 5). A power loss would lose everything that is marked "not durable".',
-  ],
-  examples: ['disk n2', 'd n2 20'],
-  run(context, words) {
-    const node = parseNode(context, words[0]);
-    const records = parseCount(words[1], 5, 1, 'number of records');
-    const saved = node.disk.save();
-    const pending = saved.pending.length;
-    const acknowledged = pending - (saved.writtenCount - saved.durableCount);
-    const silentlyLost = acknowledged > 0 ? ` (${acknowledged} of them after a sync that reported success)` : '';
-    const sync = (saved.syncCovers >= 0 ? ', sync in progress' : '') + silentlyLost;
-    const status =
-      pending === 0 ? 'all durable' : `${pending} ${pending === 1 ? 'write is' : 'writes are'} not durable${sync}`;
-    const lines = [`${context.style.palette.node(node.name)}: ${status}`];
-    for (const [name, log] of saved.logs) lines.push(...describeLog(name, log, records, context));
-    const files = node.nodeKind.inspector.filesOf?.(saved);
-    if (files === undefined) lines.push(...describeCells(saved, context), ...describeFiles(saved, context));
-    else lines.push(...files.flatMap((file) => describeNamedFile(file, context)));
-    if (lines.length === 1) lines.push('  empty');
-    return lines;
-  },
-  complete: ({ cursor }) => cursor.vocabulary.nodes,
-};
+/** `records` is the number of records to show of each log. */
+export function describeDisk(node: DebugNode, style: DiskStyle, records = RECORDS_SHOWN): string[] {
+  const saved = node.disk.save();
+  const pending = saved.pending.length;
+  const acknowledged = pending - (saved.writtenCount - saved.durableCount);
+  const silentlyLost = acknowledged > 0 ? ` (${acknowledged} of them after a sync that reported success)` : '';
+  const sync = (saved.syncCovers >= 0 ? ', sync in progress' : '') + silentlyLost;
+  const status =
+    pending === 0 ? 'all durable' : `${pending} ${pending === 1 ? 'write is' : 'writes are'} not durable${sync}`;
+  const lines = [`${style.palette.node(node.name)}: ${status}`];
+  for (const [name, log] of saved.logs) lines.push(...describeLog(name, log, records, style));
+  const files = node.nodeKind.inspector.filesOf?.(saved);
+  if (files === undefined) lines.push(...describeCells(saved, style), ...describeFiles(saved, style));
+  else lines.push(...files.flatMap((file) => describeNamedFile(file, style)));
+  if (lines.length === 1) lines.push('  empty');
+  return lines;
+}
 
-function describeLog(name: string, log: LogSave, maxRecords: number, { style }: CommandContext): string[] {
+function describeLog(name: string, log: LogSave, maxRecords: number, style: DiskStyle): string[] {
   const { firstIndex, records, durableFirstIndex, durable } = log;
   const lastIndex = firstIndex + records.length - 1;
   const durableLast = durableFirstIndex + durable.length - 1;
@@ -65,7 +52,7 @@ function describeLog(name: string, log: LogSave, maxRecords: number, { style }: 
   return lines;
 }
 
-function describeCells(saved: DiskSave, { style }: CommandContext): string[] {
+function describeCells(saved: DiskSave, style: DiskStyle): string[] {
   return saved.cells.flatMap(([name, cell]) => {
     const value = cell.value === undefined ? 'absent' : inOneLine(cell.value, style.width - 24);
     const lines = [`  cell ${style.palette.type(name)}  ${value}`];
@@ -83,7 +70,7 @@ function describeCells(saved: DiskSave, { style }: CommandContext): string[] {
   });
 }
 
-function describeFiles(saved: DiskSave, { style }: CommandContext): string[] {
+function describeFiles(saved: DiskSave, style: DiskStyle): string[] {
   return saved.files.flatMap(([name, file]) => {
     const lines = [
       `  file ${style.palette.type(name)}  ${extentOf(file.bytes)}${file.bytes === undefined ? '' : `  ${startOf(file.bytes)}`}`,
@@ -104,7 +91,7 @@ function describeFiles(saved: DiskSave, { style }: CommandContext): string[] {
 }
 
 /** Describes a file of a Node.js process. */
-function describeNamedFile({ path, bytes, durable }: NamedFile, { style }: CommandContext): string[] {
+function describeNamedFile({ path, bytes, durable }: NamedFile, style: DiskStyle): string[] {
   const show = (content: Uint8Array | undefined): string =>
     content === undefined ? 'none' : `${extentOf(content)}  ${textOrBytes(content, style.width - path.length - 24)}`;
   const lines = [`  ${style.palette.type(path)}  ${bytes === undefined ? 'deleted' : show(bytes)}`];

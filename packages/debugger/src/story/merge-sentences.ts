@@ -1,38 +1,31 @@
-/** Sentences about the events of a run. A story shows some of them. */
-import type { StoryLine } from '@barksim/sim-core';
-import type { PlainSentence } from './plain-narrator.ts';
+/** Merges sentences that repeat, so that a story needs fewer lines. */
+import { withRemark, type NodeSentence } from '../model/run-event.ts';
 
 /** Sentences further apart are not merged. */
 const MAX_DISTANCE = 20;
 
-/** A sentence of a story. Those about faults and about the whole run have no node. */
-export type ToldLine = StoryLine & Partial<ToldEvent>;
-
-export interface ToldEvent extends StoryLine, PlainSentence {
-  readonly node: string;
+export interface MergedSentence extends NodeSentence {
   /** Number of equal sentences that were merged into this one. Default: 1. */
   readonly count?: number;
   /** The sentences of single nodes that were merged into this one. */
-  readonly members?: readonly ToldEvent[];
-  /** The part of the remark about lost messages. */
-  readonly loss?: string;
+  readonly members?: readonly NodeSentence[];
 }
 
 /** Returns the sentence without the node at its start. */
-export function predicateOf({ node, text }: ToldEvent): string {
+export function predicateOf({ node, text }: MergedSentence): string {
   return text.startsWith(node) ? text.slice(node.length) : text;
 }
 
 /** Makes sentences fewer where that loses nothing. Leaves those of event `last` alone: they are about the violation. */
-export function mergeSentences(events: readonly ToldEvent[], last: number): ToldEvent[] {
+export function mergeSentences(events: readonly MergedSentence[], last: number): MergedSentence[] {
   const told = omitStarts(events);
-  const isEnding = ({ eventIndex }: ToldEvent): boolean => eventIndex === last;
+  const isEnding = ({ eventIndex }: MergedSentence): boolean => eventIndex === last;
   return [...mergeNodes(mergeRepeated(told.filter((event) => !isEnding(event)))), ...told.filter(isEnding)];
 }
 
 /** Merges equal sentences about the same node, if there is no other one between them: `c1 repeats get "x", 3 times`. */
-function mergeRepeated(events: readonly ToldEvent[]): ToldEvent[] {
-  const runs: { readonly first: ToldEvent; count: number }[] = [];
+function mergeRepeated(events: readonly MergedSentence[]): MergedSentence[] {
+  const runs: { readonly first: MergedSentence; count: number }[] = [];
   const lastOfNode = new Map<string, (typeof runs)[number]>();
   for (const event of events) {
     const last = lastOfNode.get(event.node);
@@ -48,8 +41,8 @@ function mergeRepeated(events: readonly ToldEvent[]): ToldEvent[] {
 }
 
 /** Merges sentences that differ only in the node: `each of n1 and n2 votes for n3`. */
-function mergeNodes(events: readonly ToldEvent[]): ToldEvent[] {
-  const groups: { readonly members: ToldEvent[]; readonly place: number }[] = [];
+function mergeNodes(events: readonly MergedSentence[]): MergedSentence[] {
+  const groups: { readonly members: MergedSentence[]; readonly place: number }[] = [];
   const latest = new Map<string, (typeof groups)[number]>();
   for (const [place, event] of events.entries()) {
     const predicate = `${predicateOf(event)} ${event.count}`;
@@ -66,7 +59,7 @@ function mergeNodes(events: readonly ToldEvent[]): ToldEvent[] {
     latest.set(predicate, group);
   }
   return groups.map(({ members }) => {
-    const first = members[0] as ToldEvent;
+    const first = members[0] as MergedSentence;
     if (members.length === 1) return first;
     const nodes = members.map(({ node }) => node).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
     const names = `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
@@ -75,24 +68,13 @@ function mergeNodes(events: readonly ToldEvent[]): ToldEvent[] {
 }
 
 /** Adds the number of times to a merged sentence. */
-export function describeCount(event: ToldEvent): ToldEvent {
+export function describeCount(event: MergedSentence): MergedSentence {
   const { count = 1, text } = event;
   return count === 1 ? event : { ...event, text: withRemark(text, `${count} times`) };
 }
 
-/** Adds a remark in brackets. */
-export function withRemark(text: string, remark: string): string {
-  return text.endsWith(']') ? `${text.slice(0, -1)}; ${remark}]` : `${text} [${remark}]`;
-}
-
-/** Returns the sentence without the lost messages, for diagrams that draw them. */
-export function withoutLosses({ text, loss }: Pick<ToldLine, 'text' | 'loss'>): string {
-  if (loss === undefined) return text;
-  return text.replace(` [${loss}]`, '').replace(`; ${loss}`, '').replace(`[${loss}; `, '[');
-}
-
 /** Omits the start of an operation if its end follows soon. */
-function omitStarts(events: readonly ToldEvent[]): ToldEvent[] {
+function omitStarts(events: readonly MergedSentence[]): MergedSentence[] {
   const ends = new Map(events.map(({ endOf }, place) => [endOf, place]));
   return events.filter(
     ({ startOf }, place) => startOf === undefined || (ends.get(startOf) ?? Infinity) - place > MAX_DISTANCE,

@@ -1,0 +1,62 @@
+/** An event in detail: what it changed, what it depends on, and the nodes after it. Plain JSON without credentials. */
+import { shownState, toPlainJson } from '@barksim/sim-core/internal';
+import type { DebugCursor } from '../cursor/debug-cursor.ts';
+import { describeChange, type ChangeLine } from '../rendering/changes.ts';
+import { describeDisk } from '../rendering/disk-text.ts';
+import { PLAIN } from '../rendering/palette.ts';
+import { listPaths } from '../rendering/paths.ts';
+import type { EventReasons } from './run-model.ts';
+import { isWorthTelling } from './short-texts.ts';
+
+export interface EventDetails {
+  readonly index: number;
+  readonly changes: readonly ChangeLine[];
+  /** Earlier events that this one depends on. */
+  readonly reasons: readonly EarlierEvent[];
+  /** The message or timer. */
+  readonly payload?: unknown;
+  /** The state of the node after the event. */
+  readonly state?: unknown;
+  /** Lines about the disk of the node. */
+  readonly disk: readonly string[];
+  /** A few words for each node after the event, such as `leader of term 2`. */
+  readonly nodes: readonly string[];
+}
+
+export interface EarlierEvent {
+  readonly index: number;
+  /** Such as `n3 sent it`, or the paths that the handler read. May be empty. */
+  readonly relation: string;
+}
+
+const MAX_WRITES = 8;
+const MAX_PATHS = 4;
+const DISK_WIDTH = 100;
+
+/** Describes the event at the cursor. */
+export function describeDetails({ model, position, event: { header, change }, world }: DebugCursor): EventDetails {
+  const { nodes } = model;
+  const node = world.nodes.find(({ name }) => name === header.node);
+  return world.secrets.mask({
+    index: position,
+    changes: change === undefined ? [] : describeChange(change).filter(isWorthTelling),
+    reasons: listReasons(model.findReasons(position)),
+    payload: toPlainJson(header.data),
+    nodes: world.nodes.map(({ name, isUp, state }) =>
+      isUp ? (nodes.narratorOf(name).node?.(state, nodes.names) ?? '') : 'down',
+    ),
+    disk: node === undefined ? [] : describeDisk(node, { palette: PLAIN, width: DISK_WIDTH }),
+    ...(node?.isUp === true && { state: toPlainJson(shownState(node)) }),
+  });
+}
+
+function listReasons({ cause, writes, origins }: EventReasons): EarlierEvent[] {
+  const others = writes.filter(({ index }) => index !== cause?.index).slice(0, MAX_WRITES);
+  return [
+    ...(cause === undefined
+      ? []
+      : [{ index: cause.index, relation: `${cause.header?.node ?? 'the start'} ${cause.how}` }]),
+    ...others.map(({ index, paths }) => ({ index, relation: listPaths(paths, MAX_PATHS) })),
+    ...origins.map((index) => ({ index, relation: '' })),
+  ];
+}

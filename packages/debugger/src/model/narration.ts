@@ -1,0 +1,99 @@
+/** Tells a part of a run with the narrators of its scenario. Records the states of all its events, which takes time. */
+import type { World } from '@barksim/sim-core/internal';
+import { toRunEvent } from './describe-event.ts';
+import { MessageFates } from './message-fates.ts';
+import { PlainNarrator, type PlainSentence } from './plain-narrator.ts';
+import { recordEvents, type RecordedEvent } from './recorded-events.ts';
+import { groupByEvent, withRemark, type EventSentence, type NodeSentence, type TracedEvent } from './run-event.ts';
+import type { RunModel } from './run-model.ts';
+import type { RunNodes } from './run-nodes.ts';
+
+export class Narration {
+  readonly events: readonly RecordedEvent[];
+  /** The sentences about all events, in order. */
+  readonly sentences: readonly NodeSentence[];
+  readonly #nodes: RunNodes;
+  /** Tell notes and operations, and changes of the state if the scenario has no narrator. */
+  readonly #plain: ReadonlyMap<string, PlainNarrator>;
+  readonly #fates: MessageFates;
+  /** The latest state of each node. */
+  readonly #states: Map<string, unknown>;
+  /** Masks credentials in a text about states. The lines of the events are masked already. */
+  readonly #mask: (text: string) => string;
+  readonly #memory = new Map<unknown, unknown>();
+
+  /** Tells the events from `first` on. `finalWorld` is the world after the last one. Throws what a narrator throws. */
+  constructor({ timeline, nodes, violation }: RunModel, first: number, finalWorld: World) {
+    const { events, firstStates } = recordEvents(timeline, Math.max(1, first), finalWorld);
+    const lines = events.flatMap((event) => event.lines);
+    const clients = new Set(lines.filter(({ kind }) => kind === 'invoke').map(({ node }) => node));
+    const hasNarrators = nodes.names.some((name) => nodes.narratorOf(name).event !== undefined);
+    this.#plain = new Map(
+      nodes.names.map((name) => [name, new PlainNarrator(!hasNarrators && !clients.has(name), nodes.narratorOf(name))]),
+    );
+    this.#nodes = nodes;
+    this.#fates = new MessageFates(events);
+    this.#states = new Map(firstStates);
+    this.#mask = finalWorld.secrets.mask;
+    this.events = events;
+    this.sentences = events.flatMap((event) =>
+      event.index === violation?.eventIndex ? orElse([], () => this.#tell(event)) : this.#tell(event),
+    );
+  }
+
+  #tell(event: RecordedEvent): NodeSentence[] {
+    const { index: eventIndex, atMicros } = event;
+    const nodes = this.#nodes;
+    const stateOf = (name: string): unknown => this.#states.get(name);
+    const losses = this.#fates.lostAmong(event.lines).filter((line) => !nodes.isRoutine(line));
+    return event.changes.flatMap((change) => {
+      const { node } = change;
+      this.#states.set(node, change.after);
+      const narrated = { ...event, ...change, nodeNames: nodes.names, stateOf, memory: this.#memory };
+      const sentences: PlainSentence[] = [
+        ...(nodes.narratorOf(node).event?.(narrated) ?? []),
+        ...this.#plain.get(node)!.event(narrated),
+      ];
+      const lost = nodes.listSent(node, losses);
+      // A message that waits for a sync is sent later than its reason is told.
+      if (lost !== '' && sentences.length === 0) sentences.push({ text: `${node} sends ${lost}`, importance: 1 });
+      const arrival = this.#fates.describeArrival(eventIndex);
+      const loss = sentences[0]?.text === `${node} sends ${lost}` ? 'lost' : `lost: ${lost}`;
+      const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost === '' ? [] : [loss])];
+      return sentences.map((sentence, place) => ({
+        ...sentence,
+        text: (place === 0 ? remarks : []).reduce(withRemark, this.#mask(sentence.text)),
+        eventIndex,
+        atMicros,
+        node,
+        ...(lost !== '' && place === 0 && { loss }),
+      }));
+    });
+  }
+
+  /** Returns all events, each with its part of `sentences`. */
+  describeEvents(sentences: readonly EventSentence[] = this.sentences): TracedEvent[] {
+    const byEvent = groupByEvent(sentences);
+    return this.events.map((event) => ({
+      ...toRunEvent(this.#nodes, this.#fates, event, byEvent.get(event.index)),
+      header: event.header,
+      lines: event.lines,
+    }));
+  }
+
+  /** Describes a node after the last event. Returns an empty string if there is nothing to tell. */
+  describeNode(name: string, state: unknown): string {
+    const describe = (): string =>
+      this.#nodes.narratorOf(name).node?.(state, this.#nodes.names) ?? this.#plain.get(name)!.node(state);
+    return this.#mask(orElse('', describe));
+  }
+}
+
+/** A violation may leave a state that a narrator cannot describe. */
+function orElse<T>(fallback: T, describe: () => T): T {
+  try {
+    return describe();
+  } catch {
+    return fallback;
+  }
+}

@@ -1,0 +1,93 @@
+/** An event as all front ends show it: stories, the terminal, the page, editors and exports. */
+import type { EventLines, Micros } from '@barksim/sim-core';
+import type { PlainSentence } from './plain-narrator.ts';
+
+/** Plain JSON, because a worker or a file passes it to the page. */
+export interface RunEvent {
+  /** As in `TraceLine`. Event 0 has the kind `start`. */
+  readonly index: number;
+  readonly atMicros: Micros;
+  readonly kind: string;
+  readonly type?: string | undefined;
+  readonly node?: string | undefined;
+  /** Index of the event that sent the message, set the timer or began the sync, if it is known. */
+  readonly cause?: number | undefined;
+  /** Set if the event is the arrival of a message. */
+  readonly arrival?: RunMessage | undefined;
+  readonly sentences: readonly EventSentence[];
+  /** Whether the event changed nothing that is worth telling. Its sentence then only says what it was. */
+  readonly isMinor: boolean;
+  /** The messages that were sent in this event and lost, except for routine ones. */
+  readonly losses: readonly RunMessage[];
+  /** The other lost messages, such as heartbeats. */
+  readonly routineLosses: readonly RunMessage[];
+  /** Text that nodes printed or noted. */
+  readonly output?: string | undefined;
+}
+
+/** An event with its lines of the trace, which contain its messages. */
+export interface TracedEvent extends RunEvent, EventLines {}
+
+export interface RunMessage {
+  readonly from: string;
+  readonly to: string;
+  /** Such as `vote request of term 2`. */
+  readonly name: string;
+}
+
+export interface EventSentence {
+  readonly eventIndex: number;
+  readonly atMicros: Micros;
+  /** Missing for a fault, and for a sentence about the whole run. */
+  readonly node?: string;
+  /** Starts with the name of the node, if there is one. May end with remarks in brackets. */
+  readonly text: string;
+  /** The remark about lost messages. */
+  readonly loss?: string;
+}
+
+/** A sentence of a narrator. */
+export interface NodeSentence extends EventSentence, PlainSentence {
+  readonly node: string;
+}
+
+/** Adds a remark in brackets. */
+export function withRemark(text: string, remark: string): string {
+  return text.endsWith(']') ? `${text.slice(0, -1)}; ${remark}]` : `${text} [${remark}]`;
+}
+
+/** Returns the sentence without the lost messages, for front ends that draw or list them. */
+export function withoutLosses({ text, loss }: EventSentence): string {
+  if (loss === undefined) return text;
+  return text.replace(` [${loss}]`, '').replace(`; ${loss}`, '').replace(`[${loss}; `, '[');
+}
+
+/** Returns the sentences of an event as one text, without the lost messages. */
+export function summaryOf({ sentences }: RunEvent): string {
+  return sentences.map(withoutLosses).join('; ');
+}
+
+/** Returns the nodes that take part in the events, and the `involved` ones, in the order of `nodeNames`. */
+export function nodesIn(
+  events: readonly RunEvent[],
+  involved: readonly string[],
+  nodeNames: readonly string[],
+): string[] {
+  const mentioned = events.flatMap(({ node, arrival, losses, sentences }) => [
+    node,
+    arrival?.from,
+    ...losses.map(({ to }) => to),
+    ...sentences.map((sentence) => sentence.node),
+  ]);
+  const shown = new Set([...involved, ...mentioned]);
+  return nodeNames.filter((name) => shown.has(name));
+}
+
+/** Returns the sentences or other items about each event. */
+export function groupByEvent<Item extends { readonly eventIndex: number }>(
+  items: readonly Item[],
+): Map<number, Item[]> {
+  const groups = new Map<number, Item[]>();
+  for (const item of items) groups.set(item.eventIndex, [...(groups.get(item.eventIndex) ?? []), item]);
+  return groups;
+}

@@ -1,0 +1,116 @@
+/**
+ * The model of a run. It says what each event was, in the words of the scenario's narrators, and why it happened.
+ * Stories, the terminal, the page, the debug adapter and the exports only choose and format what it returns.
+ *
+ * Works in browsers too.
+ */
+import {
+  explainEvent,
+  Timeline,
+  type Cause,
+  type Failure,
+  type ReportedViolation,
+  type Scenario,
+  type StateWrite,
+  type Typed,
+} from '@barksim/sim-core/internal';
+import { START, toRunEvent } from './describe-event.ts';
+import { MessageFates } from './message-fates.ts';
+import { Narration } from './narration.ts';
+import type { TracedEvent } from './run-event.ts';
+import { RunNodes } from './run-nodes.ts';
+
+/** The earlier events that an event depends on. Lists have the latest event first. */
+export interface EventReasons {
+  /** The event that sent the message, set the timer or began the sync. */
+  readonly cause?: Cause | undefined;
+  /** The events that last changed what the handler read. */
+  readonly writes: readonly StateWrite[];
+  /** Replaces both if the reads are unknown: the chain of causes, without acknowledgements and other routine. */
+  readonly origins: readonly number[];
+}
+
+/** Number of events that `eventAt` describes at once. A run can have millions. */
+const CHUNK_SIZE = 500;
+const CHUNKS_KEPT = 8;
+/** Number of later events in which the effect of an event is searched. */
+const EFFECT_SEARCH = 2_000;
+const MAX_ORIGINS = 8;
+
+export class RunModel {
+  readonly timeline: Timeline;
+  readonly nodes: RunNodes;
+  readonly violation: ReportedViolation | undefined;
+  /** By their first event. */
+  readonly #chunks = new Map<number, readonly TracedEvent[]>();
+  /** Indexed by event: its latest origin, and whether it is routine. */
+  readonly #chain: { readonly origin: number | undefined; readonly isRoutine: boolean }[] = [];
+
+  constructor(timeline: Timeline, violation = timeline.violation) {
+    this.timeline = timeline;
+    this.nodes = new RunNodes(timeline.scenario.build(timeline.plan, timeline.bug).nodes);
+    this.violation = violation;
+  }
+
+  /** Executes a failure up to its violation, although a check may have found it only later. */
+  static ofFailure(scenario: Scenario, { seed, plan, options: { bug }, violation }: Failure): RunModel {
+    const options = { plan, untilMicros: violation.atMicros, ...(bug !== null && { bug }) };
+    return new RunModel(new Timeline(scenario, seed, options), violation);
+  }
+
+  /** Tells the events from `first` to `last`. Throws what a narrator throws. */
+  narrate(first: number, last: number): Narration {
+    const world = this.timeline.worldAt(last);
+    const narration = new Narration(this, first, world);
+    world.dispose();
+    return narration;
+  }
+
+  eventAt(index: number): TracedEvent {
+    if (index === 0)
+      return { ...toRunEvent(this.nodes, new MessageFates([]), START, undefined), header: START.header, lines: [] };
+    const first = index - ((index - 1) % CHUNK_SIZE);
+    let chunk = this.#chunks.get(first);
+    if (chunk === undefined) {
+      chunk = this.narrate(first, Math.min(first + CHUNK_SIZE - 1, this.timeline.totalEvents)).describeEvents();
+      const [oldest] = this.#chunks.keys();
+      if (this.#chunks.size === CHUNKS_KEPT) this.#chunks.delete(oldest!);
+      this.#chunks.set(first, chunk);
+    }
+    return chunk[index - first]!;
+  }
+
+  /** Returns the next event that an event caused by a message, or undefined if none follows soon. */
+  findEffect(index: number): number | undefined {
+    const last = Math.min(this.timeline.totalEvents, index + EFFECT_SEARCH);
+    for (let later = index + 1; later <= last; later += 1) {
+      const { arrival, cause } = this.eventAt(later);
+      if (arrival !== undefined && cause === index) return later;
+    }
+    return undefined;
+  }
+
+  findReasons(index: number): EventReasons {
+    const { cause, reads } = explainEvent(this.timeline, index);
+    if (reads === undefined) return { writes: [], origins: this.#findOrigins(index) };
+    // State that has not changed for long explains nothing.
+    return { cause, writes: reads.filter((write) => write.index > 0), origins: [] };
+  }
+
+  #findOrigins(index: number): number[] {
+    const chain = this.#chain;
+    // One pass forward, because each step back may execute the run from its start.
+    while (chain.length <= index) {
+      const { header, cause } = this.timeline.eventAt(chain.length);
+      const { node, data } = header;
+      chain.push({
+        origin: cause && (chain[cause.index]!.isRoutine ? chain[cause.index]!.origin : cause.index),
+        isRoutine: data !== undefined && this.nodes.inspectorOf(node).isRoutine?.(data as Typed) === true,
+      });
+    }
+    const origins: number[] = [];
+    for (let at = chain[index]!.origin; at !== undefined && origins.length < MAX_ORIGINS; at = chain[at]!.origin)
+      origins.push(at);
+    return origins;
+  }
+}

@@ -1,0 +1,48 @@
+/** The nodes of a run, and the words that their narrators have for messages. */
+import {
+  nodeKindOf,
+  type Narrator,
+  type NodeInspector,
+  type NodeSpec,
+  type TraceLine,
+} from '@barksim/sim-core/internal';
+
+export class RunNodes {
+  /** Indexed by node. */
+  readonly names: readonly string[];
+  readonly #specs: ReadonlyMap<string | undefined, NodeSpec>;
+
+  constructor(specs: readonly NodeSpec[]) {
+    this.names = specs.map(({ name }) => name);
+    this.#specs = new Map(specs.map((spec) => [spec.name, spec]));
+  }
+
+  narratorOf(node: string | undefined): Narrator {
+    return this.#specs.get(node)?.narrator ?? {};
+  }
+
+  inspectorOf(node: string | undefined): NodeInspector {
+    return nodeKindOf(this.#specs.get(node)?.program ?? {}).inspector;
+  }
+
+  /** Names the message of a `send` or `message` line, such as `vote request of term 2`. Prefers the sender's words. */
+  nameMessage({ from, node, type, data }: TraceLine): string {
+    return this.narratorOf(from).message?.(data) ?? this.narratorOf(node).message?.(data) ?? type!;
+  }
+
+  /** Lists the messages that a node sent among the lines, such as `vote to n1, n2; entry 3 to n1`. May be empty. */
+  listSent(node: string | undefined, lines: readonly TraceLine[]): string {
+    const receivers = new Map<string, string[]>();
+    for (const line of lines) {
+      if (line.kind !== 'send' || line.from !== node) continue;
+      const name = this.nameMessage(line);
+      receivers.set(name, [...(receivers.get(name) ?? []), line.to!]);
+    }
+    return [...receivers].map(([name, nodes]) => `${name} to ${nodes.join(', ')}`).join('; ');
+  }
+
+  /** Whether the loss of the message of a `send` line does not matter. */
+  isRoutine({ from, data }: TraceLine): boolean {
+    return this.narratorOf(from).isRoutine?.(data) === true;
+  }
+}
