@@ -27,4 +27,10 @@ export { startDebugSession } from './terminal/start-debug-session.ts';
 export { startScreen, type ScreenRun } from './screen/start-screen.ts';
 export { startDebugAdapter } from './adapter/debug-adapter.ts';
 export { replayWithBreak } from './inspector/replay-with-break.ts';
-export { EXPORT_FORMATS, exportFailure, MAX_EXPORTED_EVENTS, type ExportFormat } from './export/export-failure.ts';
+export {
+  EXPORT_FORMATS,
+  exportFailure,
+  MAX_EXPORTED_EVENTS,
+  type ExportFormat,
+  type ExportOptions,
+} from './export/export-failure.ts';
