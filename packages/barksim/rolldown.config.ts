@@ -15,7 +15,7 @@ import { transform } from 'sucrase';
 import { globSync } from 'tinyglobby';
 import manifest from './package.json' with { type: 'json' };
 
-/** What users import, except `barksim` itself, and `barksim/jest`, which is CommonJS. */
+/** The entries, except `barksim` itself, and `barksim/jest`, which is CommonJS. */
 const ENTRIES = Object.keys(manifest.exports)
   .map((entry) => entry.slice('./'.length))
   .filter((name) => !['', 'jest', 'package.json'].includes(name));
@@ -126,7 +126,7 @@ const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDepende
  */
 const SHARED_CHUNKS = [
   // `barksim --help` needs no more of the engine.
-  { name: 'faults', test: /sim-core.dist.*\b(did-you-mean|printable|fault-shape|intervention|failure)\.js$/ },
+  { name: 'faults', test: /sim-core.dist.*\b(did-you-mean|printable|fault-shape|intervention|failure-format)\.js$/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
 ];

@@ -28,6 +28,14 @@ const cell = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAll('
 const codeCell = (code: string): string =>
   `\`\` ${cell(code.replaceAll(/\/\*.*?\*\/|;$/gs, '')).trim()} \`\``.replace(/^`` ([^`]*) ``$/, '`$1`');
 
+/** Breaks a long signature. Commas inside of types are not followed by a name and a colon. */
+function withParametersOnLines(signature: string): string {
+  return signature
+    .replaceAll(/(?<=^[^(]*\(|, )(?=\w+\??: )/g, '\n  ')
+    .replaceAll(' \n', '\n')
+    .replace(/\)(?=: [^)]*$)/, ',\n)');
+}
+
 function table(heading: string, rows: readonly (readonly [code: string, description: string])[]): string[] {
   const lines = rows.map(([code, description]) => `| ${codeCell(code)} | ${cell(description)} |`);
   return rows.length === 0 ? [] : [[`| ${heading} | description |`, '|---|---|', ...lines].join('\n')];
@@ -43,7 +51,7 @@ function describe({
 }: Declaration & Partial<Export>): string[] {
   return [
     `### ${name}`,
-    block(code),
+    block(code.replaceAll(/^function .{112,}$/gm, withParametersOnLines)),
     description,
     defaults.length === 0 ? '' : `Defaults: ${defaults.map(codeCell).join(', ')}.`,
     ...table(

@@ -25,6 +25,7 @@ export interface NodeOptions<State = any, Options = any> {
   readonly recording?: RecordingOptions | undefined;
   /** Default: JSON lines on standard error. */
   readonly log?: Logger;
+  /** Default: 64 MiB for a message, and 128 MiB for the others. */
   readonly limits?: Partial<NodeLimits>;
 }
 

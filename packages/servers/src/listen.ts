@@ -8,6 +8,7 @@ const MAX_DELAY_MILLIS = 2_000;
 
 export interface ListenOptions {
   readonly port: number;
+  /** Default: none. */
   readonly failures?: ServerFailures;
 }
 

@@ -26,6 +26,7 @@ export interface CheckFileOptions {
   readonly model?: string;
   /** Initial value of a register, counter or key. */
   readonly initial?: unknown;
+  /** Limits each search. Default: 10 million for linearizability, and 1 million for other models. */
   readonly maxSteps?: number;
   /** For `bank`. */
   readonly allowsNegativeBalances?: boolean;

@@ -9,6 +9,7 @@ import { formatStory } from './story-text.ts';
 import { wrapped } from './wrapped.ts';
 
 export interface ReportOptions {
+  /** Default: plain text. */
   readonly style?: Style;
   /** Maximum number of characters in a line. Default: 100. */
   readonly width?: number;

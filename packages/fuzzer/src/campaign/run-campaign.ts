@@ -20,7 +20,6 @@ import { Verifier, type VerifyOptions } from '../verify/verifier.ts';
 import { BatchSize } from './batch-size.ts';
 import { CampaignTotals, type CampaignEnd, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
 
-/** Maximum number of failing seeds per property that run again. Further ones are only listed. */
 const DEFAULT_EXAMINED_PER_PROPERTY = 200;
 
 export interface CampaignOptions {
@@ -44,6 +43,7 @@ export interface CampaignOptions {
   readonly checksSample?: boolean;
   /** Runs every seed several times, and diagnoses mismatches. Needs `strict` in `run`. */
   readonly verify?: VerifyOptions;
+  /** Maximum number of failing seeds per property that run again. Further ones are only listed. Default: 200. */
   readonly examinedPerProperty?: number;
   /**
    * If a seed cannot run, return the result with the reason in `broken`. By default, `runCampaign` throws, because an

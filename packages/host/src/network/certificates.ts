@@ -17,7 +17,8 @@ export type Authority = (name: string, hosts?: readonly string[]) => Promise<Cre
  * @example
  * import { createAuthority } from 'barksim/host';
  *
- * const authority = await createAuthority();
+ * const certify = await createAuthority();
+ * const credentials = await certify('server');
  */
 export async function createAuthority(): Promise<Authority> {
   // Running nodes do not need this large library.
