@@ -1,10 +1,9 @@
 // The model of a run
 export { DebugCursor } from './cursor/debug-cursor.ts';
 export { describeDetails, type EventDetails } from './model/event-details.ts';
-export type { RunEvent } from './model/run-event.ts';
 export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
 export { storyOf, withStory } from './story/tell-story.ts';
-export { ChangeError, type BranchChange } from './branches/change.ts';
+export type { BranchChange } from './branches/change.ts';
 export { openBranch, runBranch } from './branches/run-branch.ts';
 export { drawRisk, summarizeDecision, tellDecision } from './decision/describe-decision.ts';
 export { findDecision, findDecisionSync, type Decision } from './decision/find-decision.ts';
@@ -15,6 +14,7 @@ export { failureIn } from './failure-in.ts';
 export { escapeMarkup } from './rendering/markup.ts';
 export { createPalette, PLAIN, type Style } from './rendering/palette.ts';
 export { describeTraceLine, formatTraceLines } from './rendering/trace-lines.ts';
+export { shortened } from './rendering/values.ts';
 export { printable, withPrintableTexts } from './report/printable.ts';
 export { nameRun } from './report/run-name.ts';
 export { formatStory, storyInLines } from './report/story-text.ts';

@@ -1,6 +1,7 @@
 import { runSeed, SECOND, Timeline, type TimelineEvent, type TraceLine } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { ChangeError, openBranch, runBranch, type BranchChange } from '../src/index.ts';
+import { ChangeError, type BranchChange } from '../src/branches/change.ts';
+import { openBranch, runBranch } from '../src/branches/run-branch.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const scenario = relayScenario(25);

@@ -20,9 +20,15 @@ function event(index: number, header: Partial<TraceLine>, lines: readonly Partia
 const send = (data: { type: string }): Partial<TraceLine> => ({ from: 'a', to: 'b', type: data.type, data });
 const arrival = (data: { type: string }): Partial<TraceLine> => ({ ...send(data), kind: 'message', node: 'b' });
 
+function fatesOf(events: readonly TimelineEvent[]): MessageFates {
+  const fates = new MessageFates();
+  for (const each of events) fates.add(each);
+  return fates;
+}
+
 describe('remarks of a story', () => {
   it('name messages that arrive after a later one, or twice', () => {
-    const fates = new MessageFates([
+    const fates = fatesOf([
       event(1, { node: 'a' }, [send(first)]),
       event(2, { node: 'a' }, [send(second)]),
       event(3, arrival(second)),
@@ -41,7 +47,7 @@ describe('remarks of a story', () => {
       event(1, { node: 'a' }, [send(first), send(second)]),
       event(2, { node: 'b' }, [{ kind: 'drop', from: 'a', to: 'b', data: { message: second, reason: 'loss' } }]),
     ];
-    expect(new MessageFates(events).lostAmong(events[0]!.lines)).toMatchObject([{ type: 'second' }]);
+    expect(fatesOf(events).lostIn(1)).toMatchObject([{ type: 'second' }]);
   });
 
   it('say who gets messages without sending any back, and who is silent', () => {

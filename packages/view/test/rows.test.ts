@@ -14,7 +14,7 @@ const RUN: RunOverview = {
       index,
       atMicros: index * 100,
       kind: index % 2 === 0 ? 'sync' : 'message',
-      sentences: [{ eventIndex: index, atMicros: index * 100, text: `n1 does ${index}` }],
+      sentences: [{ text: `n1 does ${index}` }],
       isMinor: true,
       losses: [],
       routineLosses: [],

@@ -2,9 +2,10 @@
  * Draws a run as an SVG picture. Time runs down, each node has a lane, and each event has a row with its sentences. The
  * colors follow the theme of the reader.
  */
-import { formatMicros, targetsOf, type Fault } from '@barksim/sim-core';
-import { nodesIn, withoutLosses, type TracedEvent } from '../model/run-event.ts';
+import { formatMicros } from '@barksim/sim-core';
+import { nodesIn, withoutLosses, type RunEvent } from '../model/run-event.ts';
 import { escapeMarkup } from '../rendering/markup.ts';
+import { shortened } from '../rendering/values.ts';
 import { nameRun } from '../report/run-name.ts';
 import { wrapped } from '../report/wrapped.ts';
 import type { ExportedRun } from './exported-run.ts';
@@ -48,7 +49,7 @@ const STYLE = `
 `;
 
 interface Row {
-  readonly event: TracedEvent;
+  readonly event: RunEvent;
   /** The center of the first line. */
   readonly y: number;
   readonly lines: readonly string[];
@@ -101,7 +102,7 @@ export function toSvg(run: ExportedRun): string {
     ]),
   ];
   for (const { event, y, lines } of rows) {
-    const { header, arrival, losses, atMicros } = event;
+    const { node, arrival, losses, targets, atMicros } = event;
     parts.push(textAt(MARGIN, y, 'small', `#${event.index}`));
     parts.push(textAt(MARGIN + TIME_WIDTH - 12, y, 'small end', formatMicros(atMicros)));
     if (arrival !== undefined && arrival.from !== arrival.to) {
@@ -119,19 +120,12 @@ export function toSvg(run: ExportedRun): string {
         textAt(end + 8 * side, endY, side < 0 ? 'small label end' : 'small label', name),
       );
     }
-    const isFault = header.kind === 'fault' || header.kind === 'heal';
-    if (isFault) {
-      for (const target of targetsOf(header.data as Fault)) {
-        const name = failure.nodeNames[target as number];
-        if (name !== undefined && nodes.includes(name))
-          parts.push(tag('path', { class: 'fault', d: `M${laneOf(name)} ${y - 6}l6 6l-6 6l-6 -6z` }));
-      }
-    } else if (header.node !== undefined) {
-      parts.push(tag('circle', { class: 'event', cx: laneOf(header.node), cy: y, r: 4 }));
-    }
+    for (const name of targets?.filter((target) => nodes.includes(target)) ?? [])
+      parts.push(tag('path', { class: 'fault', d: `M${laneOf(name)} ${y - 6}l6 6l-6 6l-6 -6z` }));
+    if (node !== undefined) parts.push(tag('circle', { class: 'event', cx: laneOf(node), cy: y, r: 4 }));
     parts.push(
       ...lines.map((line, at) =>
-        textAt(textLeft, y + at * LINE_HEIGHT, isFault ? 'fault' : event.isMinor ? 'minor' : '', line),
+        textAt(textLeft, y + at * LINE_HEIGHT, targets !== undefined ? 'fault' : event.isMinor ? 'minor' : '', line),
       ),
     );
   }
@@ -176,8 +170,4 @@ function tag(name: string, attributes: Readonly<Record<string, string | number>>
 
 function round(value: number): number {
   return Math.round(value * 10) / 10;
-}
-
-function shortened(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, Math.max(1, Math.floor(length) - 1))}…`;
 }

@@ -18,23 +18,10 @@ export const START: TimelineEvent = {
 /** Most events share this list, which makes a long run faster to pass to the page. */
 const NO_MESSAGES: readonly RunMessage[] = [];
 
-/** If there are no sentences about the event, describes it in general. */
-export function toRunEvent(
-  nodes: RunNodes,
-  fates: MessageFates,
-  event: TimelineEvent,
-  sentences: readonly EventSentence[] | undefined,
-): RunEvent {
-  const { index, atMicros, header, lines } = event;
-  const { kind, type, node } = header;
-  const messageOf = (line: TraceLine): RunMessage => ({
-    from: line.from!,
-    to: line.to ?? line.node!,
-    name: nodes.nameMessage(line),
-  });
-  const lost = fates.lostAmong(lines);
-  const listLost = (isRoutine: boolean): readonly RunMessage[] =>
-    lost.length === 0 ? NO_MESSAGES : lost.filter((line) => nodes.isRoutine(line) === isRoutine).map(messageOf);
+/** If there are no sentences about the event, describes it in general. `withLosses` adds what later events show. */
+export function toRunEvent(nodes: RunNodes, event: TimelineEvent, sentences?: readonly EventSentence[]): RunEvent {
+  const { index, atMicros, header, lines, cause } = event;
+  const { kind, type, node, data } = header;
   const notes = lines.filter((line) => line.kind === 'note' && line.type !== 'detail');
   return {
     index,
@@ -42,24 +29,36 @@ export function toRunEvent(
     kind,
     type,
     node,
-    cause: event.cause?.index,
-    arrival: kind === 'message' ? messageOf(header) : undefined,
+    cause: cause?.index,
     sentences: sentences ?? [describeInGeneral(nodes, event)],
     isMinor: sentences === undefined,
-    losses: listLost(false),
-    routineLosses: listLost(true),
-    output: notes.length === 0 ? undefined : notes.map(({ data }) => String(data)).join('\n'),
+    losses: NO_MESSAGES,
+    routineLosses: NO_MESSAGES,
+    ...(kind === 'message' && { arrival: toRunMessage(nodes, header) }),
+    ...((kind === 'fault' || kind === 'heal') && { targets: nodes.targetsOf(data as Fault) }),
+    ...(notes.length > 0 && { output: notes.map((note) => String(note.data)).join('\n') }),
   };
 }
 
+/** Adds the messages of an event that were lost, then or later. */
+export function withLosses<Event extends RunEvent>(nodes: RunNodes, fates: MessageFates, event: Event): Event {
+  const lost = fates.lostIn(event.index);
+  if (lost.length === 0) return event;
+  const list = (isRoutine: boolean): RunMessage[] =>
+    lost.filter((line) => nodes.isRoutine(line) === isRoutine).map((line) => toRunMessage(nodes, line));
+  return { ...event, losses: list(false), routineLosses: list(true) };
+}
+
+function toRunMessage(nodes: RunNodes, line: TraceLine): RunMessage {
+  return { from: line.from!, to: line.to ?? line.node!, name: nodes.nameMessage(line) };
+}
+
 /** Says what an event was, and what its node sent. */
-export function describeInGeneral(nodes: RunNodes, event: TimelineEvent): EventSentence {
-  const { index: eventIndex, atMicros, header, lines } = event;
+export function describeInGeneral(nodes: RunNodes, { header, lines }: TimelineEvent): EventSentence {
   const { node } = header;
-  if (node === undefined) return { eventIndex, atMicros, text: describeSystemEvent(nodes, header) };
+  if (node === undefined) return { text: describeSystemEvent(nodes, header) };
   const sent = nodes.listSent(node, lines);
-  const text = `${node} ${describeHandling(nodes, header)}${sent === '' ? '' : `, and sends ${sent}`}`;
-  return { eventIndex, atMicros, node, text };
+  return { node, text: `${node} ${describeHandling(nodes, header)}${sent === '' ? '' : `, and sends ${sent}`}` };
 }
 
 function describeHandling(nodes: RunNodes, header: TraceLine): string {

@@ -1,10 +1,10 @@
 /** Tells a part of a run with the narrators of its scenario. Records the states of all its events, which takes time. */
 import type { World } from '@barksim/sim-core/internal';
-import { toRunEvent } from './describe-event.ts';
+import { toRunEvent, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
 import { PlainNarrator, type PlainSentence } from './plain-narrator.ts';
 import { recordEvents, type RecordedEvent } from './recorded-events.ts';
-import { groupByEvent, withRemark, type EventSentence, type NodeSentence, type TracedEvent } from './run-event.ts';
+import { groupByEvent, withRemark, type NodeSentence, type PlacedSentence, type TracedEvent } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 import type { RunNodes } from './run-nodes.ts';
 
@@ -15,7 +15,7 @@ export class Narration {
   readonly #nodes: RunNodes;
   /** Tell notes and operations, and changes of the state if the scenario has no narrator. */
   readonly #plain: ReadonlyMap<string, PlainNarrator>;
-  readonly #fates: MessageFates;
+  readonly #fates = new MessageFates();
   /** The latest state of each node. */
   readonly #states: Map<string, unknown>;
   /** Masks credentials in a text about states. The lines of the events are masked already. */
@@ -32,7 +32,7 @@ export class Narration {
       nodes.names.map((name) => [name, new PlainNarrator(!hasNarrators && !clients.has(name), nodes.narratorOf(name))]),
     );
     this.#nodes = nodes;
-    this.#fates = new MessageFates(events);
+    for (const event of events) this.#fates.add(event);
     this.#states = new Map(firstStates);
     this.#mask = finalWorld.secrets.mask;
     this.events = events;
@@ -45,7 +45,7 @@ export class Narration {
     const { index: eventIndex, atMicros } = event;
     const nodes = this.#nodes;
     const stateOf = (name: string): unknown => this.#states.get(name);
-    const losses = this.#fates.lostAmong(event.lines).filter((line) => !nodes.isRoutine(line));
+    const losses = this.#fates.lostIn(eventIndex).filter((line) => !nodes.isRoutine(line));
     return event.changes.flatMap((change) => {
       const { node } = change;
       this.#states.set(node, change.after);
@@ -72,10 +72,10 @@ export class Narration {
   }
 
   /** Returns all events, each with its part of `sentences`. */
-  describeEvents(sentences: readonly EventSentence[] = this.sentences): TracedEvent[] {
+  describeEvents(sentences: readonly PlacedSentence[] = this.sentences): TracedEvent[] {
     const byEvent = groupByEvent(sentences);
     return this.events.map((event) => ({
-      ...toRunEvent(this.#nodes, this.#fates, event, byEvent.get(event.index)),
+      ...withLosses(this.#nodes, this.#fates, toRunEvent(this.#nodes, event, byEvent.get(event.index))),
       header: event.header,
       lines: event.lines,
     }));

@@ -1,5 +1,5 @@
 /** An event as all front ends show it: stories, the terminal, the page, editors and exports. */
-import type { EventLines, Micros } from '@barksim/sim-core';
+import type { EventLines, Micros, StoryLine } from '@barksim/sim-core';
 import type { PlainSentence } from './plain-narrator.ts';
 
 /** Plain JSON, because a worker or a file passes it to the page. */
@@ -13,7 +13,9 @@ export interface RunEvent {
   /** Index of the event that sent the message, set the timer or began the sync, if it is known. */
   readonly cause?: number | undefined;
   /** Set if the event is the arrival of a message. */
-  readonly arrival?: RunMessage | undefined;
+  readonly arrival?: RunMessage;
+  /** Set if a fault starts or ends: the nodes that it targets. */
+  readonly targets?: readonly string[];
   readonly sentences: readonly EventSentence[];
   /** Whether the event changed nothing that is worth telling. Its sentence then only says what it was. */
   readonly isMinor: boolean;
@@ -22,7 +24,7 @@ export interface RunEvent {
   /** The other lost messages, such as heartbeats. */
   readonly routineLosses: readonly RunMessage[];
   /** Text that nodes printed or noted. */
-  readonly output?: string | undefined;
+  readonly output?: string;
 }
 
 /** An event with its lines of the trace, which contain its messages. */
@@ -36,8 +38,6 @@ export interface RunMessage {
 }
 
 export interface EventSentence {
-  readonly eventIndex: number;
-  readonly atMicros: Micros;
   /** Missing for a fault, and for a sentence about the whole run. */
   readonly node?: string;
   /** Starts with the name of the node, if there is one. May end with remarks in brackets. */
@@ -46,8 +46,11 @@ export interface EventSentence {
   readonly loss?: string;
 }
 
+/** A sentence with the index and the time of its event. */
+export interface PlacedSentence extends EventSentence, StoryLine {}
+
 /** A sentence of a narrator. */
-export interface NodeSentence extends EventSentence, PlainSentence {
+export interface NodeSentence extends PlacedSentence, PlainSentence {
   readonly node: string;
 }
 

@@ -15,7 +15,6 @@ import {
   type Typed,
 } from '@barksim/sim-core/internal';
 import { START, toRunEvent } from './describe-event.ts';
-import { MessageFates } from './message-fates.ts';
 import { Narration } from './narration.ts';
 import type { TracedEvent } from './run-event.ts';
 import { RunNodes } from './run-nodes.ts';
@@ -67,8 +66,7 @@ export class RunModel {
   }
 
   eventAt(index: number): TracedEvent {
-    if (index === 0)
-      return { ...toRunEvent(this.nodes, new MessageFates([]), START, undefined), header: START.header, lines: [] };
+    if (index === 0) return { ...toRunEvent(this.nodes, START), header: START.header, lines: [] };
     const first = index - ((index - 1) % CHUNK_SIZE);
     let chunk = this.#chunks.get(first);
     if (chunk === undefined) {

@@ -1,6 +1,8 @@
 /** The nodes of a run, and the words that their narrators have for messages. */
 import {
   nodeKindOf,
+  targetsOf,
+  type Fault,
   type Narrator,
   type NodeInspector,
   type NodeSpec,
@@ -23,6 +25,11 @@ export class RunNodes {
 
   inspectorOf(node: string | undefined): NodeInspector {
     return nodeKindOf(this.#specs.get(node)?.program ?? {}).inspector;
+  }
+
+  /** Returns the names of the nodes that a fault targets. */
+  targetsOf(fault: Fault): string[] {
+    return [...new Set(targetsOf(fault).flatMap((target) => (typeof target === 'number' ? this.names[target]! : [])))];
   }
 
   /** Names the message of a `send` or `message` line, such as `vote request of term 2`. Prefers the sender's words. */

@@ -11,7 +11,7 @@ import {
   type TraceLine,
   type World,
 } from '@barksim/sim-core/internal';
-import { START, toRunEvent } from './describe-event.ts';
+import { START, toRunEvent, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
 import { groupByEvent, type NodeSentence, type RunEvent } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
@@ -57,33 +57,39 @@ const MAX_TOLD = 5_000;
 /** `story` explains the violation. A run without one tells its turning points. */
 export function recordOverview(model: RunModel, story: readonly StoryLine[] | undefined): RunOverview {
   const { timeline, nodes, violation = null } = model;
-  const { traced, phases, faults } = traceRun(model);
-  const fates = new MessageFates(traced);
+  const fates = new MessageFates();
   const sentences = tellEnd(model);
   const told = groupByEvent(sentences);
   const chosen = groupByEvent(story ?? sentences.filter(({ importance }) => importance === 3));
-  const events = traced.map((each): OverviewEvent => {
-    const event = toRunEvent(nodes, fates, each, told.get(each.index));
-    const lines = chosen.get(each.index)?.map(({ text }) => text);
-    return lines === undefined ? event : { ...event, story: lines.join('\n') };
+  const described: OverviewEvent[] = [];
+  const { phases, faults } = traceRun(model, (traced) => {
+    fates.add(traced);
+    const event = toRunEvent(nodes, traced, told.get(traced.index));
+    const lines = chosen.get(traced.index)?.map(({ text }) => text);
+    described.push(lines === undefined ? event : { ...event, story: lines.join('\n') });
   });
+  const events = described.map((event) => withLosses(nodes, fates, event));
   return { nodeNames: nodes.names, events, phases, faults, violation, endMicros: timeline.endMicros };
 }
 
-/** Executes the run without recording its states. */
-function traceRun({ timeline, nodes }: RunModel): Pick<RunOverview, 'phases' | 'faults'> & { traced: TimelineEvent[] } {
+/** Executes the run, and passes its events to `visit`. Keeps neither states nor messages, because a run may be long. */
+function traceRun(
+  { timeline, nodes }: RunModel,
+  visit: (event: TimelineEvent) => void,
+): Pick<RunOverview, 'phases' | 'faults'> {
   const first = Math.max(0, timeline.totalEvents + 1 - MAX_EVENTS);
   let lines: TraceLine[] = [];
-  const traced: TimelineEvent[] = first === 0 ? [{ ...START, lines }] : [];
+  let current: TimelineEvent = { ...START, lines };
   const world = timeline.worldAt(Math.max(0, first - 1), (listened) => {
     const causes = new CauseFinder(listened);
     return (line) => {
       const { i: index, atMicros, kind } = line;
-      if (!EVENT_KINDS.has(kind)) {
-        lines.push(line);
-      } else if (index >= first) {
+      if (EVENT_KINDS.has(kind)) {
+        if (current.index >= first) visit(current);
         lines = [];
-        traced.push({ index, atMicros, header: line, lines, change: undefined, cause: causes.causeOf(line) });
+        current = { index, atMicros, header: line, lines, change: undefined, cause: causes.causeOf(line) };
+      } else {
+        lines.push(line);
       }
       causes.add(line);
     };
@@ -99,9 +105,10 @@ function traceRun({ timeline, nodes }: RunModel): Pick<RunOverview, 'phases' | '
     if (world.queue.node < 0) world.nodes.forEach(notePhase);
     else notePhase(world.nodes[world.queue.node]!);
   });
+  visit(current);
   const faults = findFaultSpans(world);
   world.dispose();
-  return { traced, phases, faults };
+  return { phases, faults };
 }
 
 function findFaultSpans(world: World): FaultSpan[] {

@@ -1,20 +1,17 @@
 /** Values, operations and changes of a state as short text. Operations look like those in explanations of checkers. */
 import { inspect } from 'node:util';
+import { shortened } from '../rendering/values.ts';
 
 const MAX_LENGTH = 60;
 
 export function describeValue(value: unknown): string {
-  if (typeof value === 'string') return shortened(JSON.stringify(value));
-  return shortened(inspect(value, { depth: 4, breakLength: Infinity, compact: true, maxArrayLength: 8 }));
+  if (typeof value === 'string') return shortened(JSON.stringify(value), MAX_LENGTH);
+  return shortened(inspect(value, { depth: 4, breakLength: Infinity, compact: true, maxArrayLength: 8 }), MAX_LENGTH);
 }
 
 /** Checkers do not tell null from undefined, and call both `nil`. */
 export function describeOperand(value: unknown): string {
   return value === undefined || value === null ? 'nil' : describeValue(value);
-}
-
-function shortened(text: string): string {
-  return text.length <= MAX_LENGTH ? text : `${text.slice(0, MAX_LENGTH - 1)}…`;
 }
 
 /** Such as `put key "x" 3` or `read path "/a" offset 0`. */

@@ -1,7 +1,7 @@
 /** Formats plain data. */
 import { inspect } from 'node:util';
 
-/** Formats a value on one line of at most `width` characters. `…` marks a cut. */
+/** Formats a value on one line of at most `width` characters. */
 export function inOneLine(value: unknown, width: number): string {
   if (typeof value === 'string' && value.length > width) return `${inspect(value.slice(0, width))}…`;
   const text = inspect(value, {
@@ -11,14 +11,19 @@ export function inOneLine(value: unknown, width: number): string {
     maxArrayLength: 20,
     maxStringLength: width,
   });
-  return text.length <= width ? text : `${text.slice(0, width - 1)}…`;
+  return shortened(text, width);
+}
+
+/** Cuts a text to at most `width` characters. `…` marks the cut. */
+export function shortened(text: string, width: number): string {
+  return text.length <= width ? text : `${text.slice(0, Math.max(1, Math.floor(width) - 1))}…`;
 }
 
 /** Formats text without quotes. Control characters are escaped. */
 export function textInOneLine(text: string, width: number): string {
   // oxlint-disable-next-line eslint/no-control-regex -- escapes them
   const line = text.slice(0, width + 1).replace(/[\x00-\x1f\x7f-\x9f]/g, (sign) => JSON.stringify(sign).slice(1, -1));
-  return line.length <= width ? line : `${line.slice(0, width - 1)}…`;
+  return shortened(line, width);
 }
 
 /** Formats a value with one line or more for each field. Shows at most 100 entries of an array, Map or Set. */

@@ -1,6 +1,5 @@
 /** Draws the part of a row with a column for each node: the event, its message, and what was lost. */
-import { targetsOf, type Fault } from '@barksim/sim-core';
-import type { TracedEvent } from '../model/run-event.ts';
+import type { RunEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
 
 const MIN_LANE_WIDTH = 3;
@@ -51,7 +50,7 @@ export class Lanes {
     return lane < 0 ? -1 : lane * this.#laneWidth + this.#middle;
   }
 
-  draw({ header, arrival, losses }: TracedEvent, nodeNames: readonly string[]): string {
+  draw({ kind, node, arrival, losses, targets = [] }: RunEvent): string {
     const { faint, bad, type, strong } = this.#palette;
     const signs = new Array<string>(this.width).fill(' ');
     const paints = new Array<Paint | undefined>(this.width);
@@ -60,8 +59,8 @@ export class Lanes {
       signs[column] = sign;
       paints[column] = paint;
     };
-    if (this.#laneWidth > 0) for (const node of this.#nodes) put(this.#columnOf(node), '│', faint);
-    const at = this.#columnOf(header.node);
+    if (this.#laneWidth > 0) for (const name of this.#nodes) put(this.#columnOf(name), '│', faint);
+    const at = this.#columnOf(node);
     const from = this.#columnOf(arrival?.from);
     if (from >= 0 && at >= 0 && from !== at) {
       const step = Math.sign(at - from);
@@ -79,11 +78,7 @@ export class Lanes {
       put(start + step * (this.#laneWidth > MIN_LANE_WIDTH ? 2 : 1), '×', bad);
     }
     put(at, '●', strong);
-    if (header.kind === 'fault' || header.kind === 'heal') {
-      for (const target of targetsOf(header.data as Fault))
-        if (typeof target === 'number')
-          put(this.#columnOf(nodeNames[target]), header.kind === 'fault' ? '◆' : '◇', type);
-    }
+    for (const target of targets) put(this.#columnOf(target), kind === 'fault' ? '◆' : '◇', type);
     return signs.map((sign, column) => paints[column]?.(sign) ?? sign).join('');
   }
 }

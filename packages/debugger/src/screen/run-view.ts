@@ -6,7 +6,7 @@
 import { formatMicros } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
-import { nodesIn, summaryOf, withoutLosses, type TracedEvent } from '../model/run-event.ts';
+import { nodesIn, summaryOf, withoutLosses, type RunEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
 import type { DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
@@ -28,7 +28,7 @@ export type ViewRequest = 'quit' | 'other-run';
 /** The events that the screen shows: those of the story, or all events of the run. */
 interface EventRows {
   readonly count: number;
-  at(row: number): TracedEvent;
+  at(row: number): RunEvent;
   /** Returns the row of an event, or of the last one before it. */
   rowOf(event: number): number;
 }
@@ -238,7 +238,7 @@ export class RunView {
       const text = `${isViolation ? '✗ ' : ''}${summaryOf(event)}`;
       const paint = isViolation ? error : row === selected ? strong : event.isMinor ? faint : undefined;
       lines.push(
-        `${row === selected ? strong('›') : ' '}${faint(number)} ${lanes.draw(event, nodes)} ${paint?.(text) ?? text}`,
+        `${row === selected ? strong('›') : ' '}${faint(number)} ${lanes.draw(event)} ${paint?.(text) ?? text}`,
       );
     }
     while (lines.length <= height) lines.push('');
@@ -259,7 +259,7 @@ export class RunView {
   #describeEvent(): readonly string[] {
     const { position, timeline } = this.#cursor;
     if (this.#details?.event === position) return this.#details.lines;
-    const { header, sentences, losses } = this.#rows.at(this.#rows.rowOf(position));
+    const { node, sentences, losses } = this.#rows.at(this.#rows.rowOf(position));
     const { violation } = timeline;
     const commands = timeline.hasCheckpoints ? ['changed', 'why', 'state'] : ['why', 'message', 'state'];
     const answerTo = (command: string): readonly string[] =>
@@ -270,7 +270,7 @@ export class RunView {
       ...sentences.map((sentence) => this.#palette.strong(withoutLosses(sentence))),
       ...losses.map(({ name, to }) => `lost: ${name} to ${to}`),
       ...(violation?.eventIndex === position ? [`expected: ${violation.expected}`, `seen: ${violation.seen}`] : []),
-      ...(header.node === undefined ? [] : commands.flatMap(answerTo)),
+      ...(node === undefined ? [] : commands.flatMap(answerTo)),
     ];
     this.#details = { event: position, lines };
     return lines;

@@ -2,7 +2,7 @@
 import type { Failure, ReportedViolation, Scenario, Story } from '@barksim/sim-core';
 import { describeInGeneral } from '../model/describe-event.ts';
 import { Narration } from '../model/narration.ts';
-import type { EventSentence, TracedEvent } from '../model/run-event.ts';
+import type { PlacedSentence, TracedEvent } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
 import { chooseSentences } from './choose-sentences.ts';
 import { describeFaults, describeInterventions } from './describe-faults.ts';
@@ -45,7 +45,7 @@ export interface ToldStory {
   chosenEvents(): TracedEvent[];
 }
 
-type StorySentence = EventSentence & Pick<MergedSentence, 'members'>;
+type StorySentence = PlacedSentence & Pick<MergedSentence, 'members'>;
 
 /** The run must have a violation. Throws what a narrator throws. */
 export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: StoryOptions = {}): ToldStory {
@@ -70,7 +70,8 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
   if (last?.atMicros === atMicros && chosen.at(-1)?.eventIndex !== eventIndex) {
     const ending = merged.filter((event) => event.eventIndex === eventIndex);
     if (ending.length > 0) chosen.push(...ending);
-    else if (last.header.node !== undefined) chosen.push(describeInGeneral(nodes, last));
+    else if (last.header.node !== undefined)
+      chosen.push({ eventIndex: last.index, atMicros, ...describeInGeneral(nodes, last) });
   }
 
   const words = new Set([expected, seen, ...chosen.map(({ text }) => text)].join(' ').split(/[^\w-]+/));
@@ -100,7 +101,7 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
       .filter(({ text }) => text !== ''),
   };
   world.dispose();
-  const sentences = lines.flatMap((line): readonly EventSentence[] => line.members ?? [line]);
+  const sentences = lines.flatMap((line): readonly PlacedSentence[] => line.members ?? [line]);
   return {
     story,
     narration,

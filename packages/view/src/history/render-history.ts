@@ -4,7 +4,7 @@
  */
 import type { CheckReport, ModelRow } from '@barksim/checkers';
 import type { ChartBar, HistoryChart } from '@barksim/checkers/internal';
-import { escapeMarkup } from '@barksim/debugger';
+import { escapeMarkup, shortened } from '@barksim/debugger';
 import { PAGE_SCRIPT, PAGE_STYLE } from './page-assets.ts';
 
 const LANE_HEIGHT = 46;
@@ -166,7 +166,7 @@ function drawBar(bar: ChartBar, x: number, end: number, y: number, statesMet: re
   const why = bar.role === 'blocked' ? `\nno place in any legal order${met}` : '';
   const label = `${bar.place === undefined ? '' : `${bar.place}. `}${bar.label}`;
   const room = Math.max(1, Math.floor((width - 8) / LETTER_WIDTH));
-  const text = label.length <= room ? label : `${label.slice(0, Math.max(1, room - 1))}…`;
+  const text = shortened(label, room);
   const classes = ['bar', bar.role, bar.isWitness ? 'witness' : '', isOpen ? 'pending' : '']
     .filter((name) => name !== '')
     .join(' ');

@@ -1,0 +1,29 @@
+import { Timeline } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { RunModel } from '../src/model/run-model.ts';
+import { recordOverview } from '../src/model/run-overview.ts';
+import { relayScenario } from './support/relay-scenario.ts';
+
+const model = new RunModel(new Timeline(relayScenario(19), '0'));
+const { events, phases } = recordOverview(model, undefined);
+
+describe('the overview of a run', () => {
+  it('has the same sentences, causes and losses as the events of the terminal and the exports', () => {
+    expect(events).toHaveLength(model.timeline.totalEvents + 1);
+    for (const event of events) {
+      const { header: _header, lines: _lines, ...single } = model.eventAt(event.index);
+      expect(event).toEqual(single);
+    }
+  });
+
+  it('puts a lost message at the event that sent it', () => {
+    const partition = events.find(({ type }) => type === 'partition')!;
+    expect(partition.targets).toEqual(['n1', 'n3']);
+    const later = events.slice(partition.index).find(({ node, losses }) => node === 'n1' && losses.length > 0);
+    expect(later?.losses).toMatchObject([{ from: 'n1', to: 'n3' }]);
+  });
+
+  it('says when a node is down', () => {
+    expect(phases[1]!.map(({ kind }) => kind)).toEqual(['up', 'down', 'up']);
+  });
+});
