@@ -203,8 +203,8 @@ function addOptions(
 ): void {
   parser.usage(`$0 ${usage}\n\n${summary}`);
   for (const [name, { describe }] of Object.entries(positionals)) {
-    // Without nargs, yargs turns `-` into an empty string.
-    parser.positional(name, { type: 'string', describe: describe ?? '' }).nargs(name, 1);
+    // Without `default`, the help shows `[]` for a list. Without nargs, yargs turns `-` into an empty string.
+    parser.positional(name, { type: 'string', describe: describe ?? '', default: undefined }).nargs(name, 1);
   }
   for (const [name, option] of Object.entries(options))
     parser.option(name, { group: 'Options:', ...completeOption(name, option) });

@@ -17,8 +17,9 @@ describe('barksim fuzz --verify', () => {
     const [mismatch] = parsed(ended).nondeterministic;
     expect(mismatch).toMatchObject({ dependence: 'earlier runs', divergence: { eventIndex: 0 } });
     expect(mismatch.divergence.differences[0]).toMatchObject({ part: 'timers', path: '[0].firesAtMicros' });
-    expect(ended.stderr).toMatch(/Nondeterminism: .* event 0/);
-    expect(ended.stderr).toContain('It depends on earlier runs: ');
+    const text = await barksim(args.slice(0, -1), { main: ODD_MAIN });
+    expect(text.stdout).toMatch(/Nondeterminism: .* event 0/);
+    expect(text.stdout).toContain('It depends on earlier runs: ');
   });
 
   it('finds a run that differs only in another time zone', async () => {

@@ -2,7 +2,6 @@
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import {
-  DEPENDENCE_IN_WORDS,
   makeDirectory,
   verdictOf,
   writeAtomically,
@@ -84,10 +83,10 @@ export class CampaignReports {
       uncovered: uncoveredNames(scenario, options, result),
       showsDetails: this.#showsDetails,
     };
-    // Before the violations, which it may have caused.
+    // Before the violations, which it may have caused. The diagnosis of --verify is part of the report instead.
     const [first] = result.nondeterministic;
-    const cause = first?.dependence && `It depends on ${first.dependence}: ${DEPENDENCE_IN_WORDS[first.dependence]}.`;
-    if (first !== undefined) printError(this.#terminal, describeDivergence(this.#terminal, first.divergence, cause));
+    if (first !== undefined && first.dependence === undefined)
+      printError(this.#terminal, describeDivergence(this.#terminal, first.divergence));
     const isWritten = this.#publish((reporter) => reporter.report(report, this.#terminal));
     return isWritten ? exitStatus(report) : EXIT.harness;
   }

@@ -47,7 +47,7 @@ const OPTIONS = {
   seeds: {
     coerce: asSeeds,
     describe: 'Number of seeds, starting at 0, or a range such as 100..199',
-    defaultDescription: `${DEFAULT_SEEDS}; ${DEFAULT_SEEDS_OF_PROGRAMS} for program files; no limit with --time`,
+    defaultDescription: `${DEFAULT_SEEDS} (program files: ${DEFAULT_SEEDS_OF_PROGRAMS}), or no limit with --time`,
   },
   shard: {
     coerce: asShard,

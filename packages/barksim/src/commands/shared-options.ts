@@ -37,7 +37,7 @@ export const SEED_TIME_OPTION = {
     if (millis < SHORTEST_SEED_TIME_MILLIS) expected(`${SHORTEST_SEED_TIME_MILLIS}ms or more`);
     return Math.min(millis, LONGEST_TIMER_MILLIS);
   },
-  describe: 'Stop if a seed takes longer than this, and show where it hangs',
+  describe: 'Stop a seed that takes longer, and show where it hangs',
   defaultDescription: `${SEED_LIMIT_MILLIS / 1_000}s`,
 } as const;
 

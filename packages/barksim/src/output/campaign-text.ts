@@ -1,6 +1,6 @@
 /** Reports a campaign as text: the first failure, figures, what was tested, and all failures by property. */
 import { describeFailure, wrapped } from '@barksim/debugger';
-import type { CampaignFailure, CampaignResult } from '@barksim/fuzzer';
+import { DEPENDENCE_IN_WORDS, type CampaignFailure, type CampaignResult } from '@barksim/fuzzer';
 import {
   failuresByProperty,
   gapsLine,
@@ -9,6 +9,7 @@ import {
   type CampaignReporter,
 } from './campaign-report.ts';
 import { brokenSeedLine, replayLine } from './command-lines.ts';
+import { describeDivergence } from './divergence-text.ts';
 import { faultTable, withoutFaults } from './fault-table.ts';
 import { counted, grouped, rate, span } from './numbers.ts';
 import { alignedRows, coverageTable } from './tables.ts';
@@ -32,6 +33,7 @@ export const textReporter: CampaignReporter = {
       ...failureGroups(terminal, report),
       describeUnexpected(terminal, bug, result.failures),
       inconclusiveSeeds(terminal, report),
+      diagnosis(terminal, result),
     ];
     return sections.filter((section) => section !== '').join('\n\n');
   },
@@ -41,7 +43,7 @@ function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
   const { result, uncovered, showsDetails } = report;
   if (result.seedsRun === 0) return [];
   // Failures end runs early, so what these have not reached means little.
-  const hasFailed = result.failures.length > 0;
+  const hasFailed = result.failures.length > 0 || result.nondeterministic.length > 0;
   const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
   return [
     hasFailed && !showsDetails ? '' : describeTested(terminal, result),
@@ -148,6 +150,12 @@ function inconclusiveSeeds({ width, style }: Terminal, { result }: CampaignRepor
     .slice(0, SHOWN_PER_PROPERTY)
     .map(({ seed, reasons }) => wrapped(`seed ${seed}: ${reasons.join('; ')}`, width, '  ', '    '));
   return [`${style.strong('Inconclusive')}: ${counted(seeds.length, 'seed')}`, ...shown].join('\n');
+}
+
+function diagnosis({ style, width }: Terminal, { nondeterministic: [first] }: CampaignResult): string {
+  if (first?.dependence === undefined) return '';
+  const cause = `It depends on ${first.dependence}: ${DEPENDENCE_IN_WORDS[first.dependence]}.`;
+  return describeDivergence({ errorStyle: style, width }, first.divergence, cause);
 }
 
 function brokenSeed(terminal: Terminal, { result, options }: CampaignReport): string {
