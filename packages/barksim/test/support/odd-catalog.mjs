@@ -56,7 +56,7 @@ const local = {
 const broken = {
   ...steady,
   name: 'odd/broken',
-  draw() {
+  build() {
     throw new RangeError('a cluster of size 0');
   },
 };
