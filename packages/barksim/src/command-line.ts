@@ -202,9 +202,11 @@ function addOptions(
   { usage, summary, positionals = {}, options = {}, examples = [] }: ListedCommand,
 ): void {
   parser.usage(`$0 ${usage}\n\n${summary}`);
-  for (const [name, { describe }] of Object.entries(positionals)) {
-    // Without `default`, the help shows `[]` for a list. Without nargs, yargs turns `-` into an empty string.
-    parser.positional(name, { type: 'string', describe: describe ?? '', default: undefined }).nargs(name, 1);
+  for (const [name, { describe = '', demandOption }] of Object.entries(positionals)) {
+    // Without `default`, the help shows `[]` for a required list. Without nargs, yargs turns `-` into an empty string.
+    parser
+      .positional(name, { type: 'string', describe, ...(demandOption === true && { default: undefined }) })
+      .nargs(name, 1);
   }
   for (const [name, option] of Object.entries(options))
     parser.option(name, { group: 'Options:', ...completeOption(name, option) });
