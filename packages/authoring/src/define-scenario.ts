@@ -40,6 +40,11 @@ import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplificatio
 
 type Options = ScenarioOptions<Groups, any>;
 
+interface Sample {
+  readonly plan: Plan;
+  readonly cluster: Cluster;
+}
+
 const DEFAULT_DURATION: Micros = 10 * SECOND;
 const DEFAULT_DISK: DiskOptions = { syncMinMicros: 100, syncMaxMicros: 500 };
 
@@ -77,6 +82,7 @@ class Definition {
   /** The compiled nodes of the fixed cluster, by bug. */
   readonly #compiled = new Map<string | undefined, readonly NodeSpec[]>();
   #timeouts: readonly Micros[] | undefined;
+  #checkedSample: Sample | undefined;
 
   constructor(options: Options, locate: () => string | undefined) {
     checkOptions(options);
@@ -88,30 +94,43 @@ class Definition {
     this.#bugs = new BugList(options.bugs ?? {});
     this.#fixedCluster = typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes);
     this.#timeouts = this.#faults.timeouts;
-
-    // The settings of one seed stand for all, so that mistakes show when the scenario is defined.
-    const sample = this.#drawRun(new SeededStreams(''));
-    checkRunOptions(options, sample.settings);
-    checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(sample));
     if (this.#fixedCluster !== undefined) checkGroupNames(options, this.#faults.on, this.#fixedCluster);
-    this.scenario = this.#describe(sample);
+    // Drawing faults takes time, and a file may define many scenarios. These are checked at their first use.
+    if (options.draw === undefined) this.#sample();
+    this.scenario = this.#describe();
   }
 
-  #describe(sample: Plan): Scenario {
+  /** Returns the plan and the cluster of one seed, which stand for all. The first call checks the options with them. */
+  #sample(): Sample {
+    return (this.#checkedSample ??= checkArguments(this.#locate, () => {
+      const plan = this.#drawRun(new SeededStreams(''));
+      checkRunOptions(this.#options, plan.settings);
+      checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
+      return { plan, cluster: this.#clusterFor(plan) };
+    }));
+  }
+
+  #describe(): Scenario {
     const { name, draw, explore, network, liveness, faultsEnd, ...options } = this.#options;
     const faults = this.#faults;
-    const { nodeKinds, hasClients } = this.#clusterFor(sample);
+    const sample = (): Sample => this.#sample();
     const summary = options.summary ?? this.#fixedCluster?.description ?? '';
     const mayLose =
-      draw !== undefined || typeof network === 'function' || this.#networkFor(sample).defaults.lossPpm > 0;
-    const canExplore = nodeKinds.every(({ canCheckpoint }) => canCheckpoint) && (!draw || explore !== undefined);
+      draw !== undefined || typeof network === 'function' || this.#networkFor(sample().plan).defaults.lossPpm > 0;
+    const canExplore =
+      (draw === undefined || explore !== undefined) &&
+      sample().cluster.nodeKinds.every(({ canCheckpoint }) => canCheckpoint);
     return {
       name,
       summary,
       description: options.description ?? summary,
       narrated: options.narrated ?? false,
-      nodeKinds: [...new Set(nodeKinds)],
-      hasClients,
+      get nodeKinds() {
+        return [...new Set(sample().cluster.nodeKinds)];
+      },
+      get hasClients() {
+        return sample().cluster.hasClients;
+      },
       locate: this.#locate,
       disabledRules: options.disable ?? [],
       // Faults that every run has say exactly what is lost.
@@ -130,7 +149,7 @@ class Definition {
       ],
       ...(canExplore && {
         exploreScope: () => ({
-          ...exploreScope(explore ?? {}, sample.settings, this.#clusterFor, faults),
+          ...exploreScope(explore ?? {}, sample().plan.settings, this.#clusterFor, faults),
           losesMessages: mayLose || faults.losesMessages,
         }),
       }),
@@ -146,6 +165,7 @@ class Definition {
   }
 
   #draw(streams: RandomStreams): Plan {
+    this.#sample();
     const { requiresFaults: _requiresFaults, ...run } = this.#drawRun(streams);
     const plan = { ...run, faults: [...this.#faults.fixed, ...run.faults, ...this.#drawKinds(run, streams)] };
     const liveness = forRun(this.#options.liveness, plan.settings);
@@ -167,6 +187,7 @@ class Definition {
   }
 
   #drawWithoutFaults(streams: RandomStreams): Plan {
+    this.#sample();
     const { requiresFaults = false, faults, ...run } = this.#drawRun(streams);
     return { ...run, faults: [...this.#faults.fixed, ...(requiresFaults ? faults : [])], drawsNoFaults: true };
   }

@@ -213,5 +213,5 @@ it.each([
   ["unknown option 'loss' of `network`", { network: () => ({ loss: 1 }) }],
   ['`faultsEnd` is 20', { faultsEnd: '20s' }],
 ])('an invalid option is refused: %s', (text, options) => {
-  expect(() => defineScenario({ name: 'a', nodes: { idle }, ...(options as object) })).toThrow(text);
+  expect(() => runSeed(defineScenario({ name: 'a', nodes: { idle }, ...(options as object) }), '1')).toThrow(text);
 });

@@ -72,17 +72,25 @@ describe('a client of the register store', () => {
     const host = new ScriptedHost<RegisterMessage, RegisterTimer>(5);
     const state = program.start(host, options);
     program.onTimer(state, { type: 'next-operation' }, host);
-    const { request } = state.operation!;
-    for (const from of [0, 0, 1, 2])
-      program.onMessage(state, { type: 'answer', request, stamp: stamp(from), text: '' }, from, host);
+    const lastRequestTo = (replica: number): number => host.sent.findLast(({ to }) => to === replica)!.message.request;
+    const answerOf = (replica: number): RegisterMessage => ({
+      type: 'answer',
+      request: lastRequestTo(replica),
+      stamp: stamp(replica),
+      text: '',
+    });
+    const acknowledge = (replica: number): void =>
+      program.onMessage(state, { type: 'stored', request: lastRequestTo(replica) }, replica, host);
+    const lateAnswer = answerOf(4);
+    for (const from of [0, 0, 1, 2]) program.onMessage(state, answerOf(from), from, host);
     expect(state.operation!.phase).toBe('query');
-    program.onMessage(state, { type: 'answer', request, stamp: stamp(3), text: 'x' }, 3, host);
+    program.onMessage(state, answerOf(3), 3, host);
     expect([state.operation!.phase, state.operation!.stamp.count]).toEqual(['store', 4]);
     // The reply to a query does not count in the second phase.
-    program.onMessage(state, { type: 'answer', request, stamp: stamp(3), text: 'x' }, 4, host);
-    for (const from of [0, 1, 2]) program.onMessage(state, { type: 'stored', request: request + 1 }, from, host);
+    program.onMessage(state, lateAnswer, 4, host);
+    for (const from of [0, 1, 2]) acknowledge(from);
     expect(host.operations).toMatchObject([{ outcome: 'open' }]);
-    program.onMessage(state, { type: 'stored', request: request + 1 }, 4, host);
+    acknowledge(4);
     expect(host.operations).toMatchObject([{ outcome: 'ok' }]);
   });
 
@@ -90,8 +98,9 @@ describe('a client of the register store', () => {
     const host = new ScriptedHost<RegisterMessage, RegisterTimer>(5);
     const state = program.start(host, options);
     program.onTimer(state, { type: 'next-operation' }, host);
-    program.onTimer(state, { type: 'retry' }, host);
-    program.onTimer(state, { type: 'retry' }, host);
+    const number = host.sent[0]!.message.request;
+    // The first attempt times out, the second one starts, and it times out too.
+    for (let i = 0; i < 3; i += 1) program.onTimer(state, { type: 'call', number }, host);
     expect(host.operations).toMatchObject([{ outcome: 'unknown', result: 'too few replicas answered' }]);
   });
 });

@@ -32,15 +32,14 @@ it('a lower limit is checked at the end of the time window', () => {
 });
 
 it('a script that is longer than its run is rejected', () => {
-  const long = () =>
-    labScenario({
-      name: 'mit/long',
-      title: 'Long',
-      summary: '',
-      description: '',
-      servers: 3,
-      durationMicros: 10,
-      write: () => undefined,
-    });
-  expect(long).toThrow(/expected it to end before the run/);
+  const long = labScenario({
+    name: 'mit/long',
+    title: 'Long',
+    summary: '',
+    description: '',
+    servers: 3,
+    durationMicros: 10,
+    write: () => undefined,
+  });
+  expect(() => runSeed(long, '1')).toThrow(/expected it to end before the run/);
 });
