@@ -36,6 +36,6 @@ export interface HistoryChart {
   readonly lanes: readonly ChartLane[];
   /** Possible states while the blocked operation ran. */
   readonly statesMet: readonly string[];
-  /** What the chart leaves out. */
+  /** Remarks about the chart, such as how many operations it leaves out. */
   readonly notes: readonly string[];
 }
