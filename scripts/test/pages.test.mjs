@@ -86,3 +86,25 @@ it('no page or example installs barksim from npm, where it is not published', ()
   const fromNpm = /\b(install|add|i)( +-[\w-]+)* +barksim(\s|$)|"barksim": "[*^~\d]/;
   expect([...pages, ...tracked('examples/*/package.json')].filter((file) => fromNpm.test(read(file)))).toEqual([]);
 });
+
+it('the architecture page shows every package, and what it imports', () => {
+  const page = read('docs/internals/architecture.md');
+  const arrows = [...page.matchAll(/^ {2}([\w &-]+) --> ([\w &-]+)$/gm)].flatMap(([, from = '', to = '']) =>
+    from.split(' & ').flatMap((one) => to.split(' & ').map((other) => [one, other])),
+  );
+  /** @type {(name: string) => string[]} */
+  const directlyBelow = (name) => arrows.flatMap(([from, to]) => (from === name ? [String(to)] : []));
+  /** @type {(name: string) => string[]} */
+  const below = (name) => directlyBelow(name).flatMap((next) => [next, ...below(next)]);
+  for (const file of tracked(':(glob)packages/*/package.json')) {
+    const name = path.basename(path.dirname(file));
+    const { dependencies, devDependencies } = JSON.parse(read(file));
+    const imported = Object.entries({ ...dependencies, ...devDependencies }).flatMap(([id, version]) =>
+      String(version).startsWith('workspace:') ? [path.basename(id)] : [],
+    );
+    const importedBySource = imported.filter((id) => !(`@barksim/${id}` in (devDependencies ?? {})));
+    expect(page).toContain(`| \`${name}\` |`);
+    expect(imported, name).toEqual(expect.arrayContaining(directlyBelow(name)));
+    expect(below(name), name).toEqual(expect.arrayContaining(importedBySource));
+  }
+});

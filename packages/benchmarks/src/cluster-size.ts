@@ -2,6 +2,7 @@
  * Measures the cost of an event in clusters of different sizes. Messages go to random nodes, so that all links are
  * used. The number of messages in flight does not depend on the size.
  */
+import { defineScenario } from '@barksim/authoring';
 import {
   QUIET_LINK,
   SECOND,
@@ -43,20 +44,7 @@ function scatter(size: number): Scenario {
       // No node sets a timer.
     },
   };
-  return {
-    name: `bench/scatter-${size}`,
-    summary: 'messages go to random nodes',
-    description: 'The engine alone, with all links in use.',
-    durationMicros: 10 * SECOND,
-    bugs: [],
-    expectedCoverage: [],
-    draw: () => ({ settings: null, faults: [] }),
-    build: () => ({
-      nodes: Array.from({ length: size }, (_, i) => ({ name: `n${i + 1}`, program, options: null })),
-      network: { defaults: QUIET_LINK },
-      disk: { syncMinMicros: 100, syncMaxMicros: 100 },
-    }),
-  };
+  return defineScenario({ name: `bench/scatter-${size}`, nodes: { n: [size, program] } });
 }
 
 export function measureClusterSizes(sizes: readonly number[], turns: number, events = EVENTS): ClusterSizeFigures[] {

@@ -2,7 +2,8 @@
  * Five nodes pass 64 tokens around. This measures only the engine: queue, link and fingerprint. Other figures are given
  * relative to the ring, so that they are comparable between machines.
  */
-import { QUIET_LINK, SECOND, type NodeProgram, type Scenario } from '@barksim/sim-core';
+import { defineScenario, type Scenario } from '@barksim/authoring';
+import type { NodeProgram } from '@barksim/sim-core';
 
 interface Token {
   readonly type: 'Token';
@@ -33,17 +34,8 @@ const ringProgram: NodeProgram<RingState, Token, never, null> = {
   },
 };
 
-export const ring: Scenario = {
+export const ring: Scenario = defineScenario({
   name: 'bench/ring',
   summary: 'five nodes pass tokens around',
-  description: 'Measures only the engine.',
-  durationMicros: 10 * SECOND,
-  bugs: [],
-  expectedCoverage: [],
-  draw: () => ({ settings: null, faults: [] }),
-  build: () => ({
-    nodes: Array.from({ length: SIZE }, (_, i) => ({ name: `n${i + 1}`, program: ringProgram, options: null })),
-    network: { defaults: QUIET_LINK },
-    disk: { syncMinMicros: 100, syncMaxMicros: 100 },
-  }),
-};
+  nodes: { n: [SIZE, ringProgram] },
+});

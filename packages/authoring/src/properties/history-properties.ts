@@ -229,7 +229,7 @@ function hasCompleted(f?: string): (moment: Moment) => boolean {
     history.operations.some(({ outcome, operation }) => outcome === 'ok' && (f === undefined || operation.f === f));
 }
 
-type Verdict =
+type HistoryVerdict =
   | { readonly verdict: 'ok' }
   | { readonly verdict: 'unknown'; readonly reason: string }
   | { readonly verdict: 'violation'; readonly explanation: string; readonly witness: readonly Operation[] };
@@ -237,7 +237,7 @@ type Verdict =
 function historyProperty(
   { name, expected }: Pick<Property, 'name' | 'expected'>,
   model: Specification | undefined,
-  decide: (operations: readonly Operation[], specification: Specification) => Verdict,
+  decide: (operations: readonly Operation[], specification: Specification) => HistoryVerdict,
 ): Property {
   return {
     name,

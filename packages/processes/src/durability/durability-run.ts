@@ -2,7 +2,8 @@
  * One run of a durability test. The first life of the process writes a few values. After a fault, the process starts
  * again, reads the value, and writes one more.
  */
-import { QUIET_LINK, runSeed, SECOND, type Fault, type NodeProgram, type Scenario } from '@barksim/sim-core';
+import { defineScenario } from '@barksim/authoring';
+import { runSeed, SECOND, type Fault, type NodeProgram, type Scenario } from '@barksim/sim-core';
 import { checkNodeVersion } from '../confinement/node-version.ts';
 import type { GuestOptions } from '../guest/guest-options.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -183,18 +184,12 @@ function describeFault({ code, fittingBytes = 0 }: NonNullable<ReturnType<FileCa
 }
 
 function scenarioOf(program: NodeProgram<any, any, any, unknown>, faults: readonly Fault[]): Scenario {
-  return {
+  return defineScenario({
     name: 'durability',
-    summary: '',
-    description: '',
-    durationMicros: END_MICROS,
-    bugs: [],
-    expectedCoverage: [],
-    draw: () => ({ settings: null, faults }),
-    build: () => ({
-      nodes: [{ name: 'machine', program, options: null }],
-      network: { defaults: QUIET_LINK },
-      disk: { syncMinMicros: 500, syncMaxMicros: 3_000, restartMicros: START_MICROS },
-    }),
-  };
+    nodes: { machine: program },
+    disk: { syncMinMicros: 500, syncMaxMicros: 3_000, restartMicros: START_MICROS },
+    duration: END_MICROS,
+    faults,
+    faultsEnd: null,
+  });
 }

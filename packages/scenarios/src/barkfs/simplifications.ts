@@ -14,7 +14,7 @@ import { DAMAGES_LOGS } from './swarm/draw-faults.ts';
 import { SWARM_RUN_MICROS } from './swarm/draw-settings.ts';
 import { OPERATION_KINDS, type RandomWorkload } from './workload/workload.ts';
 
-type Change = SettingsChange<BarkfsSettings>;
+type BarkfsChange = SettingsChange<BarkfsSettings>;
 
 /** Without `create`, there would be no files. */
 const OPERATIONS = OPERATION_KINDS.filter((kind) => kind !== 'create');
@@ -44,11 +44,11 @@ export const barkfsSimplifications: readonly Simplification<BarkfsSettings>[] = 
   ]),
 ];
 
-function withOptions(changes: BarkfsSettings['options']): Change {
+function withOptions(changes: BarkfsSettings['options']): BarkfsChange {
   return (settings) => ({ ...settings, options: { ...settings.options, ...changes } });
 }
 
-function eachWorkload(change: (workload: RandomWorkload) => Partial<RandomWorkload>): Change {
+function eachWorkload(change: (workload: RandomWorkload) => Partial<RandomWorkload>): BarkfsChange {
   return (settings) => ({
     ...settings,
     workloads: settings.workloads.map((workload) =>

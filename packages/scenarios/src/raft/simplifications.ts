@@ -12,7 +12,7 @@ import {
 import type { OperatorOptions, RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { RUN_MICROS, type RaftSettings } from './settings.ts';
 
-type Change = SettingsChange<RaftSettings>;
+type RaftChange = SettingsChange<RaftSettings>;
 
 /** Clients must be silent for longer than the progress bound before they violate a property. */
 const SHORTEST_BUSY_MICROS = 100 * MILLISECOND;
@@ -77,14 +77,14 @@ function client(options: Partial<RaftSettings['client']>) {
   return (settings: RaftSettings): RaftSettings => ({ ...settings, client: { ...settings.client, ...options } });
 }
 
-function link(options: Partial<LinkOptions>): Change {
+function link(options: Partial<LinkOptions>): RaftChange {
   return ({ network, ...settings }) => ({
     ...settings,
     network: { ...network, defaults: { ...network.defaults, ...options } },
   });
 }
 
-function atMostClients(count: number): Change {
+function atMostClients(count: number): RaftChange {
   return (settings) => ({ ...settings, clientCount: Math.min(settings.clientCount, count) });
 }
 
@@ -92,7 +92,7 @@ function atMostClients(count: number): Change {
  * Removes spare servers first. No membership change may name a removed server. Servers that crash permanently must stay a
  * minority.
  */
-function atMostServers(count: number): Change {
+function atMostServers(count: number): RaftChange {
   return (settings, { faults }) => {
     const { clusterSize, spareCount } = settings.raft;
     const removed = clusterSize - count;
@@ -119,11 +119,11 @@ function withoutCapacity(
   return faults.some(({ kind }) => kind === 'slow-service' || kind === 'lost-workers') ? undefined : settings;
 }
 
-function withoutOperator(removed: number): Change {
+function withoutOperator(removed: number): RaftChange {
   return (settings) => ({ ...settings, operators: settings.operators.filter((_, position) => position !== removed) });
 }
 
-function withoutTask(operator: number, removed: number): Change {
+function withoutTask(operator: number, removed: number): RaftChange {
   return (settings) => ({
     ...settings,
     operators: settings.operators.map((each, position) =>
@@ -137,7 +137,7 @@ function withoutTask(operator: number, removed: number): Change {
  * membership change. `share` is the part of the time before that stays. Only for failures in the time without faults,
  * because it allows no interventions.
  */
-function withEarlierQuiet(share: number): Change {
+function withEarlierQuiet(share: number): RaftChange {
   return (settings, { faults }, failedAtMicros) => {
     const { quietFromMicros: before } = settings;
     if (before === null || before > failedAtMicros) return undefined;

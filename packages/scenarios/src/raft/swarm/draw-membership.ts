@@ -60,14 +60,14 @@ function drawTasks(random: RandomStream, clusterSize: number): OperatorTask[] {
   return tasks;
 }
 
-type Change = Pick<OperatorTask, 'aims' | 'joint' | 'autoLeave'>;
+type MembershipChange = Pick<OperatorTask, 'aims' | 'joint' | 'autoLeave'>;
 
 /** Adds the node that was just removed. Its replies from before the removal may still be in flight. */
-function drawReturn(random: RandomStream, node: number): Change {
+function drawReturn(random: RandomStream, node: number): MembershipChange {
   return { aims: [{ kind: random.pick(['add-voter', 'add-learner']), node }], joint: false, autoLeave: true };
 }
 
-function drawChange(random: RandomStream, clusterSize: number): Change {
+function drawChange(random: RandomStream, clusterSize: number): MembershipChange {
   const node = (): TaskAim['node'] => (random.chance(250_000) ? 'leader' : random.int(0, clusterSize - 1));
   const autoLeave = random.chance(800_000);
   const share = random.int(0, 99);
