@@ -3,14 +3,7 @@
  * used. The number of messages in flight does not depend on the size.
  */
 import { defineScenario } from '@barksim/authoring';
-import {
-  QUIET_LINK,
-  SECOND,
-  WorldSource,
-  withGuards,
-  type NodeProgram,
-  type Scenario,
-} from '@barksim/sim-core/internal';
+import { WorldSource, withGuards, type NodeProgram, type Scenario } from '@barksim/sim-core/internal';
 import { measure, now, type Case } from './stopwatch.ts';
 
 const MESSAGES = 200;
