@@ -3,7 +3,9 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 
 const { configurations } = JSON.parse(fs.readFileSync('.vscode/launch.json', 'utf8'));
-const adapter = spawn(process.execPath, ['node_modules/.bin/barksim', 'debug', '--dap'], { stdio: ['pipe', 'pipe', 'inherit'] });
+const adapter = spawn(process.execPath, ['node_modules/.bin/barksim', 'debug', '--dap'], {
+  stdio: ['pipe', 'pipe', 'inherit'],
+});
 
 /** @param {string} command @param {object} args */
 function send(command, args = {}) {
