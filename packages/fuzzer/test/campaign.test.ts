@@ -1,8 +1,15 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { SeededStreams, type Scenario } from '@barksim/sim-core';
+import { SECOND, SeededStreams, type Scenario } from '@barksim/sim-core';
 import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
 import { verdictOf, type CampaignResult } from '../src/campaign/campaign-result.ts';
-import { firstSeeds, isSampled, seedsAt, seedsOfShard, type SeedSequence } from '../src/seeds/seed-sequence.ts';
+import {
+  firstSeeds,
+  isSampled,
+  sampledEventsOf,
+  seedsAt,
+  seedsOfShard,
+  type SeedSequence,
+} from '../src/seeds/seed-sequence.ts';
 import { endless, sometimesEndless, tokenRing } from './support/token-ring.mjs';
 
 const CATALOG = new URL('./support/token-ring.mjs', import.meta.url).href;
@@ -315,6 +322,25 @@ describe('the sample of a campaign', () => {
     expect(withoutTime(await runCampaign(options))).toEqual(
       withoutTime(await runCampaign({ ...options, checksSample: false })),
     );
+  });
+
+  it('does not fail a check at the end by cutting a run short', async () => {
+    const scenario: Scenario = {
+      ...tokenRing,
+      durationMicros: 60 * SECOND,
+      build: (plan) => ({
+        ...tokenRing.build(plan),
+        observer: (view, report) => ({
+          afterEvent() {},
+          atTheEnd: () => view.nowMicros < 60 * SECOND && report.violation('whole', 'the end', 'less', []),
+          save: () => null,
+          load() {},
+        }),
+      }),
+    };
+    const result = await runCampaign({ scenario, seeds: firstSeeds(1) });
+    expect(result.events).toBeGreaterThan(sampledEventsOf('0'));
+    expect(result.failures).toEqual([]);
   });
 
   it('shows nondeterminism in seeds that pass, and ends a campaign that bails', async () => {

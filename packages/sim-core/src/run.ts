@@ -15,6 +15,8 @@ export interface RunOptions {
   readonly untilMicros?: Micros;
   /** Ends the run after this many events, if it has not ended before. Default: no limit. */
   readonly maxEvents?: number;
+  /** Whether observers check the end of the run. They may fail only because it was cut short. Default: true. */
+  readonly checksEnd?: boolean;
   /** Id of a known bug to plant. */
   readonly bug?: string;
   /** Runs this plan instead of drawing one from the seed. */

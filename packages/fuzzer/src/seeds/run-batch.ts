@@ -21,6 +21,7 @@ import { findMismatches } from '../verify/verify-batch.ts';
 import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
 import { SeedTimeoutError } from './seed-watch.ts';
+import { sampledEventsOf } from './seed-sequence.ts';
 
 /** Run options of a campaign. Failure files contain them. */
 export type SeedOptions = Pick<RunOptions, 'untilMicros' | 'bug' | 'strict' | 'liveness'>;
@@ -124,8 +125,7 @@ export function runBatch(
     let runs: RunsOfSeed;
     try {
       const runWith = (chosen: RunOptions): RunReport => run(scenario, seed, chosen, position);
-      const isRepeated = throughImmer === undefined && (options.strict === true || sample?.includes(seed) === true);
-      runs = runChecked(runWith, options, isRepeated);
+      runs = runChecked(runWith, options, strictEventsOf(seed, task));
       if (seed === NO_FAULTS && runs.judged.verdict !== 'violation' && !runs.isMismatch)
         gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
     } catch (error) {
@@ -185,14 +185,22 @@ interface RunsOfSeed {
   readonly isMismatch: boolean;
 }
 
-function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions, isRepeated: boolean): RunsOfSeed {
-  if (!isRepeated) {
+/** Returns how many events of the seed run twice in strict mode. */
+function strictEventsOf(seed: string, { options, sample, throughImmer }: Omit<BatchTask, 'scenario'>): number {
+  if (throughImmer !== undefined) return 0;
+  if (options.strict === true) return Infinity;
+  return sample?.includes(seed) === true ? sampledEventsOf(seed) : 0;
+}
+
+function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions, strictEvents: number): RunsOfSeed {
+  if (strictEvents === 0) {
     const report = run(options);
     return { report, judged: report, isMismatch: false };
   }
   // The strict runs come first: some state is left only by the first run of a thread.
-  const strict = run({ ...options, strict: true });
-  const isMismatch = run({ ...options, strict: true }).fingerprint !== strict.fingerprint;
+  const strictOptions = { ...options, strict: true, maxEvents: strictEvents, checksEnd: strictEvents === Infinity };
+  const strict = run(strictOptions);
+  const isMismatch = run(strictOptions).fingerprint !== strict.fingerprint;
   const report = options.strict === true ? strict : run(options);
   const [own, usual] = [strict.violations[0], report.violations[0]];
   const differs = own !== undefined && (own.property !== usual?.property || own.eventIndex !== usual.eventIndex);

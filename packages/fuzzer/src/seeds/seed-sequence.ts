@@ -1,4 +1,5 @@
 /** The seeds of a campaign are numbers with equal distances, stored as strings. */
+import { NO_FAULTS } from '@barksim/sim-core';
 
 export interface SeedSequence {
   /** A bigint, because seeds may be larger than `Number.MAX_SAFE_INTEGER`. */
@@ -37,6 +38,15 @@ const SAMPLE_STEP = 500n;
 /** Whether a seed also runs twice in strict mode. All shards of a campaign agree on this. */
 export function isSampled({ first, firstOfAll = first }: SeedSequence, seed: string): boolean {
   return BigInt(seed) - firstOfAll < FIRST_SAMPLED || BigInt(seed) % SAMPLE_STEP === 0n;
+}
+
+/** A strict run takes five times as long. Ten whole ones would take the first seconds of every campaign. */
+const FIRST_SAMPLED_EVENTS = 3_000;
+
+/** Returns how many events of a sampled seed run in strict mode. */
+export function sampledEventsOf(seed: string): number {
+  const isWhole = seed === NO_FAULTS || (seed !== '0' && BigInt(seed) % SAMPLE_STEP === 0n);
+  return isWhole ? Infinity : FIRST_SAMPLED_EVENTS;
 }
 
 /**
