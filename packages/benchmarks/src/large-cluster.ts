@@ -5,6 +5,7 @@
 import { MINUTE } from '@barksim/sim-core';
 import { makeLargeCluster } from '@barksim/scenarios';
 import { runEvents } from './engine-cases.ts';
+import { processorSeconds } from './stopwatch.ts';
 
 export interface LargeClusterFigures {
   readonly virtualMinutes: number;
@@ -20,14 +21,13 @@ export function measureLargeCluster(
   size = { chunkServerCount: 1_000, chunkCount: 100_000, lostServerCount: 40 },
   virtualMinutes = 10,
 ): LargeClusterFigures {
-  const before = process.cpuUsage();
+  const start = processorSeconds();
   const lengthMicros = virtualMinutes * MINUTE;
   const events = runEvents(makeLargeCluster({ ...size, lengthMicros }), '1', lengthMicros);
-  const { user, system } = process.cpuUsage(before);
   return {
     virtualMinutes,
     events,
-    seconds: (user + system) / 1e6,
+    seconds: processorSeconds() - start,
     peakMiB: process.resourceUsage().maxRSS / 1024,
   };
 }

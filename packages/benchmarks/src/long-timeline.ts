@@ -7,24 +7,17 @@
 import { findScenario } from '@barksim/scenarios';
 import { SECOND, Timeline } from '@barksim/sim-core';
 import { findGarbageCollector } from './collect-garbage.ts';
-import { writeSection } from './write-section.ts';
+import { publish } from './script.ts';
+import { median, processorMillis } from './stopwatch.ts';
 
 const PAGE = new URL('../../../docs/internals/performance.md', import.meta.url);
 const SEED = '3';
 const UNTIL_MICROS = 600 * SECOND;
 const MOVEMENTS = 100;
 
-function processorMillis(work: () => void): number {
-  const before = process.cpuUsage();
-  work();
-  const { user, system } = process.cpuUsage(before);
-  return (user + system) / 1_000;
-}
-
 /** Returns the median. */
 function measure(work: (turn: number) => void): number {
-  const times = Array.from({ length: MOVEMENTS }, (_, turn) => processorMillis(() => work(turn)));
-  return times.sort((left, right) => left - right)[MOVEMENTS >> 1]!;
+  return median(Array.from({ length: MOVEMENTS }, (_, turn) => processorMillis(() => work(turn))));
 }
 
 function openTimeline(): Timeline {
@@ -63,5 +56,4 @@ const table = [
   '|---|---:|---:|',
   ...rows.map((row) => `| ${row.join(' | ')} |`),
 ].join('\n');
-process.stdout.write(`${table}\n`);
-if (process.argv.includes('--write')) writeSection(PAGE, 'debugger', table);
+publish(PAGE, 'debugger', table);

@@ -15,11 +15,11 @@ import { measureProcesses } from './process-cases.ts';
 import { measurePage, pageMarkdown } from './page-figures.ts';
 import { processMarkdown, processText } from './process-report.ts';
 import { markdown, markdownTable, textTable, type Figures } from './report.ts';
+import { refuse, writeSection } from './script.ts';
 import { measureStartUp } from './start-up.ts';
 import { compareSwarms, measureSwarm } from './swarm-cases.ts';
 import { measureTimeline } from './timeline-figures.ts';
 import { measureWorkers } from './worker-cases.ts';
-import { writeSection } from './write-section.ts';
 
 const PAGE = new URL('../../../docs/internals/performance.md', import.meta.url);
 
@@ -27,10 +27,7 @@ const known = new Set(['--processes', '--page', '--large-cluster', '--json', '--
 const flags = process.argv.slice(2);
 const unknown = flags.find((flag) => !known.has(flag));
 if (unknown !== undefined) {
-  process.stderr.write(
-    `bench: unknown option ${JSON.stringify(unknown)}: expected --processes, --page, --large-cluster, --json or --write\n`,
-  );
-  process.exitCode = 2;
+  refuse(`bench: unknown option "${unknown}": expected --processes, --page, --large-cluster, --json or --write`);
 } else if (flags.includes('--large-cluster')) {
   say('BarkFS with 1,000 chunk servers ...');
   const figures = measureLargeCluster();

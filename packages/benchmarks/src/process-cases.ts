@@ -2,6 +2,7 @@
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess, type ProcessOptions } from '@barksim/processes';
 import { callFromEventLoop, runSeed, SECOND, type Micros, type RunReport, type Scenario } from '@barksim/sim-core';
+import { processorSeconds } from './stopwatch.ts';
 
 export type ServerKind = 'http' | 'express' | 'ws';
 
@@ -25,7 +26,7 @@ export interface HeapFigures {
 const program = (file: string, options?: ProcessOptions) => nodeProcess(new URL(file, import.meta.url), options);
 
 /** A server, and a client that makes this many requests. */
-export function requests(kind: ServerKind, count: number, duration: Micros): Scenario {
+function requests(kind: ServerKind, count: number, duration: Micros): Scenario {
   const env = { REQUESTS: String(count) };
   const waitFor = ['server:80'];
   return defineScenario({
@@ -57,7 +58,7 @@ function starts(kind: ServerKind, count: number): Scenario {
 }
 
 /** Throws if the run fails, because it would not have done its work. */
-export async function runOnce(scenario: Scenario, seed: string): Promise<RunReport> {
+async function runOnce(scenario: Scenario, seed: string): Promise<RunReport> {
   const report = await callFromEventLoop(() => runSeed(scenario, seed));
   const [violation] = report.violations;
   if (violation !== undefined) throw new Error(`${scenario.name}, seed ${seed}: ${violation.seen}`);
@@ -67,10 +68,9 @@ export async function runOnce(scenario: Scenario, seed: string): Promise<RunRepo
 /** Returns the seconds of processor time for a run. The runs before are not measured. */
 async function secondsPerRun(scenario: Scenario, runs: number, warmUps: number): Promise<number> {
   for (let run = 0; run < warmUps; run += 1) await runOnce(scenario, String(run));
-  const start = process.cpuUsage();
+  const start = processorSeconds();
   for (let run = 0; run < runs; run += 1) await runOnce(scenario, String(run));
-  const { user, system } = process.cpuUsage(start);
-  return (user + system) / 1e6 / runs;
+  return (processorSeconds() - start) / runs;
 }
 
 /** Measures the heap after each of these numbers of runs. */

@@ -21,7 +21,7 @@ export interface Figures {
   readonly machine: string;
 }
 
-export interface Row {
+interface Row {
   readonly name: string;
   /** Empty if there is no target. */
   readonly target: string;
@@ -31,7 +31,7 @@ export interface Row {
   readonly isMet: boolean;
 }
 
-export function rows({ engine, clusterSizes, startUp, swarm, longRun, timeline, workers }: Figures): Row[] {
+function rows({ engine, clusterSizes, startUp, swarm, longRun, timeline, workers }: Figures): Row[] {
   const { ring, raft, raftWithoutProperties } = engine;
   const [heapEarly, heapLate] = [longRun.heapMiB[1] as number, longRun.heapMiB.at(-1) as number];
 

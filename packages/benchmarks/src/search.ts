@@ -8,7 +8,8 @@ import { parseArgs } from 'node:util';
 import { explore, type Exploration } from '@barksim/explorer';
 import { findScenario } from '@barksim/scenarios';
 import { ContractError } from '@barksim/sim-core';
-import { writeSection } from './write-section.ts';
+import { publish } from './script.ts';
+import { processorSeconds } from './stopwatch.ts';
 
 const PAGE = new URL('../../../docs/internals/exhaustive-search.md', import.meta.url);
 
@@ -25,16 +26,15 @@ const { values: options, positionals: givenBugs } = parseArgs({
 });
 const raft = findScenario('raft/small')!;
 
-if (options.bugs === true) publish('bugs', searchBugs());
-else if (options.stateright === undefined) publish('searches', searchRaft());
-else publish('stateright', compareWith(options.stateright));
+if (options.bugs === true) publish(PAGE, 'bugs', searchBugs().join('\n'));
+else if (options.stateright === undefined) publish(PAGE, 'searches', searchRaft().join('\n'));
+else publish(PAGE, 'stateright', compareWith(options.stateright).join('\n'));
 
 function searchRaft(): string[] {
   const rows = [false, true].map((symmetry) => {
-    const before = process.cpuUsage();
+    const start = processorSeconds();
     const { states, depth, end } = explore(raft, { symmetry });
-    const { user, system } = process.cpuUsage(before);
-    return row(symmetry ? 'yes' : 'no', states, depth, end, ((user + system) / 1e6).toFixed(1));
+    return row(symmetry ? 'yes' : 'no', states, depth, end, (processorSeconds() - start).toFixed(1));
   });
   return ['| symmetry | states | longest run | result | seconds |', '|---|---:|---:|---|---:|', ...rows];
 }
@@ -109,10 +109,4 @@ function timeSearch(command: readonly string[]): { states: number; seconds: numb
 
 function row(...cells: readonly (string | number)[]): string {
   return `| ${cells.map((cell) => cell.toLocaleString('en-US')).join(' | ')} |`;
-}
-
-function publish(section: string, lines: readonly string[]): void {
-  const text = lines.join('\n');
-  process.stdout.write(`${text}\n\n`);
-  if (options.write === true) writeSection(PAGE, section, text);
 }

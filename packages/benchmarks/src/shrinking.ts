@@ -13,11 +13,11 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
 import { shrinkFailure } from '@barksim/fuzzer';
-import { findScenario } from '@barksim/scenarios';
 import { failureOf, replayOptions, runSeed } from '@barksim/sim-core';
-import { writeSection } from './write-section.ts';
+import { chooseBugs, failingRunOf } from './known-seeds.ts';
+import { publish } from './script.ts';
+import { processorSeconds } from './stopwatch.ts';
 
-const KNOWN_SEEDS = new URL('../../scenarios/test/golden/known-bugs.json', import.meta.url);
 const PAGE = new URL('../../../docs/internals/shrinking.md', import.meta.url);
 const LIMIT_MINUTES = 10;
 
@@ -32,30 +32,18 @@ interface Shrunk {
   readonly needsBug: boolean;
 }
 
-const seeds: Readonly<Record<string, { readonly scenario: string; readonly seed: number }>> = JSON.parse(
-  readFileSync(KNOWN_SEEDS, 'utf8'),
-);
 const { values: options, positionals: given } = parseArgs({
   options: { write: { type: 'boolean' }, results: { type: 'string' }, measure: { type: 'string' } },
   allowPositionals: true,
 });
-const unknown = given.find((bug) => !(bug in seeds));
 
 if (options.measure !== undefined) process.stdout.write(JSON.stringify(await measure(options.measure)));
-else if (unknown === undefined) await measureAll(given.length > 0 ? given : Object.keys(seeds));
-else {
-  process.stderr.write(
-    `shrinking: unknown bug ${JSON.stringify(unknown)}: expected an id from \`barksim list --built-in\`\n`,
-  );
-  process.exitCode = 2;
-}
+else await measureAll(chooseBugs(given));
 
 async function measure(bug: string): Promise<Shrunk> {
-  const { scenario: name, seed } = seeds[bug]!;
-  const scenario = findScenario(name)!;
-  const failure = failureOf(scenario, runSeed(scenario, String(seed), { bug }))!;
+  const { scenario, seed } = failingRunOf(bug);
+  const failure = failureOf(scenario, runSeed(scenario, seed, { bug }))!;
   const shrunk = (await shrinkFailure(scenario, failure))!;
-  const { user, system } = process.cpuUsage();
   const { bug: _bug, ...withoutBug } = replayOptions(shrunk);
   return {
     bug,
@@ -63,7 +51,7 @@ async function measure(bug: string): Promise<Shrunk> {
     events: shrunk.events,
     faults: shrunk.plan.faults.length,
     interventions: shrunk.plan.interventions?.length ?? 0,
-    processorSeconds: (user + system) / 1e6,
+    processorSeconds: processorSeconds(),
     needsBug: runSeed(scenario, shrunk.seed, withoutBug).verdict === 'pass',
   };
 }
@@ -82,8 +70,7 @@ async function measureAll(bugs: readonly string[]): Promise<void> {
   };
   await Promise.all(Array.from({ length: availableParallelism() }, lane));
   const table = describe(bugs.flatMap((bug) => results.get(bug) ?? []));
-  process.stdout.write(`${table}\n`);
-  if (options.write === true) writeSection(PAGE, 'figures', table);
+  publish(PAGE, 'figures', table);
 }
 
 function readResults(): Shrunk[] {
@@ -114,7 +101,7 @@ function describe(results: readonly Shrunk[]): string {
   const figures: [string, (result: Shrunk) => number][] = [
     ['events as found', ({ foundEvents }) => foundEvents],
     ['events after shrinking', ({ events }) => events],
-    ['processor time in seconds', ({ processorSeconds }) => processorSeconds],
+    ['processor time in seconds', (result) => result.processorSeconds],
   ];
   const alsoWithoutBug = results.filter(({ needsBug }) => !needsBug).map(({ bug }) => bug);
   return [
@@ -136,8 +123,8 @@ function describe(results: readonly Shrunk[]): string {
   ].join('\n');
 }
 
-function row({ bug, foundEvents, events, faults, interventions, processorSeconds }: Shrunk): string {
-  return `| ${[bug, foundEvents, events, faults, interventions, round(processorSeconds)].join(' | ')} |`;
+function row({ bug, foundEvents, events, faults, interventions, processorSeconds: seconds }: Shrunk): string {
+  return `| ${[bug, foundEvents, events, faults, interventions, round(seconds)].join(' | ')} |`;
 }
 
 function round(value: number): string {

@@ -26,6 +26,24 @@ export interface Case {
 
 export const now = (): number => performance.now() / 1000;
 
+/** Returns the processor time of this process so far. Other programs disturb it less than `now`. */
+export function processorSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
+
+/** Returns the processor time that `work` takes. */
+export function processorMillis(work: () => void): number {
+  const start = processorSeconds();
+  work();
+  return (processorSeconds() - start) * 1_000;
+}
+
+/** Returns the upper median, which is always one of the values. */
+export function median(values: readonly number[]): number {
+  return [...values].sort((left, right) => left - right)[values.length >> 1] ?? Infinity;
+}
+
 /** Runs all cases in turns. Ignores the first `warmUps` turns. */
 export function measure(cases: readonly Case[], warmUps: number, turns: number): Measured[] {
   const samples = cases.map((): Sample[] => []);
@@ -42,6 +60,6 @@ export function measure(cases: readonly Case[], warmUps: number, turns: number):
 }
 
 export function summarize(name: string, samples: readonly Sample[]): Measured {
-  const rates = samples.map(({ amount, seconds }) => amount / seconds).sort((a, b) => a - b);
-  return { name, best: rates.at(-1) as number, median: rates[rates.length >> 1] as number, samples };
+  const rates = samples.map(({ amount, seconds }) => amount / seconds);
+  return { name, best: Math.max(...rates), median: median(rates), samples };
 }

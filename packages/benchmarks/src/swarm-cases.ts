@@ -4,7 +4,7 @@
  */
 import { findScenario } from '@barksim/scenarios';
 import { runSeed, type Scenario } from '@barksim/sim-core';
-import { now } from './stopwatch.ts';
+import { now, processorSeconds } from './stopwatch.ts';
 
 const WARM_UP_SEEDS = 1_500;
 const SEEDS = 1_000;
@@ -28,19 +28,18 @@ export function measureSwarm(warmUpSeeds = WARM_UP_SEEDS, seeds = SEEDS): SwarmF
 
 /** Returns the events per second of processor time of each scenario. They take turns. */
 export function compareSwarms(names: readonly string[], warmUpSeeds = 1_000, seeds = 500): number[] {
-  const totals = names.map((name) => ({ scenario: findScenario(name)!, events: 0, micros: 0 }));
+  const totals = names.map((name) => ({ scenario: findScenario(name)!, events: 0, time: 0 }));
   for (let first = 0; first < warmUpSeeds + seeds; first += SEEDS_PER_TURN) {
     for (const total of totals) {
-      const before = process.cpuUsage();
+      const start = processorSeconds();
       let events = 0;
       for (let seed = first; seed < first + SEEDS_PER_TURN; seed += 1) events += eventsOf(total.scenario, seed);
       if (first < warmUpSeeds) continue;
-      const { user, system } = process.cpuUsage(before);
       total.events += events;
-      total.micros += user + system;
+      total.time += processorSeconds() - start;
     }
   }
-  return totals.map(({ events, micros }) => (events * 1e6) / micros);
+  return totals.map(({ events, time }) => events / time);
 }
 
 function eventsOf(scenario: Scenario, seed: number): number {

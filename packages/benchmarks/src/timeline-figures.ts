@@ -1,7 +1,7 @@
 /** Measures the debugger's operations: building a timeline, going to an event, and recording state changes. */
 import { SECOND, Timeline, WorldSource } from '@barksim/sim-core/internal';
 import { makeRaftBench } from '@barksim/scenarios';
-import { now } from './stopwatch.ts';
+import { median, now } from './stopwatch.ts';
 
 export interface TimelineFigures {
   readonly events: number;
@@ -44,7 +44,7 @@ export function measureTimeline(): TimelineFigures {
     buildMillis,
     meanSeekMillis: seeks.reduce((sum, millis) => sum + millis, 0) / SEEKS,
     worstSeekMillis: Math.max(...seeks),
-    recordedMicros: recorded.sort((a, b) => a - b)[recorded.length >> 1] as number,
+    recordedMicros: median(recorded),
     constructionMicros: measureConstruction(),
   };
 }

@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { FAULT_DEFINITIONS, runSeed, SECOND } from '@barksim/sim-core';
 import { makeRaftBench } from '@barksim/scenarios';
-import {
-  measure,
-  measureClusterSizes,
-  measureFaultCosts,
-  measureLargeCluster,
-  measureSwarm,
-  ring,
-  withoutProperties,
-} from '../src/index.ts';
+import { measureClusterSizes } from '../src/cluster-size.ts';
+import { withoutProperties } from '../src/engine-cases.ts';
+import { measureFaultCosts } from '../src/fault-costs.ts';
+import { measureLargeCluster } from '../src/large-cluster.ts';
+import { ring } from '../src/ring.ts';
+import { measure } from '../src/stopwatch.ts';
+import { measureSwarm } from '../src/swarm-cases.ts';
 
 describe('the measured scenarios', () => {
   it('have faults, but no violation', () => {

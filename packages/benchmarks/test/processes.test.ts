@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../test-kit.ts';
-import { findGarbageCollector, measureHeap, measureProcesses } from '../src/index.ts';
+import { findGarbageCollector } from '../src/collect-garbage.ts';
+import { measureHeap, measureProcesses } from '../src/process-cases.ts';
 
 const collectGarbage = findGarbageCollector();
 

@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { casRegister, checkKeyValueHistory, checkRegisters, keyValue } from '@barksim/checkers';
 import { operationsOf, prepareHistory } from '@barksim/checkers/internal';
+import { processorMillis } from '../stopwatch.ts';
 import { generateHistory, type HistoryShape } from './generate-history.ts';
 
 interface Row {
@@ -55,14 +56,7 @@ function printRow(data: string, ...cells: readonly string[]): void {
 
 /** The fastest run, in milliseconds. */
 function measure(runs: number, run: () => void): number {
-  let minimum = Infinity;
-  for (let count = 0; count < runs; count += 1) {
-    const before = process.cpuUsage();
-    run();
-    const { user, system } = process.cpuUsage(before);
-    minimum = Math.min(minimum, (user + system) / 1000);
-  }
-  return minimum;
+  return Math.min(...Array.from({ length: runs }, () => processorMillis(run)));
 }
 
 /** Rows for the sum of the etcd histories, two of them, and the key-value histories. */

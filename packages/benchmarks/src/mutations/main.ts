@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { register } from 'node:module';
 import { parseArgs } from 'node:util';
 import { runSeed, SeededStreams, shuffled, type RunReport } from '@barksim/sim-core/internal';
-import { writeSection } from '../write-section.ts';
+import { publish } from '../script.ts';
 import { findMutations, instrument, type MutantSwitch, type Mutation } from './find-mutations.ts';
 
 const BARKFS = new URL('../../../barkfs-nodes/dist/barkfs/', import.meta.url);
@@ -118,5 +118,4 @@ const report = [
   '|---|---|---|',
   ...survivors.sort(),
 ].join('\n');
-console.log(report);
-if (values.write) writeSection(PAGE, 'mutations', report);
+publish(PAGE, 'mutations', report);

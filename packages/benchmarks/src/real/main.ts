@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { refuse } from '../script.ts';
 import { incidentTrial } from './incident-trial.ts';
 import { killTrial } from './kill-trial.ts';
 import { memoryTrial } from './memory-trial.ts';
@@ -14,11 +15,6 @@ const TRIALS: Readonly<Record<string, { readonly needs?: string; run(count?: num
   memory: { run: memoryTrial },
   incident: { run: () => incidentTrial(fs.mkdtempSync(path.join(os.tmpdir(), 'barkfs-incident-'))) },
 };
-
-function refuse(message: string): never {
-  console.error(message);
-  process.exit(2);
-}
 
 const [name = '', count] = process.argv.slice(2);
 const trial = TRIALS[name];

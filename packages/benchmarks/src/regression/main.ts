@@ -17,7 +17,7 @@ import {
 } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
 import { failureOf, LAST_EVENTS_KEPT, replayOptions, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
-import { writeSection } from '../write-section.ts';
+import { publish, refuse } from '../script.ts';
 import { applyChange, HARMLESS_CHANGES } from './harmless-changes.ts';
 import { store } from './store.ts';
 
@@ -108,15 +108,10 @@ function measure(all: readonly Recorded[]): string {
 }
 
 const [directory, option] = process.argv.slice(2);
-if (directory === undefined || (option !== undefined && option !== '--write')) {
-  process.stderr.write('regression: expected a directory for failure files, and optionally --write\n');
-  process.exitCode = 2;
-} else {
-  fs.mkdirSync(directory, { recursive: true });
-  const bugs = [...store.bugs.map(({ id }) => [store, id] as const), ...RAFT_BUGS.map((id) => [RAFT, id] as const)];
-  const all: Recorded[] = [];
-  for (const [scenario, bug] of bugs) all.push(await record(directory, scenario, bug));
-  const table = measure(all);
-  process.stdout.write(`${table}\n`);
-  if (option === '--write') writeSection(PAGE, 'figures', table);
-}
+if (directory === undefined || (option !== undefined && option !== '--write'))
+  refuse('regression: expected a directory for failure files, and optionally --write');
+fs.mkdirSync(directory, { recursive: true });
+const bugs = [...store.bugs.map(({ id }) => [store, id] as const), ...RAFT_BUGS.map((id) => [RAFT, id] as const)];
+const all: Recorded[] = [];
+for (const [scenario, bug] of bugs) all.push(await record(directory, scenario, bug));
+publish(PAGE, 'figures', measure(all));

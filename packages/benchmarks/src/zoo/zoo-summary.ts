@@ -1,5 +1,6 @@
 /** Summarizes the searches for known bugs. A bug that was not found takes `Infinity` seeds. */
 import type { PlantedBug } from '@barksim/sim-core';
+import { median } from '../stopwatch.ts';
 import type { HuntResult } from './hunt.ts';
 
 export interface BugSummary {
@@ -72,11 +73,6 @@ function summarizeBug(hunts: readonly HuntResult[]): BugSummary {
 
 function seedsToFind({ outcome, seedsRun }: HuntResult): number {
   return outcome === 'found' ? seedsRun : Infinity;
-}
-
-/** Returns the upper median, because a mean with `Infinity` is useless. */
-function median(values: readonly number[]): number {
-  return [...values].sort((left, right) => left - right)[values.length >> 1] ?? Infinity;
 }
 
 /** Returns the expected property that found the bug. If none did, returns the first expected property. */

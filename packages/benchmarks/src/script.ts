@@ -1,4 +1,4 @@
-/** Updates the figures in a page of the documentation. */
+/** The input and output that the scripts of this package have in common. */
 import { readFileSync, writeFileSync } from 'node:fs';
 
 /** Replaces the text between `<!-- section: begin -->` and `<!-- section: end -->`. */
@@ -8,4 +8,16 @@ export function writeSection(page: URL, section: string, text: string): void {
   const [from, to] = [before.indexOf(begin), before.indexOf(end)];
   if (from < 0 || to < from) throw new Error(`${page.pathname}: expected the markers ${begin} and ${end}`);
   writeFileSync(page, `${before.slice(0, from + begin.length)}\n\n${text}\n\n${before.slice(to)}`);
+}
+
+/** Prints a table. With `--write`, also updates its section of the page. */
+export function publish(page: URL, section: string, table: string): void {
+  console.log(table);
+  if (process.argv.includes('--write')) writeSection(page, section, table);
+}
+
+/** Ends the script because of invalid arguments. */
+export function refuse(message: string): never {
+  console.error(message);
+  process.exit(2);
 }
