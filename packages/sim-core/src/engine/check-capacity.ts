@@ -1,6 +1,7 @@
 /** Validates the capacity of a node. */
 import { checkDelay } from '../network/check-link-options.ts';
 import type { CapacityOptions } from '../scenario.ts';
+import { checkCount } from './check-options.ts';
 import { ContractError } from './contract-error.ts';
 
 const POLICIES: readonly string[] = ['newest', 'oldest', 'random'];
@@ -21,11 +22,5 @@ export function checkCapacity(capacity: CapacityOptions, node: string, messageNa
       );
     }
     checkDelay(shape, `${where}: serviceByType.${type}`);
-  }
-}
-
-function checkCount(value: number, least: number, name: string): void {
-  if (!Number.isSafeInteger(value) || value < least) {
-    throw new ContractError(`${name} is ${value}: expected an integer >= ${least}`);
   }
 }

@@ -1,4 +1,4 @@
-/** Validates times and probabilities in the options of a scenario. */
+/** Validates times, counts and probabilities in the options of a scenario. */
 import { WIDEST_SPREAD, type Micros } from '../time.ts';
 import { ContractError } from './contract-error.ts';
 
@@ -23,6 +23,12 @@ export function checkSpread(value: Micros, name: string): void {
   checkMicros(value, name);
   if (value > WIDEST_SPREAD)
     throw new ContractError(`${name} is ${value}: expected at most ${WIDEST_SPREAD} microseconds`);
+}
+
+/** Throws ContractError unless the value is an integer >= `least`. */
+export function checkCount(value: number, least: number, name: string): void {
+  if (!Number.isSafeInteger(value) || value < least)
+    throw new ContractError(`${name} is ${value}: expected an integer >= ${least}`);
 }
 
 /** Throws ContractError unless the value is a probability in parts per million. */

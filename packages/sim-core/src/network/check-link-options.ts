@@ -1,5 +1,5 @@
 /** Checks the network options of a scenario before the run starts. */
-import { checkMicros, checkPpm, checkRange, checkSpread } from '../engine/check-options.ts';
+import { checkCount, checkMicros, checkPpm, checkRange, checkSpread } from '../engine/check-options.ts';
 import { ContractError } from '../engine/contract-error.ts';
 import { DROP_POLICIES } from './send-queue.ts';
 import type { BurstLoss, DelayShape, LinkOptions, QueueLimit } from './network-options.ts';
@@ -27,11 +27,6 @@ function checkQueueLimit({ messages, bytes, drop }: QueueLimit, where: string): 
   if (!DROP_POLICIES.includes(drop)) {
     throw new ContractError(`${where}.drop is '${String(drop)}': expected one of ${DROP_POLICIES.join(', ')}`);
   }
-}
-
-function checkCount(value: number, least: number, name: string): void {
-  if (!Number.isSafeInteger(value) || value < least)
-    throw new ContractError(`${name} is ${value}: expected an integer >= ${least}`);
 }
 
 /** `where` names the owner of the delay in error messages. Throws ContractError. */
