@@ -27,7 +27,7 @@ export function timerEvent(timer: TimerId): number {
   return -10 - timer;
 }
 
-export function timerOf(event: number): TimerId {
+function timerOf(event: number): TimerId {
   return -10 - event;
 }
 

@@ -1,6 +1,6 @@
 export * from './catalog.ts';
 export { incidents, type Incident } from './incidents/index.ts';
-export { makeRaftBench, raftBench } from './raft/index.ts';
-export { makeLargeCluster, type LargeClusterSize } from './barkfs/index.ts';
+export { makeRaftBench } from './raft/index.ts';
+export { makeLargeCluster } from './barkfs/index.ts';
 export { makeBarkfsPrograms } from './barkfs/programs.ts';
 export { barkfsZoo } from './barkfs/zoo/index.ts';

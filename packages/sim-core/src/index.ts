@@ -10,7 +10,6 @@ export type * from './narrator.ts';
 export { NO_EXCEPTION, runSeed } from './run-seed.ts';
 export { callFromEventLoop } from './engine/event-loop.ts';
 export { NO_FAULTS, usualEndMicros } from './engine/build-world.ts';
-export { NO_RUNAWAY } from './engine/runaway.ts';
 export { ContractError, ScenarioError } from './engine/contract-error.ts';
 export { checkArguments, rememberCaller } from './engine/call-site.ts';
 export { didYouMean, similarNames } from './did-you-mean.ts';

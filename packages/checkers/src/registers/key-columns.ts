@@ -8,7 +8,7 @@ import type { Specification } from '../models/specification.ts';
 export const READ = 0;
 export const WRITE = 1;
 /** A read that returned the initial value. */
-export const READ_INITIAL = 2;
+const READ_INITIAL = 2;
 /** A pending read. */
 export const IGNORED = 3;
 

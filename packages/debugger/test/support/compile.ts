@@ -27,15 +27,7 @@ export function compile(files: readonly string[], outFolder: string): void {
     '--types',
     'node',
   ];
-  runCompiler(['--ignoreConfig', ...options, '--outDir', outFolder, ...files]);
-}
-
-/** Compiles a folder that has a tsconfig.json. Throws the compiler's errors. */
-export function compileProject(folder: string): void {
-  runCompiler(['-p', folder]);
-}
-
-function runCompiler(operands: readonly string[]): void {
+  const operands = ['--ignoreConfig', ...options, '--outDir', outFolder, ...files];
   const compiler = join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin', 'tsc');
   try {
     execFileSync(process.execPath, [compiler, ...operands], { encoding: 'utf8' });

@@ -74,10 +74,10 @@ export function divergenceOf([first, second]: TrailPair, runs: ComparedRuns): Di
       );
 }
 
-export function windowAround(at: number): EventWindow {
+function windowAround(at: number): EventWindow {
   return { from: Math.max(0, at - COMMON_EVENTS), to: at + COMMON_EVENTS };
 }
 
-export function isWithin({ from, to }: EventWindow, at: number): boolean {
+function isWithin({ from, to }: EventWindow, at: number): boolean {
   return at >= from && at <= to;
 }

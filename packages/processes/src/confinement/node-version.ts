@@ -2,7 +2,7 @@ import process from 'node:process';
 import { ScenarioError } from '@barksim/sim-core';
 
 /** The major versions of Node.js for which the tables of classified members are complete, and on which the tests run. */
-export const TESTED_MAJORS = [20, 22, 24, 26];
+const TESTED_MAJORS = [20, 22, 24, 26];
 
 export const TESTED_VERSIONS = `${TESTED_MAJORS.slice(0, -1).join(', ')} or ${TESTED_MAJORS.at(-1)}`;
 

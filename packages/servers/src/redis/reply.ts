@@ -30,7 +30,7 @@ export const NULL_ARRAY: Reply = { kind: 'null-array' };
 /** An error that the client gets. Its message starts with a code. */
 export class RedisError extends Error {}
 
-export function formatDouble(value: number): string {
+function formatDouble(value: number): string {
   if (Number.isFinite(value)) return Object.is(value, -0) ? '-0' : String(value);
   return value > 0 ? 'inf' : '-inf';
 }

@@ -10,7 +10,7 @@ export const DONE = 0;
 /** The sync reports success, but nothing has become durable. */
 export const LIE = 1;
 /** The writes are lost. Reads of the page cache still return them. */
-export const FAILED = 2;
+const FAILED = 2;
 /** The writes are lost, and the page cache returns to the durable data. */
 export const FAILED_AND_REVERTED = 3;
 

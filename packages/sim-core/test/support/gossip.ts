@@ -67,7 +67,7 @@ function spread(state: GossipState, host: Host<GossipMessage, GossipTimer>): voi
   host.after(20_000, { type: 'Spread' });
 }
 
-export const gossipProgram: NodeProgram<GossipState, GossipMessage, GossipTimer, unknown> = {
+const gossipProgram: NodeProgram<GossipState, GossipMessage, GossipTimer, unknown> = {
   kind: 'gossip',
   messageTypes: ['Rumours', 'Thanks'],
   timerTypes: ['Spread', 'Saved'],

@@ -27,7 +27,7 @@ export function entries(first: number, last: number): string {
   return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 }
 
-export function names(nodes: readonly NodeId[], nodeNames: readonly string[]): string {
+function names(nodes: readonly NodeId[], nodeNames: readonly string[]): string {
   const included = nodes.map((node) => nodeNames[node]);
   return included.length < 2 ? included.join('') : `${included.slice(0, -1).join(', ')} and ${included.at(-1)}`;
 }

@@ -34,7 +34,7 @@ const LIBRARY = `
   })
 `;
 
-export function sha1(text: string): string {
+function sha1(text: string): string {
   return createHash('sha1').update(text, 'latin1').digest('hex');
 }
 
