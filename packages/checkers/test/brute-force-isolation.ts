@@ -1,5 +1,6 @@
 /** The axioms of Biswas and Enea (OOPSLA 2019, Figure 2): tries every commit order. */
 import type { IsolationLevel, Transaction } from '../src/index.ts';
+import { permutations } from './permutations.ts';
 
 interface Read {
   readonly key: unknown;
@@ -18,7 +19,7 @@ let lastAsked: { transactions: readonly Transaction[]; orders: readonly Transact
  */
 export function hasLevelByBruteForce(transactions: readonly Transaction[], level: IsolationLevel): boolean {
   const readsOf = new Map(transactions.map((one) => [one, outsideReads(one, transactions)]));
-  if (lastAsked.transactions !== transactions) lastAsked = { transactions, orders: orders(transactions) };
+  if (lastAsked.transactions !== transactions) lastAsked = { transactions, orders: permutations(transactions) };
   return lastAsked.orders.some((order) => {
     const place = new Map<Transaction | undefined, number>([
       [undefined, -1],
@@ -121,11 +122,4 @@ function outsideReads(reader: Transaction, transactions: readonly Transaction[])
               other.steps.some((step) => step.f === 'w' && step.key === key && step.value === value),
             ),
     }));
-}
-
-function orders(transactions: readonly Transaction[]): Transaction[][] {
-  if (transactions.length === 0) return [[]];
-  return transactions.flatMap((first) =>
-    orders(transactions.filter((other) => other !== first)).map((rest) => [first, ...rest]),
-  );
 }

@@ -1,5 +1,6 @@
 /** The definitions of the session models: tries every order of the operations. */
 import type { Operation, SessionModel } from '../src/index.ts';
+import { permutations } from './permutations.ts';
 
 /** Takes completed reads and writes of unique values, sorted by invocation. */
 export function hasModelByBruteForce(operations: readonly Operation[], model: SessionModel): boolean {
@@ -108,11 +109,4 @@ function hasLegalOrder(
     if (next.f === 'write') return hasLegalOrder(others, mustPrecede, new Map([...state, [next.key, next.value]]));
     return (state.get(next.key) ?? null) === next.result && hasLegalOrder(others, mustPrecede, state);
   });
-}
-
-function permutations(operations: readonly Operation[]): Operation[][] {
-  if (operations.length === 0) return [[]];
-  return operations.flatMap((first) =>
-    permutations(operations.filter((other) => other !== first)).map((rest) => [first, ...rest]),
-  );
 }

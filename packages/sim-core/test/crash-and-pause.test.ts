@@ -1,17 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, World } from '../src/internal.ts';
-import { fired, hostOf, note, notes, received, recorder, worldOf } from './support/recorder.ts';
+import { fired, hostOf, notes, received, recorder, sendAt, worldOf } from './support/recorder.ts';
 
 const link = { delay: { kind: 'constant', micros: 1_000 } } as const;
 
 function worldWith(...faults: Fault[]): World {
   return worldOf({ link, faults });
-}
-
-/** The first node sends a note to the second at this time. */
-function sendAt(world: World, atMicros: number, text: string): void {
-  world.runUntil(atMicros);
-  hostOf(world, 0).send(1, note(text));
 }
 
 describe('a crash', () => {

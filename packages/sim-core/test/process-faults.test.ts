@@ -1,16 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, World } from '../src/internal.ts';
-import { fired, hostOf, note, notes, received, recorder, worldOf, type Setup } from './support/recorder.ts';
+import { fired, hostOf, note, notes, received, recorder, sendAt, worldOf, type Setup } from './support/recorder.ts';
 
 const link = { delay: { kind: 'constant', micros: 1_000 } } as const;
 
 function worldWith(faults: readonly Fault[], setup: Setup = {}): World {
   return worldOf({ link, faults, ...setup });
-}
-
-function sendAt(world: World, atMicros: number, text: string, from = 0): void {
-  world.runUntil(atMicros);
-  hostOf(world, from).send(1, note(text));
 }
 
 /** The messages that a node received, with their times. */

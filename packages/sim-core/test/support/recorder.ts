@@ -134,3 +134,9 @@ export function fired(world: World, node: NodeId): readonly Fired[] {
 export function note(text: string): { readonly type: 'Note'; readonly text: string } {
   return { type: 'Note', text };
 }
+
+/** Runs the world until a time, and then sends a note to n2. */
+export function sendAt(world: World, atMicros: Micros, text: string, from = 0): void {
+  world.runUntil(atMicros);
+  hostOf(world, from).send(1, note(text));
+}
