@@ -28,7 +28,7 @@ interface Shrunk {
   readonly faults: number;
   readonly interventions: number;
   readonly processorSeconds: number;
-  /** Whether the shrunk run passes without the bug. */
+  /** Whether the shrunk run has no violation without the bug. It may be too short to pass. */
   readonly needsBug: boolean;
 }
 
@@ -52,7 +52,7 @@ async function measure(bug: string): Promise<Shrunk> {
     faults: shrunk.plan.faults.length,
     interventions: shrunk.plan.interventions?.length ?? 0,
     processorSeconds: processorSeconds(),
-    needsBug: runSeed(scenario, shrunk.seed, withoutBug).verdict === 'pass',
+    needsBug: runSeed(scenario, shrunk.seed, withoutBug).verdict !== 'violation',
   };
 }
 
@@ -114,7 +114,7 @@ function describe(results: readonly Shrunk[]): string {
     }),
     '',
     alsoWithoutBug.length === 0
-      ? 'Every shrunk run passes without its bug.'
+      ? 'No shrunk run fails without its bug.'
       : `These shrunk runs also fail without their bug: ${alsoWithoutBug.join(', ')}.`,
     '',
     '| bug | events as found | after shrinking | faults | interventions | seconds |',
