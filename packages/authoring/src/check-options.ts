@@ -3,7 +3,9 @@ import {
   checkLinkOptions,
   checkName,
   checkOptionNames,
+  checkPpm,
   ContractError,
+  type Plan,
   EXPOSED,
   formatMicros,
   MILLISECOND,
@@ -18,7 +20,8 @@ import {
 import { toMicros } from './duration.ts';
 import type { ExploreOptions } from './explore-scope.ts';
 import type { FaultPlan } from './faults.ts';
-import { checkProgram, type Cluster, type GroupProgram, type Groups } from './groups.ts';
+import { type Cluster, type Groups, type Programs } from './groups.ts';
+import { checkBuggyPrograms } from './known-bugs.ts';
 import type { LivenessOptions } from './liveness.ts';
 import type { Check, Property } from './properties/property.ts';
 import { forRun, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
@@ -115,6 +118,12 @@ export function checkOptions(options: Options): void {
     throw new ContractError(
       'the scenario has `settings` and `draw`: expected one of them; `draw` returns the settings',
     );
+  for (const option of ['settings', 'draw'] as const) {
+    if (options[option] !== undefined && !isFunction(options[option]))
+      throw new ContractError(`invalid \`${option}\`: expected a function`);
+  }
+  if (!Object.values(options.roles ?? {}).every(isFunction))
+    throw new ContractError('invalid `roles`: expected functions by name, such as { leader: (nodes) => … }');
   for (const option of ['observers', 'simplifications'] as const) {
     const list = options[option] ?? [];
     if (!Array.isArray(list) || !list.every(isFunction))
@@ -135,7 +144,8 @@ export function checkDrawnRun(run: DrawnRun<unknown>): DrawnRun<unknown> {
 }
 
 /** Checks the options that may depend on the settings of a run. Throws ContractError. */
-export function checkRunOptions(options: Options, settings: unknown): void {
+export function checkRunOptions(options: Options, plan: Plan): void {
+  const { settings } = plan;
   const network = forRun(options.network ?? {}, settings);
   const hasLinks = typeof network === 'object' && 'defaults' in network;
   if (hasLinks) checkOptionNames(network, { defaults: true, links: true }, '`network`');
@@ -143,10 +153,27 @@ export function checkRunOptions(options: Options, settings: unknown): void {
   checkOptionNames(link, LINK, '`network`');
   checkLinkOptions({ ...QUIET_LINK, ...link }, '`network`');
   checkOptionNames(forRun(options.disk ?? {}, settings), DISK, '`disk`');
+  const budget = forRun(options.budget ?? { limits: [] }, settings);
+  checkOptionNames(budget, { limits: true, losesLastCopy: true }, '`budget`');
+  if (!Array.isArray(budget.limits)) throw new ContractError('invalid `budget`: expected { limits: [ … ] }');
+  for (const simplify of options.simplifications ?? []) checkSimplified(simplify(plan, 0), plan);
   if (options.liveness === undefined) return;
   const liveness = forRun(options.liveness, settings);
   checkOptionNames(liveness, LIVENESS, '`liveness`');
   toMicros(liveness.within, '`liveness.within`');
+  checkPpm(liveness.ppm ?? 0, '`liveness.ppm`');
+}
+
+/** Otherwise the mistake would show only when a failure is shrunk. */
+function checkSimplified(simpler: Plan | undefined, plan: Plan): void {
+  if (simpler === undefined) return;
+  const isPlan = Array.isArray(simpler?.faults) && simpler.settings !== undefined;
+  const hasSettingsOnTop =
+    isPlan && Object.keys(plan.settings ?? {}).some((name) => name in simpler && !(name in plan));
+  if (isPlan && !hasSettingsOnTop) return;
+  throw new ContractError(
+    'a simplification does not return a plan: expected (plan) => ({ ...plan, settings }), or simplifySettings([ … ])',
+  );
 }
 
 /** Drawn faults need some time to start and to end. */
@@ -184,12 +211,8 @@ export function checkGroupNames({ bugs = {} }: Options, faultsOn: readonly strin
   const groups = Object.keys(roster.groups);
   for (const group of faultsOn) checkName(group, groups, `group '${group}' in \`faults.on\``);
   // The programs of a listed bug are created when it is planted.
-  for (const [bug, programs] of Object.entries(Array.isArray(bugs) ? {} : bugs)) {
-    for (const [group, program] of Object.entries(programs as object)) {
-      checkName(group, groups, `group '${group}' in the bug '${bug}'`);
-      checkProgram(program as GroupProgram, group);
-    }
-  }
+  for (const [bug, programs] of Object.entries(Array.isArray(bugs) ? {} : bugs))
+    checkBuggyPrograms(bug, programs as Programs, groups);
 }
 
 /** Returns the properties of `always`, `atTheEnd` and `properties`. Throws ContractError if one is invalid. */

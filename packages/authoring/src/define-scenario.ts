@@ -1,5 +1,6 @@
 /** Turns the description of a cluster into a scenario: a function that draws plans, and one that builds their worlds. */
 import {
+  callOptions,
   checkArguments,
   isRuleOn,
   QUIET_LINK,
@@ -10,11 +11,14 @@ import {
   type Micros,
   type NetworkOptions,
   type NodeSpec,
+  type Observer,
   type Plan,
   type RandomStreams,
+  type Reporter,
   type Rule,
   type Scenario,
   type WorldSpec,
+  type WorldView,
 } from '@barksim/sim-core';
 import {
   checkDrawnRun,
@@ -26,16 +30,16 @@ import {
   readProperties,
 } from './check-options.ts';
 import { toMicros } from './duration.ts';
-import { exploreScope } from './explore-scope.ts';
+import { checkExplorable, exploreScope } from './explore-scope.ts';
 import { FaultPlan } from './faults.ts';
 import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
 import { BugList } from './known-bugs.ts';
 import { learnTimeouts } from './learn-timeouts.ts';
 import { demandOf, drawsPhase, withPhase } from './liveness.ts';
-import { combineObservers } from './properties/combine-observers.ts';
 import { deadlinesOf, observeProperties } from './properties/observe-properties.ts';
+import { checkingReporter, checkObserver, combineObservers, readDeadline } from './properties/observers.ts';
 import type { Property, RunRules } from './properties/property.ts';
-import { forRun, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
+import { forRun, type CreateObserver, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';
 
 type Options = ScenarioOptions<Groups, any>;
@@ -102,9 +106,9 @@ class Definition {
 
   /** Returns the plan and the cluster of one seed, which stand for all. The first call checks the options with them. */
   #sample(): Sample {
-    return (this.#checkedSample ??= checkArguments(this.#locate, () => {
+    return (this.#checkedSample ??= callOptions(this.#locate, () => {
       const plan = this.#drawRun(new SeededStreams(''));
-      checkRunOptions(this.#options, plan.settings);
+      checkRunOptions(this.#options, plan);
       checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
       return { plan, cluster: this.#clusterFor(plan) };
     }));
@@ -117,9 +121,6 @@ class Definition {
     const summary = options.summary ?? this.#fixedCluster?.description ?? '';
     const mayLose =
       draw !== undefined || typeof network === 'function' || this.#networkFor(sample().plan).defaults.lossPpm > 0;
-    const canExplore =
-      (draw === undefined || explore !== undefined) &&
-      sample().cluster.nodeKinds.every(({ canCheckpoint }) => canCheckpoint);
     return {
       name,
       summary,
@@ -138,8 +139,8 @@ class Definition {
       durationMicros: this.#durationMicros,
       bugs: this.#bugs.describe(this.#properties.map((property) => property.name)),
       expectedCoverage: [...faults.expectedCoverage, ...exposedValuesIn(options), ...(options.expectedCoverage ?? [])],
-      draw: (streams) => this.#draw(streams),
-      drawWithoutFaults: (streams) => this.#drawWithoutFaults(streams),
+      draw: (streams) => callOptions(this.#locate, () => this.#draw(streams)),
+      drawWithoutFaults: (streams) => callOptions(this.#locate, () => this.#drawWithoutFaults(streams)),
       ...(liveness && { withLiveness: (plan, streams) => this.#withPhase(plan, streams) }),
       simplifications: [
         ...(options.simplifications ?? []),
@@ -147,14 +148,14 @@ class Definition {
         ...(typeof faultsEnd === 'function' ? [] : [endFaultsEarlier((plan) => this.#faultsEndOf(plan))]),
         ...(liveness === undefined ? [] : [startPhaseEarlier]),
       ],
-      ...(canExplore && {
-        exploreScope: () => ({
-          ...exploreScope(explore ?? {}, sample().plan.settings, this.#clusterFor, faults),
-          losesMessages: mayLose || faults.losesMessages,
+      exploreScope: () =>
+        checkArguments(this.#locate, () => {
+          checkExplorable(this.#options, sample().cluster);
+          const scope = exploreScope(explore ?? {}, sample().plan.settings, this.#clusterFor, faults);
+          return { ...scope, losesMessages: mayLose || faults.losesMessages };
         }),
-      }),
       earliestEndMicros: (plan) => this.#earliestEndOf(plan),
-      build: (plan, bug) => this.#build(plan, bug),
+      build: (plan, bug) => callOptions(this.#locate, () => this.#build(plan, bug)),
     };
   }
 
@@ -232,7 +233,7 @@ class Definition {
     const { name, disable = [], disk = DEFAULT_DISK, roles = {}, observers = [], deadlines = [] } = this.#options;
     const { settings } = plan;
     const cluster = this.#clusterFor(plan);
-    const replaced = bug === undefined ? {} : this.#bugs.programsOf(bug, name);
+    const replaced = bug === undefined ? {} : this.#bugs.programsOf(bug, name, Object.keys(cluster.programs));
     const isOn: RunRules['isOn'] = (rule, subject) => isRuleOn(disable, rule, subject);
     // Faults that every run has may end a process too.
     const rules = { isOn, hasDrawnFaults: plan.drawsNoFaults !== true || plan.faults.length > 0 };
@@ -254,15 +255,21 @@ class Definition {
       budget: forRun(this.#options.budget, settings) ?? this.#faults.budget(servers.flat()),
       roles: cluster.roles(roles, settings),
       ...(allObservers.length > 0 && {
-        observer: (view, report) => combineObservers(allObservers.map((create) => create(view, report, plan))),
+        observer: (view, report) => this.#observe(allObservers, view, report, plan),
       }),
       deadlines: [
-        ...checkArguments(this.#locate, () => deadlinesOf(cluster, properties, run)),
-        ...forRun(deadlines, settings),
+        ...deadlinesOf(cluster, properties, run),
+        ...forRun(deadlines, settings).map((deadline) => readDeadline(deadline, this.#locate)),
       ],
-      ...(liveness && { liveness: demandOf(liveness, servers) }),
+      ...(liveness && { liveness: demandOf(liveness, servers, this.#locate) }),
       quietFromMicros,
     };
+  }
+
+  #observe(observers: readonly CreateObserver[], view: WorldView, report: Reporter, plan: Plan): Observer {
+    const checking = checkingReporter(report, view, this.#locate);
+    const create = (each: CreateObserver): Observer => checkObserver(each(view, checking, plan));
+    return combineObservers(callOptions(this.#locate, () => observers.map(create)));
   }
 
   /** Runs with drawn faults share the compiled programs of a fixed cluster. */

@@ -1,7 +1,8 @@
 /** The option `explore`. */
 import { ContractError, type ExploreBounds, type ExploreScope } from '@barksim/sim-core';
 import type { FaultPlan } from './faults.ts';
-import type { ClusterFor, NodeCounts } from './groups.ts';
+import type { Cluster, ClusterFor, NodeCounts } from './groups.ts';
+import type { ScenarioOptions } from './scenario-options.ts';
 
 /** The cluster and the limits of `barksim explore`. Small numbers go a long way: most bugs need few nodes and events. */
 export interface ExploreOptions<Name extends string, Views> extends Partial<ExploreBounds> {
@@ -15,6 +16,20 @@ export interface ExploreOptions<Name extends string, Views> extends Partial<Expl
   readonly symmetric?: readonly NoInfer<Name>[];
   /** Accepts programs that depend on clocks, and searches only runs in which no time passes. Default: false. */
   readonly stopClocks?: boolean;
+}
+
+/** Throws ContractError if a search would leave out a part of the scenario. */
+export function checkExplorable(
+  { name, draw, explore, observers = [] }: ScenarioOptions<any, any>,
+  { nodeKinds }: Cluster,
+): void {
+  const refuse = (reason: string): never => {
+    throw new ContractError(`cannot explore ${name}: ${reason}`);
+  };
+  if (!nodeKinds.every(({ canCheckpoint }) => canCheckpoint)) refuse('expected only state machines as nodes');
+  if (observers.length > 0) refuse('a search has states, and no events for `observers`; expected checks in `always`');
+  if (draw !== undefined && explore === undefined)
+    refuse('a search does not use the faults of `draw`; expected the option `explore`, such as `explore: {}`');
 }
 
 /** `settings` are those of the seed that is explored. */

@@ -164,6 +164,8 @@ export class Cluster {
       const { program, details } = detailed(given);
       checkProgram(program, name);
       checkOptionNames(details, DETAIL_NAMES, `group() of ${name}`);
+      if (details.names !== undefined && details.count !== undefined)
+        throw new ContractError(`group ${name} has \`names\` and \`count\`: expected one of them`);
       const isSingle = !Array.isArray(given) && !isDetailed(given);
       const count = counts[name] ?? details.names?.length ?? details.count ?? 1;
       const least = isDrawn ? 0 : 1;
@@ -222,7 +224,7 @@ export class Cluster {
         name: this.roster.names[id] as string,
         program,
         options: forNode(options, position, id),
-        ...(clock && { clock: forNode(clock, position, id) }),
+        ...(clock && { clock: checkClock(forNode(clock, position, id), group) }),
         ...(isPlaced(given) && given.narrator !== undefined ? { narrator: given.narrator } : {}),
         ...nodeDetails,
         ...(compiled.length === 0 ? {} : { versions: Object.fromEntries(compiled) }),
@@ -328,6 +330,11 @@ class LiveNodeView implements NodeView {
 
 function forNode<Value>(option: PerNode<Value>, position: number, id: NodeId): Value {
   return typeof option === 'function' ? (option as (position: number, id: NodeId) => Value)(position, id) : option;
+}
+
+function checkClock(clock: NodeClockOptions, group: string): NodeClockOptions {
+  checkOptionNames(clock, { wallOffsetMicros: true, driftPpm: true }, `the clock of ${group}`);
+  return clock;
 }
 
 function isProgram(version: GroupProgram | OtherOptions): version is GroupProgram {

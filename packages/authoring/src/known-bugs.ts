@@ -1,6 +1,6 @@
 /** Bugs that a scenario contains on request. They show that its faults and properties find something. */
-import { ContractError, type PlantedBug } from '@barksim/sim-core';
-import type { GroupProgram, Programs } from './groups.ts';
+import { checkName, ContractError, type PlantedBug } from '@barksim/sim-core';
+import { checkProgram, type GroupProgram, type Programs } from './groups.ts';
 
 /** The programs that contain a bug, by group. */
 export type BuggyPrograms<Name extends string = string> = { readonly [Group in Name]?: GroupProgram };
@@ -21,10 +21,16 @@ export class BugList {
   readonly #bugs: readonly KnownBug[];
   readonly #programs = new Map<string, Programs>();
 
+  /** Throws ContractError if a bug is invalid. */
   constructor(bugs: KnownBugs) {
     this.#bugs = Array.isArray(bugs)
       ? bugs
       : Object.entries(bugs).map(([id, programs]) => ({ id, programs: () => programs }));
+    const ids = this.#bugs.map((bug) => bug?.id);
+    if (this.#bugs.some((bug) => typeof bug?.id !== 'string' || typeof bug.programs !== 'function'))
+      throw new ContractError('invalid list of `bugs`: expected entries such as { id, programs: () => ({ server }) }');
+    const repeated = ids.find((id, position) => ids.indexOf(id) < position);
+    if (repeated !== undefined) throw new ContractError(`two bugs have the id '${repeated}': expected different ids`);
   }
 
   /** A bug may violate any of `properties`, unless it says otherwise. */
@@ -41,14 +47,25 @@ export class BugList {
     );
   }
 
-  /** Throws ContractError if the bug is unknown. `scenario` is a name. */
-  programsOf(id: string, scenario: string): Programs {
+  /** Throws ContractError if the bug is unknown, or changes none of the `groups`. `scenario` is a name. */
+  programsOf(id: string, scenario: string, groups: readonly string[]): Programs {
     const bug = this.#bugs.find((each) => each.id === id);
     if (bug === undefined) {
       const known = this.#bugs.map((each) => each.id).join(', ') || 'none';
       throw new ContractError(`${scenario} has no bug '${id}': expected one of ${known}`);
     }
     if (!this.#programs.has(id)) this.#programs.set(id, bug.programs() as Programs);
-    return this.#programs.get(id)!;
+    return checkBuggyPrograms(id, this.#programs.get(id)!, groups);
   }
+}
+
+/** Throws ContractError unless the bug replaces the programs of some of the `groups`. */
+export function checkBuggyPrograms(id: string, programs: Programs, groups: readonly string[]): Programs {
+  const replaced = Object.entries(programs ?? {});
+  if (replaced.length === 0) throw new ContractError(`the bug '${id}' has no programs: expected programs by group`);
+  for (const [group, program] of replaced) {
+    checkName(group, groups, `group '${group}' in the bug '${id}'`);
+    checkProgram(program, group);
+  }
+  return programs;
 }

@@ -1,6 +1,10 @@
 /** The option `liveness`. `sim-core/src/liveness/liveness.ts` describes the phase. */
 import {
+  callOptions,
+  checkArguments,
   ContractError,
+  runCheck,
+  type CheckResult,
   formatMicros,
   SECOND,
   shuffled,
@@ -14,14 +18,17 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import { toMicros, type Duration } from './duration.ts';
+import { findWaitingClient } from './properties/history-properties.ts';
 
 /**
  * The liveness phase heals a core of nodes permanently, while all other faults stay. By default, the core is a
  * bare majority of each group of servers, and all clients. Each client must then complete an operation.
  */
-export interface LivenessOptions<Settings = any> extends Partial<LivenessDemand> {
+export interface LivenessOptions<Settings = any> extends Partial<Omit<LivenessDemand, 'check' | 'isDrawn'>> {
   /** Time limit for the core, such as `'5s'`. */
   readonly within: Duration;
+  /** Its result means the same as that of a check in `always`. `begun` is the result of `begin`. */
+  check?(view: WorldView, core: LivenessCore, begun: any): CheckResult;
   /** Probability that a run has the phase, in parts per million. `--liveness` gives it to all. Default: 150,000. */
   readonly ppm?: number;
   /** Whether the phase starts during a random fault, which then stays. Otherwise at any time. Default: true. */
@@ -60,17 +67,29 @@ export function withPhase(plan: Plan, options: LivenessOptions, faultsEndMicros:
 }
 
 /** `servers` has the nodes of each group of servers. */
-export function demandOf(options: LivenessOptions, servers: readonly (readonly NodeId[])[]): LivenessDemand {
+export function demandOf(
+  options: LivenessOptions,
+  servers: readonly (readonly NodeId[])[],
+  locate: () => string | undefined,
+): LivenessDemand {
   const boundMicros = boundOf(options);
   const goal = options.check === undefined ? 'each client completes an operation' : 'the healed nodes make progress';
   const {
     property = 'a healed core makes progress',
     expected = `${goal} within ${formatMicros(boundMicros)}, while the other nodes stay faulty`,
     chooseCore = (view, random) => chooseMajorities(view, random, servers),
-    check = (view, { clients }) => findWaitingClient(view, clients, view.nowMicros - boundMicros),
+    check = (view, { clients }) => checkClients(view, clients, boundMicros),
     begin,
   } = options;
-  return { property, expected, chooseCore, check, ...(begin && { begin }) };
+  return {
+    property,
+    expected,
+    isDrawn: options.ppm !== 0,
+    chooseCore: (view, random) => callOptions(locate, () => chooseCore(view, random)),
+    check: (view, core, begun) =>
+      checkArguments(locate, () => runCheck(property, () => check(view, core, begun), locate)),
+    ...(begin && { begin }),
+  };
 }
 
 function boundOf({ within }: LivenessOptions): Micros {
@@ -94,20 +113,11 @@ function chooseMajorities(
   return { members: [...majorities, ...clients], clients };
 }
 
-/** An operation that started before the phase does not count: its reply may have been in flight. */
-function findWaitingClient(view: WorldView, clients: readonly NodeId[], sinceMicros: Micros): string | undefined {
+function checkClients(view: WorldView, clients: readonly NodeId[], withinMicros: Micros): string | undefined {
   const operations = view.history.operations.filter(({ client }) => clients.includes(client));
-  if (operations.length === 0) {
-    throw new ContractError(
-      'the liveness phase has nothing to check, because no client has recorded an operation: expected clients such ' +
-        'as storeClients(), the servers in `faults.on`, or `liveness.check`',
-    );
-  }
-  const served = new Set(
-    operations
-      .filter(({ outcome, invokedAtMicros }) => outcome === 'ok' && invokedAtMicros >= sinceMicros)
-      .map(({ client }) => client),
+  if (operations.length > 0) return findWaitingClient(view, operations, view.nowMicros - withinMicros, withinMicros);
+  throw new ContractError(
+    'the liveness phase has nothing to check, because no client has recorded an operation: expected clients such ' +
+      'as storeClients(), the servers in `faults.on`, or `liveness.check`',
   );
-  const waiting = operations.find(({ client }) => !served.has(client));
-  return waiting && `${view.nameOf(waiting.client)} has completed none since ${formatMicros(sinceMicros)}`;
 }

@@ -1,6 +1,5 @@
 /** The options of `defineScenario`. */
 import type {
-  Deadline,
   DisabledRule,
   DiskOptions,
   FaultBudget,
@@ -21,6 +20,7 @@ import type { FaultChoice } from './faults.ts';
 import type { Groups, NodeView, ViewsOf } from './groups.ts';
 import type { KnownBugs } from './known-bugs.ts';
 import type { LivenessOptions } from './liveness.ts';
+import type { Deadline } from './properties/observers.ts';
 import type { Check, Property } from './properties/property.ts';
 
 /** A value for all runs, or a function that gets the settings of a run. */

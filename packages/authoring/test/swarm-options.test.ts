@@ -162,6 +162,12 @@ describe('the liveness phase', () => {
     });
   });
 
+  it('counts as a check that has not run, in runs without it', () => {
+    const scenario = defineScenario({ name: 'idle', nodes: { idle }, liveness: { within: '1s', ppm: 1, check() {} } });
+    const countOf = (liveness: boolean) => Object.values(runSeed(scenario, '1', { liveness }).tested.checks);
+    expect([countOf(false), countOf(true)]).toEqual([[0], [1]]);
+  });
+
   it('is an error if there is nothing to check', () => {
     const scenario = defineScenario({ name: 'idle', nodes: { idle }, liveness: { within: '1s' } });
     expect(() => runSeed(scenario, '1', { liveness: true })).toThrow(/the liveness phase has nothing to check/);
@@ -205,10 +211,49 @@ it('a table of handlers can call other nodes over a network that loses messages'
   expect(runSeed(scenario, '1', { strict: true }).violations).toEqual([]);
 });
 
+it('a listed bug of an unknown group is refused', () => {
+  const scenario = defineScenario({
+    name: 'a',
+    nodes: { idle },
+    bugs: [{ id: 'G', programs: () => ({ idel: idle }) as never }],
+  });
+  expect(() => runSeed(scenario, '1', { bug: 'G' })).toThrow("unknown group 'idel' in the bug 'G'");
+});
+
+it('a deadline has the same results as other checks', () => {
+  const verdictOf = (result: boolean) => {
+    const deadlines = [{ property: 'a', atMicros: 1, expected: 'a', check: () => result }];
+    return runSeed(defineScenario({ name: 'a', nodes: { idle }, deadlines }), '1').verdict;
+  };
+  expect([verdictOf(true), verdictOf(false)]).toEqual(['pass', 'violation']);
+});
+
+const quiet = { afterEvent() {}, save() {}, load() {} };
+
+it('a search refuses observers, which it would not call for messages', () => {
+  const scenario = defineScenario({ name: 'a', nodes: { idle }, observers: [() => quiet] });
+  expect(() => scenario.exploreScope!()).toThrow('no events for `observers`');
+});
+
 it.each([
   ['`settings` and `draw`', { settings: () => ({}), draw: () => ({ settings: {}, faults: [] }) }],
   ['invalid result of `draw`', { draw: () => ({ faults: [] }) }],
   ['invalid `observers`', { observers: [{}] }],
+  ['method onsend() of an observer', { observers: [() => ({ ...quiet, onsend() {} })] }],
+  ['atTheEnd() of an observer is async', { observers: [() => ({ ...quiet, async atTheEnd() {} })] }],
+  ["returns the text 'bad'", { observers: [() => ({ ...quiet, atTheEnd: () => 'bad' })] }],
+  ['unknown node -1', { observers: [(view: any) => ({ ...quiet, atTheEnd: () => view.stateOf(-1) })] }],
+  [
+    'invalid violation',
+    { observers: [(_: any, report: any) => ({ ...quiet, atTheEnd: () => report.violation('a') })] },
+  ],
+  ["atMicros of the deadline 'a' is 1s", { deadlines: [{ property: 'a', atMicros: '1s', check() {} }] }],
+  ['does not return a plan', { settings: () => ({ n: 2 }), simplifications: [(plan: object) => ({ ...plan, n: 1 })] }],
+  ['has thrown TypeError', { draw: (streams: any) => streams.int(1, 2) }],
+  ["option 'drift' of the clock", { nodes: { idle: group(idle, { clock: { drift: 5 } as never }) } }],
+  ["two bugs have the id 'a'", { bugs: [0, 1].map(() => ({ id: 'a', programs: () => ({ idle }) })) }],
+  ['invalid `roles`', { roles: { leader: 'idle' } }],
+  ['`liveness.ppm` is 0.5', { liveness: { within: '1s', ppm: 0.5 } }],
   ['`liveness.within`', { liveness: {} }],
   ["unknown option 'loss' of `network`", { network: () => ({ loss: 1 }) }],
   ['`faultsEnd` is 20', { faultsEnd: '20s' }],

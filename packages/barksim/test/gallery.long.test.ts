@@ -19,7 +19,7 @@ it('tells the note of each node once if several nodes boot together', async () =
 it.each([
   [['kafka-js'], 'kafkajs'],
   [['redis-2013', '--copy'], '--copy needs the name of a defect'],
-  [['--check', '--hunt'], 'cannot combine'],
+  [['--check', '--hunt'], 'cannot be used with'],
 ])('explains what is wrong with %j', async (args, hint) => {
   expect(await inThisProcess(['gallery', ...args])).toMatchObject({ status: 2, stderr: expect.stringContaining(hint) });
 });

@@ -53,9 +53,7 @@ export function* exploreInSteps(
 ): Generator<SearchProgress, Exploration> {
   const scope = scenario.exploreScope?.();
   if (scope === undefined)
-    throw new ContractError(
-      `${scenario.name} has no small cluster: expected a scenario from defineScenario, with state machines as nodes`,
-    );
+    throw new ContractError(`${scenario.name} has no small cluster: expected a scenario from defineScenario`);
   const bounds = { ...DEFAULT_BOUNDS, ...scope.bounds, ...given };
   const symmetric = symmetry ? (scope.symmetric ?? []) : [];
   const confirm = (violation: FoundViolation) => confirmViolation(scenario, scope, violation, bug);

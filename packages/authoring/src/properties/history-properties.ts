@@ -15,6 +15,7 @@ import {
   formatMicros,
   type EventPosition,
   type History,
+  type Micros,
   type OperationRecord,
   type ViolationEvents,
   type WorldView,
@@ -205,22 +206,31 @@ export function progress(options: { readonly within?: Duration } = {}): Property
     isChecked: ({ faultsEndMicros }) => faultsEndMicros + withinMicros,
     applies: ({ history }) => history.operations.length > 0,
     check(_nodes, { history, view }, { faultsEndMicros }) {
-      const { operations } = history;
-      const served = new Set(
-        operations
-          .filter(({ outcome, returnedAtMicros }) => outcome === 'ok' && returnedAtMicros >= faultsEndMicros)
-          .map(({ client }) => client),
-      );
-      // Clients may pause. They need a fair chance to complete an operation.
-      const hadChance = ({ outcome, invokedAtMicros }: (typeof operations)[number]): boolean =>
-        outcome === 'open' ? invokedAtMicros <= faultsEndMicros + withinMicros / 2 : invokedAtMicros >= faultsEndMicros;
-      const waiting = operations.find(
-        (operation) => !served.has(operation.client) && view.isUp(operation.client) && hadChance(operation),
-      );
-      if (waiting === undefined) return undefined;
-      return { seen: `${view.nameOf(waiting.client)} has completed none since ${formatMicros(faultsEndMicros)}` };
+      const seen = findWaitingClient(view, history.operations, faultsEndMicros, withinMicros);
+      return seen === undefined ? undefined : { seen };
     },
   };
+}
+
+/** Describes a running client that has tried an operation, but has completed none since `sinceMicros`. */
+export function findWaitingClient(
+  view: WorldView,
+  operations: readonly OperationRecord[],
+  sinceMicros: Micros,
+  withinMicros: Micros,
+): string | undefined {
+  const served = new Set(
+    operations
+      .filter(({ outcome, returnedAtMicros }) => outcome === 'ok' && returnedAtMicros >= sinceMicros)
+      .map(({ client }) => client),
+  );
+  // Clients may pause. They need a fair chance to complete an operation.
+  const hadChance = ({ outcome, invokedAtMicros }: OperationRecord): boolean =>
+    outcome === 'open' ? invokedAtMicros <= sinceMicros + withinMicros / 2 : invokedAtMicros >= sinceMicros;
+  const waiting = operations.find(
+    (operation) => !served.has(operation.client) && view.isUp(operation.client) && hadChance(operation),
+  );
+  return waiting && `${view.nameOf(waiting.client)} has completed none since ${formatMicros(sinceMicros)}`;
 }
 
 /** Only results can contradict each other. `f` restricts this to operations of one kind. */

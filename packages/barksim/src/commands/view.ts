@@ -46,6 +46,8 @@ export const viewCommand = defineCommand({
     const { file, format } = args;
     const out = args.out ?? (format === 'html' ? pageFileOf(file) : undefined);
     if (format === 'html') refuseOptions(args, ['all', 'seed-time'], 'cannot be used with a page: add --format');
+    if (format === 'html' && /\.(svg|mmd|jsonl?)$/.test(args.out ?? ''))
+      throw new UsageError(`--out ${args.out} would get an HTML page: expected a name with .html, or --format`);
     if (out === undefined) refuseOptions(args, ['open', 'json'], `needs a file: add --out to --format ${format}`);
     const read = await readFailure(catalog, file);
     if (args.out !== undefined) checkWritable('--out', args.out);

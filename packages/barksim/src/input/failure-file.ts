@@ -7,7 +7,7 @@ import {
   runStoppable,
   type Stoppable,
 } from '@barksim/fuzzer';
-import { replayOptions, WorldSource, type Failure, type Scenario } from '@barksim/sim-core/internal';
+import { replayOptions, ScenarioError, WorldSource, type Failure, type Scenario } from '@barksim/sim-core/internal';
 import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../catalog.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -51,7 +51,7 @@ function adaptPlan(scenario: Scenario, failure: Failure, file: string): Failure 
       return adapted;
     }, MAX_BUILD_MILLIS);
   } catch (error) {
-    throw invalid(describeError(error));
+    throw invalid(error instanceof ScenarioError ? error.problem : describeError(error));
   }
   if (built.end !== 'done') throw invalid(`the world is not built after ${MAX_BUILD_MILLIS / 1_000} s`);
   return built.result;

@@ -42,7 +42,7 @@ export function changesBetween(before: unknown, after: unknown, path = '', depth
   const [left, right] = [entriesOf(before), entriesOf(after)];
   if (left === undefined || right === undefined || depth === MAX_DEPTH) return [{ path, before, after }];
   return [...new Set([...left.keys(), ...right.keys()])].flatMap((key) => {
-    const step = depth === 0 ? key : depth === 1 ? `[${describeValue(key)}]` : `.${key}`;
+    const step = depth === 0 ? key : depth === 1 || typeof key !== 'string' ? `[${describeValue(key)}]` : `.${key}`;
     return changesBetween(left.get(key), right.get(key), `${path}${step}`, depth + 1);
   });
 }

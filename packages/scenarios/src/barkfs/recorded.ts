@@ -38,7 +38,8 @@ export const barkfsRecorded: Scenario = defineScenario({
     'of the swarm are checked. Without a recording, a gateway writes a file and reads it.',
   duration: 4 * SECOND,
   faultsEnd: null,
-  bugs: barkfsZoo,
+  // A gateway has none of the bugs of the swarm's clients.
+  bugs: barkfsZoo.map((bug) => ({ ...bug, programs: () => ({ m: bug.programs().m, cs: bug.programs().cs }) })),
   expectedCoverage: ['barkfs/lease-granted'],
   draw(): DrawnRun<RecordedSettings> {
     const barkfs = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });

@@ -1,6 +1,7 @@
 import { defineScenario, type Scenario } from '@barksim/authoring';
 import { barkfsCluster } from './cluster.ts';
 import { barkfsLiveness } from './liveness.ts';
+import { CORE_CONVERGES } from './properties/property-names.ts';
 import { clusterOptions } from './settings.ts';
 import { barkfsSimplifications } from './simplifications.ts';
 import { barkfsBudget, drawFaults, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
@@ -69,5 +70,7 @@ export const barkfsSwarm: Scenario = defineScenario({
   },
   budget: (settings) => barkfsBudget(clusterOptions(settings)),
   liveness: (settings) => ({ ...barkfsLiveness(settings), ppm: LIVENESS_PPM }),
+  // Campaigns of a few seeds may have no liveness phase. Larger ones list it if they lack it.
+  disable: [`checks/run:${CORE_CONVERGES}`],
   simplifications: barkfsSimplifications,
 });

@@ -23,6 +23,17 @@ export function rememberCaller(callee: Function): () => string | undefined {
   return () => withoutGuards(() => callSite(trace.stack));
 }
 
+/** Runs functions of a scenario, such as `draw`. Turns what they throw into a ScenarioError that names the line. */
+export function callOptions<Result>(locate: () => string | undefined, call: () => Result): Result {
+  try {
+    return checkArguments(locate, call);
+  } catch (error) {
+    if (!(error instanceof Error) || error instanceof ContractError) throw error;
+    const place = withoutGuards(() => callSite(error.stack)) ?? locate();
+    throw new ScenarioError(`an option of the scenario has thrown ${error.name}: ${error.message}`, place);
+  }
+}
+
 /** Runs `check`, which validates the arguments of a call. Turns its ContractError into a ScenarioError. */
 export function checkArguments<Result>(locate: () => string | undefined, check: () => Result): Result {
   try {

@@ -3,6 +3,7 @@ import type { Disk, NodeId } from '../node-contract.ts';
 import type { History } from '../history/history.ts';
 import type { DurableView, WorldView } from '../properties/observer.ts';
 import type { Micros } from '../time.ts';
+import { ScenarioError } from './contract-error.ts';
 import { MESSAGE } from './event-kind.ts';
 import type { Execution } from './moment.ts';
 import type { SimNode } from './sim-node.ts';
@@ -22,7 +23,7 @@ export class View implements WorldView {
   }
 
   #node(id: NodeId): SimNode {
-    return this.#nodes[id] as SimNode;
+    return this.#nodes[id] ?? refuseNode(id, this.nodeCount);
   }
 
   nameOf(node: NodeId): string {
@@ -85,4 +86,12 @@ export class View implements WorldView {
   get eventCount(): number {
     return this.#world.eventCount;
   }
+}
+
+function refuseNode(id: unknown, nodeCount: number): never {
+  const hint = id === -1 ? '; afterEvent gets -1 for events of no single node' : '';
+  throw new ScenarioError(
+    `unknown node ${JSON.stringify(id)}: expected an id from 0 to ${nodeCount - 1}${hint}`,
+    undefined,
+  );
 }

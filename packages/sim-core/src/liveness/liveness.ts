@@ -40,6 +40,8 @@ export interface LivenessDemand {
   readonly property: string;
   /** Description of the condition that must hold. */
   readonly expected: string;
+  /** Whether some seeds draw the phase. A campaign in which none does is then not a pass. Default: false. */
+  readonly isDrawn?: boolean;
   /** Chooses nodes that can make progress alone, such as a quorum with all acknowledged data, and the clients. */
   chooseCore(view: WorldView, random: RandomStream): LivenessCore;
   /** Returns plain data that `check` needs from the start of the phase, such as the progress so far. */
@@ -56,6 +58,7 @@ interface Surroundings {
   readonly view: WorldView;
   readonly tracer: Tracer | null;
   readonly faults: { healPermanently(core: LivenessCore): void };
+  readonly tally: { countCheck(name: string): void };
   sometimes(name: string): void;
   violation(property: string, expected: string, seen: string, nodes: readonly NodeId[]): void;
 }
@@ -98,6 +101,7 @@ export class Liveness {
   #begin(): void {
     const world = this.#world;
     const core = this.phase.core ?? this.#demand.chooseCore(world.view, world.streams.stream('liveness/core'));
+    checkCore(core, world.nodes.length);
     this.phase = { ...this.phase, core };
     const names = core.members.map((node) => world.view.nameOf(node));
     world.tracer?.within('liveness', { type: 'core-healed', data: { core: names } });
@@ -110,6 +114,7 @@ export class Liveness {
     const { property, expected } = this.#demand;
     const core = this.phase.core as LivenessCore;
     this.#world.tracer?.within('liveness', { type: property });
+    this.#world.tally.countCheck(property);
     const seen = this.#demand.check(this.#world.view, core, this.#begun);
     if (seen !== undefined) this.#world.violation(property, expected, seen, core.members);
   }
@@ -128,7 +133,12 @@ export class Liveness {
   }
 }
 
-function checkCore({ members, clients }: LivenessCore, nodeCount: number): void {
+function checkCore(core: LivenessCore, nodeCount: number): void {
+  const { members, clients } = core ?? {};
+  if (!Array.isArray(members) || !Array.isArray(clients))
+    throw new ContractError(
+      'invalid core of the liveness phase: expected { members, clients }, with lists of node ids',
+    );
   const unknown = [...members, ...clients].find((node) => !(Number.isInteger(node) && node >= 0 && node < nodeCount));
   if (unknown !== undefined) {
     throw new ContractError(
