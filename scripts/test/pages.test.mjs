@@ -104,7 +104,7 @@ it('the architecture page shows every package, and what it imports', () => {
     );
     const importedBySource = imported.filter((id) => !(`@barksim/${id}` in (devDependencies ?? {})));
     expect(page).toContain(`| \`${name}\` |`);
-    expect(imported, name).toEqual(expect.arrayContaining(directlyBelow(name)));
-    expect(below(name), name).toEqual(expect.arrayContaining(importedBySource));
+    expect({ [name]: imported }).toEqual({ [name]: expect.arrayContaining(directlyBelow(name)) });
+    expect({ [name]: below(name) }).toEqual({ [name]: expect.arrayContaining(importedBySource) });
   }
 });
