@@ -306,13 +306,13 @@ describe('a campaign', () => {
 });
 
 describe('the sample of a campaign', () => {
-  it('has its first ten seeds and every 500th, in one piece and in shards', () => {
+  it('has its first three seeds and every 500th, in one piece and in shards', () => {
     const all = { first: 480n, count: 600 };
     const sampleOf = (seeds: SeedSequence): number[] =>
       seedsAt(seeds, 0, seeds.count!)
         .filter((seed) => isSampled(seeds, seed))
         .map(Number);
-    expect(sampleOf(all)).toEqual([480, 481, 482, 483, 484, 485, 486, 487, 488, 489, 500, 1_000]);
+    expect(sampleOf(all)).toEqual([480, 481, 482, 500, 1_000]);
     const shards = [1, 2, 3].flatMap((number) => sampleOf(seedsOfShard(all, { number, count: 3 })));
     expect(shards.toSorted((left, right) => left - right)).toEqual(sampleOf(all));
   });

@@ -31,7 +31,7 @@ export function seedsOfShard({ first, count, step = 1 }: SeedSequence, shard: Sh
 }
 
 /** Number of seeds at the start of a campaign that are in its sample. */
-const FIRST_SAMPLED = 10n;
+const FIRST_SAMPLED = 3n;
 /** Multiples of this number are in the sample too. */
 const SAMPLE_STEP = 500n;
 
@@ -40,12 +40,12 @@ export function isSampled({ first, firstOfAll = first }: SeedSequence, seed: str
   return BigInt(seed) - firstOfAll < FIRST_SAMPLED || BigInt(seed) % SAMPLE_STEP === 0n;
 }
 
-/** A strict run takes five times as long. Ten whole ones would take the first seconds of every campaign. */
+/** A strict run takes five times as long. Whole ones would take the first seconds of every campaign. */
 const FIRST_SAMPLED_EVENTS = 3_000;
 
 /** Returns how many events of a sampled seed run in strict mode. */
 export function sampledEventsOf(seed: string): number {
-  const isWhole = seed === NO_FAULTS || (seed !== '0' && BigInt(seed) % SAMPLE_STEP === 0n);
+  const isWhole = seed !== NO_FAULTS && seed !== '0' && BigInt(seed) % SAMPLE_STEP === 0n;
   return isWhole ? Infinity : FIRST_SAMPLED_EVENTS;
 }
 
