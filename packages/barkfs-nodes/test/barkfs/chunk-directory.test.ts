@@ -41,9 +41,10 @@ const death = server.map(
     (master) =>
       void removeServer(rules, master, dead),
 );
-const newVersion = chunk.map((of): Change => (master) => {
+const newVersion = fc.tuple(chunk, fc.boolean()).map(([of, isSettled]): Change => (master) => {
   const known = master.machine.chunks.get(of);
   if (known !== undefined) known.version += 1;
+  if (known !== undefined && isSettled) known.settledVersion = known.version;
   updateNeed(rules, master, of);
 });
 const removal = chunk.map((of): Change => (master) => {
@@ -89,8 +90,10 @@ function scan({ leading, machine }: MasterNode): Indexes {
   const exists = ({ handle: of }: ChunkCoordination): boolean => machine.chunks.has(of);
   const countCurrent = ({ handle: of, replicas }: ChunkCoordination): number =>
     replicas.filter(({ version, corrupt }) => !corrupt && version >= machine.chunks.get(of)!.version).length;
+  const hasSource = ({ handle: of, replicas }: ChunkCoordination): boolean =>
+    replicas.some(({ version, corrupt }) => !corrupt && version >= machine.chunks.get(of)!.settledVersion);
   const misses = (missing: number, each: ChunkCoordination): boolean =>
-    missing > 0 && missing < GOAL && exists(each) && countCurrent(each) === GOAL - missing;
+    missing > 0 && exists(each) && hasSource(each) && countCurrent(each) === GOAL - missing;
   return {
     byServer: new Map(
       Array.from(leading.servers.keys(), (id) => [

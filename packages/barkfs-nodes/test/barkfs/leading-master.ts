@@ -11,6 +11,7 @@ export function chunkAt(handle: number, version: number): ChunkMetadata {
     replicationGoal: 3,
     version,
     proposedVersion: version,
+    settledVersion: version,
     isLeased: false,
     references: 1,
     isShared: false,

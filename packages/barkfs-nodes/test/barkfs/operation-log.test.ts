@@ -42,7 +42,9 @@ const operation: fc.Arbitrary<MasterOperation> = fc.oneof(
   fc.record({
     kind: fc.constant('versions' as const),
     granting: fc.array(fc.record({ handle: small, version: fc.nat(6), servers: fc.constant([1, 2]) })),
-    granted: fc.array(fc.record({ handle: small, version: fc.nat(6), isLeased: fc.boolean() })),
+    granted: fc.array(
+      fc.record({ handle: small, version: fc.nat(6), isLeased: fc.boolean(), isSettled: fc.boolean() }),
+    ),
   }),
 );
 const operations = fc.array(operation, { maxLength: 60 });
@@ -157,7 +159,7 @@ describe('operations', () => {
       applyMasterOperation(metadata, {
         kind: 'versions',
         granting: [],
-        granted: [{ handle: 1, version, isLeased: true }],
+        granted: [{ handle: 1, version, isLeased: true, isSettled: true }],
       });
     const refused = { kind: 'versions-set', refused: [1], removedChunks: [] };
     const done = { kind: 'versions-set', refused: [], removedChunks: [] };

@@ -1,4 +1,6 @@
 import { payloadText } from '@barksim/sim-core';
+import { DiskError } from '@barksim/authoring/nodes';
+import { replicaCellName } from '../../src/barkfs/chunk-server/replica-log.ts';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { makeChunkServerProgram } from '../../src/barkfs/chunk-server/chunk-server-program.ts';
 import type { ChunkServerState } from '../../src/barkfs/chunk-server/chunk-server-state.ts';
@@ -114,6 +116,17 @@ describe('replicas on disk', () => {
     host.disk.damageRecord(REPLICA_LOG, 1, 'ECORRUPT');
     expect(boot()).toMatchObject([{ message: { type: 'register', replicas: [] } }]);
     expect(host.disk.fileNames()).toEqual([]);
+  });
+
+  it('are lost if their cell is corrupt, and the server starts without them', () => {
+    deliver(create(), MASTER);
+    for (let i = 0; i <= OPTIONS.checkpointRecords; i += 1) deliver(mutation(i, 'x'), PEER);
+    tick();
+    vi.spyOn(host.disk.cell(replicaCellName(7)), 'read').mockImplementation(() => {
+      throw new DiskError('ECORRUPT', 'read', 'a cell');
+    });
+    expect(boot()).toMatchObject([{ message: { type: 'register', replicas: [] } }]);
+    expect([host.disk.fileNames(), host.disk.cellNames()]).toEqual([[], ['format']]);
   });
 
   it('need a log of limited length', () => {

@@ -120,7 +120,7 @@ function findUnderReplicated(view: WorldView, options: BarkfsOptions, boundMicro
     const wanted = Math.min(chunk.replicationGoal, up.length);
     const holders = up.filter((server) => holdsCurrentReplica(view, server, chunk, boundMicros));
     if (holders.length >= wanted) continue;
-    const canBeCopied = holders.some((server) => readIntactReplica(view, server, chunk.handle, options) !== undefined);
+    const canBeCopied = (holders.length > 0 ? holders : up).some((server) => isUsable(view, server, chunk, options));
     if (chunk.version > 0 && canBeCopied) {
       const names = holders.map((server) => view.nameOf(server)).join(', ');
       return `chunk ${chunk.handle} at version ${chunk.version} has ${holders.length} of ${wanted} replicas, on ${names}`;
@@ -151,15 +151,22 @@ function findMisplaced(
 export function findUnavailableChunk(view: WorldView, options: BarkfsOptions): string | undefined {
   const metadata = newestMetadata(view, options);
   const up = options.chunkServers.filter((server) => view.isUp(server));
-  const isGood = (server: NodeId, { handle, version }: ChunkMetadata): boolean => {
-    // A server does not use a replica again that it has found corrupt.
-    const isUsed = (view.stateOf(server) as ChunkServerState).replicas.get(handle)?.corrupt === false;
-    return isUsed && (readIntactReplica(view, server, handle, options)?.version ?? 0) >= version;
-  };
   const lost = Array.from(metadata.chunks.values()).find(
-    (chunk) => chunk.version > 0 && !up.some((server) => isGood(server, chunk)),
+    (chunk) => chunk.version > 0 && !up.some((server) => isUsable(view, server, chunk, options)),
   );
   return lost && `chunk ${lost.handle} has no usable replica`;
+}
+
+/** Whether the server has an intact replica with all acknowledged writes. */
+function isUsable(
+  view: WorldView,
+  server: NodeId,
+  { handle, settledVersion }: ChunkMetadata,
+  options: BarkfsOptions,
+): boolean {
+  // A server does not use a replica again that it has found corrupt.
+  const isUsed = (view.stateOf(server) as ChunkServerState).replicas.get(handle)?.corrupt === false;
+  return isUsed && (readIntactReplica(view, server, handle, options)?.version ?? 0) >= settledVersion;
 }
 
 /**

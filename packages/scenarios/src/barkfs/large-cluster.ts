@@ -177,7 +177,7 @@ function addFiles(metadata: MasterMetadata, chunkCount: number, replicationGoal:
     apply({
       kind: 'versions',
       granting: [{ handle, version: 1, servers: [] }],
-      granted: [{ handle, version: 1, isLeased: true }],
+      granted: [{ handle, version: 1, isLeased: true, isSettled: true }],
     });
   }
 }

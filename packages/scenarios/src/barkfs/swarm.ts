@@ -32,6 +32,8 @@ export const barkfsSwarm: Scenario = defineScenario({
     'barkfs/primary-changed',
     'barkfs/round-shrunk',
     'barkfs/fenced',
+    'barkfs/unsettled-fence',
+    'barkfs/reserve-used',
     'barkfs/fenced-mutation-refused',
     'barkfs/no-lease',
     'barkfs/mutation-failed',

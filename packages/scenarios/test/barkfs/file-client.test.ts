@@ -208,3 +208,29 @@ describe('a file client', () => {
     expect(answers(operations[0])).toEqual(['ok', 'ok', 'unknown: EAGAIN']);
   });
 });
+
+it('a file survives if the only server that a fence has reached loses its disk', () => {
+  const { operations, report } = runScripts({
+    scripts: [
+      [
+        ...startingAt(1000, create, write('precious')),
+        ...startingAt(2500, write('unacknowledged')),
+        ...startingAt(6000, readAll),
+      ],
+    ],
+    faults: [
+      { kind: 'pause', nodes: [2, 3], at: 3 * SECOND, until: 7 * SECOND },
+      { kind: 'crash-and-wipe', nodes: [1], at: 6_900 * MILLISECOND, until: 8 * SECOND },
+    ],
+    settings: {
+      chunkServerCount: 3,
+      options: { consistency: 'strict', leaseMicros: SECOND, operationTimeoutMicros: 3 * SECOND },
+    },
+    durationMicros: 16 * SECOND,
+  });
+  expect(report.violations).toEqual([]);
+  expect(Object.keys(report.coverage)).toEqual(
+    expect.arrayContaining(['barkfs/unsettled-fence', 'barkfs/reserve-used']),
+  );
+  expect(lastRead(operations[0])).toBe('precious');
+});

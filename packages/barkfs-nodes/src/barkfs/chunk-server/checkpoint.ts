@@ -79,7 +79,8 @@ export function recoverReplicas(state: ChunkServerState, host: ChunkServerHost):
   const { disk } = host;
   const checkpoints = new Map<ChunkHandle, ReplicaCheckpoint>();
   for (const name of disk.cellNames().filter(isReplicaCell)) {
-    const checkpoint = disk.cell<ReplicaCheckpoint>(name).read()!;
+    const checkpoint = readCheckpoint(name, host);
+    if (checkpoint === undefined) continue;
     checkpoints.set(checkpoint.replica.handle, checkpoint);
     state.replicas.set(checkpoint.replica.handle, newReplica(checkpoint.replica));
   }
@@ -102,6 +103,16 @@ export function recoverReplicas(state: ChunkServerState, host: ChunkServerHost):
   }
   host.whenDurable({ type: 'log-durable', index });
   return isReadable;
+}
+
+/** Removes a corrupt cell, and returns undefined. Its replica is lost, unless the log still has its whole history. */
+function readCheckpoint(name: string, { disk, probe }: ChunkServerHost): ReplicaCheckpoint | undefined {
+  let checkpoint: ReplicaCheckpoint | undefined;
+  const cell = disk.cell<ReplicaCheckpoint>(name);
+  if (!failsWith('ECORRUPT', () => void (checkpoint = cell.read()))) return checkpoint;
+  probe.sometimes('barkfs/corrupt-cell-dropped');
+  cell.remove();
+  return undefined;
 }
 
 /** Returns false if a record is corrupt. */

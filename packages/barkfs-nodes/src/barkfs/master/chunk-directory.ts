@@ -11,7 +11,7 @@ import type { Micros, NodeId } from '@barksim/authoring';
 import type { ReplicaReport } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
-import { coordinationOf, currentReplicas, findReplica } from './master-context.ts';
+import { coordinationOf, currentReplicas, findReplica, reserveServers } from './master-context.ts';
 import { isOneRack, type MasterRules } from './master-rules.ts';
 import { newCoordination, type KnownReplica, type MasterNode } from './master-state.ts';
 
@@ -87,8 +87,8 @@ export function updateNeed(rules: MasterRules, master: MasterNode, handle: Chunk
   if (coordination === undefined) return;
   const chunk = master.machine.chunks.get(handle);
   const current = chunk === undefined ? [] : currentReplicas(rules, coordination, chunk);
-  // Without a current replica, there is nothing to copy.
-  const missing = chunk === undefined || current.length === 0 ? 0 : rules.missingReplicas(current.length, chunk);
+  const hasSource = chunk !== undefined && (current.length > 0 || reserveServers(coordination, chunk).length > 0);
+  const missing = hasSource ? rules.missingReplicas(current.length, chunk) : 0;
   if (missing !== coordination.missing) {
     while (leading.underReplicated.length <= missing) leading.underReplicated.push(new Set());
     leading.underReplicated[coordination.missing]!.delete(handle);

@@ -1,7 +1,7 @@
 /** Tells clients where to read and write a chunk. A client waits while the chunk is created, leased or fenced for it. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import { LAST_CHUNK, NO_SERVER, type ChunkLocation, type ChunkVersion, type RequestOf } from '../messages.ts';
-import { countWrittenChunks, isFenced, isUnwritten, readableChunk } from '../metadata/chunks.ts';
+import { countWrittenChunks, isFenced, isSettled, isUnwritten, readableChunk } from '../metadata/chunks.ts';
 import type { ChunkMetadata, FileMetadata } from '../metadata/master-metadata.ts';
 import { resolveFile } from '../metadata/namespace.ts';
 import type { OperationOf, OperationResult } from '../metadata/operations.ts';
@@ -104,7 +104,8 @@ function findLocation(
     replicas,
     chunkCount,
   });
-  const mayReadAny = master.options.barkfs.consistency === 'paper' || isFenced(chunk) || isUnwritten(chunk);
+  const isFinal = isFenced(chunk) && isSettled(chunk);
+  const mayReadAny = master.options.barkfs.consistency === 'paper' || isFinal || isUnwritten(chunk);
   if (reads && mayReadAny && chunk.origin === null) return at(NO_SERVER, currentServers(rules, coordination, chunk));
   const lease = currentLease(coordination, chunk);
   if (lease === null || !lease.confirmed || version <= failedVersion) return undefined;
@@ -149,7 +150,7 @@ export function serveWaitingClients(
     lease?.confirmed === false && host.clock.monotonic() <= lease.grantedAt + master.options.barkfs.roundTimeoutMicros;
   if (isConfirming) return;
   if (waiting.some(({ reads }) => !reads)) requestLease(rules, master, coordination, chunk, host);
-  if (waiting.some(({ reads }) => reads)) startFence(rules, master, chunk, host);
+  if (waiting.some(({ reads }) => reads)) startFence(rules, master, chunk, 'clients', host);
 }
 
 export function replyToWaitingClients(
@@ -193,9 +194,6 @@ function requestLease(
       if (!reads) host.send(client, { type: 'chunk-not-found', request, errno: 'ENOSPC' });
     }
     coordination.waiting = coordination.waiting.filter(({ reads }) => reads);
-  } else if (chunk.origin !== null) {
-    // Too few servers can copy the source. Others clone their copy.
-    startFence(rules, master, chunk, host);
   }
 }
 

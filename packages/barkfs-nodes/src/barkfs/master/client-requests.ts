@@ -102,5 +102,5 @@ function revokeLeases(
   if (chunks.some((chunk) => currentServers(rules, coordinationOf(master, chunk.handle), chunk).length === 0)) return;
   host.probe.sometimes('barkfs/leases-revoked');
   master.leading.revoking.set(path, host.clock.monotonic() + master.options.barkfs.requestTimeoutMicros);
-  for (const chunk of chunks) startFence(rules, master, chunk, host);
+  for (const chunk of chunks) startFence(rules, master, chunk, 'clients', host);
 }

@@ -31,6 +31,16 @@ export function currentServers(rules: MasterRules, coordination: ChunkCoordinati
   return currentReplicas(rules, coordination, chunk).map((replica) => replica.server);
 }
 
+/**
+ * Returns the servers whose replicas have missed only fences with too few servers. They have all acknowledged writes, and
+ * replace the current replicas if there are none.
+ */
+export function reserveServers({ replicas }: ChunkCoordination, { settledVersion, version }: ChunkMetadata): NodeId[] {
+  return replicas
+    .filter((replica) => !replica.corrupt && replica.version >= settledVersion && replica.version < version)
+    .map((replica) => replica.server);
+}
+
 export function findReplica(coordination: ChunkCoordination, server: NodeId): KnownReplica | undefined {
   return coordination.replicas.find((replica) => replica.server === server);
 }

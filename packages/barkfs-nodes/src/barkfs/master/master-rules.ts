@@ -39,6 +39,8 @@ export interface MasterRules {
    * Whether a chunk with this many replicas may be written. `dfs.namenode.replication.min` is the same limit in HDFS.
    */
   hasEnoughReplicas(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
+  /** Whether a fence with this many replicas makes all others useless. One lost disk must not lose the chunk. */
+  fenceSettles(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
   /** Returns when a lease that is granted or extended now expires at the master (docs/reference/barkfs.md, Clocks). */
   leaseExpiry(now: Micros, options: BarkfsOptions): Micros;
   /** Whether the old primary can no longer write: its lease has expired, or it has adopted a higher version. */
@@ -105,6 +107,10 @@ export const correctMasterRules: MasterRules = {
   },
 
   hasEnoughReplicas(count, chunk, options) {
+    return count >= Math.min(options.minReplicas, chunk.replicationGoal);
+  },
+
+  fenceSettles(count, chunk, options) {
     return count >= Math.min(options.minReplicas, chunk.replicationGoal);
   },
 

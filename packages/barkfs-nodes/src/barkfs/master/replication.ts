@@ -99,7 +99,7 @@ function fenceExcessReplicas(rules: MasterRules, master: MasterNode, host: Maste
     if (chunk === undefined || coordination.round !== null || coordination.clone !== null) continue;
     if (currentServers(rules, coordination, chunk).length <= chunk.replicationGoal) continue;
     host.probe.sometimes('barkfs/excess-replica');
-    startFence(rules, master, chunk, host);
+    startFence(rules, master, chunk, 'replication', host);
   }
 }
 
@@ -117,6 +117,11 @@ function replicateChunk(
   if (coordination.round !== null || coordination.clone !== null || now < coordination.nextCloneAt) return false;
   const chunk = machine.chunks.get(handle)!;
   const current = currentServers(rules, coordination, chunk);
+  if (current.length === 0 && coordination.missing > 0) {
+    // The fence makes the reserve current.
+    startFence(rules, master, chunk, 'replication', host);
+    return true;
+  }
   const sources = current.filter((server) => !saturated.has(server));
   if (sources.length === 0) return false;
   const wanted = cloneTargets(rules, master, coordination, current);
@@ -124,7 +129,7 @@ function replicateChunk(
   const targets = wanted.filter(({ server }) => !saturated.has(server));
   if (targets.length === 0) return false;
   if (rules.mustFenceBeforeClone(chunk)) {
-    startFence(rules, master, chunk, host);
+    startFence(rules, master, chunk, 'replication', host);
     return true;
   }
   const target = emptiestServer(targets, host.random).server;

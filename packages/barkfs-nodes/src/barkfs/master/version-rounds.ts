@@ -7,17 +7,19 @@
 import type { NodeId } from '@barksim/authoring';
 import type { ServerReport } from '../messages.ts';
 import { NO_SERVER, type OrderBody } from '../messages.ts';
-import { isUnwritten } from '../metadata/chunks.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle, OperationOf } from '../metadata/operations.ts';
 import { recordReplica, updateNeed } from './chunk-directory.ts';
 import { grantLease } from './leases.ts';
-import { coordinationOf, currentServers, findReplica, sendOrder } from './master-context.ts';
+import { coordinationOf, currentServers, findReplica, reserveServers, sendOrder } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
 import type { ChunkCoordination, MasterHost, MasterNode, VersionRound } from './master-state.ts';
 import { chooseServers, loadOf, serverLoads } from './placement.ts';
 
-/** Returns the current replicas, up to the replication goal. For a chunk without replicas, chooses servers. */
+/**
+ * Returns the current replicas, or else the reserve, up to the replication goal. For a chunk without replicas, chooses
+ * servers.
+ */
 export function roundCandidates(
   rules: MasterRules,
   master: MasterNode,
@@ -27,9 +29,12 @@ export function roundCandidates(
   // Servers copy their own replica of a shared chunk (GFS §3.4).
   const model = master.machine.chunks.get(chunk.origin?.source ?? 0) ?? chunk;
   if (model.version === 0) return chooseServers(rules, serverLoads(master), chunk.replicationGoal, host.random);
-  const current = currentServers(rules, coordinationOf(master, model.handle), model);
-  const usable =
-    model === chunk ? current : current.filter((server) => !master.leading.servers.get(server)!.diskIsFull);
+  const coordination = coordinationOf(master, model.handle);
+  let usable = currentServers(rules, coordination, model);
+  if (model !== chunk) usable = usable.filter((server) => !master.leading.servers.get(server)!.diskIsFull);
+  else if (usable.length === 0) usable = reserveServers(coordination, chunk);
+  if (usable.some((server) => findReplica(coordination, server)!.version < model.version))
+    host.probe.sometimes('barkfs/reserve-used');
   if (usable.length <= chunk.replicationGoal) return usable;
   const holders = usable.map((server) => loadOf(master, server));
   return chooseServers(rules, holders, chunk.replicationGoal, host.random);
@@ -37,12 +42,20 @@ export function roundCandidates(
 
 /**
  * Raises the version without granting a lease, so that nobody can write to the chunk. This needs no reply of the primary:
- * each write needs all secondaries. Does nothing if the chunk is busy, or has no replica.
+ * each write needs all secondaries. Does nothing if the chunk is busy, or has no replica. A fence for `clients` also needs
+ * enough replicas to settle. They wait for re-replication otherwise.
  */
-export function startFence(rules: MasterRules, master: MasterNode, chunk: ChunkMetadata, host: MasterHost): void {
+export function startFence(
+  rules: MasterRules,
+  master: MasterNode,
+  chunk: ChunkMetadata,
+  reason: 'clients' | 'replication',
+  host: MasterHost,
+): void {
   const { round, clone } = coordinationOf(master, chunk.handle);
   if (round !== null || clone !== null) return;
   const servers = roundCandidates(rules, master, chunk, host);
+  if (reason === 'clients' && !rules.fenceSettles(servers.length, chunk, master.options.barkfs)) return;
   if (servers.length > 0) startRound(rules, master, chunk, { purpose: 'fence', servers }, host);
 }
 
@@ -163,7 +176,11 @@ export function onVersionAdopted(
     shrinkRound(rules, master, coordination, largestEqualGroup(round), host);
     return;
   }
-  master.leading.versions.granted.push({ handle, version, isLeased: round.purpose === 'lease' });
+  const isLeased = round.purpose === 'lease';
+  const chunk = master.machine.chunks.get(handle)!;
+  const isSettled = isLeased || rules.fenceSettles(round.servers.length, chunk, master.options.barkfs);
+  if (!isSettled) host.probe.sometimes('barkfs/unsettled-fence');
+  master.leading.versions.granted.push({ handle, version, isLeased, isSettled });
   round.phase = 'committing';
 }
 
@@ -231,7 +248,8 @@ function shrinkRound(
   const { purpose } = coordination.round!;
   coordination.round = null;
   const isEnough = rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs);
-  if (servers.length === 0 || (!isEnough && isUnwritten(chunk))) return;
+  // A copy replaces its source with its first version, so it has no reserve.
+  if (servers.length === 0 || (!isEnough && chunk.version === 0)) return;
   host.probe.sometimes('barkfs/round-shrunk');
   // With too few replicas for a lease, a fence allows to clone them.
   startRound(rules, master, chunk, { purpose: isEnough ? purpose : 'fence', servers }, host);

@@ -104,7 +104,7 @@ function proposeVersion(metadata: MasterMetadata, { handle, version }: ProposedV
 /** Only the newest proposal can complete. Older ones were abandoned, and may have had other replicas. */
 function grantVersion(
   metadata: MasterMetadata,
-  { handle, version, isLeased }: GrantedVersion,
+  { handle, version, isLeased, isSettled }: GrantedVersion,
   removedChunks: ChunkHandle[],
 ): boolean {
   const chunk = metadata.chunks.get(handle);
@@ -113,6 +113,7 @@ function grantVersion(
   if (isLeased && chunk.isShared) return false;
   chunk.version = version;
   chunk.isLeased = isLeased;
+  if (isSettled) chunk.settledVersion = version;
   releaseOrigin(metadata, chunk, removedChunks);
   return true;
 }

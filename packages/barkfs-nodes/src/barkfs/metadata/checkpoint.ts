@@ -55,7 +55,5 @@ function copyFile({ fileId, chunks, changedAtWall, keepUntilWall, deletedFrom }:
 }
 
 function copyChunk(chunk: ChunkMetadata): ChunkMetadata {
-  const { handle, fileId, replicationGoal, version, proposedVersion, isLeased, references, isShared } = chunk;
-  const origin = chunk.origin && { ...chunk.origin };
-  return { handle, fileId, replicationGoal, version, proposedVersion, isLeased, references, isShared, origin };
+  return { ...chunk, origin: chunk.origin && { ...chunk.origin } };
 }

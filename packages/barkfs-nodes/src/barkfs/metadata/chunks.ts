@@ -18,6 +18,7 @@ export function createChunk(
     replicationGoal,
     version: 0,
     proposedVersion: source?.version ?? 0,
+    settledVersion: 0,
     isLeased: false,
     references: 1,
     isShared: false,
@@ -76,6 +77,11 @@ export function readableChunk(metadata: MasterMetadata, handle: ChunkHandle): Ch
 /** Whether nobody can write to the chunk, and no replica has a higher version than the current one. */
 export function isFenced(chunk: ChunkMetadata): boolean {
   return !chunk.isLeased && chunk.proposedVersion === chunk.version;
+}
+
+/** Whether enough servers have adopted the current version. Otherwise, replicas of an earlier one may replace it. */
+export function isSettled(chunk: ChunkMetadata): boolean {
+  return chunk.settledVersion === chunk.version;
 }
 
 /** Whether the chunk reads as zeros because it was never written. */

@@ -30,6 +30,11 @@ export interface ChunkMetadata {
   version: number;
   /** The highest version that was proposed to replicas (docs/reference/barkfs.md, Versions). */
   proposedVersion: number;
+  /**
+   * The last version that at least `minReplicas` servers have adopted. Every replica with this or a higher version has all
+   * acknowledged writes (docs/reference/barkfs.md, Versions).
+   */
+  settledVersion: number;
   /** Whether a primary may write at the current version. False after a fence. */
   isLeased: boolean;
   /** Number of files that have the chunk, and of chunks that have it as their origin. */

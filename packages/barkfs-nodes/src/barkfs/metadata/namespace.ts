@@ -3,7 +3,7 @@
  * §4.1), because changes are applied one by one.
  */
 import type { Micros } from '@barksim/authoring';
-import { countWrittenChunks, createChunk, releaseChunk, resizedOrigin, shareChunk } from './chunks.ts';
+import { isSettled, countWrittenChunks, createChunk, releaseChunk, resizedOrigin, shareChunk } from './chunks.ts';
 import { listTree, removeEntry, setEntry } from './entries.ts';
 import type { ChangeTerms, ChunkHandle, Errno, FileId, NamespaceRequest, NamespaceResult } from './operations.ts';
 import type { FileMetadata, MasterMetadata } from './master-metadata.ts';
@@ -162,8 +162,12 @@ function copyTree(metadata: MasterMetadata, from: string, to: string): Namespace
   return DONE;
 }
 
+/** An unsettled version counts as leased: replicas with other failed writes may still replace it. */
 function leasedChunks({ chunks }: MasterMetadata, handles: readonly ChunkHandle[]): ChunkHandle[] {
-  return handles.filter((handle) => chunks.get(handle)!.isLeased);
+  return handles.filter((handle) => {
+    const chunk = chunks.get(handle)!;
+    return chunk.isLeased || !isSettled(chunk);
+  });
 }
 
 /** Lets a file expire at this time, or never if it is null. */

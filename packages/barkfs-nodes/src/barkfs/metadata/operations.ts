@@ -146,6 +146,8 @@ export interface GrantedVersion {
   readonly version: number;
   /** False for a fence. */
   readonly isLeased: boolean;
+  /** False for a fence with fewer than `minReplicas` servers. */
+  readonly isSettled: boolean;
 }
 
 export type OperationResult =

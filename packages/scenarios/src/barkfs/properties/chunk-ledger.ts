@@ -40,7 +40,7 @@ export interface ChunkLedger {
   acknowledgedData: Bytes;
   /** When the current version was granted. */
   grantedAtMicros: Micros;
-  /** The servers whose replicas have the current version, from its round or by cloning. */
+  /** The servers whose replicas have the settled version or a later one, from a round or by cloning. */
   members: NodeId[];
   /** Members whose disk has lost the replica since. */
   damaged: NodeId[];

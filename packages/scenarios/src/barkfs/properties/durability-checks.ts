@@ -1,11 +1,11 @@
 /**
  * Checks durability and the equality of replicas. An acknowledged byte must be on all current replicas at first, and
- * later on at least one, unless all of them have lost it to a disk fault.
+ * later on at least one, unless disk faults have hit at least `minReplicas` of them.
  *
  * Later checks run when data could be lost: when a version becomes current, when a replica changes or disappears, when
  * a server boots, and at the end.
  */
-import type { ChunkHandle } from '@barksim/barkfs-nodes/barkfs';
+import type { ChunkHandle, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import { APPEND, DURABILITY, REPLICAS_EQUAL } from './property-names.ts';
 import type { ChunkLedger, LedgerMutation } from './chunk-ledger.ts';
@@ -43,7 +43,27 @@ export function checkAcknowledgedMutation(
   }
 }
 
-/** Checks that a current replica has each acknowledged byte. */
+/** Checks that a fence does not leave the data on fewer disks than a write would. `servers` have adopted it. */
+export function checkFenceKeepsReplicas(
+  context: ObserverContext,
+  chunk: ChunkMetadata,
+  servers: readonly NodeId[],
+): void {
+  const least = leastReplicas(context, chunk);
+  if (chunk.isLeased || chunk.settledVersion < chunk.version || servers.length >= least) return;
+  context.report.violation(
+    DURABILITY,
+    `a fence leaves chunk ${chunk.handle} on at least ${least} disks`,
+    `version ${chunk.version} makes all replicas useless except ${servers.map((server) => context.view.nameOf(server)).join(', ')}`,
+    servers,
+  );
+}
+
+function leastReplicas({ options }: ObserverContext, { replicationGoal }: ChunkMetadata): number {
+  return Math.min(options.minReplicas, replicationGoal);
+}
+
+/** Checks that a replica which the master can still use has each acknowledged byte. */
 export function checkDurability(context: ObserverContext, handle: ChunkHandle): void {
   const ledger = context.state.ledgers.get(handle);
   const chunk = chunkOf(context, handle);
@@ -51,17 +71,17 @@ export function checkDurability(context: ObserverContext, handle: ChunkHandle): 
   const current: ReplicaWithData[] = [];
   for (const server of context.options.chunkServers) {
     const stored = readDurableReplica(context.view, server, handle);
-    if (stored === undefined || stored.version < chunk.version) continue;
+    if (stored === undefined || stored.version < chunk.settledVersion) continue;
     if (isIntact(stored, context.options)) {
       if (findMissingByte(ledger, stored.data) < 0) return;
       current.push(stored);
     }
   }
   const lost = findLostByte(ledger, current);
-  if (lost < 0 || everyMemberIsDamaged(context, ledger)) return;
+  if (lost < 0 || isLostToFaults(context, ledger, chunk)) return;
   context.report.violation(
     DURABILITY,
-    `the acknowledged byte ${lost} of chunk ${handle} is on a replica at version ${chunk.version} or later`,
+    `the acknowledged byte ${lost} of chunk ${handle} is on a replica at version ${chunk.settledVersion} or later`,
     current.length === 0
       ? 'no intact replica has that version'
       : `it is on none of the ${current.length} intact replicas at that version`,
@@ -117,11 +137,13 @@ function findLostByte(ledger: ChunkLedger, current: readonly ReplicaWithData[]):
   return -1;
 }
 
-/** Whether all replicas were lost to disk faults. No replication can compensate for that. */
-function everyMemberIsDamaged(context: ObserverContext, ledger: ChunkLedger): boolean {
-  return ledger.members.every(
-    (server) => ledger.damaged.includes(server) || isDamagedNow(context, server, ledger.handle),
-  );
+/**
+ * Whether all replicas were lost to disk faults. No replication can compensate for that. The earlier members of an
+ * unsettled version may have been deleted after clones, so it is enough that faults have hit `minReplicas` members.
+ */
+function isLostToFaults(context: ObserverContext, { members, damaged }: ChunkLedger, chunk: ChunkMetadata): boolean {
+  const lost = members.filter((server) => damaged.includes(server) || isDamagedNow(context, server, chunk.handle));
+  return lost.length >= (chunk.settledVersion === chunk.version ? members.length : leastReplicas(context, chunk));
 }
 
 function isDamagedNow(context: ObserverContext, server: NodeId, handle: ChunkHandle): boolean {

@@ -23,6 +23,7 @@ import { checkRoundServers } from './placement-checks.ts';
 import { DRAINED, MASTERS_AGREE, VERSION_MONOTONIC } from './property-names.ts';
 import {
   checkDurability,
+  checkFenceKeepsReplicas,
   checkIdenticalReplicas,
   checkReplicasAgree,
   recordDamageSinceAdoption,
@@ -167,7 +168,7 @@ function onVersions(context: ObserverContext, operation: OperationOf<'versions'>
   for (const before of chunksBefore) onVersionGranted(context, before);
 }
 
-/** The replicas of the round become the members of the chunk. */
+/** The replicas of the round become the members of the chunk. An unsettled version keeps the earlier members too. */
 function onVersionGranted(
   context: ObserverContext,
   before: Pick<ChunkMetadata, 'handle' | 'fileId' | 'origin' | 'version'>,
@@ -188,11 +189,15 @@ function onVersionGranted(
   }
   const ledger = ledgerOf(context, handle);
   ledger.grantedAtMicros = view.nowMicros;
-  ledger.members = state.proposals.get(handle)?.servers.slice() ?? [];
-  ledger.damaged = [];
-  for (const server of ledger.members) {
+  const servers = state.proposals.get(handle)?.servers ?? [];
+  const chunk = chunkOf(context, handle)!;
+  const earlier = chunk.settledVersion === version ? [] : ledger.members.filter((server) => !servers.includes(server));
+  ledger.members = [...servers, ...earlier];
+  ledger.damaged = ledger.damaged.filter((server) => earlier.includes(server));
+  for (const server of servers) {
     if (context.hasDiskFaults(server)) recordDamageSinceAdoption(context, server, handle);
   }
+  checkFenceKeepsReplicas(context, chunk, servers);
   checkDurability(context, handle);
   checkReplicasAgree(context, handle);
   if (options.consistency === 'strict') checkIdenticalReplicas(context, ledger, version);

@@ -1,6 +1,7 @@
 /** Known bugs in how leadership moves from one master to another. */
 import type { LeadingState, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import {
+  COMES_TO_REST,
   CORE_CONVERGES,
   DURABILITY,
   LIVE_CHUNKS_KEPT,
@@ -42,6 +43,7 @@ export const leadershipBugs: readonly PlantedBarkfsBug[] = [
       REPLICATION_RESTORED,
       USABLE_AGAIN,
       CORE_CONVERGES,
+      COMES_TO_REST,
       // It may have rounds for chunks that no longer exist.
       'node/no-exception',
     ],

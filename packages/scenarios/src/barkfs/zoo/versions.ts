@@ -88,4 +88,12 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
       },
     }),
   }),
+  barkfsBug({
+    id: 'V7',
+    summary: 'a fence of a single replica makes all others useless, so that one lost disk loses the chunk',
+    source: 'an earlier version of BarkFS',
+    expectedProperties: [DURABILITY],
+    needs: ['crash or partition'],
+    masterRules: { fenceSettles: (count) => count > 0 },
+  }),
 ];
