@@ -80,7 +80,7 @@ export interface ScenarioOptions<G extends Groups, Settings> {
   readonly liveness?: PerRun<LivenessOptions<NoInfer<Settings>>, NoInfer<Settings>>;
   /** Built-in rules to turn off, such as `process/answers`, or `process/answers:feed` for one group. */
   readonly disable?: readonly DisabledRule[];
-  /** What a few hundred seeds should reach, such as `fault/crash` or names of `sometimes`. Campaigns list the rest. */
+  /** Coverage that a few hundred seeds should reach, such as `fault/crash`. Campaigns list the names that they miss. */
   readonly expectedCoverage?: readonly string[];
 
   /** Known bugs by name: the programs that contain the bug, by group. Or a list of bugs. `--bug NAME` plants one. */

@@ -58,7 +58,7 @@ export interface NewCall<Request extends Typed> {
   readonly callee: NodeId;
   /** Returns the request with this number. */
   readonly request: (number: number) => Request;
-  /** What the call is for, such as the id of an operation. Default: 0. */
+  /** A number for the caller's own use, such as the id of an operation. Default: 0. */
   readonly owner?: number;
   /** On the caller's monotonic clock. Default: none. */
   readonly deadlineMicros?: Micros;

@@ -1,4 +1,4 @@
-/** What the BarkFS scenarios share: masters `m1…`, chunk servers `cs1…`, clients `c1…`, and all properties of BarkFS. */
+/** The cluster of the BarkFS scenarios: masters `m1…`, chunk servers `cs1…`, clients `c1…`, and all properties. */
 import { group, type NodeId, type ScenarioOptions } from '@barksim/authoring';
 import type { Groups } from '@barksim/authoring/nodes';
 import { barkfsDeadlines } from './deadlines.ts';

@@ -1,4 +1,4 @@
-/** What the Raft scenarios share: servers `n1…`, clients `c1…`, operators `o1…`, and all properties of Raft. */
+/** The cluster of the Raft scenarios: servers `n1…`, clients `c1…`, operators `o1…`, and all properties of Raft. */
 import { group, type ScenarioOptions } from '@barksim/authoring';
 import type { Groups } from '@barksim/authoring/nodes';
 import type { CreateObserver } from '@barksim/authoring/observers';
