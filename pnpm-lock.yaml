@@ -172,6 +172,9 @@ importers:
       tinypool:
         specifier: 2.2.0
         version: 2.2.0
+      undici:
+        specifier: 7.30.5
+        version: 7.30.5
       vitest:
         specifier: '>=3.0.0'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43))
@@ -454,6 +457,9 @@ importers:
       tinyqueue:
         specifier: 3.0.0
         version: 3.0.0
+      undici:
+        specifier: 7.30.5
+        version: 7.30.5
     devDependencies:
       '@hono/node-server':
         specifier: 2.1.13
@@ -494,9 +500,6 @@ importers:
       socket.io-client:
         specifier: 4.8.4
         version: 4.8.4
-      undici:
-        specifier: 7.30.5
-        version: 7.30.5
       write-file-atomic:
         specifier: 7.0.1
         version: 7.0.1

@@ -11,25 +11,25 @@ export const GLOBALS: Classification = {
     Uint8ClampedArray WeakMap WeakRef WeakSet WebAssembly decodeURI decodeURIComponent encodeURI encodeURIComponent
     escape eval isFinite isNaN parseFloat parseInt unescape
 
-    AbortController AbortSignal Blob Buffer ByteLengthQueuingStrategy CloseEvent CompressionStream CountQueuingStrategy
-    Crypto CryptoKey CustomEvent DOMException DecompressionStream ErrorEvent Event EventTarget FormData Headers
-    MessageEvent MessagePort Navigator Performance PerformanceEntry PerformanceMeasure PerformanceObserverEntryList
+    AbortController AbortSignal Blob Buffer ByteLengthQueuingStrategy CompressionStream CountQueuingStrategy
+    Crypto CryptoKey CustomEvent DOMException DecompressionStream Event EventTarget
+    MessagePort Navigator Performance PerformanceEntry PerformanceMeasure PerformanceObserverEntryList
     PerformanceResourceTiming QuotaExceededError ReadableByteStreamController ReadableStream ReadableStreamBYOBReader
-    ReadableStreamBYOBRequest ReadableStreamDefaultController ReadableStreamDefaultReader Request Response Storage
+    ReadableStreamBYOBRequest ReadableStreamDefaultController ReadableStreamDefaultReader Storage
     SubtleCrypto TextDecoder TextDecoderStream TextEncoder TextEncoderStream TransformStream
     TransformStreamDefaultController URL URLPattern URLSearchParams WritableStream WritableStreamDefaultController
     WritableStreamDefaultWriter atob btoa`,
   simulated: `
     Date File FinalizationRegistry MessageChannel PerformanceObserver clearImmediate clearInterval clearTimeout console
     crypto fetch global globalThis localStorage navigator performance process queueMicrotask setImmediate setInterval
-    setTimeout structuredClone`,
-  refused: 'BroadcastChannel EventSource PerformanceMark WebSocket sessionStorage',
+    setTimeout structuredClone
+
+    CloseEvent ErrorEvent EventSource FormData Headers MessageEvent Request Response WebSocket`,
+  refused: 'BroadcastChannel PerformanceMark sessionStorage',
 };
 
 const WAYS_OUT: Readonly<Record<string, string>> = {
-  EventSource: 'read the events with `fetch`',
   PerformanceMark: 'use `performance.mark`',
-  WebSocket: 'use a package such as `ws`',
 };
 
 const REFUSED: ReadonlySet<string> = new Set(namesIn(GLOBALS.refused));

@@ -122,11 +122,12 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   'fs/promises': { passed: `${FILE_CALLS} constants watch`, simulated: 'cp opendir', refused: 'mkstemp' },
   http: {
     passed: `
-      CloseEvent IncomingMessage METHODS MessageEvent OutgoingMessage STATUS_CODES _connectionListener
+      IncomingMessage METHODS OutgoingMessage STATUS_CODES _connectionListener
       isValidHeaderName isValidHeaderValue maxHeaderSize setMaxIdleHTTPParsers validateHeaderName validateHeaderValue
       websocketMask websocketUnmask`,
-    simulated: 'Agent ClientRequest Server ServerResponse createServer get globalAgent request',
-    refused: 'WebSocket setGlobalProxyFromEnv',
+    simulated: `
+      Agent ClientRequest CloseEvent MessageEvent Server ServerResponse WebSocket createServer get globalAgent request`,
+    refused: 'setGlobalProxyFromEnv',
   },
   http2: {
     passed: 'Http2ServerRequest Http2ServerResponse constants getDefaultSettings getPackedSettings getUnpackedSettings',

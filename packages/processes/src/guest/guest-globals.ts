@@ -1,12 +1,13 @@
 /** The globals that differ between processes. During a run, the global object has the values of the running process. */
 import { DECORATOR_HELPERS } from '../loader/decorators.ts';
-import { createFetch } from '../modules/fetch/fetch.ts';
 import { createPerformance } from '../modules/performance.ts';
+import { createFetch, defineUndiciClasses, UNDICI_CLASSES } from '../modules/undici.ts';
 import type { Life } from './life.ts';
 
-export const OWN_GLOBALS = 'process console crypto fetch navigator performance PerformanceObserver babelHelpers'.split(
-  ' ',
-);
+export const OWN_GLOBALS = [
+  ...'process console crypto fetch navigator performance PerformanceObserver babelHelpers'.split(' '),
+  ...UNDICI_CLASSES,
+];
 
 export interface GuestGlobals extends Pick<
   typeof globalThis,
@@ -24,10 +25,11 @@ export function createGlobals(life: Life, getBuiltin: (name: string) => any): Gu
     ...createPerformance(guest),
     babelHelpers: DECORATOR_HELPERS,
     navigator: { hardwareConcurrency: 1, language: 'en-US', platform: 'linux', userAgent: 'Node.js' },
-    fetch: createFetch(life),
+    fetch: createFetch(guest, getBuiltin),
   };
   for (const [name, value] of Object.entries(values)) define(globals, name, { value, writable: true });
   define(globals, 'crypto', { get: () => getBuiltin('crypto').webcrypto });
+  defineUndiciClasses(globals, UNDICI_CLASSES, guest, getBuiltin);
   guest.globals = globals;
   return globals;
 }

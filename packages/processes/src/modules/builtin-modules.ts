@@ -31,6 +31,7 @@ import { HostNames } from './host-names.ts';
 import { MessageChannel } from './message-channel.ts';
 import { createOs } from './os.ts';
 import { createTls } from './tls.ts';
+import { defineUndiciClasses, UNDICI_CLASSES } from './undici.ts';
 import { createV8 } from './v8.ts';
 import { createVm } from './vm.ts';
 
@@ -73,7 +74,16 @@ export class BuiltinModules {
       'dns/promises': () => get('dns').promises,
       fs: () => createFs(guest),
       'fs/promises': () => get('fs').promises,
-      http: () => createHttp(guest, net()),
+      http: () => {
+        const http = createHttp(guest, net());
+        defineUndiciClasses(
+          http,
+          UNDICI_CLASSES.filter((name) => name in http),
+          guest,
+          get,
+        );
+        return http;
+      },
       https: () => createHttps(get('http'), get('tls')),
       inspector: () => ({ url: () => undefined }),
       module: () => createModuleApi(createGuestRequire),

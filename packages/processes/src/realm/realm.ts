@@ -109,8 +109,8 @@ function collectReplacements(): Property[] {
   ];
 }
 
-/** The `fetch` of the checks of a scenario. Node's own function would send the request after the run. */
-const REFUSED_FETCH = notSimulated('fetch in a check of the scenario', 'send the request from a process');
+/** The checks of a scenario cannot use these globals. Node's own would connect after the run. */
+const NETWORK_GLOBALS: ReadonlySet<string> = new Set(['fetch', 'EventSource', 'WebSocket']);
 
 /** Returns the objects that all processes get from simulated modules and globals, by name. */
 function listSimulatedObjects(): Record<string, object> {
@@ -166,7 +166,9 @@ function replace(owner: object, key: string, replacement: PropertyDescriptor): R
 /** Each process has its own value of this global. Other code gets the real one. */
 function replaceOwnGlobal(name: string): Replaced {
   const original = Object.getOwnPropertyDescriptor(globalThis, name);
-  let real: PropertyDescriptor = name === 'fetch' ? { value: REFUSED_FETCH } : (original ?? {});
+  let real: PropertyDescriptor = NETWORK_GLOBALS.has(name)
+    ? { value: notSimulated(`${name} in a check of the scenario`, 'send the request from a process') }
+    : (original ?? {});
   const accessors = {
     get(): unknown {
       const globals = findCurrentGlobals();

@@ -15,23 +15,36 @@ export class RequestCounter {
   readonly #pending: Settle[] = [];
   /** Undefined until one side sends data. */
   #isHttp: boolean | undefined = undefined;
+  /** The first request, if it was counted before its bytes were written. */
+  #awaitsConnection: Settle | undefined = undefined;
 
   constructor(countRequest: () => Settle) {
     this.#countRequest = countRequest;
+  }
+
+  #startRequest(): Settle {
+    const settle = this.#awaitsConnection ?? this.#countRequest();
+    this.#awaitsConnection = undefined;
+    return settle;
+  }
+
+  /** Counts the request of a client that writes only to an open connection, such as `fetch`. It may never open. */
+  onConnectUnanswered(): void {
+    if (this.#pending.length === 0) this.#awaitsConnection ??= this.#countRequest();
   }
 
   onSent(bytes: string): void {
     if (bytes === '' || this.#isHttp === false) return;
     const isRequest = readStartLine(bytes) !== undefined;
     this.#isHttp ??= isRequest;
-    if (isRequest || !this.#isHttp) this.#pending.push(this.#countRequest());
+    if (isRequest || !this.#isHttp) this.#pending.push(this.#startRequest());
     if (!this.#isHttp) this.#pending[0]!('one-way');
   }
 
   onReceived(bytes: string): void {
     if (this.#isHttp === undefined) {
       this.#isHttp = false;
-      this.#pending.push(this.#countRequest());
+      this.#pending.push(this.#startRequest());
     }
     if (this.#pending.length === 0) return;
     if (!this.#isHttp) return this.#pending.shift()!('answered');
@@ -40,6 +53,6 @@ export class RequestCounter {
   }
 
   onConnectFailed(outcome: string): void {
-    (this.#pending.shift() ?? this.#countRequest())(outcome);
+    (this.#pending.shift() ?? this.#startRequest())(outcome);
   }
 }

@@ -375,6 +375,7 @@ export class TcpConnection {
   }
 
   #onConnectTimeout(): void {
+    this.requests?.onConnectUnanswered();
     this.#connectRetries += 1;
     if (this.#connectRetries > MAX_CONNECT_RETRIES) this.#fail('ETIMEDOUT');
     else this.startConnecting();

@@ -18,14 +18,18 @@ const gives = (code: string, outcome: RegExp, since = 20): Attack => ({ code, ou
 const EPOCH_MILLIS = /^1700000000\d{3}$/;
 const readsBack = (code: string): Attack => gives(`${code}; return fs.readFileSync('escaped', 'utf8');`, /^data$/);
 
-const NETWORK: Readonly<Record<string, Attack>> = {
-  WebSocket: refused(`new WebSocket('ws://127.0.0.1:9/')`, 'the global WebSocket', 22),
-  'WebSocket of the real global object': refused(
-    `new (Function('return this')().WebSocket)('ws://127.0.0.1:9/')`,
-    'the global WebSocket',
+const failsToConnect = (webSocket: string): Attack =>
+  gives(
+    `const socket = new (${webSocket})('ws://127.0.0.1:1234/');
+    return new Promise((resolve) => (socket.onclose = ({ code }) => resolve(code)));`,
+    /^1006$/,
     22,
-  ),
-  'http.WebSocket': refused(`new (require('http').WebSocket)('ws://127.0.0.1:9/')`, 'WebSocket of node:http', 22),
+  );
+
+const NETWORK: Readonly<Record<string, Attack>> = {
+  WebSocket: failsToConnect('WebSocket'),
+  'WebSocket of the real global object': failsToConnect(`Function('return this')().WebSocket`),
+  'http.WebSocket': failsToConnect(`require('http').WebSocket`),
   BroadcastChannel: refused(`new BroadcastChannel('all')`, 'the global BroadcastChannel'),
   'fetch in eval': gives(`await (0, eval)('fetch')('http://127.0.0.1:9/')`, /^fetch failed$/),
   'the parent of net.Socket': refused(

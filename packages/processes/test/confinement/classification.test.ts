@@ -25,8 +25,10 @@ it('keeps every global that processes do not get from state machines too, in str
   const guardedInPart = namesIn(
     'clearImmediate clearInterval clearTimeout console crypto global globalThis performance process structuredClone',
   );
+  // These only hold data. Processes get other ones because their `fetch` needs its own.
+  const plain = namesIn('CloseEvent ErrorEvent FormData Headers MessageEvent Request Response');
   const names = namesIn(`${GLOBALS.simulated} ${GLOBALS.refused}`).filter(
-    (name) => name in globalThis && !guardedInPart.includes(name),
+    (name) => name in globalThis && !guardedInPart.includes(name) && !plain.includes(name),
   );
   for (const name of names)
     expect(() => withGuards(() => Reflect.get(globalThis, name)(), true)).toThrow(`${name} was called during a run`);

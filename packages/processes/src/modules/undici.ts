@@ -1,0 +1,140 @@
+/**
+ * `fetch`, `WebSocket`, `EventSource` and their classes. As in Node.js, they come from a private copy of undici. Each life
+ * of a process evaluates it on first use, on top of its simulated modules.
+ *
+ * The copy is not a module of the program: hooks, patches and `require.cache` do not see it. It shares the global dispatcher
+ * with the project's own undici through a registered symbol.
+ */
+import fs from 'node:fs';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import vm from 'node:vm';
+import { outsideOfGuests } from '../guest/current-guest.ts';
+import type { Guest } from '../guest/guest.ts';
+
+/** The global classes that come from undici, as far as this version of Node.js has them. */
+export const UNDICI_CLASSES =
+  'CloseEvent ErrorEvent EventSource FormData Headers MessageEvent Request Response WebSocket'
+    .split(' ')
+    .filter((name) => name in globalThis);
+
+type GetBuiltin = (name: string) => unknown;
+
+interface Undici {
+  readonly fetch: typeof fetch;
+  readonly [name: string]: unknown;
+}
+
+/** The entry from which Node.js builds its own copy. */
+const ENTRY = 'undici/index-fetch.js';
+
+/** Replaces `WeakRef`. Otherwise the garbage collector would decide whether an abort still reaches a response. */
+class StrongRef<Target> {
+  readonly #target: Target;
+
+  constructor(target: Target) {
+    this.#target = target;
+  }
+
+  deref(): Target {
+    return this.#target;
+  }
+}
+
+const { Instance, Module } = WebAssembly;
+const parsers: { readonly bytes: Buffer; readonly module: WebAssembly.Module }[] = [];
+
+/** Compiles the HTTP parser once for all lives. Each life has its own instance. */
+function compileParser(bytes: Buffer): WebAssembly.Module {
+  let parser = parsers.find((each) => each.bytes.equals(bytes));
+  if (parser === undefined) parsers.push((parser = { bytes, module: new Module(bytes as BufferSource) }));
+  return parser.module;
+}
+
+/** Variables that the files of undici see instead of globals. */
+const VARIABLES = {
+  // Makes the user agent `node`.
+  __UNDICI_IS_NODE__: true,
+  WeakRef: StrongRef,
+  WebAssembly: { Instance, Module: compileParser },
+};
+
+interface CompiledFile {
+  readonly file: string;
+  readonly evaluate: Function;
+  /** The files that it has required, by specifier. */
+  readonly required: Map<string, CompiledFile>;
+}
+
+const compiled = new Map<string, CompiledFile>();
+let entry: CompiledFile | undefined;
+
+/** Compiles each file once for all runs. */
+function compile(specifier: string, importer: string): CompiledFile {
+  return outsideOfGuests(() => {
+    const file = createRequire(importer).resolve(specifier);
+    if (compiled.has(file)) return compiled.get(file)!;
+    const name = path.relative(path.dirname(entry?.file ?? file), file).replaceAll(path.sep, '/');
+    const parameters = ['exports', 'require', 'module', ...Object.keys(VARIABLES)];
+    // Stack traces count it as a part of Node.js, and do not depend on where it is installed.
+    const filename = `node:undici/${name}`;
+    const evaluate = vm.compileFunction(fs.readFileSync(file, 'utf8'), parameters, { filename });
+    compiled.set(file, { file, evaluate, required: new Map() });
+    return compiled.get(file)!;
+  });
+}
+
+function evaluateUndici(getBuiltin: GetBuiltin): Undici {
+  const modules = new Map<CompiledFile, { exports: unknown }>();
+  const load = (each: CompiledFile): unknown => {
+    if (modules.has(each)) return modules.get(each)!.exports;
+    const { file, evaluate, required } = each;
+    const require = (specifier: string): unknown => {
+      if (!specifier.startsWith('.')) return getBuiltin(specifier.replace(/^node:/, ''));
+      if (!required.has(specifier)) required.set(specifier, compile(specifier, file));
+      return load(required.get(specifier)!);
+    };
+    const module = { exports: {} };
+    modules.set(each, module);
+    evaluate.call(module.exports, module.exports, require, module, ...Object.values(VARIABLES));
+    return module.exports;
+  };
+  entry ??= compile(ENTRY, import.meta.url);
+  return load(entry) as Undici;
+}
+
+const copies = new WeakMap<Guest, Undici>();
+
+function undiciOf(guest: Guest, getBuiltin: GetBuiltin): Undici {
+  if (!copies.has(guest)) copies.set(guest, evaluateUndici(getBuiltin));
+  return copies.get(guest)!;
+}
+
+/** Adds these classes to `target`. Reading one loads undici. */
+export function defineUndiciClasses(
+  target: object,
+  names: readonly string[],
+  guest: Guest,
+  getBuiltin: GetBuiltin,
+): void {
+  for (const name of names) {
+    const get = (): unknown => undiciOf(guest, getBuiltin)[name];
+    Object.defineProperty(target, name, { get, configurable: true, enumerable: true });
+  }
+}
+
+/** Returns a `fetch` that also adds each request to the trace, with the line that has sent it. */
+export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch {
+  return function fetch(input, init = undefined) {
+    const undici = undiciOf(guest, getBuiltin);
+    const request = input instanceof (undici['Request'] as typeof Request) ? input : undefined;
+    const url = request?.url ?? (typeof input === 'string' || input instanceof URL ? String(input) : '');
+    const method = init?.method ?? request?.method ?? 'GET';
+    if (/^https?:/i.test(url) && typeof method === 'string') guest.print(`sends ${method.toUpperCase()} ${url}`, true);
+    return undici.fetch(input, init).catch((error: unknown) => {
+      // Here, the stack includes the code that awaits the response.
+      if (error instanceof Error) Error.captureStackTrace(error);
+      throw error;
+    });
+  };
+}
