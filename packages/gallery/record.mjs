@@ -89,11 +89,15 @@ ${describeStory(failure)}
 }
 
 function describeDefect(id, { failingSeed }) {
+  const search =
+    failingSeed.seed === 'no-faults'
+      ? 'This defect needs no fault, so the first run was the'
+      : `barksim tried seeds from 0, and seed ${failingSeed.seed} was the`;
   return `\`\`\`sh
 npx barksim gallery ${id}
 \`\`\`
 
-A seed is a number that decides all faults and timings of a run. barksim tried seeds from 0, and seed ${failingSeed.seed} was the
+A seed is a number that decides all faults and timings of a run. ${search}
 first to fail. The picture shows the shortest failing run that it then found. With the fix, that run passes.
 
 [Source of the scenario](../../packages/gallery/entries/${id}) · [All entries](README.md)`;

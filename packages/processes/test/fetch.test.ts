@@ -40,7 +40,7 @@ it('gives up connecting after ten seconds, and counts the request', async () => 
     { faults: [{ kind: 'partition', groups: [[0], [1]], at: 0, until: 11 * SECOND }], durationMicros: 12 * SECOND },
   );
   expect(output['client']).toEqual(['fetch failed UND_ERR_CONNECT_TIMEOUT 10']);
-  expect(report).toEqual(0);
+  expect(report.tested.nodes['client']!['client']!.requests).toEqual({ server: { 'no response': 1 } });
 });
 
 it('reads bodies in every way that a Response offers', async () => {
