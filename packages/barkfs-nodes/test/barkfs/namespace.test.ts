@@ -23,6 +23,10 @@ describe('namespace (§4.1)', () => {
     change({ f: 'create', path: '/g' });
   });
 
+  it('counts the entries of a snapshot on request', () => {
+    expect(change({ f: 'snapshot', path: '/d', to: '/e', withCount: true })).toEqual({ done: true, count: 2 });
+  });
+
   it.each<[NamespaceRequest, string]>([
     [{ f: 'create', path: 'x' }, 'EINVAL'],
     [{ f: 'create', path: '/x/' }, 'EINVAL'],
@@ -42,6 +46,8 @@ describe('namespace (§4.1)', () => {
     [{ f: 'rename', path: '/d', to: '/d/e' }, 'EINVAL'],
     [{ f: 'rename', path: '/d', to: '/.deleted/9' }, 'EINVAL'],
     [{ f: 'rename', path: '/x', to: '/y' }, 'ENOENT'],
+    [{ f: 'rename', path: '/g', to: '/d/f', noReplace: true }, 'EEXIST'],
+    [{ f: 'rename', path: '/g', to: '/d', noReplace: true }, 'EEXIST'],
     [{ f: 'rename', path: '/g', to: '/nowhere/g' }, 'ENOENT'],
     [{ f: 'rename', path: '/d', to: '/g/d' }, 'ENOTDIR'],
     [{ f: 'rename', path: '/g', to: '/d' }, 'EISDIR'],

@@ -12,7 +12,14 @@ export type DataOperation =
 export type FileOperation =
   | NamespaceRequest
   | { readonly f: 'list'; readonly path: string }
-  | { readonly f: 'stat'; readonly path: string }
+  | {
+      readonly f: 'stat';
+      readonly path: string;
+      /** Asks no chunk server. The result has the size 0. */
+      readonly withoutSize?: boolean;
+      /** Shortens `operationTimeoutMicros`. */
+      readonly timeoutMicros?: Micros;
+    }
   | DataOperation;
 
 /** Starts or stops to move all replicas away from a chunk server. Repeat `drain` to see the progress. */
@@ -84,6 +91,8 @@ export interface ListResult {
 /** Result of a change of the namespace. */
 export interface DoneResult {
   readonly done: true;
+  /** The files and directories that a snapshot `withCount` has created. */
+  readonly count?: number;
 }
 
 export type FileResult = DoneResult | ListResult | StatResult | ReadResult | MutationResult | DrainResult;

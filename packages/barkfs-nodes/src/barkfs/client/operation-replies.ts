@@ -151,7 +151,8 @@ function onNamespaceResult(
   } else if ('kind' in result && result.kind === 'file') {
     active.file = result;
     const last = { index: result.chunkCount - 1, offset: 0, length: 0, data: '', after: 0 };
-    active.pieces = result.chunkCount > 0 ? [last] : [];
+    const needsSize = operation.f !== 'stat' || operation.withoutSize !== true;
+    active.pieces = result.chunkCount > 0 && needsSize ? [last] : [];
     advance(rules, state, active, host);
   } else {
     endOk(state, active, result);

@@ -31,12 +31,13 @@ export function startOperation(
   const id = state.nextOperation;
   state.nextOperation += 1;
   const isValid = hasValidNumbers(operation, state.options) && !rules.recordIsTooLong(operation, state.options);
+  const timeoutMicros = (operation.f === 'stat' ? operation.timeoutMicros : undefined) ?? Infinity;
   const active: ActiveOperation = {
     id,
     operation,
     path: 'path' in operation ? operation.path : '',
     firstCall: state.caller.nextNumber,
-    deadline: host.clock.monotonic() + state.options.operationTimeoutMicros,
+    deadline: host.clock.monotonic() + Math.min(timeoutMicros, state.options.operationTimeoutMicros),
     call: 0,
     retryTimer: 0,
     pieces: isValid ? rules.planPieces(operation, state.options) : [],

@@ -10,6 +10,8 @@ import type { FileMetadata, MasterMetadata } from './master-metadata.ts';
 import { HIDDEN_DIRECTORY, ROOT } from './master-metadata.ts';
 import { hiddenPath, isHiddenPath, isInside, isWellFormedPath, parentOf } from './path.ts';
 
+type ChangeOf<Name> = Extract<NamespaceRequest, { f: Name }>;
+
 const DONE: NamespaceResult = { done: true };
 
 /** The change would share these chunks, but primaries may still write to them. Nothing was changed. */
@@ -33,11 +35,11 @@ export function changeNamespace(
     case 'delete':
       return deleteEntry(metadata, request.path, keepUntilWall, removedChunks);
     case 'rename':
-      return renameEntry(metadata, request.path, request.to, keepUntilWall);
+      return renameEntry(metadata, request, keepUntilWall);
     case 'truncate':
       return truncateFile(metadata, request.path, request.length ?? 0, terms);
     case 'snapshot':
-      return copyTree(metadata, request.path, request.to);
+      return copyTree(metadata, request);
     case 'undelete':
       return restoreFile(metadata, request.path);
   }
@@ -143,7 +145,10 @@ function truncateFile(
 }
 
 /** Takes a snapshot of an entry and everything below it. The new files share their chunks with the old ones (GFS §3.4). */
-function copyTree(metadata: MasterMetadata, from: string, to: string): NamespaceResult | LeasedChunks {
+function copyTree(
+  metadata: MasterMetadata,
+  { path: from, to, withCount }: ChangeOf<'snapshot'>,
+): NamespaceResult | LeasedChunks {
   const errno = refuseSource(metadata, from, to) ?? refuseNewName(metadata, to);
   if (errno !== undefined) return { errno };
   const tree = listTree(metadata, from);
@@ -159,7 +164,7 @@ function copyTree(metadata: MasterMetadata, from: string, to: string): Namespace
       copy.chunks = metadata.files.get(entry.fileId)!.chunks.map((handle) => shareChunk(metadata, handle, copy.fileId));
     }
   }
-  return DONE;
+  return withCount === true ? { done: true, count: tree.length } : DONE;
 }
 
 /** An unsettled version counts as leased: replicas with other failed writes may still replace it. */
@@ -194,9 +199,14 @@ export function expireFile(metadata: MasterMetadata, fileId: number, removedChun
   return true;
 }
 
-/** Renames an entry and everything below it. Replaces the entry that has the new path. */
-function renameEntry(metadata: MasterMetadata, from: string, to: string, keepUntilWall: Micros): NamespaceResult {
-  const errno = refuseSource(metadata, from, to) ?? refusePlace(metadata, to) ?? refuseReplacement(metadata, from, to);
+/** Renames an entry and everything below it. Replaces the entry that has the new path, unless `noReplace`. */
+function renameEntry(
+  metadata: MasterMetadata,
+  { path: from, to, noReplace }: ChangeOf<'rename'>,
+  keepUntilWall: Micros,
+): NamespaceResult {
+  const refuseTarget = noReplace === true ? refuseNewName : refusePlace;
+  const errno = refuseSource(metadata, from, to) ?? refuseTarget(metadata, to) ?? refuseReplacement(metadata, from, to);
   if (errno !== undefined) return { errno };
   if (from === to) return DONE;
   const replaced = metadata.namespace.get(to);

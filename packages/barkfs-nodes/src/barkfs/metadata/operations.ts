@@ -25,8 +25,8 @@ export type FileId = number;
  * | ENOENT | create, mkdir, rename, snapshot, undelete | the parent of the new path does not exist |
  * | ENOTDIR | create, mkdir, rename, snapshot, undelete | the parent of the new path is a file |
  * | ENOTDIR | list | the path is a file |
- * | ENOTDIR | rename | a directory would replace a file |
- * | EEXIST | create, mkdir, snapshot, undelete | the new path exists |
+ * | ENOTDIR | rename without `noReplace` | a directory would replace a file |
+ * | EEXIST | create, mkdir, snapshot, undelete, rename with `noReplace` | the new path exists |
  * | EISDIR | read, write, append, truncate | the path is a directory |
  * | EISDIR | rename | a file would replace a directory |
  * | ENOTEMPTY | delete, rename | the directory to remove has entries |
@@ -51,10 +51,10 @@ export type NamespaceRequest =
   | { readonly f: 'create'; readonly path: string }
   | { readonly f: 'mkdir'; readonly path: string }
   | { readonly f: 'delete'; readonly path: string }
-  /** Replaces a file, or an empty directory, that has the new path. */
-  | { readonly f: 'rename'; readonly path: string; readonly to: string }
+  /** Replaces a file, or an empty directory, that has the new path. With `noReplace`, fails instead. */
+  | { readonly f: 'rename'; readonly path: string; readonly to: string; readonly noReplace?: boolean }
   /** Copies a file or a directory as of one instant. Data is only copied when it is written. */
-  | { readonly f: 'snapshot'; readonly path: string; readonly to: string }
+  | { readonly f: 'snapshot'; readonly path: string; readonly to: string; readonly withCount?: boolean }
   /** Cuts a file, or extends it with zeros. Default length: 0. */
   | { readonly f: 'truncate'; readonly path: string; readonly length?: number }
   /** Restores the last file that was deleted, replaced or truncated at this path, until it expires. */
@@ -73,7 +73,8 @@ export const NAMESPACE_CHANGES: readonly string[] = [
 /** Result of a request that the masters have answered. */
 export type NamespaceResult =
   | { readonly errno: Errno }
-  | { readonly done: true }
+  /** `count`: the files and directories that a snapshot `withCount` has created. */
+  | { readonly done: true; readonly count?: number }
   /** Reply to `list`: sorted names, without the hidden directory. */
   | { readonly names: readonly string[] }
   /** Reply to `stat`. The master does not know the size of a file. `chunkCount`: chunks up to the last written one. */
