@@ -10,9 +10,13 @@ export interface ClusterNode {
   readonly address: string;
   /** `host:port` of an HTTP server with `/metrics`. Default: none. */
   readonly metrics?: string;
+  /** With TLS, the certificate of the node must have this role. */
+  readonly role?: string;
 }
 
 export interface Cluster {
+  /** Any unique text. Nodes refuse the disks and the connections of a cluster with another id. */
+  readonly id?: string;
   readonly nodes: readonly ClusterNode[];
 }
 
@@ -33,6 +37,7 @@ export function readClusterFile(file: string): Cluster {
   try {
     const cluster = JSON.parse(fs.readFileSync(file, 'utf8'));
     if (!Array.isArray(cluster?.nodes)) throw new Error('expected an object with a list of "nodes"');
+    if (typeof (cluster.id ?? '') !== 'string') throw new Error('expected a text as "id"');
     const names = new Set<string>();
     for (const { name, address, metrics } of cluster.nodes) {
       if (typeof name !== 'string' || !/^[a-z][a-z\d-]*$/.test(name) || names.has(name))

@@ -1,5 +1,5 @@
 /** The options of a real node. */
-import type { Micros, NodeProgram, OperationRecorder } from '@barksim/sim-core';
+import type { Micros, NodeProgram, NodeId, OperationRecorder, Typed } from '@barksim/sim-core';
 import type { Cluster } from './cluster-file.ts';
 import type { Logger } from './logger.ts';
 import type { Credentials } from './network/transport.ts';
@@ -13,14 +13,20 @@ export interface NodeOptions<State = any, Options = any> {
   readonly options: Options;
   /** The disk of the node. */
   readonly directory: string;
+  /** Settings that the stored data depends on, such as a block size. A disk that was formatted with others is refused. */
+  readonly layout?: Readonly<Record<string, string | number>>;
+  /** Returns why a message of another node must not reach the program, or undefined. It may have any fields. */
+  readonly refusalOf?: (message: Typed, from: NodeId) => string | undefined;
+  /** Texts for the log, by the name of a `probe.sometimes` that an operator should know about. */
+  readonly warnings?: Readonly<Record<string, string>>;
   /** Without credentials, all nodes must have loopback addresses. */
   readonly credentials?: Credentials | undefined;
   /** `host:port`, for example behind NAT. Default: the address of the node in the cluster. */
   readonly listen?: string | undefined;
   /** Receives the operations of a client program, and their results. */
   readonly history?: OperationRecorder;
-  /** Returns what other nodes get from `statusOf`, as plain data. */
-  readonly status?: (state: State, monotonicMicros: Micros) => unknown;
+  /** Returns what other nodes get from `statusOf`, as plain data. `warned` counts the `warnings` since the boot. */
+  readonly status?: (state: State, monotonicMicros: Micros, warned: ReadonlyMap<string, number>) => unknown;
   /** Records the inputs of the node, for `barksim replay`. All nodes must do so from their first boot. */
   readonly recording?: RecordingOptions | undefined;
   /** Default: JSON lines on standard error. */

@@ -7,6 +7,7 @@ import { inspect } from 'node:util';
 import { ContractError, nodeKindOf, readAlways, SeededStreams } from '@barksim/sim-core';
 import type { AnyProgram, Host, Micros, NodeId, OperationRecorder, Probe, Typed } from '@barksim/sim-core';
 import { listen, nodeIdOf } from './cluster-file.ts';
+import { claimDisk } from './disk/disk-label.ts';
 import { RealDisk } from './disk/real-disk.ts';
 import { jsonLogger, type Logger } from './logger.ts';
 import { Metrics } from './metrics.ts';
@@ -16,6 +17,9 @@ import { DEFAULT_LIMITS, type NodeLimits, type NodeOptions } from './node-option
 import { RecordingFile } from './recording-file.ts';
 import { SetupError } from './setup-error.ts';
 import { Timers } from './timers.ts';
+
+/** A warning that repeats is logged once in this time. */
+const WARNING_INTERVAL_MILLIS = 10_000;
 
 /** Messages of the program are sent as they are. The host's own values are arrays. */
 type Envelope = Typed | readonly ['status?', id: string] | readonly ['status', id: string, status: unknown];
@@ -36,13 +40,20 @@ export interface NodeEnd {
  * const cluster = readClusterFile('cluster.json');
  * await formatNode({ ...nodeOfScenario(scenario, 'server'), cluster, directory: 'data/server' });
  */
-export async function formatNode({ cluster, name, program, options, directory }: NodeOptions): Promise<void> {
+export async function formatNode(node: NodeOptions): Promise<void> {
+  const { cluster, name, program, options, directory } = node;
+  const id = nodeIdOf(cluster, name);
   if (fs.existsSync(directory) && fs.readdirSync(directory).length > 0)
     throw new SetupError(`cannot format ${directory}: expected an empty directory`);
-  const disk = new RealDisk(directory, { onPrefetched() {}, onSynced() {}, onFailure() {} });
-  program.format?.(disk, nodeIdOf(cluster, name), options);
-  disk.barrier();
-  await disk.close();
+  const unlock = await claimDisk(node);
+  try {
+    const disk = new RealDisk(directory, { onPrefetched() {}, onSynced() {}, onFailure() {} });
+    program.format?.(disk, id, options);
+    disk.barrier();
+    await disk.close();
+  } finally {
+    unlock();
+  }
 }
 
 /**
@@ -75,6 +86,9 @@ export class RealNode<State = unknown> {
     (timer) => this.input(timer),
   );
   readonly #statusRequests = new Map<string, (status: unknown) => void>();
+  readonly #warned = new Map<string, number>();
+  readonly #loggedAtMillis = new Map<string, number>();
+  #unlockDisk!: () => void;
   #resolveEnded!: (end: Promise<NodeEnd>) => void;
   #readClock!: () => Micros;
   #disk!: RealDisk;
@@ -106,13 +120,14 @@ export class RealNode<State = unknown> {
       throw new SetupError(`${options.name} is a simulated ${kind.name}: expected a program. Start it without barksim`);
     const node = new RealNode(options);
     const { address, metrics } = options.cluster.nodes[node.id]!;
+    node.#unlockDisk = await claimDisk(options);
     try {
-      // The port is also the lock of the disk: a second process for this node fails here.
       await node.#transport.listen(options.listen ?? address);
       if (metrics !== undefined) await listen(node.#metricsServer, metrics);
       node.start();
     } catch (error) {
       node.#closeSockets();
+      node.#unlockDisk();
       throw error;
     }
     return node;
@@ -202,11 +217,25 @@ export class RealNode<State = unknown> {
         const wrong = readAlways(condition, name, seen);
         if (wrong !== undefined) throw new Error(`${name} is violated: expected ${expected}, seen ${wrong}`);
       },
-      sometimes: (name) => this.metrics.reached(name),
+      sometimes: (name) => {
+        this.metrics.reached(name);
+        const text = this.#options.warnings?.[name];
+        if (text === undefined) return;
+        const count = (this.#warned.get(name) ?? 0) + 1;
+        this.#warned.set(name, count);
+        this.#warn(name, 'warning', { name, text, count });
+      },
       note: (text, isDetail) => {
         if (isDetail !== true) this.log('info', 'note', { text: typeof text === 'string' ? text : text() });
       },
     };
+  }
+
+  #warn(topic: string, event: string, fields: object): void {
+    const nowMillis = performance.now();
+    if (nowMillis - (this.#loggedAtMillis.get(topic) ?? -Infinity) < WARNING_INTERVAL_MILLIS) return;
+    this.#loggedAtMillis.set(topic, nowMillis);
+    this.log('warn', event, fields);
   }
 
   #deadlineAfter(delay: Micros): Micros {
@@ -225,10 +254,17 @@ export class RealNode<State = unknown> {
   #receive(envelope: Envelope, from: NodeId): void {
     if (!this.#isRunning) return;
     if ('type' in envelope) {
+      const reason = from === this.id ? undefined : this.#options.refusalOf?.(envelope, from);
+      if (reason !== undefined) {
+        const peer = this.#options.cluster.nodes[from]!.name;
+        this.metrics.refused(peer);
+        return this.#warn(`message of ${peer}`, 'message-refused', { peer, reason });
+      }
       this.metrics.received(envelope.type);
       this.#handle(() => this.#program.onMessage(this.#state, envelope, from, this.#host));
     } else if (envelope[0] === 'status?') {
-      this.#transmit(from, ['status', envelope[1], this.#options.status?.(this.#state, this.#readClock()) ?? null]);
+      const status = this.#options.status?.(this.#state, this.#readClock(), this.#warned);
+      this.#transmit(from, ['status', envelope[1], status ?? null]);
     } else {
       this.#statusRequests.get(envelope[1])?.(envelope[2]);
     }
@@ -269,6 +305,7 @@ export class RealNode<State = unknown> {
     await this.#disk.close();
     this.#recording?.close();
     this.#closeSockets();
+    this.#unlockDisk();
   }
 
   #closeSockets(): void {

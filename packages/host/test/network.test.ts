@@ -72,6 +72,8 @@ test.each([
   ['the sender', 'no certificate'],
   ['the sender', 'a certificate of another authority'],
   ['the sender', 'the certificate of another node'],
+  ['the sender', 'a certificate with another role'],
+  ['the receiver', 'a certificate with another role'],
   ['the receiver', 'a certificate of another authority'],
   ['the receiver', 'the certificate of another node'],
 ] as const)('no message arrives if %s has %s', async (impostor, kind) => {
@@ -81,6 +83,7 @@ test.each([
   const wrong = {
     'no certificate': { cert: '', key: '' },
     'a certificate of another authority': await forge(name),
+    'a certificate with another role': await issue(name, [], 'master'),
     'the certificate of another node': await issue('n3'),
   }[kind];
   credentials[name] = { ...wrong, ca: credentials[name].ca };
@@ -89,6 +92,24 @@ test.each([
   const sender = await startTestNode({ cluster, name: 'n1', program, credentials: credentials.n1, log });
   await sendUntil(sender, () => has('disconnected') || receiver.state.length > 0);
   expect(receiver.state).toEqual([]);
+});
+
+test('nodes of different clusters refuse each other, also without TLS', async () => {
+  const [cluster, { log, has }] = [await localCluster(2), collectedLog()];
+  const receiver = await startTestNode({ cluster: { ...cluster, id: 'ours' }, name: 'n2', program, log });
+  const sender = await startTestNode({ cluster: { ...cluster, id: 'theirs' }, name: 'n1', program });
+  await sendUntil(sender, () => has('n1 has the cluster id theirs: expected ours') || receiver.state.length > 0);
+  expect(receiver.state).toEqual([]);
+});
+
+test('a refused message is logged, and only the next one reaches the program', async () => {
+  const [cluster, { log, has }] = [await localCluster(2), collectedLog()];
+  const refusalOf = (message: object): string | undefined => ('data' in message ? undefined : 'no data');
+  const receiver = await startTestNode({ cluster, name: 'n2', program, log, refusalOf });
+  const sender = await startTestNode({ cluster, name: 'n1', program });
+  sender.input({ type: 'data' });
+  await sendUntil(sender, () => receiver.state.length > 0);
+  expect([receiver.state[0], has('no data')]).toEqual(['woof', true]);
 });
 
 test('a node without TLS refuses a cluster beyond the loopback address', async () => {

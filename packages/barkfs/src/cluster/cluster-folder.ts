@@ -24,6 +24,8 @@ export interface BarkfsNode extends ClusterNode {
 }
 
 export interface BarkfsCluster {
+  /** Random. Each disk records it. */
+  readonly id: string;
   readonly nodes: readonly BarkfsNode[];
   /** False: nodes neither encrypt nor authenticate. All addresses must then be loopback addresses. */
   readonly tls?: boolean;
@@ -43,6 +45,8 @@ export function readCluster(folder: string): BarkfsCluster {
       `there is no cluster in ${folder}. Start one with \`barkfs up\`, or name its folder with --dir`,
     );
   const cluster = readClusterFile(file) as BarkfsCluster;
+  if (cluster.id === undefined)
+    throw new SetupError(`${file} has no "id": expected the cluster id that is in the label.json of its disks`);
   const roles = cluster.nodes.map(({ role }) => role).filter((role, position, all) => role !== all[position - 1]);
   if (roles.join() !== ROLES.join())
     throw new SetupError(`the nodes in ${file} have the roles ${roles.join(', ')}: expected ${ROLES.join(', ')}`);
@@ -53,9 +57,9 @@ export function readCluster(folder: string): BarkfsCluster {
 /** Replaces the authority, and the certificates of all nodes. */
 export async function certifyNodes(folder: string, { nodes }: BarkfsCluster): Promise<void> {
   const issue = await createAuthority();
-  for (const { name, address, http = address } of nodes) {
+  for (const { name, role, address, http = address } of nodes) {
     const hosts = new Set([parseAddress(address).host, parseAddress(http).host, 'localhost']);
-    const { ca, cert, key } = await issue(name, [...hosts]);
+    const { ca, cert, key } = await issue(name, [...hosts], role);
     makeDirectory(path.join(folder, name));
     replaceFile(path.join(folder, name, 'cert.pem'), cert);
     replaceFile(path.join(folder, name, 'key.pem'), key);

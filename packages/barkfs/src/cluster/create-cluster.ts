@@ -1,4 +1,5 @@
 /** Creates the folder of a new cluster. */
+import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { formatNode, makeDirectory, parseAddress, replaceFile, SetupError } from 'barksim/host';
@@ -15,7 +16,7 @@ import { nodeOptionsOf } from './node-options.ts';
 
 const NAME_PREFIXES = { master: 'm', chunkserver: 'cs', gateway: 'g' };
 
-export interface NewCluster extends Omit<BarkfsCluster, 'nodes'> {
+export interface NewCluster extends Omit<BarkfsCluster, 'id' | 'nodes'> {
   /** The host of each node. */
   readonly hosts: Readonly<Record<Role, readonly string[]>>;
   /** Gateways serve clients from this port on. The ports of the nodes and of their metrics follow. */
@@ -26,7 +27,12 @@ export async function createCluster(folder: string, { hosts, port, ...settings }
   if (fs.existsSync(folder) && fs.readdirSync(folder).length > 0)
     throw new SetupError(`cannot create a cluster in ${folder}: expected an empty folder. Name another with --dir`);
   const replicationGoal = Math.min(3, hosts.chunkserver.length);
-  const cluster = { nodes: nodesOf(hosts, port), ...settings, options: { replicationGoal, ...settings.options } };
+  const cluster = {
+    id: randomUUID(),
+    nodes: nodesOf(hosts, port),
+    ...settings,
+    options: { replicationGoal, ...settings.options },
+  };
   makeDirectory(folder);
   // The folder has keys, and is often inside a project.
   replaceFile(path.join(folder, '.gitignore'), '*\n');

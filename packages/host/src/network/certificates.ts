@@ -7,8 +7,8 @@ const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 const DAY_MILLIS = 24 * 60 * 60 * 1_000;
 const VALID_DAYS = 3_650;
 
-/** Returns the credentials of a node. HTTPS clients accept them for `hosts`. */
-export type Authority = (name: string, hosts?: readonly string[]) => Promise<Credentials>;
+/** Returns the credentials of a node. HTTPS clients accept them for `hosts`. `role` is the one in the cluster file. */
+export type Authority = (name: string, hosts?: readonly string[], role?: string) => Promise<Credentials>;
 
 /**
  * Creates an authority for the TLS certificates of a cluster. Its key stays in memory, so nobody can create further
@@ -41,12 +41,12 @@ export async function createAuthority(): Promise<Authority> {
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign, true),
     ],
   });
-  return async (name, hosts = []) => {
+  return async (name, hosts = [], role) => {
     const { publicKey, privateKey } = await newKeys();
     const names = [name, ...hosts].map((value) => ({ type: net.isIP(value) === 0 ? 'dns' : 'ip', value }) as const);
     const certificate = await x509.X509CertificateGenerator.create({
       ...shared,
-      subject: `CN=${name}`,
+      subject: [{ CN: [name] }, ...(role === undefined ? [] : [{ OU: [role] }])],
       issuer: authority.subject,
       publicKey,
       signingKey: keys.privateKey,

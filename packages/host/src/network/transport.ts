@@ -1,6 +1,6 @@
 /**
  * Carries values between the nodes of a cluster, on one TCP connection for each direction. The first frame names the
- * sender. With TLS, both nodes prove their names by certificates of the cluster's authority.
+ * sender and its cluster. With TLS, both nodes prove their names and roles by certificates of the cluster's authority.
  */
 import net from 'node:net';
 import tls from 'node:tls';
@@ -17,7 +17,7 @@ const PROTOCOL = 'barksim/1';
 const HANDSHAKE_MILLIS = 10_000;
 const TLS_OPTIONS = { minVersion: 'TLSv1.3', ciphers: 'TLS_AES_128_GCM_SHA256' } as const;
 
-/** In PEM format. The common name of the certificate is the name of the node. */
+/** In PEM format. The common name of the certificate is the name of the node. The organizational unit is its role. */
 export interface Credentials {
   readonly ca: string;
   readonly cert: string;
@@ -94,11 +94,12 @@ export class Transport {
 
   #connect(peer: ClusterNode, secureContext: tls.SecureContext | undefined, onReady: () => void): net.Socket {
     const greet = (): void => {
-      socket.write(Buffer.concat(frameOf({ protocol: PROTOCOL, from: this.#options.name, to: peer.name })));
+      const { cluster, name } = this.#options;
+      socket.write(Buffer.concat(frameOf({ protocol: PROTOCOL, clusterId: cluster.id, from: name, to: peer.name })));
       onReady();
     };
-    const checkServerIdentity = (_host: string, { subject }: tls.PeerCertificate): Error | undefined =>
-      subject.CN === peer.name ? undefined : new Error(`the certificate is for ${subject.CN}: expected ${peer.name}`);
+    const checkServerIdentity = (_host: string, certificate: tls.PeerCertificate): Error | undefined =>
+      mismatchOf(certificate, peer);
     const address = parseAddress(peer.address);
     const socket: net.Socket =
       secureContext === undefined
@@ -138,12 +139,20 @@ export class Transport {
   }
 
   /** Returns the sender of a greeting. Throws if it is not a node of the cluster. */
-  #identify(socket: net.Socket, { protocol, from, to }: any): NodeId {
+  #identify(socket: net.Socket, { protocol, clusterId, from, to }: any): NodeId {
     const { cluster, name } = this.#options;
     if (protocol !== PROTOCOL || to !== name)
       throw new Error(`got ${protocol} for ${to}: expected ${PROTOCOL} for ${name}`);
-    const proven = socket instanceof tls.TLSSocket ? socket.getPeerCertificate().subject.CN : from;
-    if (proven !== from) throw new Error(`the certificate is for ${proven}: expected ${from}`);
-    return nodeIdOf(cluster, from);
+    if (clusterId !== cluster.id) throw new Error(`${from} has the cluster id ${clusterId}: expected ${cluster.id}`);
+    const id = nodeIdOf(cluster, from);
+    const mismatch = socket instanceof tls.TLSSocket && mismatchOf(socket.getPeerCertificate(), cluster.nodes[id]!);
+    if (mismatch instanceof Error) throw mismatch;
+    return id;
   }
+}
+
+function mismatchOf({ subject }: tls.PeerCertificate, { name, role }: ClusterNode): Error | undefined {
+  if (subject.CN !== name) return new Error(`the certificate is for ${String(subject.CN)}: expected ${name}`);
+  if (subject.OU === role) return undefined;
+  return new Error(`the certificate of ${name} has the role ${String(subject.OU)}: expected ${role}`);
 }
