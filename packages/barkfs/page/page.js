@@ -21,22 +21,20 @@ function showHealth(className, textContent) {
   if (find('#health').textContent !== textContent) Object.assign(find('#health'), { className, textContent });
 }
 
-function healthOf({ nodes, leader }) {
-  if (leader === null) return ['bad', 'No master leads.'];
-  if (leader.counts.unavailable > 0) return ['bad', 'Some chunks have no reachable replica.'];
-  const problems = nodes.filter(({ isUp }) => !isUp).map(({ name }) => `${name} is down.`);
-  if (leader.counts.underReplicated > 0) problems.push('Some chunks miss replicas.');
-  return problems.length > 0
-    ? ['warning', problems.join(' ')]
-    : ['good', 'All servers run. No chunk misses a replica.'];
+function healthOf({ problems }) {
+  if (problems.length === 0) return ['good', 'All servers run. No chunk misses a replica.'];
+  return [problems[0].severity, problems.map(({ text }) => text).join(' ')];
 }
 
 function stateOf(node, id, leader) {
   if (!node.isUp) return ['bad', 'down', 'no reply'];
+  if (node.isRetired) return ['bad', 'retired', 'has lost its disk'];
   if (node.role === 'gateway') return ['good', 'up', `operations in progress: ${node.operations}`];
   if (node.role === 'master')
     return ['good', node.name === leader?.name ? 'leader' : 'follower', `term ${node.term}, entry ${node.applied}`];
-  const stored = `${node.replicas} replicas, ${(node.bytes / 1e6).toFixed(1)} MB`;
+  const stored = `${node.replicas} replicas, ${(node.bytes / 1e6).toFixed(1)} MB, ${(node.freeBytes / 1e9).toFixed(1)} GB free`;
+  if (node.isFull) return ['bad', 'full', stored];
+  if (node.corrupt + node.checksumFailures > 0) return ['warning', 'damaged', stored];
   return leader?.registered.includes(id) ? ['good', 'up', stored] : ['warning', 'not registered', stored];
 }
 

@@ -27,7 +27,8 @@ export interface Connection {
 export interface RemoteEntry {
   readonly path: string;
   readonly kind: 'file' | 'directory';
-  readonly size: number;
+  /** Undefined for a file if no good replica of its last chunk replies. */
+  readonly size: number | undefined;
   /** Directories have no time. */
   readonly modified: Date | undefined;
 }
@@ -102,10 +103,12 @@ export class BarkfsClient {
     const xml = parseXml(await text(await this.#request('PROPFIND', remote, { depth })));
     return elementsIn(xml, 'response').map((entry) => {
       const modified = textIn(entry, 'getlastmodified');
+      const isDirectory = elementsIn(entry, 'collection').length > 0;
+      const size = isDirectory ? '0' : textIn(entry, 'getcontentlength');
       return {
         path: pathOfUrl(textIn(entry, 'href')!),
-        kind: elementsIn(entry, 'collection').length > 0 ? 'directory' : 'file',
-        size: Number(textIn(entry, 'getcontentlength') ?? 0),
+        kind: isDirectory ? 'directory' : 'file',
+        size: size === undefined ? undefined : Number(size),
         modified: modified === undefined ? undefined : new Date(modified),
       };
     });

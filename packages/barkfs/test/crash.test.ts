@@ -60,4 +60,6 @@ test(`after kill -9 of some nodes and then of all, files are what the clients we
   for (const [position, { content, isAcknowledged }] of uploads.entries())
     expect(isAcknowledged ? [content] : [content, undefined]).toContain(found[position]);
   expect(output()).not.toContain('has failed');
+  for (const { name } of status!.nodes)
+    expect(fs.readFileSync(path.join(folder, name, 'log.jsonl'), 'utf8')).not.toContain('message-refused');
 });

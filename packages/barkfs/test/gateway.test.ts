@@ -7,14 +7,16 @@ import { PassThrough, Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BarkfsClient } from '../src/index.ts';
+import { elementsIn, parseXml } from '../src/webdav/xml.ts';
 import { BARKFS, CHUNK_BYTES, runBarkfs, startCluster, until, type TestCluster } from './test-cluster.ts';
 
 let cluster: TestCluster;
-beforeAll(async () => void (cluster = await startCluster(1, 1)));
+beforeAll(async () => void (cluster = await startCluster(1, 1, 2)));
 afterAll(() => cluster.stop());
 
 const barkfs = (...args: string[]): ReturnType<typeof runBarkfs> => runBarkfs(...args, '--dir', cluster.folder);
 const read = async (file: string): Promise<string> => text(await cluster.client.get(file));
+const countFiles = async (): Promise<number | undefined> => (await cluster.client.status()).leader?.counts.files;
 
 function request(line: string, headers: Record<string, string> = {}, body: string | null = null): Promise<Response> {
   const [method, target] = line.split(' ') as [string, string];
@@ -45,6 +47,16 @@ describe('commands', () => {
       expect(fs.readFileSync(path.join(copy, name), 'hex')).toBe(fs.readFileSync(path.join(source, name), 'hex'));
     expect((await barkfs('ls', 'tree')).output).toMatch(/0 B .* \.empty\n.* 007\n +sub\/\n +16\.4 kB/);
     expect((await barkfs('stat', '/tree/sub/large')).output).toContain('81921 bytes');
+  });
+
+  test('put skips a name that BarkFS cannot store, and copies the others', async () => {
+    const source = path.join(cluster.directory, 'odd');
+    fs.mkdirSync(source);
+    for (const name of ['a\nb', 'c']) fs.writeFileSync(path.join(source, name), '');
+    expect(await barkfs('put', source)).toEqual({
+      status: 0,
+      output: expect.stringMatching(/Skipped .*\nCopied 1 file/),
+    });
   });
 
   test('a snapshot keeps what is later replaced, moved and removed', async () => {
@@ -95,8 +107,78 @@ describe('WebDAV', () => {
     expect((await Promise.all(uploads)).sort()).toEqual([201, 412, 412, 412]);
   });
 
+  test.each(['MOVE', 'COPY'])(
+    'of several %s requests for a new name, through two gateways, one succeeds',
+    async (method) => {
+      const { nodes } = await cluster.client.status();
+      const gateways = nodes.flatMap(({ http }) =>
+        http === undefined ? [] : [new BarkfsClient({ ...cluster.client.connection, url: `http://${http}` })],
+      );
+      const sources = [0, 1, 2, 3].map((number) => `/${method}${number}`);
+      await Promise.all(sources.map((source, number) => gateways[number % 2]!.put(source, source)));
+      const statuses = await Promise.all(
+        sources.map((source, number) =>
+          gateways[number % 2]![method === 'MOVE' ? 'move' : 'snapshot'](source, `/${method}`).then(
+            () => 201,
+            ({ status }) => status,
+          ),
+        ),
+      );
+      expect(statuses.toSorted((left, right) => left - right)).toEqual([201, 412, 412, 412]);
+      expect(
+        await Promise.all(sources.map((source, number) => read(statuses[number] === 201 ? `/${method}` : source))),
+      ).toEqual(sources);
+    },
+  );
+
+  test('a file exists at all times while a copy replaces it', async () => {
+    await Promise.all([cluster.client.put('/original', 'new'), cluster.client.put('/replaced', 'old')]);
+    const copies = Promise.all([1, 2, 3].map(() => statusOf('COPY /original', { destination: '/replaced' })));
+    while (!Array.isArray(await Promise.race([copies, read('/replaced')])));
+    expect([await copies, await read('/replaced')]).toEqual([[204, 204, 204], 'new']);
+  });
+
+  test('dates are conditions, and a long suffix is the whole file', async () => {
+    await cluster.client.put('/dated', 'woof');
+    const tail = await request('GET /dated', { range: 'bytes=-999' });
+    expect([tail.status, await tail.text()]).toEqual([206, 'woof']);
+    const [before, modified] = ['Mon, 01 Jan 1990 00:00:00 GMT', tail.headers.get('last-modified')!];
+    expect(await statusOf('GET /dated', { 'if-modified-since': before })).toBe(200);
+    expect(await statusOf('GET /dated', { 'if-modified-since': modified })).toBe(304);
+    for (const method of ['GET', 'PUT', 'DELETE'])
+      expect(await statusOf(`${method} /dated`, { 'if-unmodified-since': before })).toBe(412);
+    expect(await statusOf('PUT /dated', { 'if-unmodified-since': modified })).toBe(204);
+    expect(await statusOf('GET /dated', { range: 'bytes=-999' })).toBe(200);
+  });
+
+  test.each(['http://other.example/x', '//other.example/x', 'ftp://127.0.0.1/x'])(
+    'the destination %s is on another server',
+    async (destination) => {
+      expect(await statusOf('COPY /a', { destination })).toBe(502);
+    },
+  );
+
+  test('a listing is complete if its reply has several pieces', async () => {
+    await cluster.client.mkdir('/wide');
+    await Promise.all(Array.from({ length: 12 }, (_, number) => cluster.client.mkdir(`/wide/${number}`)));
+    const body = `<propfind xmlns="DAV:"><prop><${'a'.repeat(7_000)}/></prop></propfind>`;
+    const reply = await (await request('PROPFIND /wide', { depth: '1' }, body)).text();
+    expect(elementsIn(parseXml(reply), 'response')).toHaveLength(13);
+  });
+
+  test('the error of an upload names its file', async () => {
+    let before: number | undefined;
+    await until(async () => (before = await countFiles()));
+    const body = new PassThrough();
+    body.write('woof');
+    const upload = cluster.client.put('/taken', () => body);
+    await until(async () => (await countFiles()) === before! + 1);
+    await cluster.client.mkdir('/taken');
+    body.end();
+    await expect(upload).rejects.toThrow(/^\/taken: it is a directory/);
+  });
+
   test('an upload that breaks off leaves the old file, and nothing else', async () => {
-    const countFiles = async (): Promise<number | undefined> => (await cluster.client.status()).leader?.counts.files;
     await cluster.client.put('/whole', 'old');
     let before: number | undefined;
     await until(async () => (before = await countFiles()));
@@ -128,6 +210,12 @@ describe('WebDAV', () => {
     ['DELETE /.barkfs', 403],
     ['PROPFIND /', 400, '<!DOCTYPE a [<!ENTITY b SYSTEM "file:///etc/passwd">]><a>&b;</a>'],
     ['PROPFIND /', 413, ' '.repeat(20_000)],
+    ['PROPFIND /', 413, `<propfind xmlns="DAV:"><prop>${'<a/>'.repeat(2_000)}</prop></propfind>`],
+    [
+      'PROPFIND /',
+      413,
+      `<D:propfind xmlns:D="DAV:" xmlns="${'u'.repeat(8_000)}"><D:prop><a/><b/></D:prop></D:propfind>`,
+    ],
   ])('%s gets status %i', async (line, status, body) => {
     expect(await statusOf(line, { depth: '0' }, body)).toBe(status);
   });
@@ -151,6 +239,19 @@ describe('tokens', () => {
     expect(await statusOf('GET /.barkfs/status', { authorization })).toBe(403);
     await barkfs('token', 'revoke', 'reader');
     expect(await statusOf('PROPFIND /', { authorization, depth: '1' })).toBe(401);
+  });
+
+  test('an upload fails if its token is revoked before it ends', async () => {
+    const late = new BarkfsClient({ ...cluster.client.connection, token: await addToken('late --allow write') });
+    let before: number | undefined;
+    await until(async () => (before = await countFiles()));
+    const body = new PassThrough();
+    body.write('woof');
+    const upload = late.put('/late', () => body);
+    await until(async () => (await countFiles()) === before! + 1);
+    await barkfs('token', 'revoke', 'late');
+    body.end();
+    await expect(upload).rejects.toThrow('expected a valid token');
   });
 
   test('a token is limited to its directory and its size', async () => {

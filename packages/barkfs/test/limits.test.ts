@@ -1,9 +1,13 @@
+import net from 'node:net';
 import { expect, test } from 'vitest';
 import { ByteWindow } from '../src/gateway/byte-window.ts';
+import { Connections } from '../src/gateway/connections.ts';
 import { FileSystem, type FileEntry } from '../src/gateway/file-system.ts';
+import { HttpError } from '../src/gateway/http-error.ts';
 import type { RunOperation } from '../src/gateway/operations.ts';
 import { MAX_REQUESTS_IN_PROGRESS, RequestLimits } from '../src/gateway/request-limits.ts';
 
+const options = { chunkBytes: 16, operationTimeoutMicros: 60e6 };
 const grant = { name: 'a', permissions: [], path: '/' };
 
 test('a token saves up the requests of at most one second', () => {
@@ -36,9 +40,59 @@ test('a write waits until earlier ones have left the window, even by failing', a
 test('a download reads only a few pieces ahead, and fails if the file is replaced', async () => {
   let reads = 0;
   const run = async (): Promise<unknown> => ({ fileId: (reads += 1), data: 'woof' });
-  const pieces = new FileSystem(run as RunOperation, 'g1', 16).read({ path: '/a', fileId: 1 } as FileEntry, 0, 2e9);
+  const pieces = new FileSystem(run as RunOperation, 'g1', options).read(
+    { path: '/a', fileId: 1 } as FileEntry,
+    0,
+    2e9,
+  );
   await pieces.next();
   await new Promise(setImmediate);
   expect(reads).toBe(4);
   await expect(pieces.next()).rejects.toThrow('has changed during the download');
+});
+
+test('each entry of a copied tree delays the next copy, also if both were admitted together', async () => {
+  const limits = new RequestLimits();
+  const copy = (atMillis: number): Promise<void> =>
+    limits.copyTree(
+      { ...grant, requestsPerSecond: 50 },
+      () => atMillis,
+      async () => 500,
+    );
+  await expect(Promise.all([copy(0), copy(0)])).rejects.toMatchObject({
+    status: 429,
+    headers: { 'retry-after': '10' },
+  });
+  await expect(copy(10_000)).resolves.toBeUndefined();
+});
+
+test('a new connection displaces one without a token, then an idle one, and never a request', () => {
+  const connections = new Connections(3);
+  let remotePort = 0;
+  const connect = (): net.Socket => {
+    const socket = Object.defineProperty(new net.Socket(), 'remotePort', { value: (remotePort += 1) });
+    connections.add(socket);
+    return socket;
+  };
+  const [busy, idle, anonymous] = [connect(), connect(), connect()];
+  connections.protect(busy);
+  connections.protect(idle)();
+  connections.protect(connect());
+  expect([idle.destroyed, anonymous.destroyed]).toEqual([false, true]);
+  connections.protect(connect());
+  expect([idle.destroyed, connect().destroyed, busy.destroyed]).toEqual([true, true, false]);
+});
+
+test('a listing has the files without a good replica, and does not wait long for each', async () => {
+  const names = Array.from({ length: 100 }, (_, number) => String(number));
+  const timeouts: number[] = [];
+  const run = async ({ f, withoutSize, timeoutMicros }: any): Promise<unknown> => {
+    if (f === 'list') return { names };
+    if (withoutSize === true) return { kind: 'file', size: 0 };
+    timeouts.push(timeoutMicros);
+    throw new HttpError(503, 'the cluster does not reply');
+  };
+  const entries = await new FileSystem(run as RunOperation, 'g1', options).list('/');
+  expect(entries).toEqual(names.map((name) => ({ kind: 'file', path: `/${name}`, size: undefined })));
+  expect([timeouts[0], timeouts.at(-1)]).toEqual([10e6, 0.5e6]);
 });

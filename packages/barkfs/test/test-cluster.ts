@@ -23,15 +23,21 @@ export interface TestCluster {
   stop(): Promise<void>;
 }
 
-export async function startCluster(masters: number, chunkServers: number): Promise<TestCluster> {
+export async function startCluster(
+  masters: number,
+  chunkServers: number,
+  gateways = 1,
+  prepare?: (folder: string) => void,
+): Promise<TestCluster> {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barkfs-test-'));
   const folder = path.join(directory, 'cluster');
   const local = (count: number): string[] => Array.from({ length: count }, () => '127.0.0.1');
   await createCluster(folder, {
-    hosts: { master: local(masters), chunkserver: local(chunkServers), gateway: local(1) },
+    hosts: { master: local(masters), chunkserver: local(chunkServers), gateway: local(gateways) },
     port: await freePorts(),
     options: { chunkBytes: CHUNK_BYTES, checksumBlockBytes: 1_024, operationTimeoutMicros: 250e6 },
   });
+  prepare?.(folder);
   const up = spawn(process.execPath, [BARKFS, 'up', '--dir', folder, '--restart-after', '1']);
   const ended = once(up, 'exit');
   let output = '';

@@ -12,7 +12,8 @@ import { nodeIdOf, SetupError, MILLISECOND, SECOND, type NodeOptions } from 'bar
 import type { AnyProgram } from 'barksim/nodes';
 import { DEFAULT_RAFT_OPTIONS } from 'barksim/raft';
 import { readCredentials, type BarkfsCluster, type Role } from './cluster-folder.ts';
-import { STATUS_OF_ROLE } from './status.ts';
+import { messageFilterOf } from './message-filter.ts';
+import { statusOfNode, WARNINGS } from './status.ts';
 
 const MIB = 2 ** 20;
 
@@ -58,6 +59,8 @@ export function nodeOptionsOf(
 ): NodeOptions {
   const { role } = cluster.nodes[nodeIdOf(cluster, name)]!;
   const options = masterOptionsOf(cluster);
+  const { chunkBytes, checksumBlockBytes } = options.barkfs;
+  const directory = path.join(folder, name, 'disk');
   const recording = {
     directory: path.join(folder, 'recording'),
     scenario: 'barkfs/recorded',
@@ -69,9 +72,12 @@ export function nodeOptionsOf(
     name,
     program: { master: programs.master, chunkserver: programs.chunkServer, gateway: gatewayProgram }[role],
     options: role === 'master' ? options : options.barkfs,
-    directory: path.join(folder, name, 'disk'),
+    directory,
+    layout: { chunkBytes, checksumBlockBytes },
+    refusalOf: messageFilterOf(cluster, role, chunkBytes),
+    warnings: WARNINGS,
     credentials: cluster.tls === false ? undefined : readCredentials(folder, name),
-    status: STATUS_OF_ROLE[role],
+    status: statusOfNode(role, directory),
     recording: cluster.record === true ? recording : undefined,
   };
 }

@@ -1,11 +1,21 @@
 /** The reports of nodes for the status page. */
+import fs from 'node:fs';
 import type { Micros, NodeId } from 'barksim';
 import type { ChunkServerState, GatewayState, LeadingState, MasterMetadata, MasterState } from 'barksim/barkfs';
-import type { RealNode } from 'barksim/host';
-import type { BarkfsCluster, BarkfsNode } from './cluster-folder.ts';
+import type { NodeOptions, RealNode } from 'barksim/host';
+import type { BarkfsCluster, BarkfsNode, Role } from './cluster-folder.ts';
 
 const MAX_LISTED_CHUNKS = 50;
 const REPLY_MILLIS = 700;
+const CHECKSUM_FAILURE = 'barkfs/checksum-failure-caught';
+
+/** The events of the programs that go to the log. */
+export const WARNINGS = {
+  [CHECKSUM_FAILURE]: 'a replica is corrupt: its checksum does not match. Check this disk',
+  'barkfs/corrupt-replica-reported': 'a chunk server has a corrupt replica',
+  'barkfs/disk-full': 'a write has failed, because the disk is full',
+  'raft/retired-without-disk': 'this master has lost its disk. It is retired, and does not count toward a majority',
+};
 
 export interface ChunkStatus {
   readonly handle: number;
@@ -31,29 +41,64 @@ export interface NodeStatus {
   readonly term?: number;
   readonly applied?: number;
   readonly leading?: LeaderStatus | undefined;
+  /** The master has lost its disk, and ignores all messages. */
+  readonly isRetired?: boolean;
+  readonly freeBytes?: number;
+  /** A write has just failed for lack of space, or the disk has no room for a chunk. */
+  readonly isFull?: boolean;
+  /** Replicas that are known to be corrupt, and not replaced yet. */
+  readonly corrupt?: number;
+  /** Since the boot of the node. */
+  readonly checksumFailures?: number;
   readonly replicas?: number;
   readonly bytes?: number;
   readonly operations?: number;
+}
+
+export interface Problem {
+  /** `bad`: some operations fail. `warning`: the cluster has less redundancy than it should. */
+  readonly severity: 'bad' | 'warning';
+  readonly text: string;
 }
 
 export interface ClusterStatus {
   /** By node id. */
   readonly nodes: readonly (BarkfsNode & Omit<NodeStatus, 'leading'> & { readonly isUp: boolean })[];
   readonly leader: (LeaderStatus & { readonly name: string }) | null;
+  /** Empty if the cluster is healthy. The worst come first. */
+  readonly problems: readonly Problem[];
 }
 
-export const STATUS_OF_ROLE = {
-  master: ({ currentTerm, lastApplied, leading, machine }: MasterState, now: Micros): NodeStatus => ({
+/** Returns the function with which a node reports its `NodeStatus`. */
+export function statusOfNode(role: Role, directory: string): NonNullable<NodeOptions['status']> {
+  return (state, now, warned): NodeStatus => {
+    if (role === 'gateway') return { operations: (state as GatewayState).recorded.size };
+    const { bavail, bsize } = fs.statfsSync(directory);
+    const freeBytes = bavail * bsize;
+    if (role === 'master') return { ...masterStatus(state, now), freeBytes };
+    return { ...chunkServerStatus(state, now, freeBytes), checksumFailures: warned.get(CHECKSUM_FAILURE) ?? 0 };
+  };
+}
+
+function masterStatus({ currentTerm, lastApplied, isRetired, leading, machine }: MasterState, now: Micros): NodeStatus {
+  return {
     term: currentTerm,
     applied: lastApplied,
+    isRetired,
     leading: leading === null ? undefined : leaderStatus(leading, machine, now),
-  }),
-  chunkserver: ({ replicas }: ChunkServerState): NodeStatus => ({
-    replicas: replicas.size,
-    bytes: [...replicas.values()].reduce((sum, { length }) => sum + length, 0),
-  }),
-  gateway: ({ recorded }: GatewayState): NodeStatus => ({ operations: recorded.size }),
-};
+  };
+}
+
+function chunkServerStatus(state: ChunkServerState, now: Micros, freeBytes: number): NodeStatus {
+  const replicas = [...state.replicas.values()];
+  return {
+    replicas: replicas.length,
+    bytes: replicas.reduce((sum, { length }) => sum + length, 0),
+    corrupt: replicas.filter(({ corrupt }) => corrupt).length,
+    freeBytes,
+    isFull: state.fullUntil > now || freeBytes < state.options.chunkBytes,
+  };
+}
 
 function leaderStatus(leading: LeadingState, metadata: MasterMetadata, now: Micros): LeaderStatus {
   const paths = new Map<number, string>();
@@ -107,12 +152,33 @@ export async function clusterStatus(asker: RealNode, cluster: BarkfsCluster): Pr
     }
     return { ...node, ...status, isUp: replies[id] !== undefined };
   });
-  return { nodes, leader };
+  return { nodes, leader, problems: problemsOf({ nodes, leader }) };
 }
 
-/** Whether all nodes run, and the leader knows all chunk servers. */
-export function isComplete({ nodes, leader }: ClusterStatus): boolean {
+export function problemsOf({ nodes, leader }: Omit<ClusterStatus, 'problems'>): Problem[] {
+  const problems: Problem[] = [];
+  const add = (applies: boolean | undefined, severity: Problem['severity'], text: string): void => {
+    if (applies === true) problems.push({ severity, text });
+  };
+  const { unavailable = 0, underReplicated = 0 } = leader?.counts ?? {};
+  add(leader === null, 'bad', 'No master leads. A majority of the masters must run, and have their disks.');
+  add(unavailable > 0, 'bad', 'Some chunks have no good replica on a reachable server.');
+  for (const [id, { name, role, isUp, isRetired, isFull, corrupt = 0, checksumFailures = 0 }] of nodes.entries()) {
+    const isUnknown = role === 'chunkserver' && leader?.registered.includes(id) === false;
+    add(!isUp, 'warning', `${name} is down.`);
+    add(isUp && isUnknown, 'warning', `${name} is not registered with the leader.`);
+    add(isRetired, 'warning', `${name} has lost its disk, and is retired.`);
+    add(isFull, 'warning', `The disk of ${name} is full.`);
+    add(corrupt + checksumFailures > 0, 'warning', `${name} has found corrupt data since its start.`);
+  }
+  add(underReplicated > 0, 'warning', 'Some chunks miss replicas.');
+  return problems;
+}
+
+/** Whether all nodes run, and the leader knows all chunk servers, except for the nodes that are named. */
+export function isComplete({ nodes, leader }: ClusterStatus, except: readonly string[] = []): boolean {
   return nodes.every(
-    ({ isUp, role }, id) => isUp && (role !== 'chunkserver' || leader?.registered.includes(id) === true),
+    ({ name, isUp, role }, id) =>
+      except.includes(name) || (isUp && (role !== 'chunkserver' || leader?.registered.includes(id) === true)),
   );
 }

@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import type { Argv } from 'yargs';
 import { BarkfsClient, connectionTo, type RemoteEntry } from '../client.ts';
 import type { ClusterStatus } from '../cluster/status.ts';
-import { ignoring } from '../gateway/http-error.ts';
+import { HttpError, ignoring } from '../gateway/http-error.ts';
 import { formatBytes } from './quantities.ts';
 import { download, pathInside, upload } from './transfers.ts';
 
@@ -68,9 +68,14 @@ const COMMANDS: readonly FileCommand[] = [
   },
   {
     usage: 'status',
-    summary: 'Show the servers and the health of the chunks',
+    summary: 'Show the servers and the health of the chunks. Fails if there is a problem',
     flags: JSON_FLAG,
-    run: async (client, { json }) => print(await client.status(), json, describeStatus),
+    async run(client, { json }) {
+      const status = await client.status();
+      print(status, json, describeStatus);
+      const { problems } = status;
+      if (problems.length > 0) throw new HttpError(503, problems.map(({ text }) => text).join(' '));
+    },
   },
 ];
 
@@ -109,22 +114,41 @@ function timeOf({ modified }: RemoteEntry): string {
 }
 
 function lineOf(entry: RemoteEntry): string {
-  const [size, slash] = entry.kind === 'file' ? [formatBytes(entry.size), ''] : ['', '/'];
+  const [size, slash] =
+    entry.kind === 'file' ? [entry.size === undefined ? '?' : formatBytes(entry.size), ''] : ['', '/'];
   return `${size.padStart(9)}  ${timeOf(entry).padEnd(20)}  ${posix.basename(entry.path)}${slash}`;
 }
 
 function describeEntry(entry: RemoteEntry): string[] {
-  const details = entry.kind === 'file' ? [`size      ${entry.size} bytes`, `modified  ${timeOf(entry)}`] : [];
+  const size = entry.size === undefined ? 'unknown: no good replica replies' : `${entry.size} bytes`;
+  const details = entry.kind === 'file' ? [`size      ${size}`, `modified  ${timeOf(entry)}`] : [];
   return [`path      ${entry.path}`, `kind      ${entry.kind}`, ...details];
 }
 
+function stateOf({
+  isUp,
+  isRetired,
+  isFull,
+  corrupt = 0,
+  checksumFailures = 0,
+}: ClusterStatus['nodes'][number]): string {
+  if (!isUp) return 'down';
+  if (isRetired === true) return 'retired';
+  if (isFull === true) return 'full';
+  return corrupt + checksumFailures > 0 ? 'damaged' : 'up';
+}
+
 function describeStatus({ nodes, leader }: ClusterStatus): string[] {
-  const lines = nodes.map(({ name, role, address, isUp, replicas, bytes = 0 }) => {
-    const state = name === leader?.name ? 'leader' : isUp ? 'up' : 'down';
-    const stored = replicas === undefined ? '' : `replicas: ${replicas} (${formatBytes(bytes)})`;
+  const lines = nodes.map((node) => {
+    const { name, role, address, replicas, bytes = 0, freeBytes = 0, corrupt = 0 } = node;
+    const state = name === leader?.name ? 'leader' : stateOf(node);
+    const stored =
+      replicas === undefined
+        ? ''
+        : `replicas: ${replicas} (${formatBytes(bytes)}), corrupt: ${corrupt}, free: ${formatBytes(freeBytes)}`;
     return `${name.padEnd(5)} ${role.padEnd(12)} ${address}  ${state.padEnd(7)} ${stored}`.trimEnd();
   });
-  if (leader === null) return [...lines, '', 'No master leads. A majority of the masters must run.'];
+  if (leader === null) return lines;
   const { files, chunks, underReplicated, unavailable } = leader.counts;
   return [
     ...lines,

@@ -1,4 +1,5 @@
 /** `barkfs put` and `barkfs get`: copy a file or a folder, with a progress bar if it takes long. */
+import { isUtf8 } from 'node:buffer';
 import fs from 'node:fs';
 import path from 'node:path';
 import { Readable } from 'node:stream';
@@ -7,6 +8,7 @@ import { SetupError } from 'barksim/host';
 import progress from 'cli-progress';
 import type { BarkfsClient, RemoteEntry } from '../client.ts';
 import { ignoring } from '../gateway/http-error.ts';
+import { isValidName } from '../gateway/paths.ts';
 import { mapInParallel } from '../in-parallel.ts';
 import { formatBytes } from './quantities.ts';
 
@@ -29,8 +31,12 @@ export async function upload(client: BarkfsClient, source: string, target: strin
     if (stats.isFile()) return void transfers.push({ local, remote, size: stats.size });
     if (!stats.isDirectory()) return console.error(`Skipped ${local}: BarkFS only has files and directories.`);
     await client.mkdir(remote).catch(ignoring(405));
-    for (const name of fs.readdirSync(local))
-      await add(path.join(local, name), `${remote}/${name}`, fs.lstatSync(path.join(local, name)));
+    for (const bytes of fs.readdirSync(local, 'buffer')) {
+      const name = bytes.toString();
+      const child = path.join(local, name);
+      if (isUtf8(bytes) && isValidName(name)) await add(child, `${remote}/${name}`, fs.lstatSync(child));
+      else console.error(`Skipped ${JSON.stringify(child)}: names in BarkFS are UTF-8 without control characters.`);
+    }
   }
   const remote = await pathInside(client, target, path.basename(path.resolve(source)));
   await add(source, remote, fs.statSync(source));
@@ -55,7 +61,7 @@ export async function download(client: BarkfsClient, source: string, target: str
     return pipeline(await client.get(source), process.stdout);
   }
   const transfers: Transfer[] = [];
-  async function add({ kind, size, path: remote }: RemoteEntry, local: string): Promise<void> {
+  async function add({ kind, size = 0, path: remote }: RemoteEntry, local: string): Promise<void> {
     if (kind === 'file') return void transfers.push({ local, remote, size });
     fs.mkdirSync(local, { recursive: true });
     for (const entry of await client.list(remote)) await add(entry, path.join(local, path.basename(entry.path)));

@@ -34,12 +34,22 @@ export async function up(folder: string, layout: LocalLayout, restartMillis: num
   setMaxListeners(0, signal);
   for (const name of ['SIGINT', 'SIGTERM']) process.once(name, () => stop.abort());
   console.log(`Starting the cluster in ${folder} ...`);
-  const nodes = cluster.nodes.map((node) => superviseNode(node, { folder, restartMillis, signal, say: console.log }));
+  /** The nodes that cannot start. The cluster continues without them, if it can. */
+  const failed: string[] = [];
+  const nodes = cluster.nodes.map((node) =>
+    superviseNode(node, { folder, restartMillis, signal, say: console.log }).catch((error: Error) => {
+      if (signal.aborted) return;
+      failed.push(node.name);
+      if (!canServeWithout(cluster, failed)) throw error;
+      console.error(error.message);
+    }),
+  );
+  const allEnded = Promise.all(nodes);
   try {
-    await Promise.race([...nodes, untilReady(client, signal)]);
-    if (!signal.aborted) console.log(instructions(folder, cluster, client.connection));
-    // The cluster continues without a node that cannot start again.
-    await Promise.all(nodes.map((node) => node.catch(({ message }: Error) => console.error(message))));
+    await Promise.race([allEnded, untilReady(client, cluster, failed, signal)]);
+    const running = { ...cluster, nodes: cluster.nodes.filter(({ name }) => !failed.includes(name)) };
+    if (!signal.aborted) console.log(instructions(folder, running, client.connection));
+    await allEnded;
   } finally {
     stop.abort();
     await Promise.allSettled(nodes);
@@ -78,11 +88,32 @@ async function checkAddress(address: string): Promise<void> {
   server.close();
 }
 
-async function untilReady(client: BarkfsClient, signal: AbortSignal): Promise<void> {
+/** Whether the first gateway, a chunk server and a majority of the masters are left. */
+function canServeWithout(cluster: BarkfsCluster, names: readonly string[]): boolean {
+  const left = { ...cluster, nodes: cluster.nodes.filter(({ name }) => !names.includes(name)) };
+  return (
+    left.nodes.includes(cluster.nodes.find(({ role }) => role === 'gateway')!) &&
+    countOf(left, 'chunkserver') > 0 &&
+    2 * countOf(left, 'master') > countOf(cluster, 'master')
+  );
+}
+
+async function untilReady(
+  client: BarkfsClient,
+  cluster: BarkfsCluster,
+  failed: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
   const poll = async (): Promise<void> => {
     for (; !signal.aborted; await sleep(100)) {
       const status = await client.status().catch(ignoring(503));
-      if (status !== undefined && isComplete(status)) return;
+      if (status === undefined) continue;
+      const retired = status.nodes.filter(({ isRetired }) => isRetired === true).map(({ name }) => name);
+      if (retired.length > 0 && !canServeWithout(cluster, [...failed, ...retired]))
+        throw new SetupError(`the disk of ${retired.join(' and ')} is lost: expected a majority of masters with disks`);
+      if (!isComplete(status, failed)) continue;
+      for (const name of retired) console.error(`${name} has lost its disk, and is retired.`);
+      return;
     }
   };
   // The administrator's token may be revoked.
@@ -95,6 +126,7 @@ function countOf({ nodes }: BarkfsCluster, role: Role): number {
 
 function instructions(folder: string, cluster: BarkfsCluster, { url, token }: Connection): string {
   const option = folder === DEFAULT_FOLDER ? '' : ` --dir ${folder}`;
+  const victim = cluster.nodes.find(({ role }) => role === 'chunkserver')!.name;
   const replay =
     cluster.record === true ? `\n  Replay it     npx barksim replay ${path.join(folder, 'recording')}` : '';
   return `BarkFS is up: ${cluster.nodes.map(({ name }) => name).join(', ')}.
@@ -104,7 +136,7 @@ function instructions(folder: string, cluster: BarkfsCluster, { url, token }: Co
   Mount it      WebDAV at ${url}/
                 with any user name and the password ${token}
   Watch it      ${url}${OWN_DIRECTORY}/#${token}
-  Break it      kill -9 $(cat ${path.join(folder, 'cs1', 'pid')})${replay}
+  Break it      kill -9 $(cat ${path.join(folder, victim, 'pid')})${replay}
 
 Ctrl-C stops the cluster.`;
 }

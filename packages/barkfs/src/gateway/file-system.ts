@@ -1,21 +1,29 @@
 /** Whole files and trees, made of the operations of BarkFS. Data moves in pieces, so memory does not grow with a file. */
 import { randomUUID } from 'node:crypto';
 import { posix } from 'node:path';
-import type { ListResult, ReadResult, StatResult } from 'barksim/barkfs';
+import type { BarkfsOptions, ListResult, ReadResult, StatResult } from 'barksim/barkfs';
 import { payloadBytes } from 'barksim/nodes';
 import { inParallel, mapInParallel } from '../in-parallel.ts';
 import { ByteWindow } from './byte-window.ts';
 import { HttpError, ignoring } from './http-error.ts';
 import type { RunOperation } from './operations.ts';
 import { isReserved, OWN_DIRECTORY } from './paths.ts';
+import { Turns } from './turns.ts';
 
 const MAX_PIECE_BYTES = 2 ** 20;
 const PARALLEL_PIECES = 4;
 const MAX_WRITE_BYTES_IN_FLIGHT = 8 * MAX_PIECE_BYTES;
+const OWN_PATH = new RegExp(`^${OWN_DIRECTORY}\\b[^:]*`);
 const PARALLEL_ENTRIES = 32;
+/** The part of the timeout of operations for which a listing waits for a size: 10 s, enough for an election and a lease. */
+const SIZE_TIMEOUT_SHARE = 1 / 6;
+/** The timeout once a size of the listing is unknown, so that many damaged files do not add up. */
+const SHORT_SIZE_TIMEOUT_MICROS = 0.5e6;
 
-export type Entry = StatResult & { readonly path: string };
-export type FileEntry = Extract<Entry, { kind: 'file' }>;
+type SizedEntry = StatResult & { readonly path: string };
+export type FileEntry = Extract<SizedEntry, { kind: 'file' }>;
+/** Only chunk servers know the size of a file. */
+export type Entry = Exclude<SizedEntry, FileEntry> | (Omit<FileEntry, 'size'> & { readonly size: number | undefined });
 
 export interface FileStart {
   readonly fileId: number;
@@ -25,38 +33,59 @@ export interface FileStart {
 
 export class FileSystem {
   readonly run: RunOperation;
+  /** Orders the requests of this gateway that check a path and then replace it. */
+  readonly turns = new Turns();
   readonly #pieceBytes: number;
+  readonly #sizeTimeoutMicros: number;
   readonly #uploads: string;
   readonly #writes = new ByteWindow(MAX_WRITE_BYTES_IN_FLIGHT);
-  /** The last upload that waits to get each path. */
-  readonly #renames = new Map<string, Promise<unknown>>();
   #prepared: Promise<void> | undefined;
 
-  constructor(run: RunOperation, gateway: string, chunkBytes: number) {
+  constructor(
+    run: RunOperation,
+    gateway: string,
+    { chunkBytes, operationTimeoutMicros }: Pick<BarkfsOptions, 'chunkBytes' | 'operationTimeoutMicros'>,
+  ) {
+    this.#sizeTimeoutMicros = Math.ceil(operationTimeoutMicros * SIZE_TIMEOUT_SHARE);
     this.run = run;
     // The pieces in flight span at most two chunks, because a write must not skip one.
     this.#pieceBytes = Math.min(MAX_PIECE_BYTES, Math.floor(chunkBytes / PARALLEL_PIECES));
     this.#uploads = `${OWN_DIRECTORY}/${gateway}`;
   }
 
-  async stat(path: string): Promise<Entry> {
+  async stat(path: string): Promise<SizedEntry> {
     return { ...(await this.run<StatResult>({ f: 'stat', path })), path };
   }
 
-  /** Like `stat`, but the path may not exist. */
-  find(path: string): Promise<Entry | undefined> {
-    return this.stat(path).catch(ignoring(404));
+  /** Like `stat`, but without the size. It needs no chunk server, so it also works for a file whose replicas are lost. */
+  async lookUp(path: string): Promise<Entry> {
+    const result = await this.run<StatResult>({ f: 'stat', path, withoutSize: true });
+    return result.kind === 'file' ? { ...result, path, size: undefined } : { ...result, path };
   }
 
-  /** Unlike `find`, this needs no chunk server. A file whose replicas are lost can therefore be replaced. */
+  /** Like `lookUp`, but the path may not exist. */
+  find(path: string): Promise<Entry | undefined> {
+    return this.lookUp(path).catch(ignoring(404));
+  }
+
   async kindOf(path: string): Promise<Entry['kind'] | undefined> {
-    const listed = this.run({ f: 'list', path }).catch(ignoring(409));
-    return listed.then((names) => (names === undefined ? 'file' : 'directory'), ignoring(404));
+    return (await this.find(path))?.kind;
+  }
+
+  /** Like `stat`, but leaves out a size that no chunk server tells in time. */
+  async describe(path: string, timeoutMicros = this.#sizeTimeoutMicros): Promise<Entry> {
+    const result = await this.run<StatResult>({ f: 'stat', path, timeoutMicros }).catch(ignoring(500, 503));
+    return result === undefined ? this.lookUp(path) : { ...result, path };
   }
 
   async list(path: string): Promise<Entry[]> {
     const paths = (await this.#pathsIn(path)).filter((child) => !isReserved(child));
-    const entries = await mapInParallel(paths, PARALLEL_ENTRIES, (child) => this.find(child));
+    let timeoutMicros = this.#sizeTimeoutMicros;
+    const entries = await mapInParallel(paths, PARALLEL_ENTRIES, async (child) => {
+      const entry = await this.describe(child, timeoutMicros).catch(ignoring(404));
+      if (entry?.kind === 'file' && entry.size === undefined) timeoutMicros = SHORT_SIZE_TIMEOUT_MICROS;
+      return entry;
+    });
     return entries.filter((entry) => entry !== undefined);
   }
 
@@ -82,30 +111,33 @@ export class FileSystem {
     });
   }
 
-  /**
-   * Writes a temporary file and renames it, so readers never see a part of a file. `check` may refuse the rename. No other
-   * upload of this gateway comes between the two.
-   */
-  async upload(source: AsyncIterable<Buffer>, to: string, check: () => Promise<void>): Promise<void> {
-    await (this.#prepared ??= this.#prepareUploads());
-    const path = `${this.#uploads}/${randomUUID().slice(-12)}`;
-    try {
-      await this.run({ f: 'create', path });
-      await mapInParallel(piecesOf(source, this.#pieceBytes), PARALLEL_PIECES, (piece) =>
-        this.#writes.use(piece.data.length, () => this.run({ f: 'write', path, ...piece })),
-      );
-      await this.#inTurn(to, () => check().then(() => this.run({ f: 'rename', path, to })));
-    } catch (error) {
-      // If this fails too, the gateway removes the file after its next start.
-      await this.run({ f: 'delete', path }).catch(() => undefined);
-      throw error;
-    }
+  /** Creates a file. */
+  async write(path: string, source: AsyncIterable<Buffer>): Promise<void> {
+    await this.run({ f: 'create', path });
+    await mapInParallel(piecesOf(source, this.#pieceBytes), PARALLEL_PIECES, (piece) =>
+      this.#writes.use(piece.data.length, () => this.run({ f: 'write', path, ...piece })),
+    );
   }
 
-  async #inTurn(path: string, work: () => Promise<unknown>): Promise<void> {
-    const turn = this.#renames.get(path)?.then(work, work) ?? work();
-    this.#renames.set(path, turn);
-    await turn.finally(() => this.#renames.get(path) === turn && this.#renames.delete(path));
+  /**
+   * Gives `work` a temporary path to fill and to rename to `to`, so readers never see a part of the result. After an
+   * error, removes what is at this path. Errors name `to` instead.
+   */
+  async withTemporary(to: string, work: (path: string) => Promise<unknown>): Promise<void> {
+    const path = `${this.#uploads}/${randomUUID().slice(-12)}`;
+    try {
+      await (this.#prepared ??= this.#prepareUploads());
+      await work(path);
+    } catch (error) {
+      // If this fails too, the gateway removes the file after its next start.
+      if (this.#prepared !== undefined) await this.remove(path).catch(() => undefined);
+      if (!(error instanceof HttpError)) throw error;
+      throw new HttpError(
+        error.status,
+        error.message.replace(OWN_PATH, () => to),
+        error.headers,
+      );
+    }
   }
 
   /** Removes a file, or a directory with its contents. */

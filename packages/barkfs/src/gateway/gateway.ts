@@ -5,18 +5,20 @@
 import fs from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
+import type { Socket } from 'node:net';
 import { inspect } from 'node:util';
 import { isLoopback, listen, type NodeOptions, type RealNode } from 'barksim/host';
 import { readCredentials, type BarkfsCluster } from '../cluster/cluster-folder.ts';
 import { clusterStatus } from '../cluster/status.ts';
 import { Locks } from '../webdav/locks.ts';
 import { serveWebdav } from '../webdav/methods.ts';
+import { Connections } from './connections.ts';
 import { FileSystem } from './file-system.ts';
 import { HttpError } from './http-error.ts';
 import { startClientNode } from './operations.ts';
 import { OWN_DIRECTORY, pathOfUrl } from './paths.ts';
 import { RequestLimits } from './request-limits.ts';
-import { authorize, TokenFile } from './tokens.ts';
+import { authorize, TokenFile, type Grant } from './tokens.ts';
 
 const MAX_CONNECTIONS = 1_024;
 const IDLE_MILLIS = 300_000;
@@ -41,8 +43,9 @@ export async function startGateway(folder: string, options: NodeOptions, address
     ? http.createServer(TIMEOUTS)
     : https.createServer({ ...TIMEOUTS, ...readCredentials(folder, options.name) });
   const { node, run } = await startClientNode(options);
-  const files = new FileSystem(run, options.name, options.options.chunkBytes);
+  const files = new FileSystem(run, options.name, options.options);
   const [tokens, limits, locks] = [new TokenFile(folder), new RequestLimits(), new Locks()];
+  const connections = new Connections(MAX_CONNECTIONS);
   const countReply = node.metrics.counter('barkfs_http_replies_total', 'Replies to clients', 'status');
 
   async function serve(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
@@ -56,11 +59,13 @@ export async function startGateway(folder: string, options: NodeOptions, address
       });
       return void response.end(fs.readFileSync(new URL(`../../page/${page.file}`, import.meta.url)));
     }
-    const grant = tokens.authenticate(request.headers.authorization);
+    const authenticate = (): Grant => tokens.authenticate(request.headers.authorization);
+    const grant = authenticate();
     const finish = limits.admit(grant, performance.now());
+    response.once('close', connections.protect(request.socket));
     try {
       if (path !== `${OWN_DIRECTORY}/status`)
-        return await serveWebdav({ request, response, path, grant, files, locks });
+        return await serveWebdav({ request, response, path, grant, authenticate, files, locks, limits });
       authorize(grant, 'status');
       const status = await clusterStatus(node, options.cluster as BarkfsCluster);
       response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(status));
@@ -82,7 +87,7 @@ export async function startGateway(folder: string, options: NodeOptions, address
     response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8', ...headers }).end(`${message}\n`);
   }
 
-  server.maxConnections = MAX_CONNECTIONS;
+  server.on('connection', (socket: Socket) => connections.add(socket));
   server.setTimeout(IDLE_MILLIS);
   server.on('request', (request: http.IncomingMessage, response: http.ServerResponse) => {
     void serve(request, response)

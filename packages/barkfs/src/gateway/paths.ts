@@ -31,10 +31,14 @@ export function pathOfUrl(url: string): string {
   throw new HttpError(414, `the path is too long: expected at most ${MAX_PATH_BYTES} bytes`);
 }
 
+export function isValidName(name: string): boolean {
+  return !/^\.\.?$|[/\p{Cc}]/u.test(name);
+}
+
 function decodeName(encoded: string): string {
   try {
     const name = decodeURIComponent(encoded);
-    if (!encoded.includes('#') && !/^\.\.?$|[/\p{Cc}]/u.test(name)) return name;
+    if (!encoded.includes('#') && isValidName(name)) return name;
   } catch {
     // Not UTF-8.
   }

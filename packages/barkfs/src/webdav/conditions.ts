@@ -1,9 +1,12 @@
-/** Conditional requests: entity tags (RFC 9110 §13), locks and the `If` header (RFC 4918 §10.4). */
+/** Conditional requests: entity tags and dates (RFC 9110 §13), locks and the `If` header (RFC 4918 §10.4). */
 import type { Entry, FileStart } from '../gateway/file-system.ts';
 import { HttpError } from '../gateway/http-error.ts';
 import { isWithin, pathOfUrl } from '../gateway/paths.ts';
 import { headerOf, type Exchange } from './exchange.ts';
 import type { Lock } from './locks.ts';
+
+/** Each list may need a query of the masters. */
+const MAX_IF_LISTS = 64;
 
 /** Gateways never change a file in place, so its id identifies its content. */
 export function etagOf(entry: Entry | FileStart | undefined): string | undefined {
@@ -15,6 +18,22 @@ export function namesEntry(header: string | undefined, entry: Entry | undefined)
   return header?.split(/\s*,\s*/).some((tag) => (tag === '*' ? entry !== undefined : tag === etagOf(entry)));
 }
 
+/** Whether a file has changed after the date in a header. Undefined without a valid date, or without a file. */
+export function changedSince(header: string | undefined, entry: Entry | undefined): boolean | undefined {
+  // The old format of asctime has no zone. All formats start with the day of the week.
+  const sinceMillis = /^[a-z]{3}/i.test(header ?? '') ? Date.parse(header!.replace(/( GMT)?$/, ' GMT')) : NaN;
+  if (Number.isNaN(sinceMillis) || entry?.kind !== 'file') return undefined;
+  return Math.floor(entry.changedAtWall / 1e6) * 1_000 > sinceMillis;
+}
+
+/** Whether `If-Match` holds, or in its absence `If-Unmodified-Since`. */
+export function isExpected(exchange: Exchange, entry: Entry | undefined): boolean {
+  return (
+    namesEntry(headerOf(exchange, 'if-match'), entry) ??
+    changedSince(headerOf(exchange, 'if-unmodified-since'), entry) !== true
+  );
+}
+
 export function holdsLock(exchange: Exchange, { client, token }: Lock, header = 'if'): boolean {
   return client === exchange.grant.name && headerOf(exchange, header)?.includes(`<${token}>`) === true;
 }
@@ -23,8 +42,11 @@ export function holdsLock(exchange: Exchange, { client, token }: Lock, header = 
 export async function checkConditions(exchange: Exchange, ...changed: readonly string[]): Promise<void> {
   const { files, path, locks } = exchange;
   const [wanted, unwanted, lists] = ['if-match', 'if-none-match', 'if'].map((name) => headerOf(exchange, name));
-  const entry = (wanted ?? unwanted) === undefined ? undefined : await files.find(path);
-  const tagsFit = namesEntry(wanted, entry) !== false && namesEntry(unwanted, entry) !== true;
+  const entry =
+    (wanted ?? unwanted ?? headerOf(exchange, 'if-unmodified-since')) === undefined
+      ? undefined
+      : await files.find(path);
+  const tagsFit = isExpected(exchange, entry) && namesEntry(unwanted, entry) !== true;
   if (!tagsFit || (lists !== undefined && !(await anyListHolds(exchange, lists))))
     throw new HttpError(412, `${path}: a condition of the request does not hold`);
   for (const each of changed) locks.check(each, (lock) => holdsLock(exchange, lock));
@@ -32,6 +54,8 @@ export async function checkConditions(exchange: Exchange, ...changed: readonly s
 
 /** The header looks like `<url> (<lock token> ["etag"]) (Not <lock token>)`. */
 async function anyListHolds({ path, grant, files, locks }: Exchange, header: string): Promise<boolean> {
+  if (header.split('(').length - 1 > MAX_IF_LISTS)
+    throw new HttpError(400, `the header If is too long: expected at most ${MAX_IF_LISTS} lists`);
   let subject = path;
   for (const [, url, list] of header.matchAll(/<([^<>]*)>|\(([^()]*)\)/g)) {
     if (url !== undefined) subject = pathOfUrl(url);

@@ -4,12 +4,12 @@ import parseRange from 'range-parser';
 import type { FileEntry } from '../gateway/file-system.ts';
 import { HttpError } from '../gateway/http-error.ts';
 import { OWN_DIRECTORY } from '../gateway/paths.ts';
-import { etagOf, namesEntry } from './conditions.ts';
+import { changedSince, etagOf, isExpected, namesEntry } from './conditions.ts';
 import { headerOf, reply, type Exchange } from './exchange.ts';
 import { CONTENT_TYPE, lastModifiedOf } from './properties.ts';
 
 const FILE_HEADERS = { 'content-type': CONTENT_TYPE, 'accept-ranges': 'bytes' };
-const SELECTING_HEADERS = ['range', 'if-match', 'if-none-match'];
+const SELECTING_HEADERS = ['range', 'if-match', 'if-none-match', 'if-modified-since', 'if-unmodified-since'];
 
 export async function download(exchange: Exchange): Promise<void> {
   const { request, response, files, path } = exchange;
@@ -23,9 +23,12 @@ export async function download(exchange: Exchange): Promise<void> {
   const entry = await files.stat(path);
   if (entry.kind === 'directory')
     return void response.end(`This is a directory: use a WebDAV client. The status page is at ${OWN_DIRECTORY}/.\n`);
-  if (namesEntry(request.headers['if-match'], entry) === false) throw new HttpError(412, `${path} has changed`);
+  if (!isExpected(exchange, entry)) throw new HttpError(412, `${path} has changed`);
   response.setHeader('etag', etagOf(entry)!);
-  if (namesEntry(request.headers['if-none-match'], entry) === true) return reply(exchange, 304);
+  const isCached =
+    namesEntry(request.headers['if-none-match'], entry) ??
+    changedSince(request.headers['if-modified-since'], entry) === false;
+  if (isCached) return reply(exchange, 304);
   const range = rangeOf(exchange, entry);
   const [from, to] = range === undefined ? [0, entry.size] : [range.start, range.end + 1];
   const known = start?.fileId === entry.fileId ? start.data : undefined;
@@ -51,7 +54,13 @@ export async function download(exchange: Exchange): Promise<void> {
 function rangeOf(exchange: Exchange, entry: FileEntry): parseRange.Range | undefined {
   const header = headerOf(exchange, 'range');
   if (header === undefined || namesEntry(headerOf(exchange, 'if-range'), entry) === false) return undefined;
-  const ranges = parseRange(entry.size, header, { combine: true });
+  if (entry.size === 0 && /=\s*-0*[1-9]/.test(header)) return undefined;
+  // A suffix that is longer than the file means the whole file. The parser would refuse it.
+  const clamped = header.replace(
+    /([=,])\s*-(\d+)/g,
+    (_, before, length) => `${before}-${Math.min(length, entry.size)}`,
+  );
+  const ranges = parseRange(entry.size, clamped, { combine: true });
   if (ranges === -1)
     throw new HttpError(416, `${entry.path} has ${entry.size} bytes`, { 'content-range': `bytes */${entry.size}` });
   return ranges !== -2 && ranges.type === 'bytes' && ranges.length === 1 ? ranges[0] : undefined;

@@ -1,20 +1,26 @@
 /** A request of an authenticated client, and its reply. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { posix } from 'node:path';
+import { pipeline } from 'node:stream/promises';
 import type { Element } from '@xmldom/xmldom';
 import type { FileSystem } from '../gateway/file-system.ts';
 import { HttpError } from '../gateway/http-error.ts';
+import type { RequestLimits } from '../gateway/request-limits.ts';
 import type { Grant } from '../gateway/tokens.ts';
 import type { Locks } from './locks.ts';
 import { parseXml } from './xml.ts';
 
 const MAX_XML_BYTES = 16 * 1_024;
+const XML_PIECE_LENGTH = 64 * 1_024;
 
 export interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   readonly path: string;
   readonly grant: Grant;
+  /** Throws if the token has been revoked since the request began. */
+  readonly authenticate: () => Grant;
+  readonly limits: RequestLimits;
   readonly files: FileSystem;
   readonly locks: Locks;
 }
@@ -48,11 +54,32 @@ export function reply({ response }: Exchange, status: number): void {
   response.end();
 }
 
-/** `content` uses the prefix `D` for WebDAV's elements. */
-export function replyWithXml({ response }: Exchange, status: number, root: string, content: string): void {
+/** The content uses the prefix `D` for WebDAV's elements. A long reply is produced as the client reads it. */
+export async function replyWithXml(
+  { response }: Exchange,
+  status: number,
+  root: string,
+  content: Iterable<string>,
+): Promise<void> {
   response.statusCode = status;
   response.setHeader('content-type', 'application/xml; charset=utf-8');
-  response.end(`<?xml version="1.0" encoding="utf-8"?>\n<D:${root} xmlns:D="DAV:">${content}</D:${root}>\n`);
+  const pieces = documentOf(root, content);
+  const first: string = pieces.next().value;
+  if (first.length < XML_PIECE_LENGTH) return void response.end(first);
+  response.write(first);
+  await pipeline(pieces, response);
+}
+
+/** Only the last piece is shorter than `XML_PIECE_LENGTH`. */
+function* documentOf(root: string, content: Iterable<string>): Generator<string> {
+  let piece = `<?xml version="1.0" encoding="utf-8"?>\n<D:${root} xmlns:D="DAV:">`;
+  for (const part of content) {
+    piece += part;
+    if (piece.length < XML_PIECE_LENGTH) continue;
+    yield piece;
+    piece = '';
+  }
+  yield `${piece}</D:${root}>\n`;
 }
 
 export async function requireParent({ files }: Exchange, path: string): Promise<void> {

@@ -8,6 +8,9 @@ import { encodePath, isWithin } from '../gateway/paths.ts';
 import { element, textNode } from './xml.ts';
 
 const MAX_LOCKS_PER_CLIENT = 1_000;
+/** A listing repeats the locks of a directory for each entry. */
+const MAX_SHARED_LOCKS = 32;
+const MAX_OWNER_LENGTH = 1_024;
 
 export interface Lock {
   readonly token: string;
@@ -33,7 +36,10 @@ export class Locks {
   }
 
   add(lock: Lock): void {
-    if (this.on(lock.path, lock.isDeep).some((other) => !other.isShared || !lock.isShared))
+    if (lock.owner.length > MAX_OWNER_LENGTH)
+      throw new HttpError(413, `the owner is too long: expected at most ${MAX_OWNER_LENGTH} characters`);
+    const others = this.on(lock.path, lock.isDeep);
+    if (others.length >= MAX_SHARED_LOCKS || others.some((other) => !other.isShared || !lock.isShared))
       throw new HttpError(423, `${lock.path} is locked`);
     if (this.#locks.filter(({ client }) => client === lock.client).length >= MAX_LOCKS_PER_CLIENT)
       throw new HttpError(429, `too many locks: expected at most ${MAX_LOCKS_PER_CLIENT}`);

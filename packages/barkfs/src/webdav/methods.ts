@@ -1,9 +1,10 @@
 /** The methods of WebDAV (RFC 4918 §9), and the permissions that they need. */
 import { randomUUID } from 'node:crypto';
 import { HttpError, ignoring } from '../gateway/http-error.ts';
-import { isWithin, pathOfUrl } from '../gateway/paths.ts';
+import { isWithin } from '../gateway/paths.ts';
 import { authorize, DEFAULT_MAX_FILE_BYTES, type Permission } from '../gateway/tokens.ts';
 import { checkConditions, holdsLock } from './conditions.ts';
+import { copyOrMove, refuseExisting } from './copy-and-move.ts';
 import { download } from './download.ts';
 import { bodyOf, headerOf, reply, replyWithXml, requireParent, xmlOf, type Exchange } from './exchange.ts';
 import { describeLock } from './locks.ts';
@@ -47,9 +48,17 @@ async function put(exchange: Exchange): Promise<void> {
   if (headerOf(exchange, 'content-range') !== undefined) throw new HttpError(400, 'expected a whole file, not a range');
   const [existing] = await Promise.all([files.kindOf(path), requireParent(exchange, path)]);
   if (existing === 'directory') throw new HttpError(405, `${path}: it is a directory`);
-  const check = (): Promise<void> => checkConditions(exchange, path);
-  await check();
-  await files.upload(bodyOf(exchange, grant.maxFileBytes ?? DEFAULT_MAX_FILE_BYTES), path, check);
+  await checkConditions(exchange, path);
+  const noReplace = headerOf(exchange, 'if-none-match') === '*';
+  await files.withTemporary(path, async (temporary) => {
+    await files.write(temporary, bodyOf(exchange, grant.maxFileBytes ?? DEFAULT_MAX_FILE_BYTES));
+    await files.turns.run(path, async () => {
+      exchange.authenticate();
+      await checkConditions(exchange, path);
+      const renamed = files.run({ f: 'rename', path: temporary, to: path, noReplace });
+      await (noReplace ? renamed.catch(refuseExisting(path)) : renamed);
+    });
+  });
   reply(exchange, existing === undefined ? 201 : 204);
 }
 
@@ -72,29 +81,6 @@ async function remove(exchange: Exchange): Promise<void> {
   reply(exchange, 204);
 }
 
-/** A copy is a snapshot: it shares its chunks with the original. */
-async function copyOrMove(exchange: Exchange): Promise<void> {
-  const { request, files, path, grant, locks } = exchange;
-  const destination = headerOf(exchange, 'destination');
-  if (destination === undefined) throw new HttpError(400, 'expected the header Destination');
-  const to = pathOfUrl(destination);
-  const isMove = request.method === 'MOVE';
-  authorize(grant, 'write', to);
-  if (isWithin(to, path) || isWithin(path, to))
-    throw new HttpError(403, `${path} and ${to}: expected two paths of which neither contains the other`);
-  const [source, existing] = await Promise.all([files.stat(path), files.kindOf(to), requireParent(exchange, to)]);
-  await checkConditions(exchange, to, ...(isMove ? [path] : []));
-  if (existing !== undefined && headerOf(exchange, 'overwrite') === 'F') throw new HttpError(412, `${to}: it exists`);
-  const renameReplaces = isMove && source.kind === 'file' && existing === 'file';
-  if (existing !== undefined && !renameReplaces) await files.remove(to);
-  if (isMove) await files.run({ f: 'rename', path, to });
-  else if (source.kind === 'directory' && headerOf(exchange, 'depth') === '0')
-    await files.run({ f: 'mkdir', path: to });
-  else await files.run({ f: 'snapshot', path, to });
-  if (isMove) locks.removeWhere((held) => isWithin(held.path, path));
-  reply(exchange, existing === undefined ? 201 : 204);
-}
-
 /** Without a body, the request extends a lock. A lock of a missing path creates an empty file. */
 async function lock(exchange: Exchange): Promise<void> {
   const { response, files, path, grant, locks } = exchange;
@@ -105,7 +91,7 @@ async function lock(exchange: Exchange): Promise<void> {
     const held = locks.on(path).find((each) => holdsLock(exchange, each));
     if (held === undefined) throw new HttpError(412, `${path}: expected one of its locks in the header If`);
     held.expiresAtMillis = expiresAtMillis;
-    return replyWithXml(exchange, 200, 'prop', element('lockdiscovery', describeLock(held)));
+    return replyWithXml(exchange, 200, 'prop', [element('lockdiscovery', describeLock(held))]);
   }
   const isNew = (await files.kindOf(path)) === undefined;
   if (isNew) {
@@ -124,7 +110,7 @@ async function lock(exchange: Exchange): Promise<void> {
   };
   locks.add(added);
   response.setHeader('lock-token', `<${added.token}>`);
-  replyWithXml(exchange, isNew ? 201 : 200, 'prop', element('lockdiscovery', describeLock(added)));
+  await replyWithXml(exchange, isNew ? 201 : 200, 'prop', [element('lockdiscovery', describeLock(added))]);
 }
 
 function unlock(exchange: Exchange): void {

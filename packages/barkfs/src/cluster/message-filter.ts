@@ -1,0 +1,216 @@
+/**
+ * Decides which messages reach the program of a node: by the roles of sender and receiver, and by the types and ranges of
+ * the fields. It does not notice a node that lies with well-formed messages.
+ */
+import type { BarkfsMessage } from 'barksim/barkfs';
+import type { NodeOptions } from 'barksim/host';
+import type { RaftMessage } from 'barksim/raft';
+import type { BarkfsCluster, Role } from './cluster-folder.ts';
+
+interface Bounds {
+  readonly nodeCount: number;
+  readonly chunkBytes: number;
+}
+
+type Check = (value: any, bounds: Bounds) => boolean;
+type Fields = Readonly<Record<string, Check>>;
+type Route = `${Role}>${Role}`;
+type Rule = readonly [routes: readonly Route[], fields: Fields];
+
+const integer: Check = (value) => Number.isSafeInteger(value);
+const natural: Check = (value) => Number.isSafeInteger(value) && value >= 0;
+const flag: Check = (value) => typeof value === 'boolean';
+const text: Check = (value) => typeof value === 'string';
+const node: Check = (value, bounds) => natural(value, bounds) && value < bounds.nodeCount;
+const nodeOrNone: Check = (value, bounds) => value === -1 || node(value, bounds);
+const inChunk: Check = (value, bounds) => natural(value, bounds) && value <= bounds.chunkBytes;
+const payload: Check = (value, bounds) =>
+  (typeof value === 'string' || value instanceof Uint8Array) && value.length <= bounds.chunkBytes;
+
+function oneOf(...values: readonly unknown[]): Check {
+  return (value) => values.includes(value);
+}
+
+function optional(check: Check): Check {
+  return (value, bounds) => value === undefined || check(value, bounds);
+}
+
+function either(...checks: readonly Check[]): Check {
+  return (value, bounds) => checks.some((check) => check(value, bounds));
+}
+
+function listOf(check: Check): Check {
+  return (value, bounds) => Array.isArray(value) && value.every((item) => check(item, bounds));
+}
+
+function record(fields: Fields): Check {
+  return (value, bounds) => typeof value === 'object' && value !== null && !invalidField(fields, value, bounds);
+}
+
+function invalidField(fields: Fields, value: any, bounds: Bounds): string | undefined {
+  for (const name in fields) if (!fields[name]!(value[name], bounds)) return name;
+  return undefined;
+}
+
+const CALL = { request: integer };
+const ONCE = { ...CALL, session: integer, firstOpen: integer };
+const CHUNK = { handle: natural, version: natural };
+const PUSH = { ...CALL, client: node };
+const DATA = { data: payload, pushed: optional(record(PUSH)) };
+const REPORT = { session: integer, sentAt: integer };
+const ORDER = { session: integer, term: natural };
+const REPLICAS = listOf(record({ ...CHUNK, corrupt: flag }));
+const LOCATION = {
+  ...CHUNK,
+  index: integer,
+  fileId: natural,
+  primary: nodeOrNone,
+  replicas: listOf(node),
+  chunkCount: natural,
+};
+const CHANGE = either(
+  record({ f: oneOf('create', 'mkdir', 'delete', 'undelete'), path: text, to: oneOf(undefined) }),
+  record({ f: oneOf('rename', 'snapshot'), path: text, to: text }),
+  record({ f: oneOf('truncate'), path: text, to: oneOf(undefined), length: optional(natural) }),
+);
+
+const MASTER_REQUEST: Route[] = ['gateway>master'];
+const MASTER_REPLY: Route[] = ['master>gateway'];
+const CHUNK_REQUEST: Route[] = ['gateway>chunkserver'];
+const CHUNK_REPLY: Route[] = ['chunkserver>gateway'];
+const PEERS: Route[] = ['chunkserver>chunkserver'];
+const SERVER_REPORT: Route[] = ['chunkserver>master'];
+const SERVER_ORDER: Route[] = ['master>chunkserver'];
+const MASTERS: Route[] = ['master>master'];
+
+const BARKFS_RULES: Readonly<Record<BarkfsMessage['type'], Rule>> = {
+  'open-session': [MASTER_REQUEST, CALL],
+  'change-namespace': [MASTER_REQUEST, { ...ONCE, change: CHANGE }],
+  drain: [MASTER_REQUEST, { ...ONCE, server: node, isDraining: flag }],
+  'query-namespace': [MASTER_REQUEST, { ...CALL, query: oneOf('list', 'stat'), path: text }],
+  'find-locations': [
+    MASTER_REQUEST,
+    { ...CALL, path: text, index: natural, following: natural, failedVersion: natural },
+  ],
+  'find-primary': [
+    MASTER_REQUEST,
+    { ...CALL, path: text, index: either(natural, oneOf(-1)), after: natural, failedVersion: natural },
+  ],
+  'session-opened': [MASTER_REPLY, { ...CALL, session: integer }],
+  'session-closed': [MASTER_REPLY, { ...CALL, session: integer }],
+  'namespace-result': [MASTER_REPLY, { ...CALL, result: record({}) }],
+  'drain-result': [MASTER_REPLY, { ...CALL, replicasLeft: either(natural, oneOf(null)) }],
+  'chunk-found': [MASTER_REPLY, { ...CALL, ...LOCATION, following: listOf(record(LOCATION)) }],
+  'chunk-not-found': [MASTER_REPLY, { ...CALL, errno: text }],
+  overloaded: [[...MASTER_REPLY, ...CHUNK_REPLY], CALL],
+  'other-master': [[...MASTER_REPLY, ...SERVER_ORDER], { ...CALL, leader: nodeOrNone }],
+  'push-data': [
+    [...CHUNK_REQUEST, ...PEERS],
+    { ...PUSH, offset: inChunk, data: payload, length: inChunk, chain: listOf(node) },
+  ],
+  read: [CHUNK_REQUEST, { ...CALL, ...CHUNK, offset: inChunk, length: inChunk, isLeased: flag }],
+  write: [CHUNK_REQUEST, { ...ONCE, ...CHUNK, ...DATA, offset: inChunk }],
+  append: [CHUNK_REQUEST, { ...ONCE, ...CHUNK, ...DATA }],
+  'data-pushed': [CHUNK_REPLY, CALL],
+  'read-reply': [CHUNK_REPLY, { ...CALL, ...CHUNK, offset: inChunk, chunkLength: inChunk, data: payload }],
+  'read-refused': [CHUNK_REPLY, { ...CALL, reason: text }],
+  'mutation-reply': [CHUNK_REPLY, { ...CALL, ...CHUNK, outcome: text, serial: integer, offset: integer }],
+  mutation: [
+    PEERS,
+    {
+      mutation: record({ ...CHUNK, ...DATA, serial: natural, kind: oneOf('write', 'append', 'pad'), offset: inChunk }),
+    },
+  ],
+  'mutation-ack': [PEERS, { ...CHUNK, serial: natural, applied: flag }],
+  'pull-chunk': [PEERS, { ...CHUNK, offset: inChunk }],
+  'chunk-copy': [PEERS, { ...CHUNK, offset: inChunk, data: payload, length: inChunk }],
+  register: [
+    SERVER_REPORT,
+    { sentAt: integer, replicas: REPLICAS, leases: listOf(record({ ...CHUNK, secondaries: listOf(node) })) },
+  ],
+  heartbeat: [SERVER_REPORT, { ...REPORT, changed: REPLICAS, extend: listOf(record(CHUNK)) }],
+  'version-adopted': [SERVER_REPORT, { ...REPORT, ...CHUNK, digest: integer }],
+  'lease-held': [SERVER_REPORT, { ...CHUNK, session: integer }],
+  'chunk-cloned': [SERVER_REPORT, { ...REPORT, ...CHUNK }],
+  'replica-deleted': [SERVER_REPORT, { ...REPORT, handle: natural }],
+  registered: [SERVER_ORDER, ORDER],
+  'unknown-session': [SERVER_ORDER, ORDER],
+  'heartbeat-reply': [SERVER_ORDER, { ...ORDER, sentAt: integer, extended: listOf(record(CHUNK)) }],
+  'adopt-version': [
+    SERVER_ORDER,
+    {
+      ...ORDER,
+      ...CHUNK,
+      create: flag,
+      origin: optional(record({ source: natural, copiedBytes: natural, minLength: inChunk })),
+    },
+  ],
+  'grant-lease': [SERVER_ORDER, { ...ORDER, ...CHUNK, secondaries: listOf(node) }],
+  'clone-chunk': [SERVER_ORDER, { ...ORDER, ...CHUNK, source: node }],
+  'delete-replica': [SERVER_ORDER, { ...ORDER, handle: natural, version: integer, corrupt: flag }],
+};
+
+const TERM = { term: natural };
+const LOG_END = { ...TERM, lastLogIndex: integer, lastLogTerm: integer };
+const MEMBER = { ...TERM, memberSession: integer };
+const SNAPSHOT_END = { lastIndex: natural, lastTerm: integer };
+
+/** The messages of Raft's own clients and operators are missing, because no node of BarkFS sends them. */
+const RAFT_RULES: Readonly<Partial<Record<RaftMessage['type'], Rule>>> = {
+  'request-vote': [MASTERS, LOG_END],
+  vote: [MASTERS, { ...TERM, granted: flag }],
+  'pre-vote-request': [MASTERS, { ...LOG_END, round: integer }],
+  'pre-vote': [MASTERS, { ...TERM, round: integer, granted: flag }],
+  'append-entries': [
+    MASTERS,
+    {
+      ...MEMBER,
+      prevLogIndex: natural,
+      prevLogTerm: integer,
+      leaderCommit: natural,
+      entries: listOf(record({ ...TERM, client: integer })),
+    },
+  ],
+  'append-reply': [
+    MASTERS,
+    {
+      ...MEMBER,
+      success: flag,
+      prevLogIndex: integer,
+      matchIndex: integer,
+      conflictTerm: integer,
+      conflictIndex: integer,
+    },
+  ],
+  'entries-lost': [MASTERS, { ...MEMBER, lastLogIndex: integer }],
+  'install-snapshot': [
+    MASTERS,
+    { ...MEMBER, snapshot: record({ ...SNAPSHOT_END, configuration: record({}), sessions: listOf(record({})) }) },
+  ],
+  'install-snapshot-chunk': [MASTERS, { ...MEMBER, ...SNAPSHOT_END, offset: natural, data: text, isLast: flag }],
+  'snapshot-chunk-reply': [MASTERS, { ...MEMBER, ...SNAPSHOT_END, offset: integer, nextOffset: integer }],
+  'snapshot-reply': [MASTERS, { ...MEMBER, matchIndex: integer }],
+  'timeout-now': [MASTERS, { ...TERM, lastLogIndex: integer }],
+  'read-round': [MASTERS, { ...TERM, round: integer }],
+  'read-round-reply': [MASTERS, { ...TERM, round: integer }],
+};
+
+const RULES = new Map<unknown, Rule>(Object.entries({ ...BARKFS_RULES, ...RAFT_RULES }));
+
+export function messageFilterOf(
+  { nodes }: Pick<BarkfsCluster, 'nodes'>,
+  receiver: Role,
+  chunkBytes: number,
+): NonNullable<NodeOptions['refusalOf']> {
+  const bounds = { nodeCount: nodes.length, chunkBytes };
+  const routeFrom = nodes.map(({ role }): Route => `${role}>${receiver}`);
+  return (message, from) => {
+    const rule = RULES.get(message.type);
+    if (rule === undefined) return 'the message has an unknown type';
+    const [routes, fields] = rule;
+    if (!routes.includes(routeFrom[from]!))
+      return `a ${nodes[from]!.role} must not send ${message.type} to a ${receiver}`;
+    const invalid = invalidField(fields, message, bounds);
+    return invalid && `the field ${invalid} of ${message.type} is invalid`;
+  };
+}

@@ -1,0 +1,75 @@
+/** COPY and MOVE (RFC 4918 §9.8, §9.9). The master decides whether the destination exists, also between gateways. */
+import type { DoneResult } from 'barksim/barkfs';
+import type { Entry } from '../gateway/file-system.ts';
+import { HttpError, ignoring } from '../gateway/http-error.ts';
+import { isWithin, pathOfUrl } from '../gateway/paths.ts';
+import { authorize } from '../gateway/tokens.ts';
+import { checkConditions } from './conditions.ts';
+import { headerOf, reply, requireParent, type Exchange } from './exchange.ts';
+
+export async function copyOrMove(exchange: Exchange): Promise<void> {
+  const { request, files, path, grant, locks } = exchange;
+  const to = destinationOf(exchange);
+  const isMove = request.method === 'MOVE';
+  const overwrite = headerOf(exchange, 'overwrite')?.toUpperCase() ?? 'T';
+  if (overwrite !== 'T' && overwrite !== 'F') throw new HttpError(400, 'expected T or F in the header Overwrite');
+  authorize(grant, 'write', to);
+  if (isWithin(to, path) || isWithin(path, to))
+    throw new HttpError(403, `${path} and ${to}: expected two paths of which neither contains the other`);
+  const status = await files.turns.run(to, async () => {
+    const [source, existing] = await Promise.all([files.lookUp(path), files.kindOf(to), requireParent(exchange, to)]);
+    await checkConditions(exchange, to, ...(isMove ? [path] : []));
+    const replaceWith = async (from: string): Promise<void> => {
+      // A rename replaces a file with a file in one step.
+      if (existing !== undefined && (existing !== 'file' || source.kind !== 'file'))
+        await files.remove(to).catch(ignoring(404));
+      await files.run({ f: 'rename', path: from, to });
+    };
+    if (overwrite === 'F') {
+      const created = isMove ? files.run({ f: 'rename', path, to, noReplace: true }) : copy(exchange, source, to);
+      await created.catch(refuseExisting(to));
+      return 201;
+    }
+    if (isMove) await replaceWith(path);
+    else
+      await files.withTemporary(to, (temporary) =>
+        copy(exchange, source, temporary).then(() => replaceWith(temporary)),
+      );
+    return existing === undefined ? 201 : 204;
+  });
+  if (isMove) locks.removeWhere((held) => isWithin(held.path, path));
+  reply(exchange, status);
+}
+
+/** For `catch`, after an operation that needs a new name: an existing one is a failed precondition. */
+export function refuseExisting(path: string): (error: unknown) => never {
+  return (error) => {
+    ignoring(405)(error);
+    throw new HttpError(412, `${path}: it exists`);
+  };
+}
+
+/** A copy is a snapshot: it shares its chunks with the original. */
+async function copy(exchange: Exchange, { kind, path }: Entry, to: string): Promise<unknown> {
+  const { files, grant, limits } = exchange;
+  if (kind === 'file') return files.run({ f: 'snapshot', path, to });
+  if (headerOf(exchange, 'depth') === '0') return files.run({ f: 'mkdir', path: to });
+  return limits.copyTree(
+    grant,
+    () => performance.now(),
+    async () => (await files.run<DoneResult>({ f: 'snapshot', path, to, withCount: true })).count!,
+  );
+}
+
+function destinationOf(exchange: Exchange): string {
+  const destination = headerOf(exchange, 'destination');
+  if (destination === undefined) throw new HttpError(400, 'expected the header Destination');
+  const [origin = '', scheme = 'http:'] = /^([a-z][a-z\d+.-]*:)?\/\/[^/]*/i.exec(destination) ?? [];
+  const host = headerOf(exchange, 'host');
+  // The scheme may differ behind a proxy.
+  const hostOf = (url: string): string | undefined => URL.parse(url)?.host;
+  const isOwn =
+    /^https?:$/i.test(scheme) && hostOf(origin.replace(/^\/\//, 'http://')) === hostOf(`${scheme}//${host}`);
+  if (origin !== '' && !isOwn) throw new HttpError(502, `the destination is on ${origin}: expected a path on ${host}`);
+  return pathOfUrl(destination.slice(origin.length));
+}
