@@ -34,7 +34,7 @@ function stateOf(node, id, leader) {
     return ['good', node.name === leader?.name ? 'leader' : 'follower', `term ${node.term}, entry ${node.applied}`];
   const stored = `${node.replicas} replicas, ${(node.bytes / 1e6).toFixed(1)} MB, ${(node.freeBytes / 1e9).toFixed(1)} GB free`;
   if (node.isFull) return ['bad', 'full', stored];
-  if (node.corrupt + node.checksumFailures > 0) return ['warning', 'damaged', stored];
+  if (node.corrupt + node.failedReads > 0) return ['warning', 'damaged', stored];
   return leader?.registered.includes(id) ? ['good', 'up', stored] : ['warning', 'not registered', stored];
 }
 

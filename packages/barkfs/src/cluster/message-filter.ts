@@ -197,6 +197,7 @@ const RAFT_RULES: Readonly<Partial<Record<RaftMessage['type'], Rule>>> = {
 
 const RULES = new Map<unknown, Rule>(Object.entries({ ...BARKFS_RULES, ...RAFT_RULES }));
 
+/** Returns the option `refusalOf` of a node with the role `receiver`. */
 export function messageFilterOf(
   { nodes }: Pick<BarkfsCluster, 'nodes'>,
   receiver: Role,

@@ -7,11 +7,16 @@ import type { BarkfsCluster, BarkfsNode, Role } from './cluster-folder.ts';
 
 const MAX_LISTED_CHUNKS = 50;
 const REPLY_MILLIS = 700;
-const CHECKSUM_FAILURE = 'barkfs/checksum-failure-caught';
+
+const FAILED_READS = {
+  'barkfs/checksum-failure-caught': 'a replica is corrupt: its checksum does not match. Check this disk',
+  'barkfs/corrupt-cell-dropped': 'the record of a replica is corrupt, and the replica was dropped. Check this disk',
+  'barkfs/unreadable-data': 'a replica is unreadable. Check this disk',
+};
 
 /** The events of the programs that go to the log. */
 export const WARNINGS = {
-  [CHECKSUM_FAILURE]: 'a replica is corrupt: its checksum does not match. Check this disk',
+  ...FAILED_READS,
   'barkfs/corrupt-replica-reported': 'a chunk server has a corrupt replica',
   'barkfs/disk-full': 'a write has failed, because the disk is full',
   'raft/retired-without-disk': 'this master has lost its disk. It is retired, and does not count toward a majority',
@@ -48,8 +53,8 @@ export interface NodeStatus {
   readonly isFull?: boolean;
   /** Replicas that are known to be corrupt, and not replaced yet. */
   readonly corrupt?: number;
-  /** Since the boot of the node. */
-  readonly checksumFailures?: number;
+  /** Reads of corrupt or unreadable data since the boot of the node. */
+  readonly failedReads?: number;
   readonly replicas?: number;
   readonly bytes?: number;
   readonly operations?: number;
@@ -76,7 +81,8 @@ export function statusOfNode(role: Role, directory: string): NonNullable<NodeOpt
     const { bavail, bsize } = fs.statfsSync(directory);
     const freeBytes = bavail * bsize;
     if (role === 'master') return { ...masterStatus(state, now), freeBytes };
-    return { ...chunkServerStatus(state, now, freeBytes), checksumFailures: warned.get(CHECKSUM_FAILURE) ?? 0 };
+    const failedReads = Object.keys(FAILED_READS).reduce((sum, name) => sum + (warned.get(name) ?? 0), 0);
+    return { ...chunkServerStatus(state, now, freeBytes), failedReads };
   };
 }
 
@@ -163,13 +169,13 @@ export function problemsOf({ nodes, leader }: Omit<ClusterStatus, 'problems'>): 
   const { unavailable = 0, underReplicated = 0 } = leader?.counts ?? {};
   add(leader === null, 'bad', 'No master leads. A majority of the masters must run, and have their disks.');
   add(unavailable > 0, 'bad', 'Some chunks have no good replica on a reachable server.');
-  for (const [id, { name, role, isUp, isRetired, isFull, corrupt = 0, checksumFailures = 0 }] of nodes.entries()) {
+  for (const [id, { name, role, isUp, isRetired, isFull, corrupt = 0, failedReads = 0 }] of nodes.entries()) {
     const isUnknown = role === 'chunkserver' && leader?.registered.includes(id) === false;
     add(!isUp, 'warning', `${name} is down.`);
     add(isUp && isUnknown, 'warning', `${name} is not registered with the leader.`);
     add(isRetired, 'warning', `${name} has lost its disk, and is retired.`);
     add(isFull, 'warning', `The disk of ${name} is full.`);
-    add(corrupt + checksumFailures > 0, 'warning', `${name} has found corrupt data since its start.`);
+    add(corrupt + failedReads > 0, 'warning', `${name} has found corrupt data since its start.`);
   }
   add(underReplicated > 0, 'warning', 'Some chunks miss replicas.');
   return problems;

@@ -125,17 +125,11 @@ function describeEntry(entry: RemoteEntry): string[] {
   return [`path      ${entry.path}`, `kind      ${entry.kind}`, ...details];
 }
 
-function stateOf({
-  isUp,
-  isRetired,
-  isFull,
-  corrupt = 0,
-  checksumFailures = 0,
-}: ClusterStatus['nodes'][number]): string {
+function stateOf({ isUp, isRetired, isFull, corrupt = 0, failedReads = 0 }: ClusterStatus['nodes'][number]): string {
   if (!isUp) return 'down';
   if (isRetired === true) return 'retired';
   if (isFull === true) return 'full';
-  return corrupt + checksumFailures > 0 ? 'damaged' : 'up';
+  return corrupt + failedReads > 0 ? 'damaged' : 'up';
 }
 
 function describeStatus({ nodes, leader }: ClusterStatus): string[] {

@@ -53,7 +53,7 @@ function checkLabel(owner: Owner): boolean {
     refuse(`it was formatted with ${what} ${JSON.stringify(found)}: expected ${JSON.stringify(expected)}. ${remedy}`);
   };
   expectSame('the format version', label.format, FORMAT_VERSION, 'Run the release that wrote it');
-  expectSame('the cluster id', label.cluster, cluster.id ?? null, otherDisk);
+  expectSame('the cluster id', label.cluster, cluster.id ?? null, 'Use the disk and the cluster file of one cluster');
   expectSame('the node name', label.node, name, otherDisk);
   for (const key of Object.keys({ ...label.layout, ...layout }))
     expectSame(key, label.layout?.[key], layout[key], 'This option cannot change: set it back');

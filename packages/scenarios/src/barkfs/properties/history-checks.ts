@@ -29,7 +29,8 @@ export function checkHistory(context: ObserverContext): void {
       checkRead(context, record, record.result as ReadResult);
       checkReadContents(context, record, record.result as ReadResult);
     }
-    if (operation.f === 'stat') checkSize(context, record, record.result as StatResult);
+    if (operation.f === 'stat' && operation.withoutSize !== true)
+      checkSize(context, record, record.result as StatResult);
     if (operation.f === 'write') checkWrite(context, record, record.result as MutationResult);
     if (operation.f === 'append') checkAppend(context, record, record.result as MutationResult);
   }

@@ -29,7 +29,12 @@ export const namespaceModel: Specification<VisibleEntries> = {
   functions: [...NAMESPACE_CHANGES, 'list', 'stat', 'resolve', 'compare'],
   initial: {},
   apply(entries, operation) {
-    const { path, to, length = 0 } = (operation.value ?? {}) as { path: string; to: string; length?: number };
+    const {
+      path,
+      to,
+      length = 0,
+      noReplace = false,
+    } = (operation.value ?? {}) as { path: string; to: string; length?: number; noReplace?: boolean };
     switch (operation.f) {
       case 'create':
       case 'mkdir':
@@ -41,7 +46,7 @@ export const namespaceModel: Specification<VisibleEntries> = {
         if (isHidden(path)) return entries;
         return follow(operation, entries, refuseDelete(entries, path), () => move(entries, path, undefined));
       case 'rename':
-        return follow(operation, entries, refuseRename(entries, path, to), () => move(entries, path, to));
+        return follow(operation, entries, refuseRename(entries, path, to, noReplace), () => move(entries, path, to));
       case 'snapshot':
         return follow(operation, entries, refuseSource(entries, path, to) ?? refuseNewName(entries, to), () => ({
           ...entries,
@@ -147,8 +152,8 @@ function refuseSource(entries: VisibleEntries, path: string, to: string): Errno 
   return undefined;
 }
 
-function refuseRename(entries: VisibleEntries, path: string, to: string): Errno | undefined {
-  const errno = refuseSource(entries, path, to) ?? refusePlace(entries, to);
+function refuseRename(entries: VisibleEntries, path: string, to: string, noReplace: boolean): Errno | undefined {
+  const errno = refuseSource(entries, path, to) ?? (noReplace ? refuseNewName : refusePlace)(entries, to);
   if (errno !== undefined || path === to || !(to in entries)) return errno;
   if (entries[path] !== entries[to]) return entries[path] === 'file' ? 'EISDIR' : 'ENOTDIR';
   return hasEntries(entries, to) ? 'ENOTEMPTY' : undefined;

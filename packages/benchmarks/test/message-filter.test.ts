@@ -1,0 +1,33 @@
+/** Real nodes drop messages that their filter refuses. The simulator reaches messages that are rare on real machines. */
+import { scenarios } from '@barksim/scenarios';
+import { runSeed, type AnyProgram, type Scenario } from '@barksim/sim-core';
+import { messageFilterOf } from 'barkfs';
+import { expect, test } from 'vitest';
+import { sized } from '../../../test-kit.ts';
+
+const NAMES = sized(1, 0) === 1 ? /^barkfs\/snapshots$/ : /^barkfs\/(?!recorded)/;
+
+function roleOf({ kind }: AnyProgram): 'master' | 'chunkserver' | 'gateway' {
+  if (kind === 'master') return kind;
+  return kind === 'chunk-server' ? 'chunkserver' : 'gateway';
+}
+
+test.for(scenarios.filter(({ name }) => NAMES.test(name)))('real nodes accept all messages of $name', (scenario) => {
+  const verdicts = new Set<string | undefined>();
+  const build: Scenario['build'] = (...parameters) => {
+    const built = scenario.build(...parameters);
+    const cluster = { nodes: built.nodes.map(({ name, program }) => ({ name, role: roleOf(program), address: '' })) };
+    const { chunkBytes } = (built.nodes[0]!.options as { barkfs: { chunkBytes: number } }).barkfs;
+    const nodes = built.nodes.map((node, id) => {
+      const refusalOf = messageFilterOf(cluster, roleOf(node.program), chunkBytes);
+      const onMessage: AnyProgram['onMessage'] = (state, message, from, host) => {
+        if (from !== id) verdicts.add(refusalOf(message, from));
+        node.program.onMessage(state, message, from, host);
+      };
+      return { ...node, program: { ...node.program, onMessage } };
+    });
+    return { ...built, nodes };
+  };
+  for (let seed = 0; seed < sized(1, 5); seed += 1) runSeed({ ...scenario, build }, String(seed));
+  expect([...verdicts]).toEqual([undefined]);
+});
