@@ -254,7 +254,8 @@ export class RealNode<State = unknown> {
   #receive(envelope: Envelope, from: NodeId): void {
     if (!this.#isRunning) return;
     if ('type' in envelope) {
-      const reason = from === this.id ? undefined : this.#options.refusalOf?.(envelope, from);
+      const message = this.#recording?.unwrap(envelope) ?? envelope;
+      const reason = from === this.id ? undefined : this.#options.refusalOf?.(message, from);
       if (reason !== undefined) {
         const peer = this.#options.cluster.nodes[from]!.name;
         this.metrics.refused(peer);

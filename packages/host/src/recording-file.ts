@@ -1,7 +1,7 @@
 /** Writes the recording of one boot of a node: `<name>.<boot>.jsonl`, with a header in the first line. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { RECORDING_FORMAT, recordProgram, type AnyProgram, type RecordingHeader } from '@barksim/sim-core';
+import { RECORDING_FORMAT, recordProgram, type AnyProgram, type RecordingHeader, type Typed } from '@barksim/sim-core';
 import type { RealDisk } from './disk/real-disk.ts';
 import { makeDirectory } from './disk/system-calls.ts';
 import type { NodeOptions, RecordingOptions } from './node-options.ts';
@@ -27,6 +27,11 @@ export class RecordingFile {
       diskPosition: () => disk.position,
       nowMicros: () => Math.round((performance.timeOrigin + performance.now()) * 1_000),
     });
+  }
+
+  /** Returns the message that the program gets. A node that records wraps its messages. */
+  unwrap(received: Typed & { readonly value?: Typed }): Typed {
+    return 'recordingTag' in received ? (received.value ?? { type: '' }) : received;
   }
 
   close(): void {

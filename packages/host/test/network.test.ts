@@ -102,15 +102,19 @@ test('nodes of different clusters refuse each other, also without TLS', async ()
   expect(receiver.state).toEqual([]);
 });
 
-test('a refused message is logged, and only the next one reaches the program', async () => {
-  const [cluster, { log, has }] = [await localCluster(2), collectedLog()];
-  const refusalOf = (message: object): string | undefined => ('data' in message ? undefined : 'no data');
-  const receiver = await startTestNode({ cluster, name: 'n2', program, log, refusalOf });
-  const sender = await startTestNode({ cluster, name: 'n1', program });
-  sender.input({ type: 'data' });
-  await sendUntil(sender, () => receiver.state.length > 0);
-  expect([receiver.state[0], has('no data')]).toEqual(['woof', true]);
-});
+test.each([false, true])(
+  'a refused message is logged, and only the next one arrives (recording: %s)',
+  async (records) => {
+    const recording = records ? { directory: temporaryDirectory(), scenario: 'relay' } : undefined;
+    const [cluster, { log, has }] = [await localCluster(2), collectedLog()];
+    const refusalOf = (message: object): string | undefined => ('data' in message ? undefined : 'no data');
+    const receiver = await startTestNode({ cluster, name: 'n2', program, log, refusalOf, recording });
+    const sender = await startTestNode({ cluster, name: 'n1', program, recording });
+    sender.input({ type: 'data' });
+    await sendUntil(sender, () => receiver.state.length > 0);
+    expect([receiver.state[0], has('no data')]).toEqual(['woof', true]);
+  },
+);
 
 test('a node without TLS refuses a cluster beyond the loopback address', async () => {
   const cluster = { nodes: [{ name: 'n1', address: '192.0.2.1:7000' }] };
