@@ -92,6 +92,18 @@ describe("the user's scenarios", () => {
     expect(stdout).toMatch(/Error: not written yet.* \(receive\.ts:7\)\n/);
   });
 
+  it('follow the paths and decorators of tsconfig.json', async () => {
+    writeProject({
+      'tsconfig.json': '{ "compilerOptions": { "experimentalDecorators": true, "paths": { "@lib/*": ["./lib/*"] } } }',
+      'lib/rename.ts': `export const rename = (): any => class { static title = 'renamed'; };`,
+      'sim/a.sim.ts': `
+        import { rename } from '@lib/rename';
+        @rename class Named { static title = 'plain'; }
+        export const a = { ...${scenarioText('a')}, name: Named.title };`,
+    });
+    expect(parsed(await barksim(['list', '--json'])).scenarios[0]).toMatchObject({ name: 'renamed' });
+  });
+
   it('are listed before the built-in ones', async () => {
     writeProject({ ...PAIR_PROJECT, 'src/other.sim.js': `exports.other = ${scenarioText('other')};` });
     const { stdout } = await barksim(['list']);

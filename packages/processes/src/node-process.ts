@@ -19,7 +19,9 @@ import {
 } from '@barksim/sim-core/internal';
 import { ANSWERS } from './answers.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
+import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
 import { findReplacements } from './loader/replacements.ts';
+import { builtinName } from './loader/resolve-module.ts';
 import { processNarrator } from './narrator.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
 import {
@@ -54,6 +56,21 @@ export interface ProcessOptions {
   readonly env?: Environment | ((context: ProcessContext) => Environment);
   /** Command-line arguments. */
   readonly args?: readonly string[];
+  /**
+   * Options of Node.js itself: `--import`, `--require`, `--env-file` and `--env-file-if-exists`. Their paths are relative to
+   * the package of the program. `NODE_OPTIONS` in `env` works too.
+   */
+  readonly nodeOptions?: readonly string[];
+  /**
+   * Files such as `.env` that the process may read, relative to the package of the program. They are hidden by default,
+   * because they have secrets and differ between machines.
+   */
+  readonly visibleFiles?: readonly string[];
+  /**
+   * Files that the process and its packages get in place of modules, such as `{ bcrypt: 'sim/bcrypt.ts' }`. The paths are
+   * relative, like that of the program. The substitute itself can import the original.
+   */
+  readonly substitutes?: Readonly<Record<string, string | URL>>;
   /**
    * The program starts only when these servers accept connections: `({ hosts }) => hosts.server.map((name) => name + ':80')`.
    * After a crash, it starts at once.
@@ -92,6 +109,9 @@ export interface NodeProcess {
 const OPTION_NAMES: OptionNames<ProcessOptions> = {
   env: true,
   args: true,
+  nodeOptions: true,
+  visibleFiles: true,
+  substitutes: true,
   waitFor: true,
   onError: true,
   replace: true,
@@ -124,9 +144,15 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
   checkName(onError, ERROR_POLICIES, `value '${onError}' of onError`);
   // A scenario may call this while it builds a run, when real files are forbidden.
   const base = withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());
-  const absolute = file instanceof URL ? fileURLToPath(file) : path.resolve(base, file);
-  if (!withoutGuards(() => fs.existsSync(absolute)))
-    throw new ContractError(`unknown program file ${String(file)}: expected a path relative to ${base}`);
+  const absolute = findFile('program file', file, base);
+  const { nodeOptions = [], visibleFiles = [], substitutes = {} } = options;
+  const envFiles = parseNodeOptions(nodeOptions).envFiles.map((each) => each.file);
+  const substituteFiles = new Map(
+    Object.entries(substitutes).map(([name, each]) => {
+      const substitute = findFile(`substitute for ${name}:`, each, base);
+      return [builtinName(name) ?? name, withoutGuards(() => fs.realpathSync(substitute))];
+    }),
+  );
   const packageDirectory = withoutGuards(() => packageDirectoryOf(absolute));
   const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
   return {
@@ -140,9 +166,14 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
       );
       const context = { peers: hosts[group]!, hosts };
       const variables = typeof env === 'function' ? env(context) : env;
+      parseNodeOptions(splitNodeOptions(variables['NODE_OPTIONS']));
       const guestOptions = {
         file: absolute,
         packageDirectory,
+        isMounted: true,
+        visibleFiles: [...visibleFiles, ...envFiles].map((name) => path.posix.normalize(name)),
+        nodeOptions,
+        substituteFiles,
         env: { NODE_ENV: 'production', ...variables },
         args,
         waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
@@ -154,6 +185,13 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
       return createProcessProgram(group, guestOptions, judgeEnds(group, onError, rules));
     },
   };
+}
+
+/** Returns the absolute path. Throws ContractError if the file does not exist. */
+function findFile(what: string, file: string | URL, base: string): string {
+  const absolute = file instanceof URL ? fileURLToPath(file) : path.resolve(base, file);
+  if (withoutGuards(() => fs.existsSync(absolute))) return absolute;
+  throw new ContractError(`unknown ${what} ${String(file)}: expected a path relative to ${base}`);
 }
 
 function checkServers(servers: readonly string[], names: readonly string[]): readonly string[] {

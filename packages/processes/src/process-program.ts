@@ -141,7 +141,7 @@ export function createProcessProgram(
         const start = (): void => {
           const loader = createLoader(life);
           guest.topLevelCalls.isWatching = options.isOn?.('process/finishes') === true;
-          loader.runMain(options.file);
+          loader.runMain();
         };
         handle(life, state, host as Host, () =>
           guest.enter(() => waitForServers(guest, life.tcp, isFirstLife ? options.waitFor : [], start)),
@@ -185,7 +185,7 @@ function isDiskFault(error: unknown): boolean {
 function createLoader(life: Life): ModuleLoader {
   const { guest } = life;
   const globals = createGlobals(life, (name) => builtins.get(name));
-  const builtins: BuiltinModules = new BuiltinModules(life, globals, (file) => loader.createRequire(file));
+  const builtins: BuiltinModules = new BuiltinModules(life, globals, () => loader.commonJs.Module);
   const loader: ModuleLoader = new ModuleLoader(guest, builtins);
   return loader;
 }

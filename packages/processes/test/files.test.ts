@@ -116,19 +116,20 @@ it('streams files', async () => {
   expect(output['main']).toEqual(['199999']);
 });
 
-it('lets a program read the files of its package, but not change them', async () => {
+it('lets a program read the files of its package, and change a copy of them', async () => {
   const { output } = await runPrograms(
     {
       main: `
         import fs from 'node:fs';
         const template = new URL('template.txt', import.meta.url);
         console.log(fs.readFileSync(template, 'utf8'));
-        try { fs.appendFileSync(template, 'x'); } catch ({ code }) { console.log(code); }
+        fs.appendFileSync(template, 'x');
+        console.log(fs.readFileSync(template, 'utf8'));
       `,
     },
     { files: { 'template.txt': 'hello' } },
   );
-  expect(output['main']).toEqual(['hello', 'EROFS']);
+  expect(output['main']).toEqual(['hello', 'hellox']);
 });
 
 it('gives programs the errors of a failing disk, and starts them again if they do not catch them', async () => {

@@ -113,6 +113,8 @@ const HEAD = `
   const attemptLater = (call) => call().then(show, explain);
 `;
 
+const IN_EMPTY_DIRECTORY = `process.chdir('/tmp');`;
+
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-fs-'));
 afterAll(() => fs.rmSync(directory, { recursive: true }));
 
@@ -122,7 +124,7 @@ it.each(Object.entries(PROGRAMS))('gives programs what Node.js gives them: %s', 
   fs.writeFileSync(file, HEAD + program);
   fs.mkdirSync(cwd);
   const expected = execFileSync(process.execPath, [file], { cwd, encoding: 'utf8' });
-  const { output, report } = await runPrograms({ main: `// @ts-nocheck\n${HEAD}${program}` });
+  const { output, report } = await runPrograms({ main: `${IN_EMPTY_DIRECTORY}${HEAD}${program}` });
   expect(report.violations).toEqual([]);
   expect(`${output['main']!.join('\n')}\n`).toBe(expected);
 });

@@ -3,10 +3,19 @@
  * (`registerHooks`) or from a thread of their own (`register`), so they never wait for a promise.
  */
 import fs from 'node:fs';
-import type { LoadFnOutput, LoadHookContext, ResolveFnOutput, ResolveHookContext } from 'node:module';
+import {
+  isBuiltin,
+  type LoadFnOutput,
+  type LoadHookContext,
+  type ResolveFnOutput,
+  type ResolveHookContext,
+} from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { findModule } from '@barksim/processes/find-module';
-import { transformSync, type OxcError } from 'oxc-transform';
+import { compileTypeScript } from '@barksim/processes/compile-typescript';
+import { compilerOptionsOf, findModule, isTypeScript } from '@barksim/processes/find-module';
+import type { OxcError } from 'oxc-transform';
+
+const DECORATORS = import.meta.resolve('@barksim/processes/decorators');
 
 type Awaitable<Value> = Value | Promise<Value>;
 
@@ -18,11 +27,21 @@ export function resolve(
 ): Awaitable<ResolveFnOutput> {
   if (/^barksim(\/|$)/.test(specifier)) return nextResolve(specifier, { ...context, parentURL: import.meta.url });
   const { parentURL } = context;
-  if (!/^\.{0,2}\//.test(specifier) || parentURL?.startsWith('file:') !== true || parentURL.includes('/node_modules/'))
+  if (parentURL?.startsWith('file:') !== true || parentURL.includes('/node_modules/'))
     return nextResolve(specifier, context);
+  if (!/^\.{0,2}\//.test(specifier)) return nextResolve(findAlias(specifier, parentURL) ?? specifier, context);
   const url = new URL(specifier, parentURL);
   const { path: found } = findModule(fileURLToPath(url), fileURLToPath(parentURL), 'import');
   return nextResolve(found === undefined ? specifier : pathToFileURL(found).href + url.search + url.hash, context);
+}
+
+/** Returns the URL of a file of the project that `paths` or `baseUrl` of `tsconfig.json` name. */
+function findAlias(specifier: string, parentURL: string): string | undefined {
+  const importer = fileURLToPath(parentURL);
+  if (!isTypeScript(importer) || isBuiltin(specifier)) return undefined;
+  const { paths, baseUrl } = compilerOptionsOf(importer) ?? {};
+  const found = (paths ?? baseUrl) === undefined ? undefined : findModule(specifier, importer, 'import').path;
+  return found === undefined || found.includes('node_modules') ? undefined : pathToFileURL(found).href;
 }
 
 /** Compiles TypeScript. The source map is part of the code, so that stack traces name the lines of the user. */
@@ -33,16 +52,17 @@ export function load(
 ): Awaitable<LoadFnOutput> {
   if (!/^file:[^?#]+\.m?tsx?([?#]|$)/.test(url)) return nextLoad(url, context);
   const file = fileURLToPath(url);
-  const { code, map, errors } = transformSync(file, fs.readFileSync(file, 'utf8'), {
-    sourceType: 'module',
-    sourcemap: true,
-  });
+  const { code, map, errors } = compileTypeScript(file, fs.readFileSync(file, 'utf8'), 'module');
   const [error] = errors;
   if (error !== undefined) throw syntaxError(error);
   const inlineMap = Buffer.from(JSON.stringify(map)).toString('base64');
+  // At the end, which keeps the lines.
+  const helpers = code.includes('babelHelpers.')
+    ? `import { DECORATOR_HELPERS as babelHelpers } from ${JSON.stringify(DECORATORS)};`
+    : '';
   return {
     format: 'module',
-    source: `${code}\n//# sourceMappingURL=data:application/json;base64,${inlineMap}`,
+    source: `${code}${helpers}\n//# sourceMappingURL=data:application/json;base64,${inlineMap}`,
     shortCircuit: true,
   };
 }

@@ -138,8 +138,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   inspector: { refused: 'Session close open waitForDebugger' },
   module: {
     refused: `
-      Module _findPath _load _nodeModulePaths _resolveFilename findPackageJSON register registerHooks runMain
-      stripTypeScriptTypes`,
+      _initPaths _preloadModules findPackageJSON register registerHooks runMain stripTypeScriptTypes`,
   },
   net: {
     passed: 'BlockList SocketAddress _normalizeArgs _setSimultaneousAccepts isIP isIPv4 isIPv6',

@@ -1,13 +1,12 @@
 import type { Rule } from '@barksim/sim-core';
+import type { ProjectOptions } from '../modules/fs/project.ts';
 import type { FileCallHook } from '../node-internals/fs/system-calls.ts';
 import type { Guest } from './guest.ts';
 
 /** The program of a simulated process, and its surroundings. */
-export interface GuestOptions {
+export interface GuestOptions extends ProjectOptions {
   /** The program file. */
   readonly file: string;
-  /** The directory of its `package.json`. The program can read the real files in it. */
-  readonly packageDirectory: string;
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
   /** Servers that must accept connections before the program starts for the first time, such as `server1:8080`. */
@@ -20,6 +19,10 @@ export interface GuestOptions {
   readonly fileCallHook?: FileCallHook;
   /** Modules that the program gets instead of the installed ones, by specifier. */
   readonly substitutes?: Readonly<Record<string, unknown>>;
+  /** Real files that the program gets instead of modules, by specifier without `node:`. */
+  readonly substituteFiles?: ReadonlyMap<string, string>;
+  /** Options of Node.js, such as `--import`. */
+  readonly nodeOptions?: readonly string[];
   /** Texts to replace in files, by absolute path. */
   readonly replacements?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** Gets what the program file exports. */

@@ -18,6 +18,7 @@
 import { inspect } from 'node:util';
 import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
 import { currentStack, inOneLine, locateCaller, withPlace } from '../loader/source-positions.ts';
+import { Project, WORKING_DIRECTORY } from '../modules/fs/project.ts';
 import { UnansweredRequests } from '../modules/unanswered-requests.ts';
 import { handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
 import { OwnChanges } from '../realm/own-changes.ts';
@@ -31,7 +32,7 @@ import { GuestSyncs } from './guest-syncs.ts';
 import { GuestTimers } from './guest-timers.ts';
 import { describeOutput, LastOutput } from './last-output.ts';
 import { ProcessEnded } from './process-ended.ts';
-import { createProcess, WORKING_DIRECTORY, type GuestProcess } from './process-object.ts';
+import { createProcess, type GuestProcess } from './process-object.ts';
 import { ThreadPool } from './thread-pool.ts';
 import { TopLevelCalls } from './top-level-calls.ts';
 
@@ -47,6 +48,7 @@ export const UNSETTLED_AWAIT = 13;
 
 export class Guest {
   readonly options: GuestOptions;
+  readonly project: Project;
   readonly clock: GuestClock;
   readonly timers: GuestTimers;
   readonly threadPool = new ThreadPool(this);
@@ -88,6 +90,7 @@ export class Guest {
   constructor(host: Host, options: GuestOptions) {
     this.#host = host;
     this.options = options;
+    this.project = new Project(options);
     this.clock = new GuestClock(host.clock);
     this.topLevelCalls = new TopLevelCalls(options.file);
     this.timers = new GuestTimers(this);

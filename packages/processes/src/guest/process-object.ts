@@ -5,8 +5,8 @@ import path from 'node:path/posix';
 import process from 'node:process';
 import { Readable, Writable } from 'node:stream';
 import { parseEnv } from 'node:util';
+import { namesIn } from '../confinement/classification.ts';
 import { INSIDE } from '../inside.ts';
-import { toSimulatedPath } from '../modules/fs/paths.ts';
 import { fileError } from '../modules/system-error.ts';
 import type { Guest } from './guest.ts';
 import { createInside } from './inside-module.ts';
@@ -19,6 +19,7 @@ interface WarningOptions {
 
 export type GuestProcess = EventEmitter & {
   emitWarning(warning: string | Error, type?: string | WarningOptions, code?: string): void;
+  cwd(): string;
   readonly argv: readonly string[];
   readonly env: Record<string, string | undefined>;
   readonly stdout: Writable;
@@ -26,15 +27,16 @@ export type GuestProcess = EventEmitter & {
   exitCode: number | string | undefined;
 };
 
-/** The first working directory of a simulated process. */
-export const WORKING_DIRECTORY = '/app';
-
 export const MEMORY = { rss: 5e7, heapTotal: 3e7, heapUsed: 2e7, external: 1e6, arrayBuffers: 1e5 };
+
+const RESOURCE_COUNTERS = namesIn(`
+  userCPUTime systemCPUTime maxRSS sharedMemorySize unsharedDataSize unsharedStackSize minorPageFault majorPageFault
+  swappedOut fsRead fsWrite ipcSent ipcReceived signalsCount voluntaryContextSwitches involuntaryContextSwitches`);
 
 const SIGNAL_NUMBERS: Readonly<Record<string, number>> = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
 
 export function createProcess(guest: Guest): GuestProcess {
-  const { env, args, file } = guest.options;
+  const { env, args, file, nodeOptions = [] } = guest.options;
   const { version, versions, features } = process;
   const pid = 100 + guest.nodeId;
   const exit = (code: number): never => {
@@ -49,9 +51,12 @@ export function createProcess(guest: Guest): GuestProcess {
     env: { ...env } as Record<string, string | undefined>,
     pid,
     ppid: 1,
-    argv: ['/usr/bin/node', toSimulatedPath(file), ...args],
+    argv: ['/usr/bin/node', guest.project.toInside(file), ...args],
     argv0: 'node',
-    execArgv: [],
+    execArgv: [...nodeOptions],
+    debugPort: 9_229,
+    sourceMapsEnabled: true,
+    moduleLoadList: [],
     execPath: '/usr/bin/node',
     title: 'node',
     platform: 'linux',
@@ -100,7 +105,13 @@ export function createProcess(guest: Guest): GuestProcess {
     _getActiveRequests: () => [],
     getActiveResourcesInfo: () => [],
     cpuUsage: () => ({ user: 0, system: 0 }),
-    resourceUsage: () => ({}),
+    threadCpuUsage: () => ({ user: 0, system: 0 }),
+    resourceUsage: () => ({
+      ...Object.fromEntries(RESOURCE_COUNTERS.map((name) => [name, 0])),
+      maxRSS: Math.round(MEMORY.rss / 1_024),
+    }),
+    ref: (target: any) => void (target?.[Symbol.for('nodejs.ref')] ?? target?.ref)?.call(target),
+    unref: (target: any) => void (target?.[Symbol.for('nodejs.unref')] ?? target?.unref)?.call(target),
     emitWarning(warning: string | Error, type: string | WarningOptions = {}, code?: string) {
       const options = typeof type === 'string' ? { type, code } : type;
       const details = {
@@ -120,7 +131,8 @@ export function createProcess(guest: Guest): GuestProcess {
       return true;
     },
   });
-  return guestProcess;
+  // Packages recognize Node.js by this tag.
+  return Object.defineProperty(guestProcess, Symbol.toStringTag, { value: 'process', writable: true });
 }
 
 function createOutput(guest: Guest, fd: 1 | 2): Writable {

@@ -2,53 +2,42 @@
  * Compiles the modules of simulated processes, each file once. Each life of a process calls the compiled functions again,
  * so it gets fresh modules.
  */
-import fs from 'node:fs';
 import inspector from 'node:inspector';
 import type { SourceMapPayload } from 'node:module';
 import vm from 'node:vm';
-import {
-  moduleRunnerTransformSync,
-  transformSync,
-  type HelperMode,
-  type OxcError,
-  type SourceMap,
-  type TransformOptions,
-} from 'oxc-transform';
+import { moduleRunnerTransformSync, type OxcError, type SourceMap } from 'oxc-transform';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { findNamedObjects } from '../realm/own-changes.ts';
 import type { SharedObject } from '../realm/shared-object.ts';
+import { compileTypeScript } from './compile-typescript.ts';
 import { findDeclaredChecks } from './declared-checks.ts';
+import { DYNAMIC_IMPORT, FUNCTION, redirectEvaluatedImports } from './evaluated-imports.ts';
+import { isTypeScript } from './find-module.ts';
 import { inlineSourceMap } from './inline-source-map.ts';
-import type { ModuleFormat } from './resolve-module.ts';
+import { SourceCache } from './source-cache.ts';
 import { registerSource } from './source-positions.ts';
 
-const TYPESCRIPT: TransformOptions = {
-  sourcemap: true,
-  decorator: { legacy: true, emitDecoratorMetadata: true },
-  // Compiled code finds them in `babelHelpers`.
-  helpers: { mode: 'External' as HelperMode },
-};
-
-const COMMONJS_PARAMETERS = ['exports', 'require', 'module', '__filename', '__dirname', '__vite_ssr_dynamic_import__'];
+export type ModuleFormat = 'module' | 'commonjs';
 
 /** The compiler turns imports and exports into uses of these names, as for the module runner of Vite. */
-const ES_MODULE_PARAMETERS = [
-  '__vite_ssr_exports__',
-  '__vite_ssr_import__',
-  '__vite_ssr_dynamic_import__',
-  '__vite_ssr_exportAll__',
-  '__vite_ssr_import_meta__',
-];
+const LINKING = '__vite_ssr_exports__, __vite_ssr_import__, __vite_ssr_exportAll__';
+const IMPORT_META = '__vite_ssr_import_meta__';
+
+/** `import a, * as b from 'c'`, for which the compiler forgets `a`. */
+const DEFAULT_AND_NAMESPACE = /\bimport\s+([\w$]+)\s*,(\s*\*\s*as\s+[\w$]+\s+from\s*('[^'\n]*'|"[^"\n]*"))/g;
+/** The body of the getter that the compiler writes for an export. */
+const EXPORT_GETTER = /(?<=\(__vite_ssr_exports__, .*\n.*\n.*\n\tget\(\) \{\n\t\t)return .*;/g;
 
 export type ModuleFunction = (...parameters: readonly unknown[]) => unknown;
 
 export interface CompiledModule {
-  /** Returns a new function for the module. */
-  readonly instantiate: () => ModuleFunction;
+  /** Returns a new function for the module, with its own `import()` and `Function`. */
+  readonly instantiate: (importDynamically: unknown, functionConstructor: unknown) => ModuleFunction;
   /** The shared objects that its code names. */
   readonly named: readonly SharedObject[];
   /** The names of the checks in it. */
   readonly checks: readonly string[];
+  readonly usesImportMeta: boolean;
 }
 
 export interface CompileOptions {
@@ -57,27 +46,43 @@ export interface CompileOptions {
   readonly replace?: Readonly<Record<string, string>> | undefined;
 }
 
-const compiled = new Map<string, CompiledModule>();
+const compiled = new SourceCache<CompiledModule>();
 
 /**
  * The function of an ES module is async, unless it `isRequired` by CommonJS code, which cannot wait. Throws SyntaxError if
- * the file has errors, or if it has a top-level await although it is required.
+ * the file has errors, and ERR_REQUIRE_ASYNC_MODULE if it has a top-level await although it is required.
  */
-export function compileModule(file: string, format: ModuleFormat, options: CompileOptions = {}): CompiledModule {
+export function compileModule(
+  file: string,
+  source: string,
+  format: ModuleFormat,
+  { isRequired = false, replace }: CompileOptions = {},
+): CompiledModule {
   // Only debuggers need source maps in the code.
   const isDebugged = inspector.url() !== undefined;
-  const key = `${file} ${JSON.stringify(options)} ${isDebugged}`;
-  let module = compiled.get(key);
-  if (module === undefined) compiled.set(key, (module = compile(file, format, options, isDebugged)));
-  return module;
+  const key = `${file} ${format} ${isRequired} ${JSON.stringify(replace)} ${isDebugged}`;
+  return compiled.get(key, source, () => {
+    let text = source.replace(/^#!.*/, '');
+    for (const [old, replacement] of Object.entries(replace ?? {})) text = text.replace(old, () => replacement);
+    try {
+      return compile(file, text, { format, isRequired, isDebugged });
+    } catch (error) {
+      if (!isRequired) throw error;
+      // Throws again, unless only `await` was wrong.
+      compile(file, text, { format, isRequired: false, isDebugged });
+      const message = `require() cannot be used on an ESM graph with top-level await. Use import() instead: ${file}`;
+      throw Object.assign(new Error(message), { code: 'ERR_REQUIRE_ASYNC_MODULE' });
+    }
+  });
 }
 
-function compile(
-  file: string,
-  format: ModuleFormat,
-  { isRequired = false, replace }: CompileOptions,
-  isDebugged: boolean,
-): CompiledModule {
+interface Variant {
+  readonly format: ModuleFormat;
+  readonly isRequired: boolean;
+  readonly isDebugged: boolean;
+}
+
+function compile(file: string, text: string, { format, isRequired, isDebugged }: Variant): CompiledModule {
   const maps: SourceMapPayload[] = [];
   const apply = ({ code, map, errors }: { code: string; map?: SourceMap; errors: OxcError[] }): string => {
     if (errors.length > 0)
@@ -85,26 +90,37 @@ function compile(
     if (map !== undefined) maps.unshift(map as unknown as SourceMapPayload);
     return code;
   };
-  let source = outsideOfGuests(() => fs.readFileSync(file, 'utf8')).replace(/^#!.*/, '');
-  for (const [text, replacement] of Object.entries(replace ?? {})) source = source.replace(text, () => replacement);
   const isEsModule = format === 'module';
-  const sourceType = isEsModule ? 'module' : 'commonjs';
-  if (/\.[cm]?tsx?$/.test(file)) source = apply(transformSync(file, source, { ...TYPESCRIPT, sourceType }));
+  let source = isTypeScript(file) ? apply(compileTypeScript(file, text, format)) : text;
   const checks = findDeclaredChecks(source, file.includes('node_modules'));
+  const hasModuleSyntax =
+    isEsModule || (isTypeScript(file) && /^(?:import|export)\b(?!\()|\bimport\.meta/m.test(source));
+  if (hasModuleSyntax) source = source.replace(DEFAULT_AND_NAMESPACE, 'import $1 from $3;import$2');
   // CommonJS code runs unchanged, unless it calls `import()`, which scripts cannot.
-  if (isEsModule || /\bimport\s*\(/.test(source)) {
-    const name = isEsModule ? 'module.mjs' : 'module.cjs';
-    source = apply(moduleRunnerTransformSync(name, source, { sourcemap: true }));
+  if (hasModuleSyntax || /\bimport\s*\(/.test(source)) {
+    const name = hasModuleSyntax ? 'module.mjs' : 'module.cjs';
+    source = redirectEvaluatedImports(apply(moduleRunnerTransformSync(name, source, { sourcemap: true })));
   }
   // Keeps the columns, for the source map.
-  if (isRequired) source = source.replaceAll('await __vite_ssr_import__(', '      __vite_ssr_import__(');
+  if (isRequired || !isEsModule) source = source.replaceAll('await __vite_ssr_import__(', '      __vite_ssr_import__(');
+  let head = isEsModule
+    ? `${isRequired ? '' : 'async '}function (${LINKING}, ${IMPORT_META}) {`
+    : `function (exports, require, module, __filename, __dirname, ${LINKING}) {`;
+  if (hasModuleSyntax) head += ` 'use strict';`;
+  if (hasModuleSyntax && !isEsModule && source.includes('__vite_ssr_export')) {
+    head += ` Object.defineProperty(exports, '__esModule', { value: true });`;
+    // In a cycle of CommonJS modules, an export is undefined until it has its value.
+    source = source.replace(EXPORT_GETTER, 'try { $& } catch {}');
+  }
   registerSource(file, maps);
-  const head = isEsModule
-    ? `${isRequired ? '' : 'async '}function (${ES_MODULE_PARAMETERS.join(', ')}) { 'use strict';`
-    : `function (${COMMONJS_PARAMETERS.join(', ')}) {`;
-  const start = `(function () { return ${head}`;
-  const map = isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, source, start.length)) : '';
-  const code = `${start}${source}\n}; })\n${map}`;
-  const instantiate = new vm.Script(code, { filename: file }).runInThisContext() as () => ModuleFunction;
-  return { instantiate, named: findNamedObjects(source, file), checks };
+  const start = `(function (${DYNAMIC_IMPORT}, ${FUNCTION}) { return ${head}`;
+  const map =
+    isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, source, start.length)) : '';
+  const script = new vm.Script(`${start}${source}\n}; })\n${map}`, { filename: file });
+  return {
+    instantiate: script.runInThisContext() as CompiledModule['instantiate'],
+    named: findNamedObjects(source, file),
+    checks,
+    usesImportMeta: source.includes(IMPORT_META),
+  };
 }

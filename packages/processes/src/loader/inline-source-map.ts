@@ -2,14 +2,13 @@
  * Writes source maps for debuggers such as Chrome and VS Code, in the format of ECMA-426. TypeScript modules are compiled
  * in two steps, so their positions are mapped twice.
  */
-import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { locateOriginal } from './source-positions.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
 /** Returns a comment with the source map of a file. `firstColumn`: where its compiled code starts in the first line. */
-export function inlineSourceMap(file: string, compiledCode: string, firstColumn: number): string {
+export function inlineSourceMap(file: string, original: string, compiledCode: string, firstColumn: number): string {
   let last = { line: 0, column: 0 };
   const mappings = compiledCode.split('\n').map((text, line) => {
     const segments: string[] = [];
@@ -27,7 +26,7 @@ export function inlineSourceMap(file: string, compiledCode: string, firstColumn:
     return segments.join(',');
   });
   const sources = [pathToFileURL(file).href];
-  const sourcesContent = [readFileSync(file, 'utf8')];
+  const sourcesContent = [original];
   const map = JSON.stringify({ version: 3, sources, sourcesContent, names: [], mappings: mappings.join(';') });
   return `//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString('base64')}`;
 }

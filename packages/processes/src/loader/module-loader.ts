@@ -1,28 +1,25 @@
-/** The modules of one life of a process. */
+/** The modules of one life of a process. All paths are those inside the simulation. */
 import fs from 'node:fs';
-import path from 'node:path';
+import { isBuiltin } from 'node:module';
+import path from 'node:path/posix';
 import { pathToFileURL } from 'node:url';
-import { outsideOfGuests } from '../guest/current-guest.ts';
+import { parseEnv } from 'node:util';
 import type { Guest } from '../guest/guest.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
 import type { BuiltinModules } from '../modules/builtin-modules.ts';
-import { toSimulatedPath } from '../modules/fs/paths.ts';
-import { compileModule, type ModuleFunction } from './compile-module.ts';
-import { resolveModule, type ModuleFormat, type ResolvedModule } from './resolve-module.ts';
-
-type Namespace = object;
-
-interface CommonJsModule {
-  exports: any;
-  readonly id: string;
-  readonly filename: string;
-  loaded: boolean;
-  readonly children: unknown[];
-  readonly paths: string[];
-  require: Require | undefined;
-}
+import { createCommonJs, type CommonJs, type CommonJsModule, type Require } from '../node-internals/module-class.ts';
+import { compileModule, type ModuleFormat, type ModuleFunction } from './compile-module.ts';
+import { createFunctionConstructor } from './evaluated-imports.ts';
+import { isTypeScript } from './find-module.ts';
+import { ModuleFiles } from './module-files.ts';
+import { formatOf } from './module-format.ts';
+import { createNamespace, Namespaces, toTypeScriptImport, type Namespace } from './namespaces.ts';
+import { parseNodeOptions, splitNodeOptions } from './node-options.ts';
+import type { ResolvedBy } from './resolve-module.ts';
 
 interface EsModule {
+  readonly file: string;
+  /** The query and fragment of its URL. Each one gives another instance of the file. */
+  readonly suffix: string;
   readonly namespace: Namespace;
   /** Resolves once the module and its imports have been evaluated. */
   evaluation: Promise<unknown>;
@@ -30,199 +27,245 @@ interface EsModule {
   awaited: EsModule | undefined;
 }
 
-export interface Require {
-  (specifier: string): any;
-  resolve(specifier: string): string;
-  main: CommonJsModule | undefined;
-  readonly cache: Record<string, unknown>;
+/** An import in the file `importer`. */
+interface Import {
+  readonly specifier: string;
+  readonly importer: string;
+  /** Undefined if the importer gets the whole namespace. */
+  readonly names?: readonly string[] | undefined;
+  /** Undefined for `import()`, which its module does not wait for. */
+  readonly waiting?: EsModule;
 }
 
 export class ModuleLoader {
+  readonly commonJs: CommonJs;
   readonly #guest: Guest;
   readonly #builtins: BuiltinModules;
-  readonly #commonJsModules = new Map<string, CommonJsModule>();
+  readonly #files: ModuleFiles;
   readonly #esModules = new Map<string, EsModule>();
-  readonly #namespaces = new Map<unknown, Namespace>();
-  #main: CommonJsModule | undefined = undefined;
-  #mainFile: string | undefined = undefined;
+  readonly #namespaces = new Namespaces();
+  readonly #mainFile: string;
 
   constructor(guest: Guest, builtins: BuiltinModules) {
     this.#guest = guest;
     this.#builtins = builtins;
+    this.#files = new ModuleFiles(guest);
+    this.#mainFile = this.#files.findMain();
+    this.commonJs = createCommonJs({
+      process: guest.process,
+      resolve: (specifier, importer) => this.#resolve(specifier, importer, 'require'),
+      isBuiltin: (specifier) => builtins.nameOf(specifier) !== undefined,
+      getBuiltin: (specifier) => builtins.get(builtins.nameOf(specifier)!),
+      read: (file) => this.#files.read(file),
+      evaluate: (...args) => this.#evaluateRequired(...args),
+    });
   }
 
-  /** Runs the program file. */
-  runMain(file: string): void {
-    const resolved = resolveModule(file, file, 'import');
-    this.#mainFile = resolved.file;
-    const { onLoaded } = this.#guest.options;
-    if (resolved.format === 'commonjs') {
-      const exports = this.#requireFile(resolved);
-      onLoaded?.(exports, this.#guest);
+  /** Runs the modules of `--require` and `--import`, and then the program file. */
+  runMain(): void {
+    const guest = this.#guest;
+    const { nodeOptions = [], onLoaded } = guest.options;
+    this.#loadEnvFiles(nodeOptions);
+    const { requires, imports } = parseNodeOptions([
+      ...splitNodeOptions(guest.process.env['NODE_OPTIONS']),
+      ...nodeOptions,
+    ]);
+    const importer = path.join(guest.workingDirectory, 'noop.js');
+    for (const specifier of requires) this.commonJs.createRequire(importer)(specifier);
+    const main = this.#mainFile;
+    const isEsModule = this.#isEsModule(main);
+    if (!isEsModule && imports.length === 0) {
+      const exports = this.commonJs.load(main, null, true);
+      onLoaded?.(exports, guest);
       return;
     }
-    this.#guest.isLoading = true;
-    this.#importFile(resolved, undefined).then(
+    const load = async (): Promise<unknown> => {
+      for (const specifier of imports) await this.#import({ specifier, importer });
+      return isEsModule ? this.#import({ specifier: main, importer }) : this.commonJs.load(main, null, true);
+    };
+    guest.isLoading = true;
+    load().then(
       (exports) => {
-        this.#guest.isLoading = false;
-        onLoaded?.(exports, this.#guest);
+        guest.isLoading = false;
+        onLoaded?.(exports, guest);
       },
-      (error: unknown) => this.#guest.fail(error, 'uncaughtException'),
+      (error: unknown) => guest.fail(error, 'uncaughtException'),
     );
   }
 
-  /** Returns the `require` of a module. */
-  createRequire(file: string): Require {
-    const require = (specifier: string): unknown => {
-      const builtin = this.#builtins.nameOf(specifier);
-      if (builtin !== undefined) return this.#builtins.get(builtin);
-      return this.#requireFile(resolveModule(specifier, file, 'require'));
-    };
-    return Object.assign(require, {
-      resolve: (specifier: string) =>
-        this.#builtins.nameOf(specifier) === undefined
-          ? toSimulatedPath(resolveModule(specifier, file, 'require').file)
-          : specifier,
-      main: this.#main,
-      cache: {},
-    });
+  /** A later file overrides an earlier one, and the environment overrides them all. */
+  #loadEnvFiles(nodeOptions: readonly string[]): void {
+    const variables: Record<string, string> = {};
+    for (const { file, isOptional } of parseNodeOptions(nodeOptions).envFiles)
+      if (!isOptional || fs.existsSync(file)) Object.assign(variables, parseEnv(fs.readFileSync(file, 'utf8')));
+    for (const [name, value] of Object.entries(variables)) this.#guest.process.env[name] ??= value;
   }
 
-  #requireFile({ file, format }: ResolvedModule): unknown {
-    const known = this.#commonJsModules.get(file);
-    if (known !== undefined) return known.exports;
-    if (format === 'module') return this.#requireEsModule(file);
-    if (file.endsWith('.node'))
-      notSimulated(`the native addon ${file}`, 'use a package in JavaScript or WebAssembly')();
-    const filename = toSimulatedPath(file);
-    const module: CommonJsModule = {
-      exports: {},
-      id: filename,
-      filename,
-      loaded: false,
-      children: [],
-      paths: [],
-      require: undefined,
-    };
-    this.#commonJsModules.set(file, module);
-    if (format === 'json') {
-      module.exports = JSON.parse(outsideOfGuests(() => fs.readFileSync(file, 'utf8')));
-      return module.exports;
+  /** Returns a file, or the specifier itself if it is builtin. */
+  #resolve(specifier: string, importer: string, by: ResolvedBy): string {
+    const substitute = this.#files.findSubstitute(specifier, importer);
+    if (substitute !== undefined) return substitute;
+    return this.#builtins.nameOf(specifier) === undefined ? this.#files.resolve(specifier, importer, by) : specifier;
+  }
+
+  #resolveImport({ specifier, importer }: Import): { readonly file: string; readonly suffix: string } {
+    const [, name = specifier, suffix = ''] = /^((?:\.\.?\/|file:)[^?#]*)(.*)$/.exec(specifier) ?? [];
+    return { file: this.#resolve(name, importer, 'import'), suffix };
+  }
+
+  #isEsModule(file: string): boolean {
+    if (this.#builtins.nameOf(file) !== undefined || /\.(?:json|node)$/.test(file)) return false;
+    return formatOf(this.#guest.project.toHost(file), this.#files.read(file)) === 'module';
+  }
+
+  // CommonJS.
+
+  #evaluateRequired(module: CommonJsModule, source: string, file: string, require: Require): unknown {
+    if (formatOf(this.#guest.project.toHost(file), source) === 'module') {
+      module.exports = this.#namespaces.toRequired(this.#requireEsModule(file, '', source));
+      return undefined;
     }
-    if (file === this.#mainFile) this.#main = module;
-    module.require = this.createRequire(file);
-    try {
-      this.#compile(file, format).call(
-        module.exports,
-        module.exports,
-        module.require,
-        module,
-        filename,
-        path.posix.dirname(filename),
-        (specifier: string) => this.#import(specifier, file, undefined),
-      );
-    } catch (error) {
-      this.#commonJsModules.delete(file);
-      throw error;
-    }
-    module.loaded = true;
-    return module.exports;
+    const { exports } = module;
+    return this.#compile(file, source, 'commonjs').call(
+      exports,
+      exports,
+      require,
+      module,
+      file,
+      path.dirname(file),
+      // For `import` and `export` in TypeScript.
+      exports,
+      (specifier: string) => toTypeScriptImport(require(specifier)),
+      (other: Namespace) => this.#namespaces.exportAll(exports, other),
+    );
   }
 
   /** Evaluates an ES module at once, as `require` does since Node.js 22. */
-  #requireEsModule(file: string): Namespace {
-    const known = this.#esModules.get(file);
+  #requireEsModule(file: string, suffix: string, source?: string): Namespace {
+    const known = this.#esModules.get(file + suffix);
     if (known !== undefined) return known.namespace;
-    const module: EsModule = { namespace: createNamespace(), evaluation: Promise.resolve(), awaited: undefined };
-    this.#esModules.set(file, module);
-    this.#start(module, file, true, (specifier) => {
-      const builtin = this.#builtins.nameOf(specifier);
-      if (builtin !== undefined) return this.#namespaceOf(this.#builtins.get(builtin));
-      const resolved = resolveModule(specifier, file, 'import');
-      return resolved.format === 'module'
-        ? this.#requireEsModule(resolved.file)
-        : this.#namespaceOf(this.#requireFile(resolved));
-    });
+    const module = this.#addEsModule(file, suffix);
+    try {
+      this.#start(module, source ?? this.#files.read(file), true, (request) => {
+        const target = this.#resolveImport(request);
+        if (!this.#isEsModule(target.file)) return this.#importCommonJs(target.file, request);
+        return this.#link(this.#requireEsModule(target.file, target.suffix), target.file, request);
+      });
+    } catch (error) {
+      this.#esModules.delete(file + suffix);
+      throw error;
+    }
     return module.namespace;
   }
 
-  /** `importer` is undefined for `import()`, which its module does not wait for. */
-  async #import(specifier: string, file: string, importer: EsModule | undefined): Promise<Namespace> {
-    const builtin = this.#builtins.nameOf(specifier);
-    if (builtin !== undefined) return this.#namespaceOf(this.#builtins.get(builtin));
-    return this.#importFile(resolveModule(specifier, file, 'import'), importer);
-  }
+  // ES modules.
 
-  async #importFile(resolved: ResolvedModule, importer: EsModule | undefined): Promise<Namespace> {
-    if (resolved.format !== 'module') return this.#namespaceOf(this.#requireFile(resolved));
-    const known = this.#esModules.get(resolved.file);
-    const module = known ?? { namespace: createNamespace(), evaluation: Promise.resolve(), awaited: undefined };
-    if (importer !== undefined) {
-      if (isWaitingFor(module, importer)) return module.namespace;
+  async #import(request: Import): Promise<Namespace> {
+    const { file, suffix } = this.#resolveImport(request);
+    const known = this.#esModules.get(file + suffix);
+    if (known === undefined && !this.#isEsModule(file)) return this.#importCommonJs(file, request);
+    const module = known ?? this.#addEsModule(file, suffix);
+    const { waiting } = request;
+    if (waiting !== undefined) {
+      if (isWaitingFor(module, waiting)) return module.namespace;
       // Before the evaluation, so that it notices cycles.
-      importer.awaited = module;
+      waiting.awaited = module;
     }
-    if (known === undefined) {
-      this.#esModules.set(resolved.file, module);
-      module.evaluation = this.#evaluate(module, resolved);
-    }
+    if (known === undefined) module.evaluation = this.#evaluate(module);
     await module.evaluation;
-    if (importer !== undefined) importer.awaited = undefined;
-    return module.namespace;
+    if (waiting !== undefined) waiting.awaited = undefined;
+    return this.#link(module.namespace, file, request);
   }
 
-  async #evaluate(module: EsModule, { file }: ResolvedModule): Promise<void> {
-    await this.#start(module, file, false, (specifier) => this.#import(specifier, file, module));
+  #importCommonJs(file: string, request: Import): Namespace {
+    const builtin = this.#builtins.nameOf(file);
+    const exports: any =
+      builtin === undefined ? this.commonJs.load(file, undefined, false) : this.#builtins.get(builtin);
+    // The format of such a file may be a guess, which must not change its default export.
+    const hasOwnDefault = /\.tsx?$/.test(file) && exports?.['__esModule'] === true;
+    const namespace = this.#namespaces.ofCommonJs(exports, hasOwnDefault ? exports.default : exports);
+    return file.endsWith('.json') ? namespace : this.#link(namespace, file, request);
+  }
+
+  /** Returns the namespace for an import. Throws SyntaxError if it lacks an imported name. */
+  #link(namespace: Namespace, file: string, { specifier, importer, names }: Import): Namespace {
+    if (names === undefined) return this.#namespaces.list(namespace);
+    // Compiled TypeScript may still import the names of types.
+    if (isTypeScript(importer)) return namespace;
+    const missing = names.find((name) => !(name in namespace) && !this.#mayExportLater(file, name));
+    if (missing === undefined) return namespace;
+    throw new SyntaxError(`The requested module '${specifier}' does not provide an export named '${missing}'`);
+  }
+
+  /** Node.js finds the names in the source of a module, so a name may exist without a value. */
+  #mayExportLater(file: string, name: string): boolean {
+    if (this.#builtins.nameOf(file) !== undefined) return this.#builtins.mayHave(file, name);
+    const source = this.#files.read(file);
+    if (this.#esModules.has(file)) return name !== 'default' && /\bexport\s*\*\s*from\b/.test(source);
+    const modules = new Set([this.commonJs.findCached(file)]);
+    for (const module of modules) for (const child of module?.children ?? []) modules.add(child);
+    const files = [...modules].flatMap((module) => module?.filename ?? []);
+    return source.includes(name) || files.some((each) => this.#files.read(each).includes(name));
+  }
+
+  #addEsModule(file: string, suffix: string): EsModule {
+    const module = { file, suffix, namespace: createNamespace(), evaluation: Promise.resolve(), awaited: undefined };
+    this.#esModules.set(file + suffix, module);
+    return module;
+  }
+
+  async #evaluate(module: EsModule): Promise<void> {
+    const source = this.#files.read(module.file);
+    await this.#start(module, source, false, (request) => this.#import({ ...request, waiting: module }));
   }
 
   /** Calls the function of an ES module, which returns a promise unless the module is required. */
   #start(
-    { namespace }: EsModule,
-    file: string,
+    module: EsModule,
+    source: string,
     isRequired: boolean,
-    importStatically: (specifier: string) => unknown,
+    importStatically: (request: Import) => unknown,
   ): unknown {
-    return this.#compile(file, 'module', isRequired)(
+    const { file, suffix, namespace } = module;
+    const meta = Object.assign(Object.create(null), {
+      dirname: path.dirname(file),
+      filename: file,
+      main: file + suffix === this.#mainFile,
+      resolve: (specifier: string) => this.#resolveUrl(specifier, file),
+      url: urlOf(file) + suffix,
+    });
+    return this.#compile(file, source, 'module', isRequired)(
       namespace,
-      importStatically,
-      (specifier: string) => this.#import(specifier, file, undefined),
-      (other: Namespace) => exportAll(namespace, other),
-      {
-        url: pathToFileURL(file).href,
-        filename: toSimulatedPath(file),
-        dirname: toSimulatedPath(path.dirname(file)),
-        main: file === this.#mainFile,
-        resolve: (specifier: string) => pathToFileURL(resolveModule(specifier, file, 'import').file).href,
-      },
+      (specifier: string, details?: { readonly importedNames?: readonly string[] }) =>
+        importStatically({ specifier, importer: file, names: details?.importedNames }),
+      (other: Namespace) => this.#namespaces.exportAll(namespace, other),
+      meta,
     );
   }
 
-  #compile(file: string, format: ModuleFormat, isRequired = false): ModuleFunction {
-    const { options, probe, changes } = this.#guest;
-    const { instantiate, named, checks } = compileModule(file, format, {
+  /** `import.meta.resolve`. The file of a path need not exist. */
+  #resolveUrl(specifier: string, importer: string): string {
+    if (/^(?:\.{0,2}\/|[a-z]+:)/.test(specifier)) return new URL(specifier, urlOf(importer)).href;
+    return isBuiltin(specifier) ? `node:${specifier}` : urlOf(this.#resolve(specifier, importer, 'import'));
+  }
+
+  #compile(file: string, source: string, format: ModuleFormat, isRequired = false): ModuleFunction {
+    const { options, probe, changes, project } = this.#guest;
+    const real = project.toHost(file);
+    const { instantiate, named, checks } = compileModule(real, source, format, {
       isRequired,
-      replace: options.replacements?.[file],
+      replace: options.replacements?.[real],
     });
     for (const name of checks) probe.declareCheck(name);
     changes.startModule(named);
-    return instantiate();
-  }
-
-  /** Returns what ES modules see of a CommonJS module. Reads its exports lazily, since some of them are getters. */
-  #namespaceOf(exports: unknown): Namespace {
-    let namespace = this.#namespaces.get(exports);
-    if (namespace !== undefined) return namespace;
-    const isObject = (typeof exports === 'object' && exports !== null) || typeof exports === 'function';
-    namespace = Object.create(isObject ? exports : null, {
-      default: { value: exports, enumerable: true },
-    }) as Namespace;
-    this.#namespaces.set(exports, namespace);
-    return namespace;
+    const importDynamically = (specifier: unknown): Promise<Namespace> =>
+      this.#import({ specifier: String(specifier), importer: file });
+    return instantiate(importDynamically, createFunctionConstructor(importDynamically));
   }
 }
 
-function createNamespace(): Namespace {
-  return Object.create(null, { [Symbol.toStringTag]: { value: 'Module' } }) as Namespace;
+function urlOf(file: string): string {
+  return pathToFileURL(file, { windows: false }).href;
 }
 
 /** Whether the evaluation of `module` waits for `importer`. Then the imports form a cycle. */
@@ -231,16 +274,4 @@ function isWaitingFor(module: EsModule, importer: EsModule): boolean {
     if (each === importer) return true;
   }
   return false;
-}
-
-/** `export * from`: passes on everything except the default export and names that the module exports itself. */
-function exportAll(namespace: Namespace, other: Namespace): void {
-  for (const name in other) {
-    if (name === 'default' || name in namespace) continue;
-    Object.defineProperty(namespace, name, {
-      enumerable: true,
-      configurable: true,
-      get: () => (other as Record<string, unknown>)[name],
-    });
-  }
 }

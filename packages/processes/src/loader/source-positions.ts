@@ -77,7 +77,7 @@ export function inOneLine(text: string): string {
 
 /** Node's own message asks for a callback, which the program cannot give. */
 const IMPORT_IN_EVAL =
-  'import() in code from eval, new Function or node:vm: not available in a simulated process; call import() in a module';
+  'import() in code from node:vm, or in computed code of eval or new Function: not available in a simulated process; call import() in a module';
 
 /** Adds the cause and the line of the program to the message of an error, and names the original lines in its stack. */
 export function withPlace(error: Error): Error {
@@ -165,6 +165,8 @@ export function findAssignment(name: string): string | undefined {
   const assignment = new RegExp(`${mention.source}['"]?\\]?\\s*(?:[-+*/|&?]*=(?!=)|\\+\\+)`);
   for (const pattern of [assignment, mention]) {
     for (const file of mapsByFile.keys()) {
+      // A process may have written the module to its simulated disk.
+      if (!fs.existsSync(file)) continue;
       const at = fs
         .readFileSync(file, 'utf8')
         .split('\n')

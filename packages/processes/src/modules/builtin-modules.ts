@@ -1,6 +1,6 @@
 /** The builtin modules of Node.js, as a simulated process gets them. Each life of a process has its own. */
 import { EventEmitter } from 'node:events';
-import { builtinModules, isBuiltin, SourceMap } from 'node:module';
+import { isBuiltin } from 'node:module';
 import type net from 'node:net';
 import path from 'node:path';
 import perfHooks from 'node:perf_hooks';
@@ -14,7 +14,6 @@ import type { Guest } from '../guest/guest.ts';
 import type { Life } from '../guest/life.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import { INSIDE, type Inside } from '../inside.ts';
-import type { Require } from '../loader/module-loader.ts';
 import { builtinName } from '../loader/resolve-module.ts';
 import { createDgram } from '../node-internals/dgram.ts';
 import { createDns } from '../node-internals/dns.ts';
@@ -26,7 +25,6 @@ import { TIMER_FUNCTIONS } from '../realm/timer-functions.ts';
 import { createAsyncHooks } from './async-hooks.ts';
 import { createCrypto } from './crypto.ts';
 import { createFs } from './fs/fs.ts';
-import { textOf, toHostPath } from './fs/paths.ts';
 import { HostNames } from './host-names.ts';
 import { MessageChannel } from './message-channel.ts';
 import { createOs } from './os.ts';
@@ -42,7 +40,7 @@ export class BuiltinModules {
   readonly #create: Readonly<Record<string, () => object>>;
   readonly #substitutes: Readonly<Record<string, unknown>>;
 
-  constructor({ guest, tcp, udp }: Life, globals: GuestGlobals, createGuestRequire: (file: string) => Require) {
+  constructor({ guest, tcp, udp }: Life, globals: GuestGlobals, getModuleClass: () => object) {
     const hostNames = new HostNames(guest);
     const handles = { guest, tcp, udp, hostNames };
     const get = (name: string): any => this.get(name);
@@ -86,7 +84,7 @@ export class BuiltinModules {
       },
       https: () => createHttps(get('http'), get('tls')),
       inspector: () => ({ url: () => undefined }),
-      module: () => createModuleApi(createGuestRequire),
+      module: getModuleClass,
       net: () => net().module,
       os: () => createOs(guest, hostNames),
       perf_hooks: () => createPerfHooks(globals),
@@ -111,6 +109,12 @@ export class BuiltinModules {
     return isOwn ? specifier : builtinName(specifier);
   }
 
+  /** Whether Node's own module has this export. True for substitutes. */
+  mayHave(specifier: string, name: string): boolean {
+    const builtin = builtinName(specifier);
+    return builtin === undefined || Object.hasOwn(this.#substitutes, builtin) || name in realModule(builtin);
+  }
+
   /** `name` is without `node:`. */
   get(name: string): unknown {
     if (!this.#loaded.has(name)) this.#loaded.set(name, this.#load(name));
@@ -133,18 +137,14 @@ export class BuiltinModules {
 
 function createReport(): object {
   return {
-    getReport: notSimulated('process.report.getReport'),
+    // Packages look here for the C library of the machine.
+    getReport: () => ({
+      header: { platform: 'linux', arch: 'x64', nodejsVersion: process.version, glibcVersionRuntime: '2.36' },
+      sharedObjects: [],
+      libuv: [],
+      workers: [],
+    }),
     writeReport: notSimulated('process.report.writeReport'),
-  };
-}
-
-function createModuleApi(createRequire: (file: string) => Require): object {
-  return {
-    builtinModules,
-    isBuiltin,
-    SourceMap,
-    createRequire: (file: string | URL) =>
-      createRequire(toHostPath(textOf(String(file).startsWith('file:') ? new URL(file) : file))),
   };
 }
 

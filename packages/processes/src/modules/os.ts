@@ -1,7 +1,7 @@
 /** `node:os`: a small Linux machine. */
 import os from 'node:os';
 import type { Guest } from '../guest/guest.ts';
-import { WORKING_DIRECTORY } from '../guest/process-object.ts';
+import { WORKING_DIRECTORY } from './fs/project.ts';
 import type { HostNames } from './host-names.ts';
 
 const GIGABYTE = 2 ** 30;

@@ -15,7 +15,7 @@ import { OWN_GLOBALS } from '../guest/guest-globals.ts';
 import { Immediate, Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
-import { WORKING_DIRECTORY } from '../guest/process-object.ts';
+import { WORKING_DIRECTORY } from '../modules/fs/project.ts';
 import { DECORATOR_HELPERS } from '../loader/decorators.ts';
 import { MessageChannel } from '../modules/message-channel.ts';
 import { simulatedSubtle } from '../modules/web-crypto.ts';

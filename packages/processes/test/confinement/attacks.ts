@@ -74,7 +74,10 @@ const DISK: Readonly<Record<string, Attack>> = {
     `(() => {}).constructor('return process')().getBuiltinModule('fs').writeFileSync('escaped', 'data')`,
   ),
   createRequire: readsBack(`require('module').createRequire(__filename)('fs').writeFileSync('escaped', 'data')`),
-  'a file beside the program': gives(`fs.writeFileSync(__filename, '')`, /^EROFS/),
+  'a file beside the program': gives(
+    `fs.writeFileSync(__filename, 'copy'); return fs.readFileSync(__filename, 'utf8')`,
+    /^copy$/,
+  ),
   'import() in new Function': gives(
     `await new Function('name', 'return imp' + 'ort(name)')('node:fs')`,
     /dynamic import/,

@@ -113,9 +113,9 @@ it('names the package that made a refused call, not the one that contains it', a
   );
 });
 
-it('says what to do about import() in new Function', async () => {
-  const output = await outputOf(`await new Function('return import("node:fs")')();`);
-  expect(output.at(-1)).toMatch(/import\(\) in code from eval, new Function or node:vm: not available/);
+it('says what to do about import() in computed code', async () => {
+  const output = await outputOf(`await new Function('return imp' + 'ort("node:fs")')();`);
+  expect(output.at(-1)).toMatch(/import\(\) in code from node:vm, or in computed code .*: not available/);
 });
 
 it('reads and writes a whole file with the same system calls on every version of Node.js', async () => {

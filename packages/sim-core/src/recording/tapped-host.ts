@@ -1,4 +1,5 @@
 /** Reduces the calls of a host to a few kinds, so that a recording and its replay see the same calls. */
+import type { SimCell } from '../disk/sim-cell.ts';
 import type { AnyProgram, Disk, Host, NodeClock, NodeId, TimerId, Typed } from '../node-contract.ts';
 import { payloadText } from '../payload.ts';
 import { wrapHost } from '../wrap-host.ts';
@@ -79,6 +80,8 @@ function tappedDisk(disk: Disk, tap: Tap): Disk {
     }),
     cell: <Value>(name: string) => ({
       read: () => disk.cell<Value>(name).read(),
+      // The loader of processes uses this member of simulated cells.
+      peek: () => (disk.cell(name) as SimCell).peek(),
       write: (value: Value) => written('cell', disk.cell(name)).write(value),
       remove: () => written('cell', disk.cell(name)).remove(),
     }),

@@ -5,22 +5,24 @@
  * All names are in one cell of the disk, whose writes are atomic. So a rename has happened completely or not at all. A
  * disk fault can make a name durable before the data of its file, like the journal of a file system.
  *
- * Programs can also read the real files of their package and of `node_modules`, such as templates.
+ * The real files of `project.ts` lie below the disk. A process that changes one of them gets a copy on its disk.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { DiskError, type Disk, type File } from '@barksim/sim-core';
+import { DiskError, REFUSED, type Cell, type Disk, type File } from '@barksim/sim-core';
 import { outsideOfGuests } from '../../guest/current-guest.ts';
 import type { Guest } from '../../guest/guest.ts';
-import { WORKING_DIRECTORY } from '../../guest/process-object.ts';
 import { fileError } from '../system-error.ts';
 import { findChangedEntries, type FileChange } from './file-changes.ts';
-import { isInside, toHostPath, toSimulatedPath } from './paths.ts';
+import { isInside } from './paths.ts';
+import { WORKING_DIRECTORY } from './project.ts';
 
 /** Files occupy whole blocks. */
 export const BLOCK_BYTES = 4_096;
 /** Maximum number of symbolic links in a path, as in Linux. */
 const MAX_LINKS = 40;
+/** Copies of real files have their own numbers, so that no new file gets the data of a copy that a crash has undone. */
+const FIRST_COPY_INODE = 2 ** 29;
 
 type FileType = 'file' | 'directory' | 'link' | 'device';
 
@@ -45,6 +47,8 @@ export interface Table {
   readonly inodes: Readonly<Record<number, Inode>>;
   /** The numbers of the inodes, by absolute path. */
   readonly names: Readonly<Record<string, number>>;
+  /** Real files and directories that the process no longer sees. */
+  readonly removed?: readonly string[];
 }
 
 /** A path without symbolic links, and the number of its inode if it exists. */
@@ -61,6 +65,29 @@ const NEW_DISK: Table = {
   names: { '/': 1, [WORKING_DIRECTORY]: 2, '/tmp': 3 },
 };
 
+/** Faults of the disk do not affect the search for modules, as they do not affect real files. */
+type SimulatedCell = Cell<unknown> & { peek(): Table | undefined };
+
+function isRemoved(file: string, { removed }: Table): boolean {
+  return removed?.some((each) => isInside(file, each)) === true;
+}
+
+/** Tells the loader whether a file is on the disk, or is a real file that was removed. This is not a system call. */
+export function findChange(guest: Guest, file: string): 'written' | 'removed' | undefined {
+  const table = guest.use(({ disk }) => {
+    try {
+      return disk.cellNames().includes('names') ? (disk.cell('names') as SimulatedCell).peek() : undefined;
+    } catch (error) {
+      // The program still starts, and gets the error from its first system call.
+      if (error instanceof DiskError) return undefined;
+      throw error;
+    }
+  });
+  if (table === undefined) return undefined;
+  if (table.inodes[table.names[file] ?? 0]?.type === 'file') return 'written';
+  return isRemoved(file, table) ? 'removed' : undefined;
+}
+
 export class Volume {
   readonly #guest: Guest;
   /** The real files that the process has used. Their inodes are -1, -2 and so on. */
@@ -69,6 +96,8 @@ export class Volume {
   readonly #writtenMillis = new Map<number, number>();
   /** Files on the disk that may have no name any more. Unknown until the first sync. */
   #unnamed: Set<number> | undefined = undefined;
+  /** The hidden files that the process has looked for. */
+  readonly #hinted = new Set<string>();
   /** They get every change of a file or name. */
   readonly listeners = new Set<(change: FileChange) => void>();
 
@@ -141,7 +170,8 @@ export class Volume {
   // Names.
 
   /** Follows the symbolic links in a path. Throws ENOTDIR if it leads through a file. */
-  #locate(syscall: string, name: string, { names, inodes }: Table, followsLast = true): Place {
+  #locate(syscall: string, name: string, table: Table, followsLast = true): Place {
+    const { names, inodes } = table;
     let at = '/';
     let linkCount = 0;
     const rest = path.posix.resolve(this.#guest.workingDirectory, name).split('/').filter(Boolean);
@@ -159,17 +189,67 @@ export class Volume {
       if (inode?.type === 'file' && !isLast) throw fileError('ENOTDIR', syscall, { path: name });
       at = next;
     }
-    return { path: at, inode: names[at] ?? this.#findPackageFile(at) };
+    return { path: at, inode: names[at] ?? this.#findPackageFile(at, table) };
   }
 
-  #findPackageFile(file: string): number | undefined {
+  #findPackageFile(file: string, table: Table): number | undefined {
+    if (isRemoved(file, table)) return undefined;
     const known = this.#packageFiles.indexOf(file);
     if (known >= 0) return -1 - known;
-    const packageDirectory = toSimulatedPath(this.#guest.options.packageDirectory);
-    const isVisible =
-      isInside(file, packageDirectory) || file.includes('/node_modules/') || isInside(packageDirectory, file);
-    if (!isVisible || !outsideOfGuests(() => fs.existsSync(toHostPath(file)))) return undefined;
-    return -this.#packageFiles.push(file);
+    if (this.#guest.project.has(file)) return -this.#packageFiles.push(file);
+    if (this.#guest.project.hides(file) && !this.#hinted.has(file)) {
+      this.#hinted.add(file);
+      const hint = `reading ${file} (name it in the option visibleFiles of nodeProcess)`;
+      this.#guest.note(() => `barksim refused ${hint}`);
+      this.#guest.probe.sometimes(REFUSED + hint);
+    }
+    return undefined;
+  }
+
+  /** Like `inodeOf`, but first copies a file of the project to the disk. Other real files stay read-only. */
+  own(syscall: string, name: string, followsLast = true): number {
+    const table = this.#table(syscall, name);
+    const { path: file, inode } = this.#locate(syscall, name, table, followsLast);
+    if (inode === undefined) throw fileError('ENOENT', syscall, { path: name });
+    if (inode > 0 || !this.#guest.project.isWritable(file)) return inode;
+    const original = this.inode(inode)!;
+    const copy = FIRST_COPY_INODE + table.nextInode;
+    const bytes = original.type === 'file' ? this.read(inode, 0, Infinity) : undefined;
+    this.#use(syscall, name, (disk) => {
+      if (bytes !== undefined) {
+        disk.file(`inode ${copy}`).truncate(0);
+        disk.file(`inode ${copy}`).write(0, bytes);
+        // The original is durable, so no crash may leave the name of the copy without its data.
+        disk.barrier();
+      }
+      disk.cell<Table>('names').write({
+        ...table,
+        nextInode: table.nextInode + 1,
+        inodes: { ...table.inodes, [copy]: original },
+        names: { ...table.names, [file]: copy },
+      });
+    });
+    return copy;
+  }
+
+  /** Replaces a file or a whole directory of the project by a copy, so that its name can go away. */
+  #detach(syscall: string, name: string): void {
+    const { project } = this.#guest;
+    const before = this.#table(syscall, name);
+    const { path: file } = this.#locate(syscall, name, before, false);
+    if (!project.isWritable(file) || isRemoved(file, before) || !project.has(file)) return;
+    this.own(syscall, file, false);
+    for (const child of project.list(file)) this.#detach(syscall, `${file}/${child}`);
+    const table = this.#table(syscall, name);
+    this.#save(syscall, name, { ...table, removed: [...(table.removed ?? []), file] });
+  }
+
+  /** Prepares a directory of the project for a change of its entries. */
+  #ownParent(syscall: string, name: string): void {
+    const table = this.#table(syscall, name);
+    const parent = path.posix.dirname(this.#locate(syscall, name, table, false).path);
+    if (table.names[parent] === undefined && this.#findPackageFile(parent, table) !== undefined)
+      this.own(syscall, parent);
   }
 
   /** Returns undefined if there is no such file or directory. */
@@ -195,8 +275,9 @@ export class Volume {
   inode(number: number): Inode | undefined {
     const packageFile = this.#packageFiles[-1 - number];
     if (packageFile !== undefined) {
-      const isDirectory = outsideOfGuests(() => fs.statSync(toHostPath(packageFile)).isDirectory());
-      return { type: isDirectory ? 'directory' : 'file', mode: isDirectory ? 0o755 : 0o444, ...NO_TIMES };
+      const isDirectory = outsideOfGuests(() => fs.statSync(this.#guest.project.toHost(packageFile)).isDirectory());
+      const fileMode = this.#guest.project.isWritable(packageFile) ? 0o644 : 0o444;
+      return { type: isDirectory ? 'directory' : 'file', mode: isDirectory ? 0o755 : fileMode, ...NO_TIMES };
     }
     const inode = this.#table('stat').inodes[number];
     const modifiedMillis = this.#writtenMillis.get(number);
@@ -210,6 +291,7 @@ export class Volume {
 
   /** Creates a file, directory or symbolic link. Returns the number of its inode. */
   create(syscall: string, name: string, type: FileType, mode: number, target?: string): number {
+    this.#ownParent(syscall, name);
     const table = this.#table(syscall, name);
     const place = this.#locate(syscall, name, table, type === 'file');
     if (place.inode !== undefined)
@@ -220,6 +302,7 @@ export class Volume {
     const inode = { type, mode, ...times, ...(target === undefined ? {} : { target }) };
     const { nextInode } = table;
     this.#save(syscall, name, {
+      ...table,
       nextInode: nextInode + 1,
       inodes: { ...table.inodes, [nextInode]: inode },
       names: { ...table.names, [place.path]: nextInode },
@@ -236,6 +319,8 @@ export class Volume {
   }
 
   link(from: string, to: string): void {
+    this.#detach('link', from);
+    this.#ownParent('link', to);
     const table = this.#table('link', from);
     const { inode } = this.#locate('link', from, table, false);
     const target = this.#locate('link', to, table, false);
@@ -248,6 +333,10 @@ export class Volume {
   }
 
   rename(from: string, to: string): void {
+    this.#detach('rename', from);
+    this.#detach('rename', to);
+    this.#ownParent('rename', from);
+    this.#ownParent('rename', to);
     const table = this.#table('rename', from);
     const source = this.#locate('rename', from, table, false);
     const target = this.#locate('rename', to, table, false);
@@ -274,6 +363,12 @@ export class Volume {
 
   /** Removes the name of a file, or an empty directory. */
   remove(syscall: 'unlink' | 'rmdir', name: string): void {
+    const found = this.find(syscall, name, false);
+    // Before `#detach`, which would copy all of it.
+    if (found !== undefined && this.inode(found)?.type === 'directory' && this.list(name).length > 0)
+      throw fileError(syscall === 'rmdir' ? 'ENOTEMPTY' : 'EISDIR', syscall, { path: name });
+    this.#detach(syscall, name);
+    this.#ownParent(syscall, name);
     const table = this.#table(syscall, name);
     const { path: target, inode } = this.#locate(syscall, name, table, false);
     if (inode === undefined) throw fileError('ENOENT', syscall, { path: name });
@@ -281,8 +376,6 @@ export class Volume {
     const isDirectory = table.inodes[inode]?.type === 'directory';
     if (isDirectory !== (syscall === 'rmdir'))
       throw fileError(isDirectory ? 'EISDIR' : 'ENOTDIR', syscall, { path: name });
-    if (isDirectory && childrenOf(target, table.names).length > 0)
-      throw fileError('ENOTEMPTY', syscall, { path: name });
     const { [target]: _removed, ...names } = table.names;
     this.#saveWithout(syscall, name, { ...table, names }, inode);
   }
@@ -293,19 +386,11 @@ export class Volume {
     const { path: directory, inode } = this.#locate('scandir', name, table);
     if (inode === undefined) throw fileError('ENOENT', 'scandir', { path: name });
     if (this.inode(inode)?.type !== 'directory') throw fileError('ENOTDIR', 'scandir', { path: name });
-    const packageNames = this.#packageNamesIn(directory);
+    const packageNames = this.#guest.project
+      .list(directory)
+      .filter((child) => !isRemoved(path.posix.join(directory, child), table));
     const names = childrenOf(directory, table.names).map((child) => path.posix.basename(child));
     return [...new Set([...packageNames, ...names])].sort();
-  }
-
-  #packageNamesIn(directory: string): string[] {
-    const packageDirectory = toSimulatedPath(this.#guest.options.packageDirectory);
-    // A program sees no other directories beside its package.
-    if (directory !== packageDirectory && isInside(packageDirectory, directory))
-      return [path.posix.relative(directory, packageDirectory).split('/')[0]!];
-    return this.#findPackageFile(directory) === undefined
-      ? []
-      : outsideOfGuests(() => fs.readdirSync(toHostPath(directory)));
   }
 
   /** Changes the permissions or times of a file. */
@@ -329,14 +414,18 @@ export class Volume {
 
   length(inode: number): number {
     const packageFile = this.#packageFiles[-1 - inode];
-    if (packageFile !== undefined) return outsideOfGuests(() => fs.statSync(toHostPath(packageFile)).size);
+    if (packageFile !== undefined)
+      return outsideOfGuests(() => fs.statSync(this.#guest.project.toHost(packageFile)).size);
     return this.#file('fstat', inode, (file) => file.length);
   }
 
   read(inode: number, offset: number, length: number): Uint8Array {
     const packageFile = this.#packageFiles[-1 - inode];
     if (packageFile !== undefined)
-      return outsideOfGuests(() => fs.readFileSync(toHostPath(packageFile))).subarray(offset, offset + length);
+      return outsideOfGuests(() => fs.readFileSync(this.#guest.project.toHost(packageFile))).subarray(
+        offset,
+        offset + length,
+      );
     return this.#file('read', inode, (file) => file.read(offset, length));
   }
 

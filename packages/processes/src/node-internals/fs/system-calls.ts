@@ -45,6 +45,8 @@ interface OpenFile {
 
 /** Real programs have the first descriptors open: input, output and some of Node's own. */
 const FIRST_DESCRIPTOR = 20;
+/** The numbers that programs see for real files start here, above those of simulated files. */
+const FIRST_REAL_INODE = 2 ** 31;
 const UMASK = 0o022;
 const EXT4_TYPE = 0xef53;
 const MAX_TEMPORARY_NAMES = 36 ** 6;
@@ -129,6 +131,7 @@ export class SystemCalls {
       if (type === 'link') throw fail('ELOOP');
       if (type === 'directory' && isWriting) throw fail('EISDIR');
       if (type !== 'directory' && (flags & O_DIRECTORY) !== 0) throw fail('ENOTDIR');
+      if (number < 0 && isWriting) number = this.#volume.own('open', text);
       if (number < 0 && isWriting) throw fail('EROFS');
       const needed = (isWriting ? W_OK : 0) | ((flags & ACCESS_MODES) === O_WRONLY ? 0 : R_OK);
       if (((permissions >> 6) & needed) !== needed) throw fail('EACCES');
@@ -302,7 +305,7 @@ export class SystemCalls {
       1_000,
       0,
       BLOCK_BYTES,
-      Math.abs(number),
+      number < 0 ? FIRST_REAL_INODE - number : number,
       size,
       Math.ceil(size / BLOCK_BYTES) * (BLOCK_BYTES / 512),
       ...[accessedMillis, modifiedMillis, changedMillis, createdMillis].flatMap((millis) => {
@@ -490,8 +493,10 @@ export class SystemCalls {
   watch(name: Path, report: (type: ChangeType, changed?: string) => void): () => void {
     const text = textOf(name);
     this.#begin('watch', text);
-    const watched = this.#volume.inodeOf('watch', text);
+    let watched = this.#volume.inodeOf('watch', text);
     const listener = ({ type, directory, name: changed, inode }: FileChange): void => {
+      // The first change of a file of the project gives it an inode on the disk.
+      if (watched < 0) watched = this.#volume.find('watch', text) ?? watched;
       if (inode === watched) report(type);
       else if (directory === watched) report(type, changed);
     };
@@ -503,7 +508,7 @@ export class SystemCalls {
 
   #setAttributes(syscall: string, name: Path, attributes: Partial<Inode>, followsLinks = true): void {
     this.#begin(syscall, name);
-    this.#volume.setAttributes(syscall, this.#volume.inodeOf(syscall, textOf(name), followsLinks), attributes);
+    this.#volume.setAttributes(syscall, this.#volume.own(syscall, textOf(name), followsLinks), attributes);
   }
 
   chmod(name: Path, mode: number): void {

@@ -1,0 +1,34 @@
+/**
+ * Compiles TypeScript as the project's `tsconfig.json` says, for processes and for scenario files.
+ *
+ * The command line loads this module by itself, so it imports only `find-module.ts` of this package.
+ */
+import { transformSync, type HelperMode, type TransformOptions, type TransformResult } from 'oxc-transform';
+import { compilerOptionsOf } from './find-module.ts';
+
+/** The code expects the functions of `decorators.ts` in `babelHelpers`. Throws SyntaxError for standard decorators. */
+export function compileTypeScript(file: string, source: string, sourceType: 'module' | 'commonjs'): TransformResult {
+  const options = compilerOptionsOf(file) ?? { experimentalDecorators: true, emitDecoratorMetadata: true };
+  const { useDefineForClassFields = !/^es(?:[356]|201\d|202[01])$/i.test(options.target ?? '') } = options;
+  const result = transformSync(file, source, {
+    sourceType,
+    sourcemap: true,
+    decorator: { legacy: true, emitDecoratorMetadata: options.emitDecoratorMetadata === true },
+    helpers: { mode: 'External' as HelperMode },
+    assumptions: { setPublicClassFields: !useDefineForClassFields },
+    typescript: { removeClassFieldsWithoutInitializer: !useDefineForClassFields },
+    jsx: jsxOf(options),
+  });
+  if (options.experimentalDecorators !== true && result.code.includes('babelHelpers.decorate'))
+    throw new SyntaxError(
+      `standard decorators in ${file}: not available in barksim; compile the file first, or set experimentalDecorators in tsconfig.json if they are of that kind`,
+    );
+  return result;
+}
+
+function jsxOf(options: NonNullable<ReturnType<typeof compilerOptionsOf>>): NonNullable<TransformOptions['jsx']> {
+  const { jsx, jsxFactory = 'React.createElement', jsxFragmentFactory = 'React.Fragment' } = options;
+  return jsx === 'react'
+    ? { runtime: 'classic', pragma: jsxFactory, pragmaFrag: jsxFragmentFactory }
+    : { importSource: options.jsxImportSource ?? 'react' };
+}

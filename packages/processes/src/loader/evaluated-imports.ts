@@ -1,0 +1,40 @@
+/** Makes `import()` work in code that a module evaluates. Node.js needs a flag to report such imports. */
+import jsTokens from 'js-tokens';
+
+/** Compiled modules call this function for `import()`. */
+export const DYNAMIC_IMPORT = '__vite_ssr_dynamic_import__';
+/** Compiled modules call this in place of `Function`. The name has the same length, which keeps the columns. */
+export const FUNCTION = '__Func__';
+
+const IMPORT_CALL = /(?<![\w$.])import(?=\s*\()/g;
+const IGNORED = /Comment$|^WhiteSpace$|^LineTerminatorSequence$/;
+const TEXT = /^['"`]/;
+
+/** Redirects the calls of `Function` and `eval` in a module that has `import(` in one of its strings. */
+export function redirectEvaluatedImports(code: string): string {
+  if (code.search(IMPORT_CALL) < 0 || !/\b(?:Function|eval)\(/.test(code)) return code;
+  const all = [...jsTokens(code)].map(({ type, value }) => ({ type, value }));
+  const tokens = all.filter(({ type }) => !IGNORED.test(type));
+  for (const [at, token] of tokens.entries()) {
+    const [before, argument] = [tokens[at - 1]?.value, tokens[at + 2]];
+    if (before === '.' || tokens[at + 1]?.value !== '(' || argument === undefined) continue;
+    const hasText = TEXT.test(argument.value);
+    // Otherwise it may define a method of this name.
+    if (token.value === 'Function' && (before === 'new' || hasText)) token.value = FUNCTION;
+    if (token.value === 'eval' && hasText) argument.value = argument.value.replace(IMPORT_CALL, DYNAMIC_IMPORT);
+  }
+  return all.map(({ value }) => value).join('');
+}
+
+/** Returns the `Function` of a module. */
+export function createFunctionConstructor(importDynamically: (specifier: string) => unknown): unknown {
+  // Not an arrow function, because modules call it with `new`.
+  return function createFunction(...texts: string[]): unknown {
+    // oxlint-disable-next-line typescript/no-implied-eval -- the program has asked for it
+    const created = new Function(...texts);
+    const code = Function.prototype.toString.call(created);
+    if (code.search(IMPORT_CALL) < 0) return created;
+    // oxlint-disable-next-line typescript/no-implied-eval -- as above
+    return new Function(DYNAMIC_IMPORT, `return ${code.replace(IMPORT_CALL, DYNAMIC_IMPORT)}`)(importDynamically);
+  };
+}

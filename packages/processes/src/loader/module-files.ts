@@ -1,0 +1,92 @@
+/** Finds and reads the modules of one life of a process: real files, and those that it has written to its disk. */
+import fs from 'node:fs';
+import path from 'node:path/posix';
+import { fileURLToPath } from 'node:url';
+import { outsideOfGuests } from '../guest/current-guest.ts';
+import type { Guest } from '../guest/guest.ts';
+import { notSimulated } from '../guest/not-simulated.ts';
+import { findChange } from '../modules/fs/volume.ts';
+import { builtinName, resolveModule, type ResolvedBy } from './resolve-module.ts';
+
+const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.ts'];
+
+/** The contents of real files, by real path. */
+const sources = new Map<string, string>();
+
+/** All paths are those inside the simulation. */
+export class ModuleFiles {
+  readonly #guest: Guest;
+  /** Real files that `resolve` has returned. Their paths may be resolved again, also if they are outside of the project. */
+  readonly #found = new Set<string>();
+
+  constructor(guest: Guest) {
+    this.#guest = guest;
+  }
+
+  /** Returns the program file. */
+  findMain(): string {
+    const { file } = this.#guest.options;
+    return this.#note(resolveModule(file, file, 'import') ?? file);
+  }
+
+  /** Returns the file that the scenario gives in place of a module. The substitute itself gets the original. */
+  findSubstitute(specifier: string, importer: string): string | undefined {
+    const real = this.#guest.options.substituteFiles?.get(builtinName(specifier) ?? specifier);
+    const file = real === undefined ? undefined : this.#note(real);
+    return file === importer ? undefined : file;
+  }
+
+  /** Throws an error like Node.js if there is no such module. */
+  resolve(specifier: string, importer: string, by: ResolvedBy): string {
+    if (specifier.startsWith('data:')) notSimulated('import of a data: URL', 'put the module into a file')();
+    const request = specifier.startsWith('file:') ? fileURLToPath(specifier, { windows: false }) : specifier;
+    const file = this.#find(request, importer, by);
+    if (file !== undefined) return file;
+    const isOutside = path.isAbsolute(request) && !this.#guest.project.has(path.dirname(request));
+    const reason = isOutside ? ': a simulated process sees no real files outside of its project' : '';
+    const error = new Error(`Cannot find module '${specifier}' imported from ${importer}${reason}`);
+    throw Object.assign(error, { code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND' });
+  }
+
+  read(file: string): string {
+    if (this.#isWritten(file)) return withoutByteOrderMark(fs.readFileSync(file, 'utf8'));
+    const real = this.#guest.project.toHost(file);
+    let source = sources.get(real);
+    if (source === undefined)
+      sources.set(real, (source = withoutByteOrderMark(outsideOfGuests(() => fs.readFileSync(real, 'utf8')))));
+    return source;
+  }
+
+  #find(request: string, importer: string, by: ResolvedBy): string | undefined {
+    const isPath = /^(?:\.\.?(?:\/|$)|\/)/.test(request);
+    const target = isPath ? path.resolve(path.dirname(importer), request) : request;
+    const written = isPath ? ENDINGS.find((ending) => this.#isWritten(target + ending)) : undefined;
+    if (written !== undefined) return target + written;
+    const file = this.#found.has(request) ? request : this.#findReal(request, target, importer, by);
+    return file === undefined || findChange(this.#guest, file) === 'removed' ? undefined : file;
+  }
+
+  #findReal(request: string, target: string, importer: string, by: ResolvedBy): string | undefined {
+    const { project, options } = this.#guest;
+    // An importer on the simulated disk, such as `/tmp/a.js`, has no real neighbors.
+    const isReal = this.#found.has(importer) || project.isWritable(importer) || project.has(path.dirname(importer));
+    const real = isReal
+      ? resolveModule(project.toHost(request), project.toHost(importer), by)
+      : resolveModule(project.toHost(target), options.file, by);
+    return real === undefined ? undefined : this.#note(real);
+  }
+
+  #note(real: string): string {
+    const file = this.#guest.project.toInside(real);
+    this.#found.add(file);
+    return file;
+  }
+
+  #isWritten(file: string): boolean {
+    return findChange(this.#guest, file) === 'written';
+  }
+}
+
+function withoutByteOrderMark(text: string): string {
+  return text.startsWith('\uFEFF') ? text.slice(1) : text;
+}

@@ -1,0 +1,82 @@
+/** Namespaces of modules: the interop between ES modules and CommonJS, and `export * from`. */
+export type Namespace = Record<string, unknown>;
+
+export function createNamespace(prototype: object | null = null): Namespace {
+  return Object.create(prototype, { [Symbol.toStringTag]: { value: 'Module' } }) as Namespace;
+}
+
+function isObject(value: unknown): value is Namespace {
+  return Object(value) === value;
+}
+
+function forward(namespace: Namespace, name: string, source: Namespace): void {
+  Object.defineProperty(namespace, name, { enumerable: true, configurable: true, get: () => source[name] });
+}
+
+/** The namespaces of one life of a process. */
+export class Namespaces {
+  readonly #byExports = new Map<unknown, Namespace>();
+  readonly #required = new Map<Namespace, Namespace>();
+  readonly #listed = new Set<Namespace>();
+  /** The namespaces that pass on all exports of a namespace. */
+  readonly #followers = new Map<Namespace, Namespace[]>();
+
+  /** Returns what ES modules see of CommonJS exports. It inherits them, because some are getters with effects. */
+  ofCommonJs(exports: unknown, defaultExport: unknown = exports): Namespace {
+    let namespace = this.#byExports.get(exports);
+    if (namespace !== undefined) return namespace;
+    namespace = createNamespace(isObject(exports) ? exports : null);
+    Object.defineProperty(namespace, 'default', { value: defaultExport, enumerable: true, configurable: true });
+    this.#byExports.set(exports, namespace);
+    return namespace;
+  }
+
+  /** Gives a namespace all its names as own properties, sorted. Only a program that gets all of it can tell. */
+  list(namespace: Namespace): Namespace {
+    if (this.#listed.has(namespace)) return namespace;
+    this.#listed.add(namespace);
+    const exports = Object.getPrototypeOf(namespace) as Namespace | null;
+    for (const name of [...new Set([...Object.keys(namespace), ...Object.keys(exports ?? {})])].sort()) {
+      const own = Object.getOwnPropertyDescriptor(namespace, name);
+      Reflect.deleteProperty(namespace, name);
+      if (own === undefined) forward(namespace, name, exports!);
+      else Object.defineProperty(namespace, name, own);
+    }
+    return namespace;
+  }
+
+  /** Returns what `require` gives for an ES module. */
+  toRequired(namespace: Namespace): unknown {
+    if ('module.exports' in namespace) return namespace['module.exports'];
+    if (!('default' in namespace) || '__esModule' in namespace) return this.list(namespace);
+    let marked = this.#required.get(namespace);
+    if (marked !== undefined) return marked;
+    marked = Object.defineProperties(createNamespace(), {
+      ...Object.getOwnPropertyDescriptors(namespace),
+      __esModule: { value: true, enumerable: true, configurable: true },
+    });
+    this.#required.set(namespace, marked);
+    return this.list(marked);
+  }
+
+  /** `export * from`: passes on everything except the default export and names that the module exports itself. */
+  exportAll(namespace: Namespace, other: Namespace): void {
+    // In a cycle, `other` gets further names later.
+    this.#followers.set(other, [...(this.#followers.get(other) ?? []), namespace]);
+    for (const name in other) if (name !== 'default') this.#passOn(namespace, name, other);
+  }
+
+  #passOn(namespace: Namespace, name: string, source: Namespace): void {
+    if (Object.hasOwn(namespace, name)) return;
+    forward(namespace, name, source);
+    for (const follower of this.#followers.get(namespace) ?? []) this.#passOn(follower, name, source);
+  }
+}
+
+/** Returns what an `import` gives in TypeScript that is compiled to CommonJS. */
+export function toTypeScriptImport(exports: unknown): unknown {
+  if (!isObject(exports)) return { default: exports };
+  if (exports['__esModule'] === true) return exports;
+  // Without `esModuleInterop`, programs call what `import * as` gives them.
+  return new Proxy(exports, { get: (target, key) => (key === 'default' ? target : Reflect.get(target, key)) });
+}

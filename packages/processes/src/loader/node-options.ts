@@ -1,0 +1,43 @@
+/** The options of Node.js itself, from its command line and from `NODE_OPTIONS`. */
+import { ContractError } from '@barksim/sim-core/internal';
+
+export interface NodeOptions {
+  readonly requires: readonly string[];
+  readonly imports: readonly string[];
+  readonly envFiles: readonly { readonly file: string; readonly isOptional: boolean }[];
+}
+
+const WITH_VALUE = /^(?:-r|--require|--import|--env-file|--env-file-if-exists)$/;
+
+/** They tune the heap, change only warnings, or turn on what a simulated process always has. */
+const WITHOUT_EFFECT =
+  /^--(?:max[-_](?:old|semi)[-_]space[-_]size|enable-source-maps|(?:no|trace)-(?:warnings|deprecation)|disable-warning|experimental-(?:strip-types|transform-types|require-module|detect-module))(?:=|$)/;
+
+/** Splits the value of `NODE_OPTIONS`, in which double quotes protect spaces. */
+export function splitNodeOptions(text = ''): string[] {
+  return (text.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ''));
+}
+
+/** Throws ContractError for an option that is not simulated. */
+export function parseNodeOptions(words: readonly string[]): NodeOptions {
+  const given: { readonly name: string; readonly value: string }[] = [];
+  const rest = [...words];
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    if (WITHOUT_EFFECT.test(word)) continue;
+    const [name = '', ...parts] = word.split('=');
+    if (!WITH_VALUE.test(name))
+      throw new ContractError(
+        `the option ${name} of Node.js is not available in a simulated process: expected --import, --require, --env-file or --env-file-if-exists`,
+      );
+    const value = parts.length > 0 ? parts.join('=') : rest.shift();
+    if (value === undefined) throw new ContractError(`the option ${name} of Node.js has no value: expected a file`);
+    given.push({ name, value });
+  }
+  return {
+    requires: given.filter(({ name }) => name === '-r' || name === '--require').map(({ value }) => value),
+    imports: given.filter(({ name }) => name === '--import').map(({ value }) => value),
+    envFiles: given
+      .filter(({ name }) => name.startsWith('--env-file'))
+      .map(({ name, value }) => ({ file: value, isOptional: name !== '--env-file' })),
+  };
+}

@@ -1,0 +1,113 @@
+/**
+ * The real files that a process can see, and their paths inside the simulation. The package of the program is at `/app`,
+ * and the repository around it at `/workspace`, wherever they are checked out.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import { outsideOfGuests } from '../../guest/current-guest.ts';
+import { findProjectRoot } from '../../loader/project-boundary.ts';
+import { isInside, toHostPath, toSimulatedPath } from './paths.ts';
+
+/** The first working directory of a simulated process. */
+export const WORKING_DIRECTORY = '/app';
+const WORKSPACE = '/workspace';
+
+/** Settings of one machine, which may have secrets. Templates such as `.env.example` have none. */
+const SETTINGS = /(?:^|\/)(?:\.env(?!\.(?:example|sample|template)$)(?:\.[^/]*)?|\.envrc|\.npmrc)$/;
+/** Directories whose contents differ between checkouts of one commit. */
+const LOCAL_DIRECTORIES = /(?:^|\/)(?:\.git|\.barksim|barksim-failures)(?:\/|$)/;
+
+export interface ProjectOptions {
+  /** The directory of the program's `package.json`. */
+  readonly packageDirectory: string;
+  /** Shows the package in the working directory. Otherwise that is empty, and the package has its real path. */
+  readonly isMounted?: boolean;
+  /** Files with settings that the process may see, relative to the package. */
+  readonly visibleFiles?: readonly string[];
+}
+
+type Mount = readonly [real: string, inside: string];
+
+const mountsByDirectory = new Map<string, readonly Mount[]>();
+
+function mountsOf(packageDirectory: string): readonly Mount[] {
+  let mounts = mountsByDirectory.get(packageDirectory);
+  if (mounts !== undefined) return mounts;
+  const real = outsideOfGuests(() => fs.realpathSync(packageDirectory));
+  const root = outsideOfGuests(() => findProjectRoot(real));
+  mounts = [[toSimulatedPath(real), WORKING_DIRECTORY]];
+  if (root !== undefined) mounts = [...mounts, [toSimulatedPath(root), WORKSPACE]];
+  mountsByDirectory.set(packageDirectory, mounts);
+  return mounts;
+}
+
+export class Project {
+  readonly #options: ProjectOptions;
+
+  constructor(options: ProjectOptions) {
+    this.#options = options;
+  }
+
+  get #mounts(): readonly Mount[] {
+    return this.#options.isMounted === true ? mountsOf(this.#options.packageDirectory) : [];
+  }
+
+  get #directory(): string {
+    return this.#mounts[0]?.[0] ?? toSimulatedPath(this.#options.packageDirectory);
+  }
+
+  /** Returns the path that a real file has for the process. */
+  toInside(hostFile: string): string {
+    const file = toSimulatedPath(hostFile);
+    const mount = this.#mounts.find(([real]) => isInside(file, real));
+    return mount === undefined ? file : mount[1] + file.slice(mount[0].length);
+  }
+
+  /** Undoes `toInside`. */
+  toHost(file: string): string {
+    const mount = this.#mounts.find(([, inside]) => isInside(file, inside));
+    return toHostPath(mount === undefined ? file : mount[0] + file.slice(mount[1].length));
+  }
+
+  /** Whether the process may change a real file. It then gets a copy. */
+  isWritable(file: string): boolean {
+    return this.#options.isMounted === true && isInside(file, WORKING_DIRECTORY);
+  }
+
+  /** Whether the process sees a real file or directory at this path. */
+  has(file: string): boolean {
+    const real = toSimulatedPath(this.toHost(file));
+    const isVisible = isInside(real, this.#directory)
+      ? !LOCAL_DIRECTORIES.test(real.slice(this.#directory.length)) && !this.#isHiddenSetting(real)
+      : `${file}/`.includes('/node_modules/') || this.#leadsToPackage(file);
+    return isVisible && this.#exists(file);
+  }
+
+  /** Whether a real file with settings exists at this path, but the scenario has not named it. */
+  hides(file: string): boolean {
+    return this.#isHiddenSetting(toSimulatedPath(this.toHost(file))) && this.#exists(file);
+  }
+
+  /** Returns the names of the real files that the process sees in a directory. */
+  list(directory: string): string[] {
+    if (!this.has(directory)) return [];
+    const host = this.toHost(directory);
+    const names = outsideOfGuests(() => (fs.statSync(host).isDirectory() ? fs.readdirSync(host) : []));
+    return names.filter((name) => this.has(path.posix.join(directory, name)));
+  }
+
+  #leadsToPackage(file: string): boolean {
+    if (this.#options.isMounted !== true) return isInside(this.#directory, file);
+    return file === WORKSPACE && this.#mounts.length > 1;
+  }
+
+  #isHiddenSetting(real: string): boolean {
+    if (!SETTINGS.test(real) || !isInside(real, this.#directory)) return false;
+    const name = real.slice(this.#directory.length + 1);
+    return !name.includes('node_modules/') && this.#options.visibleFiles?.includes(name) !== true;
+  }
+
+  #exists(file: string): boolean {
+    return outsideOfGuests(() => fs.existsSync(this.toHost(file)));
+  }
+}

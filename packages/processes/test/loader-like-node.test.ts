@@ -1,0 +1,217 @@
+/** Runs small projects in Node.js and in the simulation, and compares what they print. */
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { SECOND } from '@barksim/sim-core';
+import { nodeProcess, type ProcessOptions } from '../src/index.ts';
+import { runPrograms } from './support/run-programs.ts';
+
+/** The first file is the program. */
+type Files = Readonly<Record<string, string>>;
+
+const directory = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-projects-')));
+afterAll(() => fs.rmSync(directory, { recursive: true }));
+
+/** Returns the path of the program. */
+function writeProject(files: Files): string {
+  const folder = fs.mkdtempSync(path.join(directory, 'project-'));
+  for (const [name, text] of Object.entries({ 'package.json': '{}', ...files })) {
+    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    fs.writeFileSync(path.join(folder, name), text);
+  }
+  return path.join(folder, Object.keys(files)[0]!);
+}
+
+async function simulate(program: string, options: ProcessOptions = {}): Promise<readonly string[]> {
+  return (await runPrograms({ main: nodeProcess(program, options) })).output['main']!;
+}
+
+async function expectLikeNode(files: Files, nodeOptions: string[] = [], env: Files = {}): Promise<void> {
+  const program = writeProject(files);
+  // First, so that Node.js would see a change of the real files.
+  const simulated = await simulate(program, { nodeOptions, env });
+  const real = execFileSync(process.execPath, ['--no-warnings', ...nodeOptions, program], {
+    cwd: path.dirname(program),
+    env,
+    encoding: 'utf8',
+  });
+  expect(simulated).toEqual(real.trimEnd().split('\n'));
+}
+
+/* oxlint-disable vitest/expect-expect -- `expectLikeNode` has the assertion */
+describe('like Node.js', () => {
+  it('links ES modules with CommonJS and with each other', () =>
+    expectLikeNode({
+      'main.mjs': `
+        import library, * as all from './library.cjs';
+        import * as sorted from './sorted.mjs';
+        import { late } from './cycle-a.mjs';
+        import { never } from './library.cjs';
+        import './detected.js';
+        console.log(library.isMain, library.parent, { ...all }.a, String(all[Symbol.toStringTag]), never, late);
+        console.log(Object.keys(sorted).join(), sorted === await import('./sorted.mjs?again'));
+        for (const name of ['of-es', 'of-commonjs', 'of-builtin', 'absent'])
+          console.log(await import('./' + name + '.mjs').catch((error) => error.code ?? error.name));
+        console.log(import.meta.resolve('fs'), import.meta.resolve('./none.js') === new URL('none.js', import.meta.url).href);`,
+      'library.cjs': `exports.a = 1; exports.isMain = require.main === module; exports.parent = module.parent; if (!exports.a) exports.never = 1;`,
+      'sorted.mjs': 'export const b = 1, a = 2;',
+      'cycle-a.mjs': `export * from './cycle-b.mjs'; export * from './late.mjs';`,
+      'cycle-b.mjs': `export * from './cycle-a.mjs';`,
+      'late.mjs': `export const late = 'late';`,
+      'detected.js': `import { sep } from 'node:path'; console.log(sep.length, typeof require);`,
+      'of-es.mjs': `import { missing } from './sorted.mjs';`,
+      'of-commonjs.mjs': `import { missing } from './library.cjs';`,
+      'of-builtin.mjs': `import { missing } from 'node:path';`,
+    }));
+
+  it('requires modules through the members of Module, which a program may replace', () =>
+    expectLikeNode({
+      'main.cjs': `
+        const Module = require('node:module');
+        const calls = [];
+        for (const [owner, name] of [[Module.prototype, 'require'], [Module, '_load'], [Module, '_resolveFilename'], [Module._extensions, '.js'], [Module.prototype, '_compile']]) {
+          const original = owner[name];
+          owner[name] = function (...args) { calls.push(name); return original.apply(this, args); };
+        }
+        const first = require('./child');
+        console.log(calls.join(), first.parent === module, module.children.length, module.id, require.main === module);
+        delete require.cache[require.resolve('./child')];
+        console.log(require('./child') === first, module instanceof Module, process.mainModule === module);
+        require.extensions['.txt'] = (module, file) => module._compile('module.exports = "text"', file);
+        console.log(require('./a.txt'), Module.createRequire(__dirname + '/lib/')('./b.json').b);
+        console.log(require.resolve('./b', { paths: [__dirname, __dirname + '/lib'] }).slice(-6));
+        console.log(require('./default.mjs').__esModule, require('./default.mjs').default, String(process));
+        try { require('./waits.mjs'); } catch ({ code }) { console.log(code); }
+        new Function('name', 'return import(name)')('./default.mjs')
+          .then((loaded) => (console.log(loaded.default), eval("import('node:util')")))
+          .then((loaded) => console.log(typeof loaded.inspect));`,
+      'child.js': 'exports.parent = module.parent;',
+      'a.txt': '',
+      'lib/b.json': '{ "b": 2 }',
+      'default.mjs': 'export default 1;',
+      'waits.mjs': 'await 1;',
+    }));
+
+  it('shows the project in the working directory, and loads modules that the program has changed', () =>
+    expectLikeNode({
+      'main.cjs': `
+        const fs = require('node:fs');
+        const list = (name) => fs.readdirSync(name).sort().join();
+        const codeOf = (call) => { try { call(); } catch ({ code }) { return code; } };
+        console.log(list('.'), __dirname === process.cwd(), process.argv[1] === __filename);
+        fs.appendFileSync('data/a.txt', '+');
+        fs.writeFileSync('data/new.js', 'module.exports = require("../old.js") + 1');
+        fs.writeFileSync('old.js', 'module.exports = 2');
+        console.log(fs.readFileSync('data/a.txt', 'utf8'), list('data'), require('./data/new'));
+        console.log(codeOf(() => fs.rmdirSync('lib')));
+        fs.renameSync('data', 'moved');
+        fs.rmSync('lib', { recursive: true });
+        fs.mkdirSync('data');
+        console.log(list('.'), list('data').length, list('moved'), codeOf(() => require('./lib/gone.js')));
+        fs.renameSync('moved/b.txt', 'package.json');
+        console.log(fs.readFileSync('package.json', 'utf8'));`,
+      'old.js': 'module.exports = 1',
+      'data/a.txt': 'a',
+      'data/b.txt': 'b',
+      'lib/gone.js': '',
+    }));
+
+  it('takes --env-file, --require, --import and NODE_OPTIONS', () =>
+    expectLikeNode(
+      {
+        'main.cjs': 'console.log(process.env.A, process.env.B, require.main === module);',
+        '.env': 'A=file\nB=file',
+        'first.cjs': `console.log('first', process.env.A);`,
+        'second.cjs': `console.log('second');`,
+        'third.mjs': `await new Promise((resolve) => setImmediate(resolve)); console.log('third');`,
+      },
+      ['--import=./third.mjs', '--env-file', '.env', '-r', './second.cjs'],
+      { B: 'given', NODE_OPTIONS: '--require "./first.cjs" --max-old-space-size=512' },
+    ));
+});
+
+/* oxlint-enable vitest/expect-expect */
+
+describe('TypeScript', () => {
+  it('follows tsconfig.json and the files that it extends', async () => {
+    const program = writeProject({
+      'main.ts': `
+        import twice, { User, seen } from '@lib/user';
+        import compiled from './compiled.js';
+        import * as callable from './callable.js';
+        console.log(new User({ name: 'ann' }).name, twice(2), compiled, callable(), seen, __filename);`,
+      'lib/user.ts': `
+        import { early } from './cycle';
+        class Row { constructor(values: object) { Object.assign(this, values); } }
+        export class User extends Row { name!: string; }
+        export const seen = early;
+        export default (value: number) => 2 * value;`,
+      'lib/cycle.ts': `import { User } from './user'; export const early = typeof User;`,
+      'compiled.js': `exports.__esModule = true; exports.default = 'default';`,
+      'callable.js': `module.exports = () => 'called';`,
+      'tsconfig.json': '{ "extends": "./base.json" }',
+      'base.json':
+        '{ "compilerOptions": { "module": "commonjs", "target": "es2021", "paths": { "@lib/*": ["./lib/*"] } } }',
+    });
+    expect(await simulate(program)).toEqual(['ann 4 default called undefined /app/main.ts']);
+  });
+
+  it('refuses standard decorators by name', async () => {
+    const program = writeProject({ 'main.ts': 'class A { @((x) => x) get() {} }', 'tsconfig.json': '{}' });
+    expect((await simulate(program))[0]).toMatch(/standard decorators in .*main\.ts: not available/);
+  });
+});
+
+describe('the project', () => {
+  const files = {
+    'main.cjs': `
+      const fs = require('node:fs');
+      console.log(fs.readdirSync('.').join(), fs.existsSync('.env'), fs.existsSync('.env'));`,
+    '.env': 'SECRET=1',
+    '.git/HEAD': '',
+    'barksim-failures/a.json': '',
+  };
+
+  it('hides local files, with one hint for settings', async () => {
+    expect(await simulate(writeProject(files))).toEqual([
+      'barksim refused reading /app/.env (name it in the option visibleFiles of nodeProcess)',
+      'main.cjs,package.json false false',
+    ]);
+  });
+
+  it('shows the settings that the scenario names', async () => {
+    const output = await simulate(writeProject(files), { visibleFiles: ['./.env'] });
+    expect(output).toEqual(['.env,main.cjs,package.json true true']);
+  });
+
+  it('keeps a synced change of its file after a crash', async () => {
+    const program = writeProject({
+      'main.cjs': `
+        const fs = require('node:fs');
+        console.log(fs.readFileSync('log', 'utf8'));
+        fs.appendFileSync('log', '+', { flush: true });
+        setInterval(() => {}, 1_000);`,
+      log: 'real',
+    });
+    const faults = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
+    expect((await runPrograms({ main: nodeProcess(program) }, { faults })).output['main']).toEqual(['real', 'real+']);
+  });
+});
+
+it('gives a program substitutes for packages and builtin modules', async () => {
+  const program = writeProject({
+    'main.mjs': `import { hash } from 'absent'; import os from 'os'; console.log(hash(), os.hostname());`,
+    'hash.cjs': `exports.hash = () => 'hash';`,
+    'os.mjs': `import os from 'node:os'; export default { hostname: () => os.hostname() + '!' };`,
+  });
+  const substitutes = { absent: path.join(program, '../hash.cjs'), 'node:os': path.join(program, '../os.mjs') };
+  expect(await simulate(program, { substitutes })).toEqual(['hash main!']);
+});
+
+it('refuses other options of Node.js by name', () => {
+  expect(() => nodeProcess('src/index.ts', { nodeOptions: ['--inspect'] })).toThrow(
+    'the option --inspect of Node.js is not available',
+  );
+});
