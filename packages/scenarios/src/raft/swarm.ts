@@ -5,8 +5,7 @@ import { drawBareMajority } from './bare-majority.ts';
 import { raftCluster } from './cluster.ts';
 import { withTrueDriftBound } from './drift-bound.ts';
 import { drawLeaseReads } from './lease-reads.ts';
-import { raftLiveness } from './liveness.ts';
-import { CORE_CONVERGES } from './properties/property-names.ts';
+import { PHASE_RUNS, raftLiveness } from './liveness.ts';
 import type { RaftSettings } from './settings.ts';
 import { drawFaults, raftBudget, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
 import { drawMembership } from './swarm/draw-membership.ts';
@@ -107,6 +106,5 @@ export const raftSwarm: Scenario = defineScenario({
   draw,
   budget: raftBudget,
   liveness,
-  // Campaigns of a few seeds may have no liveness phase. Larger ones list it if they lack it.
-  disable: [`checks/run:${CORE_CONVERGES}`],
+  disable: [PHASE_RUNS],
 });
