@@ -29,7 +29,7 @@ import { HostNames } from './host-names.ts';
 import { MessageChannel } from './message-channel.ts';
 import { createOs } from './os.ts';
 import { createTls } from './tls.ts';
-import { defineUndiciClasses, UNDICI_CLASSES } from './undici.ts';
+import { defineUndiciClasses } from './undici.ts';
 import { createV8 } from './v8.ts';
 import { createVm } from './vm.ts';
 
@@ -74,12 +74,9 @@ export class BuiltinModules {
       'fs/promises': () => get('fs').promises,
       http: () => {
         const http = createHttp(guest, net());
-        defineUndiciClasses(
-          http,
-          UNDICI_CLASSES.filter((name) => name in http),
-          guest,
-          get,
-        );
+        // Node.js 22 has `CloseEvent` here, but not as a global.
+        const classes = ['CloseEvent', 'MessageEvent', 'WebSocket'].filter((name) => name in http);
+        defineUndiciClasses(http, classes, guest, get);
         return http;
       },
       https: () => createHttps(get('http'), get('tls')),
