@@ -36,7 +36,7 @@ async function runExample(node) {
 }
 
 const VITEST = path.join(WORKSPACE_ROOT, 'node_modules', 'vitest', 'vitest.mjs');
-const VERSION_TESTS = ['confinement/', 'builtin-modules.test', 'fs-like-node.test'];
+const VERSION_TESTS = ['confinement/', 'builtin-modules.test', 'like-node.test'];
 
 /**
  * Returns whether the tests pass. Prints their output otherwise.

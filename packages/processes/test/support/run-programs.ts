@@ -30,6 +30,8 @@ export interface ProgramRun {
 
 interface Options extends ProcessOptions, RunOptions {
   readonly faults?: readonly Fault[];
+  /** Default: `1`. */
+  readonly seed?: string;
   /** Default: ten virtual seconds. */
   readonly durationMicros?: Micros;
   /** Further files that the programs import, by name. */
@@ -56,6 +58,7 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
     faults = [],
     files = {},
     durationMicros = 10 * SECOND,
+    seed: _seed,
     strict: _strict,
     handlers: _handlers,
     ...ofProcess
@@ -93,11 +96,11 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
 
 /** Runs each program on a node of its own. */
 export async function runPrograms(programs: Programs, options: Options = {}): Promise<ProgramRun> {
-  const { strict = false, handlers = 'direct' } = options;
+  const { seed = '1', strict = false, handlers = 'direct' } = options;
   const rawOutput: string[] = [];
   const output: Record<string, string[]> = Object.fromEntries(Object.keys(programs).map((name) => [name, []]));
   const report = await callFromEventLoop(() =>
-    runSeed(scenarioOf(programs, options), '1', {
+    runSeed(scenarioOf(programs, options), seed, {
       strict,
       handlers,
       trace({ kind, type, node, data }) {

@@ -1,0 +1,51 @@
+/**
+ * Runs each program `like-node/AREA/NAME.{mjs,cjs}` in Node.js and in the simulation, and compares what it prints. The
+ * output must not depend on timing: every seed has to give the output of Node.js.
+ *
+ * A program runs in a copy of `like-node/`, which it may change. Deeper folders have the files that programs load. A line
+ * `// node OPTIONS` gives options to Node.js.
+ */
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { sized } from '../../../test-kit.ts';
+import { nodeProcess } from '../src/index.ts';
+import { runPrograms } from './support/run-programs.ts';
+
+const SUITE = path.join(import.meta.dirname, 'like-node');
+const SEEDS = Array.from({ length: sized(2, 50) }, (_, seed) => String(seed));
+
+const programs = fs
+  .readdirSync(SUITE, { recursive: true, encoding: 'utf8' })
+  .map((name) => name.replaceAll(path.sep, '/'))
+  .filter((name) => /^[^/]+\/[^/]+\.[cm]js$/.test(name))
+  .sort();
+
+const directory = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-like-node-')));
+afterAll(() => fs.rmSync(directory, { recursive: true }));
+
+/** Returns a new project with the area of the program. */
+function copyProject(program: string): string {
+  const project = fs.mkdtempSync(path.join(directory, 'project-'));
+  for (const name of ['show.mjs', path.dirname(program)])
+    fs.cpSync(path.join(SUITE, name), path.join(project, name), { recursive: true });
+  fs.writeFileSync(path.join(project, 'package.json'), '{}');
+  fs.symlinkSync(path.resolve(SUITE, '../../node_modules'), path.join(project, 'node_modules'), 'junction');
+  return project;
+}
+
+it.each(programs)('%s prints what it prints in Node.js', async (program) => {
+  const cwd = copyProject(program);
+  const file = path.join(cwd, program);
+  const nodeOptions = /^\/\/ node (.*)$/m.exec(fs.readFileSync(file, 'utf8'))?.[1]!.split(' ') ?? [];
+  // The simulation comes first, so that Node.js would see a change of the real files.
+  const runs = [];
+  for (const seed of SEEDS) runs.push(await runPrograms({ main: nodeProcess(file, { nodeOptions }) }, { seed }));
+  const expected = execFileSync(process.execPath, ['--no-warnings', ...nodeOptions, file], { cwd, encoding: 'utf8' });
+  for (const [seed, { report, output }] of runs.entries()) {
+    expect(report.violations, `seed ${seed}`).toEqual([]);
+    expect(`${output['main']!.join('\n')}\n`, `seed ${seed}`).toBe(expected);
+  }
+});

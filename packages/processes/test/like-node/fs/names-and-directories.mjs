@@ -1,0 +1,27 @@
+import fs from 'node:fs';
+import { attempt, show } from '../show.mjs';
+
+process.chdir(fs.mkdtempSync('empty-'));
+show(fs.mkdirSync('a/b/c', { recursive: true }) === 'a', fs.mkdirSync('a/b', { recursive: true }));
+fs.writeFileSync('a/b/file', '1');
+fs.linkSync('a/b/file', 'a/second');
+fs.symlinkSync('b/file', 'a/link');
+fs.symlinkSync('nowhere', 'a/dangling');
+show(fs.readdirSync('a'), fs.readdirSync('a', { recursive: true }).sort(), fs.statSync('a/second').nlink);
+show(fs.readdirSync('a', { withFileTypes: true }).map((entry) => [entry.name, entry.isFile(), entry.isSymbolicLink()]));
+show(fs.readFileSync('a/link', 'utf8'), fs.readlinkSync('a/link'), fs.lstatSync('a/link').isSymbolicLink());
+show(fs.existsSync('a/dangling'), fs.statSync('a/none', { throwIfNoEntry: false }), fs.statSync('a').isDirectory());
+attempt(() => fs.rmdirSync('a'));
+attempt(() => fs.mkdirSync('a'));
+attempt(() => fs.unlinkSync('a/b'));
+attempt(() => fs.readdirSync('a/second'));
+attempt(() => fs.writeFileSync('a/second/x', ''));
+attempt(() => fs.writeFileSync('none/x', ''));
+attempt(() => fs.renameSync('a', 'a/b/d'));
+attempt(() => fs.renameSync('a/second', 'a/b'));
+attempt(() => fs.rmSync('a'));
+fs.cpSync('a', 'copy', { recursive: true });
+fs.renameSync('a/b', 'moved');
+fs.rmSync('a', { recursive: true });
+fs.rmSync('a', { force: true });
+show(fs.readdirSync('.', { recursive: true }).sort());

@@ -1,0 +1,25 @@
+import fs, { promises } from 'node:fs';
+import { attemptLater, show } from '../show.mjs';
+
+process.chdir(fs.mkdtempSync('empty-'));
+const file = await promises.open('a', 'w+');
+await file.writeFile('line 1\nline 2\n');
+await file.appendFile('line 3');
+show((await file.stat()).size, (await file.write('!!', 0)).bytesWritten);
+show((await file.read(Buffer.alloc(4), 0, 4, 0)).buffer.toString());
+await file.sync();
+await file.close();
+await attemptLater(() => file.stat());
+for await (const line of (await promises.open('a')).readLines()) show(line);
+await promises.copyFile('a', 'b');
+await attemptLater(() => promises.copyFile('a', 'b', fs.constants.COPYFILE_EXCL));
+await promises.truncate('b', 2);
+await promises.cp('b', 'c');
+const entries = [];
+for await (const entry of await promises.opendir('.')) entries.push([entry.name, entry.isFile()]);
+show(entries.sort());
+show(await promises.readFile('c', 'utf8'), (await promises.mkdtemp('temporary-')).length);
+await attemptLater(() => promises.access('none'));
+await promises.rm('a');
+await attemptLater(() => promises.readFile('a'));
+await attemptLater(() => promises.writeFile(7.5, 'a'));
