@@ -40,6 +40,7 @@ function copyingDisk(disk: Disk): Disk {
     cellNames: () => disk.cellNames(),
     file: (name) => disk.file(name),
     fileNames: () => disk.fileNames(),
+    freeBytes: () => disk.freeBytes(),
     sync: () => disk.sync(),
     barrier: () => disk.barrier(),
   };

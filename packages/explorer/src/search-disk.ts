@@ -78,6 +78,10 @@ export class SearchDisk implements Disk {
   fileNames(): readonly string[] {
     return [];
   }
+
+  freeBytes(): number {
+    return Number.MAX_SAFE_INTEGER;
+  }
 }
 
 class SearchLog implements Log<unknown> {

@@ -140,6 +140,8 @@ export interface Disk {
   file(name: string): File;
   /** Names of the existing files, in order of creation. */
   fileNames(): readonly string[];
+  /** Returns the free space. A simulated disk has `Number.MAX_SAFE_INTEGER` bytes, unless a fault limits it. */
+  freeBytes(): number;
   /** Starts to make all earlier writes durable. Does nothing if there are none. */
   sync(): void;
   /** Orders writes without waiting: later ones can only become durable if all earlier ones do. */

@@ -2,6 +2,7 @@
  * The disk of a node, in a directory. Writes go to the page cache at once. Syncs run in the background, one at a time,
  * and each covers all writes before its start (group commit).
  */
+import fs from 'node:fs';
 import path from 'node:path';
 import { DiskError, type Cell, type Disk, type File, type Log, type Typed } from '@barksim/sim-core';
 import { FileStore } from './file-store.ts';
@@ -21,6 +22,7 @@ export interface DiskOwner {
 export class RealDisk implements Disk {
   /** Bytes that were written and are not durable yet. */
   unsyncedBytes = 0;
+  readonly #directory: string;
   readonly #owner: DiskOwner;
   readonly #journal: Journal<StoredChange>;
   readonly #values: ValueStore;
@@ -40,6 +42,7 @@ export class RealDisk implements Disk {
       this.#writtenCount += 1;
       this.unsyncedBytes += bytes;
     };
+    this.#directory = directory;
     this.#owner = owner;
     this.#journal = new Journal(path.join(directory, 'journal'), segmentBytes);
     this.#values = new ValueStore(this.#journal, onWrite);
@@ -73,6 +76,11 @@ export class RealDisk implements Disk {
 
   fileNames(): readonly string[] {
     return this.#files.names();
+  }
+
+  freeBytes(): number {
+    const { bavail, bsize } = withDiskErrors('read', 'the free space', () => fs.statfsSync(this.#directory));
+    return Math.min(bavail * bsize, Number.MAX_SAFE_INTEGER);
   }
 
   /** Grows with every change of a log or a cell. */

@@ -64,7 +64,7 @@ export class DiskGate {
     if (this.#hits(conditions.writeErrors, file.name, 'write-errors'))
       throw new DiskError('EIO', 'write', file.subject);
     if (addedBytes <= 0 || conditions.capacityBytes === Infinity) return;
-    const freeBytes = Math.max(0, conditions.capacityBytes - this.#disk.usedBytes);
+    const freeBytes = this.#disk.freeBytes();
     if (addedBytes <= freeBytes) return;
     this.#owner.hadEffect('disk-full');
     throw new DiskError('ENOSPC', 'write', file.subject, freeBytes);

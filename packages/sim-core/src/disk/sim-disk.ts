@@ -130,6 +130,11 @@ export class SimDisk implements Disk {
     return namesOf(this.#files);
   }
 
+  freeBytes(): number {
+    const capacityBytes = this.conditions?.capacityBytes ?? Infinity;
+    return capacityBytes === Infinity ? Number.MAX_SAFE_INTEGER : Math.max(0, capacityBytes - this.usedBytes);
+  }
+
   sync(): void {
     if (this.#pending.length === 0) return;
     this.#syncWanted = this.writtenCount;

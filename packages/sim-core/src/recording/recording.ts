@@ -29,7 +29,7 @@ export type EventCause =
   | readonly [kind: 'input', timer: Typed]
   | readonly [kind: 'tag', creator: NodeId, tag: Tag];
 
-export type CallKind = 'send' | 'timer' | 'reset' | 'random' | 'write';
+export type CallKind = 'send' | 'timer' | 'reset' | 'random' | 'free-space' | 'write';
 
 /**
  * A call of the host. `value` is its result, the hash of a message, or the disk position before a write. `effect` refers

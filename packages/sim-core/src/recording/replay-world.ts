@@ -143,6 +143,7 @@ function describe(call: HostCall<Micros> | undefined): string {
     timer: `a timer ${subject}`,
     reset: 'a reset of a timer',
     random: 'a random number',
+    'free-space': 'a query of the free space',
     write: `a write to a ${subject}`,
   }[kind];
 }

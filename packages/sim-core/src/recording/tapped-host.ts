@@ -12,7 +12,7 @@ export interface Tap {
   timer(timer: Typed, start: (timer: Typed) => TimerId | void): TimerId;
   cancelTimer(id: TimerId): void;
   /** `call` makes the real call. */
-  result(kind: 'random' | 'reset', call: () => number): number;
+  result(kind: 'random' | 'reset' | 'free-space', call: () => number): number;
   beforeWrite(subject: 'log' | 'cell' | 'file'): void;
 }
 
@@ -99,6 +99,7 @@ function tappedDisk(disk: Disk, tap: Tap): Disk {
     }),
     cellNames: () => disk.cellNames(),
     fileNames: () => disk.fileNames(),
+    freeBytes: () => tap.result('free-space', () => disk.freeBytes()),
     sync: () => disk.sync(),
     barrier: () => disk.barrier(),
   };

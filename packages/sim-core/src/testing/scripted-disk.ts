@@ -45,6 +45,10 @@ export class ScriptedDisk implements Disk {
     return this.#disk.fileNames();
   }
 
+  freeBytes(): number {
+    return this.#disk.freeBytes();
+  }
+
   /** Does nothing. The test calls `endSync`. */
   sync(): void {}
 
