@@ -250,6 +250,9 @@ export type ServerReport =
       readonly replicas: readonly ReplicaReport[];
       /** The leases that the server holds. An earlier leader has granted them. */
       readonly leases: readonly HeldLeaseReport[];
+      /** The options of the master lack the servers that were added after its boot. */
+      readonly rack: number;
+      readonly freeBytes: number;
     }
   | {
       readonly type: 'heartbeat';
@@ -259,7 +262,8 @@ export type ServerReport =
       readonly changed: readonly ReplicaReport[];
       /** Leases that the server wants to extend. */
       readonly extend: readonly ChunkVersion[];
-      /** Whether a write failed recently because the disk is full. The server then gets no new replicas. */
+      readonly freeBytes: number;
+      /** Whether a write has failed for lack of space. The server then gets no new replicas, and no writes. */
       readonly diskIsFull: boolean;
     }
   | {

@@ -37,6 +37,7 @@ export function addServer({ leading }: MasterNode, id: number): void {
     session: 0,
     heardAt: 0,
     newestSentAt: 0,
+    freeBytes: Number.MAX_SAFE_INTEGER,
     diskIsFull: false,
     chunks: new Set(),
   });

@@ -54,7 +54,10 @@ describe('a master', () => {
   }
 
   function register(server: number, about: Partial<Extract<BarkfsMessage, { type: 'register' }>> = {}): SentMessage[] {
-    return deliver({ type: 'register', sentAt: host.monotonicMicros, replicas: [], leases: [], ...about }, server);
+    return deliver(
+      { type: 'register', sentAt: host.monotonicMicros, replicas: [], leases: [], rack: 0, freeBytes: 1e9, ...about },
+      server,
+    );
   }
 
   function sessionOf(server: number): number {
@@ -158,7 +161,15 @@ describe('a master', () => {
     host.monotonicMicros += 1;
     const report = { handle: 1, version: 1, corrupt: true };
     deliver(
-      { type: 'heartbeat', session, sentAt: host.monotonicMicros, changed: [report], extend: [], diskIsFull: false },
+      {
+        type: 'heartbeat',
+        session,
+        sentAt: host.monotonicMicros,
+        changed: [report],
+        extend: [],
+        freeBytes: 1e9,
+        diskIsFull: false,
+      },
       3,
     );
     expect(
@@ -176,7 +187,18 @@ describe('a master', () => {
   it('does not create replicas on servers with a full disk', () => {
     const session = sessionOf(2);
     host.monotonicMicros += 1;
-    deliver({ type: 'heartbeat', session, sentAt: host.monotonicMicros, changed: [], extend: [], diskIsFull: true }, 2);
+    deliver(
+      {
+        type: 'heartbeat',
+        session,
+        sentAt: host.monotonicMicros,
+        changed: [],
+        extend: [],
+        freeBytes: 0,
+        diskIsFull: true,
+      },
+      2,
+    );
     expect(receivers(createChunk())).toEqual([1, 3]);
   });
 

@@ -54,6 +54,7 @@ describe('new replicas (§4.2)', () => {
 
   it.each([
     ['the servers with the fewest replicas', {}, [2, 3]],
+    ['the servers with much more free space', { 2: { freeBytes: 1e6 } }, [3, 1]],
     ['a second rack, even if it is fuller', { 1: { rack: 1 } }, [2, 1]],
     ['a draining server only if there is no other', { 2: { isDraining: true }, 3: { isDraining: true } }, [1, 2]],
   ])('are placed on %s', (_what, changes: Record<number, object>, chosen) => {
@@ -61,6 +62,7 @@ describe('new replicas (§4.2)', () => {
       server: i + 1,
       rack: 0,
       isDraining: false,
+      freeBytes: 1e12 + i,
       replicas,
       ...changes[i + 1],
     }));

@@ -126,9 +126,15 @@ const BARKFS_RULES: Readonly<Record<BarkfsMessage['type'], Rule>> = {
   'chunk-copy': [PEERS, { ...CHUNK, offset: inChunk, data: payload, length: inChunk }],
   register: [
     SERVER_REPORT,
-    { sentAt: integer, replicas: REPLICAS, leases: listOf(record({ ...CHUNK, secondaries: listOf(node) })) },
+    {
+      sentAt: integer,
+      replicas: REPLICAS,
+      leases: listOf(record({ ...CHUNK, secondaries: listOf(node) })),
+      rack: integer,
+      freeBytes: natural,
+    },
   ],
-  heartbeat: [SERVER_REPORT, { ...REPORT, changed: REPLICAS, extend: listOf(record(CHUNK)) }],
+  heartbeat: [SERVER_REPORT, { ...REPORT, changed: REPLICAS, extend: listOf(record(CHUNK)), freeBytes: natural }],
   'version-adopted': [SERVER_REPORT, { ...REPORT, ...CHUNK, digest: integer }],
   'lease-held': [SERVER_REPORT, { ...CHUNK, session: integer }],
   'chunk-cloned': [SERVER_REPORT, { ...REPORT, ...CHUNK }],

@@ -56,6 +56,7 @@ export const barkfsSwarm: Scenario = defineScenario({
     'barkfs/lease-taken-over',
     'barkfs/no-replica-reachable',
     'barkfs/disk-full',
+    'barkfs/full-server-left-out',
     'barkfs/leases-revoked',
     'barkfs/copied-on-write',
     'barkfs/replica-moved',

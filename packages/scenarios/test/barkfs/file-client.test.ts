@@ -199,6 +199,20 @@ describe('a file client', () => {
     expect(report.coverage['node/stopped-by-disk-error']).toBeUndefined();
   });
 
+  it.each([2, 3])('writes elsewhere while any one server is full, with %d replicas', (replicationGoal) => {
+    for (const server of CHUNK_SERVERS) {
+      const { operations, report } = runScripts({
+        scripts: [
+          [...startingAt(1000, create, write('old')), ...startingAt(600, write('longer'), write('next', CHUNK_BYTES))],
+        ],
+        faults: [{ kind: 'disk-full', at: 1500 * MILLISECOND, nodes: [server] }],
+        settings: { chunkServerCount: CHUNK_SERVERS.length, options: { replicationGoal } },
+        durationMicros: 6 * SECOND,
+      });
+      expect([answers(operations[0]), report.violations]).toEqual([['ok', 'ok', 'ok', 'ok'], []]);
+    }
+  });
+
   it('gets no success for a write that only one replica has', () => {
     const silent: Fault = { kind: 'pause', at: 1300 * MILLISECOND, until: 6 * SECOND, nodes: [1, 2, 4] };
     const { operations } = run(

@@ -81,6 +81,7 @@ function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: 
     scrub: { handle: 0, offset: 0, hasFailed: false },
     nextScrubAt: now + options.scrubMicros,
     fullUntil: diskIsFull ? now + options.serverTimeoutMicros : 0,
+    freeBytesWhenFull: 0,
     changeCount: 0,
     mutationCount: 0,
     lastMutation: null,

@@ -59,6 +59,8 @@ export interface ChunkServerState {
   nextScrubAt: Micros;
   /** The disk counts as full until this time. Set when a write fails for lack of space. */
   fullUntil: Micros;
+  /** The disk also counts as full until it has more free space than this: what it had at that failure. */
+  freeBytesWhenFull: number;
   /** Increases with every change of a replica or lease, so that observers notice it. */
   changeCount: number;
   /** Increases with every applied mutation. A handler applies at most one. */

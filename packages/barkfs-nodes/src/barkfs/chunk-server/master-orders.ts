@@ -10,6 +10,7 @@ import type {
   ServerOrder,
 } from '../messages.ts';
 import { NO_SESSION } from '../messages.ts';
+import { rackOf } from '../options.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';
 import type { ChunkServerHost, ChunkServerState, Replica } from './chunk-server-state.ts';
 import { copyLocally, onCloneChunk } from './copies.ts';
@@ -26,6 +27,8 @@ export function register(state: ChunkServerState, host: ChunkServerHost): void {
     sentAt: host.clock.monotonic(),
     replicas: Array.from(state.replicas.values(), reportOf),
     leases: heldLeases(state, host),
+    rack: rackOf(state.options, host.id),
+    freeBytes: host.disk.freeBytes(),
   });
 }
 
@@ -108,13 +111,15 @@ export function sendHeartbeat(rules: ChunkServerRules, state: ChunkServerState, 
     if (lease !== null && rules.wantsExtension(lease, now)) extend.push({ handle, version: lease.version });
   }
   state.inUse.clear();
-  const diskIsFull = now < state.fullUntil;
+  const freeBytes = host.disk.freeBytes();
+  const diskIsFull = now < state.fullUntil || freeBytes <= state.freeBytesWhenFull;
   host.send(state.master.node, {
     type: 'heartbeat',
     session: state.session,
     sentAt: now,
     changed,
     extend,
+    freeBytes,
     diskIsFull,
   });
 }

@@ -72,6 +72,8 @@ export function newReplica({ handle, version, serial, file, length, checksums }:
 
 export function noteFullDisk(state: ChunkServerState, host: ChunkServerHost): void {
   state.fullUntil = host.clock.monotonic() + state.options.serverTimeoutMicros;
+  // A quota can fail a write although the disk has much free space.
+  state.freeBytesWhenFull = Math.min(host.disk.freeBytes(), state.options.chunkBytes);
   host.probe.sometimes('barkfs/disk-full');
 }
 

@@ -238,9 +238,7 @@ function onMutationReply(
       advance(rules, state, active, host);
       break;
     case 'no-lease':
-      active.failedVersion = Math.max(active.failedVersion, message.version);
-      forgetLocation(state, active);
-      retry(state, active, host);
+      retryWithNewLease(state, active, message.version, host);
       break;
     case 'failed':
       onPieceFailed(rules, state, active, call, host);
@@ -248,7 +246,20 @@ function onMutationReply(
     case 'no-space':
       // The disk of the primary is full, so nothing was applied.
       if (message.serial === 0) active.changesInDoubt -= 1;
-      endFailed(state, active, 'ENOSPC');
+      active.lastError = 'ENOSPC';
+      // The master leaves the full server out, or replies that no server has space.
+      retryWithNewLease(state, active, message.version, host);
       break;
   }
+}
+
+function retryWithNewLease(
+  state: FileClientState,
+  active: ActiveOperation,
+  failedVersion: number,
+  host: FileClientHost,
+): void {
+  active.failedVersion = Math.max(active.failedVersion, failedVersion);
+  forgetLocation(state, active);
+  retry(state, active, host);
 }

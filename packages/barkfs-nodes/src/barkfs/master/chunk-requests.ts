@@ -175,8 +175,8 @@ export function replyToWaitingClients(
 }
 
 /**
- * Starts a round for a new lease, if the old one is over. With too few replicas, writers wait for re-replication, or
- * get an error if there is no space for it.
+ * Starts a round for a new lease, if the old one is over. It leaves out servers whose disk is full. With too few
+ * replicas, writers wait for re-replication, or get an error if there is no space for it.
  */
 function requestLease(
   rules: MasterRules,
@@ -185,15 +185,22 @@ function requestLease(
   chunk: ChunkMetadata,
   host: MasterHost,
 ): void {
-  const servers = roundCandidates(rules, master, chunk, host);
+  const holders = roundCandidates(rules, master, chunk, host);
+  const servers = holders.filter((server) => !master.leading.servers.get(server)!.diskIsFull);
+  const hasFullHolder = servers.length < holders.length;
   if (rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs)) {
     const isFree = rules.leaseIsOver(coordination.lease, servers, host.clock.monotonic());
-    if (isFree) startRound(rules, master, chunk, { purpose: 'lease', servers }, host);
-  } else if (lacksSpace(rules, master, chunk, servers)) {
+    if (!isFree) return;
+    if (hasFullHolder) host.probe.sometimes('barkfs/full-server-left-out');
+    startRound(rules, master, chunk, { purpose: 'lease', servers }, host);
+  } else if (lacksSpace(rules, master, chunk, servers) || (hasFullHolder && servers.length === 0)) {
     for (const { client, request, reads } of coordination.waiting) {
       if (!reads) host.send(client, { type: 'chunk-not-found', request, errno: 'ENOSPC' });
     }
     coordination.waiting = coordination.waiting.filter(({ reads }) => reads);
+  } else if (hasFullHolder) {
+    // After this fence, the chunk misses replicas, and is cloned to servers with space.
+    startRound(rules, master, chunk, { purpose: 'fence', servers }, host);
   }
 }
 

@@ -1,7 +1,7 @@
 /** Registration, heartbeats and removal of chunk servers (docs/reference/barkfs.md, Sessions, Garbage collection). */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { ReplicaReport, ServerReport } from '../messages.ts';
-import { rackOf, serverTitle } from '../options.ts';
+import { serverTitle } from '../options.ts';
 import { recordReplica, removeReplica, removeServer } from './chunk-directory.ts';
 import { acceptHeldLease, extendLeases } from './leases.ts';
 import { findReplica, narrate, sendOrder } from './master-context.ts';
@@ -24,11 +24,12 @@ export function onRegister(
     removeServer(rules, master, server);
     const now = host.clock.monotonic();
     master.leading.servers.set(server, {
-      rack: rackOf(master.options.barkfs, server),
+      rack: message.rack,
       recentCreations: 0,
       session: message.sentAt,
       heardAt: now,
       newestSentAt: message.sentAt,
+      freeBytes: message.freeBytes,
       diskIsFull: false,
       chunks: new Set(),
     });
@@ -56,10 +57,12 @@ export function onHeartbeat(
   if (message.sentAt <= live.newestSentAt) return;
   live.newestSentAt = message.sentAt;
   live.heardAt = host.clock.monotonic();
+  live.freeBytes = message.freeBytes;
   live.diskIsFull = message.diskIsFull;
   live.recentCreations = 0;
   for (const report of message.changed) applyReport(rules, master, server, message.sentAt, report, host);
-  const extended = extendLeases(rules, master, message.extend, server, host);
+  // Another server has to become the primary.
+  const extended = live.diskIsFull ? [] : extendLeases(rules, master, message.extend, server, host);
   sendOrder(master, server, { type: 'heartbeat-reply', sentAt: message.sentAt, extended }, host);
 }
 

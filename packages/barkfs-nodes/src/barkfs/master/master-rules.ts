@@ -79,6 +79,7 @@ export interface ServerLoad {
   readonly rack: number;
   readonly isDraining: boolean;
   readonly replicas: number;
+  readonly freeBytes: number;
 }
 
 export const correctMasterRules: MasterRules = {
@@ -145,7 +146,9 @@ export const correctMasterRules: MasterRules = {
   },
 
   isWorthMoving(from, to, options) {
-    return from.replicas - to.replicas >= options.rebalanceDifference;
+    if (from.replicas - to.replicas < options.rebalanceDifference) return false;
+    // The log of the target needs space too.
+    return spaceClass(to.freeBytes - 2 * options.chunkBytes) >= spaceClass(from.freeBytes);
   },
 
   needsEqualReplicas(options) {
@@ -171,6 +174,12 @@ export const correctMasterRules: MasterRules = {
 
 export function isOneRack(servers: readonly { readonly rack: number }[]): boolean {
   return servers.every(({ rack }) => rack === servers[0]!.rack);
+}
+
+/** Returns the number of binary digits. Placement ignores smaller differences of free space, which change all the time. */
+export function spaceClass(bytes: number): number {
+  const high = Math.floor(bytes / 0x1_0000_0000);
+  return high > 0 ? 64 - Math.clz32(high) : 32 - Math.clz32(Math.max(0, bytes));
 }
 
 function prefer(candidates: readonly ServerLoad[], isPreferred: (load: ServerLoad) => boolean): readonly ServerLoad[] {

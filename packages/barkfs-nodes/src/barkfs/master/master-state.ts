@@ -62,7 +62,8 @@ export interface LiveServer {
   heardAt: Micros;
   /** The highest `sentAt` received, on the server's clock. */
   newestSentAt: Micros;
-  /** Whether the server reported a full disk. It then gets no new replicas. */
+  freeBytes: number;
+  /** Whether the server reported a full disk. It then gets no new replicas, and is part of no new lease. */
   diskIsFull: boolean;
   /** Chunks with a replica on this server. */
   chunks: Set<ChunkHandle>;

@@ -1,12 +1,12 @@
 /** Chooses the servers for replicas (docs/reference/barkfs.md, Placement). */
 import type { NodeId, RandomStream } from '@barksim/authoring';
-import type { MasterRules, ServerLoad } from './master-rules.ts';
+import { spaceClass, type MasterRules, type ServerLoad } from './master-rules.ts';
 import type { MasterNode } from './master-state.ts';
 
 /** Only valid for a registered server. */
 export function loadOf({ leading, machine }: MasterNode, server: NodeId): ServerLoad {
-  const { rack, chunks } = leading.servers.get(server)!;
-  return { server, rack, isDraining: machine.draining.has(server), replicas: chunks.size };
+  const { rack, chunks, freeBytes } = leading.servers.get(server)!;
+  return { server, rack, isDraining: machine.draining.has(server), replicas: chunks.size, freeBytes };
 }
 
 /** Returns the live servers that have space for more replicas. Clones in progress count, and new chunks count twice. */
@@ -18,18 +18,22 @@ export function serverLoads({ leading, machine: { draining } }: MasterNode): Ser
     if (target !== undefined) clones.set(target, (clones.get(target) ?? 0) + 1);
   }
   const loads: ServerLoad[] = [];
-  servers.forEach(({ rack, chunks, diskIsFull, recentCreations }, server) => {
+  servers.forEach(({ rack, chunks, freeBytes, diskIsFull, recentCreations }, server) => {
     const replicas = chunks.size + recentCreations + (clones.get(server) ?? 0);
-    if (!diskIsFull) loads.push({ server, rack, isDraining: draining.size > 0 && draining.has(server), replicas });
+    const isDraining = draining.size > 0 && draining.has(server);
+    if (!diskIsFull) loads.push({ server, rack, isDraining, replicas, freeBytes });
   });
   return loads;
 }
 
-/** Returns the server with the fewest replicas, at random if several are equal. */
+/** Returns the server with the most free space, and then with the fewest replicas. Draws one if several are equal. */
 export function emptiestServer(candidates: readonly ServerLoad[], random: RandomStream): ServerLoad {
+  let most = 0;
+  for (const { freeBytes } of candidates) most = Math.max(most, spaceClass(freeBytes));
+  const roomiest = candidates.filter(({ freeBytes }) => spaceClass(freeBytes) === most);
   let fewest = Infinity;
-  for (const { replicas } of candidates) fewest = Math.min(fewest, replicas);
-  return random.pick(candidates.filter(({ replicas }) => replicas === fewest));
+  for (const { replicas } of roomiest) fewest = Math.min(fewest, replicas);
+  return random.pick(roomiest.filter(({ replicas }) => replicas === fewest));
 }
 
 /** Chooses the servers for a new chunk, or the replicas to keep of a chunk that has too many. */

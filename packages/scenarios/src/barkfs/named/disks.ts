@@ -43,8 +43,8 @@ export const barkfsDiskFull = underLoad({
   name: 'barkfs/disk-full',
   summary: 'the disk of a primary or secondary is full while clients append',
   description:
-    'An append may fail with ENOSPC, and leave its record on some replicas only. Every acknowledged record must stay ' +
-    'whole at its offset. Appends must succeed again once there is space.',
+    'An attempt to append may leave its record on some replicas only. The client retries without the full server. ' +
+    'Every acknowledged record must stay whole at its offset.',
   workload: { weights: { append: 4, read: 3, create: 1 } },
   expectedCoverage: ['barkfs/disk-full', 'barkfs/mutation-failed'],
   faults(random) {
