@@ -3,6 +3,7 @@ export * from './bytes.ts';
 export * from './checksum.ts';
 export * from './options.ts';
 export * from './messages.ts';
+export { MAX_ATTRIBUTES_LENGTH, type Attributes, type WithAttributes } from './metadata/attributes.ts';
 export * from './metadata/operations.ts';
 export * from './metadata/master-metadata.ts';
 export * from './metadata/apply-operation.ts';

@@ -23,6 +23,18 @@ describe('namespace (§4.1)', () => {
     change({ f: 'create', path: '/g' });
   });
 
+  it('keeps attributes through a snapshot, a rename and a deletion, but not through truncation', () => {
+    change({ f: 'set-attributes', path: '/d/f', attributes: { a: '1', b: '2' } });
+    change({ f: 'snapshot', path: '/d', to: '/e' });
+    change({ f: 'rename', path: '/e/f', to: '/g', attributes: { a: '', c: '3' } });
+    change({ f: 'delete', path: '/g' });
+    change({ f: 'undelete', path: '/g' });
+    expect(queryNamespace(metadata, 'stat', '/g')).toHaveProperty('attributes', { b: '2', c: '3' });
+    expect(queryNamespace(metadata, 'stat', '/d/f')).toHaveProperty('attributes', { a: '1', b: '2' });
+    change({ f: 'truncate', path: '/g' });
+    expect(queryNamespace(metadata, 'stat', '/g')).not.toHaveProperty('attributes');
+  });
+
   it('counts the entries of a snapshot on request', () => {
     expect(change({ f: 'snapshot', path: '/d', to: '/e', withCount: true })).toEqual({ done: true, count: 2 });
   });

@@ -68,9 +68,11 @@ const LOCATION = {
   replicas: listOf(node),
   chunkCount: natural,
 };
+const ATTRIBUTES: Check = (value, bounds) => record({})(value, bounds) && listOf(text)(Object.values(value), bounds);
 const CHANGE = either(
   record({ f: oneOf('create', 'mkdir', 'delete', 'undelete'), path: text, to: oneOf(undefined) }),
-  record({ f: oneOf('rename', 'snapshot'), path: text, to: text }),
+  record({ f: oneOf('rename', 'snapshot'), path: text, to: text, attributes: optional(ATTRIBUTES) }),
+  record({ f: oneOf('set-attributes'), path: text, to: oneOf(undefined), attributes: ATTRIBUTES }),
   record({ f: oneOf('truncate'), path: text, to: oneOf(undefined), length: optional(natural) }),
 );
 

@@ -14,6 +14,7 @@ const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> 
   ENOTDIR: [409, 'not a directory'],
   ENOTEMPTY: [409, 'the directory is not empty'],
   EINVAL: [403, 'not possible for this path'],
+  E2BIG: [507, 'its properties are too long'],
   ENOSPC: [507, 'the disks of the chunk servers are full'],
   EIO: [500, 'all reachable replicas are corrupt'],
 };

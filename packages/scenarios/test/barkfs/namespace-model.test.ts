@@ -2,6 +2,7 @@
 import {
   applyMasterOperation,
   emptyMetadata,
+  MAX_ATTRIBUTES_LENGTH,
   queryNamespace,
   type FileOperation,
   type NamespaceResult,
@@ -40,6 +41,7 @@ const FUNCTIONS = [
   'delete',
   'rename',
   'rename',
+  'set-attributes',
   'snapshot',
   'truncate',
   'undelete',
@@ -58,8 +60,14 @@ describe('the namespace model', () => {
     applyMasterOperation(metadata, { kind: 'open-session', client: 1, request: 1, maxSessions: 1 });
     let entries: VisibleEntries = {};
     const answers = new Set<string>();
-    for (let request = 1; request <= 5_000; request += 1) {
-      const value = { f: random.pick(FUNCTIONS), path: random.pick(PATHS), to: random.pick(PATHS) } as FileOperation;
+    for (let request = 1; request <= 8_000; request += 1) {
+      const value = {
+        f: random.pick(FUNCTIONS),
+        path: random.pick(PATHS),
+        to: random.pick(PATHS),
+        withCount: random.chance(500_000),
+        attributes: { [random.pick(['a', 'b'])]: random.pick(['', 'x', 'x'.repeat(MAX_ATTRIBUTES_LENGTH - 1)]) },
+      } as FileOperation;
       let result: NamespaceResult;
       if (value.f === 'list' || value.f === 'stat') {
         result = queryNamespace(metadata, value.f, value.path);
@@ -77,16 +85,17 @@ describe('the namespace model', () => {
       const after = namespaceModel.apply(entries, answered(value, answerText(result)));
       if (after === IMPOSSIBLE)
         expect.unreachable(`from ${describeEntries(entries)}: ${JSON.stringify({ value, result })}`);
-      entries = after as VisibleEntries;
-      expect(describeEntries(entries)).toBe(describeEntries(visibleEntries(metadata)));
+      entries = visibleEntries(metadata);
+      const compare = { ...answered(value, ''), f: 'compare', value: entries };
+      expect(namespaceModel.apply(after as VisibleEntries, compare)).toBe(after);
       answers.add(`${value.f} ${'errno' in result ? result.errno : 'ok'}`);
     }
     // All errors of all operations, and their successes.
-    expect(answers.size).toBe(41);
+    expect(answers.size).toBe(46);
   });
 
   it('accepts no other result', () => {
-    const entries: VisibleEntries = { '/a': 'directory', '/a/c': 'file' };
+    const entries: VisibleEntries = { '/a': { kind: 'directory' }, '/a/c': { kind: 'file', attributes: { a: '1' } } };
     const wrong: readonly (readonly [FileOperation, string])[] = [
       [{ f: 'create', path: '/a' }, 'done'],
       [{ f: 'create', path: '/b' }, 'EEXIST'],
@@ -94,6 +103,8 @@ describe('the namespace model', () => {
       [{ f: 'rename', path: '/b', to: '/d' }, 'done'],
       [{ f: 'list', path: '/a' }, ''],
       [{ f: 'stat', path: '/a/c' }, 'ENOENT'],
+      [{ f: 'stat', path: '/a/c' }, 'file'],
+      [{ f: 'snapshot', path: '/a', to: '/b', withCount: true }, 'done 1'],
     ];
     for (const [value, result] of wrong)
       expect(namespaceModel.apply(entries, answered(value, result))).toBe(IMPOSSIBLE);

@@ -1,6 +1,7 @@
 /** File operations and their results. The history contains them too. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Payload } from '@barksim/authoring/nodes';
+import type { Attributes } from '../metadata/attributes.ts';
 import type { ChunkHandle, Errno, NamespaceRequest } from '../metadata/operations.ts';
 import { NAMESPACE_CHANGES, type FileId } from '../metadata/operations.ts';
 
@@ -78,10 +79,11 @@ export type StatResult =
       readonly size: number;
       /** Wall-clock time of the masters when the file was created or got its last chunk. */
       readonly changedAtWall: Micros;
+      readonly attributes?: Attributes;
       /** The read that returned the length of the last chunk. */
       readonly pieces: readonly ReadPiece[];
     }
-  | { readonly kind: 'directory' };
+  | { readonly kind: 'directory'; readonly attributes?: Attributes };
 
 /** Result of `list`: sorted names, without the hidden directory. */
 export interface ListResult {

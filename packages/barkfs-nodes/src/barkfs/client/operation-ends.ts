@@ -1,13 +1,16 @@
 /** Ends operations. */
 import { endCall } from '@barksim/authoring/rpc';
+import { withAttributesOf } from '../metadata/attributes.ts';
 import type { Errno } from '../metadata/operations.ts';
 import type { FileResult } from './client-operations.ts';
 import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
 
 export function resultOf(active: ActiveOperation): FileResult {
   const { file, size, readData, readPieces, mutationPieces } = active;
-  if (file !== null)
-    return { kind: 'file', fileId: file.fileId, size, changedAtWall: file.changedAtWall, pieces: readPieces.slice() };
+  if (file !== null) {
+    const { fileId, changedAtWall } = file;
+    return withAttributesOf({ kind: 'file', fileId, size, changedAtWall, pieces: readPieces.slice() }, file);
+  }
   if (active.operation.f === 'read') return { fileId: active.fileId, data: readData, pieces: readPieces.slice() };
   return { pieces: mutationPieces.slice() };
 }

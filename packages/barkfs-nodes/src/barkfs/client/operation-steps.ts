@@ -3,6 +3,7 @@ import type { Payload } from '@barksim/authoring/nodes';
 import { backoffMicros, LEADER, onceHeader, startCall } from '@barksim/authoring/rpc';
 import type { BarkfsMessage } from '../messages.ts';
 import { NO_SERVER, type MutationData } from '../messages.ts';
+import { withAttributesOf } from '../metadata/attributes.ts';
 import { rackOf, type BarkfsOptions } from '../options.ts';
 import type { ClientOperation } from './client-operations.ts';
 import { changesNamespace } from './client-operations.ts';
@@ -80,7 +81,7 @@ export function advance(
     callMaster(state, active, (request) => ({ type: 'open-session', request }), host);
   } else if (changesNamespace(operation)) {
     active.changesInDoubt += 1;
-    const change = { ...operation };
+    const change = withAttributesOf({ ...operation }, operation);
     const request = (number: number): BarkfsMessage => ({
       type: 'change-namespace',
       ...onceHeader(state.caller, state.session, number),

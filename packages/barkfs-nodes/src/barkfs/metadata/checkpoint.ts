@@ -1,6 +1,7 @@
 /** Checkpoints of the metadata (GFS §2.6.3): deep copies as plain data. They are part of Raft's snapshots. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import { loadReplyTable, saveReplyTable, type SavedReplyTable } from '@barksim/authoring/rpc';
+import { withAttributesOf } from './attributes.ts';
 import { setEntry } from './entries.ts';
 import type { ChunkMetadata, FileMetadata, MasterMetadata, NamespaceEntry } from './master-metadata.ts';
 import type { FileId, NamespaceResult } from './operations.ts';
@@ -20,7 +21,7 @@ export interface MetadataCheckpoint {
 export function takeCheckpoint(metadata: MasterMetadata): MetadataCheckpoint {
   return {
     logTimeWall: metadata.logTimeWall,
-    namespace: Array.from(metadata.namespace, ([path, entry]) => [path, { ...entry }] as const),
+    namespace: Array.from(metadata.namespace, ([path, entry]) => [path, copyEntry(entry)] as const),
     files: Array.from(metadata.files.values(), copyFile),
     chunks: Array.from(metadata.chunks.values(), copyChunk),
     deletedFiles: Array.from(metadata.deletedFiles),
@@ -44,8 +45,12 @@ export function restoreCheckpoint(checkpoint: MetadataCheckpoint): MasterMetadat
     nextFileId: checkpoint.nextFileId,
     nextHandle: checkpoint.nextHandle,
   };
-  for (const [path, entry] of checkpoint.namespace) setEntry(metadata, path, { ...entry });
+  for (const [path, entry] of checkpoint.namespace) setEntry(metadata, path, copyEntry(entry));
   return metadata;
+}
+
+function copyEntry(entry: NamespaceEntry): NamespaceEntry {
+  return withAttributesOf({ ...entry }, entry);
 }
 
 // Both name each field, because spreading is several times slower.

@@ -4,9 +4,11 @@
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { ReplyTable } from '@barksim/authoring/rpc';
+import type { WithAttributes } from './attributes.ts';
 import type { ChunkHandle, FileId, NamespaceResult } from './operations.ts';
 
-export type NamespaceEntry = { readonly kind: 'directory' } | { readonly kind: 'file'; readonly fileId: FileId };
+export type NamespaceEntry = WithAttributes &
+  ({ readonly kind: 'directory' } | { readonly kind: 'file'; readonly fileId: FileId });
 
 export interface FileMetadata {
   readonly fileId: FileId;

@@ -3,6 +3,7 @@
  * §4.1), because changes are applied one by one.
  */
 import type { Micros } from '@barksim/authoring';
+import { changeAttributes, withAttributesOf, type Attributes, type WithAttributes } from './attributes.ts';
 import { isSettled, countWrittenChunks, createChunk, releaseChunk, resizedOrigin, shareChunk } from './chunks.ts';
 import { listTree, removeEntry, setEntry } from './entries.ts';
 import type { ChangeTerms, ChunkHandle, Errno, FileId, NamespaceRequest, NamespaceResult } from './operations.ts';
@@ -36,6 +37,8 @@ export function changeNamespace(
       return deleteEntry(metadata, request.path, keepUntilWall, removedChunks);
     case 'rename':
       return renameEntry(metadata, request, keepUntilWall);
+    case 'set-attributes':
+      return setAttributes(metadata, request.path, request.attributes);
     case 'truncate':
       return truncateFile(metadata, request.path, request.length ?? 0, terms);
     case 'snapshot':
@@ -53,13 +56,23 @@ function createEntry(metadata: MasterMetadata, path: string, kind: 'file' | 'dir
   return DONE;
 }
 
-function addFile(metadata: MasterMetadata, path: string): FileMetadata {
+function addFile(metadata: MasterMetadata, path: string, original: WithAttributes = {}): FileMetadata {
   const fileId = metadata.nextFileId++;
   const changedAtWall = metadata.logTimeWall;
   const file: FileMetadata = { fileId, chunks: [], changedAtWall, keepUntilWall: null, deletedFrom: '' };
   metadata.files.set(fileId, file);
-  setEntry(metadata, path, { kind: 'file', fileId });
+  setEntry(metadata, path, withAttributesOf({ kind: 'file', fileId }, original));
   return file;
+}
+
+function setAttributes(metadata: MasterMetadata, path: string, changes: Attributes): NamespaceResult {
+  if (!isVisiblePath(path)) return { errno: 'EINVAL' };
+  const entry = metadata.namespace.get(path);
+  if (entry === undefined) return { errno: 'ENOENT' };
+  const attributes = changeAttributes(entry.attributes, changes);
+  if (attributes === undefined) return { errno: 'E2BIG' };
+  setEntry(metadata, path, { ...entry, attributes });
+  return DONE;
 }
 
 function refuseNewName(metadata: MasterMetadata, path: string): Errno | undefined {
@@ -99,8 +112,8 @@ function deleteEntry(
 
 /** Moves a file to its hidden name, where it stays until it expires. */
 function hideFile(metadata: MasterMetadata, path: string, fileId: FileId, keepUntilWall: Micros): void {
+  setEntry(metadata, hiddenPath(fileId), metadata.namespace.get(path)!);
   removeEntry(metadata, path);
-  setEntry(metadata, hiddenPath(fileId), { kind: 'file', fileId });
   metadata.files.get(fileId)!.deletedFrom = path;
   keepUntil(metadata, fileId, keepUntilWall);
 }
@@ -114,8 +127,8 @@ function restoreFile(metadata: MasterMetadata, path: string): NamespaceResult {
     if (metadata.files.get(fileId)!.deletedFrom === path) latest = fileId;
   }
   if (latest === undefined) return { errno: 'ENOENT' };
+  setEntry(metadata, path, metadata.namespace.get(hiddenPath(latest))!);
   removeEntry(metadata, hiddenPath(latest));
-  setEntry(metadata, path, { kind: 'file', fileId: latest });
   metadata.files.get(latest)!.deletedFrom = '';
   keepUntil(metadata, latest, null);
   return DONE;
@@ -158,9 +171,9 @@ function copyTree(
   for (const [path, entry] of tree) {
     const newPath = to + path.slice(from.length);
     if (entry.kind === 'directory') {
-      setEntry(metadata, newPath, { kind: 'directory' });
+      setEntry(metadata, newPath, { ...entry });
     } else {
-      const copy = addFile(metadata, newPath);
+      const copy = addFile(metadata, newPath, entry);
       copy.chunks = metadata.files.get(entry.fileId)!.chunks.map((handle) => shareChunk(metadata, handle, copy.fileId));
     }
   }
@@ -202,13 +215,14 @@ export function expireFile(metadata: MasterMetadata, fileId: number, removedChun
 /** Renames an entry and everything below it. Replaces the entry that has the new path, unless `noReplace`. */
 function renameEntry(
   metadata: MasterMetadata,
-  { path: from, to, noReplace }: ChangeOf<'rename'>,
+  { path: from, to, noReplace, attributes }: ChangeOf<'rename'>,
   keepUntilWall: Micros,
 ): NamespaceResult {
   const refuseTarget = noReplace === true ? refuseNewName : refusePlace;
   const errno = refuseSource(metadata, from, to) ?? refuseTarget(metadata, to) ?? refuseReplacement(metadata, from, to);
   if (errno !== undefined) return { errno };
-  if (from === to) return DONE;
+  const result = attributes === undefined ? DONE : setAttributes(metadata, from, attributes);
+  if (from === to || 'errno' in result) return result;
   const replaced = metadata.namespace.get(to);
   if (replaced?.kind === 'file') hideFile(metadata, to, replaced.fileId, keepUntilWall);
   for (const [path, below] of listTree(metadata, from)) {
@@ -244,10 +258,11 @@ export function queryNamespace(metadata: MasterMetadata, query: 'list' | 'stat',
   const entry = metadata.namespace.get(path);
   if (entry === undefined) return { errno: 'ENOENT' };
   if (query === 'stat') {
-    if (entry.kind === 'directory') return { kind: 'directory' };
+    if (entry.kind === 'directory') return withAttributesOf({ kind: 'directory' }, entry);
     const file = metadata.files.get(entry.fileId)!;
     const { fileId, changedAtWall } = file;
-    return { kind: 'file', fileId, chunkCount: countWrittenChunks(metadata, file), changedAtWall };
+    const chunkCount = countWrittenChunks(metadata, file);
+    return withAttributesOf({ kind: 'file', fileId, chunkCount, changedAtWall }, entry);
   }
   if (entry.kind === 'file') return { errno: 'ENOTDIR' };
   const names = Array.from(metadata.children.get(path) ?? [], (child) => child.slice(child.lastIndexOf('/') + 1));

@@ -4,6 +4,7 @@
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { OnceHeader } from '@barksim/authoring/rpc';
+import type { Attributes, WithAttributes } from './attributes.ts';
 
 /** Handles are never reused. */
 export type ChunkHandle = number;
@@ -16,7 +17,7 @@ export type FileId = number;
  * | errno | operation | reason |
  * |---|---|---|
  * | EINVAL | all | the path is malformed, or an offset or length is negative or not an integer |
- * | EINVAL | create, mkdir | the path is the root or hidden |
+ * | EINVAL | create, mkdir, set-attributes | the path is the root or hidden |
  * | EINVAL | delete | the path is the root or the hidden directory |
  * | EINVAL | rename, snapshot | either path is the root or hidden, or the new path is inside the old one |
  * | EINVAL | truncate, undelete | the path is hidden, or the root for undelete |
@@ -30,6 +31,7 @@ export type FileId = number;
  * | EISDIR | read, write, append, truncate | the path is a directory |
  * | EISDIR | rename | a file would replace a directory |
  * | ENOTEMPTY | delete, rename | the directory to remove has entries |
+ * | E2BIG | set-attributes, rename | the attributes would exceed `MAX_ATTRIBUTES_LENGTH` |
  * | ENOSPC | write, append | the disks of the chunk servers are full |
  * | EIO | read | every replica that replied is corrupt |
  * | EAGAIN | all | the servers that have to reply did not do so in time |
@@ -42,6 +44,7 @@ export type Errno =
   | 'EEXIST'
   | 'ENOTEMPTY'
   | 'EISDIR'
+  | 'E2BIG'
   | 'ENOSPC'
   | 'EIO'
   | 'EAGAIN'
@@ -52,7 +55,16 @@ export type NamespaceRequest =
   | { readonly f: 'mkdir'; readonly path: string }
   | { readonly f: 'delete'; readonly path: string }
   /** Replaces a file, or an empty directory, that has the new path. With `noReplace`, fails instead. */
-  | { readonly f: 'rename'; readonly path: string; readonly to: string; readonly noReplace?: boolean }
+  | {
+      readonly f: 'rename';
+      readonly path: string;
+      readonly to: string;
+      readonly noReplace?: boolean;
+      /** Changes the attributes in the same step. */
+      readonly attributes?: Attributes;
+    }
+  /** Changes these attributes, and keeps the others. */
+  | { readonly f: 'set-attributes'; readonly path: string; readonly attributes: Attributes }
   /** Copies a file or a directory as of one instant. Data is only copied when it is written. */
   | { readonly f: 'snapshot'; readonly path: string; readonly to: string; readonly withCount?: boolean }
   /** Cuts a file, or extends it with zeros. Default length: 0. */
@@ -65,6 +77,7 @@ export const NAMESPACE_CHANGES: readonly string[] = [
   'mkdir',
   'delete',
   'rename',
+  'set-attributes',
   'snapshot',
   'truncate',
   'undelete',
@@ -78,8 +91,13 @@ export type NamespaceResult =
   /** Reply to `list`: sorted names, without the hidden directory. */
   | { readonly names: readonly string[] }
   /** Reply to `stat`. The master does not know the size of a file. `chunkCount`: chunks up to the last written one. */
-  | { readonly kind: 'file'; readonly fileId: FileId; readonly chunkCount: number; readonly changedAtWall: Micros }
-  | { readonly kind: 'directory' };
+  | (WithAttributes & {
+      readonly kind: 'file';
+      readonly fileId: FileId;
+      readonly chunkCount: number;
+      readonly changedAtWall: Micros;
+    })
+  | (WithAttributes & { readonly kind: 'directory' });
 
 /** The values of a namespace change that come from the leader's clock and options. */
 export interface ChangeTerms {

@@ -54,6 +54,7 @@ const VERBS: Readonly<Record<NamespaceRequest['f'], string>> = {
   mkdir: 'creates the directory',
   delete: 'deletes',
   rename: 'renames',
+  'set-attributes': 'sets attributes of',
   snapshot: 'snapshots',
   truncate: 'truncates',
   undelete: 'restores',

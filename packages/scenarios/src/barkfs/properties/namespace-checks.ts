@@ -58,6 +58,7 @@ export function checkNamespace(context: ObserverContext): void {
     id: 0,
     client: 'observer',
     f: 'compare',
+    value: entries,
     result: describeEntries(entries),
     invokedOrder: AFTER_ALL - 1,
     returnedOrder: AFTER_ALL,

@@ -5,8 +5,10 @@
  */
 import {
   HIDDEN_DIRECTORY,
+  MAX_ATTRIBUTES_LENGTH,
   NAMESPACE_CHANGES,
   ROOT,
+  type Attributes,
   type Errno,
   type MasterMetadata,
   type NamespaceResult,
@@ -14,62 +16,86 @@ import {
 import type { Operation, Specification } from '@barksim/checkers';
 import { IMPOSSIBLE, isPending } from '@barksim/checkers';
 
+interface VisibleEntry {
+  readonly kind: 'file' | 'directory';
+  /** Null for a restored file, because the model does not know deleted files. */
+  readonly attributes?: Attributes | null;
+}
+
 /** Without the root. */
-export type VisibleEntries = Readonly<Record<string, 'file' | 'directory'>>;
+export type VisibleEntries = Readonly<Record<string, VisibleEntry>>;
+
+/** The fields of all operations. */
+interface Arguments {
+  readonly path: string;
+  readonly to: string;
+  readonly length?: number;
+  readonly noReplace?: boolean;
+  readonly withCount?: boolean;
+  readonly attributes?: Attributes;
+}
 
 const DONE = 'done';
 
 /**
  * The value of an operation is a `FileOperation`, and its result is a text. Two functions are not requests to the
  * master: `resolve` is a read, write or append that failed because of its path, and `compare` compares all entries with
- * those of the master.
+ * those of the master, which are its value.
  */
 export const namespaceModel: Specification<VisibleEntries> = {
   name: 'namespace',
   functions: [...NAMESPACE_CHANGES, 'list', 'stat', 'resolve', 'compare'],
   initial: {},
   apply(entries, operation) {
-    const {
-      path,
-      to,
-      length = 0,
-      noReplace = false,
-    } = (operation.value ?? {}) as { path: string; to: string; length?: number; noReplace?: boolean };
+    const { path, to, length = 0, noReplace = false, withCount = false, attributes } = operation.value as Arguments;
     switch (operation.f) {
       case 'create':
       case 'mkdir':
         return follow(operation, entries, refuseNewName(entries, path), () => ({
           ...entries,
-          [path]: operation.f === 'mkdir' ? 'directory' : 'file',
+          [path]: { kind: operation.f === 'mkdir' ? 'directory' : 'file' },
         }));
       case 'delete':
         if (isHidden(path)) return entries;
         return follow(operation, entries, refuseDelete(entries, path), () => move(entries, path, undefined));
-      case 'rename':
-        return follow(operation, entries, refuseRename(entries, path, to, noReplace), () => move(entries, path, to));
-      case 'snapshot':
-        return follow(operation, entries, refuseSource(entries, path, to) ?? refuseNewName(entries, to), () => ({
-          ...entries,
-          ...move(entries, path, to),
-        }));
+      case 'rename': {
+        const errno =
+          refuseRename(entries, path, to, noReplace) ?? refuseAttributes(operation, entries[path]!, attributes);
+        return follow(operation, entries, errno, () => move(setAttributes(entries, path, attributes), path, to));
+      }
+      case 'set-attributes': {
+        const errno = refuseChange(entries, path) ?? refuseAttributes(operation, entries[path]!, attributes);
+        return follow(operation, entries, errno, () => setAttributes(entries, path, attributes));
+      }
+      case 'snapshot': {
+        const errno = refuseSource(entries, path, to) ?? refuseNewName(entries, to);
+        const done = withCount
+          ? `${DONE} ${Object.keys(entries).filter((other) => isWithin(other, path)).length}`
+          : DONE;
+        return follow(operation, entries, errno, () => ({ ...entries, ...move(entries, path, to) }), done);
+      }
       case 'truncate':
         // The model does not know whether the length is too far beyond the end.
         if (length !== 0 && operation.result === 'EINVAL') return entries;
-        return follow(operation, entries, isHidden(path) ? 'EINVAL' : resolve(entries, path), () => entries);
+        return follow(operation, entries, isHidden(path) ? 'EINVAL' : resolve(entries, path), () => ({
+          ...entries,
+          [path]: { kind: 'file' },
+        }));
       case 'undelete':
         return undelete(operation, entries, path);
       case 'list':
         return isHidden(path) || operation.result === list(entries, path) ? entries : IMPOSSIBLE;
       case 'stat':
-        return isHidden(path) || operation.result === (kindAt(entries, path) ?? missing(path)) ? entries : IMPOSSIBLE;
+        return isHidden(path) || isStatOf(entries, path, operation.result as string) ? entries : IMPOSSIBLE;
       case 'resolve':
         return isHidden(path) || operation.result === resolve(entries, path) ? entries : IMPOSSIBLE;
       default:
-        return operation.result === describeEntries(entries) ? entries : IMPOSSIBLE;
+        return areSame(entries, operation.value as VisibleEntries) ? entries : IMPOSSIBLE;
     }
   },
   isObserver: (operation) =>
-    !NAMESPACE_CHANGES.includes(operation.f) || (!isPending(operation) && operation.result !== DONE),
+    !NAMESPACE_CHANGES.includes(operation.f) ||
+    (!isPending(operation) && !(operation.result as string).startsWith(DONE)),
   describeState: describeEntries,
 };
 
@@ -77,28 +103,50 @@ export const namespaceModel: Specification<VisibleEntries> = {
 export function answerText(result: NamespaceResult): string {
   if ('errno' in result) return result.errno;
   if ('names' in result) return result.names.join(' ');
-  return 'kind' in result ? result.kind : DONE;
+  if ('kind' in result) return result.kind + describeAttributes(result);
+  return result.count === undefined ? DONE : `${DONE} ${result.count}`;
 }
 
-const NAMESPACE_ERRORS: readonly Errno[] = ['EINVAL', 'ENOENT', 'ENOTDIR', 'EEXIST', 'ENOTEMPTY', 'EISDIR'];
+const NAMESPACE_ERRORS: readonly Errno[] = ['EINVAL', 'ENOENT', 'ENOTDIR', 'EEXIST', 'ENOTEMPTY', 'EISDIR', 'E2BIG'];
 
-/** Whether the master has refused the operation because of its paths. */
+/** Whether the master has refused the operation because of its arguments. */
 export function isNamespaceError(errno: Errno): boolean {
   return NAMESPACE_ERRORS.includes(errno);
 }
 
 export function visibleEntries({ namespace }: MasterMetadata): VisibleEntries {
-  const entries: Record<string, 'file' | 'directory'> = {};
-  for (const [path, { kind }] of namespace) {
-    if (path !== ROOT && !isHidden(path)) entries[path] = kind;
+  const entries: Record<string, VisibleEntry> = {};
+  for (const [path, entry] of namespace) {
+    if (path !== ROOT && !isHidden(path)) entries[path] = entry;
   }
   return entries;
 }
 
-/** Lists the paths. Directories end with a slash. */
+/** Lists the paths and their attributes. Directories end with a slash. */
 export function describeEntries(entries: VisibleEntries): string {
   const names = Object.keys(entries).sort();
-  return names.map((path) => (entries[path] === 'directory' ? `${path}/` : path)).join(' ');
+  return names
+    .map((path) => (entries[path]!.kind === 'directory' ? `${path}/` : path) + describeAttributes(entries[path]!))
+    .join(' ');
+}
+
+function describeAttributes({ attributes }: VisibleEntry): string {
+  if (attributes === null) return '[?]';
+  const names = Object.keys(attributes ?? {}).sort();
+  return names.map((name) => `[${name}=${attributes![name]}]`).join('');
+}
+
+function isStatOf(entries: VisibleEntries, path: string, answer: string): boolean {
+  const entry = path === ROOT ? ({ kind: 'directory' } as const) : entries[path];
+  if (entry === undefined) return answer === missing(path);
+  return entry.attributes === null ? answer.startsWith(entry.kind) : answer === entry.kind + describeAttributes(entry);
+}
+
+function areSame(entries: VisibleEntries, others: VisibleEntries): boolean {
+  const paths = Object.keys(others);
+  const isSame = (path: string): boolean =>
+    entries[path] === others[path] || isStatOf(entries, path, others[path]!.kind + describeAttributes(others[path]!));
+  return paths.length === Object.keys(entries).length && paths.every(isSame);
 }
 
 export function isHidden(path: string): boolean {
@@ -111,8 +159,9 @@ function follow(
   entries: VisibleEntries,
   errno: Errno | undefined,
   change: () => VisibleEntries,
+  done = DONE,
 ): VisibleEntries | typeof IMPOSSIBLE {
-  if (!isPending(operation) && operation.result !== (errno ?? DONE)) return IMPOSSIBLE;
+  if (!isPending(operation) && operation.result !== (errno ?? done)) return IMPOSSIBLE;
   return errno === undefined ? change() : entries;
 }
 
@@ -121,8 +170,32 @@ function undelete(operation: Operation, entries: VisibleEntries, path: string): 
   const errno = refuseNewName(entries, path);
   const isRefused = !isPending(operation) && operation.result !== DONE;
   if (isRefused) return operation.result === (errno ?? 'ENOENT') ? entries : IMPOSSIBLE;
-  if (errno === undefined) return { ...entries, [path]: 'file' };
+  if (errno === undefined) return { ...entries, [path]: { kind: 'file', attributes: null } };
   return isPending(operation) ? entries : IMPOSSIBLE;
+}
+
+function setAttributes(entries: VisibleEntries, path: string, changes: Attributes | undefined): VisibleEntries {
+  const { kind, attributes } = entries[path]!;
+  if (changes === undefined || attributes === null) return entries;
+  return { ...entries, [path]: { kind, attributes: Object.fromEntries(mergedAttributes(attributes, changes)) } };
+}
+
+function mergedAttributes(old: Attributes | undefined, changes: Attributes | undefined): [string, string][] {
+  return Object.entries({ ...old, ...changes }).filter(([, text]) => text !== '');
+}
+
+function refuseAttributes(
+  { result }: Operation,
+  { attributes }: VisibleEntry,
+  changes: Attributes | undefined,
+): Errno | undefined {
+  if (attributes === null) return result === 'E2BIG' ? result : undefined;
+  return mergedAttributes(attributes, changes).flat().join('').length > MAX_ATTRIBUTES_LENGTH ? 'E2BIG' : undefined;
+}
+
+function refuseChange(entries: VisibleEntries, path: string): Errno | undefined {
+  if (path === ROOT || isHidden(path)) return 'EINVAL';
+  return path in entries ? undefined : missing(path);
 }
 
 function refuseNewName(entries: VisibleEntries, path: string): Errno | undefined {
@@ -155,19 +228,23 @@ function refuseSource(entries: VisibleEntries, path: string, to: string): Errno 
 function refuseRename(entries: VisibleEntries, path: string, to: string, noReplace: boolean): Errno | undefined {
   const errno = refuseSource(entries, path, to) ?? (noReplace ? refuseNewName : refusePlace)(entries, to);
   if (errno !== undefined || path === to || !(to in entries)) return errno;
-  if (entries[path] !== entries[to]) return entries[path] === 'file' ? 'EISDIR' : 'ENOTDIR';
+  if (entries[path]!.kind !== entries[to]!.kind) return entries[path]!.kind === 'file' ? 'EISDIR' : 'ENOTDIR';
   return hasEntries(entries, to) ? 'ENOTEMPTY' : undefined;
 }
 
 /** Renames an entry and everything below it. Removes them if `to` is undefined. */
 function move(entries: VisibleEntries, from: string, to: string | undefined): VisibleEntries {
-  const after: Record<string, 'file' | 'directory'> = {};
-  for (const [path, kind] of Object.entries(entries)) {
-    const isBelow = path === from || path.startsWith(`${from}/`);
-    if (!isBelow && path !== to) after[path] = kind;
-    if (isBelow && to !== undefined) after[to + path.slice(from.length)] = kind;
+  const after: Record<string, VisibleEntry> = {};
+  for (const [path, entry] of Object.entries(entries)) {
+    const isBelow = isWithin(path, from);
+    if (!isBelow && path !== to) after[path] = entry;
+    if (isBelow && to !== undefined) after[to + path.slice(from.length)] = entry;
   }
   return after;
+}
+
+function isWithin(path: string, top: string): boolean {
+  return path === top || path.startsWith(`${top}/`);
 }
 
 function list(entries: VisibleEntries, directory: string): string {
@@ -190,7 +267,7 @@ function missing(path: string): Errno {
 }
 
 function kindAt(entries: VisibleEntries, path: string): 'file' | 'directory' | undefined {
-  return path === ROOT ? 'directory' : entries[path];
+  return path === ROOT ? 'directory' : entries[path]?.kind;
 }
 
 export function parentOf(path: string): string {

@@ -90,7 +90,12 @@ function drawWorkload(random: RandomStream, client: number, chunkBytes: number):
   return {
     kind: 'random',
     concurrency: random.pick([1, 1, 2, 3]),
-    weights: { snapshot: random.pick([0, 2, 4]), drain: random.chance(150_000) ? 1 : 0, ...weights },
+    weights: {
+      snapshot: random.pick([0, 2, 4]),
+      drain: random.chance(150_000) ? 1 : 0,
+      'set-attributes': 1,
+      ...weights,
+    },
     writtenPaths: ['/data-a', '/d/data-b', ...random.pick([[], [], ['/f/data-b']])],
     appendedPaths: ['/log-a', '/d/log-b'],
     directories: ['/d', '/d/e', '/f'],

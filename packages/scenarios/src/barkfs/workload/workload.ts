@@ -1,5 +1,5 @@
 /** Workloads of file clients: a script, or random operations on a few shared paths. */
-import type { BarkfsOptions, ClientOperation, FileOperation } from '@barksim/barkfs-nodes/barkfs';
+import type { Attributes, BarkfsOptions, ClientOperation, FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, RandomStream } from '@barksim/authoring';
 import { makeRecord } from './records.ts';
 
@@ -7,6 +7,7 @@ export const OPERATION_KINDS = [
   'drain',
   'snapshot',
   'rename',
+  'set-attributes',
   'truncate',
   'undelete',
   'delete',
@@ -81,8 +82,10 @@ export interface WorkloadProgress {
   records: number;
 }
 
-/** Probability that a rename or snapshot is of a directory, in parts per million. */
+/** Probability that a rename, snapshot or stat is of a directory, in parts per million. */
 const DIRECTORY_PPM = 200_000;
+/** Probability of each option of an operation. */
+const OPTION_PPM = 250_000;
 
 export function drawOperation(
   workload: RandomWorkload,
@@ -119,13 +122,13 @@ export function drawOperation(
     case 'drain':
       return { f: random.pick(['drain', 'drain', 'undrain']), server: options.chunkServers.at(-1)! };
     case 'snapshot':
+      return { f, ...drawTwoPaths(workload, random), withCount: random.chance(OPTION_PPM) };
     case 'rename': {
-      if (random.chance(DIRECTORY_PPM))
-        return { f, path: random.pick(workload.directories), to: random.pick(workload.directories) };
-      // Written and appended files keep separate names. Only a restored file can get a name of the other kind.
-      const names = random.chance(500_000) ? workload.writtenPaths : workload.appendedPaths;
-      return { f, path: random.pick(names), to: random.pick(names) };
+      const rename = { f, ...drawTwoPaths(workload, random), noReplace: random.chance(OPTION_PPM) };
+      return random.chance(OPTION_PPM) ? { ...rename, attributes: drawAttributes(random) } : rename;
     }
+    case 'set-attributes':
+      return { f, path: random.pick([...paths, ...workload.directories]), attributes: drawAttributes(random) };
     case 'truncate':
       return {
         f,
@@ -136,9 +139,22 @@ export function drawOperation(
       return { f, path: random.pick(paths) };
     case 'list':
       return { f, path: random.chance(500_000) ? '/' : random.pick(workload.directories) };
-    case 'stat':
-      return { f, path: random.pick(paths) };
+    case 'stat': {
+      const path = random.pick(random.chance(DIRECTORY_PPM) ? workload.directories : paths);
+      return { f, path, withoutSize: random.chance(OPTION_PPM) };
+    }
   }
+}
+
+function drawTwoPaths(workload: RandomWorkload, random: RandomStream): { path: string; to: string } {
+  // Written and appended files keep separate names. Only a restored file can get a name of the other kind.
+  const files = random.chance(500_000) ? workload.writtenPaths : workload.appendedPaths;
+  const names = random.chance(DIRECTORY_PPM) ? workload.directories : files;
+  return { path: random.pick(names), to: random.pick(names) };
+}
+
+function drawAttributes(random: RandomStream): Attributes {
+  return { [random.pick(['a', 'b'])]: random.pick(['', String(random.int(1, 999))]) };
 }
 
 /**
