@@ -157,9 +157,12 @@ export function createProcessProgram(
       const life = lives.get(state)!;
       life.guest.busyLoops.reset();
       life.guest.countTransfer(message);
-      const receive = (): void =>
-        message.type === 'udp' ? life.udp.receive(from, message) : life.tcp.receive(from, message);
-      handle(life, state, host as Host, receive);
+      handle(life, state, host as Host, () => {
+        life.guest.timers.beginPoll();
+        if (life.guest.isDead) return;
+        if (message.type === 'udp') life.udp.receive(from, message);
+        else life.tcp.receive(from, message);
+      });
     },
     onTimer(state, timer, host) {
       const life = lives.get(state)!;
@@ -192,6 +195,7 @@ function createLoader(life: Life): ModuleLoader {
 
 function fire({ guest, tcp }: Life, timer: ProcessTimer): void {
   if (timer.type !== 'setImmediate') guest.busyLoops.reset();
+  if (timer.type === 'system-call' || timer.type === 'durable') guest.timers.beginPoll();
   switch (timer.type) {
     case 'setTimeout':
       return guest.timers.fireTimers();

@@ -102,7 +102,7 @@ it('the scenario and the test never see a change, and keep their own global vari
   look();
   expect(report.violations).toEqual([]);
   expect([...seen]).toEqual([false]);
-  expect(variables.checks).toBeGreaterThan(9);
+  expect(variables.checks).toBeGreaterThan(8);
   delete variables.checks;
 });
 

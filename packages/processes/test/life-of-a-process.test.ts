@@ -36,7 +36,7 @@ it('can be stepped through like any other run', async () => {
   const scenario = scenarioOf({ main: `setInterval(() => console.log('tick'), 1_000);` });
   const timeline = await callFromEventLoop(() => new Timeline(scenario, '1'));
   const event = await callFromEventLoop(() => timeline.eventAt(2));
-  expect(timeline.totalEvents).toBe(10);
+  expect(timeline.totalEvents).toBe(9);
   expect(event.lines.map(({ data }) => data)).toEqual([expect.stringContaining('tick')]);
 });
 

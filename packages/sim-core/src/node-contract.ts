@@ -237,6 +237,8 @@ export interface RuntimeProbe extends Probe {
   countRequest(target: NodeId | string): (outcome: string) => void;
   /** Counts that the process has done something that others can see. */
   countAction(): void;
+  /** Says that the current event keeps the node busy for this long on its clock. Its other events wait, as in a pause. */
+  stall(delay: Micros): void;
   /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
   maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
 }

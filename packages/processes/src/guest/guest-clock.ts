@@ -1,6 +1,6 @@
 /**
  * The clocks of a process. Code takes no virtual time, but each reading is later than the one before, so that a loop that
- * polls the clock ends.
+ * polls the clock ends. Such a loop holds up its process (`guest-stalls.ts`).
  */
 import type { NodeClock } from '@barksim/sim-core';
 
@@ -20,6 +20,11 @@ export class GuestClock {
   /** The monotonic clock of the node at the current event. For barksim itself: no program notices this reading. */
   get eventMicros(): number {
     return this.#clock.monotonic();
+  }
+
+  /** How far the readings of the program are ahead of the node's clock. */
+  get leadMicros(): number {
+    return Math.max(0, this.#lastReadingMicros - this.#clock.monotonic());
   }
 
   /** Microseconds on the monotonic clock of the node. */

@@ -1,21 +1,26 @@
 /**
  * The timers and immediates of a process, in the order of Node.js: by deadline, then in the order in which they were set.
  * The engine shuffles simultaneous timers, so a process has a single timer of its host, for the earliest deadline.
+ *
+ * A turn of libuv's loop has three phases: timers, poll for I/O, and check for immediates. Each is an event here. `Jitter`
+ * varies when they happen, and this file keeps them in an order that the loop can produce.
  */
 import { AsyncResource } from 'node:async_hooks';
 import type { Micros, TimerId } from '@barksim/sim-core';
 import TinyQueue from 'tinyqueue';
 import type { Guest } from './guest.ts';
+import { MAX_HICCUP_MICROS, TURN_MICROS } from './jitter.ts';
 import { ProcessEnded } from './process-ended.ts';
 
 type Callback = (...args: unknown[]) => unknown;
 
-/** Time until an immediate runs. */
-const IMMEDIATE_MICROS = 1;
 const MAX_DELAY_MILLIS = 2 ** 31 - 1;
 
 interface Deadline {
+  /** In whole milliseconds of the event loop. */
   readonly atMicros: Micros;
+  /** Up to a millisecond later: what the program has asked for. */
+  readonly wantedMicros: Micros;
   readonly order: number;
   readonly timer: Timeout;
 }
@@ -125,6 +130,10 @@ export class GuestTimers {
     (left, right) => left.atMicros - right.atMicros || left.order - right.order,
   );
   #immediates: Immediate[] = [];
+  /** The phase that ran last. The program starts before the first turn. */
+  #phase: 'start' | 'timers' | 'poll' | 'check' = 'start';
+  /** Whether the immediates wait for a slow turn of the loop. */
+  #isTurnSlow = false;
   /** Number of armed timers that keep the process running. */
   #referencedCount = 0;
   #lastOrder = 0;
@@ -165,21 +174,32 @@ export class GuestTimers {
     const resource = new AsyncResource('Immediate');
     const immediate: Immediate = new Immediate(() => resource.runInAsyncScope(callback, immediate, ...args));
     this.#immediates.push(immediate);
-    if (this.#immediates.length === 1)
-      this.#guest.use((host) => host.after(IMMEDIATE_MICROS, { type: 'setImmediate' }));
+    if (this.#immediates.length === 1) this.#scheduleCheck();
     return immediate;
+  }
+
+  /** Nothing can come between the poll phase and the check phase. */
+  #scheduleCheck(): void {
+    const delay = this.#phase === 'poll' ? TURN_MICROS : this.#guest.jitter.turnMicros(this.#phase === 'start');
+    this.#isTurnSlow = delay > TURN_MICROS;
+    this.#guest.use((host) => host.after(delay, { type: 'setImmediate' }));
+  }
+
+  get #nowMicros(): Micros {
+    const { eventMicros, leadMicros } = this.#guest.clock;
+    return eventMicros + leadMicros;
   }
 
   arm(timer: Timeout): void {
     this.#disarm(timer);
-    const now = this.#guest.use((host) => host.clock.monotonic());
     this.#lastOrder += 1;
-    const deadline = { atMicros: now + timer.delayMicros, order: this.#lastOrder, timer };
+    const wantedMicros = this.#nowMicros + timer.delayMicros;
+    const deadline = { atMicros: this.#guest.jitter.tickOf(wantedMicros), wantedMicros, order: this.#lastOrder, timer };
     timer.deadline = deadline;
-    if (!timer.isInterval || timer.setAtMicros === undefined) timer.setAtMicros = now;
+    if (!timer.isInterval || timer.setAtMicros === undefined) timer.setAtMicros = this.#guest.clock.eventMicros;
     if (timer.hasRef()) this.#referencedCount += 1;
     this.#deadlines.push(deadline);
-    if (deadline.atMicros < this.#hostDeadlineMicros) this.#armHost(deadline.atMicros, now);
+    if (deadline.atMicros < this.#hostDeadlineMicros) this.#armHost(deadline);
   }
 
   #disarm(timer: Timeout): void {
@@ -188,9 +208,9 @@ export class GuestTimers {
     if (timer.hasRef()) this.#referencedCount -= 1;
   }
 
-  #armHost(atMicros: Micros, now: Micros): void {
+  #armHost({ atMicros, wantedMicros }: Deadline): void {
     this.#hostDeadlineMicros = atMicros;
-    const delay = Math.max(0, atMicros - now);
+    const delay = Math.max(0, this.#guest.jitter.wakeUpMicros(wantedMicros) - this.#guest.clock.eventMicros);
     this.#guest.use((host) => {
       if (!host.resetTimer(this.#hostTimer, delay)) this.#hostTimer = host.after(delay, { type: 'setTimeout' });
     });
@@ -215,21 +235,59 @@ export class GuestTimers {
     return id;
   }
 
-  /** Runs all timers that are due. Timers that they set run in a later event. */
+  /** Call this before an event of I/O. After a pause or a stall, timers may run first, although they were due later. */
+  beginPoll(): void {
+    const isHeldUp = this.#hostDeadlineMicros + 1_000 + MAX_HICCUP_MICROS < this.#nowMicros;
+    if (isHeldUp && this.#phase !== 'timers' && this.#guest.jitter.resumesWithTimers()) this.#beginTimers();
+    this.#phase = 'poll';
+    if (this.#isTurnSlow && !this.#guest.isDead) this.#scheduleCheck();
+  }
+
+  /** Handles the timer of the host for the earliest deadline. */
   fireTimers(): void {
     this.#hostTimer = 0;
+    this.#beginTimers();
+  }
+
+  /** Handles the timer of the host for immediates. */
+  fireImmediates(): void {
+    if (this.#immediates.length === 0) return;
+    if (this.#isBetweenTurns && this.#hostDeadlineMicros <= this.#nowMicros) this.#runTimers();
+    this.#runImmediates();
+  }
+
+  get #isBetweenTurns(): boolean {
+    return this.#phase === 'start' || this.#phase === 'check';
+  }
+
+  /** Ends the current turn first. */
+  #beginTimers(): void {
+    if (!this.#isBetweenTurns) this.#runImmediates();
+    this.#runTimers();
+  }
+
+  /** Runs all timers that are due. Timers that they set run in a later event. */
+  #runTimers(): void {
+    this.#phase = 'timers';
     this.#hostDeadlineMicros = Infinity;
-    const now = this.#guest.use((host) => host.clock.monotonic());
+    const now = this.#nowMicros;
     const lastOrder = this.#lastOrder;
-    for (let next = this.#earliest(); next !== undefined; next = this.#earliest()) {
+    for (let next = this.#earliest(); next !== undefined && !this.#guest.isDead; next = this.#earliest()) {
       if (next.atMicros > now || next.order > lastOrder) {
-        if (next.atMicros < this.#hostDeadlineMicros) this.#armHost(next.atMicros, now);
+        if (next.atMicros < this.#hostDeadlineMicros) this.#armHost(next);
         return;
       }
       this.#deadlines.pop();
       this.#fire(next.timer);
-      if (this.#guest.isDead) return;
     }
+  }
+
+  #runImmediates(): void {
+    const due = this.#immediates;
+    this.#immediates = [];
+    this.#phase = 'check';
+    this.#isTurnSlow = false;
+    for (const immediate of due) if (immediate.run !== null) this.#guest.enter(immediate.run);
   }
 
   /** Returns the armed timers, earliest first. */
@@ -254,11 +312,5 @@ export class GuestTimers {
       if (next === undefined || next.timer.deadline === next) return next;
       this.#deadlines.pop();
     }
-  }
-
-  fireImmediates(): void {
-    const due = this.#immediates;
-    this.#immediates = [];
-    for (const { run } of due) if (run !== null) this.#guest.enter(run);
   }
 }

@@ -4,12 +4,10 @@
  * Ticks and promise reactions run in Node's own queues. Everything else is an event of the engine: a message, the timers
  * that are due, the immediates, the end of a system call. The model leaves out:
  *
- * - The time that code takes, which would depend on the real machine. Busy code makes no timer late. The fault `pause`
- *   stands for a blocked event loop.
- * - The phases of libuv. Virtual time orders events instead. An immediate is due after a microsecond, so it always precedes
- *   a `setTimeout(0)` of the same event, although Node.js may run either first.
+ * - The time that code takes, which would depend on the real machine. Only code that polls the clock holds up its process
+ *   (`guest-stalls.ts`). The fault `pause` stands for other code that blocks the event loop.
  * - Parallel threads, because a run has one. Calls on files wait in `thread-pool.ts`. Compression and cryptography do their
- *   work at once, and call back in an immediate.
+ *   work at once, and call back from there, as soon for much work as for little.
  * - Blocking, because the thread runs all other nodes too. Synchronous calls on files take no time, and `guest-syncs.ts`
  *   holds back the effects of the code after `fsyncSync`.
  * - Signals from outside, limits of memory, and callbacks of the garbage collector. No fault sends a signal, and the real
@@ -28,8 +26,10 @@ import { findCurrentGuest, setCurrentGuest, setExposingGuest } from './current-g
 import { GuestClock } from './guest-clock.ts';
 import type { GuestGlobals } from './guest-globals.ts';
 import type { GuestOptions } from './guest-options.ts';
+import { GuestStalls } from './guest-stalls.ts';
 import { GuestSyncs } from './guest-syncs.ts';
 import { GuestTimers } from './guest-timers.ts';
+import { Jitter } from './jitter.ts';
 import { describeOutput, LastOutput } from './last-output.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { createProcess, type GuestProcess } from './process-object.ts';
@@ -51,6 +51,8 @@ export class Guest {
   readonly project: Project;
   readonly clock: GuestClock;
   readonly timers: GuestTimers;
+  readonly jitter: Jitter;
+  readonly stalls = new GuestStalls(this);
   readonly threadPool = new ThreadPool(this);
   readonly syncs = new GuestSyncs(this);
   readonly process: GuestProcess;
@@ -93,6 +95,7 @@ export class Guest {
     this.project = new Project(options);
     this.clock = new GuestClock(host.clock);
     this.topLevelCalls = new TopLevelCalls(options.file);
+    this.jitter = new Jitter(host.random);
     this.timers = new GuestTimers(this);
     this.process = createProcess(this);
     this.mask = this.probe.maskSecrets(this.process.env);
@@ -126,7 +129,9 @@ export class Guest {
   handleEvent(host: Host, body: () => void): void {
     this.#host = host;
     try {
+      if (!this.isDead) this.stalls.release();
       if (!this.isDead) body();
+      if (!this.isDead) this.stalls.endEvent();
       if (!this.isDead && !this.#hasWork()) this.#endIdle();
     } catch (error) {
       if (!(error instanceof ProcessEnded)) throw error;
@@ -204,6 +209,7 @@ export class Guest {
     } catch {
       // As in Node.js, nothing can stop the exit any more.
     }
+    if (!this.isDead) this.stalls.release();
     this.exitCode ??= Number(this.process.exitCode);
   }
 
@@ -236,7 +242,9 @@ export class Guest {
 
   send(to: NodeId, message: Typed): void {
     this.countTransfer(message);
-    this.use((host) => (this.syncs.isBlocked ? host.sendWhenDurable(to, message) : host.send(to, message)));
+    this.stalls.send(() =>
+      this.use((host) => (this.syncs.isBlocked ? host.sendWhenDurable(to, message) : host.send(to, message))),
+    );
   }
 
   /** Counts a message that the process sends or receives, unless only the operating system sees it. */

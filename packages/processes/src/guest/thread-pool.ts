@@ -1,4 +1,5 @@
 /** Node's thread pool, in virtual time. */
+import { AsyncResource } from 'node:async_hooks';
 import type { Typed } from '@barksim/sim-core';
 import type { Guest } from './guest.ts';
 
@@ -12,7 +13,7 @@ export interface SystemCallTimer extends Typed {
 
 export class ThreadPool {
   readonly #guest: Guest;
-  readonly #waitingCalls = new Map<number, { readonly durationMicros: number; readonly call: () => void }>();
+  readonly #waitingCalls = new Map<number, () => void>();
   #lastCall = 0;
   #lastStartedCall = 0;
   #busyThreads = 0;
@@ -25,10 +26,10 @@ export class ThreadPool {
     return this.#waitingCalls.size > 0;
   }
 
-  /** Runs a system call in a thread of the pool, where it takes this long. Until then, the process does not end. */
-  call(durationMicros: number, call: () => void): void {
+  /** Runs a system call in a thread of the pool, for a time that follows from the seed. The process waits for it. */
+  call(call: () => void): void {
     this.#lastCall += 1;
-    this.#waitingCalls.set(this.#lastCall, { durationMicros, call });
+    this.#waitingCalls.set(this.#lastCall, call);
     this.#startCalls();
   }
 
@@ -37,13 +38,12 @@ export class ThreadPool {
       this.#busyThreads += 1;
       this.#lastStartedCall += 1;
       const timer: SystemCallTimer = { type: 'system-call', call: this.#lastStartedCall };
-      const { durationMicros } = this.#waitingCalls.get(timer.call)!;
-      this.#guest.use((host) => host.after(durationMicros, timer));
+      this.#guest.use((host) => host.after(this.#guest.jitter.poolMicros(), timer));
     }
   }
 
   onSystemCall(id: number): void {
-    const { call } = this.#waitingCalls.get(id)!;
+    const call = this.#waitingCalls.get(id)!;
     this.#waitingCalls.delete(id);
     this.#busyThreads -= 1;
     this.#startCalls();
@@ -64,8 +64,5 @@ export function callBackLater<Result>(
   } catch (error) {
     complete = () => callback(error as Error);
   }
-  guest.timers.setImmediate(() => {
-    guest.busyLoops.reset();
-    complete();
-  }, []);
+  guest.threadPool.call(AsyncResource.bind(complete));
 }

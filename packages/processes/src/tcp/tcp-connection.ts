@@ -20,12 +20,12 @@
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
 import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
+import { USUAL_SEGMENT_BYTES } from '../guest/jitter.ts';
 import type { RequestCounter } from './request-counter.ts';
 import { otherSide, type Data, type Port, type Segment, type Side } from './segment.ts';
 import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
 
-/** Maximum number of bytes in a segment, as on Ethernet, and within a host. */
-const SEGMENT_BYTES = 1_400;
+/** Maximum number of bytes in a segment within a host. */
 const LOCAL_SEGMENT_BYTES = 65_483;
 /** Maximum length of a header that is masked completely. Node.js accepts no longer ones. */
 const MAX_LINE_BYTES = 16 * 1_024;
@@ -120,7 +120,7 @@ export class TcpConnection {
 
   constructor(stack: TcpStack, endpoints: Endpoints, isLocal: boolean) {
     this.#stack = stack;
-    this.#segmentBytes = isLocal ? LOCAL_SEGMENT_BYTES : SEGMENT_BYTES;
+    this.#segmentBytes = isLocal ? LOCAL_SEGMENT_BYTES : stack.drawSegmentBytes();
     this.endpoints = endpoints;
     this.key = `${endpoints.peer} ${endpoints.id} ${endpoints.side}`;
   }
@@ -222,7 +222,7 @@ export class TcpConnection {
   /** Records the text around a segment, so that reports can mask a credential that is split across segments. */
   #notePiece(segment: Data): void {
     const { bytes } = segment;
-    const after = this.#unsent.slice(bytes.length, bytes.length + SEGMENT_BYTES);
+    const after = this.#unsent.slice(bytes.length, bytes.length + USUAL_SEGMENT_BYTES);
     STREAM_PIECES.set(segment, { before: this.#sentLine, after });
     const lineStart = bytes.lastIndexOf('\n') + 1;
     this.#sentLine = lineStart > 0 ? bytes.slice(lineStart) : (this.#sentLine + bytes).slice(-MAX_LINE_BYTES);

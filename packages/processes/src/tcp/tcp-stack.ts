@@ -43,6 +43,10 @@ export class TcpStack {
     return this.#lastPort;
   }
 
+  drawSegmentBytes(): number {
+    return this.#guest.jitter.segmentBytes();
+  }
+
   get listeningPorts(): Port[] {
     return [...this.#listeners.keys()];
   }

@@ -244,6 +244,12 @@ class HostProbe implements RuntimeProbe {
     increase(this.#world.tally.actions, this.#node.id);
   }
 
+  stall(delay: Micros): void {
+    const { nowMicros } = this.#world;
+    this.#node.stalledUntilMicros = nowMicros + this.#node.clock.toVirtual(delay, nowMicros);
+    this.#node.refreshOpen();
+  }
+
   sometimes(name: string): void {
     this.#world.sometimes(name);
   }

@@ -35,10 +35,6 @@ interface FileBinding {
 export const fileBinding = binding<FileBinding & Record<string, Call>>('fs', 'FSReqCallback', 'kUsePromises');
 const { FSReqCallback, kUsePromises } = fileBinding;
 
-/** The time that a call takes in Node's thread pool. Calls can overtake one another. */
-const MIN_CALL_MICROS = 20;
-const CALL_SPREAD_MICROS = 400;
-
 /** The calls that native code checks for a valid descriptor. */
 const DESCRIPTOR_CALLS: ReadonlySet<string> = new Set(['close', 'fchmod', 'fchown', 'fdatasync', 'fstat', 'fsync']);
 
@@ -66,7 +62,7 @@ export function findFileOwner(): Guest | null {
 
 /** Runs `call` like a thread of Node's pool. */
 function startCall(guest: Guest, call: () => unknown, callBack: CallBack): void {
-  guest.threadPool.call(MIN_CALL_MICROS + ((guest.randomUint32() >>> 0) % CALL_SPREAD_MICROS), () => {
+  guest.threadPool.call(() => {
     let result: unknown;
     try {
       result = call();
