@@ -166,6 +166,10 @@ export class Cluster {
       checkOptionNames(details, DETAIL_NAMES, `group() of ${name}`);
       if (details.names !== undefined && details.count !== undefined)
         throw new ContractError(`group ${name} has \`names\` and \`count\`: expected one of them`);
+      if (details.options !== undefined && !isOnContract(program))
+        throw new ContractError(
+          `group ${name} has \`options\`, which only programs on the node contract get: expected \`env\` for a process, or a function that returns the program`,
+        );
       const isSingle = !Array.isArray(given) && !isDetailed(given);
       const count = counts[name] ?? details.names?.length ?? details.count ?? 1;
       const least = isDrawn ? 0 : 1;

@@ -162,6 +162,13 @@ describe('the liveness phase', () => {
     });
   });
 
+  it('leaves the checks at the end unrun, which counts unless the user has asked for the phase', () => {
+    const liveness = { within: '1s', ppm: 1_000_000, check() {} } as const;
+    const scenario = defineScenario({ name: 'idle', nodes: { idle }, liveness, atTheEnd: { last: () => false } });
+    const countOf = (isForced: boolean) => runSeed(scenario, '1', { liveness: isForced }).tested.checks['last'];
+    expect([countOf(false), countOf(true)]).toEqual([0, undefined]);
+  });
+
   it('counts as a check that has not run, in runs without it', () => {
     const scenario = defineScenario({ name: 'idle', nodes: { idle }, liveness: { within: '1s', ppm: 1, check() {} } });
     const countOf = (liveness: boolean) => Object.values(runSeed(scenario, '1', { liveness }).tested.checks);
@@ -252,6 +259,7 @@ it.each([
   ['has thrown TypeError', { draw: (streams: any) => streams.int(1, 2) }],
   ["option 'drift' of the clock", { nodes: { idle: group(idle, { clock: { drift: 5 } as never }) } }],
   ["two bugs have the id 'a'", { bugs: [0, 1].map(() => ({ id: 'a', programs: () => ({ idle }) })) }],
+  ['group idle has `options`', { nodes: { idle: group(idle, { options: 1 as never }) } }],
   ['invalid `roles`', { roles: { leader: 'idle' } }],
   ['`liveness.ppm` is 0.5', { liveness: { within: '1s', ppm: 0.5 } }],
   ['`liveness.within`', { liveness: {} }],

@@ -23,6 +23,7 @@ export class WorldSource {
   readonly untilMicros: Micros;
   readonly #spec: WorldSpec;
   readonly #interventions: Plan['interventions'];
+  readonly #isPhaseForced: boolean;
 
   constructor(
     scenario: Scenario,
@@ -32,6 +33,7 @@ export class WorldSource {
     this.scenario = scenario;
     this.seed = seed;
     this.bug = options.bug;
+    this.#isPhaseForced = options.liveness === true;
     this.plan = options.plan ?? withGuards(() => drawPlan(scenario, seed, options.liveness === true));
     this.untilMicros = options.untilMicros ?? usualEndMicros(scenario, this.plan);
     checkMicros(this.untilMicros, 'the end of the run (untilMicros)');
@@ -49,7 +51,7 @@ export class WorldSource {
     const { faults, liveness, reseed } = this.plan;
     const interventions = this.#interventions;
     const fromPlan = {
-      ...(liveness && { liveness }),
+      ...(liveness && { liveness, isPhaseForced: this.#isPhaseForced }),
       ...(interventions && { interventions }),
       ...(reseed && { reseed }),
     };
