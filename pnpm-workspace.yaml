@@ -5,3 +5,7 @@ allowBuilds:
   esbuild: true
 onlyBuiltDependencies:
   - esbuild
+# These ship their binaries too.
+ignoredBuiltDependencies:
+  - bcrypt
+  - better-sqlite3

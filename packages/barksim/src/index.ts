@@ -3,7 +3,14 @@ export * from '@barksim/authoring';
 
 // Ordinary Node.js programs
 export { assertDurable, nodeProcess } from '@barksim/processes';
-export type { DurabilityOptions, NodeProcess, ProcessContext, ProcessOptions, Store } from '@barksim/processes';
+export type {
+  AddonUse,
+  DurabilityOptions,
+  NodeProcess,
+  ProcessContext,
+  ProcessOptions,
+  Store,
+} from '@barksim/processes';
 
 // Tests
 export { assertHolds, type SimulationOptions } from './assert-holds.ts';

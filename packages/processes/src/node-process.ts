@@ -23,6 +23,7 @@ import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
 import { findReplacements } from './loader/replacements.ts';
 import { builtinName } from './loader/resolve-module.ts';
 import { processNarrator } from './narrator.ts';
+import type { AddonUse } from './native/known-addons.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
 import {
   createProcessProgram,
@@ -72,6 +73,12 @@ export interface ProcessOptions {
    */
   readonly substitutes?: Readonly<Record<string, string | URL>>;
   /**
+   * Native addons that barksim does not know, by the name of their package, or of their file if they are in none.
+   * `run`: the addon runs, and you vouch that it uses no files, sockets, clocks or randomness. `hide`: loading it fails, so
+   * that its package falls back to JavaScript. By default, such an addon loads, and each call of it throws.
+   */
+  readonly addons?: Readonly<Record<string, AddonUse>>;
+  /**
    * The program starts only when these servers accept connections: `({ hosts }) => hosts.server.map((name) => name + ':80')`.
    * After a crash, it starts at once.
    */
@@ -112,11 +119,13 @@ const OPTION_NAMES: OptionNames<ProcessOptions> = {
   nodeOptions: true,
   visibleFiles: true,
   substitutes: true,
+  addons: true,
   waitFor: true,
   onError: true,
   replace: true,
   patch: true,
 };
+const ADDON_USES: readonly AddonUse[] = ['run', 'hide'];
 const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'restart'];
 
 /**
@@ -145,7 +154,8 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
   // A scenario may call this while it builds a run, when real files are forbidden.
   const base = withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());
   const absolute = findFile('program file', file, base);
-  const { nodeOptions = [], visibleFiles = [], substitutes = {} } = options;
+  const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
+  for (const [name, use] of Object.entries(addons)) checkName(use, ADDON_USES, `value '${use}' for the addon ${name}`);
   const envFiles = parseNodeOptions(nodeOptions).envFiles.map((each) => each.file);
   const substituteFiles = new Map(
     Object.entries(substitutes).map(([name, each]) => {
@@ -174,6 +184,7 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
         visibleFiles: [...visibleFiles, ...envFiles].map((name) => path.posix.normalize(name)),
         nodeOptions,
         substituteFiles,
+        addons,
         env: { NODE_ENV: 'production', ...variables },
         args,
         waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),

@@ -156,14 +156,6 @@ it('finishes work of the thread pool within the run', async () => {
   expect(output['main']).toEqual(['text', '4 8', 'true']);
 });
 
-it('refuses native addons', async () => {
-  const { output } = await runPrograms(
-    { main: `import { load } from './load.cjs'; try { load(); } catch (error) { console.log(error.message); }` },
-    { files: { 'load.cjs': `exports.load = () => require('./addon.node');`, 'addon.node': '' } },
-  );
-  expect(output['main']!.at(-1)).toMatch(/^the native addon .*addon\.node: not available in a simulated process; /);
-});
-
 it('says which call is not available, and what to do', async () => {
   const { output } = await runPrograms({
     main: `import { spawn } from 'node:child_process'; try { spawn('ls'); } catch (error) { console.log(error.message); }`,

@@ -3,7 +3,7 @@
  * refused, so that an addition to Node.js cannot reach the real disk, network or clock unnoticed.
  */
 import process from 'node:process';
-import { notSimulated, notSimulatedObject } from '../guest/not-simulated.ts';
+import { notSimulated, notSimulatedObject, USE_SUBSTITUTE } from '../guest/not-simulated.ts';
 
 /** The members of an object. Each list has names, separated by white space. Constants such as numbers need no entry. */
 export interface Classification {
@@ -49,7 +49,7 @@ export interface Denial {
   readonly isFunction: boolean;
 }
 
-const UNCLASSIFIED = `barksim does not know whether it is safe on Node.js ${process.versions.node}: use a substitute in the simulation`;
+const UNCLASSIFIED = `barksim does not know whether it is safe on Node.js ${process.versions.node}: ${USE_SUBSTITUTE}`;
 
 /** Returns the refused members that `owner` has, and its unclassified ones. */
 export function findDenials(owner: object, classification: Classification): Denial[] {

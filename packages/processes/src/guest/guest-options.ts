@@ -1,5 +1,6 @@
 import type { Rule } from '@barksim/sim-core';
 import type { ProjectOptions } from '../modules/fs/project.ts';
+import type { AddonUse } from '../native/known-addons.ts';
 import type { FileCallHook } from '../node-internals/fs/system-calls.ts';
 import type { Guest } from './guest.ts';
 
@@ -21,6 +22,8 @@ export interface GuestOptions extends ProjectOptions {
   readonly substitutes?: Readonly<Record<string, unknown>>;
   /** Real files that the program gets instead of modules, by specifier without `node:`. */
   readonly substituteFiles?: ReadonlyMap<string, string>;
+  /** What happens with native addons, by the name of their package or file. */
+  readonly addons?: Readonly<Record<string, AddonUse>>;
   /** Options of Node.js, such as `--import`. */
   readonly nodeOptions?: readonly string[];
   /** Texts to replace in files, by absolute path. */

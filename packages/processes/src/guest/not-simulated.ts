@@ -1,6 +1,6 @@
 import { currentStack, findCallingPackage } from '../loader/source-positions.ts';
 
-const USE_SUBSTITUTE = 'use a substitute in the simulation, for example if an environment variable is set';
+export const USE_SUBSTITUTE = 'replace the module that needs it, with the option `substitutes` of nodeProcess';
 
 /** `call` is `what`, with the package that has called it. */
 type OnRefusal = (what: string, call: string) => void;
@@ -23,7 +23,11 @@ export function notSimulated(what: string, wayOut = USE_SUBSTITUTE): () => never
     const call = caller === undefined ? what : `${what}, called by the package ${caller}`;
     // The program may catch the error.
     onRefusal?.(what, call);
-    throw new Error(`${call}: not available in a simulated process; ${wayOut}`);
+    const orSubstitute =
+      caller === undefined || wayOut.includes('`substitutes`')
+        ? ''
+        : `, or replace ${caller} with the option \`substitutes\` of nodeProcess`;
+    throw new Error(`${call}: not available in a simulated process; ${wayOut}${orSubstitute}`);
   };
 }
 

@@ -6,6 +6,7 @@ import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import { findChange } from '../modules/fs/volume.ts';
+import { toHostPackage } from '../native/host-binaries.ts';
 import { builtinName, resolveModule, type ResolvedBy } from './resolve-module.ts';
 
 const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.ts'];
@@ -40,7 +41,7 @@ export class ModuleFiles {
   resolve(specifier: string, importer: string, by: ResolvedBy): string {
     if (specifier.startsWith('data:')) notSimulated('import of a data: URL', 'put the module into a file')();
     const request = specifier.startsWith('file:') ? fileURLToPath(specifier, { windows: false }) : specifier;
-    const file = this.#find(request, importer, by);
+    const file = this.#find(toHostPackage(request), importer, by);
     if (file !== undefined) return file;
     const isOutside = path.isAbsolute(request) && !this.#guest.project.has(path.dirname(request));
     const reason = isOutside ? ': a simulated process sees no real files outside of its project' : '';

@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { parseEnv } from 'node:util';
 import type { Guest } from '../guest/guest.ts';
 import type { BuiltinModules } from '../modules/builtin-modules.ts';
+import { loadAddon } from '../native/addons.ts';
 import { createCommonJs, type CommonJs, type CommonJsModule, type Require } from '../node-internals/module-class.ts';
 import { compileModule, type ModuleFormat, type ModuleFunction } from './compile-module.ts';
 import { createFunctionConstructor } from './evaluated-imports.ts';
@@ -57,6 +58,7 @@ export class ModuleLoader {
       isBuiltin: (specifier) => builtins.nameOf(specifier) !== undefined,
       getBuiltin: (specifier) => builtins.get(builtins.nameOf(specifier)!),
       read: (file) => this.#files.read(file),
+      loadAddon: (file) => loadAddon(guest, file),
       evaluate: (...args) => this.#evaluateRequired(...args),
     });
   }

@@ -113,7 +113,12 @@ export function locateTopLevelCall(stack: string, main: string): string | undefi
 
 /** Returns the package that has the innermost line of the program, or undefined if that line is not in a package. */
 export function findCallingPackage(stack: string): string | undefined {
-  return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(programFrames(stack)[0]?.file ?? '')?.[1];
+  return packageOf(programFrames(stack)[0]?.file ?? '');
+}
+
+/** Returns the name of the installed package that has this file. */
+export function packageOf(file: string): string | undefined {
+  return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1];
 }
 
 interface Frame {

@@ -4,7 +4,6 @@
  */
 import { builtinModules, isBuiltin, SourceMap } from 'node:module';
 import path from 'node:path/posix';
-import { notSimulated } from '../guest/not-simulated.ts';
 import { textOf } from '../modules/fs/paths.ts';
 
 export type Require = (specifier: string) => any;
@@ -28,6 +27,7 @@ export interface ModuleSystem {
   isBuiltin(specifier: string): boolean;
   getBuiltin(specifier: string): unknown;
   read(file: string): string;
+  loadAddon(file: string): unknown;
   evaluate(module: CommonJsModule, source: string, file: string, require: Require): unknown;
 }
 
@@ -144,8 +144,7 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     _extensions: Object.assign(Object.create(null), {
       '.js': (module: any, file: string) => void module._compile(system.read(file), file),
       '.json': (module: CommonJsModule, file: string) => void (module.exports = JSON.parse(system.read(file))),
-      '.node': (_module: CommonJsModule, file: string) =>
-        notSimulated(`the native addon ${file}`, 'use a package in JavaScript or WebAssembly')(),
+      '.node': (module: CommonJsModule, file: string) => void (module.exports = system.loadAddon(file)),
     }),
     _load: load,
     _resolveFilename: resolveFilename,

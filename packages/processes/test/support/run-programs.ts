@@ -35,7 +35,7 @@ interface Options extends ProcessOptions, RunOptions {
   /** Default: ten virtual seconds. */
   readonly durationMicros?: Micros;
   /** Further files that the programs import, by name. */
-  readonly files?: Readonly<Record<string, string>>;
+  readonly files?: Readonly<Record<string, string | Uint8Array>>;
 }
 
 /** The text of ES modules in TypeScript, or finished processes, by the name of the node. */

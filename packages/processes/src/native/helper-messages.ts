@@ -1,0 +1,121 @@
+/** The messages between a process and the helper thread, and the values in them. */
+import { types } from 'node:util';
+
+export interface PackedProperty {
+  readonly name: string;
+  readonly enumerable: boolean;
+  readonly value?: Packed;
+  readonly get?: Packed;
+  readonly set?: Packed;
+}
+
+/** A function or an instance of a class. It stays in the helper thread. Only its first mention has the details. */
+export interface PackedReference {
+  readonly kind: 'reference';
+  readonly id: number;
+  /** The name of a function. */
+  readonly name?: string;
+  /** For a function, its member `prototype`. */
+  readonly prototype?: Packed;
+  readonly properties?: readonly PackedProperty[];
+}
+
+/** A value in a form that `postMessage` does not change. */
+export type Packed =
+  | PackedReference
+  | { readonly kind: 'clone'; readonly value: unknown }
+  | { readonly kind: 'buffer'; readonly bytes: Uint8Array }
+  | { readonly kind: 'array'; readonly items: readonly Packed[] }
+  | { readonly kind: 'record'; readonly entries: readonly (readonly [string, Packed])[] }
+  | { readonly kind: 'error'; readonly className: string; readonly message: string; readonly fields: Packed }
+  | { readonly kind: 'callback'; readonly index: number };
+
+export type Operation =
+  /** Without a file, the result is `crypto.subtle`. */
+  | { readonly type: 'load'; readonly file: string | undefined }
+  | { readonly type: 'call' | 'construct'; readonly id: number; readonly self: Packed; readonly args: Packed }
+  | { readonly type: 'release' };
+
+/** Each life of a process has a session, which owns its references. */
+export type Request = Operation & { readonly session: number; readonly number: number };
+
+export interface CallbackCall {
+  readonly index: number;
+  readonly args: Packed;
+  /** Whether it came after the function had returned. */
+  readonly isLater: boolean;
+}
+
+export interface Reply {
+  readonly number: number;
+  readonly result: Packed;
+  readonly isError: boolean;
+  readonly isPromise: boolean;
+  readonly callbackCalls: readonly CallbackCall[];
+  /** The typed arrays among the arguments, after the call. */
+  readonly views: readonly Uint8Array[];
+}
+
+const ERROR_CLASSES: Readonly<Record<string, ErrorConstructor>> = { RangeError, SyntaxError, TypeError };
+const CLONED = [types.isAnyArrayBuffer, types.isCryptoKey, types.isDate, types.isKeyObject, types.isMap, types.isSet];
+
+/** Packs a value. `packSpecial` gets each object first, and returns undefined for those that are to be copied. */
+export function pack(value: any, packSpecial: (value: object) => Packed | undefined): Packed {
+  if (Object(value) !== value) return { kind: 'clone', value };
+  const special = packSpecial(value);
+  if (special !== undefined) return special;
+  if (Buffer.isBuffer(value)) return { kind: 'buffer', bytes: value };
+  if (Array.isArray(value)) return { kind: 'array', items: value.map((item) => pack(item, packSpecial)) };
+  if (value instanceof Error) {
+    const isDom = value instanceof DOMException;
+    const fields = pack(isDom ? { name: value.name } : { ...value }, packSpecial);
+    return { kind: 'error', className: isDom ? 'DOMException' : value.name, message: value.message, fields };
+  }
+  if (isCloned(value)) return { kind: 'clone', value };
+  const entries: [string, Packed][] = [];
+  for (const name in value) entries.push([name, pack(value[name], packSpecial)]);
+  return { kind: 'record', entries };
+}
+
+/** Whether `postMessage` copies this object with its class. */
+export function isCloned(value: object): boolean {
+  return ArrayBuffer.isView(value) || CLONED.some((test) => test(value));
+}
+
+export interface Unpacker {
+  reference(packed: PackedReference): unknown;
+  callback?(index: number): unknown;
+  /** Gets each typed array, in the order in which `pack` has seen them. */
+  onView?(view: ArrayBufferView): void;
+}
+
+export function unpack(packed: Packed, unpacker: Unpacker): any {
+  const note = (value: unknown): unknown => {
+    if (ArrayBuffer.isView(value)) unpacker.onView?.(value);
+    return value;
+  };
+  switch (packed.kind) {
+    case 'clone':
+      return note(packed.value);
+    case 'buffer':
+      return note(Buffer.from(packed.bytes));
+    case 'array':
+      return packed.items.map((item) => unpack(item, unpacker));
+    case 'record':
+      return Object.fromEntries(packed.entries.map(([name, value]) => [name, unpack(value, unpacker)]));
+    case 'error': {
+      const fields = unpack(packed.fields, unpacker);
+      if (packed.className === 'DOMException') return new DOMException(packed.message, fields.name);
+      return Object.assign(new (ERROR_CLASSES[packed.className] ?? Error)(packed.message), fields);
+    }
+    case 'callback':
+      return unpacker.callback?.(packed.index);
+    case 'reference':
+      return unpacker.reference(packed);
+  }
+}
+
+/** Returns the bytes of an array or a buffer, without copying them. */
+export function bytesOf(data: ArrayBufferView | ArrayBufferLike): Buffer {
+  return ArrayBuffer.isView(data) ? Buffer.from(data.buffer, data.byteOffset, data.byteLength) : Buffer.from(data);
+}

@@ -1,0 +1,118 @@
+/** The program of the helper thread. It answers a request once all work that the request has started is done. */
+import { webcrypto } from 'node:crypto';
+import { once } from 'node:events';
+import { createRequire } from 'node:module';
+import { workerData, type MessagePort } from 'node:worker_threads';
+import {
+  bytesOf,
+  isCloned,
+  pack,
+  unpack,
+  type CallbackCall,
+  type Packed,
+  type PackedProperty,
+  type Reply,
+  type Request,
+} from './helper-messages.ts';
+
+const { port, lastAnswered } = workerData as { readonly port: MessagePort; readonly lastAnswered: Int32Array };
+const require = createRequire(import.meta.url);
+
+/** Every function or prototype has these. */
+const STANDARD_MEMBERS = new Set(['arguments', 'caller', 'constructor', 'length', 'name', 'prototype']);
+
+/** The functions and instances that one life of a process has got. */
+class References {
+  readonly #objects: object[] = [];
+  readonly #ids = new Map<object, number>();
+
+  get(id: number): any {
+    return this.#objects[id];
+  }
+
+  pack(value: unknown): Packed {
+    return pack(value, (object) => {
+      const isPlain = Object.getPrototypeOf(object) === Object.prototype;
+      const isData = isPlain || Array.isArray(object) || object instanceof Error || isCloned(object);
+      return isData ? undefined : this.packReference(object);
+    });
+  }
+
+  packReference(object: any): Packed {
+    const known = this.#ids.get(object);
+    if (known !== undefined) return { kind: 'reference', id: known };
+    const id = this.#objects.push(object) - 1;
+    this.#ids.set(object, id);
+    const isFunction = typeof object === 'function';
+    const prototype = (isFunction ? object.prototype : Object.getPrototypeOf(object)) ?? Object.prototype;
+    return {
+      kind: 'reference',
+      id,
+      ...(isFunction && { name: object.name }),
+      ...(prototype !== Object.prototype && { prototype: this.packReference(prototype) }),
+      properties: Object.entries(Object.getOwnPropertyDescriptors(object))
+        .filter(([name, { enumerable }]) => enumerable === true || !STANDARD_MEMBERS.has(name))
+        .map(([name, property]) => this.#packProperty(name, property)),
+    };
+  }
+
+  #packProperty(name: string, { enumerable = false, ...property }: PropertyDescriptor): PackedProperty {
+    if ('value' in property) return { name, enumerable, value: this.pack(property.value) };
+    return { name, enumerable, get: this.pack(property.get), set: this.pack(property.set) };
+  }
+}
+
+const sessions = new Map<number, References>();
+
+/** Resolves when nothing in this thread waits for the thread pool or for a timer. */
+async function becomeIdle(): Promise<void> {
+  port.unref();
+  await once(process, 'beforeExit');
+  port.ref();
+}
+
+async function answer(request: Exclude<Request, { type: 'release' }>, references: References): Promise<Reply> {
+  const calls: { readonly index: number; readonly args: unknown[]; readonly isLater: boolean }[] = [];
+  const views: Uint8Array[] = [];
+  let [isLater, hasCallbacks, isPromise, isError] = [false, false, false, false];
+  const receive = (packed: Packed): any =>
+    unpack(packed, {
+      reference: ({ id }) => references.get(id),
+      onView: (view) => views.push(bytesOf(view)),
+      callback(index) {
+        hasCallbacks = true;
+        return (...args: unknown[]) => void calls.push({ index, args, isLater });
+      },
+    });
+  let result: unknown;
+  try {
+    if (request.type === 'load') result = request.file === undefined ? webcrypto.subtle : require(request.file);
+    else if (request.type === 'construct')
+      result = Reflect.construct(references.get(request.id), receive(request.args));
+    else result = Reflect.apply(references.get(request.id), receive(request.self), receive(request.args));
+    isLater = true;
+    isPromise = result instanceof Promise;
+    result = await result;
+  } catch (error) {
+    [result, isError] = [error, true];
+  }
+  if (hasCallbacks) await becomeIdle();
+  // The members of an addon need not be enumerable.
+  const isReference = request.type !== 'call' && !isError;
+  const packed = isReference ? references.packReference(result) : references.pack(result);
+  const callbackCalls = calls.map((call): CallbackCall => ({ ...call, args: references.pack(call.args) }));
+  return { number: request.number, result: packed, isError, isPromise, callbackCalls, views };
+}
+
+async function serve(request: Request): Promise<void> {
+  if (request.type === 'release') {
+    sessions.delete(request.session);
+    return;
+  }
+  if (!sessions.has(request.session)) sessions.set(request.session, new References());
+  port.postMessage(await answer(request, sessions.get(request.session)!));
+  Atomics.store(lastAnswered, 0, request.number);
+  Atomics.notify(lastAnswered, 0);
+}
+
+port.on('message', (request: Request) => void serve(request));

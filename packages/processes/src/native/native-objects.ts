@@ -1,0 +1,124 @@
+/**
+ * Stand-ins for the functions and objects in the helper thread. A call does its work at once. Its callbacks run, and its
+ * promise settles, in a later event.
+ *
+ * The model leaves out: the results of callbacks, callbacks that an addon keeps for a later call, and aborting.
+ */
+import { types } from 'node:util';
+import type { Guest } from '../guest/guest.ts';
+import { notSimulated } from '../guest/not-simulated.ts';
+import { callBackLater } from '../guest/thread-pool.ts';
+import {
+  bytesOf,
+  pack,
+  unpack,
+  type Operation,
+  type Packed,
+  type PackedReference,
+  type Reply,
+} from './helper-messages.ts';
+import { askHelper, releaseSession } from './helper-thread.ts';
+
+const NOTHING: Packed = { kind: 'clone', value: undefined };
+
+const ofGuests = new WeakMap<Guest, NativeObjects>();
+let lastSession = 0;
+
+/** Returns the exports of the addon in this real file. Without a file, returns Node's own `crypto.subtle`. */
+export function loadInHelper(guest: Guest, file?: string): any {
+  if (!ofGuests.has(guest)) ofGuests.set(guest, new NativeObjects(guest));
+  return ofGuests.get(guest)!.load(file);
+}
+
+class NativeObjects {
+  readonly #guest: Guest;
+  readonly #session = (lastSession += 1);
+  readonly #standIns = new Map<number, object>();
+  readonly #ids = new WeakMap<object, number>();
+  readonly #loaded = new Map<string | undefined, unknown>();
+
+  constructor(guest: Guest) {
+    this.#guest = guest;
+    guest.handles.add({ keepsRunning: false, dispose: () => releaseSession(this.#session) });
+  }
+
+  load(file: string | undefined): unknown {
+    if (!this.#loaded.has(file)) {
+      const reply = this.#ask('loading an addon', { type: 'load', file });
+      const result = this.#unpack(reply.result);
+      if (reply.isError) throw result;
+      this.#loaded.set(file, result);
+    }
+    return this.#loaded.get(file);
+  }
+
+  #ask(what: string, operation: Operation): Reply {
+    return askHelper(this.#session, operation) ?? notSimulated(`${what}, which does not end`)();
+  }
+
+  #unpack(packed: Packed): any {
+    return unpack(packed, { reference: (each) => this.#standIns.get(each.id) ?? this.#createStandIn(each) });
+  }
+
+  /** `instance` is the object of a `new` expression, which may belong to a subclass. */
+  #createStandIn({ id, name, prototype, properties = [] }: PackedReference, instance?: object): object {
+    const standIn: any = instance ?? (name === undefined ? {} : this.#createFunction(id, name));
+    this.#standIns.set(id, standIn);
+    this.#ids.set(standIn, id);
+    const parent = prototype === undefined ? undefined : this.#unpack(prototype);
+    if (parent !== undefined && name !== undefined)
+      standIn.prototype = Object.defineProperty(parent, 'constructor', { value: standIn, writable: true });
+    else if (parent !== undefined && instance === undefined) Object.setPrototypeOf(standIn, parent);
+    for (const { name: key, enumerable, value, get = NOTHING, set = NOTHING } of properties) {
+      const content =
+        value === undefined
+          ? { get: this.#unpack(get), set: this.#unpack(set) }
+          : { value: this.#unpack(value), writable: true };
+      Object.defineProperty(standIn, key, { ...content, enumerable, configurable: true });
+    }
+    return standIn;
+  }
+
+  #createFunction(id: number, name: string): Function {
+    const call = (self: any, args: unknown[], isNew: boolean): unknown => this.#call({ id, name }, self, args, isNew);
+    function standIn(this: unknown, ...args: unknown[]): unknown {
+      return call(this, args, new.target !== undefined);
+    }
+    return Object.defineProperty(standIn, 'name', { value: name });
+  }
+
+  #call({ id, name }: { id: number; name: string }, self: any, args: unknown[], isNew: boolean): unknown {
+    const callbacks: Function[] = [];
+    const views: ArrayBufferView[] = [];
+    const packSpecial = (value: object): Packed | undefined => {
+      if (this.#ids.has(value)) return { kind: 'reference', id: this.#ids.get(value)! };
+      if (typeof value === 'function') return { kind: 'callback', index: callbacks.push(value) - 1 };
+      if (types.isArrayBufferView(value)) views.push(value);
+      return value instanceof AbortSignal ? NOTHING : undefined;
+    };
+    const reply = this.#ask(`the native function ${name}`, {
+      type: isNew ? 'construct' : 'call',
+      id,
+      self: this.#ids.has(self) ? pack(self, packSpecial) : NOTHING,
+      args: pack(args, packSpecial),
+    });
+    // A function may write its result into an argument.
+    for (const [at, bytes] of reply.views.entries()) bytesOf(views[at]!).set(bytes);
+    const isInstance = isNew && !reply.isError;
+    const result = isInstance ? this.#createStandIn(reply.result as PackedReference, self) : this.#unpack(reply.result);
+    for (const { index, args: packed, isLater } of reply.callbackCalls) {
+      const values = this.#unpack(packed) as unknown[];
+      const callBack = (): void => void callbacks[index]!(...values);
+      if (isLater) this.#later(callBack);
+      else callBack();
+    }
+    if (reply.isPromise)
+      return new Promise((resolve, reject) => this.#later(() => (reply.isError ? reject : resolve)(result)));
+    if (reply.isError) throw result;
+    return result;
+  }
+
+  #later(callback: () => void): void {
+    callBackLater(this.#guest, callback, () => undefined);
+  }
+}
