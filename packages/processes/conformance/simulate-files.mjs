@@ -21,20 +21,16 @@ async function simulate(file) {
  * @returns {string | undefined}
  */
 function findFailure(file) {
-  const program = createProcessProgram(
-    'test',
-    {
-      file: path.join(suite, 'test', 'parallel', file),
-      packageDirectory: suite,
-      // The flags of this process are fixed, and its global object has properties of the simulation.
-      env: { NODE_SKIP_FLAG_CHECK: '1', NODE_TEST_KNOWN_GLOBALS: '0', NODE_TEST_DIR: '/tmp' },
-      args: [],
-      waitFor: [],
-      hostNames: ['node'],
-      substitutes: { test: createNodeTest() },
-    },
-    (isUncaught) => (isUncaught ? 'process/no-crash' : undefined),
-  );
+  const program = createProcessProgram('test', {
+    file: path.join(suite, 'test', 'parallel', file),
+    packageDirectory: suite,
+    // The flags of this process are fixed, and its global object has properties of the simulation.
+    env: { NODE_SKIP_FLAG_CHECK: '1', NODE_TEST_KNOWN_GLOBALS: '0', NODE_TEST_DIR: '/tmp' },
+    args: [],
+    waitFor: [],
+    hostNames: ['node'],
+    substitutes: { test: createNodeTest() },
+  });
   /** @type {string | undefined} */
   let exit;
   let lastNote = '';

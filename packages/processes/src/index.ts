@@ -1,5 +1,6 @@
 export { nodeProcess, type NodeProcess, type ProcessContext, type ProcessOptions } from './node-process.ts';
-export type { ErrorPolicy, ProcessState } from './process-program.ts';
+export type { ErrorPolicy } from './machine/process-end.ts';
+export type { ProcessState } from './process-program.ts';
 export type { AddonUse } from './native/known-addons.ts';
 export type { Inside } from './inside.ts';
 export { assertDurable, findDurabilityFailure, type DurabilityOptions } from './durability/assert-durable.ts';

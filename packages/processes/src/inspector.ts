@@ -3,45 +3,56 @@ import path from 'node:path';
 import { maskVariable, type DiskSave, type NamedFile, type NodeInspector } from '@barksim/sim-core/internal';
 import type { GuestTimers } from './guest/guest-timers.ts';
 import type { Guest } from './guest/guest.ts';
-import type { Life } from './guest/life.ts';
+import type { Life, ProcessTimer } from './guest/life.ts';
 import { summarizeText } from './http-text.ts';
+import type { Machine } from './machine/machine.ts';
 import type { Table } from './modules/fs/volume.ts';
-import type { ProcessState, ProcessTimer } from './process-program.ts';
+import type { ProcessState } from './process-program.ts';
 import type { Segment } from './tcp/segment.ts';
 import type { TcpConnection } from './tcp/tcp-connection.ts';
 import type { Datagram } from './udp/udp-stack.ts';
 
-export function createInspector(lifeOf: (state: ProcessState) => Life | undefined): NodeInspector<ProcessState> {
+export function createInspector(machineOf: (state: ProcessState) => Machine | undefined): NodeInspector<ProcessState> {
   return {
     stateOf(state) {
-      const life = lifeOf(state);
-      if (life === undefined) return state;
-      const { guest, tcp } = life;
-      const { file, args, env, hostNames } = guest.options;
-      return guest.mask({
-        program: [path.relative(process.cwd(), file), ...args].join(' '),
-        env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, maskVariable(name, value)])),
-        listening: tcp.listeningPorts,
-        connections: tcp.connections.map((connection) => describeConnection(connection, hostNames, guest.mask)),
-        timers: describeTimers(guest.timers),
-        ...(guest.exposed.size > 0 && { exposed: state.exposed }),
+      const machine = machineOf(state);
+      if (machine === undefined) return state;
+      const { main, lives } = machine;
+      return main.guest.mask({
+        ...describeLife(main),
+        ...(lives.length > 1 && { others: lives.slice(1).map((life) => life.guest.mask(describeLife(life))) }),
+        ...(Object.keys(state.exposed).length > 0 && { exposed: state.exposed }),
       });
     },
     describe: (payload) => describe(payload as Segment | Datagram | ProcessTimer),
     textOf: (payload) => (payload as Partial<Datagram>).bytes,
     isRoutine: ({ type }) => type !== 'data' && type !== 'udp' && type !== 'setTimeout',
-    whenSet: (state, { type }) =>
-      type === 'setTimeout' ? lifeOf(state)?.guest.timers.list()[0]?.setAtMicros : undefined,
+    whenSet: (state, timer) =>
+      timer.type === 'setTimeout' && !('task' in timer)
+        ? machineOf(state)?.main.guest.timers.list()[0]?.setAtMicros
+        : undefined,
     filesOf,
     statusOf(state) {
-      const { guest, tcp } = lifeOf(state)!;
+      const { main, lives } = machineOf(state)!;
       const {
         waitsFor,
         isLoading,
         process: { exitCode = 0 },
-      } = guest;
-      return { waitsFor, isLoading, exitCode: Number(exitCode), ports: tcp.listeningAddresses };
+      } = main.guest;
+      const ports = new Set(lives.flatMap(({ tcp }) => tcp.listeningAddresses));
+      return { waitsFor, isLoading, exitCode: Number(exitCode), ports: [...ports] };
     },
+  };
+}
+
+function describeLife({ guest, tcp }: Life): object {
+  const { file, args, env, hostNames } = guest.options;
+  return {
+    program: [path.relative(process.cwd(), file), ...args].join(' '),
+    env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, maskVariable(name, value)])),
+    listening: tcp.listeningPorts,
+    connections: tcp.connections.map((connection) => describeConnection(connection, hostNames, guest.mask)),
+    timers: describeTimers(guest.timers),
   };
 }
 

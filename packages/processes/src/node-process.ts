@@ -19,20 +19,15 @@ import {
 } from '@barksim/sim-core/internal';
 import { ANSWERS } from './answers.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
+import type { GuestOptions } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
 import { findReplacements } from './loader/replacements.ts';
 import { builtinName } from './loader/resolve-module.ts';
+import type { ErrorPolicy, JudgeEnd } from './machine/process-end.ts';
 import { processNarrator } from './narrator.ts';
 import type { AddonUse } from './native/known-addons.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
-import {
-  createProcessProgram,
-  MESSAGE_TYPES,
-  NODE_PROCESS,
-  type ErrorPolicy,
-  type JudgeEnd,
-  type ProcessState,
-} from './process-program.ts';
+import { createProcessProgram, MESSAGE_TYPES, NODE_PROCESS, type ProcessState } from './process-program.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
 export interface ProcessCluster {
@@ -84,6 +79,11 @@ export interface ProcessOptions {
    */
   readonly waitFor?: readonly string[] | ((context: ProcessContext) => readonly string[]);
   /**
+   * Other programs on the same host, such as `[nodeProcess('proxy.js')]`. They share `localhost`, the ports, the disk and
+   * all faults with this program. They start before it and end with it. One that fails starts again by itself.
+   */
+  readonly sidecars?: readonly NodeProcess[];
+  /**
    * Which ends of the process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
    * `report`: only the error. `restart`: none. Otherwise, and after errors of a failing disk, the process starts again.
    * Default: `report-exits`.
@@ -121,12 +121,18 @@ const OPTION_NAMES: OptionNames<ProcessOptions> = {
   substitutes: true,
   addons: true,
   waitFor: true,
+  sidecars: true,
   onError: true,
   replace: true,
   patch: true,
 };
 const ADDON_USES: readonly AddonUse[] = ['run', 'hide'];
 const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'restart'];
+
+type CreateOptions = (...args: Parameters<NodeProcess['createProgram']>) => GuestOptions;
+
+/** Lets a process be the sidecar of another one. */
+const optionsByProcess = new WeakMap<NodeProcess, CreateOptions>();
 
 /**
  * Runs a program file, in TypeScript or JavaScript, as it is: with its packages from `node_modules`, and with simulated
@@ -143,11 +149,22 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
   checkPrivateParts();
   const locate = rememberCaller(nodeProcess);
   const caller = findCaller();
-  const { createProgram, ...described } = checkArguments(locate, () => describeProcess(file, options, caller));
-  return { ...described, createProgram: (...args) => checkArguments(locate, () => createProgram(...args)) };
+  const createOptions = checkArguments(locate, () => describeProcess(file, options, caller));
+  const described: NodeProcess = {
+    nodeKind: NODE_PROCESS,
+    messageTypes: MESSAGE_TYPES,
+    narrator: processNarrator,
+    properties: [ANSWERS],
+    createProgram(group, cluster, rules) {
+      const guestOptions = checkArguments(locate, () => createOptions(group, cluster, rules));
+      return createProcessProgram(group, guestOptions);
+    },
+  };
+  optionsByProcess.set(described, createOptions);
+  return described;
 }
 
-function describeProcess(file: string | URL, options: ProcessOptions, caller: string | undefined): NodeProcess {
+function describeProcess(file: string | URL, options: ProcessOptions, caller: string | undefined): CreateOptions {
   checkOptionNames(options, OPTION_NAMES, 'nodeProcess()');
   const { env = {}, args = [], waitFor = [], onError = 'report-exits', replace = {}, patch = {} } = options;
   checkName(onError, ERROR_POLICIES, `value '${onError}' of onError`);
@@ -165,37 +182,38 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
   );
   const packageDirectory = withoutGuards(() => packageDirectoryOf(absolute));
   const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
-  return {
-    nodeKind: NODE_PROCESS,
-    messageTypes: MESSAGE_TYPES,
-    narrator: processNarrator,
-    properties: [ANSWERS],
-    createProgram(group, { names, groups }, rules) {
-      const hosts = Object.fromEntries(
-        Object.entries(groups).map(([name, ids]) => [name, ids.map((id) => names[id]!)]),
-      );
-      const context = { peers: hosts[group]!, hosts };
-      const variables = typeof env === 'function' ? env(context) : env;
-      parseNodeOptions(splitNodeOptions(variables['NODE_OPTIONS']));
-      const guestOptions = {
-        file: absolute,
-        packageDirectory,
-        isMounted: true,
-        visibleFiles: [...visibleFiles, ...envFiles].map((name) => path.posix.normalize(name)),
-        nodeOptions,
-        substituteFiles,
-        addons,
-        env: { NODE_ENV: 'production', ...variables },
-        args,
-        waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
-        hostNames: names,
-        replacements,
-        // A fault may well keep a function from returning.
-        isOn: (rule: Rule) => rules.isOn(rule, group) && (rule !== 'process/finishes' || !rules.hasDrawnFaults),
-      };
-      return createProcessProgram(group, guestOptions, judgeEnds(group, onError, rules));
-    },
+  const sidecars = findSidecars(options.sidecars ?? []);
+  return (group, cluster, rules) => {
+    const { names, groups } = cluster;
+    const hosts = Object.fromEntries(Object.entries(groups).map(([name, ids]) => [name, ids.map((id) => names[id]!)]));
+    const context = { peers: hosts[group]!, hosts };
+    const variables = typeof env === 'function' ? env(context) : env;
+    parseNodeOptions(splitNodeOptions(variables['NODE_OPTIONS']));
+    return {
+      file: absolute,
+      packageDirectory,
+      isMounted: true,
+      visibleFiles: [...visibleFiles, ...envFiles].map((name) => path.posix.normalize(name)),
+      nodeOptions,
+      substituteFiles,
+      addons,
+      env: { NODE_ENV: 'production', ...variables },
+      args,
+      waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
+      hostNames: names,
+      replacements,
+      // A fault may well keep a function from returning.
+      isOn: (rule: Rule) => rules.isOn(rule, group) && (rule !== 'process/finishes' || !rules.hasDrawnFaults),
+      judgeEnd: judgeEnds(group, onError, rules),
+      sidecars: sidecars.map((each) => each(group, cluster, rules)).flatMap((each) => [...each.sidecars!, each]),
+    };
   };
+}
+
+function findSidecars(sidecars: readonly NodeProcess[]): CreateOptions[] {
+  if (Array.isArray(sidecars) && sidecars.every((each) => optionsByProcess.has(each)))
+    return sidecars.map((each) => optionsByProcess.get(each)!);
+  throw new ContractError("invalid sidecars: expected a list such as [nodeProcess('proxy.js')]");
 }
 
 /** Returns the absolute path. Throws ContractError if the file does not exist. */
@@ -208,7 +226,8 @@ function findFile(what: string, file: string | URL, base: string): string {
 function checkServers(servers: readonly string[], names: readonly string[]): readonly string[] {
   if (!Array.isArray(servers) || !servers.every((server) => /^[^:]+:\d+$/.test(server)))
     throw new ContractError(`invalid waitFor ${JSON.stringify(servers)}: expected a list such as ['server:80']`);
-  for (const server of servers) checkName(server.split(':')[0]!, names, `node in waitFor '${server}'`);
+  for (const server of servers)
+    if (!server.startsWith('localhost:')) checkName(server.split(':')[0]!, names, `node in waitFor '${server}'`);
   return servers;
 }
 

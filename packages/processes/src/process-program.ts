@@ -1,28 +1,16 @@
-/** The node program of all simulated processes. It passes messages and timers on to the process. */
-import {
-  DiskError,
-  type Host,
-  type Micros,
-  type NodeId,
-  type NodeKind,
-  type NodeProgram,
-  type Rule,
-} from '@barksim/sim-core';
-import { createGlobals } from './guest/guest-globals.ts';
+/** The node program of all simulated processes. It passes messages and timers on to the machine of the node. */
+import type { Host, Micros, NodeKind, NodeProgram } from '@barksim/sim-core';
 import type { GuestOptions } from './guest/guest-options.ts';
-import type { DurabilityTimer } from './guest/guest-syncs.ts';
-import { Guest, UNSETTLED_AWAIT } from './guest/guest.ts';
-import type { Life } from './guest/life.ts';
-import type { SystemCallTimer } from './guest/thread-pool.ts';
+import type { ProcessTimer } from './guest/life.ts';
 import { createInspector } from './inspector.ts';
-import { ModuleLoader } from './loader/module-loader.ts';
-import { BuiltinModules } from './modules/builtin-modules.ts';
+import { Machine } from './machine/machine.ts';
+import { checkEnd } from './machine/process-end.ts';
+import { startPrograms } from './machine/programs.ts';
+import type { TaskTimer } from './machine/tasks.ts';
 import type { UnansweredRequest } from './modules/unanswered-requests.ts';
 import { processRealm } from './realm/realm.ts';
-import { replyWithoutConnection, SEGMENT_TYPES, type Segment, type Syn } from './tcp/segment.ts';
-import { TcpStack, type TcpTimer } from './tcp/tcp-stack.ts';
-import { UdpStack, type Datagram } from './udp/udp-stack.ts';
-import { waitForServers } from './wait-for-servers.ts';
+import { replyWithoutConnection, SEGMENT_TYPES, type Segment } from './tcp/segment.ts';
+import type { Datagram } from './udp/udp-stack.ts';
 
 /** What properties see of a process. The memory of the process itself is opaque. */
 export interface ProcessState {
@@ -30,28 +18,7 @@ export interface ProcessState {
   exposed: Readonly<Record<string, unknown>>;
 }
 
-export type ProcessTimer =
-  | { readonly type: 'setTimeout' }
-  | { readonly type: 'setImmediate' }
-  | SystemCallTimer
-  | DurabilityTimer
-  | TcpTimer;
-
-/**
- * Which ends of a process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
- * `report`: only the error. `restart`: none. The process starts again after other ends than exit code 0.
- */
-export type ErrorPolicy = 'report-exits' | 'report' | 'restart';
-
-/** Returns the rule that this end of a process violates, if any. `isUncaught`: whether an error ended it. */
-export type JudgeEnd = (isUncaught: boolean) => keyof typeof EXPECTED | undefined;
-
-const EXPECTED = {
-  'process/no-crash': 'no error ends the process',
-  'process/stays-up': 'without faults, no error ends the process',
-} satisfies Partial<Record<Rule, string>>;
-
-const lives = new WeakMap<ProcessState, Life>();
+const machines = new WeakMap<ProcessState, Machine>();
 
 export const MESSAGE_TYPES = [...SEGMENT_TYPES, 'udp'] as const;
 
@@ -65,18 +32,21 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
     'expected TCP or UDP. Write the sender as a nodeProcess() too; a client records its operations with `history` from barksim/inside',
   countsActions: true,
   realm: processRealm,
-  inspector: createInspector((state) => lives.get(state)),
-  onProcessEnd: (state, host) => lives.get(state)?.tcp.closeAll(host),
+  inspector: createInspector((state) => machines.get(state)),
+  onProcessEnd: (state, host) => machines.get(state)?.closeAll(host),
   onMessageAfterEnd(message, from, host) {
     const reply = message.type === 'udp' ? undefined : replyWithoutConnection(message as Segment);
     if (reply !== undefined) host.send(from, reply);
   },
   onMessageDuringPause(state, message, from, host) {
-    const reply = message.type === 'syn' ? lives.get(state)?.tcp.replyDuringPause(from, message as Syn) : undefined;
+    const [machine, segment] = [machines.get(state), message as Segment];
+    if (machine === undefined || segment.type !== 'syn') return;
+    const { tcp } = machine.lives.find((life) => life.tcp.accepts(from, segment.port)) ?? machine.main;
+    const reply = tcp.replyDuringPause(from, segment);
     if (reply !== undefined) host.send(from, reply);
   },
-  breakConnection: (state, how) => lives.get(state)?.tcp.breakNextTransfer(how),
-  dispose: (state) => lives.get(state)?.guest.dispose(),
+  breakConnection: (state, how) => machines.get(state)?.lives.forEach(({ tcp }) => tcp.breakNextTransfer(how)),
+  dispose: (state) => machines.get(state)?.dispose(),
 };
 
 /** Returns an HTTP request that a running process does not answer. Requests count if they arrive between these times. */
@@ -85,127 +55,56 @@ export function findUnansweredRequest(
   fromMicros: Micros,
   untilMicros: Micros,
 ): UnansweredRequest | undefined {
-  const guest = lives.get(state)?.guest;
-  return guest?.unansweredRequests.find(fromMicros, untilMicros, guest.clock.eventMicros);
+  for (const { guest } of machines.get(state)?.lives ?? []) {
+    const request = guest.unansweredRequests.find(fromMicros, untilMicros, guest.clock.eventMicros);
+    if (request !== undefined) return request;
+  }
+  return undefined;
+}
+
+/** Lets the machine handle an event. Then ends the program if the main process has ended. */
+function handle(state: ProcessState, host: Host, body: (machine: Machine) => void): void {
+  const machine = machines.get(state)!;
+  try {
+    machine.handleEvent(host, () => body(machine));
+    for (const { guest } of machine.lives)
+      if (guest.exposed.size > 0) state.exposed = { ...state.exposed, ...guest.readExposed() };
+  } finally {
+    for (const { guest } of machine.lives) {
+      guest.changes.endEvent();
+      guest.topLevelCalls.isWatching = false;
+    }
+  }
+  const { guest } = machine.main;
+  if (guest.exitCode === undefined) return;
+  machine.closeAll(host);
+  checkEnd(guest);
+  host.exit(guest.exitCode);
 }
 
 export function createProcessProgram(
   kind: string,
   options: GuestOptions,
-  judgeEnd: JudgeEnd,
-): NodeProgram<ProcessState, Segment | Datagram, ProcessTimer, unknown> {
-  /** Lets the process handle an event. Then ends the program if the process has ended. */
-  function handle({ guest, tcp }: Life, state: ProcessState, host: Host, body: () => void): void {
-    try {
-      guest.handleEvent(host, body);
-      if (guest.exposed.size > 0) state.exposed = guest.readExposed();
-    } finally {
-      guest.changes.endEvent();
-      guest.topLevelCalls.isWatching = false;
-    }
-    if (guest.exitCode === undefined) return;
-    tcp.closeAll(host);
-    const { uncaught, exitCode } = guest;
-    // As for other programs, a process may stop because of a failing disk. It starts again later.
-    const isFromDiskFault = uncaught === undefined ? guest.hasDiskFault : isDiskFault(uncaught.error);
-    const hasFailed = (uncaught !== undefined || exitCode !== 0) && !isFromDiskFault;
-    const rule = hasFailed ? judgeEnd(uncaught !== undefined) : undefined;
-    if (rule !== undefined) {
-      host.probe.always(false, rule, EXPECTED[rule], uncaught?.description ?? describeExit(guest));
-      // Test runners show its stack.
-      if (uncaught !== undefined) throw uncaught.error;
-    }
-    const pending = exitCode === 0 && guest.hasRunOutOfWork ? guest.topLevelCalls.findPending() : undefined;
-    if (pending !== undefined) {
-      const seen = `${guest.hostName} exits with nothing left to do, but the call at ${pending} still waits`;
-      host.probe.always(
-        false,
-        'process/finishes',
-        'the functions that a program starts return (disable this rule for a loop in the background)',
-        seen,
-      );
-    }
-    host.exit(exitCode);
-  }
-
+): NodeProgram<ProcessState, Segment | Datagram, ProcessTimer | TaskTimer, unknown> {
   return {
     kind,
     messageTypes: MESSAGE_TYPES,
-    timerTypes: ['setTimeout', 'setImmediate', 'system-call', 'durable', 'tcp'],
+    timerTypes: ['setTimeout', 'setImmediate', 'system-call', 'durable', 'tcp', 'ipc'],
     start(host) {
-      const guest = new Guest(host as Host, options);
-      const life = { guest, tcp: new TcpStack(guest), udp: new UdpStack(guest) };
+      const machine = new Machine(host as Host, options);
       const state: ProcessState = { exposed: {} };
+      machines.set(state, machine);
       try {
-        const isFirstLife = host.clock.monotonic() === 0;
-        const start = (): void => {
-          const loader = createLoader(life);
-          guest.topLevelCalls.isWatching = options.isOn?.('process/finishes') === true;
-          loader.runMain();
-        };
-        handle(life, state, host as Host, () =>
-          guest.enter(() => waitForServers(guest, life.tcp, isFirstLife ? options.waitFor : [], start)),
-        );
+        handle(state, host as Host, startPrograms);
       } catch (error) {
-        guest.dispose();
+        machine.dispose();
         throw error;
       }
-      lives.set(state, life);
       return state;
     },
-    onMessage(state, message, from: NodeId, host) {
-      const life = lives.get(state)!;
-      life.guest.busyLoops.reset();
-      life.guest.countTransfer(message);
-      handle(life, state, host as Host, () => {
-        life.guest.timers.beginPoll();
-        if (life.guest.isDead) return;
-        if (message.type === 'udp') life.udp.receive(from, message);
-        else life.tcp.receive(from, message);
-      });
-    },
-    onTimer(state, timer, host) {
-      const life = lives.get(state)!;
-      handle(life, state, host as Host, () => fire(life, timer));
-    },
-    onSyncFailed(state, error, host) {
-      const life = lives.get(state)!;
-      handle(life, state, host as Host, () => life.guest.syncs.onSyncFailed(error));
-    },
+    onMessage: (state, message, from, host) => handle(state, host as Host, (machine) => machine.receive(from, message)),
+    onTimer: (state, timer, host) => handle(state, host as Host, (machine) => machine.onTimer(timer)),
+    onSyncFailed: (state, error, host) => handle(state, host as Host, (machine) => machine.onSyncFailed(error)),
     nodeKind: NODE_PROCESS,
   };
-}
-
-function describeExit({ hostName, exitCode, isLoading, lastOutput }: Guest): string {
-  const reason = isLoading && exitCode === UNSETTLED_AWAIT ? ', because its top-level await can never end' : '';
-  return `${hostName} exits with code ${exitCode}${reason}; ${lastOutput.describe()}`;
-}
-
-function isDiskFault(error: unknown): boolean {
-  return error instanceof Error && error.cause instanceof DiskError;
-}
-
-function createLoader(life: Life): ModuleLoader {
-  const { guest } = life;
-  const globals = createGlobals(life, (name) => builtins.get(name));
-  const builtins: BuiltinModules = new BuiltinModules(life, globals, () => loader.commonJs.Module);
-  const loader: ModuleLoader = new ModuleLoader(guest, builtins);
-  return loader;
-}
-
-function fire({ guest, tcp }: Life, timer: ProcessTimer): void {
-  if (timer.type !== 'setImmediate') guest.busyLoops.reset();
-  if (timer.type === 'system-call' || timer.type === 'durable') guest.timers.beginPoll();
-  switch (timer.type) {
-    case 'setTimeout':
-      return guest.timers.fireTimers();
-    case 'setImmediate':
-      return guest.timers.fireImmediates();
-    case 'system-call':
-      return guest.threadPool.onSystemCall(timer.call);
-    case 'durable':
-      return guest.syncs.onDurable(timer.wait);
-    case 'tcp':
-      return tcp.onTimer(timer);
-  }
 }

@@ -145,7 +145,7 @@ export function runDurabilityCase({ process, findStore }: DurabilitySubject, fau
   };
 
   checkNodeVersion();
-  const program = createProcessProgram('store', { ...process, fileCallHook, onLoaded }, () => undefined);
+  const program = createProcessProgram('store', { ...process, fileCallHook, onLoaded });
   const scenario = scenarioOf(
     {
       ...program,

@@ -1,4 +1,5 @@
 import type { Rule } from '@barksim/sim-core';
+import type { JudgeEnd } from '../machine/process-end.ts';
 import type { ProjectOptions } from '../modules/fs/project.ts';
 import type { AddonUse } from '../native/known-addons.ts';
 import type { FileCallHook } from '../node-internals/fs/system-calls.ts';
@@ -16,6 +17,10 @@ export interface GuestOptions extends ProjectOptions {
   readonly hostNames: readonly string[];
   /** Whether a built-in rule applies to this process. Default: only `process/no-busy-loop` does. */
   readonly isOn?: (rule: Rule) => boolean;
+  /** Says which ends of the process are violations. Default: none. */
+  readonly judgeEnd?: JudgeEnd;
+  /** Other programs on the same machine. */
+  readonly sidecars?: readonly GuestOptions[];
   /** Can make system calls on files fail. */
   readonly fileCallHook?: FileCallHook;
   /** Modules that the program gets instead of the installed ones, by specifier. */

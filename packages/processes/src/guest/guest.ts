@@ -1,5 +1,5 @@
 /**
- * One life of a simulated process, from its start until it exits or its node crashes, and its event loop.
+ * One life of a simulated process or worker thread, from its start until it exits or its node crashes, and its event loop.
  *
  * Ticks and promise reactions run in Node's own queues. Everything else is an event of the engine: a message, the timers
  * that are due, the immediates, the end of a system call. The model leaves out:
@@ -16,6 +16,7 @@
 import { inspect } from 'node:util';
 import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
 import { currentStack, inOneLine, locateCaller, withPlace } from '../loader/source-positions.ts';
+import type { Machine } from '../machine/machine.ts';
 import { Project, WORKING_DIRECTORY } from '../modules/fs/project.ts';
 import { UnansweredRequests } from '../modules/unanswered-requests.ts';
 import { handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
@@ -47,6 +48,10 @@ export interface GuestHandle {
 export const UNSETTLED_AWAIT = 13;
 
 export class Guest {
+  readonly machine: Machine;
+  /** The main thread of its process. That is the guest itself, unless it is a worker thread. */
+  readonly mainThread: Guest;
+  readonly pid: number;
   readonly options: GuestOptions;
   readonly project: Project;
   readonly clock: GuestClock;
@@ -70,7 +75,8 @@ export class Guest {
   readonly changes = new OwnChanges();
   /** Functions that return what the program shows to the scenario, by name. */
   readonly exposed = new Map<string, { read(): unknown; locate(): string | undefined }>();
-  workingDirectory = WORKING_DIRECTORY;
+  /** They run after its end, as code of no process. They do not run if the whole machine ends. */
+  readonly onEnd: (() => void)[] = [];
   /** Undefined while the process runs. */
   exitCode: number | undefined = undefined;
   /** Set if an error ended the process that nothing caught. */
@@ -84,13 +90,16 @@ export class Guest {
   /** Whether the process has ended by itself, without a call of `process.exit`. */
   hasRunOutOfWork = false;
   #isExiting = false;
-  /** The host of the current event. It changes while a crash at one of its calls is armed. */
-  #host: Host;
-  /** What the host threw: a crash or a disk error. The engine must get it, even if the program catches everything. */
-  #hostError: unknown = undefined;
+  #workingDirectory = WORKING_DIRECTORY;
+  /** Undefined for the main process of the machine, which uses the host of the node. */
+  readonly #host: Host | undefined;
 
-  constructor(host: Host, options: GuestOptions) {
-    this.#host = host;
+  constructor(machine: Machine, options: GuestOptions, mainThread?: Guest) {
+    const { host } = machine;
+    this.machine = machine;
+    this.mainThread = mainThread ?? this;
+    this.pid = mainThread?.pid ?? machine.choosePid();
+    this.#host = machine.lives.length === 0 ? undefined : machine.tasks.createHost(this);
     this.options = options;
     this.project = new Project(options);
     this.clock = new GuestClock(host.clock);
@@ -106,28 +115,33 @@ export class Guest {
     return this.exitCode !== undefined;
   }
 
+  /** All threads of a process have the same one. */
+  get workingDirectory(): string {
+    return this.mainThread.#workingDirectory;
+  }
+
+  set workingDirectory(directory: string) {
+    this.mainThread.#workingDirectory = directory;
+  }
+
   get hostName(): string {
-    return this.options.hostNames[this.#host.id]!;
+    return this.options.hostNames[this.machine.host.id]!;
   }
 
   get resolvesNames(): boolean {
-    return this.#host.resolvesNames !== false;
+    return this.machine.host.resolvesNames !== false;
   }
 
   get probe(): RuntimeProbe {
-    return this.#host.probe as RuntimeProbe;
+    return this.machine.host.probe as RuntimeProbe;
   }
 
   get nodeId(): number {
-    return this.#host.id;
+    return this.machine.host.id;
   }
 
-  /**
-   * Handles an event of the node. `body` calls `enter` to run code of the process. Throws what the host threw meanwhile,
-   * and ends the program if the process has ended.
-   */
-  handleEvent(host: Host, body: () => void): void {
-    this.#host = host;
+  /** Handles an event. `body` calls `enter` to run code of the process. Ends the process if it has nothing left to do. */
+  handleEvent(body: () => void): void {
     try {
       if (!this.isDead) this.stalls.release();
       if (!this.isDead) body();
@@ -136,7 +150,6 @@ export class Guest {
     } catch (error) {
       if (!(error instanceof ProcessEnded)) throw error;
     }
-    if (this.#hostError !== undefined) throw this.#hostError;
   }
 
   /** Runs `body` as code of this process, and then all ticks and promise reactions that follow from it. */
@@ -169,13 +182,7 @@ export class Guest {
   /** Uses the host. The process ends if the host throws. */
   use<Result>(call: (host: Host) => Result): Result {
     if (this.isDead) throw new ProcessEnded();
-    try {
-      return call(this.#host);
-    } catch (error) {
-      this.#hostError = error;
-      this.exitCode = 1;
-      throw new ProcessEnded();
-    }
+    return this.machine.use(call, this.#host);
   }
 
   /** Handles an error that the program did not catch. It ends the process, unless the program has a listener. */
@@ -242,8 +249,10 @@ export class Guest {
 
   send(to: NodeId, message: Typed): void {
     this.countTransfer(message);
+    // The message may follow from one that a blocked process has sent to this one.
+    const isBlocked = this.machine.lives.some(({ guest }) => guest.syncs.isBlocked);
     this.stalls.send(() =>
-      this.use((host) => (this.syncs.isBlocked ? host.sendWhenDurable(to, message) : host.send(to, message))),
+      this.use((host) => (isBlocked ? host.sendWhenDurable(to, message) : host.send(to, message))),
     );
   }
 
@@ -291,6 +300,6 @@ export class Guest {
   }
 
   note(text: () => string, isDetail = false): void {
-    if (!this.isDead) this.#host.probe.note(() => inOneLine(text()), isDetail);
+    if (!this.isDead) this.machine.host.probe.note(() => inOneLine(text()), isDetail);
   }
 }

@@ -1,10 +1,36 @@
-import type { TcpStack } from '../tcp/tcp-stack.ts';
+import type { TcpStack, TcpTimer } from '../tcp/tcp-stack.ts';
 import type { UdpStack } from '../udp/udp-stack.ts';
+import type { DurabilityTimer } from './guest-syncs.ts';
 import type { Guest } from './guest.ts';
+import type { SystemCallTimer } from './thread-pool.ts';
 
-/** One life of a process, with its network connections. */
+/** One life of a process or a thread, with its network connections. */
 export interface Life {
   readonly guest: Guest;
   readonly tcp: TcpStack;
   readonly udp: UdpStack;
+}
+
+export type ProcessTimer =
+  | { readonly type: 'setTimeout' }
+  | { readonly type: 'setImmediate' }
+  | SystemCallTimer
+  | DurabilityTimer
+  | TcpTimer;
+
+export function fireTimer({ guest, tcp }: Life, timer: ProcessTimer): void {
+  if (timer.type !== 'setImmediate') guest.busyLoops.reset();
+  if (timer.type === 'system-call' || timer.type === 'durable') guest.timers.beginPoll();
+  switch (timer.type) {
+    case 'setTimeout':
+      return guest.timers.fireTimers();
+    case 'setImmediate':
+      return guest.timers.fireImmediates();
+    case 'system-call':
+      return guest.threadPool.onSystemCall(timer.call);
+    case 'durable':
+      return guest.syncs.onDurable(timer.wait);
+    case 'tcp':
+      return tcp.onTimer(timer);
+  }
 }

@@ -38,7 +38,7 @@ const SIGNAL_NUMBERS: Readonly<Record<string, number>> = { SIGHUP: 1, SIGINT: 2,
 export function createProcess(guest: Guest): GuestProcess {
   const { env, args, file, nodeOptions = [] } = guest.options;
   const { version, versions, features } = process;
-  const pid = 100 + guest.nodeId;
+  const { pid } = guest;
   const exit = (code: number): never => {
     guest.end(code);
     throw new ProcessEnded();

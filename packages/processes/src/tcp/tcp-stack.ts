@@ -39,7 +39,7 @@ export class TcpStack {
   /** Returns a port that nothing listens on. */
   choosePort(): number {
     do this.#lastPort = this.#lastPort >= LAST_EPHEMERAL_PORT ? FIRST_EPHEMERAL_PORT : this.#lastPort + 1;
-    while (this.#listeners.has(this.#lastPort));
+    while (this.isListening(this.#lastPort));
     return this.#lastPort;
   }
 
@@ -60,8 +60,9 @@ export class TcpStack {
     return [...this.#connections.values()];
   }
 
+  /** Whether a process of the machine listens on the port. */
   isListening(port: Port): boolean {
-    return this.#listeners.has(port);
+    return this.#guest.machine.lives.some(({ tcp }) => tcp.#listeners.has(port));
   }
 
   listen(port: Port, listener: Listener): void {
@@ -88,11 +89,15 @@ export class TcpStack {
     return connection;
   }
 
+  hasConnection(from: NodeId, segment: Segment): boolean {
+    return this.#connections.has(`${from} ${segment.connection} ${segment.to}`);
+  }
+
   receive(from: NodeId, segment: Segment): void {
     const connection = this.#connections.get(`${from} ${segment.connection} ${segment.to}`);
     if (connection !== undefined) {
       connection.receive(segment);
-    } else if (segment.type === 'syn' && this.#accepts(from, segment.port)) {
+    } else if (segment.type === 'syn' && this.accepts(from, segment.port)) {
       this.#accept(from, segment);
     } else {
       // Nothing listens, the process has restarted, or it has closed the connection.
@@ -103,11 +108,11 @@ export class TcpStack {
 
   /** The operating system accepts connections while the process is paused. The process handles them later. */
   replyDuringPause(from: NodeId, syn: Syn): Segment | undefined {
-    if (!this.#accepts(from, syn.port)) return replyWithoutConnection(syn);
+    if (!this.accepts(from, syn.port)) return replyWithoutConnection(syn);
     return { type: 'syn-ack', connection: syn.connection, to: 'client', ack: 0 };
   }
 
-  #accepts(from: NodeId, port: Port): boolean {
+  accepts(from: NodeId, port: Port): boolean {
     const listener = this.#listeners.get(port);
     return listener !== undefined && (!listener.isLocal || from === this.#guest.nodeId);
   }

@@ -27,7 +27,12 @@ export class UdpStack {
     this.#guest = guest;
   }
 
+  /** Whether a process of the machine has a socket on the port. */
   isBound(port: number): boolean {
+    return this.#guest.machine.lives.some(({ udp }) => udp.hasPort(port));
+  }
+
+  hasPort(port: number): boolean {
     return [...this.#sockets].some((socket) => socket.port === port);
   }
 

@@ -88,21 +88,29 @@ export function findChange(guest: Guest, file: string): 'written' | 'removed' | 
   return isRemoved(file, table) ? 'removed' : undefined;
 }
 
-export class Volume {
-  readonly #guest: Guest;
-  /** The real files that the process has used. Their inodes are -1, -2 and so on. */
-  readonly #packageFiles: string[] = [];
-  /** When the process has written to files. The disk gets these times with the next change of its names. */
-  readonly #writtenMillis = new Map<number, number>();
+/** What the operating system knows about the files, for all processes of a machine. */
+export class SharedFileState {
+  /** When processes have written to files. The disk gets these times with the next change of its names. */
+  readonly writtenMillis = new Map<number, number>();
   /** Files on the disk that may have no name any more. Unknown until the first sync. */
-  #unnamed: Set<number> | undefined = undefined;
-  /** The hidden files that the process has looked for. */
-  readonly #hinted = new Set<string>();
+  unnamed: Set<number> | undefined = undefined;
   /** They get every change of a file or name. */
   readonly listeners = new Set<(change: FileChange) => void>();
+}
 
-  constructor(guest: Guest) {
+export class Volume {
+  readonly #guest: Guest;
+  readonly #shared: SharedFileState;
+  /** The real files that the process has used. Their inodes are -1, -2 and so on. */
+  readonly #packageFiles: string[];
+  /** The hidden files that the process has looked for. */
+  readonly #hinted = new Set<string>();
+
+  /** A worker thread passes the volume of its main thread. */
+  constructor(guest: Guest, ofMainThread?: Volume) {
     this.#guest = guest;
+    this.#shared = guest.machine.files;
+    this.#packageFiles = ofMainThread === undefined ? [] : ofMainThread.#packageFiles;
   }
 
   /** Uses the disk. The program gets a disk error as an error of the system call, like from Linux. */
@@ -127,13 +135,13 @@ export class Volume {
 
   #save(syscall: string, name: string, table: Table): void {
     const inodes = { ...table.inodes };
-    for (const [inode, modifiedMillis] of this.#writtenMillis)
+    for (const [inode, modifiedMillis] of this.#shared.writtenMillis)
       if (inodes[inode] !== undefined)
         inodes[inode] = { ...inodes[inode], modifiedMillis, changedMillis: modifiedMillis };
     const { names } = this.#table(syscall, name);
     this.#use(syscall, name, (disk) => disk.cell<Table>('names').write({ ...table, inodes }));
-    this.#writtenMillis.clear();
-    if (this.listeners.size > 0 && names !== table.names) this.#report(findChangedEntries(names, table.names));
+    this.#shared.writtenMillis.clear();
+    if (this.#shared.listeners.size > 0 && names !== table.names) this.#report(findChangedEntries(names, table.names));
   }
 
   /** The inode has lost a name. Without another one, it is gone. */
@@ -142,17 +150,17 @@ export class Volume {
       this.#save(syscall, name, table);
       return;
     }
-    this.#unnamed?.add(inode);
+    this.#shared.unnamed?.add(inode);
     const { [inode]: _removed, ...inodes } = table.inodes;
     this.#save(syscall, name, { ...table, inodes });
   }
 
   #report(changes: readonly FileChange[]): void {
-    for (const change of changes) for (const listener of this.listeners) listener(change);
+    for (const change of changes) for (const listener of this.#shared.listeners) listener(change);
   }
 
   #reportContent(inode: number): void {
-    if (this.listeners.size === 0) return;
+    if (this.#shared.listeners.size === 0) return;
     const { names } = this.#table('stat');
     const own = Object.entries(names).filter(([, each]) => each === inode);
     this.#report(
@@ -280,7 +288,7 @@ export class Volume {
       return { type: isDirectory ? 'directory' : 'file', mode: isDirectory ? 0o755 : fileMode, ...NO_TIMES };
     }
     const inode = this.#table('stat').inodes[number];
-    const modifiedMillis = this.#writtenMillis.get(number);
+    const modifiedMillis = this.#shared.writtenMillis.get(number);
     if (inode === undefined || modifiedMillis === undefined) return inode;
     return { ...inode, modifiedMillis, changedMillis: modifiedMillis };
   }
@@ -399,7 +407,7 @@ export class Volume {
     const table = this.#table(syscall);
     const inode = table.inodes[number];
     if (inode === undefined) return;
-    if (attributes.modifiedMillis !== undefined) this.#writtenMillis.delete(number);
+    if (attributes.modifiedMillis !== undefined) this.#shared.writtenMillis.delete(number);
     const changed = { ...inode, ...attributes, changedMillis: this.#nowMillis() };
     this.#save(syscall, `inode ${number}`, { ...table, inodes: { ...table.inodes, [number]: changed } });
     this.#reportContent(number);
@@ -444,7 +452,7 @@ export class Volume {
   }
 
   #noteWrite(inode: number): void {
-    this.#writtenMillis.set(inode, this.#nowMillis());
+    this.#shared.writtenMillis.set(inode, this.#nowMillis());
     this.#reportContent(inode);
   }
 
@@ -454,12 +462,12 @@ export class Volume {
    */
   sync(isOpen: (inode: number) => boolean, callback: (error?: DiskError) => void): void {
     const { inodes } = this.#table('fsync');
-    this.#unnamed ??= new Set(this.#use('fsync', undefined, (disk) => disk.fileNames()).map(inodeOfFile));
-    const deleted = [...this.#unnamed].filter((inode) => inodes[inode] === undefined);
+    this.#shared.unnamed ??= new Set(this.#use('fsync', undefined, (disk) => disk.fileNames()).map(inodeOfFile));
+    const deleted = [...this.#shared.unnamed].filter((inode) => inodes[inode] === undefined);
     this.#guest.syncs.whenDurable((error) => {
       if (error === undefined) this.#free(deleted, isOpen);
       // The disk may have lost changes of names.
-      else this.#unnamed = undefined;
+      else this.#shared.unnamed = undefined;
       callback(error);
     });
   }
@@ -470,7 +478,7 @@ export class Volume {
       for (const inode of deleted) {
         // A new file may have got the number of a deleted one.
         const isInUse = inodes[inode] !== undefined || isOpen(inode);
-        if (isInUse || this.#unnamed?.delete(inode) !== true) continue;
+        if (isInUse || this.#shared.unnamed?.delete(inode) !== true) continue;
         disk.file(`inode ${inode}`).remove();
       }
     });

@@ -13,7 +13,7 @@ import { notSimulated } from '../../guest/not-simulated.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
 import { isPath } from '../../modules/fs/paths.ts';
 import { binding } from '../private-parts.ts';
-import { SystemCalls } from './system-calls.ts';
+import { SystemCalls, systemCallsOf } from './system-calls.ts';
 
 type Call = (...args: any[]) => unknown;
 type CallBack = (error: unknown, result?: unknown) => void;
@@ -43,14 +43,6 @@ const MODE_POSITIONS: ReadonlyMap<string, number> = new Map([
   ['access', 1],
   ['copyFile', 2],
 ]);
-
-const callsByGuest = new WeakMap<Guest, SystemCalls>();
-
-export function systemCallsOf(guest: Guest): SystemCalls {
-  let calls = callsByGuest.get(guest);
-  if (calls === undefined) callsByGuest.set(guest, (calls = new SystemCalls(guest)));
-  return calls;
-}
 
 const refuseInExpose = notSimulated('using files in a function of expose()', 'expose a value in memory');
 

@@ -11,7 +11,7 @@ import type { ChangeType } from '../../modules/fs/file-changes.ts';
 import { textOf } from '../../modules/fs/paths.ts';
 import { errnoOf } from '../../modules/system-error.ts';
 import { binding } from '../private-parts.ts';
-import { systemCallsOf } from './file-binding.ts';
+import { systemCallsOf } from './system-calls.ts';
 
 /** A handle that Node.js has created, but not started. */
 interface WatchHandle {

@@ -83,15 +83,26 @@ function bytesOf(view: ArrayBufferView): Uint8Array {
   return new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
 }
 
+const callsByGuest = new WeakMap<Guest, SystemCalls>();
+
+export function systemCallsOf(guest: Guest): SystemCalls {
+  let calls = callsByGuest.get(guest);
+  if (calls === undefined) callsByGuest.set(guest, (calls = new SystemCalls(guest)));
+  return calls;
+}
+
 export class SystemCalls {
   readonly #guest: Guest;
   readonly #volume: Volume;
-  readonly #files = new Map<number, OpenFile>();
+  readonly #files: Map<number, OpenFile>;
   #nextDescriptor = FIRST_DESCRIPTOR;
 
+  /** The threads of a process share its descriptors. */
   constructor(guest: Guest) {
+    const ofMainThread = guest.mainThread === guest ? undefined : systemCallsOf(guest.mainThread);
     this.#guest = guest;
-    this.#volume = new Volume(guest);
+    this.#volume = new Volume(guest, ofMainThread && ofMainThread.#volume);
+    this.#files = ofMainThread === undefined ? new Map() : ofMainThread.#files;
   }
 
   /** Starts a system call. Throws its error if a fault affects it. Returns the number of bytes that a write may write. */
@@ -137,7 +148,8 @@ export class SystemCalls {
       if (((permissions >> 6) & needed) !== needed) throw fail('EACCES');
       if ((flags & O_TRUNC) !== 0 && isWriting && this.#volume.length(number) > 0) this.#volume.truncate(number, 0);
     }
-    this.#nextDescriptor += 1;
+    do this.#nextDescriptor += 1;
+    while (this.#files.has(this.#nextDescriptor));
     const inode = this.#volume.inode(number)!;
     this.#files.set(this.#nextDescriptor, { path: text, number, inode, flags, position: 0 });
     return this.#nextDescriptor;
@@ -288,7 +300,10 @@ export class SystemCalls {
   /** Like `fsync`, but calls back once the data is durable, or with an error. */
   syncLater(descriptor: number, callBack: (error: Error | null) => void): void {
     this.#beginOn('fsync', descriptor);
-    const isOpen = (number: number): boolean => [...this.#files.values()].some((file) => file.number === number);
+    const isOpen = (number: number): boolean =>
+      this.#guest.machine.lives.some(({ guest }) =>
+        [...systemCallsOf(guest).#files.values()].some((file) => file.number === number),
+      );
     this.#volume.sync(isOpen, (error) => callBack(error === undefined ? null : fileError('EIO', 'fsync', {}, error)));
   }
 
@@ -495,13 +510,17 @@ export class SystemCalls {
     this.#begin('watch', text);
     let watched = this.#volume.inodeOf('watch', text);
     const listener = ({ type, directory, name: changed, inode }: FileChange): void => {
+      if (this.#guest.isDead) return;
       // The first change of a file of the project gives it an inode on the disk.
       if (watched < 0) watched = this.#volume.find('watch', text) ?? watched;
       if (inode === watched) report(type);
       else if (directory === watched) report(type, changed);
     };
-    this.#volume.listeners.add(listener);
-    return () => this.#volume.listeners.delete(listener);
+    const { listeners } = this.#guest.machine.files;
+    const stop = (): void => void listeners.delete(listener);
+    listeners.add(listener);
+    this.#guest.onEnd.push(stop);
+    return stop;
   }
 
   // Attributes. The owner of a file cannot change.

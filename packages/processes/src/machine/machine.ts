@@ -1,0 +1,156 @@
+/**
+ * The machine of a node, from the start of its program until that ends or the node crashes. Its processes and their threads
+ * share the ports, the disk and all faults. Each of them is a `Guest` with its own event loop and modules.
+ *
+ * Like a container, the machine ends with its main process.
+ */
+import type { DiskError, Host, NodeId } from '@barksim/sim-core';
+import { createGlobals } from '../guest/guest-globals.ts';
+import type { GuestOptions } from '../guest/guest-options.ts';
+import { Guest } from '../guest/guest.ts';
+import { fireTimer, type Life, type ProcessTimer } from '../guest/life.ts';
+import { ProcessEnded } from '../guest/process-ended.ts';
+import { ModuleLoader } from '../loader/module-loader.ts';
+import { BuiltinModules } from '../modules/builtin-modules.ts';
+import { SharedFileState } from '../modules/fs/volume.ts';
+import type { Port, Segment } from '../tcp/segment.ts';
+import { TcpStack } from '../tcp/tcp-stack.ts';
+import { UdpStack, type Datagram } from '../udp/udp-stack.ts';
+import { Tasks, type TaskTimer } from './tasks.ts';
+
+/** The main processes of the nodes have the ids from 100. Their children count on from far above. */
+const FIRST_PID = 100;
+const CHILD_PID_OFFSET = 1_000;
+
+export class Machine {
+  /** The host of the current event. It changes while a crash at one of its calls is armed. */
+  host: Host;
+  /** All threads of all processes, in the order of their start. */
+  readonly lives: Life[] = [];
+  readonly main: Life;
+  readonly tasks = new Tasks(this);
+  readonly files = new SharedFileState();
+  /** What the host threw: a crash or a disk error. The engine must get it, even if the program catches everything. */
+  #hostError: unknown = undefined;
+  #childCount = 0;
+  /** The number of connections that each shared port has accepted. */
+  readonly #turns = new Map<Port, number>();
+
+  constructor(host: Host, options: GuestOptions) {
+    this.host = host;
+    this.main = this.add(options);
+  }
+
+  /** Adds a process, or a thread of the process `mainThread`. No code runs yet. */
+  add(options: GuestOptions, mainThread?: Guest): Life {
+    const guest = new Guest(this, options, mainThread);
+    const life = { guest, tcp: new TcpStack(guest), udp: new UdpStack(guest) };
+    this.lives.push(life);
+    return life;
+  }
+
+  choosePid(): number {
+    if (this.lives.length === 0) return FIRST_PID + this.host.id;
+    this.#childCount += 1;
+    return this.main.guest.pid + CHILD_PID_OFFSET + this.#childCount;
+  }
+
+  /** Runs the program of a guest. Call this as code of that guest. `prepare` can use its modules before the program. */
+  runProgram(life: Life, prepare?: (builtins: BuiltinModules) => void): void {
+    const globals = createGlobals(life, (name) => builtins.get(name));
+    const builtins: BuiltinModules = new BuiltinModules(life, globals, () => loader.commonJs.Module);
+    const loader: ModuleLoader = new ModuleLoader(life.guest, builtins);
+    prepare?.(builtins);
+    loader.runMain();
+  }
+
+  /** Uses the host. All processes end if the host throws. */
+  use<Result>(call: (host: Host) => Result, host = this.host): Result {
+    try {
+      return call(host);
+    } catch (error) {
+      this.#hostError ??= error;
+      for (const { guest } of this.lives) guest.exitCode ??= 1;
+      throw new ProcessEnded();
+    }
+  }
+
+  /** Handles an event of the node, which `body` passes on to guests. Throws what the host threw meanwhile. */
+  handleEvent(host: Host, body: () => void): void {
+    this.host = host;
+    try {
+      body();
+      if (this.lives.length > 1) this.#removeEnded();
+    } catch (error) {
+      if (!(error instanceof ProcessEnded)) throw error;
+    }
+    if (this.#hostError !== undefined) throw this.#hostError;
+  }
+
+  #removeEnded(): void {
+    while (!this.main.guest.isDead) {
+      const at = this.lives.findIndex(({ guest }) => guest.isDead);
+      if (at < 0) return;
+      const { guest, tcp } = this.lives.splice(at, 1)[0]!;
+      for (const other of this.lives) if (other.guest.mainThread === guest) other.guest.exitCode ??= 1;
+      guest.dispose();
+      this.tasks.cancelAll(guest);
+      // Others must not act on its last words before its synchronous sync has ended.
+      if (guest.syncs.isBlocked) this.main.guest.syncs.syncWithoutWaiting();
+      tcp.closeAll(this.host);
+      for (const callback of guest.onEnd) callback();
+    }
+  }
+
+  receive(from: NodeId, message: Segment | Datagram): void {
+    this.main.guest.countTransfer(message);
+    for (const { guest, tcp, udp } of this.#findReceivers(from, message))
+      guest.handleEvent(() => {
+        guest.busyLoops.reset();
+        guest.timers.beginPoll();
+        if (guest.isDead) return;
+        if (message.type === 'udp') udp.receive(from, message);
+        else tcp.receive(from, message);
+      });
+  }
+
+  /** The main process replies to what is for no process. */
+  #findReceivers(from: NodeId, message: Segment | Datagram): readonly Life[] {
+    const { lives, main } = this;
+    if (lives.length === 1) return [main];
+    if (message.type === 'udp') {
+      const bound = lives.filter(({ udp }) => udp.hasPort(message.port));
+      return message.group === undefined ? this.#takeTurn(message.port, bound) : bound;
+    }
+    const connected = lives.find(({ tcp }) => tcp.hasConnection(from, message));
+    if (connected !== undefined || message.type !== 'syn') return [connected ?? main];
+    const listening = lives.filter(({ tcp }) => tcp.accepts(from, message.port));
+    return this.#takeTurn(message.port, listening);
+  }
+
+  /** Processes that share a port take turns. */
+  #takeTurn(port: Port, candidates: readonly Life[]): readonly Life[] {
+    if (candidates.length < 2) return [candidates[0] ?? this.main];
+    const turn = this.#turns.get(port) ?? 0;
+    this.#turns.set(port, turn + 1);
+    return [candidates[turn % candidates.length]!];
+  }
+
+  onTimer(timer: ProcessTimer | TaskTimer): void {
+    if ('task' in timer) this.tasks.run(timer.task);
+    else this.main.guest.handleEvent(() => fireTimer(this.main, timer));
+  }
+
+  onSyncFailed(error: DiskError): void {
+    for (const { guest } of this.lives.slice()) guest.handleEvent(() => guest.syncs.onSyncFailed(error));
+  }
+
+  /** Ends all connections, as an operating system does after the end of the processes. */
+  closeAll(host: Host): void {
+    for (const { tcp } of this.lives) tcp.closeAll(host);
+  }
+
+  dispose(): void {
+    for (const { guest } of this.lives) guest.dispose();
+  }
+}

@@ -1,0 +1,50 @@
+/** Decides whether the end of a process is a violation. */
+import { DiskError, type Rule } from '@barksim/sim-core';
+import { UNSETTLED_AWAIT, type Guest } from '../guest/guest.ts';
+
+/**
+ * Which ends of a process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
+ * `report`: only the error. `restart`: none. The process starts again after other ends than exit code 0.
+ */
+export type ErrorPolicy = 'report-exits' | 'report' | 'restart';
+
+/** Returns the rule that this end of a process violates, if any. `isUncaught`: whether an error ended it. */
+export type JudgeEnd = (isUncaught: boolean) => keyof typeof EXPECTED | undefined;
+
+const EXPECTED = {
+  'process/no-crash': 'no error ends the process',
+  'process/stays-up': 'without faults, no error ends the process',
+} satisfies Partial<Record<Rule, string>>;
+
+/** Reports the violation, if there is one. Then throws the error that has ended the process, if there is one. */
+export function checkEnd(guest: Guest): void {
+  const { uncaught, exitCode } = guest;
+  // As for other programs, a process may stop because of a failing disk. It starts again later.
+  const isFromDiskFault = uncaught === undefined ? guest.hasDiskFault : isDiskFault(uncaught.error);
+  const hasFailed = (uncaught !== undefined || exitCode !== 0) && !isFromDiskFault;
+  const rule = hasFailed ? guest.options.judgeEnd?.(uncaught !== undefined) : undefined;
+  if (rule !== undefined) {
+    guest.probe.always(false, rule, EXPECTED[rule], uncaught?.description ?? describeExit(guest));
+    // Test runners show its stack.
+    if (uncaught !== undefined) throw uncaught.error;
+  }
+  const pending = exitCode === 0 && guest.hasRunOutOfWork ? guest.topLevelCalls.findPending() : undefined;
+  if (pending !== undefined) {
+    const seen = `${guest.hostName} exits with nothing left to do, but the call at ${pending} still waits`;
+    guest.probe.always(
+      false,
+      'process/finishes',
+      'the functions that a program starts return (disable this rule for a loop in the background)',
+      seen,
+    );
+  }
+}
+
+function describeExit({ hostName, exitCode, isLoading, lastOutput }: Guest): string {
+  const reason = isLoading && exitCode === UNSETTLED_AWAIT ? ', because its top-level await can never end' : '';
+  return `${hostName} exits with code ${exitCode}${reason}; ${lastOutput.describe()}`;
+}
+
+function isDiskFault(error: unknown): boolean {
+  return error instanceof Error && error.cause instanceof DiskError;
+}

@@ -1,0 +1,37 @@
+/** Starts the programs that the scenario gives a machine: its sidecars, and then its main program. */
+import { SECOND } from '@barksim/sim-core';
+import type { GuestOptions } from '../guest/guest-options.ts';
+import type { Life } from '../guest/life.ts';
+import { waitForServers } from '../wait-for-servers.ts';
+import type { Machine } from './machine.ts';
+import { checkEnd } from './process-end.ts';
+
+/** The time until a sidecar that has failed starts again. */
+const RESTART_MICROS = [SECOND, 2 * SECOND] as const;
+
+export function startPrograms(machine: Machine): void {
+  const { main } = machine;
+  const sidecars = (main.guest.options.sidecars ?? []).map((options) => addSidecar(machine, options));
+  for (const life of [...sidecars, main]) life.guest.handleEvent(() => start(life));
+}
+
+function addSidecar(machine: Machine, options: GuestOptions): Life {
+  const life = machine.add(options);
+  life.guest.onEnd.push(() => {
+    checkEnd(life.guest);
+    if (life.guest.exitCode === 0) return;
+    const next = addSidecar(machine, options);
+    machine.tasks.wake(next.guest, () => start(next), RESTART_MICROS);
+  });
+  return life;
+}
+
+function start(life: Life): void {
+  const { guest, tcp } = life;
+  const { waitFor, isOn } = guest.options;
+  const isFirstLife = guest.clock.eventMicros === 0;
+  const watchCalls = (): void => void (guest.topLevelCalls.isWatching = isOn?.('process/finishes') === true);
+  guest.enter(() =>
+    waitForServers(guest, tcp, isFirstLife ? waitFor : [], () => guest.machine.runProgram(life, watchCalls)),
+  );
+}
