@@ -1,6 +1,6 @@
 /** The commands, WebDAV and tokens, against one small cluster. */
 import { execFileSync } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
+import { hash, randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
@@ -219,6 +219,63 @@ describe('WebDAV', () => {
   ])('%s gets status %i', async (line, status, body) => {
     expect(await statusOf(line, { depth: '0' }, body)).toBe(status);
   });
+});
+
+describe('properties', () => {
+  const patch = async (target: string, changes: string): Promise<string[]> => {
+    const body = `<D:propertyupdate xmlns:D="DAV:" xmlns="dog">${changes}</D:propertyupdate>`;
+    const reply = parseXml(await (await request(`PROPPATCH ${target}`, {}, body)).text());
+    return elementsIn(reply, 'status').map(({ textContent }) => textContent!.split(' ')[1]!);
+  };
+  const set = (xml: string): string => `<D:set><D:prop>${xml}</D:prop></D:set>`;
+  const find = async (target: string, query = '<allprop/>'): Promise<string> =>
+    (await request(`PROPFIND ${target}`, { depth: '0' }, `<propfind xmlns="DAV:">${query}</propfind>`)).text();
+
+  test('a property stays through a copy, a move and an upload, until it is removed', async () => {
+    await cluster.client.mkdir('/kennel');
+    await cluster.client.put('/kennel/rex', 'woof');
+    const [breed, plain] = ['<breed xmlns="dog"><b a="1">🐕 &lt;</b></breed>', '<plain xmlns="">x</plain>'];
+    for (const target of ['/kennel', '/kennel/rex']) expect(await patch(target, set(breed + plain))).toEqual(['200']);
+    await cluster.client.snapshot('/kennel', '/yard');
+    await cluster.client.move('/yard/rex', '/rex');
+    await cluster.client.put('/rex', 'meow');
+    for (const target of ['/yard', '/rex']) expect(await find(target)).toContain(breed + plain);
+    expect(await find('/rex', '<propname/>')).toContain('<breed xmlns="dog"/><plain/>');
+    await patch('/rex', `${set('<breed>pug</breed>')}<D:remove><D:prop><breed/></D:prop></D:remove>`);
+    expect(await find('/rex', '<prop><breed xmlns="dog"/></prop>')).toContain('404 Not Found');
+  });
+
+  test('a request changes all its properties or none', async () => {
+    await cluster.client.put('/stubborn', '');
+    expect(await patch('/stubborn', set('<tail/><D:getetag>1</D:getetag>'))).toEqual(['403', '424']);
+    expect(await patch('/stubborn', set(`<tail/><ears>${'x'.repeat(4_000)}</ears>`))).toEqual(['507']);
+    expect(await find('/stubborn')).not.toContain('tail');
+  });
+
+  test('an edit of equal size shows in the hash and in the time that rclone sets', async () => {
+    for (const [content, seconds] of [
+      ['woof', 1e9],
+      ['meow', 2e9],
+    ] as const) {
+      const headers = { 'x-oc-mtime': String(seconds), 'oc-checksum': `SHA1:${hash('sha1', content)}` };
+      expect((await request('PUT /synced', headers, content)).headers.get('x-oc-mtime')).toBe('accepted');
+      const reply = await find('/synced', '<prop><getlastmodified/><checksums xmlns="http://owncloud.org/ns"/></prop>');
+      expect(reply).toContain(new Date(seconds * 1_000).toUTCString());
+      expect(reply).toContain(`MD5:${hash('md5', content)} ${headers['oc-checksum']}`);
+    }
+    expect(await patch('/synced', set('<D:lastmodified>60</D:lastmodified>'))).toEqual(['200']);
+    expect((await cluster.client.stat('/synced')).modified).toEqual(new Date(60_000));
+    await cluster.client.put('/synced', 'bark');
+    expect(await find('/synced')).toContain(`>MD5:${hash('md5', 'bark')}<`);
+    expect(await find('/synced')).not.toContain(' 1970 ');
+  });
+
+  test.each([{ 'oc-checksum': 'MD5:00' }, { 'x-oc-mtime': 'today' }])(
+    'an upload with %o is refused',
+    async (headers) => {
+      expect([await statusOf('PUT /refused', headers, 'woof'), await statusOf('GET /refused')]).toEqual([400, 404]);
+    },
+  );
 });
 
 describe('tokens', () => {

@@ -2,6 +2,7 @@
 import type { Entry, FileStart } from '../gateway/file-system.ts';
 import { HttpError } from '../gateway/http-error.ts';
 import { isWithin, pathOfUrl } from '../gateway/paths.ts';
+import { modifiedSecondsOf } from './attributes.ts';
 import { headerOf, type Exchange } from './exchange.ts';
 import type { Lock } from './locks.ts';
 
@@ -23,7 +24,7 @@ export function changedSince(header: string | undefined, entry: Entry | undefine
   // The old format of asctime has no zone. All formats start with the day of the week.
   const sinceMillis = /^[a-z]{3}/i.test(header ?? '') ? Date.parse(header!.replace(/( GMT)?$/, ' GMT')) : NaN;
   if (Number.isNaN(sinceMillis) || entry?.kind !== 'file') return undefined;
-  return Math.floor(entry.changedAtWall / 1e6) * 1_000 > sinceMillis;
+  return modifiedSecondsOf(entry) * 1_000 > sinceMillis;
 }
 
 /** Whether `If-Match` holds, or in its absence `If-Unmodified-Since`. */

@@ -2,13 +2,14 @@
 import { randomUUID } from 'node:crypto';
 import { HttpError, ignoring } from '../gateway/http-error.ts';
 import { isWithin } from '../gateway/paths.ts';
-import { authorize, DEFAULT_MAX_FILE_BYTES, type Permission } from '../gateway/tokens.ts';
+import { authorize, type Permission } from '../gateway/tokens.ts';
 import { checkConditions, holdsLock } from './conditions.ts';
-import { copyOrMove, refuseExisting } from './copy-and-move.ts';
+import { copyOrMove } from './copy-and-move.ts';
 import { download } from './download.ts';
-import { bodyOf, headerOf, reply, replyWithXml, requireParent, xmlOf, type Exchange } from './exchange.ts';
+import { headerOf, reply, replyWithXml, requireParent, xmlOf, type Exchange } from './exchange.ts';
 import { describeLock } from './locks.ts';
 import { findProperties, patchProperties } from './properties.ts';
+import { upload } from './upload.ts';
 import { element, elementsIn, textIn } from './xml.ts';
 
 const MAX_LOCK_SECONDS = 3_600;
@@ -20,7 +21,7 @@ const METHODS: Readonly<Record<string, readonly [Permission, (exchange: Exchange
   PROPFIND: ['read', findProperties],
   COPY: ['read', copyOrMove],
   MOVE: ['write', copyOrMove],
-  PUT: ['write', put],
+  PUT: ['write', upload],
   MKCOL: ['write', makeDirectory],
   DELETE: ['write', remove],
   PROPPATCH: ['write', patchProperties],
@@ -41,25 +42,6 @@ export async function serveWebdav(exchange: Exchange): Promise<void> {
   const [permission, serve] = method;
   authorize(grant, permission, path);
   await serve(exchange);
-}
-
-async function put(exchange: Exchange): Promise<void> {
-  const { files, path, grant } = exchange;
-  if (headerOf(exchange, 'content-range') !== undefined) throw new HttpError(400, 'expected a whole file, not a range');
-  const [existing] = await Promise.all([files.kindOf(path), requireParent(exchange, path)]);
-  if (existing === 'directory') throw new HttpError(405, `${path}: it is a directory`);
-  await checkConditions(exchange, path);
-  const noReplace = headerOf(exchange, 'if-none-match') === '*';
-  await files.withTemporary(path, async (temporary) => {
-    await files.write(temporary, bodyOf(exchange, grant.maxFileBytes ?? DEFAULT_MAX_FILE_BYTES));
-    await files.turns.run(path, async () => {
-      exchange.authenticate();
-      await checkConditions(exchange, path);
-      const renamed = files.run({ f: 'rename', path: temporary, to: path, noReplace });
-      await (noReplace ? renamed.catch(refuseExisting(path)) : renamed);
-    });
-  });
-  reply(exchange, existing === undefined ? 201 : 204);
 }
 
 async function makeDirectory(exchange: Exchange): Promise<void> {

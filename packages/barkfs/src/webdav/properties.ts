@@ -1,31 +1,57 @@
-/** PROPFIND and PROPPATCH (RFC 4918 §9.1, §9.2). BarkFS does not store properties that clients define. */
+/** PROPFIND and PROPPATCH (RFC 4918 §9.1, §9.2). The properties that clients define are attributes of the entry. */
 import { STATUS_CODES } from 'node:http';
 import type { Element } from '@xmldom/xmldom';
+import { MAX_ATTRIBUTES_LENGTH, type Attributes } from 'barksim/barkfs';
 import type { Entry } from '../gateway/file-system.ts';
 import { HttpError } from '../gateway/http-error.ts';
 import { encodePath } from '../gateway/paths.ts';
+import {
+  attributeNameOf,
+  checksumsOf,
+  MODIFIED,
+  modifiedSecondsOf,
+  parseSeconds,
+  storedPropertiesOf,
+} from './attributes.ts';
 import { checkConditions, etagOf } from './conditions.ts';
 import { headerOf, replyWithXml, xmlOf, type Exchange } from './exchange.ts';
 import { describeLock, describeLockKind, type Locks } from './locks.ts';
-import { element, elementsIn, emptyCopy } from './xml.ts';
+import { childrenOf, element, elementsIn, emptyCopy, emptyElement, serialize } from './xml.ts';
 
 /** Browsers do not run such files, so an upload cannot read the token of whoever opens it. */
 export const CONTENT_TYPE = 'application/octet-stream';
-/** Windows sets file times in this namespace after each upload. They are accepted, and ignored. */
-const WINDOWS_NAMESPACE = 'urn:schemas-microsoft-com:';
 /** The reply repeats the names for each entry, each with its namespace. */
 const MAX_PROPERTIES = 128;
 const MAX_NAMES_LENGTH = 8 * 1_024;
+/** Leaves room for the time and the hashes of the next upload. */
+const MAX_STORED_LENGTH = MAX_ATTRIBUTES_LENGTH - 128;
 const SUPPORTED_LOCKS = [false, true].map((isShared) => element('lockentry', describeLockKind(isShared))).join('');
 
-export function lastModifiedOf({ changedAtWall }: { readonly changedAtWall: number }): string {
-  return new Date(changedAtWall / 1_000).toUTCString();
+const OWNCLOUD = 'http://owncloud.org/ns';
+const CHECKSUMS = `{${OWNCLOUD}}checksums`;
+/** ownCloud's way to set the time of a file. */
+const SET_TIME = '{DAV:}lastmodified';
+
+/** The properties that the gateway computes. Each returns its content, or undefined if the entry does not have it. */
+const LIVE_PROPERTIES: Readonly<Record<string, (entry: Entry, locks: Locks) => string | undefined>> = {
+  resourcetype: ({ kind }) => (kind === 'file' ? '' : element('collection')),
+  supportedlock: () => SUPPORTED_LOCKS,
+  lockdiscovery: ({ path }, locks) => locks.on(path).map(describeLock).join(''),
+  getcontentlength: (entry) => (entry.kind === 'file' ? entry.size?.toString() : undefined),
+  getcontenttype: ({ kind }) => (kind === 'file' ? CONTENT_TYPE : undefined),
+  getlastmodified: (entry) => (entry.kind === 'file' ? lastModifiedOf(entry) : undefined),
+  getetag: etagOf,
+};
+
+export function lastModifiedOf(file: Extract<Entry, { kind: 'file' }>): string {
+  return new Date(modifiedSecondsOf(file) * 1_000).toUTCString();
 }
 
 export async function findProperties(exchange: Exchange): Promise<void> {
   const { files, path, locks } = exchange;
   const body = await xmlOf(exchange);
-  const wanted = namedProperties(body).map((property) => [emptyCopy(property), property] as const);
+  const named = withinLimits(body === undefined ? [] : propertiesIn(body));
+  const wanted = new Map(named.map((property) => [attributeNameOf(property), emptyCopy(property)]));
   const wantsNames = body !== undefined && elementsIn(body, 'propname').length > 0;
   const entry = await files.describe(path);
   const depth = entry.kind === 'file' ? '0' : headerOf(exchange, 'depth');
@@ -33,46 +59,80 @@ export async function findProperties(exchange: Exchange): Promise<void> {
   const entries = [entry, ...(depth === '1' ? await files.list(path) : [])];
   function* responses(): Generator<string> {
     for (const each of entries) {
-      const values = propertiesOf(each, locks);
-      const names = wanted.length === 0 ? [...values.keys()] : [];
-      const unknown: string[] = [];
-      for (const [xml, { namespaceURI, localName }] of wanted) {
-        if (namespaceURI === 'DAV:' && values.has(localName!)) names.push(localName!);
-        else unknown.push(xml);
-      }
-      const found = [...new Set(names)].map((name) => element(name, wantsNames ? '' : values.get(name)!));
+      const known = propertiesOf(each, locks);
+      const found = [...known]
+        .filter(([name]) => wanted.size === 0 || wanted.has(name))
+        .map(([name, xml]) => (wantsNames ? emptyElementOf(name) : xml));
+      const unknown = [...wanted].filter(([name]) => !known.has(name)).map(([, xml]) => xml);
       yield `${responseFor(each, propstat(200, found) + propstat(404, unknown))}\n`;
     }
   }
   await replyWithXml(exchange, 207, 'multistatus', responses());
 }
 
+/** Makes all changes, or none. */
 export async function patchProperties(exchange: Exchange): Promise<void> {
-  const properties = namedProperties(await xmlOf(exchange));
-  await checkConditions(exchange, exchange.path);
-  const entry = await exchange.files.lookUp(exchange.path);
-  const status = properties.every(({ namespaceURI }) => namespaceURI === WINDOWS_NAMESPACE) ? 200 : 403;
-  await replyWithXml(exchange, 207, 'multistatus', [responseFor(entry, propstat(status, properties.map(emptyCopy)))]);
+  const { files, path } = exchange;
+  const body = await xmlOf(exchange);
+  const properties = withinLimits(body === undefined ? [] : childrenOf(body, 'set', 'remove').flatMap(propertiesIn));
+  if (properties.length === 0) throw new HttpError(400, 'expected properties to set or to remove');
+  const response = await files.turns.run(path, async () => {
+    await checkConditions(exchange, path);
+    const entry = await files.lookUp(path);
+    const changes = properties.map((property) => changeOf(property, entry));
+    const namesOf = (isAllowed: boolean): string[] =>
+      properties.filter((_, position) => (changes[position] !== undefined) === isAllowed).map(emptyCopy);
+    if (changes.includes(undefined))
+      return responseFor(entry, propstat(403, namesOf(false)) + propstat(424, namesOf(true)));
+    const attributes = Object.assign({}, ...changes);
+    const stored = Object.entries(storedPropertiesOf({ attributes: { ...entry.attributes, ...attributes } }));
+    const fits =
+      stored
+        .filter(([, xml]) => xml !== '')
+        .flat()
+        .join('').length <= MAX_STORED_LENGTH;
+    if (fits) await files.run({ f: 'set-attributes', path, attributes });
+    return responseFor(entry, propstat(fits ? 200 : 507, namesOf(true)));
+  });
+  await replyWithXml(exchange, 207, 'multistatus', [response]);
 }
 
+/** Returns the change of the attributes for a property in `set` or `remove`, or undefined if it is not allowed. */
+function changeOf(property: Element, entry: Entry): Attributes | undefined {
+  const name = attributeNameOf(property);
+  const isSet = property.parentNode!.parentNode!.localName === 'set';
+  const text = isSet ? property.textContent!.trim() : '';
+  if (property.namespaceURI === 'DAV:' && Object.hasOwn(LIVE_PROPERTIES, property.localName!)) return undefined;
+  // rclone repeats a checksum when it sets the time.
+  if (name === CHECKSUMS) return checksumsOf(entry).includes(text) ? {} : undefined;
+  if (name !== SET_TIME) return { [name]: isSet ? serialize(property) : '' };
+  const seconds = parseSeconds(text);
+  return seconds === undefined ? undefined : { [MODIFIED]: seconds };
+}
+
+/** Returns the properties as XML, by the names of `attributeNameOf`. */
 function propertiesOf(entry: Entry, locks: Locks): Map<string, string> {
-  return new Map(
-    Object.entries({
-      resourcetype: entry.kind === 'file' ? '' : element('collection'),
-      supportedlock: SUPPORTED_LOCKS,
-      lockdiscovery: locks.on(entry.path).map(describeLock).join(''),
-      ...(entry.kind === 'file' && {
-        ...(entry.size !== undefined && { getcontentlength: String(entry.size) }),
-        getcontenttype: CONTENT_TYPE,
-        getlastmodified: lastModifiedOf(entry),
-        getetag: etagOf(entry)!,
-      }),
-    }),
-  );
+  const properties = new Map(Object.entries(storedPropertiesOf(entry)));
+  for (const [name, read] of Object.entries(LIVE_PROPERTIES)) {
+    const content = read(entry, locks);
+    if (content !== undefined) properties.set(`{DAV:}${name}`, element(name, content));
+  }
+  const checksums = checksumsOf(entry).join(' ');
+  if (checksums !== '')
+    properties.set(CHECKSUMS, `<checksums xmlns="${OWNCLOUD}"><checksum>${checksums}</checksum></checksums>`);
+  return properties;
 }
 
-function namedProperties(body: Element | undefined): Element[] {
-  const named = body === undefined ? [] : elementsIn(body, 'prop').flatMap(({ children }) => Array.from(children));
+function emptyElementOf(attributeName: string): string {
+  const end = attributeName.lastIndexOf('}');
+  return emptyElement(attributeName.slice(1, end) || null, attributeName.slice(end + 1));
+}
+
+function propertiesIn(parent: Element): Element[] {
+  return childrenOf(parent, 'prop').flatMap(({ children }) => Array.from(children));
+}
+
+function withinLimits(named: Element[]): Element[] {
   if (named.length <= MAX_PROPERTIES && named.map(emptyCopy).join('').length <= MAX_NAMES_LENGTH) return named;
   const limits = `${MAX_PROPERTIES}, whose names and namespaces have ${MAX_NAMES_LENGTH} characters`;
   throw new HttpError(413, `too many properties: expected at most ${limits}`);

@@ -1,5 +1,12 @@
 /** The XML of WebDAV. The parser neither loads nor expands entities that a document defines. */
-import { DOMImplementation, DOMParser, onErrorStopParsing, XMLSerializer, type Element } from '@xmldom/xmldom';
+import {
+  DOMImplementation,
+  DOMParser,
+  onErrorStopParsing,
+  XMLSerializer,
+  type Element,
+  type Node,
+} from '@xmldom/xmldom';
 import { HttpError } from '../gateway/http-error.ts';
 
 export function parseXml(text: string): Element {
@@ -15,20 +22,36 @@ export function elementsIn(parent: Element, name: string): Element[] {
   return Array.from(parent.getElementsByTagNameNS('DAV:', name));
 }
 
+/** Returns the children that are WebDAV's elements with one of these names. */
+export function childrenOf({ children }: Element, ...names: readonly string[]): Element[] {
+  return Array.from(children).filter(
+    ({ namespaceURI, localName }) => namespaceURI === 'DAV:' && names.includes(localName!),
+  );
+}
+
 export function textIn(parent: Element, name: string): string | undefined {
   return elementsIn(parent, name)[0]?.textContent ?? undefined;
 }
 
 const DOCUMENT = new DOMImplementation().createDocument(null, '');
 
+/** Returns a node as XML that declares all its namespaces. */
+export function serialize(node: Node): string {
+  return new XMLSerializer().serializeToString(node);
+}
+
 /** Returns a text as XML. */
 export function textNode(text: string): string {
-  return new XMLSerializer().serializeToString(DOCUMENT.createTextNode(text));
+  return serialize(DOCUMENT.createTextNode(text));
 }
 
 /** Returns an element with the same name and namespace, and without content, as XML. */
 export function emptyCopy({ localName, namespaceURI }: Element): string {
-  return new XMLSerializer().serializeToString(DOCUMENT.createElementNS(namespaceURI, localName!));
+  return emptyElement(namespaceURI, localName!);
+}
+
+export function emptyElement(namespace: string | null, name: string): string {
+  return serialize(DOCUMENT.createElementNS(namespace, name));
 }
 
 /** Returns one of WebDAV's elements. The content is XML. */
