@@ -158,9 +158,21 @@ describe('TypeScript', () => {
     expect(await simulate(program)).toEqual(['ann 4 default called undefined /app/main.ts']);
   });
 
-  it('refuses standard decorators by name', async () => {
+  it('compiles standard decorators with the esbuild of the project', async () => {
+    const program = writeProject({
+      'main.ts': `
+        const twice = (method: () => number, { name }: ClassMethodDecoratorContext) => () => String(name) + 2 * method();
+        export class A { @twice get() { return 21; } }
+        console.log(new A().get());`,
+      'tsconfig.json': '{ "compilerOptions": { "target": "esnext" } }',
+    });
+    fs.symlinkSync(path.resolve('node_modules'), path.join(program, '../node_modules'), 'junction');
+    expect(await simulate(program, { nodeOptions: ['--import', 'tsx'] })).toEqual(['get42']);
+  });
+
+  it('says what standard decorators need', async () => {
     const program = writeProject({ 'main.ts': 'class A { @((x) => x) get() {} }', 'tsconfig.json': '{}' });
-    expect((await simulate(program))[0]).toMatch(/standard decorators in .*main\.ts: not available/);
+    expect((await simulate(program))[0]).toMatch(/standard decorators in .*main\.ts need esbuild/);
   });
 });
 
@@ -179,6 +191,13 @@ describe('the project', () => {
       'barksim refused reading /app/.env (name it in the option visibleFiles of nodeProcess)',
       'main.cjs,package.json false false',
     ]);
+  });
+
+  it('has the same paths in stack traces, wherever it is', async () => {
+    const program = writeProject({
+      'main.mjs': `console.log(JSON.stringify(new Error().stack.match(/[^ (]*main.mjs/)));`,
+    });
+    expect(await simulate(program)).toEqual(['["/app/main.mjs"]']);
   });
 
   it('shows the settings that the scenario names', async () => {

@@ -137,8 +137,8 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   https: {},
   inspector: { refused: 'Session close open waitForDebugger' },
   module: {
-    refused: `
-      _initPaths _preloadModules findPackageJSON register registerHooks runMain stripTypeScriptTypes`,
+    simulated: 'register registerHooks runMain stripTypeScriptTypes',
+    refused: '_initPaths _preloadModules findPackageJSON',
   },
   net: {
     passed: 'BlockList SocketAddress _normalizeArgs _setSimultaneousAccepts isIP isIPv4 isIPv6',

@@ -15,7 +15,7 @@
  */
 import { inspect } from 'node:util';
 import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
-import { currentStack, inOneLine, locateCaller, withPlace } from '../loader/source-positions.ts';
+import { currentStack, inOneLine, locateCaller, mapFiles, withPlace } from '../loader/source-positions.ts';
 import type { Machine } from '../machine/machine.ts';
 import { Project, WORKING_DIRECTORY } from '../modules/fs/project.ts';
 import { UnansweredRequests } from '../modules/unanswered-requests.ts';
@@ -199,7 +199,7 @@ export class Guest {
   }
 
   #endWithError(code: number, error: unknown, origin: string): void {
-    const placed = error instanceof Error ? withPlace(error) : error;
+    const placed = error instanceof Error ? withPlace(error, (file) => this.project.toHost(file)) : error;
     const description = `${origin} ${placed instanceof Error ? `${placed.name}: ${placed.message}` : inspect(placed)}`;
     this.note(() => description);
     this.uncaught = { error: placed, description };
@@ -278,7 +278,8 @@ export class Guest {
   }
 
   /** Adds output to the trace, with the line of the program that wrote it. */
-  print(text: string, isDetail = false): void {
+  print(output: string, isDetail = false): void {
+    const text = mapFiles(output, (file) => this.project.toHost(file));
     if (!isDetail) this.lastOutput.add(text);
     this.note(() => {
       const line = locateCaller(currentStack());

@@ -91,7 +91,7 @@ function compile(file: string, text: string, { format, isRequired, isDebugged }:
     return code;
   };
   const isEsModule = format === 'module';
-  let source = isTypeScript(file) ? apply(compileTypeScript(file, text, format)) : text;
+  let source = isTypeScript(file) ? apply(outsideOfGuests(() => compileTypeScript(file, text, format))) : text;
   const checks = findDeclaredChecks(source, file.includes('node_modules'));
   const hasModuleSyntax =
     isEsModule || (isTypeScript(file) && /^(?:import|export)\b(?!\()|\bimport\.meta/m.test(source));

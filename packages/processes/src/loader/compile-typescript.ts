@@ -1,12 +1,13 @@
 /**
  * Compiles TypeScript as the project's `tsconfig.json` says, for processes and for scenario files.
  *
- * The command line loads this module by itself, so it imports only `find-module.ts` of this package.
+ * The command line loads this module by itself, so it imports only two small files of this package.
  */
 import { transformSync, type HelperMode, type TransformOptions, type TransformResult } from 'oxc-transform';
 import { compilerOptionsOf } from './find-module.ts';
+import { compileStandardDecorators } from './standard-decorators.ts';
 
-/** The code expects the functions of `decorators.ts` in `babelHelpers`. Throws SyntaxError for standard decorators. */
+/** The code expects the functions of `decorators.ts` in `babelHelpers`. */
 export function compileTypeScript(file: string, source: string, sourceType: 'module' | 'commonjs'): TransformResult {
   const options = compilerOptionsOf(file) ?? { experimentalDecorators: true, emitDecoratorMetadata: true };
   const { useDefineForClassFields = !/^es(?:[356]|201\d|202[01])$/i.test(options.target ?? '') } = options;
@@ -19,11 +20,8 @@ export function compileTypeScript(file: string, source: string, sourceType: 'mod
     typescript: { removeClassFieldsWithoutInitializer: !useDefineForClassFields },
     jsx: jsxOf(options),
   });
-  if (options.experimentalDecorators !== true && result.code.includes('babelHelpers.decorate'))
-    throw new SyntaxError(
-      `standard decorators in ${file}: not available in barksim; compile the file first, or set experimentalDecorators in tsconfig.json if they are of that kind`,
-    );
-  return result;
+  if (options.experimentalDecorators === true || !result.code.includes('babelHelpers.decorate')) return result;
+  return compileStandardDecorators(file, source, { ...options, useDefineForClassFields });
 }
 
 function jsxOf(options: NonNullable<ReturnType<typeof compilerOptionsOf>>): NonNullable<TransformOptions['jsx']> {

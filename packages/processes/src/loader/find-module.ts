@@ -16,6 +16,8 @@ import {
 
 const EXTENSIONS = ['.mjs', '.cjs', '.ts', '.mts', '.cts', '.tsx'];
 const RULES: NapiResolveOptions = {
+  // It differs between machines, and between the ways to start barksim.
+  nodePath: false,
   extensions: ['.js', ...EXTENSIONS, '.json'],
   extensionAlias: {
     '.js': ['.js', '.ts', '.tsx'],

@@ -4,7 +4,6 @@ import path from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
 import { findChange } from '../modules/fs/volume.ts';
 import { toHostPackage } from '../native/host-binaries.ts';
 import { builtinName, resolveModule, type ResolvedBy } from './resolve-module.ts';
@@ -39,7 +38,6 @@ export class ModuleFiles {
 
   /** Throws an error like Node.js if there is no such module. */
   resolve(specifier: string, importer: string, by: ResolvedBy): string {
-    if (specifier.startsWith('data:')) notSimulated('import of a data: URL', 'put the module into a file')();
     const request = specifier.startsWith('file:') ? fileURLToPath(specifier, { windows: false }) : specifier;
     const file = this.#find(toHostPackage(request), importer, by);
     if (file !== undefined) return file;

@@ -1,8 +1,6 @@
 /** The modules of one life of a process. All paths are those inside the simulation. */
 import fs from 'node:fs';
-import { isBuiltin } from 'node:module';
 import path from 'node:path/posix';
-import { pathToFileURL } from 'node:url';
 import { parseEnv } from 'node:util';
 import type { Guest } from '../guest/guest.ts';
 import type { BuiltinModules } from '../modules/builtin-modules.ts';
@@ -11,16 +9,17 @@ import { createCommonJs, type CommonJs, type CommonJsModule, type Require } from
 import { compileModule, type ModuleFormat, type ModuleFunction } from './compile-module.ts';
 import { createFunctionConstructor } from './evaluated-imports.ts';
 import { isTypeScript } from './find-module.ts';
+import type { Hooks } from './hook-chain.ts';
 import { ModuleFiles } from './module-files.ts';
 import { formatOf } from './module-format.ts';
+import { ModuleHooks, NO_HOOKS, OTHER_URL, toTarget, urlOf, type Chain, type Target } from './module-hooks.ts';
 import { createNamespace, Namespaces, toTypeScriptImport, type Namespace } from './namespaces.ts';
 import { parseNodeOptions, splitNodeOptions } from './node-options.ts';
-import type { ResolvedBy } from './resolve-module.ts';
+import { builtinName, type ResolvedBy } from './resolve-module.ts';
 
-interface EsModule {
-  readonly file: string;
-  /** The query and fragment of its URL. Each one gives another instance of the file. */
-  readonly suffix: string;
+interface EsModule extends Target {
+  /** The hooks for its static imports. */
+  readonly chain: Chain;
   readonly namespace: Namespace;
   /** Resolves once the module and its imports have been evaluated. */
   evaluation: Promise<unknown>;
@@ -28,21 +27,29 @@ interface EsModule {
   awaited: EsModule | undefined;
 }
 
-/** An import in the file `importer`. */
+/** An import in the module `importer`. */
 interface Import {
   readonly specifier: string;
-  readonly importer: string;
+  readonly importer: Target;
   /** Undefined if the importer gets the whole namespace. */
   readonly names?: readonly string[] | undefined;
   /** Undefined for `import()`, which its module does not wait for. */
   readonly waiting?: EsModule;
 }
 
+const WITH_SUFFIX = /^((?:\.\.?\/|file:)[^?#]*)(.*)$/;
+
+/** The importer of the program file. */
+const NO_IMPORTER: Target = { file: '/', suffix: '' };
+
 export class ModuleLoader {
   readonly commonJs: CommonJs;
   readonly #guest: Guest;
   readonly #builtins: BuiltinModules;
   readonly #files: ModuleFiles;
+  readonly #hooks: ModuleHooks;
+  /** What hooks have said about the files of CommonJS, which knows them only by name. */
+  readonly #hooked = new Map<string, Target>();
   readonly #esModules = new Map<string, EsModule>();
   readonly #namespaces = new Namespaces();
   readonly #mainFile: string;
@@ -52,12 +59,19 @@ export class ModuleLoader {
     this.#builtins = builtins;
     this.#files = new ModuleFiles(guest);
     this.#mainFile = this.#files.findMain();
+    this.#hooks = new ModuleHooks({
+      resolve: (specifier, importer, by) => this.#resolveWithoutHooks(specifier, importer, by),
+      formatOf: (file) => this.#formatOf(file),
+      read: (file) => this.#files.read(file),
+    });
     this.commonJs = createCommonJs({
       process: guest.process,
-      resolve: (specifier, importer) => this.#resolve(specifier, importer, 'require'),
+      resolve: (specifier, importer) => this.#resolveRequired(specifier, importer),
       isBuiltin: (specifier) => builtins.nameOf(specifier) !== undefined,
       getBuiltin: (specifier) => builtins.get(builtins.nameOf(specifier)!),
-      read: (file) => this.#files.read(file),
+      read: (file) => this.#readRequired(file),
+      register: (specifier, parentUrl, data) => this.#register(specifier, parentUrl, data),
+      registerHooks: (hooks) => this.#hooks.add(hooks),
       loadAddon: (file) => loadAddon(guest, file),
       evaluate: (...args) => this.#evaluateRequired(...args),
     });
@@ -68,14 +82,15 @@ export class ModuleLoader {
     const guest = this.#guest;
     const { nodeOptions = [], onLoaded } = guest.options;
     this.#loadEnvFiles(nodeOptions);
-    const { requires, imports } = parseNodeOptions([
+    const { requires, loaders, imports } = parseNodeOptions([
       ...splitNodeOptions(guest.process.env['NODE_OPTIONS']),
       ...nodeOptions,
     ]);
-    const importer = path.join(guest.workingDirectory, 'noop.js');
-    for (const specifier of requires) this.commonJs.createRequire(importer)(specifier);
+    const importer = { file: path.join(guest.workingDirectory, 'noop.js'), suffix: '' };
+    for (const specifier of requires) this.commonJs.createRequire(importer.file)(specifier);
+    for (const specifier of loaders) this.#register(specifier, urlOf(importer), undefined);
     const main = this.#mainFile;
-    const isEsModule = this.#isEsModule(main);
+    const isEsModule = this.#formatOf(main) === 'module';
     if (!isEsModule && imports.length === 0) {
       const exports = this.commonJs.load(main, null, true);
       onLoaded?.(exports, guest);
@@ -83,7 +98,9 @@ export class ModuleLoader {
     }
     const load = async (): Promise<unknown> => {
       for (const specifier of imports) await this.#import({ specifier, importer });
-      return isEsModule ? this.#import({ specifier: main, importer }) : this.commonJs.load(main, null, true);
+      return isEsModule
+        ? this.#import({ specifier: main, importer: NO_IMPORTER })
+        : this.commonJs.load(main, null, true);
     };
     guest.isLoading = true;
     load().then(
@@ -103,32 +120,60 @@ export class ModuleLoader {
     for (const [name, value] of Object.entries(variables)) this.#guest.process.env[name] ??= value;
   }
 
-  /** Returns a file, or the specifier itself if it is builtin. */
-  #resolve(specifier: string, importer: string, by: ResolvedBy): string {
-    const substitute = this.#files.findSubstitute(specifier, importer);
-    if (substitute !== undefined) return substitute;
-    return this.#builtins.nameOf(specifier) === undefined ? this.#files.resolve(specifier, importer, by) : specifier;
+  /** `module.register`. An error is an unhandled rejection, because the call has returned by then. */
+  #register(specifier: string, parentUrl: string, data: unknown): void {
+    const load = async (): Promise<Hooks> => {
+      const hooks = await this.#import({ specifier, importer: toTarget({ url: parentUrl }) });
+      await (hooks['initialize'] as ((data: unknown) => unknown) | undefined)?.(data);
+      return hooks;
+    };
+    this.#hooks.addLater(load());
   }
 
-  #resolveImport({ specifier, importer }: Import): { readonly file: string; readonly suffix: string } {
-    const [, name = specifier, suffix = ''] = /^((?:\.\.?\/|file:)[^?#]*)(.*)$/.exec(specifier) ?? [];
-    return { file: this.#resolve(name, importer, 'import'), suffix };
+  #resolveWithoutHooks(specifier: string, importer: string, by: ResolvedBy): Target {
+    const [, name = specifier, suffix = ''] = (by === 'import' && WITH_SUFFIX.exec(specifier)) || [];
+    const substitute = this.#files.findSubstitute(name, importer);
+    if (substitute !== undefined) return { file: substitute, suffix };
+    const builtin = this.#builtins.nameOf(name);
+    if (builtin === undefined) return { file: this.#files.resolve(name, importer, by), suffix };
+    return { file: builtin === builtinName(name) ? `node:${builtin}` : name, suffix };
   }
 
-  #isEsModule(file: string): boolean {
-    if (this.#builtins.nameOf(file) !== undefined || /\.(?:json|node)$/.test(file)) return false;
-    return formatOf(this.#guest.project.toHost(file), this.#files.read(file)) === 'module';
+  /** Returns a format of Node.js. */
+  #formatOf(file: string): string {
+    if (this.#builtins.nameOf(file) !== undefined) return 'builtin';
+    if (/\.(?:json|node)$/.test(file)) return file.endsWith('.json') ? 'json' : 'addon';
+    return formatOf(this.#guest.project.toHost(file), this.#files.read(file));
   }
 
   // CommonJS.
 
+  /** Returns a file, or the specifier itself if it is builtin. */
+  #resolveRequired(specifier: string, importer: string): string {
+    if (this.#hooked.has(specifier)) return specifier;
+    const { file } =
+      this.#hooks.chain.synchronous.length === 0
+        ? this.#resolveWithoutHooks(specifier, importer, 'require')
+        : this.#hooks.resolveNow(specifier, urlOf({ file: importer, suffix: '' }), 'require');
+    return file === `node:${specifier}` ? specifier : file;
+  }
+
+  #readRequired(file: string): string {
+    if (this.#hooks.chain.synchronous.length > 0 && !this.#hooked.has(file))
+      this.#hooked.set(file, this.#hooks.loadNow({ file, suffix: '' }, 'require'));
+    return this.#hooked.get(file)?.source ?? this.#files.read(file);
+  }
+
   #evaluateRequired(module: CommonJsModule, source: string, file: string, require: Require): unknown {
-    if (formatOf(this.#guest.project.toHost(file), source) === 'module') {
-      module.exports = this.#namespaces.toRequired(this.#requireEsModule(file, '', source));
+    const target = { file, suffix: '', source };
+    const format = this.#hooked.get(file)?.format ?? formatOf(this.#guest.project.toHost(file), source);
+    this.#hooked.delete(file);
+    if (format === 'module') {
+      module.exports = this.#namespaces.toRequired(this.#requireEsModule(target));
       return undefined;
     }
     const { exports } = module;
-    return this.#compile(file, source, 'commonjs').call(
+    return this.#compile(target, 'commonjs').call(
       exports,
       exports,
       require,
@@ -143,18 +188,18 @@ export class ModuleLoader {
   }
 
   /** Evaluates an ES module at once, as `require` does since Node.js 22. */
-  #requireEsModule(file: string, suffix: string, source?: string): Namespace {
-    const known = this.#esModules.get(file + suffix);
+  #requireEsModule(target: Target): Namespace {
+    const known = this.#esModules.get(idOf(target));
     if (known !== undefined) return known.namespace;
-    const module = this.#addEsModule(file, suffix);
+    const module = this.#addEsModule(target, this.#hooks.chain);
     try {
-      this.#start(module, source ?? this.#files.read(file), true, (request) => {
-        const target = this.#resolveImport(request);
-        if (!this.#isEsModule(target.file)) return this.#importCommonJs(target.file, request);
-        return this.#link(this.#requireEsModule(target.file, target.suffix), target.file, request);
+      this.#start(module, true, (request) => {
+        const imported = this.#findNow(request, module.chain);
+        if (!this.#isEsModule(imported)) return this.#importCommonJs(imported, request);
+        return this.#link(this.#requireEsModule(imported), imported, request);
       });
     } catch (error) {
-      this.#esModules.delete(file + suffix);
+      this.#esModules.delete(idOf(target));
       throw error;
     }
     return module.namespace;
@@ -162,12 +207,26 @@ export class ModuleLoader {
 
   // ES modules.
 
+  /** Finds an import with the hooks that need not be awaited. */
+  #findNow({ specifier, importer }: Import, chain: Chain): Target {
+    if (!needsHooks(specifier, chain)) return this.#resolveWithoutHooks(specifier, importer.file, 'import');
+    const target = this.#hooks.resolveNow(specifier, urlOf(importer), 'import', chain);
+    return this.#esModules.get(idOf(target)) ?? this.#hooks.loadNow(target, 'import', chain);
+  }
+
+  #isEsModule(target: Target): boolean {
+    return this.#esModules.has(idOf(target)) || (target.format ?? this.#formatOf(target.file)) === 'module';
+  }
+
   async #import(request: Import): Promise<Namespace> {
-    const { file, suffix } = this.#resolveImport(request);
-    const known = this.#esModules.get(file + suffix);
-    if (known === undefined && !this.#isEsModule(file)) return this.#importCommonJs(file, request);
-    const module = known ?? this.#addEsModule(file, suffix);
-    const { waiting } = request;
+    const { specifier, importer, waiting } = request;
+    const { chain } = waiting ?? this.#hooks;
+    const target = needsHooks(specifier, chain)
+      ? await this.#hooks.import(specifier, importer === NO_IMPORTER ? undefined : urlOf(importer), chain)
+      : this.#resolveWithoutHooks(specifier, importer.file, 'import');
+    if (!this.#isEsModule(target)) return this.#importCommonJs(target, request);
+    const known = this.#esModules.get(idOf(target));
+    const module = known ?? this.#addEsModule(target, chain);
     if (waiting !== undefined) {
       if (isWaitingFor(module, waiting)) return module.namespace;
       // Before the evaluation, so that it notices cycles.
@@ -176,98 +235,113 @@ export class ModuleLoader {
     if (known === undefined) module.evaluation = this.#evaluate(module);
     await module.evaluation;
     if (waiting !== undefined) waiting.awaited = undefined;
-    return this.#link(module.namespace, file, request);
+    return this.#link(module.namespace, module, request);
   }
 
-  #importCommonJs(file: string, request: Import): Namespace {
+  #importCommonJs(target: Target, request: Import): Namespace {
+    const { file } = target;
     const builtin = this.#builtins.nameOf(file);
+    if (target.format === 'commonjs' && this.commonJs.findCached(file) === undefined) this.#hooked.set(file, target);
     const exports: any =
       builtin === undefined ? this.commonJs.load(file, undefined, false) : this.#builtins.get(builtin);
     // The format of such a file may be a guess, which must not change its default export.
     const hasOwnDefault = /\.tsx?$/.test(file) && exports?.['__esModule'] === true;
     const namespace = this.#namespaces.ofCommonJs(exports, hasOwnDefault ? exports.default : exports);
-    return file.endsWith('.json') ? namespace : this.#link(namespace, file, request);
+    return file.endsWith('.json') ? namespace : this.#link(namespace, target, request);
   }
 
   /** Returns the namespace for an import. Throws SyntaxError if it lacks an imported name. */
-  #link(namespace: Namespace, file: string, { specifier, importer, names }: Import): Namespace {
+  #link(namespace: Namespace, target: Target, { specifier, importer, names }: Import): Namespace {
     if (names === undefined) return this.#namespaces.list(namespace);
     // Compiled TypeScript may still import the names of types.
-    if (isTypeScript(importer)) return namespace;
-    const missing = names.find((name) => !(name in namespace) && !this.#mayExportLater(file, name));
+    if (isTypeScript(importer.file)) return namespace;
+    const missing = names.find((name) => !(name in namespace) && !this.#mayExportLater(target, name));
     if (missing === undefined) return namespace;
     throw new SyntaxError(`The requested module '${specifier}' does not provide an export named '${missing}'`);
   }
 
   /** Node.js finds the names in the source of a module, so a name may exist without a value. */
-  #mayExportLater(file: string, name: string): boolean {
-    if (this.#builtins.nameOf(file) !== undefined) return this.#builtins.mayHave(file, name);
-    const source = this.#files.read(file);
-    if (this.#esModules.has(file)) return name !== 'default' && /\bexport\s*\*\s*from\b/.test(source);
+  #mayExportLater(target: Target, name: string): boolean {
+    const { file } = target;
+    const isEsModule = this.#esModules.has(idOf(target));
+    if (!isEsModule && this.#builtins.nameOf(file) !== undefined) return this.#builtins.mayHave(file, name);
+    const source = this.#sourceOf(target);
+    if (isEsModule) return name !== 'default' && /\bexport\s*\*\s*from\b/.test(source);
     const modules = new Set([this.commonJs.findCached(file)]);
     for (const module of modules) for (const child of module?.children ?? []) modules.add(child);
     const files = [...modules].flatMap((module) => module?.filename ?? []);
-    return source.includes(name) || files.some((each) => this.#files.read(each).includes(name));
+    return source.includes(name) || files.some((each) => each.startsWith('/') && this.#files.read(each).includes(name));
   }
 
-  #addEsModule(file: string, suffix: string): EsModule {
-    const module = { file, suffix, namespace: createNamespace(), evaluation: Promise.resolve(), awaited: undefined };
-    this.#esModules.set(file + suffix, module);
+  #sourceOf({ file, source }: Target): string {
+    return source ?? this.#files.read(file);
+  }
+
+  #addEsModule(target: Target, chain: Chain): EsModule {
+    const module = {
+      ...target,
+      chain,
+      namespace: createNamespace(),
+      evaluation: Promise.resolve(),
+      awaited: undefined,
+    };
+    this.#esModules.set(idOf(target), module);
     return module;
   }
 
   async #evaluate(module: EsModule): Promise<void> {
-    const source = this.#files.read(module.file);
-    await this.#start(module, source, false, (request) => this.#import({ ...request, waiting: module }));
+    await this.#start(module, false, (request) => this.#import({ ...request, waiting: module }));
   }
 
   /** Calls the function of an ES module, which returns a promise unless the module is required. */
-  #start(
-    module: EsModule,
-    source: string,
-    isRequired: boolean,
-    importStatically: (request: Import) => unknown,
-  ): unknown {
-    const { file, suffix, namespace } = module;
+  #start(module: EsModule, isRequired: boolean, importStatically: (request: Import) => unknown): unknown {
+    const { file, namespace } = module;
     const meta = Object.assign(Object.create(null), {
-      dirname: path.dirname(file),
-      filename: file,
-      main: file + suffix === this.#mainFile,
-      resolve: (specifier: string) => this.#resolveUrl(specifier, file),
-      url: urlOf(file) + suffix,
+      ...(file.startsWith('/') && { dirname: path.dirname(file), filename: file }),
+      main: idOf(module) === this.#mainFile,
+      resolve: (specifier: string) => this.#resolveUrl(specifier, module),
+      url: urlOf(module),
     });
-    return this.#compile(file, source, 'module', isRequired)(
+    return this.#compile(module, 'module', isRequired)(
       namespace,
       (specifier: string, details?: { readonly importedNames?: readonly string[] }) =>
-        importStatically({ specifier, importer: file, names: details?.importedNames }),
+        importStatically({ specifier, importer: module, names: details?.importedNames }),
       (other: Namespace) => this.#namespaces.exportAll(namespace, other),
       meta,
     );
   }
 
   /** `import.meta.resolve`. The file of a path need not exist. */
-  #resolveUrl(specifier: string, importer: string): string {
+  #resolveUrl(specifier: string, importer: Target): string {
     if (/^(?:\.{0,2}\/|[a-z]+:)/.test(specifier)) return new URL(specifier, urlOf(importer)).href;
-    return isBuiltin(specifier) ? `node:${specifier}` : urlOf(this.#resolve(specifier, importer, 'import'));
+    return urlOf(this.#hooks.resolveNow(specifier, urlOf(importer), 'import'));
   }
 
-  #compile(file: string, source: string, format: ModuleFormat, isRequired = false): ModuleFunction {
+  #compile(target: Target, format: ModuleFormat, isRequired = false): ModuleFunction {
     const { options, probe, changes, project } = this.#guest;
-    const real = project.toHost(file);
-    const { instantiate, named, checks } = compileModule(real, source, format, {
+    const real = target.file.startsWith('/') ? project.toHost(target.file) : target.file;
+    const source = this.#sourceOf(target);
+    // Tracers load their own text for a file with a query, beside the file itself.
+    const isOtherText = target.suffix !== '' && target.source !== undefined && !isTypeScript(real);
+    const { instantiate, named, checks } = compileModule(isOtherText ? real + target.suffix : real, source, format, {
       isRequired,
       replace: options.replacements?.[real],
     });
     for (const name of checks) probe.declareCheck(name);
     changes.startModule(named);
     const importDynamically = (specifier: unknown): Promise<Namespace> =>
-      this.#import({ specifier: String(specifier), importer: file });
+      this.#import({ specifier: String(specifier), importer: target });
     return instantiate(importDynamically, createFunctionConstructor(importDynamically));
   }
 }
 
-function urlOf(file: string): string {
-  return pathToFileURL(file, { windows: false }).href;
+function idOf({ file, suffix }: Target): string {
+  return file + suffix;
+}
+
+/** Only the default steps of the hooks know other URLs than those of files and builtin modules. */
+function needsHooks(specifier: string, chain: Chain): boolean {
+  return chain !== NO_HOOKS || OTHER_URL.test(specifier);
 }
 
 /** Whether the evaluation of `module` waits for `importer`. Then the imports form a cycle. */

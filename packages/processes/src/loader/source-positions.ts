@@ -52,6 +52,11 @@ export function mapStack(stack: string): string {
   });
 }
 
+/** Replaces the files in the frames of stack traces. Processes see other paths than barksim. */
+export function mapFiles(text: string, map: (file: string) => string): string {
+  return text.replace(PLACE, (place, file: string) => place.replace(file, () => map(file)));
+}
+
 const MAX_FRAMES = 50;
 
 /** Returns the stack trace of the call of `callee`, even if the program has changed how Node.js writes them. */
@@ -80,8 +85,8 @@ const IMPORT_IN_EVAL =
   'import() in code from node:vm, or in computed code of eval or new Function: not available in a simulated process; call import() in a module';
 
 /** Adds the cause and the line of the program to the message of an error, and names the original lines in its stack. */
-export function withPlace(error: Error): Error {
-  const stack = String(error.stack);
+export function withPlace(error: Error, toHost: (file: string) => string): Error {
+  const stack = mapFiles(String(error.stack), toHost);
   const place = locateCaller(stack);
   const cause = error.cause instanceof Error ? `: ${error.cause.message}` : '';
   const isImport = String((error as NodeJS.ErrnoException).code).startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING');

@@ -2,8 +2,10 @@
  * `node:module` and `require`, for one life of a process. Tracers, bundlers and test tools replace the members with an
  * underscore. So each `require` goes through them, with the arguments and in the order of Node.js.
  */
-import { builtinModules, isBuiltin, SourceMap } from 'node:module';
+import RealModule, { builtinModules, isBuiltin, SourceMap } from 'node:module';
 import path from 'node:path/posix';
+import { outsideOfGuests } from '../guest/current-guest.ts';
+import type { Hooks } from '../loader/hook-chain.ts';
 import { textOf } from '../modules/fs/paths.ts';
 
 export type Require = (specifier: string) => any;
@@ -21,12 +23,14 @@ export interface CommonJsModule {
 
 /** What `Module` needs from the loader. */
 export interface ModuleSystem {
-  readonly process: { cwd(): string; mainModule?: CommonJsModule };
+  readonly process: { argv: readonly string[]; cwd(): string; mainModule?: CommonJsModule };
   /** Returns a file, or the specifier itself if it is builtin. */
   resolve(specifier: string, importer: string): string;
   isBuiltin(specifier: string): boolean;
   getBuiltin(specifier: string): unknown;
   read(file: string): string;
+  register(specifier: string, parentUrl: string, data: unknown): void;
+  registerHooks(hooks: Hooks): object;
   loadAddon(file: string): unknown;
   evaluate(module: CommonJsModule, source: string, file: string, require: Require): unknown;
 }
@@ -128,6 +132,17 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     isBuiltin,
     SourceMap,
     createRequire,
+    register(specifier: string | URL, second?: any, third?: { readonly data?: unknown }): void {
+      const isUrl = typeof second === 'string' || second instanceof URL;
+      const { parentURL = 'data:', data } = isUrl ? { ...third, parentURL: second } : (second ?? {});
+      system.register(String(specifier), String(parentURL), data);
+    },
+    ...('registerHooks' in RealModule && { registerHooks: (hooks: Hooks) => system.registerHooks(hooks) }),
+    ...('stripTypeScriptTypes' in RealModule && {
+      stripTypeScriptTypes: (...args: unknown[]) =>
+        outsideOfGuests(() => Reflect.apply(Reflect.get(RealModule, 'stripTypeScriptTypes'), RealModule, args)),
+    }),
+    runMain: () => Module._load(system.process.argv[1], null, true),
     globalPaths: [],
     wrapper: [...WRAPPER],
     wrap: (source: string) => WRAPPER.join(source),

@@ -1,10 +1,10 @@
 /**
  * Leaves the frames of barksim out of the stack traces of a process. Programs send and store stack traces, so these must
- * not depend on which part of barksim has started the run.
+ * not depend on which part of barksim has started the run, or on where the project is.
  */
 import { fileURLToPath } from 'node:url';
 import { findCurrentGuest } from '../guest/current-guest.ts';
-import { isProgramFile } from '../loader/source-positions.ts';
+import { isProgramFile, mapFiles } from '../loader/source-positions.ts';
 
 /** The frames of barksim come before those of asynchronous callers, which would be cut off. */
 const STACK_TRACE_LIMIT = 100;
@@ -18,14 +18,15 @@ function isOfProgram(call: NodeJS.CallSite): boolean {
 }
 
 function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {
-  if (findCurrentGuest() === null) return formatLikeNode(error, calls);
+  const guest = findCurrentGuest();
+  if (guest === null) return formatLikeNode(error, calls);
   // `Guest.enter` starts all code of a process. Only asynchronous callers come after it.
   const entry = calls.findIndex((call) => call.getFunctionName() === 'enter' && !isOfProgram(call));
   const isOfNode = (call: NodeJS.CallSite): boolean => (call.getFileName() ?? 'node:').startsWith('node:');
   const shown = calls.filter(
     (call, at) => isOfProgram(call) || (isOfNode(call) && (entry < 0 || at < entry || call.isAsync())),
   );
-  return formatLikeNode(error, shown);
+  return mapFiles(String(formatLikeNode(error, shown)), (file) => guest.project.toInside(file));
 }
 
 /** Replaces these members of `Error` during a run. */

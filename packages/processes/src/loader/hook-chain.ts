@@ -1,0 +1,50 @@
+/** Calls the hooks of `module.register` and `module.registerHooks`: the last one first, and each with the next one. */
+
+type Context = Readonly<Record<string, unknown>>;
+
+/** Takes a specifier or a URL. Returns a `HookResult`, or a promise of one. */
+export type Step = (input: string, context?: Context) => any;
+
+export interface Hooks {
+  readonly resolve?: (specifier: string, context: Context, next: Step) => unknown;
+  readonly load?: (url: string, context: Context, next: Step) => unknown;
+}
+
+/** `resolve` returns `url`, and `load` returns `format`. */
+export interface HookResult {
+  readonly url: string;
+  readonly format?: string | null;
+  readonly source?: string | ArrayBuffer | NodeJS.ArrayBufferView | null;
+  readonly shortCircuit?: boolean;
+}
+
+/** Returns a step that calls these hooks, and then `last`. It throws like Node.js if a hook breaks the contract. */
+export function chainHooks(kind: keyof Hooks, all: readonly Hooks[], last: Step, isAsync: boolean): Step {
+  return all.reduce<Step>((next, { [kind]: hook }) => {
+    if (hook === undefined) return next;
+    return (input, context = {}) => {
+      let hasCalledNext = false;
+      const callNext: Step = (nextInput, changes) => {
+        hasCalledNext = true;
+        return next(nextInput, { ...context, ...changes });
+      };
+      const check = (result: unknown): HookResult => checkResult(kind, result, hasCalledNext);
+      if (!isAsync) return check(hook(input, context, callNext));
+      return (async () => check(await hook(input, context, async (...args) => callNext(...args))))();
+    };
+  }, last);
+}
+
+function checkResult(kind: keyof Hooks, given: unknown, hasCalledNext: boolean): HookResult {
+  const result = given as HookResult | null;
+  const fail = (code: string, message: string): never => {
+    throw Object.assign(new (code.includes('INVALID') ? TypeError : Error)(message), { code });
+  };
+  if (typeof result !== 'object' || result === null)
+    return fail('ERR_INVALID_RETURN_VALUE', `a ${kind} hook returned ${String(result)}: expected an object`);
+  if (!hasCalledNext && result.shortCircuit !== true)
+    fail('ERR_LOADER_CHAIN_INCOMPLETE', `a ${kind} hook did not call the next one: expected shortCircuit: true`);
+  if (kind === 'resolve' && !URL.canParse(result.url))
+    fail('ERR_INVALID_RETURN_PROPERTY_VALUE', `a resolve hook returned the url ${result.url}: expected a URL`);
+  return result;
+}
