@@ -13,6 +13,7 @@ import type {
   Typed,
 } from '../node-contract.ts';
 import type { SimClock } from '../clock/sim-clock.ts';
+import type { Fingerprint } from '../fingerprint/fingerprint.ts';
 import type { SimHistory } from '../history/history.ts';
 import type { InterventionController } from '../interventions/intervention-controller.ts';
 import type { Micros } from '../time.ts';
@@ -39,6 +40,7 @@ interface Surroundings {
   readonly codes: TypeCodes;
   readonly sealing: Sealing;
   readonly history: SimHistory;
+  readonly fingerprint: Fingerprint;
   readonly tally: Tally;
   readonly nodes: readonly SimNode[];
   readonly tracer: Tracer | null;
@@ -302,6 +304,8 @@ class HostHistory implements OperationRecorder {
     const world = this.#world;
     const sealed = world.sealing === null ? result : world.sealing(result);
     world.history.end(this.#node.id, id, outcome, sealed);
+    // The results of processes may contain texts that differ between versions of Node.js, such as error messages.
+    world.fingerprint.mixOutcome(outcome, this.#node.nodeKind.canCheckpoint ? sealed : undefined);
     world.tracer?.within('return', { node: this.#node.name, type: outcome, data: { id, result: sealed } });
   }
 }

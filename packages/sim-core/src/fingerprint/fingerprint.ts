@@ -1,8 +1,10 @@
 /**
- * The fingerprint of a run: a 64-bit hash over the time, kind, node and type of every event. Strict runs also hash the
- * contents of messages and states. Runs with different fingerprints differ. The hash is not cryptographic.
+ * The fingerprint of a run: a 64-bit hash over the time, kind, node and type of every event, and over the outcome of
+ * every operation. Strict runs also hash the contents of messages and states. Runs with different fingerprints differ.
+ * The hash is not cryptographic.
  */
 import type { Micros } from '../time.ts';
+import { digest } from './digest.ts';
 
 const TWO_TO_32 = 4_294_967_296;
 
@@ -19,10 +21,15 @@ export class Fingerprint {
     this.#high = high;
   }
 
-  mixDigest(digest: number): void {
-    const high = Math.imul(this.#high ^ digest, 0x9e3779b1);
+  /** Throws ContractError if the result is not plain data. */
+  mixOutcome(outcome: string, result: unknown): void {
+    this.mixDigest(digest(outcome) ^ digest(result, 'the result of the operation'));
+  }
+
+  mixDigest(value: number): void {
+    const high = Math.imul(this.#high ^ value, 0x9e3779b1);
     this.#high = high ^ (high >>> 16);
-    this.#low = Math.imul(this.#low ^ this.#high, 0x27d4eb2f) + digest;
+    this.#low = Math.imul(this.#low ^ this.#high, 0x27d4eb2f) + value;
   }
 
   /** Returns 16 hexadecimal digits. */
