@@ -46,7 +46,7 @@ export type Group = GroupProgram | readonly [count: number, program: GroupProgra
 export type Groups = Readonly<Record<string, Group>>;
 
 /** The number of nodes in a group, and what is special about them. */
-export interface GroupDetails<Options = unknown> extends Pick<NodeSpec, 'disk' | 'capacity' | 'narrator'> {
+export interface GroupDetails<Options = unknown> extends Pick<NodeSpec, 'disk' | 'capacity' | 'epoch' | 'narrator'> {
   /** Default: 1. It may be 0 if `nodes` is a function. */
   readonly count?: number;
   /** One name for each node, instead of `count`. Default: the name of the group and a number, from 1. */
@@ -81,6 +81,7 @@ const DETAIL_NAMES: OptionNames<GroupDetails> = {
   clock: true,
   disk: true,
   capacity: true,
+  epoch: true,
   narrator: true,
 };
 

@@ -2,9 +2,11 @@ import {
   FAULT_DEFINITIONS,
   FAULT_KINDS,
   faultProblem,
+  MILLISECOND,
   SECOND,
   SeededStreams,
   STATE_MACHINE,
+  targetsOf,
   type Fault,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -62,11 +64,28 @@ describe("a swarm's faults", () => {
   });
 
   it('do not change when another kind is added', () => {
-    const exceptions: SwarmExceptions = { ...options.exceptions, loss: false, 'bit-rot': false };
+    const exceptions: SwarmExceptions = { ...options.exceptions, loss: false, 'clock-step': false };
     for (let seed = 0; seed < 50; seed += 1) {
-      const others = runs[seed]!.filter(({ kind }) => kind !== 'loss' && kind !== 'bit-rot');
+      const others = runs[seed]!.filter(({ kind }) => kind !== 'loss' && kind !== 'clock-step');
       expect(draw(seed, { exceptions })).toEqual(others);
     }
+  });
+
+  it('often hit a node that is recovering from a crash, but only with kinds that the scenario allows for it', () => {
+    const exceptions: SwarmExceptions = {
+      ...Object.fromEntries(FAULT_KINDS.map((kind) => [kind, false])),
+      crash: {},
+      pause: { draw: ({ at, until }) => [{ kind: 'pause', nodes: [0], at, until }] },
+    };
+    const plans = Array.from({ length: SEEDS }, (_, seed) => draw(seed, { exceptions }));
+    const follows = (first: Fault, next: Fault): boolean =>
+      next.at > endOf(first) &&
+      next.at <= endOf(first) + 2 * MILLISECOND &&
+      targetsOf(first).some((node) => targetsOf(next).includes(node));
+    const chained = plans.filter((faults) => faults.some((first) => faults.some((next) => follows(first, next))));
+    expect(chained.length).toBeGreaterThan(SEEDS / 20);
+    const paused = plans.flat().filter(({ kind }) => kind === 'pause');
+    expect(new Set(paused.flatMap(targetsOf))).toEqual(new Set([0]));
   });
 
   it('mostly start in storms, which are separated by quiet times', () => {

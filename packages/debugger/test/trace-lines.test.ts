@@ -75,7 +75,7 @@ describe('formatTraceLines', () => {
     ).toEqual([
       'n1 -> n2  Vote  lost (burst)',
       'n1 -> n2  Vote  lost (queue-full)',
-      'n1 -> n2  Vote  blocked: link is clogged',
+      'n1 -> n2  Vote  blocked: the link is clogged, or the message is late',
       'n1 -> n2  Vote  duplicated; the copy arrives much later',
       'n1 -> n2  Vote  corrupted in flight:  { term: 19 }',
       'fault partial-partition  pairs {n1 n2} {n2 n3}, hold true',

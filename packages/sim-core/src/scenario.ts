@@ -108,6 +108,8 @@ export interface NodeSpec {
   readonly capacity?: CapacityOptions;
   /** Versions that a `restart-as` fault can start, by name. For rolling upgrades. */
   readonly versions?: Readonly<Record<string, ProgramVersion>>;
+  /** Returns a value that changes with the node's role, term or session. `late-delivery` faults wait for a change. */
+  readonly epoch?: (state: any) => number | string;
   /** Describes the node in the story of a failure. */
   readonly narrator?: Narrator;
 }

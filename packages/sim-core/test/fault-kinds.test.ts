@@ -116,6 +116,7 @@ const demonstrations: Record<string, Demonstration> = {
     healthy: [false],
     faulty: [true],
   },
+  'late-delivery': { fault: { nodes: [1], ppm: 1_000_000 }, measure: towardsSecond, healthy: [100], faulty: [] },
   clog: { fault: {}, measure: towardsSecond, healthy: [100], faulty: [] },
   flapping: { fault: { periodMicros: 1_000, upPpm: 0 }, measure: towardsSecond, healthy: [100], faulty: [] },
   'clock-drift': {

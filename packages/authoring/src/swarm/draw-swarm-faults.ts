@@ -2,7 +2,8 @@
  * Draws the faults of a swarm run (swarm testing: Groce et al., ISSTA 2012). Each run uses a random subset of the fault
  * kinds. Without some kinds, a run reaches states that those kinds would prevent.
  *
- * Each kind has its own random stream, `faults/<kind>`. A new kind therefore does not change the faults of the others.
+ * Each kind has its own random stream, `faults/<kind>`. A new kind therefore does not change the faults of the others,
+ * except for those in chains (`fault-chains.ts`).
  */
 import type {
   Fault,
@@ -18,7 +19,8 @@ import type {
   Target,
 } from '@barksim/sim-core';
 import { FAULT_DEFINITIONS, hasFeature, MILLISECOND, SECOND } from '@barksim/sim-core';
-import { drawCalendar, drawInstant, type StormCalendar } from './storm-calendar.ts';
+import { drawChains } from './fault-chains.ts';
+import { drawCalendar, drawInstant } from './storm-calendar.ts';
 
 /** The options of `drawSwarmFaults`. */
 export interface SwarmOptions extends SwarmCluster {
@@ -74,6 +76,7 @@ const MIN_LENGTH_MICROS: Micros = 100 * MILLISECOND;
 export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): Fault[] {
   const calendar = drawCalendar(streams.stream('faults/calendar'), options.endMicros);
   const isOn = new Map<string, boolean>();
+  const kinds = new Set<FaultDefinition>();
   const faults: Fault[] = [];
   for (const definition of FAULT_DEFINITIONS) {
     const { kind, family, needs } = definition;
@@ -81,36 +84,43 @@ export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): 
     const exception = options.exceptions[kind as FaultKind];
     if (exception === false || isOn.get(family) !== true) continue;
     if (needs !== undefined && !hasFeature(options, needs)) continue;
-    const drawn = drawKind(streams.stream(`faults/${kind}`), definition, exception, options, calendar);
-    faults.push(...(needs === undefined ? drawn : drawn.flatMap((fault) => onNodesWith(needs, fault, options))));
+    const random = streams.stream(`faults/${kind}`);
+    const frequency = exception?.frequency ?? definition.frequency ?? 'rarely';
+    if (!random.chance(KIND_PPM[frequency])) continue;
+    kinds.add(definition);
+    for (let left = random.int(1, MAX_FAULTS_OF_A_KIND[frequency]); left > 0; left -= 1)
+      faults.push(...drawFault(random, definition, drawInstant(random, calendar, MIN_LENGTH_MICROS), options));
   }
-  return faults.sort((left, right) => left.at - right.at);
+  const withoutRoles = { ...options, roles: [] };
+  const chained = drawChains(streams, faults, {
+    ...options,
+    latestMicros: options.endMicros - MIN_LENGTH_MICROS,
+    kinds,
+    draw: (random, definition, at) => drawFault(random, definition, at, withoutRoles),
+  });
+  return [...faults, ...chained].sort((left, right) => left.at - right.at);
+}
+
+/** Draws one fault, with the faults that it needs to have an effect. */
+function drawFault(
+  random: RandomStream,
+  definition: FaultDefinition,
+  at: Micros,
+  options: SwarmOptions,
+): readonly Fault[] {
+  const { kind, family, needs } = definition;
+  const { draw } = options.exceptions[kind as FaultKind] || {};
+  const cluster = NETWORK_FAMILIES.includes(family) ? { ...options, sparesClients: false } : options;
+  const until = Math.min(at + drawLength(random, options.decisiveMicros), options.endMicros);
+  const drawing = { random, cluster, at, until };
+  const faults = draw === undefined ? definition.draw(drawing) : draw(drawing, (other) => definition.draw(other));
+  return needs === undefined ? faults : faults.flatMap((fault) => onNodesWith(needs, fault, options));
 }
 
 /** Returns the fault without the nodes that lack the feature, or nothing if no node is left. */
 function onNodesWith(feature: NodeFeature, fault: Fault, cluster: SwarmCluster): Fault[] {
   const nodes = (fault as { nodes: readonly Target[] }).nodes.filter((node) => hasFeature(cluster, feature, node));
   return nodes.length === 0 ? [] : [{ ...fault, nodes } as Fault];
-}
-
-function drawKind(
-  random: RandomStream,
-  definition: FaultDefinition,
-  { frequency = definition.frequency ?? 'rarely', draw }: SwarmException = {},
-  cluster: SwarmOptions,
-  calendar: StormCalendar,
-): Fault[] {
-  if (!random.chance(KIND_PPM[frequency])) return [];
-  const targets = NETWORK_FAMILIES.includes(definition.family) ? { ...cluster, sparesClients: false } : cluster;
-  const count = random.int(1, MAX_FAULTS_OF_A_KIND[frequency]);
-  const faults: Fault[] = [];
-  for (let i = 0; i < count; i += 1) {
-    const at = drawInstant(random, calendar, MIN_LENGTH_MICROS);
-    const until = Math.min(at + drawLength(random, cluster.decisiveMicros), cluster.endMicros);
-    const drawing = { random, cluster: targets, at, until };
-    faults.push(...(draw === undefined ? definition.draw(drawing) : draw(drawing, (other) => definition.draw(other))));
-  }
-  return faults;
 }
 
 /** Half of the faults last about as long as a timeout of the protocol. The others last for milliseconds or seconds. */

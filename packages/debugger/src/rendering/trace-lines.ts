@@ -115,7 +115,7 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
     case 'replay':
       return [[link, type, 'duplicated; the copy arrives much later']];
     case 'hold':
-      return [[link, type, 'blocked: link is clogged']];
+      return [[link, type, 'blocked: the link is clogged, or the message is late']];
     case 'damage':
       return [[link, type, palette.bad('corrupted in flight:')], fields];
     case 'note':

@@ -1,13 +1,14 @@
 /** The cluster of the BarkFS scenarios: masters `m1…`, chunk servers `cs1…`, clients `c1…`, and all properties. */
 import { group, type NodeId, type ScenarioOptions } from '@barksim/authoring';
 import type { Groups } from '@barksim/authoring/nodes';
+import { raftEpoch } from '../raft/roles.ts';
 import { barkfsDeadlines } from './deadlines.ts';
 import { chunkServerNarrator } from './narrators/chunk-server-narrator.ts';
 import { masterNarrator } from './narrators/master-narrator.ts';
 import { fileClientNarrator } from './narrators/words.ts';
 import { makeBarkfsPrograms, type BarkfsPrograms } from './programs.ts';
 import { barkfsObserver } from './properties/barkfs-observer.ts';
-import { barkfsRoles } from './roles.ts';
+import { barkfsRoles, chunkServerEpoch } from './roles.ts';
 import { clusterOptions, masterOptions, type BarkfsSettings } from './settings.ts';
 
 const CORRECT_PROGRAMS = makeBarkfsPrograms();
@@ -38,9 +39,16 @@ export function barkfsNodes(settings: BarkfsSettings, programs: BarkfsPrograms =
       count: masterCount,
       options: masterOptions(settings, barkfs),
       clock,
+      epoch: raftEpoch,
       narrator: masterNarrator,
     }),
-    cs: group(programs.chunkServer, { count: chunkServerCount, options: barkfs, clock, narrator: chunkServerNarrator }),
+    cs: group(programs.chunkServer, {
+      count: chunkServerCount,
+      options: barkfs,
+      clock,
+      epoch: chunkServerEpoch,
+      narrator: chunkServerNarrator,
+    }),
     c: group(programs.fileClient, {
       count: workloads.length,
       options: (position: number) => ({ barkfs, workload: workloads[position] }),

@@ -14,6 +14,13 @@ export const barkfsRoles: Readonly<Record<string, Role<any, BarkfsSettings>>> = 
   leader: (_nodes, { view, settings }) => findLeadingMaster(view, clusterOptions(settings))?.node,
 };
 
+/** Late messages arrive once this has changed: the session, or the versions and number of the replicas. */
+export function chunkServerEpoch({ session, replicas }: ChunkServerState): number {
+  let epoch = session;
+  for (const { version } of replicas.values()) epoch += version;
+  return epoch;
+}
+
 interface LeaseHolder {
   readonly primary: NodeId;
   readonly secondary: NodeId | undefined;

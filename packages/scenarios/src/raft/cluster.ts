@@ -7,7 +7,7 @@ import { checkCounts } from '../count-limit.ts';
 import { raftDeadlines, stableFromMicros } from './deadlines.ts';
 import { keyValueClientNarrator, raftNarrator } from './narrator/raft-narrator.ts';
 import { RaftObserver } from './properties/raft-observer.ts';
-import { raftRoles } from './roles.ts';
+import { raftEpoch, raftRoles } from './roles.ts';
 import { RUN_MICROS, type RaftSettings } from './settings.ts';
 import { raftSimplifications } from './simplifications.ts';
 import { raftZoo } from './zoo/index.ts';
@@ -42,6 +42,7 @@ export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...s
       options: raft,
       clock,
       versions: { [NEXT_VERSION]: { withOptions: nextOptions(raft) } },
+      epoch: raftEpoch,
       narrator: raftNarrator,
       ...(capacity && { capacity }),
     }),

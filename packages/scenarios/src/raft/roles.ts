@@ -13,6 +13,11 @@ export const raftRoles: Readonly<Record<string, Role>> = {
   'worst-follower': ({ n }) => findHighest(votingFollowers(n), (state) => -lastLogIndex(state)),
 };
 
+/** Late messages arrive once this has changed. */
+export function raftEpoch({ role, currentTerm }: RaftState): string {
+  return `${role} ${currentTerm}`;
+}
+
 /** Returns the running leader with the latest term. */
 export function findLeader(servers: readonly Server[]): Server | undefined {
   const leaders = servers.filter(({ isUp, state }) => isUp && state.role === 'leader');

@@ -26,6 +26,7 @@ export { flapping } from './flapping.ts';
 export { grayFailure } from './gray-failure.ts';
 export { isolation } from './isolation.ts';
 export { kill } from './kill.ts';
+export { lateDelivery } from './late-delivery.ts';
 export { latentSector } from './latent-sector.ts';
 export { leapSecond } from './leap-second.ts';
 export { loss } from './loss.ts';

@@ -1,0 +1,63 @@
+/**
+ * Draws chains: another fault on a node that is recovering from one. Recovery code runs only for a moment, so faults at
+ * independent times rarely meet it (Gunawi et al., FATE and DESTINI, NSDI 2011).
+ *
+ * Each link of a chain is an ordinary fault, of a kind that the run has anyway. The shrinker treats it like any other.
+ */
+import type { Fault, FaultDefinition, Micros, NodeId, RandomStream, RandomStreams } from '@barksim/sim-core';
+import { FAULT_DEFINITIONS, findFaultDefinition, MILLISECOND, shuffled, targetsOf } from '@barksim/sim-core';
+
+export interface ChainOptions {
+  readonly nodeCount: number;
+  readonly decisiveMicros: readonly Micros[];
+  /** No fault starts after this time. */
+  readonly latestMicros: Micros;
+  /** The kinds that the run has. */
+  readonly kinds: ReadonlySet<FaultDefinition>;
+  /** Draws a fault as the scenario does, for nodes that it names by id. */
+  draw(random: RandomStream, definition: FaultDefinition, at: Micros): readonly Fault[];
+}
+
+/** Probability that a run has chains, in parts per million. */
+const CHAINS_PPM = 600_000;
+/** Probability that another fault follows one, in such a run. */
+const FOLLOWS_PPM = 400_000;
+/** Faults of these families can interrupt a recovery. */
+const FOLLOWERS = FAULT_DEFINITIONS.filter(({ family }) => ['processes', 'disks', 'partitions'].includes(family));
+
+/** Returns the faults that follow these, and those that follow them in turn. */
+export function drawChains(streams: RandomStreams, faults: readonly Fault[], options: ChainOptions): Fault[] {
+  if (!streams.stream('faults/chains').chance(CHAINS_PPM)) return [];
+  return faults
+    .filter((fault) => recoveringFrom(fault).length > 0)
+    .flatMap((fault) => drawChain(streams.stream(`faults/chains/${fault.kind}/${fault.at}`), fault, options));
+}
+
+function drawChain(random: RandomStream, first: Fault, options: ChainOptions): Fault[] {
+  const nodes = recoveringFrom(first);
+  if (nodes.length === 0 || !random.chance(FOLLOWS_PPM)) return [];
+  const endMicros = 'until' in first ? first.until! : first.at;
+  // The node is still booting, has its first messages in flight, or is catching up.
+  const at = endMicros + random.int(1, random.pick([2 * MILLISECOND, 30 * MILLISECOND, ...options.decisiveMicros]));
+  if (at > options.latestMicros) return [];
+  const next = drawFor(random, random.pick(nodes), at, options);
+  return next.length === 0 ? [] : [...next, ...drawChain(random, next[0]!, options)];
+}
+
+/** Returns the nodes that have to recover at the end of the fault. The node of a role is not known in advance. */
+function recoveringFrom(fault: Fault): NodeId[] {
+  const targets = fault.kind === 'isolation' ? fault.nodes : findFaultDefinition(fault.kind)!.impairs?.(fault);
+  return (targets ?? []).filter((target) => typeof target === 'number');
+}
+
+/** Draws faults until one names the node. A scenario that keeps a kind from some nodes therefore does so in chains too. */
+function drawFor(random: RandomStream, node: NodeId, at: Micros, options: ChainOptions): readonly Fault[] {
+  for (const definition of shuffled(random, FOLLOWERS)) {
+    if (!options.kinds.has(definition)) continue;
+    for (let attempt = 0; attempt < 2 * options.nodeCount; attempt += 1) {
+      const faults = options.draw(random, definition, at);
+      if (faults.length > 0 && targetsOf(faults[0]!).includes(node)) return faults;
+    }
+  }
+  return [];
+}
