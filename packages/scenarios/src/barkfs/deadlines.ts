@@ -72,7 +72,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Deadline[] {
       atMicros: quietFromMicros + lastOperationsBoundMicros,
       expected: 'every operation that started after the last fault has succeeded, or was refused because of its paths',
       check: (view) =>
-        findUnsuccessfulOperation(view, quietFromMicros, findUnavailableChunk(view, options) !== undefined),
+        findUnsuccessfulOperation(view, quietFromMicros, findUnavailableChunk(view, options) !== undefined, options),
     });
   }
   return deadlines;

@@ -1,13 +1,10 @@
 /** Operations that started after the last fault. They must succeed, or be refused because of their paths. */
-import type { FileOperation } from '@barksim/barkfs-nodes/barkfs';
-import { MILLISECOND, type Micros } from '@barksim/authoring';
+import type { BarkfsOptions, FileOperation } from '@barksim/barkfs-nodes/barkfs';
+import type { Micros } from '@barksim/authoring';
 import type { OperationRecord, WorldView } from '@barksim/authoring/observers';
 import { isNamespaceError } from './properties/namespace-model.ts';
 
 const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append', 'stat', 'snapshot', 'truncate'];
-
-/** The master only learns from a heartbeat that a disk has space again. */
-const FULL_DISK_MICROS = 300 * MILLISECOND;
 
 /**
  * Returns the first such operation that ended otherwise, or undefined. `lacksChunk`: data may be lost, so that reads and
@@ -17,9 +14,12 @@ export function findUnsuccessfulOperation(
   view: WorldView,
   sinceMicros: Micros,
   lacksChunk: boolean,
+  { serverTimeoutMicros, heartbeatMicros }: BarkfsOptions,
 ): string | undefined {
+  // A server reports its disk as full for a while, and the master learns of the end from a heartbeat.
+  const fullDiskMicros = serverTimeoutMicros + 3 * heartbeatMicros;
   const isUnsuccessful = ({ invokedAtMicros, outcome, operation, result }: OperationRecord): boolean =>
-    invokedAtMicros >= sinceMicros + (result === 'ENOSPC' ? FULL_DISK_MICROS : 0) &&
+    invokedAtMicros >= sinceMicros + (result === 'ENOSPC' ? fullDiskMicros : 0) &&
     (outcome === 'failed' || outcome === 'unknown') &&
     !isNamespaceError(result) &&
     !(lacksChunk && DATA_OPERATIONS.includes((operation as FileOperation).f));

@@ -1,4 +1,5 @@
 import { defineScenario, type Scenario } from '@barksim/authoring';
+import { PHASE_PPM, phaseMayLack } from '../swarm-phase.ts';
 import { barkfsCluster } from './cluster.ts';
 import { barkfsLiveness } from './liveness.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';
@@ -6,10 +7,8 @@ import { clusterOptions } from './settings.ts';
 import { barkfsSimplifications } from './simplifications.ts';
 import { barkfsBudget, drawFaults, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
 import { SWARM_RUN_MICROS, drawSettings } from './swarm/draw-settings.ts';
+import { LEASE_PRESSURE_PPM, withLeasePressure } from './swarm/lease-pressure.ts';
 import { barkfsZoo } from './zoo/index.ts';
-
-/** Probability that a run has a liveness phase, in parts per million. */
-const LIVENESS_PPM = 150_000;
 
 export const barkfsSwarm: Scenario = defineScenario({
   ...barkfsCluster,
@@ -69,11 +68,12 @@ export const barkfsSwarm: Scenario = defineScenario({
   draw(streams) {
     const settings = drawSettings(streams.stream('plan'));
     const nodeCount = settings.masterCount + settings.chunkServerCount + settings.workloads.length;
-    return { settings, faults: drawFaults(streams, clusterOptions(settings), nodeCount) };
+    const plan = { settings, faults: drawFaults(streams, clusterOptions(settings), nodeCount) };
+    const random = streams.stream('plan/lease-pressure');
+    return random.chance(LEASE_PRESSURE_PPM) ? withLeasePressure(random, plan) : plan;
   },
   budget: (settings) => barkfsBudget(clusterOptions(settings)),
-  liveness: (settings) => ({ ...barkfsLiveness(settings), ppm: LIVENESS_PPM }),
-  // Campaigns of a few seeds may have no liveness phase. Larger ones list it if they lack it.
-  disable: [`checks/run:${CORE_CONVERGES}`],
+  liveness: (settings) => ({ ...barkfsLiveness(settings), ppm: PHASE_PPM }),
+  disable: phaseMayLack(CORE_CONVERGES),
   simplifications: barkfsSimplifications,
 });

@@ -20,9 +20,6 @@ import type { RaftSettings } from './settings.ts';
 /** Allows for several split votes, which are likely when election timeouts are similar. */
 const BOUND_MICROS = 8 * SECOND;
 
-/** The rule that some seed has the phase. A campaign of a few seeds may have none, and a larger one lists that. */
-export const PHASE_RUNS = `checks/run:${CORE_CONVERGES}` as const;
-
 interface PhaseStart {
   readonly atMicros: number;
   readonly commitIndex: number;

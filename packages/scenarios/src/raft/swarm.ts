@@ -1,19 +1,18 @@
 /** Draws a whole run from the seed: cluster, network, disks, clocks, workload and faults. Made for large campaigns. */
 import { defineScenario, type Scenario } from '@barksim/authoring';
 import type { LivenessOptions, Plan, RandomStreams } from '@barksim/authoring/faults';
+import { PHASE_PPM, phaseMayLack } from '../swarm-phase.ts';
 import { drawBareMajority } from './bare-majority.ts';
 import { raftCluster } from './cluster.ts';
 import { withTrueDriftBound } from './drift-bound.ts';
 import { drawLeaseReads } from './lease-reads.ts';
-import { PHASE_RUNS, raftLiveness } from './liveness.ts';
+import { raftLiveness } from './liveness.ts';
+import { CORE_CONVERGES } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';
 import { drawFaults, raftBudget, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
 import { drawMembership } from './swarm/draw-membership.ts';
 import { drawSettings } from './swarm/draw-settings.ts';
 import { drawSituations } from './swarm/draw-situations.ts';
-
-/** Probability that a run has a liveness phase, in parts per million. */
-const LIVENESS_PPM = 150_000;
 
 /**
  * Probability that a run is drawn like one of another scenario. Stale reads and deadlocks of a bare majority need a
@@ -44,7 +43,7 @@ function withFocus(focus: NonNullable<SwarmSettings['focus']>, { settings, fault
 /** The core of a liveness phase is a majority of all servers, which may not be a quorum after a membership change. */
 function liveness(settings: SwarmSettings): LivenessOptions<RaftSettings> {
   const mayHavePhase = settings.focus === undefined && settings.operators.length === 0;
-  return { ...raftLiveness(settings), ppm: mayHavePhase ? LIVENESS_PPM : 0 };
+  return { ...raftLiveness(settings), ppm: mayHavePhase ? PHASE_PPM : 0 };
 }
 
 export const raftSwarm: Scenario = defineScenario({
@@ -106,5 +105,5 @@ export const raftSwarm: Scenario = defineScenario({
   draw,
   budget: raftBudget,
   liveness,
-  disable: [PHASE_RUNS],
+  disable: phaseMayLack(CORE_CONVERGES),
 });

@@ -1,0 +1,81 @@
+/**
+ * Runs in which leases change hands. In other runs, most leases end because a file is truncated, copied or deleted, and
+ * the next lease of a chunk usually goes to the same primary.
+ */
+import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
+import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
+import { findFaultDefinition, type Plan } from '@barksim/authoring/faults';
+import { clusterOptions, type BarkfsSettings } from '../settings.ts';
+import type { RandomWorkload } from '../workload/workload.ts';
+import { QUIET_FROM_MICROS } from './draw-settings.ts';
+
+/** Probability of such a run, in parts per million. */
+export const LEASE_PRESSURE_PPM = 200_000;
+
+/** Probability that such a run keeps a fault that is not of links or clocks. */
+const KEPT_PPM = 150_000;
+
+const BUSY_FILES: Partial<RandomWorkload> = {
+  weights: { create: 3, write: 12, append: 3, read: 5, stat: 1 },
+  writtenPaths: ['/data-a'],
+  appendedPaths: ['/log-a'],
+  writeSpanChunks: 3,
+  concurrency: 3,
+  pauseMaxMicros: 100 * MILLISECOND,
+};
+
+/** Clients ask for another primary before the master declares the old one dead, which would fence its chunks. */
+const TIMEOUTS: Partial<BarkfsOptions> = {
+  mutationTimeoutMicros: 100 * MILLISECOND,
+  requestTimeoutMicros: 150 * MILLISECOND,
+  roundTimeoutMicros: 150 * MILLISECOND,
+  serverTimeoutMicros: 1_500 * MILLISECOND,
+};
+
+/** Changes a drawn plan. Drops most of its outages and faults of disks, during which there would be no leases. */
+export function withLeasePressure(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
+  const settings = withBusyLeases(random, plan.settings);
+  const kept = plan.faults.filter(
+    ({ kind }) => ['links', 'clocks'].includes(findFaultDefinition(kind)!.family) || random.chance(KEPT_PPM),
+  );
+  const faults = [...kept, ...drawPrimaryFaults(random, clusterOptions(settings))];
+  return { settings, faults: faults.sort((left, right) => left.at - right.at) };
+}
+
+/** Clients keep writing to the same files. Leases are short, and a chunk has enough replicas without its primary. */
+function withBusyLeases(random: RandomStream, settings: BarkfsSettings): BarkfsSettings {
+  const leaseMicros = random.pick([300, 500]) * MILLISECOND;
+  return {
+    ...settings,
+    options: { ...settings.options, ...TIMEOUTS, replicationGoal: 3, leaseMicros },
+    workloads: settings.workloads.map((workload) =>
+      workload.kind === 'random' ? { ...workload, ...BUSY_FILES } : workload,
+    ),
+  };
+}
+
+/** Takes one primary after the other away, for longer than its lease lasts. */
+function drawPrimaryFaults(random: RandomStream, options: BarkfsOptions): Fault[] {
+  const faults: Fault[] = [];
+  for (let at = random.int(SECOND / 2, SECOND); at < QUIET_FROM_MICROS - SECOND;) {
+    const until = Math.min(at + options.leaseMicros + random.int(400, 800) * MILLISECOND, QUIET_FROM_MICROS);
+    faults.push(drawPrimaryFault(random, options, { at, until }));
+    at = until + random.int(0, 150 * MILLISECOND);
+  }
+  return faults;
+}
+
+function drawPrimaryFault(
+  random: RandomStream,
+  { masters }: BarkfsOptions,
+  window: { readonly at: Micros; readonly until: Micros },
+): Fault {
+  return random.pick<Fault>([
+    // Clients and secondaries still reach the primary.
+    { kind: 'partition', groups: [['primary'], masters], ...window },
+    // The master extends the lease, but the primary does not learn it.
+    { kind: 'one-way-partition', from: masters, to: ['primary'], ...window },
+    { kind: 'pause', nodes: ['primary'], ...window },
+    { kind: 'kill', nodes: ['primary'], ...window },
+  ]);
+}
