@@ -180,7 +180,7 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
       return [builtinName(name) ?? name, withoutGuards(() => fs.realpathSync(substitute))];
     }),
   );
-  const packageDirectory = withoutGuards(() => packageDirectoryOf(absolute));
+  const packageDirectory = withoutGuards(() => workingPackageOf(absolute, base));
   const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
   const sidecars = findSidecars(options.sidecars ?? []);
   return (group, cluster, rules) => {
@@ -255,6 +255,12 @@ function findPackage(file: string): string | undefined {
   for (let directory = path.dirname(file); directory !== path.dirname(directory); directory = path.dirname(directory))
     if (fs.existsSync(path.join(directory, 'package.json'))) return directory;
   return undefined;
+}
+
+/** Returns the package that a program sees as its working directory. An installed command runs in the user's, as with `npx`. */
+function workingPackageOf(file: string, base: string): string {
+  const isUsers = (directory: string): boolean => !directory.split(path.sep).includes('node_modules');
+  return [packageDirectoryOf(file), base].find(isUsers) ?? process.cwd();
 }
 
 /** Returns the nearest directory with a `package.json`, or the directory of the file. */

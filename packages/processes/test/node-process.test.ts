@@ -2,21 +2,42 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import vm from 'node:vm';
+import { defineScenario } from '@barksim/authoring';
+import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { afterAll, expect, it } from 'vitest';
-import { nodeProcess } from '../src/index.ts';
+import { nodeProcess, type NodeProcess } from '../src/index.ts';
 
 const project = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-project-'));
 afterAll(() => fs.rmSync(project, { recursive: true }));
 
+function write(name: string, text: string): void {
+  fs.mkdirSync(path.dirname(path.join(project, name)), { recursive: true });
+  fs.writeFileSync(path.join(project, name), text);
+}
+
+write('package.json', '{}');
+
+/** Calls `nodeProcess` from a file of the project. */
+const scenario = new vm.Script('(nodeProcess, file) => nodeProcess(file)', {
+  filename: path.join(project, 'sim/shop.sim.js'),
+}).runInThisContext() as (callee: typeof nodeProcess, file: string) => NodeProcess;
+
 it('finds program files from the package of the scenario, in any working directory', () => {
-  fs.writeFileSync(path.join(project, 'package.json'), '{}');
-  fs.mkdirSync(path.join(project, 'src'));
-  fs.writeFileSync(path.join(project, 'src/server.js'), '');
-  const scenario = new vm.Script('(nodeProcess, file) => nodeProcess(file)', {
-    filename: path.join(project, 'sim/shop.sim.js'),
-  }).runInThisContext() as (callee: typeof nodeProcess, file: string) => unknown;
+  write('src/server.js', '');
   expect(() => scenario(nodeProcess, './src/server.js')).not.toThrow();
   expect(() => scenario(nodeProcess, './src/sever.js')).toThrow(
     `unknown program file ./src/sever.js: expected a path relative to ${project}`,
   );
+});
+
+it('runs the command of an installed package in the project, as npx does', async () => {
+  write('word.txt', 'from the project');
+  write('node_modules/tool/package.json', '{}');
+  write(
+    'node_modules/tool/cli.js',
+    `require('barksim/inside').sometimes(require('fs').readFileSync('word.txt', 'utf8'))`,
+  );
+  const tool = defineScenario({ name: 'tool', nodes: { tool: scenario(nodeProcess, 'node_modules/tool/cli.js') } });
+  const { coverage } = await callFromEventLoop(() => runSeed(tool, '1'));
+  expect(coverage).toHaveProperty('from the project');
 });
