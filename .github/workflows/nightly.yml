@@ -1,5 +1,5 @@
 # Runs what takes too long for a pull request: the tests at their full size, the built-in swarms with seeds that no
-# earlier night has used, the search for known bugs, and the tests of Node.js itself.
+# earlier night has used, the search for known bugs, published applications, and the tests of Node.js itself.
 name: Nightly
 
 on:
@@ -120,6 +120,16 @@ jobs:
         with:
           node-version: 24
       - run: npm run -s try-as-user -- --tools all
+
+  applications:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm run -s test:applications
 
   zoo:
     runs-on: ubuntu-latest

@@ -29,6 +29,7 @@ export const TASKS = {
   build: () => inSetup('all', async () => 0),
   test: (args) => inSetup('all', () => test(args, {})),
   'test:long': (args) => inSetup('all', () => test(args, { BARKSIM_LONG_TESTS: '1' })),
+  'test:applications': (args) => script('barksim', 'scripts/test-applications.mjs', args),
   lint: () => inSetup('all', lint),
   format: () => inSetup('all', () => tool('oxfmt')),
   typecheck: () => inSetup('all', typecheck),

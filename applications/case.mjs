@@ -1,0 +1,57 @@
+// @ts-check
+/** A case is a service on the host `app`, and a client that asks it once a second. The right answer contains "fine". */
+
+/** The port of the service. */
+export const PORT = '47310';
+
+/**
+ * A file, relative to the folder of the case, with options of `nodeProcess`.
+ *
+ * @typedef {object} Program
+ * @property {string} file
+ * @property {readonly string[]} [args]
+ * @property {readonly string[]} [nodeOptions]
+ * @property {readonly string[]} [visibleFiles]
+ * @property {Readonly<Record<string, string>>} [env]
+ */
+
+/**
+ * A true defect of a case, which faults may reveal. Any other violation is a false alarm.
+ *
+ * @typedef {object} Defect
+ * @property {RegExp} violation matches `PROPERTY: SEEN`
+ * @property {string} description for the page of results
+ */
+
+/**
+ * @typedef {object} Case
+ * @property {string} name also its folder in `programs/`, if it has files
+ * @property {readonly string[]} [packages] for the page of results
+ * @property {string} [shows] for the page of results
+ * @property {Program} [app] the service. Default: `app.js`
+ * @property {string} [sidecar] a second program on the host of the service
+ * @property {Readonly<Record<string, string>>} [otherHosts] program files by host name
+ * @property {Readonly<Record<string, string>>} [env] for all programs
+ * @property {readonly object[]} [requests] of `shared/http-client.mjs`. Default: `GET /`
+ * @property {string} [client] a program in place of that client
+ * @property {readonly [string, ...string[]]} [build] a command that runs once in the folder
+ * @property {readonly string[]} [controlArgs] the arguments of `node` in the control, if Node.js cannot run `app`
+ * @property {readonly Defect[]} [defects]
+ * @property {string} [waitsFor] what barksim lacks. The case is listed, and does not run
+ */
+
+/**
+ * Returns the programs of a case by host name.
+ *
+ * @param {Case} each
+ * @returns {Record<string, Program[]>}
+ */
+export function hostsOf({ app = { file: 'app.js' }, sidecar, otherHosts = {}, client, requests = [{}], ...each }) {
+  const env = { PORT, ...each.env };
+  const clientEnv = { ...env, REQUESTS: JSON.stringify(requests) };
+  return {
+    ...Object.fromEntries(Object.entries(otherHosts).map(([host, file]) => [host, [{ file, env }]])),
+    app: [{ ...app, env }, ...(sidecar === undefined ? [] : [{ file: sidecar, env }])],
+    client: [{ file: client ?? '../../shared/http-client.mjs', env: clientEnv }],
+  };
+}

@@ -1,0 +1,4 @@
+import 'dotenv/config';
+import { serve } from '../../shared/serve.mjs';
+
+serve(() => process.env.WORD);

@@ -1,0 +1,10 @@
+import { DatabaseSync } from 'node:sqlite';
+import { serve } from '../../shared/serve.mjs';
+
+const database = new DatabaseSync('data.db');
+database.exec('create table if not exists words (word)');
+
+serve(() => {
+  database.prepare('insert into words values (?)').run('fine');
+  return database.prepare('select word from words').get().word;
+});

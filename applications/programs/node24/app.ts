@@ -1,0 +1,6 @@
+import { serve } from '../../shared/serve.mjs';
+
+if (import.meta.main) {
+  process.loadEnvFile();
+  serve(() => process.env.WORD);
+}

@@ -1,0 +1,11 @@
+import { DatabaseSync } from 'node:sqlite';
+import { serve } from '../../shared/serve.mjs';
+
+const database = new DatabaseSync('data.db');
+database.exec(`create table if not exists tickets (
+  id integer primary key,
+  code default (hex(random())),
+  created default current_timestamp
+)`);
+
+serve(() => JSON.stringify(database.prepare('insert into tickets default values returning *').get()));

@@ -1,0 +1,9 @@
+storage: ./storage
+auth:
+  htpasswd:
+    file: ./htpasswd
+packages:
+  '**':
+    access: $all
+    publish: $all
+log: { type: stdout, format: pretty, level: http }

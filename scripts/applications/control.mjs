@@ -1,0 +1,79 @@
+// @ts-check
+/** The control of a case: its programs run as real processes, and the client must get the right answer. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import { hostsOf } from '../../applications/case.mjs';
+import { WORK } from './folders.mjs';
+
+/** @import { ChildProcess } from 'node:child_process' */
+/** @import { Case, Program } from '../../applications/case.mjs' */
+
+const TIMEOUT_MILLIS = 60_000;
+const SHOWN_CHARACTERS = 1_500;
+
+/**
+ * @param {Program} program
+ * @param {string} cwd
+ * @param {readonly string[] | undefined} nodeArgs in place of the file
+ */
+function start({ file, args = [], nodeOptions = [], env }, cwd, nodeArgs = [...nodeOptions, file]) {
+  const variables = {
+    PATH: process.env['PATH'],
+    HOME: cwd,
+    NODE_ENV: 'production',
+    NODE_OPTIONS: `--require ${JSON.stringify(path.join(WORK, 'shared', 'loopback.cjs'))}`,
+    NODE_TLS_REJECT_UNAUTHORIZED: '0',
+    PATIENCE_MILLIS: '20000',
+    ...env,
+  };
+  // In a process group of its own, which `stop` ends with all children.
+  return spawn(process.execPath, [...nodeArgs, ...args], { cwd, env: variables, detached: true });
+}
+
+/** @param {ChildProcess} child */
+async function stop(child) {
+  if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
+  process.kill(-child.pid, 'SIGKILL');
+  await once(child, 'close');
+}
+
+/**
+ * Returns why the control has failed, or undefined. It runs in a copy of the folder, because programs write files.
+ *
+ * @param {Case} each
+ * @param {string} folder
+ * @returns {Promise<string | undefined>}
+ */
+export async function runControl(each, folder) {
+  const cwd = path.join(WORK, 'controls', each.name);
+  fs.rmSync(cwd, { recursive: true, force: true });
+  fs.cpSync(folder, cwd, { recursive: true, verbatimSymlinks: true });
+  const children = Object.entries(hostsOf(each)).flatMap(([host, programs]) =>
+    programs.map((program) => start(program, cwd, host === 'app' ? each.controlArgs : undefined)),
+  );
+  // The terminal does not send its signal to other process groups.
+  const interrupt = () => void Promise.all(children.map(stop)).then(() => process.exit(130));
+  process.on('SIGINT', interrupt).on('SIGTERM', interrupt);
+  let output = '';
+  /** @type {string | undefined} */
+  const problem = await new Promise((resolve) => {
+    setTimeout(resolve, TIMEOUT_MILLIS, `no right answer in ${TIMEOUT_MILLIS / 1_000} s`).unref();
+    /** @param {Buffer} chunk */
+    const read = (chunk) => {
+      output += chunk.toString();
+      if (output.includes('right answer: ')) resolve(undefined);
+    };
+    for (const child of children) {
+      child.stdout.on('data', read);
+      child.stderr.on('data', read);
+      child.on('close', (code) => resolve(`${child.spawnargs.slice(1).join(' ')} ended with status ${code}`));
+    }
+  });
+  await Promise.all(children.map(stop));
+  process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
+  fs.rmSync(cwd, { recursive: true });
+  if (problem === undefined) return undefined;
+  return `${problem}\n${[...new Set(output.split('\n'))].join('\n').slice(-SHOWN_CHARACTERS)}`;
+}

@@ -1,0 +1,63 @@
+// @ts-check
+/** Runs one case: first its control, then its simulation. */
+import { runBounded } from '../node-versions/node-binary.mjs';
+import { runControl } from './control.mjs';
+import { prepareCase } from './folders.mjs';
+
+/** @import { Case } from '../../applications/case.mjs' */
+
+const TIMEOUT_MILLIS_PER_SEED = 30_000;
+/** The runs that `measure.mjs` adds to the seeds. */
+const OTHER_RUNS = 8;
+
+/**
+ * @typedef {object} Figures
+ * @property {number} seeds that ran with faults
+ * @property {number} answeredSeeds in which the client got the right answer
+ * @property {number} defectSeeds that revealed a true defect
+ * @property {number} firstMillis processor time of the first run, which compiles the modules
+ * @property {number} medianMillis processor time of a seed
+ * @property {number} peakMegabytes resident memory
+ * @property {number} growthKilobytes of the heap, for each seed
+ */
+
+/**
+ * @typedef {object} Result
+ * @property {string[]} problems none if the case passes. The first line of each is a summary
+ * @property {Figures} [figures] unless the client never got the right answer
+ */
+
+/**
+ * @param {Case} each
+ * @param {number} seeds
+ * @returns {Promise<Result>}
+ */
+export async function runCase(each, seeds) {
+  const folder = await prepareCase(each);
+  const failure = await runControl(each, folder);
+  return failure === undefined ? simulate(each, folder, seeds) : { problems: [`the control fails: ${failure}`] };
+}
+
+/**
+ * @param {Case} each
+ * @param {string} cwd
+ * @param {number} seeds
+ * @returns {Promise<Result>}
+ */
+async function simulate({ defects = [] }, cwd, seeds) {
+  const timeout = (seeds + OTHER_RUNS) * TIMEOUT_MILLIS_PER_SEED;
+  const ran = await runBounded(process.execPath, ['--expose-gc', 'measure.mjs', String(seeds)], { cwd, timeout });
+  if (ran.problem !== undefined) return { problems: [`the simulation fails: ${ran.problem}`] };
+  const { problem, mismatches, violations, ...figures } = JSON.parse(ran.output);
+  if (problem !== undefined) return { problems: [problem] };
+  const falseAlarms = /** @type {{ seed: string, text: string }[]} */ (violations).filter(
+    ({ text }) => !defects.some(({ violation }) => violation.test(text)),
+  );
+  return {
+    problems: [
+      ...(mismatches.length > 0 ? [`two runs differ for the seeds ${mismatches.join(', ')}`] : []),
+      ...falseAlarms.map(({ seed, text }) => `seed ${seed} violates ${text}`),
+    ],
+    figures: { seeds, defectSeeds: violations.length - falseAlarms.length, ...figures },
+  };
+}

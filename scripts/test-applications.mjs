@@ -1,0 +1,85 @@
+// @ts-check
+/**
+ * `npm run test:applications`: runs the cases in `applications/` against the packed barksim. Its README has the options.
+ * The exit status is 1 if a case fails, 2 for bad input, and 3 if the setup fails.
+ */
+import path from 'node:path';
+import { parseArgs } from 'node:util';
+import { installBarksim, installPackages, prepareSharedFolder, WORK } from './applications/folders.mjs';
+import { CASES, writeResults } from './applications/results.mjs';
+import { runCase } from './applications/run-case.mjs';
+import { runChild } from './bootstrap/child.mjs';
+import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
+import { nodeBinary } from './node-versions/node-binary.mjs';
+import { packPackages } from './packages/pack-packages.mjs';
+
+/** @import { Result } from './applications/run-case.mjs' */
+
+const NODE_MAJOR = 24;
+const USAGE = 'Usage: npm run test:applications -- [CASE ...] [--seeds N] [--tarball FILE] [--write]';
+
+function readArguments() {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: { seeds: { type: 'string', default: '40' }, tarball: { type: 'string' }, write: { type: 'boolean' } },
+  });
+  if (!/^[1-9]\d*$/.test(values.seeds))
+    throw new Error(`Invalid --seeds ${values.seeds}: expected a positive integer.`);
+  const names = CASES.map(({ name }) => name);
+  const unknown = positionals.find((name) => !names.includes(name));
+  if (unknown !== undefined) throw new Error(`Unknown case "${unknown}": expected one of ${names.join(', ')}.`);
+  const cases = CASES.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
+  return { ...values, cases, seeds: Number(values.seeds) };
+}
+
+/** Runs this script again on the right Node.js. The commands that it starts then find that one first. */
+async function restartOn(/** @type {string} */ node) {
+  const env = { ...process.env, PATH: [path.dirname(node), process.env['PATH']].join(path.delimiter) };
+  const { status } = await runChild(node, process.argv.slice(1), { cwd: process.cwd(), env, output: 'inherit' });
+  return status;
+}
+
+/** @param {Result} result */
+function formatResult({ problems, figures }) {
+  const cost =
+    figures &&
+    `${figures.answeredSeeds} of ${figures.seeds} seeds answered, ${figures.defectSeeds} with a true defect, ` +
+      `${figures.medianMillis} ms and ${figures.growthKilobytes} kB a seed`;
+  const verdict = [problems.length === 0 ? 'passes' : 'FAILS', cost].filter(Boolean).join(': ');
+  return [verdict, ...problems].join('\n').replaceAll('\n', '\n    ');
+}
+
+/** @param {ReturnType<typeof readArguments>} options */
+async function testApplications({ cases, seeds, tarball, write }) {
+  const node = await nodeBinary(WORKSPACE_ROOT, NODE_MAJOR);
+  if (node.file === undefined) throw new Error(node.problem);
+  if (node.file !== process.execPath) return restartOn(node.file);
+  await installPackages();
+  await prepareSharedFolder();
+  const [packed = ''] = tarball === undefined ? await packPackages(['barksim'], WORK) : [tarball];
+  await installBarksim(path.resolve(process.env['INIT_CWD'] ?? '.', packed));
+  const failed = [];
+  for (const [at, each] of cases.entries()) {
+    process.stdout.write(`[${at + 1}/${cases.length}] ${each.name} `);
+    if (each.waitsFor !== undefined) {
+      console.log(`waits for ${each.waitsFor}`);
+      continue;
+    }
+    const result = await runCase(each, seeds);
+    console.log(formatResult(result));
+    if (result.problems.length > 0) failed.push(each.name);
+    if (write === true) writeResults({ [each.name]: result });
+  }
+  console.log(failed.length === 0 ? 'No case fails.' : `These cases fail: ${failed.join(' ')}`);
+  return failed.length === 0 ? 0 : 1;
+}
+
+let options;
+try {
+  options = readArguments();
+  process.exitCode = await testApplications(options);
+} catch (error) {
+  const { message } = /** @type {Error} */ (error);
+  console.error(options === undefined ? `${message}\n${USAGE}` : message);
+  process.exitCode = options === undefined ? 2 : 3;
+}

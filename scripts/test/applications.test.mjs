@@ -1,0 +1,25 @@
+/** Checks the records of `npm run test:applications`. The cases themselves need an install of their own. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { APPLICATIONS } from '../applications/folders.mjs';
+import { CASES, formatPage, PAGE_FILE, readResults } from '../applications/results.mjs';
+
+/** @type {(name: string) => any} */
+const readJson = (name) => JSON.parse(fs.readFileSync(path.join(APPLICATIONS, name), 'utf8'));
+
+it('the page of applications shows the recorded results', async () => {
+  await expect(formatPage(readResults())).toMatchFileSnapshot(PAGE_FILE);
+});
+
+it('each folder of programs belongs to a case', () => {
+  const folders = fs.readdirSync(path.join(APPLICATIONS, 'programs'));
+  expect(CASES.map(({ name }) => name)).toEqual(expect.arrayContaining(folders));
+});
+
+it('the page names the versions that the lock file installs', () => {
+  const { dependencies } = readJson('package.json');
+  const { packages } = readJson('package-lock.json');
+  for (const name of CASES.flatMap((each) => each.packages ?? []))
+    expect({ [name]: dependencies[name] }).toEqual({ [name]: packages[`node_modules/${name}`].version });
+});
