@@ -19,6 +19,8 @@ export {
   type MasterProgram,
   type MetadataMachine,
 } from './master/master-program.ts';
+export type * from './master/reports.ts';
+export { formatRestoredMaster } from './master/restore.ts';
 export type * from './chunk-server/chunk-server-state.ts';
 export * from './chunk-server/chunk-server-rules.ts';
 export * from './chunk-server/replica-log.ts';

@@ -30,12 +30,24 @@ export interface HeldLeaseReport extends ChunkVersion {
   readonly secondaries: readonly NodeId[];
 }
 
+export type ReportSubject = 'damaged-files' | 'deleted-files' | 'backup';
+
 /** Client to master. `request` is the number of the call, in all requests and replies. */
 export type MasterRequest =
   /** Opens a session. Changes need one (docs/reference/barkfs.md, Retries). */
   | { readonly type: 'open-session'; readonly request: number }
   | (OnceHeader & { readonly type: 'change-namespace'; readonly change: NamespaceRequest })
   | (OnceHeader & { readonly type: 'drain'; readonly server: NodeId; readonly isDraining: boolean })
+  | (OnceHeader & { readonly type: 'purge-orphans' })
+  | { readonly type: 'replace-master'; readonly request: number; readonly leaving: NodeId; readonly joining: NodeId }
+  /** Asks for the next piece of the report `id`, or for a new report if `id` is empty. */
+  | {
+      readonly type: 'ask-report';
+      readonly request: number;
+      readonly subject: ReportSubject;
+      readonly id: string;
+      readonly offset: number;
+    }
   | {
       readonly type: 'query-namespace';
       readonly request: number;
@@ -93,6 +105,17 @@ export type MasterReply =
   | { readonly type: 'namespace-result'; readonly request: number; readonly result: NamespaceResult }
   /** `replicasLeft`: current replicas on the server, or null if it is not registered. */
   | { readonly type: 'drain-result'; readonly request: number; readonly replicasLeft: number | null }
+  /** Reply to `replace-master` and `purge-orphans`. */
+  | { readonly type: 'operator-result'; readonly request: number; readonly isRefused: boolean }
+  /** The texts of all pieces are the report, as JSON. */
+  | {
+      readonly type: 'report-piece';
+      readonly request: number;
+      readonly id: string;
+      readonly offset: number;
+      readonly text: string;
+      readonly isLast: boolean;
+    }
   /** `following`: locations of the next chunks, which save the client further requests (GFS §2.4). */
   | (ChunkLocation & {
       readonly type: 'chunk-found';
@@ -135,6 +158,8 @@ export interface MutationData {
 
 /** Client to chunk server. `version` is the version in the client's cached location. */
 export type ChunkRequest =
+  /** Starts to verify all replicas, or asks for the progress. */
+  | { readonly type: 'verify'; readonly request: number; readonly isStart: boolean }
   /** A piece of pushed data. Each server forwards it to the first one in `chain`. The last one replies to the client. */
   | (PushId & {
       readonly type: 'push-data';
@@ -177,6 +202,12 @@ export type ReadRefusal = 'missing' | 'stale' | 'corrupt' | 'unsettled';
 /** Chunk server to client. */
 export type ChunkReply =
   | Overloaded
+  | {
+      readonly type: 'verify-result';
+      readonly request: number;
+      readonly replicasLeft: number;
+      readonly corruptReplicas: number;
+    }
   | { readonly type: 'data-pushed'; readonly request: number }
   | {
       readonly type: 'read-reply';
@@ -391,4 +422,11 @@ export const BARKFS_MESSAGE_TYPES: readonly BarkfsMessage['type'][] = [
   'drain-result',
   'push-data',
   'data-pushed',
+  'purge-orphans',
+  'replace-master',
+  'operator-result',
+  'ask-report',
+  'report-piece',
+  'verify',
+  'verify-result',
 ];

@@ -78,6 +78,12 @@ export interface BarkfsOptions {
   readonly narrate: boolean;
 }
 
+/** Tells a chunk server or a gateway on a real host that nodes were added or removed. */
+export interface TopologyChange {
+  readonly type: 'topology-changed';
+  readonly topology: Pick<BarkfsOptions, 'masters' | 'chunkServers' | 'racks'>;
+}
+
 export interface DirectoryPolicy {
   readonly directory: string;
   /** Applies to the chunks that are created there. */

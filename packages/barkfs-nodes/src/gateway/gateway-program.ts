@@ -4,16 +4,17 @@ import type { Host, NodeProgram } from '@barksim/authoring/nodes';
 import type {
   BarkfsMessage,
   BarkfsOptions,
+  ClientOperation,
   EndedOperation,
   FileClientState,
   FileClientTimer,
-  FileOperation,
+  TopologyChange,
 } from '../barkfs/index.ts';
 import { BARKFS_MESSAGE_TYPES, FILE_CLIENT_TIMER_TYPES, makeFileClient } from '../barkfs/index.ts';
 
 export interface GatewayInput {
   readonly type: 'start-operation';
-  readonly operation: FileOperation;
+  readonly operation: ClientOperation;
 }
 
 export interface GatewayState {
@@ -22,17 +23,20 @@ export interface GatewayState {
   recorded: Map<number, OperationId>;
 }
 
+type GatewayTimer = FileClientTimer | GatewayInput | TopologyChange;
+
 const library = makeFileClient();
 
-export const gatewayProgram: NodeProgram<GatewayState, BarkfsMessage, FileClientTimer | GatewayInput, BarkfsOptions> = {
+export const gatewayProgram: NodeProgram<GatewayState, BarkfsMessage, GatewayTimer, BarkfsOptions> = {
   kind: 'gateway',
   messageTypes: BARKFS_MESSAGE_TYPES,
-  timerTypes: ['start-operation', ...FILE_CLIENT_TIMER_TYPES],
+  timerTypes: ['start-operation', ...FILE_CLIENT_TIMER_TYPES, 'topology-changed'],
   start: (host, options) => ({ files: library.createState(options, host), recorded: new Map() }),
   onMessage(state, message, from, host) {
     report(state, library.onMessage(state.files, message, from, host), host);
   },
   onTimer(state, timer, host) {
+    if (timer.type === 'topology-changed') return library.setTopology(state.files, timer.topology);
     if (timer.type !== 'start-operation') return report(state, library.onTimer(state.files, timer, host), host);
     const id = host.history.invoke(timer.operation);
     state.recorded.set(library.start(state.files, timer.operation, host), id);

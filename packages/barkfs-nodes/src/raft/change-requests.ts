@@ -4,10 +4,12 @@
  */
 import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
+import type { ChangeStep } from './membership/change.ts';
 import type { Configuration } from './membership/configuration.ts';
 import { onConfigurationAppended } from './membership/in-force.ts';
 import type { ChangeRequest, LogEntry } from './messages.ts';
 import { CONFIGURATION, NOBODY } from './messages.ts';
+import { nextStep } from './operator/next-step.ts';
 import { appendOwn, broadcastEntries } from './replication.ts';
 import { becomeFollower } from './roles.ts';
 import { votersAddedBy } from './rules/membership.ts';
@@ -34,6 +36,21 @@ export function onChangeRequest(
   const { configuration, refusal } = core.rules.nextConfiguration(state.configuration, request);
   if (configuration === null) reply(state, operator, request.sequence, 'refused', refusal, host);
   else appendConfiguration(core, state, configuration, operator, request.sequence, host);
+}
+
+/**
+ * Takes the next step toward `aims` for the leader's own program, if the leader can at the moment. All voters change in
+ * one joint configuration. Returns whether a committed configuration has reached the aims.
+ */
+export function approachAims(core: RaftCore, state: RaftState, aims: readonly ChangeStep[], host: RaftHost): boolean {
+  const next = nextStep(state.configuration, aims, true);
+  if (typeof next === 'string') return next === 'done' && !core.rules.isChangeInProgress(state);
+  const basis = state.configurationIndex;
+  const request: ChangeRequest = { type: 'change-request', sequence: 0, basis, autoLeave: true, ...next };
+  if (reasonToRefuse(core, state, request) !== '') return false;
+  const { configuration } = core.rules.nextConfiguration(state.configuration, request);
+  if (configuration !== null) appendConfiguration(core, state, configuration, NOBODY, 0, host);
+  return false;
 }
 
 /** Returns an empty string if the change may start. */

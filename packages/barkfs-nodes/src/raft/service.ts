@@ -4,8 +4,11 @@
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Host, Typed } from '@barksim/authoring/nodes';
+import { approachAims } from './change-requests.ts';
 import type { RaftCore } from './core.ts';
 import { lastLogIndex } from './log.ts';
+import type { ChangeStep } from './membership/change.ts';
+import type { Configuration } from './membership/configuration.ts';
 import { SERVICE } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import { admitRead } from './read-rounds.ts';
@@ -89,6 +92,11 @@ export class LeaderHost<Command = unknown, Message extends Typed = Typed, Timer 
     return this.#host.probe;
   }
 
+  /** The configuration in force. It may not be committed yet. */
+  get configuration(): Configuration {
+    return this.#state.configuration;
+  }
+
   send(to: NodeId, message: Message): void {
     this.#host.send(to, message);
   }
@@ -112,6 +120,11 @@ export class LeaderHost<Command = unknown, Message extends Typed = Typed, Timer 
     appendOwn(core, state, entry, host);
     broadcastEntries(core, state, host);
     return true;
+  }
+
+  /** Takes one step of a membership change. Call it until it returns true: the change is then committed. */
+  changeMembers(aims: readonly ChangeStep[]): boolean {
+    return approachAims(this.#core, this.#state, aims, this.#host as unknown as RaftHost);
   }
 }
 

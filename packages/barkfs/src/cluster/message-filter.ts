@@ -8,7 +8,7 @@ import type { RaftMessage } from 'barksim/raft';
 import type { BarkfsCluster, Role } from './cluster-folder.ts';
 
 interface Bounds {
-  readonly nodeCount: number;
+  readonly nodes: BarkfsCluster['nodes'];
   readonly chunkBytes: number;
 }
 
@@ -21,7 +21,8 @@ const integer: Check = (value) => Number.isSafeInteger(value);
 const natural: Check = (value) => Number.isSafeInteger(value) && value >= 0;
 const flag: Check = (value) => typeof value === 'boolean';
 const text: Check = (value) => typeof value === 'string';
-const node: Check = (value, bounds) => natural(value, bounds) && value < bounds.nodeCount;
+const node: Check = (value, bounds) => natural(value, bounds) && value < bounds.nodes.length;
+const master: Check = (value, bounds) => node(value, bounds) && bounds.nodes[value]!.role === 'master';
 const nodeOrNone: Check = (value, bounds) => value === -1 || node(value, bounds);
 const inChunk: Check = (value, bounds) => natural(value, bounds) && value <= bounds.chunkBytes;
 const payload: Check = (value, bounds) =>
@@ -89,6 +90,12 @@ const BARKFS_RULES: Readonly<Record<BarkfsMessage['type'], Rule>> = {
   'open-session': [MASTER_REQUEST, CALL],
   'change-namespace': [MASTER_REQUEST, { ...ONCE, change: CHANGE }],
   drain: [MASTER_REQUEST, { ...ONCE, server: node, isDraining: flag }],
+  'purge-orphans': [MASTER_REQUEST, ONCE],
+  'replace-master': [MASTER_REQUEST, { ...CALL, leaving: master, joining: master }],
+  'ask-report': [
+    MASTER_REQUEST,
+    { ...CALL, subject: oneOf('damaged-files', 'deleted-files', 'backup'), id: text, offset: natural },
+  ],
   'query-namespace': [MASTER_REQUEST, { ...CALL, query: oneOf('list', 'stat'), path: text }],
   'find-locations': [
     MASTER_REQUEST,
@@ -102,6 +109,8 @@ const BARKFS_RULES: Readonly<Record<BarkfsMessage['type'], Rule>> = {
   'session-closed': [MASTER_REPLY, { ...CALL, session: integer }],
   'namespace-result': [MASTER_REPLY, { ...CALL, result: record({}) }],
   'drain-result': [MASTER_REPLY, { ...CALL, replicasLeft: either(natural, oneOf(null)) }],
+  'operator-result': [MASTER_REPLY, { ...CALL, isRefused: flag }],
+  'report-piece': [MASTER_REPLY, { ...CALL, id: text, offset: natural, text, isLast: flag }],
   'chunk-found': [MASTER_REPLY, { ...CALL, ...LOCATION, following: listOf(record(LOCATION)) }],
   'chunk-not-found': [MASTER_REPLY, { ...CALL, errno: text }],
   overloaded: [[...MASTER_REPLY, ...CHUNK_REPLY], CALL],
@@ -113,6 +122,8 @@ const BARKFS_RULES: Readonly<Record<BarkfsMessage['type'], Rule>> = {
   read: [CHUNK_REQUEST, { ...CALL, ...CHUNK, offset: inChunk, length: inChunk, isLeased: flag }],
   write: [CHUNK_REQUEST, { ...ONCE, ...CHUNK, ...DATA, offset: inChunk }],
   append: [CHUNK_REQUEST, { ...ONCE, ...CHUNK, ...DATA }],
+  verify: [CHUNK_REQUEST, { ...CALL, isStart: flag }],
+  'verify-result': [CHUNK_REPLY, { ...CALL, replicasLeft: natural, corruptReplicas: natural }],
   'data-pushed': [CHUNK_REPLY, CALL],
   'read-reply': [CHUNK_REPLY, { ...CALL, ...CHUNK, offset: inChunk, chunkLength: inChunk, data: payload }],
   'read-refused': [CHUNK_REPLY, { ...CALL, reason: text }],
@@ -211,7 +222,7 @@ export function messageFilterOf(
   receiver: Role,
   chunkBytes: number,
 ): NonNullable<NodeOptions['refusalOf']> {
-  const bounds = { nodeCount: nodes.length, chunkBytes };
+  const bounds = { nodes, chunkBytes };
   const routeFrom = nodes.map(({ role }): Route => `${role}>${receiver}`);
   return (message, from) => {
     const rule = RULES.get(message.type);

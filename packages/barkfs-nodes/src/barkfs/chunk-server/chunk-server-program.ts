@@ -27,6 +27,7 @@ import { onPushData } from './push-buffer.ts';
 import { onRead, serveRead } from './reads.ts';
 import { onVersionDurable, updateFiles } from './replica-store.ts';
 import { scrub, startScrub } from './scrubber.ts';
+import { continueVerification, onVerify } from './verification.ts';
 
 /** Written at the first boot, to detect a replaced disk. */
 export const FORMAT_CELL = 'format';
@@ -80,6 +81,7 @@ function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: 
     unreported: new Map(),
     scrub: { handle: 0, offset: 0, hasFailed: false },
     nextScrubAt: now + options.scrubMicros,
+    verification: null,
     fullUntil: diskIsFull ? now + options.serverTimeoutMicros : 0,
     freeBytesWhenFull: 0,
     changeCount: 0,
@@ -102,6 +104,9 @@ function handleMessage(
   switch (message.type) {
     case 'read':
       onRead(state, message, from, host);
+      break;
+    case 'verify':
+      onVerify(state, message, from, host);
       break;
     case 'push-data':
       onPushData(state, message, host);
@@ -171,6 +176,12 @@ function handleTimer(
       break;
     case 'scrub-loaded':
       scrub(rules, state, host);
+      break;
+    case 'verification-due':
+      continueVerification(rules, state, host);
+      break;
+    case 'topology-changed':
+      state.options = { ...state.options, ...timer.topology };
       break;
     case 'copy-durable':
       finishClone(state, timer.clone, host);

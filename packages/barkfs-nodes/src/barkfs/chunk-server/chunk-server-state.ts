@@ -15,12 +15,12 @@ import type {
   PushId,
 } from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
-import type { BarkfsOptions } from '../options.ts';
+import type { BarkfsOptions, TopologyChange } from '../options.ts';
 import type { StoredReplica } from './replica-log.ts';
 
 /** All times are on the server's monotonic clock. */
 export interface ChunkServerState {
-  readonly options: BarkfsOptions;
+  options: BarkfsOptions;
   /** `unreported` lacks changes before this time: the boot, or the latest report that a master has confirmed. */
   reportedAt: Micros;
   /** Whether the disk had no replicas at boot: it is new, a replacement, or its log was corrupt. */
@@ -57,6 +57,8 @@ export interface ChunkServerState {
   unreported: Map<ChunkHandle, Micros>;
   scrub: ScrubPosition;
   nextScrubAt: Micros;
+  /** The latest verification that an operator has started since the boot. */
+  verification: Verification | null;
   /** The disk counts as full until this time. Set when a write fails for lack of space. */
   fullUntil: Micros;
   /** The disk also counts as full until it has more free space than this: what it had at that failure. */
@@ -168,6 +170,13 @@ export interface ScrubPosition {
   readonly hasFailed: boolean;
 }
 
+export interface Verification {
+  position: ScrubPosition;
+  /** The chunks after `position`. Its handle is 0 once all are verified. */
+  readonly waiting: ChunkHandle[];
+  corruptReplicas: number;
+}
+
 /** The last mutation that this server applied, for observers. */
 export interface AppliedMutation {
   readonly handle: ChunkHandle;
@@ -193,10 +202,12 @@ export type ChunkServerTimer =
   | { readonly type: 'read-loaded'; readonly client: NodeId; readonly request: ChunkReadRequest }
   | { readonly type: 'piece-loaded'; readonly target: NodeId; readonly request: PullRequest }
   | { readonly type: 'scrub-loaded' }
+  | { readonly type: 'verification-due' }
   /** All pieces of a copy are durable. */
   | { readonly type: 'copy-durable'; readonly clone: number }
   /** The bandwidth of a clone allows its next piece. */
-  | { readonly type: 'piece-due'; readonly clone: number };
+  | { readonly type: 'piece-due'; readonly clone: number }
+  | TopologyChange;
 
 export type ChunkReadRequest = Extract<ChunkRequest, { type: 'read' }>;
 export type ReadReply = Extract<ChunkReply, { type: 'read-reply' }>;
@@ -213,6 +224,8 @@ export const CHUNK_SERVER_TIMER_TYPES: readonly ChunkServerTimer['type'][] = [
   'scrub-loaded',
   'copy-durable',
   'piece-due',
+  'verification-due',
+  'topology-changed',
 ];
 
 export type ChunkServerHost = Host<BarkfsMessage, ChunkServerTimer>;

@@ -1,6 +1,12 @@
 /** Verifies replicas in the background, a few blocks at a time (GFS §5.2). */
 import type { ChunkServerRules } from './chunk-server-rules.ts';
-import type { ChunkServerHost, ChunkServerState, ChunkServerTimer } from './chunk-server-state.ts';
+import type {
+  ChunkServerHost,
+  ChunkServerState,
+  ChunkServerTimer,
+  Replica,
+  ScrubPosition,
+} from './chunk-server-state.ts';
 import { markCorrupt, readVerified } from './replica-store.ts';
 
 /** Loads the next blocks if it is time, and then calls `scrub`. */
@@ -24,13 +30,22 @@ function scrubNextReplica(state: ChunkServerState): void {
 }
 
 export function scrub(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
-  const { handle, offset, hasFailed } = state.scrub;
-  const replica = state.replicas.get(handle);
-  if (replica === undefined || replica.corrupt) return;
+  const replica = state.replicas.get(state.scrub.handle);
+  if (replica?.corrupt === false) state.scrub = verifyBlocks(rules, state, replica, state.scrub, host);
+}
+
+/** Verifies `scrubBytes` of a replica, and returns where to continue. */
+export function verifyBlocks(
+  rules: ChunkServerRules,
+  state: ChunkServerState,
+  replica: Replica,
+  { handle, offset, hasFailed }: ScrubPosition,
+  host: ChunkServerHost,
+): ScrubPosition {
   const end = offset + state.options.scrubBytes;
   const isReadable = readVerified(rules, state, replica, offset, end, host) !== undefined;
-  if (isReadable) state.scrub = { handle, offset: end, hasFailed: false };
+  if (isReadable) return { handle, offset: end, hasFailed: false };
   // A read error may be temporary, so the replica is only given up after the second one.
-  else if (!replica.corrupt && hasFailed) markCorrupt(state, replica, host);
-  else state.scrub = { handle, offset, hasFailed: true };
+  if (!replica.corrupt && hasFailed) markCorrupt(state, replica, host);
+  return { handle, offset, hasFailed: true };
 }

@@ -2,6 +2,8 @@
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Payload } from '@barksim/authoring/nodes';
 import type { Attributes } from '../metadata/attributes.ts';
+import type { Reports } from '../master/reports.ts';
+import type { ReportSubject } from '../messages.ts';
 import type { ChunkHandle, Errno, NamespaceRequest } from '../metadata/operations.ts';
 import { NAMESPACE_CHANGES, type FileId } from '../metadata/operations.ts';
 
@@ -29,7 +31,27 @@ export interface DrainOperation {
   readonly server: NodeId;
 }
 
-export type ClientOperation = FileOperation | DrainOperation;
+export type OperatorOperation =
+  | DrainOperation
+  /** Makes `joining` a voter in place of `leaving`. Fails with `EINVAL` if both or neither are voters. */
+  | { readonly f: 'replace-master'; readonly leaving: NodeId; readonly joining: NodeId }
+  /** Starts to verify all replicas of a chunk server. Repeat it without `isStart` to see the progress. */
+  | { readonly f: 'verify'; readonly server: NodeId; readonly isStart: boolean }
+  | { readonly f: 'report'; readonly subject: ReportSubject }
+  /** Lets the masters delete the replicas of unknown chunks, which they keep after a restore. */
+  | { readonly f: 'purge-orphans' };
+
+export type ClientOperation = FileOperation | OperatorOperation;
+
+export interface VerifyResult {
+  /** At 0, all replicas are verified, and the master knows the corrupt ones. */
+  readonly replicasLeft: number;
+  readonly corruptReplicas: number;
+}
+
+export interface ReportResult<Subject extends ReportSubject = ReportSubject> {
+  readonly report: Reports[Subject];
+}
 
 export interface DrainResult {
   /** At 0, the server can be switched off. Null while it is not registered. */
@@ -97,7 +119,15 @@ export interface DoneResult {
   readonly count?: number;
 }
 
-export type FileResult = DoneResult | ListResult | StatResult | ReadResult | MutationResult | DrainResult;
+export type FileResult =
+  | DoneResult
+  | ListResult
+  | StatResult
+  | ReadResult
+  | MutationResult
+  | DrainResult
+  | VerifyResult
+  | ReportResult;
 
 export type FileOutcome =
   | { readonly outcome: 'ok'; readonly result: FileResult }

@@ -8,7 +8,7 @@ import type { BarkfsOptions } from '../options.ts';
 import type { ClientOperation, EndedOperation, MutationPiece, ReadPiece } from './client-operations.ts';
 
 export interface FileClientState {
-  readonly options: BarkfsOptions;
+  options: BarkfsOptions;
   caller: Caller<BarkfsMessage>;
   /** The session with the masters, or 0 (docs/reference/barkfs.md, Retries). */
   session: number;
@@ -64,6 +64,8 @@ export interface ActiveOperation {
   readData: Payload;
   readPieces: ReadPiece[];
   mutationPieces: MutationPiece[];
+  /** For `report`: the pieces that have arrived. */
+  report: { readonly id: string; readonly text: string } | null;
 }
 
 export type FileStatus = Extract<NamespaceResult, { kind: 'file' }>;

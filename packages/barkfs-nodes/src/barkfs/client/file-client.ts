@@ -11,7 +11,7 @@
 import type { NodeId } from '@barksim/authoring';
 import { newCaller, onCallTimer } from '@barksim/authoring/rpc';
 import type { BarkfsMessage } from '../messages.ts';
-import type { BarkfsOptions } from '../options.ts';
+import type { BarkfsOptions, TopologyChange } from '../options.ts';
 import type { EndedOperation, ClientOperation } from './client-operations.ts';
 import { correctFileClientRules, type FileClientRules } from './file-client-rules.ts';
 import type { FileClientHost, FileClientState, FileClientTimer } from './file-client-state.ts';
@@ -25,6 +25,8 @@ export interface FileClient {
   start(state: FileClientState, operation: ClientOperation, host: FileClientHost): number;
   /** Ends an operation early. Returns undefined if it has ended. */
   cancel(state: FileClientState, id: number, host: FileClientHost): EndedOperation | undefined;
+  /** Tells the library that nodes were added or removed. */
+  setTopology(state: FileClientState, topology: TopologyChange['topology']): void;
   /** Returns the operations that have ended. Ignores messages that are not of BarkFS. */
   onMessage(
     state: FileClientState,
@@ -47,6 +49,7 @@ export interface FileClient {
 export function makeFileClient(rules: FileClientRules = correctFileClientRules): FileClient {
   return {
     createState,
+    setTopology,
     start(state, operation, host) {
       const id = startOperation(rules, state, operation, host);
       if (state.ended.length > 0) host.after(0, { type: 'report-ended' });
@@ -84,6 +87,14 @@ function createState(options: BarkfsOptions, host: FileClientHost): FileClientSt
     operations: new Map(),
     ended: [],
   };
+}
+
+function setTopology(state: FileClientState, topology: TopologyChange['topology']): void {
+  const { caller, options } = state;
+  // After a restore, all masters are new, and do not know the session.
+  if (!options.masters.some((master) => topology.masters.includes(master))) state.session = 0;
+  state.options = { ...options, ...topology };
+  state.caller = { ...caller, options: { ...caller.options, service: topology.masters } };
 }
 
 const NONE: readonly EndedOperation[] = [];

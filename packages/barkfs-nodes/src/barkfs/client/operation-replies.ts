@@ -9,6 +9,7 @@ import type { ActiveOperation, FileClientHost, FileClientState } from './file-cl
 import { cacheKey, invalidatePath, cacheLocation } from './location-cache.ts';
 import { endFailed, endOk, resultOf } from './operation-ends.ts';
 import { advance, isReading, readsFromPrimary, restartOperation, retry, sendMutation } from './operation-steps.ts';
+import { onReportPiece } from './operator-steps.ts';
 import { isOtherFile, nextPiece, addReadData } from './pieces.ts';
 
 type ReplyOf<Type extends (MasterReply | ChunkReply)['type']> = Extract<MasterReply | ChunkReply, { type: Type }>;
@@ -33,6 +34,9 @@ export function onMessage(
     case 'chunk-found':
     case 'chunk-not-found':
     case 'drain-result':
+    case 'operator-result':
+    case 'report-piece':
+    case 'verify-result':
     case 'data-pushed':
     case 'read-reply':
     case 'read-refused':
@@ -72,6 +76,17 @@ function onReply(
       break;
     case 'drain-result':
       endOk(state, active, { replicasLeft: message.replicasLeft });
+      break;
+    case 'operator-result':
+      active.changesInDoubt = 0;
+      if (message.isRefused) endFailed(state, active, 'EINVAL');
+      else endOk(state, active, { done: true });
+      break;
+    case 'report-piece':
+      onReportPiece(state, active, message, host);
+      break;
+    case 'verify-result':
+      endOk(state, active, { replicasLeft: message.replicasLeft, corruptReplicas: message.corruptReplicas });
       break;
     case 'data-pushed':
       host.probe.sometimes('barkfs/data-pushed');

@@ -17,10 +17,13 @@ import type {
 } from './file-client-state.ts';
 import { cacheKey, invalidatePath } from './location-cache.ts';
 import { endFailed, endOk, giveUp, resultOf } from './operation-ends.ts';
+import { hasValidNodes, sendOperatorRequest } from './operator-steps.ts';
 import { discardPieces, isOtherFile, addReadData } from './pieces.ts';
 
 /** A primary may be slow, or the reply may be lost. It recognizes the second attempt. */
 const ATTEMPTS_PER_MUTATION = 2;
+
+const WITHOUT_SESSION: readonly ClientOperation['f'][] = ['list', 'stat', 'read', 'verify', 'report', 'replace-master'];
 
 /** Returns the id of the operation. */
 export function startOperation(
@@ -55,6 +58,7 @@ export function startOperation(
     readData: '',
     readPieces: [],
     mutationPieces: [],
+    report: null,
   };
   state.operations.set(id, active);
   if (isValid) advance(rules, state, active, host);
@@ -62,8 +66,8 @@ export function startOperation(
   return id;
 }
 
-function hasValidNumbers(operation: ClientOperation, { chunkServers }: BarkfsOptions): boolean {
-  if ('server' in operation) return chunkServers.includes(operation.server);
+function hasValidNumbers(operation: ClientOperation, options: BarkfsOptions): boolean {
+  if (!('path' in operation)) return hasValidNodes(operation, options);
   const { offset = 0, length = 0 } = operation as { readonly offset?: number; readonly length?: number };
   return [offset, length].every((number) => Number.isSafeInteger(number) && number >= 0);
 }
@@ -77,7 +81,7 @@ export function advance(
 ): void {
   const { operation } = active;
   const isQuery = operation.f === 'list' || (operation.f === 'stat' && active.file === null);
-  if (!isQuery && !isReading(active) && state.session === 0) {
+  if (state.session === 0 && !WITHOUT_SESSION.includes(operation.f)) {
     callMaster(state, active, (request) => ({ type: 'open-session', request }), host);
   } else if (changesNamespace(operation)) {
     active.changesInDoubt += 1;
@@ -88,15 +92,8 @@ export function advance(
       change,
     });
     callMaster(state, active, request, host);
-  } else if ('server' in operation) {
-    active.changesInDoubt += 1;
-    const request = (number: number): BarkfsMessage => ({
-      type: 'drain',
-      ...onceHeader(state.caller, state.session, number),
-      server: operation.server,
-      isDraining: operation.f === 'drain',
-    });
-    callMaster(state, active, request, host);
+  } else if (!('path' in operation)) {
+    sendOperatorRequest(state, active, operation, host);
   } else if (isQuery) {
     const { f, path } = operation;
     callMaster(state, active, (request) => ({ type: 'query-namespace', request, query: f, path }), host);

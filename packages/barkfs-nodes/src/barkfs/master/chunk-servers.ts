@@ -97,6 +97,7 @@ export function deleteBadReplicas(rules: MasterRules, master: MasterNode, host: 
   const { coordination, surplus } = master.leading;
   for (const handle of surplus) {
     const chunk = master.machine.chunks.get(handle);
+    if (chunk === undefined && master.machine.keepsOrphans) continue;
     for (const replica of coordination.get(handle)!.replicas) {
       if (chunk !== undefined && rules.replicaIsCurrent(replica, chunk)) continue;
       const { server, version, corrupt } = replica;

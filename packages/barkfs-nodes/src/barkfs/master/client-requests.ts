@@ -61,11 +61,19 @@ export function onDrain(
   propose({ kind: 'drain', client, once: { session, request, firstOpen }, server, isDraining }, client, request, host);
 }
 
+export function onPurgeOrphans(
+  { session, request, firstOpen }: RequestOf<'purge-orphans'>,
+  client: NodeId,
+  host: MasterHost,
+): void {
+  propose({ kind: 'purge-orphans', client, once: { session, request, firstOpen } }, client, request, host);
+}
+
 /** Replies to the client whose change is applied. */
 export function onChangeApplied(
   rules: MasterRules,
   master: MasterNode,
-  operation: OperationOf<'namespace' | 'drain'>,
+  operation: OperationOf<'namespace' | 'drain' | 'purge-orphans'>,
   result: OperationResult,
   host: MasterHost,
 ): void {
@@ -74,6 +82,8 @@ export function onChangeApplied(
   if (result.kind === 'session-closed') {
     host.probe.sometimes('barkfs/session-closed');
     host.send(client, { type: 'session-closed', request, session });
+  } else if (operation.kind === 'purge-orphans') {
+    host.send(client, { type: 'operator-result', request, isRefused: false });
   } else if (operation.kind === 'drain') {
     host.send(client, {
       type: 'drain-result',

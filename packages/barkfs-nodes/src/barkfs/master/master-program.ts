@@ -26,7 +26,14 @@ import {
   serveWaitingClients,
 } from './chunk-requests.ts';
 import { deleteBadReplicas, onHeartbeat, onRegister, onReplicaDeleted, removeDeadServers } from './chunk-servers.ts';
-import { onChangeApplied, onChangeNamespace, onDrain, onOpenSession, onQueryNamespace } from './client-requests.ts';
+import {
+  onChangeApplied,
+  onChangeNamespace,
+  onDrain,
+  onOpenSession,
+  onPurgeOrphans,
+  onQueryNamespace,
+} from './client-requests.ts';
 import { checkLease } from './leases.ts';
 import { endChecksIfIdle, sessionOf } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
@@ -34,7 +41,9 @@ import { correctMasterRules } from './master-rules.ts';
 import type { LeadingState, MasterHost, MasterNode, MasterOptions, MasterState, MasterTimer } from './master-state.ts';
 import { newLeadingState } from './master-state.ts';
 import { planMoves } from './moves.ts';
+import { onReplaceMaster } from './replace-master.ts';
 import { onChunkCloned, replicateChunks, checkClone } from './replication.ts';
+import { onAskReport } from './reports.ts';
 import { checkRound, onVersionAdopted, onVersionsApplied, proposeVersions } from './version-rounds.ts';
 
 export type MetadataMachine = StateMachine<MasterMetadata, MasterOperation>;
@@ -135,6 +144,15 @@ function handleMessage(
     case 'drain':
       onDrain(message, from, host);
       break;
+    case 'purge-orphans':
+      onPurgeOrphans(message, from, host);
+      break;
+    case 'replace-master':
+      onReplaceMaster(message, from, host);
+      break;
+    case 'ask-report':
+      onAskReport(rules, master, message, from, host);
+      break;
     case 'query-namespace':
       onQueryNamespace(master, message, from, host);
       break;
@@ -185,6 +203,7 @@ function onApplied(
       break;
     case 'namespace':
     case 'drain':
+    case 'purge-orphans':
       onChangeApplied(rules, master, operation, result, host);
       break;
     case 'expire':

@@ -84,7 +84,8 @@ export interface ServerLoad {
 
 export const correctMasterRules: MasterRules = {
   needsConfirmation(message) {
-    return message.type !== 'change-namespace' && message.type !== 'open-session' && message.type !== 'drain';
+    const { type } = message;
+    return type !== 'change-namespace' && type !== 'open-session' && type !== 'drain' && type !== 'purge-orphans';
   },
 
   earlierLeaseExpiry(now, options) {

@@ -50,6 +50,16 @@ export interface LeadingState {
   expiring: FileId[];
   /** Re-replication starts at this time, so that all chunk servers can register first. */
   settledAt: Micros;
+  /** The report that each client has not fetched completely. */
+  reports: Map<NodeId, OpenReport>;
+  reportCount: number;
+}
+
+export interface OpenReport {
+  readonly id: string;
+  /** The request that has started it. */
+  readonly request: number;
+  readonly text: string;
 }
 
 export interface LiveServer {
@@ -169,6 +179,8 @@ export function newLeadingState(metadata: MasterMetadata, options: BarkfsOptions
     additions: [],
     expiring: [],
     settledAt: now + options.serverTimeoutMicros,
+    reports: new Map(),
+    reportCount: 0,
   };
 }
 

@@ -29,6 +29,11 @@ export function applyMasterOperation(metadata: MasterMetadata, operation: Master
       return applyNamespaceChange(metadata, operation);
     case 'drain':
       return applyDrain(metadata, operation);
+    case 'purge-orphans':
+      // A session does not survive a restore, so a request from before it has no effect.
+      if (useSession(metadata.replies, operation.once) === undefined) return { kind: 'session-closed' };
+      metadata.keepsOrphans = false;
+      return { kind: 'orphans-purged' };
     case 'expire': {
       const removedChunks: ChunkHandle[] = [];
       return expireFile(metadata, operation.fileId, removedChunks) ? { kind: 'expired', removedChunks } : REFUSED;

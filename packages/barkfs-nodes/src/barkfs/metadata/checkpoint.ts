@@ -13,6 +13,7 @@ export interface MetadataCheckpoint {
   readonly chunks: readonly ChunkMetadata[];
   readonly deletedFiles: readonly FileId[];
   readonly draining: readonly NodeId[];
+  readonly keepsOrphans: boolean;
   readonly replies: SavedReplyTable<NamespaceResult>;
   readonly nextFileId: number;
   readonly nextHandle: number;
@@ -26,6 +27,7 @@ export function takeCheckpoint(metadata: MasterMetadata): MetadataCheckpoint {
     chunks: Array.from(metadata.chunks.values(), copyChunk),
     deletedFiles: Array.from(metadata.deletedFiles),
     draining: Array.from(metadata.draining),
+    keepsOrphans: metadata.keepsOrphans,
     replies: saveReplyTable(metadata.replies),
     nextFileId: metadata.nextFileId,
     nextHandle: metadata.nextHandle,
@@ -40,6 +42,7 @@ export function restoreCheckpoint(checkpoint: MetadataCheckpoint): MasterMetadat
     files: new Map(checkpoint.files.map((file) => [file.fileId, copyFile(file)])),
     deletedFiles: new Set(checkpoint.deletedFiles),
     draining: new Set(checkpoint.draining),
+    keepsOrphans: checkpoint.keepsOrphans,
     chunks: new Map(checkpoint.chunks.map((chunk) => [chunk.handle, copyChunk(chunk)])),
     replies: loadReplyTable(checkpoint.replies),
     nextFileId: checkpoint.nextFileId,

@@ -69,6 +69,8 @@ export interface MasterMetadata {
   chunks: Map<ChunkHandle, ChunkMetadata>;
   /** Chunk servers whose replicas move to others. */
   draining: Set<NodeId>;
+  /** Whether the replicas of unknown chunks stay. True after a restore (docs/reference/barkfs.md, Backups). */
+  keepsOrphans: boolean;
   /** Results of recent namespace changes (docs/reference/barkfs.md, Retries). */
   replies: ReplyTable<NamespaceResult>;
   nextFileId: FileId;
@@ -91,6 +93,7 @@ export function emptyMetadata(): MasterMetadata {
     deletedFiles: new Set(),
     chunks: new Map(),
     draining: new Set(),
+    keepsOrphans: false,
     replies: { nextSession: 1, sessions: new Map() },
     nextFileId: 1,
     nextHandle: 1,

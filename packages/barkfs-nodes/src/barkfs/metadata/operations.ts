@@ -133,6 +133,8 @@ export type MasterOperation =
       readonly server: NodeId;
       readonly isDraining: boolean;
     }
+  /** Allows to delete the replicas of unknown chunks again, after a restore. */
+  | { readonly kind: 'purge-orphans'; readonly client: NodeId; readonly once: OnceHeader }
   /** Removes a deleted file that has expired. */
   | { readonly kind: 'expire'; readonly fileId: FileId }
   /** Gives the file its own chunk at `index`: the next one, or the copy of a shared one. Refused if it has one. */
@@ -176,6 +178,7 @@ export type OperationResult =
   /** The change has to wait until these chunks are fenced. */
   | { readonly kind: 'leases-held'; readonly leased: readonly ChunkHandle[] }
   | { readonly kind: 'drain-set' }
+  | { readonly kind: 'orphans-purged' }
   | { readonly kind: 'expired'; readonly removedChunks: readonly ChunkHandle[] }
   | { readonly kind: 'chunk-added'; readonly handle: ChunkHandle }
   /** `refused`: chunks that are gone, or whose version has changed since the operation was proposed. */

@@ -62,6 +62,10 @@ export const fileClientNarrator: Narrator = {
   ...messageNames,
   operation(operation: ClientOperation) {
     if ('server' in operation) return `${operation.f} of node ${operation.server}`;
+    if (operation.f === 'replace-master')
+      return `replacement of node ${operation.leaving} by node ${operation.joining}`;
+    if (operation.f === 'report') return `report "${operation.subject}"`;
+    if (operation.f === 'purge-orphans') return 'purge of orphans';
     const { f, path } = operation;
     switch (operation.f) {
       case 'read':

@@ -1,0 +1,58 @@
+/** Verifies all replicas of a server without pauses, when an operator asks for it. */
+import type { NodeId } from '@barksim/authoring';
+import type { ChunkRequest } from '../messages.ts';
+import type { ChunkServerRules } from './chunk-server-rules.ts';
+import type { ChunkServerHost, ChunkServerState, ChunkServerTimer, Verification } from './chunk-server-state.ts';
+import { verifyBlocks } from './scrubber.ts';
+
+const DUE: ChunkServerTimer = { type: 'verification-due' };
+
+/** A restart ends a verification. The next question about its progress then starts another one. */
+export function onVerify(
+  state: ChunkServerState,
+  { request, isStart }: Extract<ChunkRequest, { type: 'verify' }>,
+  client: NodeId,
+  host: ChunkServerHost,
+): void {
+  if (isStart || state.verification === null) start(state, host);
+  const { position, waiting, corruptReplicas } = state.verification!;
+  // A corrupt replica is only done once the master knows about it.
+  const unreported = Array.from(state.unreported.keys()).filter((handle) => state.replicas.get(handle)!.corrupt);
+  const replicasLeft = waiting.length + (position.handle === 0 ? 0 : 1) + unreported.length;
+  host.send(client, { type: 'verify-result', request, replicasLeft, corruptReplicas });
+}
+
+function start(state: ChunkServerState, host: ChunkServerHost): void {
+  const hasTimer = (state.verification?.position.handle ?? 0) !== 0;
+  const waiting = Array.from(state.replicas.keys());
+  state.verification = { position: nextReplica(waiting), waiting, corruptReplicas: 0 };
+  if (!hasTimer) scheduleNextBlocks(state, host);
+}
+
+function nextReplica(waiting: Verification['waiting']): Verification['position'] {
+  return { handle: waiting.pop() ?? 0, offset: 0, hasFailed: false };
+}
+
+function scheduleNextBlocks({ verification, replicas, options }: ChunkServerState, host: ChunkServerHost): void {
+  const { handle, offset, hasFailed } = verification!.position;
+  if (handle === 0) return;
+  const replica = replicas.get(handle);
+  if (replica === undefined) host.after(0, DUE);
+  // A read error needs time to pass.
+  else if (hasFailed) host.after(options.scrubMicros, DUE);
+  else host.disk.file(replica.file).prefetch(offset, options.scrubBytes, DUE);
+}
+
+export function continueVerification(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
+  const verification = state.verification!;
+  const replica = state.replicas.get(verification.position.handle);
+  if (replica?.corrupt === false)
+    verification.position = verifyBlocks(rules, state, replica, verification.position, host);
+  if (replica?.corrupt === true) {
+    verification.corruptReplicas += 1;
+    host.probe.sometimes('barkfs/verification-found-corruption');
+  }
+  if (replica === undefined || replica.corrupt || verification.position.offset >= replica.length)
+    verification.position = nextReplica(verification.waiting);
+  scheduleNextBlocks(state, host);
+}

@@ -1,0 +1,64 @@
+/** The requests and replies of the operations of an operator. */
+import { LEADER, onceHeader, startCall } from '@barksim/authoring/rpc';
+import type { BarkfsMessage, MasterReply } from '../messages.ts';
+import type { BarkfsOptions } from '../options.ts';
+import type { OperatorOperation } from './client-operations.ts';
+import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
+import { endOk } from './operation-ends.ts';
+
+/** Whether the nodes of the operation have the right roles. */
+export function hasValidNodes(operation: OperatorOperation, { masters, chunkServers }: BarkfsOptions): boolean {
+  if (operation.f === 'replace-master') return masters.includes(operation.joining);
+  return !('server' in operation) || chunkServers.includes(operation.server);
+}
+
+export function sendOperatorRequest(
+  state: FileClientState,
+  active: ActiveOperation,
+  operation: OperatorOperation,
+  host: FileClientHost,
+): void {
+  if (operation.f !== 'verify' && operation.f !== 'report') active.changesInDoubt += 1;
+  const callee = operation.f === 'verify' ? operation.server : LEADER;
+  const request = (number: number): BarkfsMessage => requestOf(state, active, operation, number);
+  active.call = startCall(state.caller, { owner: active.id, callee, deadlineMicros: active.deadline, request }, host);
+}
+
+function requestOf(
+  { caller, session }: FileClientState,
+  { report }: ActiveOperation,
+  operation: OperatorOperation,
+  request: number,
+): BarkfsMessage {
+  switch (operation.f) {
+    case 'drain':
+    case 'undrain': {
+      const isDraining = operation.f === 'drain';
+      return { type: 'drain', ...onceHeader(caller, session, request), server: operation.server, isDraining };
+    }
+    case 'purge-orphans':
+      return { type: 'purge-orphans', ...onceHeader(caller, session, request) };
+    case 'replace-master':
+      return { type: 'replace-master', request, leaving: operation.leaving, joining: operation.joining };
+    case 'verify':
+      return { type: 'verify', request, isStart: operation.isStart };
+    case 'report': {
+      const { id = '', text = '' } = report ?? {};
+      return { type: 'ask-report', request, subject: operation.subject, id, offset: text.length };
+    }
+  }
+}
+
+/** A piece at offset 0 starts another report. */
+export function onReportPiece(
+  state: FileClientState,
+  active: ActiveOperation,
+  { id, offset, text: piece, isLast }: Extract<MasterReply, { type: 'report-piece' }>,
+  host: FileClientHost,
+): void {
+  if (offset === 0 && active.report !== null) host.probe.sometimes('barkfs/report-restarted');
+  const text = offset === 0 ? piece : active.report!.text + piece;
+  active.report = { id, text };
+  if (isLast) endOk(state, active, { report: JSON.parse(text) });
+  else sendOperatorRequest(state, active, active.operation as OperatorOperation, host);
+}

@@ -1,0 +1,29 @@
+/** Replaces a master by a membership change of Raft (docs/reference/barkfs.md, Replacing a master). */
+import type { NodeId } from '@barksim/authoring';
+import type { ChangeStep } from '../../raft/membership/change.ts';
+import { isJoint } from '../../raft/membership/configuration.ts';
+import type { RequestOf } from '../messages.ts';
+import type { MasterHost } from './master-state.ts';
+
+/** Takes one step for each request. The client repeats the request until the change is committed. */
+export function onReplaceMaster(
+  { request, leaving, joining }: RequestOf<'replace-master'>,
+  client: NodeId,
+  host: MasterHost,
+): void {
+  const { configuration } = host;
+  const { voters, learners } = configuration;
+  if (isJoint(configuration)) return host.send(client, { type: 'overloaded', request });
+  // The number of voters never changes. This also stops a late copy of the request after a further replacement.
+  if (voters.includes(leaving) === voters.includes(joining))
+    return host.send(client, { type: 'operator-result', request, isRefused: true });
+  // The learners of abandoned replacements leave too.
+  const removed = voters.includes(leaving) ? [leaving, ...learners.filter((node) => node !== joining)] : [];
+  const aims: ChangeStep[] = [
+    { kind: 'add-voter', node: joining },
+    ...removed.map((node) => ({ kind: 'remove', node }) as const),
+  ];
+  if (!host.changeMembers(aims)) return host.send(client, { type: 'overloaded', request });
+  host.probe.sometimes('barkfs/master-replaced');
+  host.send(client, { type: 'operator-result', request, isRefused: false });
+}

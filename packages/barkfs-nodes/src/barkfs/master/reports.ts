@@ -1,0 +1,91 @@
+/** Reports of the leading master for operators. A report describes one instant, and travels in pieces. */
+import type { NodeId } from '@barksim/authoring';
+import type { ReportSubject, RequestOf } from '../messages.ts';
+import { takeCheckpoint, type MetadataCheckpoint } from '../metadata/checkpoint.ts';
+import type { ChunkHandle, FileId } from '../metadata/operations.ts';
+import { isHiddenPath } from '../metadata/path.ts';
+import { coordinationOf, currentServers, reserveServers } from './master-context.ts';
+import type { MasterRules } from './master-rules.ts';
+import type { MasterHost, MasterNode } from './master-state.ts';
+
+export interface DamagedFile {
+  readonly path: string;
+  /** `lost`: a chunk has no good replica on a registered server. `degraded`: a chunk has too few. */
+  readonly damage: 'lost' | 'degraded';
+}
+
+export interface DeletedFile {
+  readonly fileId: FileId;
+  /** The path that the file had. */
+  readonly path: string;
+}
+
+/** The metadata without the sessions of clients. */
+export type MetadataBackup = Omit<MetadataCheckpoint, 'replies'>;
+
+export interface Reports {
+  readonly 'damaged-files': readonly DamagedFile[];
+  /** In order of deletion. */
+  readonly 'deleted-files': readonly DeletedFile[];
+  readonly backup: MetadataBackup;
+}
+
+/** Starts another report if the client asks for a piece of one that this leader does not have. */
+export function onAskReport(
+  rules: MasterRules,
+  master: MasterNode,
+  message: RequestOf<'ask-report'>,
+  client: NodeId,
+  host: MasterHost,
+): void {
+  const { leading, currentTerm, options } = master;
+  const { request, subject } = message;
+  // Chunk servers may not have registered yet.
+  if (subject === 'damaged-files' && host.clock.monotonic() < leading.settledAt)
+    return host.send(client, { type: 'overloaded', request });
+  let report = leading.reports.get(client);
+  if (report === undefined || (report.id !== message.id && report.request !== request)) {
+    leading.reportCount += 1;
+    const text = JSON.stringify(reportOn(rules, master, subject));
+    report = { id: `${currentTerm}.${leading.reportCount}`, request, text };
+    leading.reports.set(client, report);
+  }
+  const { id, text } = report;
+  const offset = id === message.id ? message.offset : 0;
+  const end = offset + options.barkfs.chunkBytes;
+  const isLast = end >= text.length;
+  if (isLast) leading.reports.delete(client);
+  host.send(client, { type: 'report-piece', request, id, offset, text: text.slice(offset, end), isLast });
+}
+
+function reportOn(rules: MasterRules, master: MasterNode, subject: ReportSubject): Reports[ReportSubject] {
+  const { machine } = master;
+  if (subject === 'damaged-files') return damagedFiles(rules, master);
+  if (subject === 'deleted-files')
+    return Array.from(machine.deletedFiles, (fileId) => ({ fileId, path: machine.files.get(fileId)!.deletedFrom }));
+  const { replies: _replies, ...backup } = takeCheckpoint(machine);
+  return backup;
+}
+
+function damagedFiles(rules: MasterRules, master: MasterNode): DamagedFile[] {
+  const { namespace, files } = master.machine;
+  const damaged: DamagedFile[] = [];
+  for (const [path, entry] of namespace) {
+    if (entry.kind !== 'file' || isHiddenPath(path)) continue;
+    const damages = files.get(entry.fileId)!.chunks.map((handle) => damageOf(rules, master, handle));
+    if (damages.includes('lost')) damaged.push({ path, damage: 'lost' });
+    else if (damages.includes('degraded')) damaged.push({ path, damage: 'degraded' });
+  }
+  return damaged;
+}
+
+function damageOf(rules: MasterRules, master: MasterNode, handle: ChunkHandle): DamagedFile['damage'] | undefined {
+  const { chunks } = master.machine;
+  // A copy without replicas needs those of its source.
+  const chunk = chunks.get(chunks.get(handle)!.origin?.source ?? handle);
+  if (chunk === undefined || chunk.version === 0) return undefined;
+  const coordination = coordinationOf(master, chunk.handle);
+  const { length } = currentServers(rules, coordination, chunk);
+  if (length + reserveServers(coordination, chunk).length === 0) return 'lost';
+  return length < chunk.replicationGoal ? 'degraded' : undefined;
+}
