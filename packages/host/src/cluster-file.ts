@@ -12,6 +12,8 @@ export interface ClusterNode {
   readonly metrics?: string;
   /** With TLS, the certificate of the node must have this role. */
   readonly role?: string;
+  /** The node has left permanently, and keeps its position. Other nodes exchange no messages with it. */
+  readonly isRemoved?: boolean;
 }
 
 export interface Cluster {

@@ -19,20 +19,31 @@ export interface NodeOptions<State = any, Options = any> {
   readonly refusalOf?: (message: Typed, from: NodeId) => string | undefined;
   /** Texts for the log, by the name of a `probe.sometimes` that an operator should know about. */
   readonly warnings?: Readonly<Record<string, string>>;
+  /** The same for events that are no problem. */
+  readonly notices?: Readonly<Record<string, string>>;
   /** Without credentials, all nodes must have loopback addresses. */
   readonly credentials?: Credentials | undefined;
   /** `host:port`, for example behind NAT. Default: the address of the node in the cluster. */
   readonly listen?: string | undefined;
   /** Receives the operations of a client program, and their results. */
   readonly history?: OperationRecorder;
-  /** Returns what other nodes get from `statusOf`, as plain data. `warned` counts the `warnings` since the boot. */
-  readonly status?: (state: State, monotonicMicros: Micros, warned: ReadonlyMap<string, number>) => unknown;
+  /** Returns what other nodes get from `statusOf`, as plain data. `events` has those since the boot, by name. */
+  readonly status?: (state: State, monotonicMicros: Micros, events: ReadonlyMap<string, NodeEvent>) => unknown;
   /** Records the inputs of the node, for `barksim replay`. All nodes must do so from their first boot. */
   readonly recording?: RecordingOptions | undefined;
   /** Default: JSON lines on standard error. */
   readonly log?: Logger;
   /** Default: 64 MiB for a message, and 128 MiB for the others. */
   readonly limits?: Partial<NodeLimits>;
+}
+
+/** One of the `warnings` or `notices`, or the boot. */
+export interface NodeEvent {
+  readonly level: 'warn' | 'info';
+  readonly text: string;
+  readonly count: number;
+  /** Wall-clock time of the last one. */
+  readonly atMillis: number;
 }
 
 export interface RecordingOptions {

@@ -6,14 +6,14 @@ import path from 'node:path';
 import { inspect } from 'node:util';
 import { ContractError, nodeKindOf, readAlways, SeededStreams } from '@barksim/sim-core';
 import type { AnyProgram, Host, Micros, NodeId, OperationRecorder, Probe, Typed } from '@barksim/sim-core';
-import { listen, nodeIdOf } from './cluster-file.ts';
+import { listen, nodeIdOf, type Cluster } from './cluster-file.ts';
 import { claimDisk } from './disk/disk-label.ts';
 import { RealDisk } from './disk/real-disk.ts';
 import { jsonLogger, type Logger } from './logger.ts';
 import { Metrics } from './metrics.ts';
 import { openMonotonicClock, THIS_MACHINE } from './monotonic-clock.ts';
 import { Transport } from './network/transport.ts';
-import { DEFAULT_LIMITS, type NodeLimits, type NodeOptions } from './node-options.ts';
+import { DEFAULT_LIMITS, type NodeEvent, type NodeLimits, type NodeOptions } from './node-options.ts';
 import { RecordingFile } from './recording-file.ts';
 import { SetupError } from './setup-error.ts';
 import { Timers } from './timers.ts';
@@ -77,7 +77,7 @@ export class RealNode<State = unknown> {
   readonly log: Logger;
   /** Resolves when the program has ended. A supervisor, such as systemd, should then start the process again. */
   readonly ended: Promise<NodeEnd>;
-  readonly #options: NodeOptions<State>;
+  #options: NodeOptions<State>;
   readonly #limits: NodeLimits;
   readonly #transport: Transport;
   readonly #metricsServer: http.Server = this.metrics.createServer();
@@ -86,7 +86,7 @@ export class RealNode<State = unknown> {
     (timer) => this.input(timer),
   );
   readonly #statusRequests = new Map<string, (status: unknown) => void>();
-  readonly #warned = new Map<string, number>();
+  readonly #events = new Map<string, NodeEvent>();
   readonly #loggedAtMillis = new Map<string, number>();
   #unlockDisk!: () => void;
   #resolveEnded!: (end: Promise<NodeEnd>) => void;
@@ -138,6 +138,21 @@ export class RealNode<State = unknown> {
     return this.#state;
   }
 
+  get cluster(): Cluster {
+    return this.#options.cluster;
+  }
+
+  /** Continues with a cluster that has further or removed nodes. Throws SetupError, and changes nothing, for another. */
+  update({ cluster, refusalOf, status }: Pick<NodeOptions<State>, 'cluster' | 'refusalOf' | 'status'>): void {
+    const { id, nodes } = this.cluster;
+    if (cluster.id !== id || nodes.some(({ name }, position) => name !== cluster.nodes[position]?.name))
+      throw new SetupError(
+        `expected the same cluster id, and these nodes first: ${nodes.map(({ name }) => name).join(', ')}`,
+      );
+    this.#transport.setCluster(cluster);
+    this.#options = { ...this.#options, cluster, ...(refusalOf && { refusalOf }), ...(status && { status }) };
+  }
+
   /** Calls `onTimer` of the program now. This is how the rest of the process gives work to the program. */
   input<Timer extends Typed>(timer: Timer): void {
     this.#handle(() => this.#program.onTimer(this.#state, timer, this.#host));
@@ -181,6 +196,7 @@ export class RealNode<State = unknown> {
     this.#host = this.#createHost();
     this.#isRunning = true;
     this.log('info', 'boot', { program: program.kind, pid: process.pid });
+    this.#countEvent('boot', 'info', 'the node has started');
     this.#handle(() => (this.#state = this.#program.start(this.#host, options)));
   }
 
@@ -219,11 +235,11 @@ export class RealNode<State = unknown> {
       },
       sometimes: (name) => {
         this.metrics.reached(name);
-        const text = this.#options.warnings?.[name];
+        const warning = this.#options.warnings?.[name];
+        const text = warning ?? this.#options.notices?.[name];
         if (text === undefined) return;
-        const count = (this.#warned.get(name) ?? 0) + 1;
-        this.#warned.set(name, count);
-        this.#warn(name, 'warning', { name, text, count });
+        const { level, count } = this.#countEvent(name, warning === undefined ? 'info' : 'warn', text);
+        this.#logSparsely(name, level, warning === undefined ? 'notice' : 'warning', { name, text, count });
       },
       note: (text, isDetail) => {
         if (isDetail !== true) this.log('info', 'note', { text: typeof text === 'string' ? text : text() });
@@ -231,11 +247,17 @@ export class RealNode<State = unknown> {
     };
   }
 
-  #warn(topic: string, event: string, fields: object): void {
+  #countEvent(name: string, level: NodeEvent['level'], text: string): NodeEvent {
+    const event = { level, text, count: (this.#events.get(name)?.count ?? 0) + 1, atMillis: Date.now() };
+    this.#events.set(name, event);
+    return event;
+  }
+
+  #logSparsely(topic: string, level: NodeEvent['level'], event: string, fields: object): void {
     const nowMillis = performance.now();
     if (nowMillis - (this.#loggedAtMillis.get(topic) ?? -Infinity) < WARNING_INTERVAL_MILLIS) return;
     this.#loggedAtMillis.set(topic, nowMillis);
-    this.log('warn', event, fields);
+    this.log(level, event, fields);
   }
 
   #deadlineAfter(delay: Micros): Micros {
@@ -248,23 +270,23 @@ export class RealNode<State = unknown> {
     if (nodes[to] === undefined)
       throw new ContractError(`message sent to unknown node ${to}: expected a node id from 0 to ${nodes.length - 1}`);
     if (to === this.id) setImmediate(() => this.#receive(envelope, to));
-    else this.#transport.send(to, envelope);
+    else if (nodes[to].isRemoved !== true) this.#transport.send(to, envelope);
   }
 
   #receive(envelope: Envelope, from: NodeId): void {
-    if (!this.#isRunning) return;
+    if (!this.#isRunning || this.cluster.nodes[from]!.isRemoved === true) return;
     if ('type' in envelope) {
       const message = this.#recording?.unwrap(envelope) ?? envelope;
       const reason = from === this.id ? undefined : this.#options.refusalOf?.(message, from);
       if (reason !== undefined) {
         const peer = this.#options.cluster.nodes[from]!.name;
         this.metrics.refused(peer);
-        return this.#warn(`message of ${peer}`, 'message-refused', { peer, reason });
+        return this.#logSparsely(`message of ${peer}`, 'warn', 'message-refused', { peer, reason });
       }
       this.metrics.received(envelope.type);
       this.#handle(() => this.#program.onMessage(this.#state, envelope, from, this.#host));
     } else if (envelope[0] === 'status?') {
-      const status = this.#options.status?.(this.#state, this.#readClock(), this.#warned);
+      const status = this.#options.status?.(this.#state, this.#readClock(), this.#events);
       this.#transmit(from, ['status', envelope[1], status ?? null]);
     } else {
       this.#statusRequests.get(envelope[1])?.(envelope[2]);

@@ -68,6 +68,20 @@ test('a node connects again, with TLS, when its peer has restarted', async () =>
   }
 });
 
+test('a running node accepts a node that was added, with a certificate of the stored authority', async () => {
+  const file = path.join(temporaryDirectory(), 'authority.pem');
+  const cluster = await localCluster(3);
+  const before = { nodes: cluster.nodes.slice(0, 2) };
+  const [issue, issueLater] = [await createAuthority(file), await createAuthority(file)];
+  const receiver = await startTestNode({ cluster: before, name: 'n2', program, credentials: await issue('n2') });
+  const sender = await startTestNode({ cluster, name: 'n3', program, credentials: await issueLater('n3') });
+  expect(() => receiver.update({ cluster: { nodes: cluster.nodes.toReversed() } })).toThrow(
+    'these nodes first: n1, n2',
+  );
+  receiver.update({ cluster });
+  await sendUntil(sender, () => receiver.state.length > 0);
+});
+
 test.each([
   ['the sender', 'no certificate'],
   ['the sender', 'a certificate of another authority'],

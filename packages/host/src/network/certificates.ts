@@ -1,6 +1,10 @@
 /** Creates the certificate authority of a cluster, and the certificates of its nodes. */
 import { KeyObject, webcrypto } from 'node:crypto';
+import fs from 'node:fs';
 import net from 'node:net';
+import type * as X509 from '@peculiar/x509';
+import { replaceFile } from '../disk/system-calls.ts';
+import { SetupError } from '../setup-error.ts';
 import type { Credentials } from './transport.ts';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
@@ -11,8 +15,8 @@ const VALID_DAYS = 3_650;
 export type Authority = (name: string, hosts?: readonly string[], role?: string) => Promise<Credentials>;
 
 /**
- * Creates an authority for the TLS certificates of a cluster. Its key stays in memory, so nobody can create further
- * certificates later.
+ * Creates an authority for the TLS certificates of a cluster. With `file`, stores it there, or continues with the one
+ * that the file has. Otherwise, its key stays in memory, and nobody can create further certificates later.
  *
  * @example
  * import { createAuthority } from 'barksim/host';
@@ -20,20 +24,39 @@ export type Authority = (name: string, hosts?: readonly string[], role?: string)
  * const certify = await createAuthority();
  * const credentials = await certify('server');
  */
-export async function createAuthority(): Promise<Authority> {
+export async function createAuthority(file?: string): Promise<Authority> {
   // Running nodes do not need this large library.
   const x509 = await import('@peculiar/x509');
-  const newKeys = (): Promise<webcrypto.CryptoKeyPair> =>
-    webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
-  const shared = {
-    signingAlgorithm: ALGORITHM,
-    // The clocks of other machines may be behind.
-    notBefore: new Date(Date.now() - DAY_MILLIS),
-    notAfter: new Date(Date.now() + VALID_DAYS * DAY_MILLIS),
+  const isStored = file !== undefined && fs.existsSync(file);
+  const pem = isStored ? fs.readFileSync(file, 'utf8') : await newAuthority(x509);
+  if (!isStored && file !== undefined) replaceFile(file, pem);
+  const { authority, signingKey } = await parseAuthority(x509, pem).catch(() => {
+    throw new SetupError(`cannot read ${file}: expected the certificate and the key of an authority`);
+  });
+  return async (name, hosts = [], role) => {
+    const { publicKey, privateKey } = await newKeys();
+    const names = [name, ...hosts].map((value) => ({ type: net.isIP(value) === 0 ? 'dns' : 'ip', value }) as const);
+    const certificate = await x509.X509CertificateGenerator.create({
+      ...termsFromNow(),
+      subject: [{ CN: [name] }, ...(role === undefined ? [] : [{ OU: [role] }])],
+      issuer: authority.subject,
+      publicKey,
+      signingKey,
+      extensions: [
+        new x509.BasicConstraintsExtension(false, undefined, true),
+        new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth, x509.ExtendedKeyUsage.clientAuth]),
+        new x509.SubjectAlternativeNameExtension(names),
+      ],
+    });
+    return { ca: authority.toString('pem'), cert: certificate.toString('pem'), key: pemOf(privateKey) };
   };
+}
+
+/** Returns the certificate and the key, in PEM format. */
+async function newAuthority(x509: typeof X509): Promise<string> {
   const keys = await newKeys();
   const authority = await x509.X509CertificateGenerator.createSelfSigned({
-    ...shared,
+    ...termsFromNow(),
     name: 'CN=barksim cluster authority',
     keys,
     extensions: [
@@ -41,22 +64,31 @@ export async function createAuthority(): Promise<Authority> {
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign, true),
     ],
   });
-  return async (name, hosts = [], role) => {
-    const { publicKey, privateKey } = await newKeys();
-    const names = [name, ...hosts].map((value) => ({ type: net.isIP(value) === 0 ? 'dns' : 'ip', value }) as const);
-    const certificate = await x509.X509CertificateGenerator.create({
-      ...shared,
-      subject: [{ CN: [name] }, ...(role === undefined ? [] : [{ OU: [role] }])],
-      issuer: authority.subject,
-      publicKey,
-      signingKey: keys.privateKey,
-      extensions: [
-        new x509.BasicConstraintsExtension(false, undefined, true),
-        new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth, x509.ExtendedKeyUsage.clientAuth]),
-        new x509.SubjectAlternativeNameExtension(names),
-      ],
-    });
-    const key = KeyObject.from(privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
-    return { ca: authority.toString('pem'), cert: certificate.toString('pem'), key };
+  return `${authority.toString('pem')}\n${pemOf(keys.privateKey)}`;
+}
+
+async function parseAuthority(
+  x509: typeof X509,
+  pem: string,
+): Promise<{ authority: X509.X509Certificate; signingKey: webcrypto.CryptoKey }> {
+  const [certificate, key] = x509.PemConverter.decode(pem);
+  const signingKey = await webcrypto.subtle.importKey('pkcs8', key!, ALGORITHM, false, ['sign']);
+  return { authority: new x509.X509Certificate(certificate!), signingKey };
+}
+
+function termsFromNow(): { signingAlgorithm: typeof ALGORITHM; notBefore: Date; notAfter: Date } {
+  return {
+    signingAlgorithm: ALGORITHM,
+    // The clocks of other machines may be behind.
+    notBefore: new Date(Date.now() - DAY_MILLIS),
+    notAfter: new Date(Date.now() + VALID_DAYS * DAY_MILLIS),
   };
+}
+
+function newKeys(): Promise<webcrypto.CryptoKeyPair> {
+  return webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
+}
+
+function pemOf(privateKey: webcrypto.CryptoKey): string {
+  return KeyObject.from(privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
 }

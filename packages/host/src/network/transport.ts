@@ -36,20 +36,18 @@ export interface TransportOptions {
 }
 
 export class Transport {
-  readonly #options: TransportOptions;
+  #options: TransportOptions;
+  readonly #context: tls.SecureContext | undefined;
   readonly #server: net.Server;
-  readonly #links: readonly OutgoingLink[];
+  readonly #links: OutgoingLink[] = [];
   readonly #incoming = new Set<net.Socket>();
   #isPaused = false;
 
   constructor(options: TransportOptions) {
-    const { cluster, credentials, log } = options;
+    const { credentials, log } = options;
     this.#options = options;
-    const context = credentials && tls.createSecureContext({ ...credentials, ...TLS_OPTIONS });
-    this.#links = cluster.nodes.map(
-      (peer) =>
-        new OutgoingLink({ ...options, peer: peer.name, connect: (onReady) => this.#connect(peer, context, onReady) }),
-    );
+    this.#context = credentials && tls.createSecureContext({ ...credentials, ...TLS_OPTIONS });
+    this.#addLinks();
     const accept = (socket: net.Socket): void => this.#accept(socket);
     const serverOptions = { ...credentials, ...TLS_OPTIONS, requestCert: true, handshakeTimeout: HANDSHAKE_MILLIS };
     this.#server = credentials === undefined ? net.createServer(accept) : tls.createServer(serverOptions, accept);
@@ -60,11 +58,15 @@ export class Transport {
   }
 
   listen(address: string): Promise<void> {
-    const { cluster, credentials } = this.#options;
-    const remote = [address, ...cluster.nodes.map((node) => node.address)].find((each) => !isLoopback(each));
-    if (credentials === undefined && remote !== undefined)
-      throw new SetupError(`cannot use the address ${remote}: expected a loopback address, or TLS`);
+    this.#checkAddresses([address, ...this.#options.cluster.nodes.map((node) => node.address)]);
     return listen(this.#server, address);
+  }
+
+  /** The known nodes must keep their positions. */
+  setCluster(cluster: Cluster): void {
+    this.#checkAddresses(cluster.nodes.map((node) => node.address));
+    this.#options = { ...this.#options, cluster };
+    this.#addLinks();
   }
 
   send(to: NodeId, value: unknown): void {
@@ -92,7 +94,21 @@ export class Transport {
     for (const socket of this.#incoming) socket.destroy();
   }
 
-  #connect(peer: ClusterNode, secureContext: tls.SecureContext | undefined, onReady: () => void): net.Socket {
+  #checkAddresses(addresses: readonly string[]): void {
+    const remote = addresses.find((address) => !isLoopback(address));
+    if (this.#options.credentials === undefined && remote !== undefined)
+      throw new SetupError(`cannot use the address ${remote}: expected a loopback address, or TLS`);
+  }
+
+  #addLinks(): void {
+    for (const [id, { name }] of this.#options.cluster.nodes.entries()) {
+      const connect = (onReady: () => void): net.Socket => this.#connect(this.#options.cluster.nodes[id]!, onReady);
+      this.#links[id] ??= new OutgoingLink({ ...this.#options, peer: name, connect });
+    }
+  }
+
+  #connect(peer: ClusterNode, onReady: () => void): net.Socket {
+    const secureContext = this.#context;
     const greet = (): void => {
       const { cluster, name } = this.#options;
       socket.write(Buffer.concat(frameOf({ protocol: PROTOCOL, clusterId: cluster.id, from: name, to: peer.name })));
