@@ -17,6 +17,11 @@ function element(tag, content, className = '') {
   return created;
 }
 
+function formatBytes(bytes) {
+  const power = Math.min(4, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
+  return `${Number((bytes / 1_000 ** power).toPrecision(3))} ${['B', 'kB', 'MB', 'GB', 'TB'][power]}`;
+}
+
 function showHealth(className, textContent) {
   if (find('#health').textContent !== textContent) Object.assign(find('#health'), { className, textContent });
 }
@@ -30,12 +35,22 @@ function stateOf(node, id, leader) {
   if (!node.isUp) return ['bad', 'down', 'no reply'];
   if (node.isRetired) return ['bad', 'retired', 'has lost its disk'];
   if (node.role === 'gateway') return ['good', 'up', `operations in progress: ${node.operations}`];
+  if (node.role === 'master' && leader?.voters.includes(id) === false) return ['warning', 'spare', 'has no vote'];
   if (node.role === 'master')
     return ['good', node.name === leader?.name ? 'leader' : 'follower', `term ${node.term}, entry ${node.applied}`];
-  const stored = `${node.replicas} replicas, ${(node.bytes / 1e6).toFixed(1)} MB, ${(node.freeBytes / 1e9).toFixed(1)} GB free`;
+  const stored = `${node.replicas} replicas, ${formatBytes(node.bytes)}`;
+  if (leader?.draining.includes(id)) return ['warning', 'draining', stored];
   if (node.isFull) return ['bad', 'full', stored];
   if (node.corrupt + node.failedReads > 0) return ['warning', 'damaged', stored];
   return leader?.registered.includes(id) ? ['good', 'up', stored] : ['warning', 'not registered', stored];
+}
+
+/** The meter shows the used part of the whole disk, including other data. */
+function diskUsage({ role, freeBytes, totalBytes }) {
+  if (role !== 'chunkserver' || totalBytes === undefined) return [];
+  const value = 1 - freeBytes / totalBytes;
+  const meter = Object.assign(element('meter', []), { value, low: 0.8, high: 0.95, optimum: 0, title: 'Disk usage' });
+  return [meter, element('small', `${formatBytes(freeBytes)} of ${formatBytes(totalBytes)} free`)];
 }
 
 function serverCard(node, id, leader) {
@@ -43,6 +58,7 @@ function serverCard(node, id, leader) {
   return element('li', [
     element('b', [`${node.name} `, element('span', state, className)]),
     details,
+    ...diskUsage(node),
     element('small', `${node.role} at ${node.address}`),
   ]);
 }
@@ -67,16 +83,36 @@ function chunkRow({ handle, path, version, replicas, missing, lease, repair }, n
   ]);
 }
 
+function eventRow({ atMillis, node, level, text, count }) {
+  return element('tr', [
+    element('td', new Date(atMillis).toLocaleString()),
+    element('td', node),
+    element('td', count > 1 ? `${text} (${count} times)` : text, level === 'warn' ? 'warning' : ''),
+  ]);
+}
+
+function countCards({ nodes, leader }) {
+  const card = (value, label) => element('li', [element('b', value), element('small', label)]);
+  const servers = nodes.filter(({ role, isUp }) => role === 'chunkserver' && isUp);
+  const leastFree = servers.length === 0 ? '?' : formatBytes(Math.min(...servers.map(({ freeBytes }) => freeBytes)));
+  return [
+    card(formatBytes(servers.reduce((sum, { bytes }) => sum + bytes, 0)), 'in replicas'),
+    card(leastFree, 'free on the fullest disk'),
+    ...Object.entries(COUNTS).map(([key, label]) => card(leader?.counts[key] ?? '?', label)),
+  ];
+}
+
 function show(status) {
-  const { nodes, leader } = status;
+  const { nodes, leader, events } = status;
   const names = nodes.map(({ name }) => name);
-  const countCard = ([key, label]) =>
-    element('li', [element('b', leader?.counts[key] ?? '?'), element('small', label)]);
   showHealth(...healthOf(status));
-  find('#counts').replaceChildren(...Object.entries(COUNTS).map(countCard));
-  find('#servers').replaceChildren(...nodes.map((node, id) => serverCard(node, id, leader)));
+  find('#counts').replaceChildren(...countCards(status));
+  find('#servers').replaceChildren(
+    ...nodes.flatMap((node, id) => (node.isRemoved ? [] : serverCard(node, id, leader))),
+  );
+  find('#events').replaceChildren(...events.map(eventRow));
   find('#shown').textContent = leader ? `${leader.chunks.length} of ${leader.counts.chunks}, most urgent first` : '';
-  find('tbody').replaceChildren(...(leader?.chunks ?? []).map((chunk) => chunkRow(chunk, names)));
+  find('#chunks').replaceChildren(...(leader?.chunks ?? []).map((chunk) => chunkRow(chunk, names)));
 }
 
 async function refresh() {

@@ -11,6 +11,7 @@ import { readCluster } from './cluster/cluster-folder.ts';
 import type { ClusterStatus } from './cluster/status.ts';
 import { urlOf } from './gateway/gateway.ts';
 import { HttpError } from './gateway/http-error.ts';
+import { OPERATOR_PATH, type OperatorRequest } from './gateway/operator-requests.ts';
 import { encodePath, OWN_DIRECTORY, pathOfUrl } from './gateway/paths.ts';
 import { elementsIn, parseXml, textIn } from './webdav/xml.ts';
 
@@ -97,6 +98,11 @@ export class BarkfsClient {
 
   async status(): Promise<ClusterStatus> {
     return (await json(await this.get(`${OWN_DIRECTORY}/status`))) as ClusterStatus;
+  }
+
+  /** Runs one step of an operator command. Needs the permission `operate`. */
+  async operate<Result = unknown>(operation: OperatorRequest): Promise<Result> {
+    return (await json(await this.#request('POST', OPERATOR_PATH, {}, JSON.stringify(operation)))) as Result;
   }
 
   async #entries(remote: string, depth: string): Promise<RemoteEntry[]> {

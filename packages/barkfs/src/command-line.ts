@@ -6,6 +6,7 @@ import { CORRECT_PROGRAMS } from './cluster/node-options.ts';
 import { USAGE_STATUS } from './cluster/supervisor.ts';
 import { addClusterCommands } from './commands/cluster-commands.ts';
 import { addFileCommands } from './commands/file-commands.ts';
+import { addOperatorCommands } from './commands/operator-commands.ts';
 import { addTokenCommands } from './commands/token-commands.ts';
 import { DEFAULT_FOLDER } from './commands/up.ts';
 import { HttpError } from './gateway/http-error.ts';
@@ -33,6 +34,7 @@ export async function runCommandLine(args: readonly string[], programs = CORRECT
     });
   addClusterCommands(parser, programs);
   addFileCommands(parser);
+  addOperatorCommands(parser);
   addTokenCommands(parser);
   try {
     await parser.parseAsync();

@@ -12,7 +12,7 @@ import { BarkfsClient, connectionTo, runCommandLine } from '../src/index.ts';
 
 export const BARKFS = fileURLToPath(new URL('../bin/barkfs.js', import.meta.url));
 export const CHUNK_BYTES = 16_384;
-const PORTS = 20;
+const PORTS = 28;
 
 export interface TestCluster {
   /** For the files of a test. The cluster's folder is inside. */
@@ -54,7 +54,7 @@ export async function startCluster(
 
 /** Returns the first of some free ports. They are below the ports of outgoing connections. */
 async function freePorts(): Promise<number> {
-  for (let first = 21_000 + (process.pid % 200) * 2 * PORTS; ; first += PORTS) {
+  for (let first = 21_000 + (process.pid % 200) * PORTS; ; first += PORTS) {
     const servers = Array.from({ length: PORTS }, (_, offset) =>
       net.createServer().listen(first + offset, '127.0.0.1'),
     );

@@ -13,7 +13,9 @@ import {
   type Credentials,
 } from 'barksim/host';
 
-/** In the order of the cluster file. */
+const WATCH_MILLIS = 500;
+
+/** In the order of the first nodes in the cluster file. Nodes that were added later follow. */
 export const ROLES = ['master', 'chunkserver', 'gateway'] as const;
 export type Role = (typeof ROLES)[number];
 
@@ -48,15 +50,55 @@ export function readCluster(folder: string): BarkfsCluster {
   if (cluster.id === undefined)
     throw new SetupError(`${file} has no "id": expected the cluster id that is in the label.json of its disks`);
   const roles = cluster.nodes.map(({ role }) => role).filter((role, position, all) => role !== all[position - 1]);
-  if (roles.join() !== ROLES.join())
-    throw new SetupError(`the nodes in ${file} have the roles ${roles.join(', ')}: expected ${ROLES.join(', ')}`);
+  if (roles.slice(0, ROLES.length).join() !== ROLES.join() || roles.some((role) => !ROLES.includes(role)))
+    throw new SetupError(`the nodes in ${file} have the roles ${roles.join(', ')}: expected ${ROLES.join(', ')} first`);
   for (const { role, http } of cluster.nodes) if (role === 'gateway') parseAddress(http ?? '');
   return cluster;
 }
 
-/** Replaces the authority, and the certificates of all nodes. */
-export async function certifyNodes(folder: string, { nodes }: BarkfsCluster): Promise<void> {
-  const issue = await createAuthority();
+export function writeCluster(folder: string, cluster: BarkfsCluster): void {
+  replaceFile(clusterFileOf(folder), `${JSON.stringify(cluster, null, 2)}\n`);
+}
+
+/** Calls `onChange` whenever the cluster file differs from `known`. Reports each error once. Returns how to stop. */
+export function watchCluster(
+  folder: string,
+  known: BarkfsCluster,
+  { onChange, onError }: { onChange(cluster: BarkfsCluster): void; onError(message: string): void },
+): () => void {
+  let [lastText, lastError] = [JSON.stringify(known), ''];
+  const timer = setInterval(() => {
+    try {
+      const cluster = readCluster(folder);
+      if (JSON.stringify(cluster) !== lastText) onChange(cluster);
+      [lastText, lastError] = [JSON.stringify(cluster), ''];
+    } catch (error) {
+      const { message } = error as Error;
+      if (message !== lastError) onError(message);
+      lastError = message;
+    }
+  }, WATCH_MILLIS);
+  return () => clearInterval(timer);
+}
+
+/** Returns the nodes that were not removed. */
+export function presentNodes<Node extends BarkfsNode>({ nodes }: { nodes: readonly Node[] }, role?: Role): Node[] {
+  return nodes.filter((node) => node.isRemoved !== true && node.role === (role ?? node.role));
+}
+
+/** Grows whenever a node is added or removed. */
+export function revisionOf(cluster: Pick<BarkfsCluster, 'nodes'>): number {
+  return 2 * cluster.nodes.length - presentNodes(cluster).length;
+}
+
+/** The file with the key that signs certificates. */
+export function authorityFileOf(folder: string): string {
+  return path.join(folder, 'authority.pem');
+}
+
+/** Gives the nodes new certificates. Creates the authority if the folder has none. */
+export async function certifyNodes(folder: string, nodes: readonly BarkfsNode[]): Promise<void> {
+  const issue = await createAuthority(authorityFileOf(folder));
   for (const { name, role, address, http = address } of nodes) {
     const hosts = new Set([parseAddress(address).host, parseAddress(http).host, 'localhost']);
     const { ca, cert, key } = await issue(name, [...hosts], role);

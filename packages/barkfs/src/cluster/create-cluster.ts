@@ -4,17 +4,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { formatNode, makeDirectory, parseAddress, replaceFile, SetupError } from 'barksim/host';
 import { PERMISSIONS, TokenFile } from '../gateway/tokens.ts';
-import {
-  certifyNodes,
-  clusterFileOf,
-  ROLES,
-  type BarkfsCluster,
-  type BarkfsNode,
-  type Role,
-} from './cluster-folder.ts';
+import { certifyNodes, ROLES, writeCluster, type BarkfsCluster, type BarkfsNode, type Role } from './cluster-folder.ts';
 import { nodeOptionsOf } from './node-options.ts';
 
-const NAME_PREFIXES = { master: 'm', chunkserver: 'cs', gateway: 'g' };
+export const NAME_PREFIXES = { master: 'm', chunkserver: 'cs', gateway: 'g' };
 
 export interface NewCluster extends Omit<BarkfsCluster, 'id' | 'nodes'> {
   /** The host of each node. */
@@ -36,11 +29,11 @@ export async function createCluster(folder: string, { hosts, port, ...settings }
   makeDirectory(folder);
   // The folder has keys, and is often inside a project.
   replaceFile(path.join(folder, '.gitignore'), '*\n');
-  await certifyNodes(folder, cluster);
+  await certifyNodes(folder, cluster.nodes);
   for (const { name } of cluster.nodes) await formatNode(nodeOptionsOf(folder, cluster, name));
   const token = new TokenFile(folder).add({ name: 'admin', permissions: PERMISSIONS, path: '/' });
   replaceFile(path.join(folder, 'admin-token'), `${token}\n`);
-  replaceFile(clusterFileOf(folder), `${JSON.stringify(cluster, null, 2)}\n`);
+  writeCluster(folder, cluster);
 }
 
 function nodesOf(hosts: NewCluster['hosts'], firstPort: number): BarkfsNode[] {

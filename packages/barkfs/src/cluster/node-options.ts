@@ -11,11 +11,13 @@ import {
 import { nodeIdOf, SetupError, MILLISECOND, SECOND, type NodeOptions } from 'barksim/host';
 import type { AnyProgram } from 'barksim/nodes';
 import { DEFAULT_RAFT_OPTIONS } from 'barksim/raft';
-import { readCredentials, type BarkfsCluster, type Role } from './cluster-folder.ts';
+import { readCredentials, revisionOf, type BarkfsCluster, type Role } from './cluster-folder.ts';
 import { messageFilterOf } from './message-filter.ts';
-import { statusOfNode, WARNINGS } from './status.ts';
+import { NOTICES, statusOfNode, WARNINGS } from './status.ts';
 
 const MIB = 2 ** 20;
+/** The limit for all nodes that a cluster ever has. Raft has arrays of this length. */
+export const MAX_NODES = 1_000;
 
 const REAL_OPTIONS: Partial<BarkfsOptions> = {
   consistency: 'strict',
@@ -76,24 +78,31 @@ export function nodeOptionsOf(
     layout: { chunkBytes, checksumBlockBytes },
     refusalOf: messageFilterOf(cluster, role, chunkBytes),
     warnings: WARNINGS,
+    notices: NOTICES,
     credentials: cluster.tls === false ? undefined : readCredentials(folder, name),
-    status: statusOfNode(role, directory),
+    status: statusOfNode(role, directory, revisionOf(cluster)),
     recording: cluster.record === true ? recording : undefined,
   };
 }
 
-function masterOptionsOf({ nodes, options = {} }: BarkfsCluster): MasterOptions {
+export function masterOptionsOf({ nodes, record, options = {} }: BarkfsCluster): MasterOptions {
   const idsOf = (role: Role): number[] => nodes.flatMap((node, id) => (node.role === role ? [id] : []));
-  const defaults = makeBarkfsOptions({ masters: idsOf('master'), chunkServers: idsOf('chunkserver') }, REAL_OPTIONS);
+  const masters = idsOf('master').filter((id) => nodes[id]!.isRemoved !== true);
+  // Removed chunk servers keep their positions in `racks`.
+  const defaults = makeBarkfsOptions({ masters, chunkServers: idsOf('chunkserver') }, REAL_OPTIONS);
   for (const [name, value] of Object.entries(options)) {
     const expected = typeof defaults[name as keyof BarkfsOptions];
     if (typeof value === expected) continue;
     const hint = expected === 'undefined' ? `one of ${Object.keys(defaults).join(', ')}` : `a ${expected}`;
     throw new SetupError(`invalid option "${name}" in cluster.json: expected ${hint}`);
   }
+  const firstMasterCount = nodes.findIndex(({ role }) => role !== 'master');
+  // Any node that is added later may be a master. A cluster that records gets no further nodes.
+  const clusterSize = record === true ? firstMasterCount : MAX_NODES;
   return {
     ...DEFAULT_RAFT_OPTIONS,
-    clusterSize: defaults.masters.length,
+    clusterSize,
+    spareCount: clusterSize - firstMasterCount,
     electionTimeoutMinMicros: 750 * MILLISECOND,
     electionTimeoutMaxMicros: 1_500 * MILLISECOND,
     heartbeatMicros: 150 * MILLISECOND,

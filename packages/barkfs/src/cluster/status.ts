@@ -2,10 +2,11 @@
 import fs from 'node:fs';
 import type { Micros, NodeId } from 'barksim';
 import type { ChunkServerState, GatewayState, LeadingState, MasterMetadata, MasterState } from 'barksim/barkfs';
-import type { NodeOptions, RealNode } from 'barksim/host';
-import type { BarkfsCluster, BarkfsNode, Role } from './cluster-folder.ts';
+import type { NodeEvent, NodeOptions, RealNode } from 'barksim/host';
+import { revisionOf, type BarkfsCluster, type BarkfsNode, type Role } from './cluster-folder.ts';
 
 const MAX_LISTED_CHUNKS = 50;
+const MAX_LISTED_EVENTS = 12;
 const REPLY_MILLIS = 700;
 
 const FAILED_READS = {
@@ -18,8 +19,16 @@ const FAILED_READS = {
 export const WARNINGS = {
   ...FAILED_READS,
   'barkfs/corrupt-replica-reported': 'a chunk server has a corrupt replica',
+  'barkfs/server-declared-dead': 'a chunk server has stopped replying, and counts as dead',
   'barkfs/disk-full': 'a write has failed, because the disk is full',
   'raft/retired-without-disk': 'this master has lost its disk. It is retired, and does not count toward a majority',
+};
+
+/** The events that are no problem. */
+export const NOTICES = {
+  'raft/service-led': 'this master has become the leader',
+  'barkfs/master-replaced': 'a master was replaced',
+  'barkfs/re-replicated': 'a replica was copied to another server',
 };
 
 export interface ChunkStatus {
@@ -34,6 +43,10 @@ export interface ChunkStatus {
 
 export interface LeaderStatus {
   readonly registered: readonly NodeId[];
+  readonly voters: readonly NodeId[];
+  readonly draining: readonly NodeId[];
+  /** After a restore: the number of kept chunks that belong to no file. Otherwise null. */
+  readonly orphans: number | null;
   /** `unavailable` chunks have no replica on a registered server. */
   readonly counts: Readonly<
     Record<'files' | 'chunks' | 'underReplicated' | 'unavailable' | 'repairs' | 'leases', number>
@@ -43,13 +56,17 @@ export interface LeaderStatus {
 }
 
 export interface NodeStatus {
+  /** The revision of the node's `cluster.json`. */
+  readonly revision?: number;
+  readonly events?: readonly NodeEvent[];
   readonly term?: number;
   readonly applied?: number;
   readonly leading?: LeaderStatus | undefined;
   /** The master has lost its disk, and ignores all messages. */
   readonly isRetired?: boolean;
   readonly freeBytes?: number;
-  /** A write has just failed for lack of space, or the disk has no room for a chunk. */
+  readonly totalBytes?: number;
+  /** A write has failed for lack of space, or the disk has no room for a chunk. */
   readonly isFull?: boolean;
   /** Replicas that are known to be corrupt, and not replaced yet. */
   readonly corrupt?: number;
@@ -67,31 +84,37 @@ export interface Problem {
 }
 
 export interface ClusterStatus {
-  /** By node id. */
-  readonly nodes: readonly (BarkfsNode & Omit<NodeStatus, 'leading'> & { readonly isUp: boolean })[];
+  readonly id: string;
+  /** By node id. Includes removed nodes. */
+  readonly nodes: readonly (BarkfsNode & Omit<NodeStatus, 'leading' | 'events'> & { readonly isUp: boolean })[];
   readonly leader: (LeaderStatus & { readonly name: string }) | null;
   /** Empty if the cluster is healthy. The worst come first. */
   readonly problems: readonly Problem[];
+  /** The latest event of each kind and node, newest first. A node forgets its events when it ends. */
+  readonly events: readonly (NodeEvent & { readonly node: string })[];
 }
 
 /** Returns the function with which a node reports its `NodeStatus`. */
-export function statusOfNode(role: Role, directory: string): NonNullable<NodeOptions['status']> {
-  return (state, now, warned): NodeStatus => {
-    if (role === 'gateway') return { operations: (state as GatewayState).recorded.size };
-    const { bavail, bsize } = fs.statfsSync(directory);
-    const freeBytes = bavail * bsize;
-    if (role === 'master') return { ...masterStatus(state, now), freeBytes };
-    const failedReads = Object.keys(FAILED_READS).reduce((sum, name) => sum + (warned.get(name) ?? 0), 0);
-    return { ...chunkServerStatus(state, now, freeBytes), failedReads };
+export function statusOfNode(role: Role, directory: string, revision: number): NonNullable<NodeOptions['status']> {
+  return (state, now, events): NodeStatus => {
+    const ofAll = { revision, events: [...events.values()] };
+    if (role === 'gateway') return { ...ofAll, operations: (state as GatewayState).recorded.size };
+    const { bavail, blocks, bsize } = fs.statfsSync(directory);
+    const space = { freeBytes: bavail * bsize, totalBytes: blocks * bsize };
+    if (role === 'master') return { ...ofAll, ...space, ...masterStatus(state, now) };
+    const failedReads = Object.keys(FAILED_READS).reduce((sum, name) => sum + (events.get(name)?.count ?? 0), 0);
+    return { ...ofAll, ...space, ...chunkServerStatus(state, now, space.freeBytes), failedReads };
   };
 }
 
-function masterStatus({ currentTerm, lastApplied, isRetired, leading, machine }: MasterState, now: Micros): NodeStatus {
+function masterStatus(state: MasterState, now: Micros): NodeStatus {
+  const { currentTerm, lastApplied, isRetired, leading, machine, configuration } = state;
+  const voters = [...new Set([...configuration.voters, ...configuration.outgoing])];
   return {
     term: currentTerm,
     applied: lastApplied,
     isRetired,
-    leading: leading === null ? undefined : leaderStatus(leading, machine, now),
+    leading: leading === null ? undefined : { ...leaderStatus(leading, machine, now), voters },
   };
 }
 
@@ -101,12 +124,11 @@ function chunkServerStatus(state: ChunkServerState, now: Micros, freeBytes: numb
     replicas: replicas.length,
     bytes: replicas.reduce((sum, { length }) => sum + length, 0),
     corrupt: replicas.filter(({ corrupt }) => corrupt).length,
-    freeBytes,
     isFull: state.fullUntil > now || freeBytes < state.options.chunkBytes,
   };
 }
 
-function leaderStatus(leading: LeadingState, metadata: MasterMetadata, now: Micros): LeaderStatus {
+function leaderStatus(leading: LeadingState, metadata: MasterMetadata, now: Micros): Omit<LeaderStatus, 'voters'> {
   const paths = new Map<number, string>();
   for (const [path, entry] of metadata.namespace) {
     if (entry.kind === 'file') for (const handle of metadata.files.get(entry.fileId)!.chunks) paths.set(handle, path);
@@ -133,6 +155,10 @@ function leaderStatus(leading: LeadingState, metadata: MasterMetadata, now: Micr
   chunks.sort((left, right) => urgency(right) - urgency(left) || right.handle - left.handle);
   return {
     registered: [...leading.servers.keys()],
+    draining: [...metadata.draining],
+    orphans: metadata.keepsOrphans
+      ? [...leading.surplus].filter((handle) => !metadata.chunks.has(handle)).length
+      : null,
     counts: {
       files: metadata.files.size - metadata.deletedFiles.size,
       chunks: chunks.length,
@@ -146,45 +172,69 @@ function leaderStatus(leading: LeadingState, metadata: MasterMetadata, now: Micr
 }
 
 /** Asks all nodes. */
-export async function clusterStatus(asker: RealNode, cluster: BarkfsCluster): Promise<ClusterStatus> {
-  const replies = await Promise.all(cluster.nodes.map((_, id) => asker.statusOf(id, REPLY_MILLIS)));
+export async function clusterStatus(asker: RealNode): Promise<ClusterStatus> {
+  const cluster = asker.cluster as BarkfsCluster;
+  const replies = await Promise.all(
+    cluster.nodes.map(async ({ isRemoved }, id) => (isRemoved === true ? undefined : asker.statusOf(id, REPLY_MILLIS))),
+  );
+  const allEvents: ClusterStatus['events'][number][] = [];
   let leader: ClusterStatus['leader'] = null;
   let leaderTerm = 0;
   const nodes = cluster.nodes.map((node, id) => {
-    const { leading, ...status }: NodeStatus = replies[id] ?? {};
+    const { leading, events = [], ...status }: NodeStatus = replies[id] ?? {};
+    allEvents.push(...events.map((event) => ({ node: node.name, ...event })));
     if (leading !== undefined && status.term! > leaderTerm) {
       leader = { name: node.name, ...leading };
       leaderTerm = status.term!;
     }
     return { ...node, ...status, isUp: replies[id] !== undefined };
   });
-  return { nodes, leader, problems: problemsOf({ nodes, leader }) };
+  const events = allEvents.sort((left, right) => right.atMillis - left.atMillis).slice(0, MAX_LISTED_EVENTS);
+  return { id: cluster.id, nodes, leader, problems: problemsOf({ nodes, leader }), events };
 }
 
-export function problemsOf({ nodes, leader }: Omit<ClusterStatus, 'problems'>): Problem[] {
+export function problemsOf({ nodes, leader }: Pick<ClusterStatus, 'nodes' | 'leader'>): Problem[] {
   const problems: Problem[] = [];
   const add = (applies: boolean | undefined, severity: Problem['severity'], text: string): void => {
     if (applies === true) problems.push({ severity, text });
   };
   const { unavailable = 0, underReplicated = 0 } = leader?.counts ?? {};
+  const outdated = outdatedNodes({ nodes });
   add(leader === null, 'bad', 'No master leads. A majority of the masters must run, and have their disks.');
   add(unavailable > 0, 'bad', 'Some chunks have no good replica on a reachable server.');
-  for (const [id, { name, role, isUp, isRetired, isFull, corrupt = 0, failedReads = 0 }] of nodes.entries()) {
+  for (const [id, node] of nodes.entries()) {
+    const { name, role, isRemoved, isUp, isRetired, isFull, corrupt = 0, failedReads = 0 } = node;
+    if (isRemoved === true) continue;
     const isUnknown = role === 'chunkserver' && leader?.registered.includes(id) === false;
     add(!isUp, 'warning', `${name} is down.`);
     add(isUp && isUnknown, 'warning', `${name} is not registered with the leader.`);
+    add(
+      role === 'master' && leader?.voters.includes(id) === false,
+      'warning',
+      `${name} has not replaced a master yet.`,
+    );
+    add(outdated.includes(name), 'warning', `${name} has an old cluster.json.`);
     add(isRetired, 'warning', `${name} has lost its disk, and is retired.`);
     add(isFull, 'warning', `The disk of ${name} is full.`);
     add(corrupt + failedReads > 0, 'warning', `${name} has found corrupt data since its start.`);
   }
   add(underReplicated > 0, 'warning', 'Some chunks miss replicas.');
+  add(typeof leader?.orphans === 'number', 'warning', 'Since the restore, chunks that belong to no file are kept.');
   return problems;
+}
+
+/** Returns the running nodes with an older `cluster.json` than another node, or than the revision `latest`. */
+export function outdatedNodes({ nodes }: Pick<ClusterStatus, 'nodes'>, latest = revisionOf({ nodes })): string[] {
+  const newest = Math.max(latest, ...nodes.map(({ revision = 0 }) => revision));
+  return nodes.filter(({ revision = newest }) => revision < newest).map(({ name }) => name);
 }
 
 /** Whether all nodes run, and the leader knows all chunk servers, except for the nodes that are named. */
 export function isComplete({ nodes, leader }: ClusterStatus, except: readonly string[] = []): boolean {
   return nodes.every(
-    ({ name, isUp, role }, id) =>
-      except.includes(name) || (isUp && (role !== 'chunkserver' || leader?.registered.includes(id) === true)),
+    ({ name, isUp, role, isRemoved }, id) =>
+      isRemoved === true ||
+      except.includes(name) ||
+      (isUp && (role !== 'chunkserver' || leader?.registered.includes(id) === true)),
   );
 }

@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SetupError } from 'barksim/host';
-import type { BarkfsNode } from './cluster-folder.ts';
+import { readCluster, type BarkfsNode } from './cluster-folder.ts';
 
 /** Exit status for problems that a restart does not solve. */
 export const USAGE_STATUS = 2;
@@ -18,7 +18,7 @@ export interface Supervision {
   readonly say: (text: string) => void;
 }
 
-/** Returns after the signal. Throws SetupError if the node cannot start. */
+/** Returns after the signal, or once the node is removed. Throws SetupError if the node cannot start. */
 export async function superviseNode({ name, role }: BarkfsNode, supervision: Supervision): Promise<void> {
   const { folder, restartMillis, signal, say } = supervision;
   const [logFile, pidFile] = [path.join(folder, name, 'log.jsonl'), path.join(folder, name, 'pid')];
@@ -37,6 +37,7 @@ export async function superviseNode({ name, role }: BarkfsNode, supervision: Sup
     const [status, killedBy] = await once(child, 'exit');
     signal.removeEventListener('abort', kill);
     if (signal.aborted) return;
+    if (isRemoved(folder, name)) return say(`${name} was removed.`);
     if (status === USAGE_STATUS) {
       const reason = fs.readFileSync(logFile, 'utf8').trimEnd().split('\n').at(-1)!;
       throw new SetupError(`${name} cannot start: ${reason.replace(/^barkfs: /, '')}`);
@@ -46,4 +47,8 @@ export async function superviseNode({ name, role }: BarkfsNode, supervision: Sup
     say(`${name} ${how}. It starts again in ${restartMillis / 1_000} s.`);
     await sleep(restartMillis, undefined, { signal }).catch(() => undefined);
   }
+}
+
+function isRemoved(folder: string, name: string): boolean {
+  return readCluster(folder).nodes.some((node) => node.name === name && node.isRemoved === true);
 }

@@ -1,9 +1,11 @@
 /** The commands that create and run the nodes of a cluster. */
+import fs from 'node:fs';
 import v8 from 'node:v8';
 import { SetupError, startNode } from 'barksim/host';
 import type { Argv } from 'yargs';
-import { certifyNodes, readCluster, type Role } from '../cluster/cluster-folder.ts';
+import { authorityFileOf, certifyNodes, presentNodes, readCluster, type Role } from '../cluster/cluster-folder.ts';
 import { createCluster } from '../cluster/create-cluster.ts';
+import { followCluster } from '../cluster/follow-cluster.ts';
 import { nodeOptionsOf, type ServerPrograms } from '../cluster/node-options.ts';
 import { startGateway, urlOf } from '../gateway/gateway.ts';
 import { integerUpTo } from './quantities.ts';
@@ -89,10 +91,12 @@ export function addClusterCommands(parser: Argv<{ dir: string }>, programs: Serv
   }
   parser.command(
     'certify',
-    'Replace all certificates, for example after adding a node',
+    'Replace the authority and all certificates',
     (command) => command,
     async ({ dir }) => {
-      await certifyNodes(dir, readCluster(dir));
+      const nodes = presentNodes(readCluster(dir));
+      fs.rmSync(authorityFileOf(dir), { force: true });
+      await certifyNodes(dir, nodes);
       console.log("Copy ca.pem, and each node's cert.pem and key.pem, to the machines. Then restart all nodes.");
     },
   );
@@ -104,7 +108,7 @@ async function runServer(
   programs: ServerPrograms,
 ): Promise<void> {
   const cluster = readCluster(dir);
-  const candidates = cluster.nodes.filter((node) => node.role === role);
+  const candidates = presentNodes(cluster, role);
   const chosen = candidates.find((node) => (name === undefined ? candidates.length === 1 : node.name === name));
   if (chosen === undefined)
     throw new SetupError(`expected the name of a ${role}: ${candidates.map((node) => node.name).join(' or ')}`);
@@ -114,6 +118,7 @@ async function runServer(
   const address = typeof http === 'string' ? http : chosen.http!;
   const node = await (role === 'gateway' ? startGateway(dir, options, address) : startNode(options));
   if (role === 'gateway') node.log('info', 'serving', { url: urlOf(address) });
+  followCluster(dir, node);
   // Under `barkfs up`, the node ends with its supervisor.
   for (const event of ['SIGINT', 'SIGTERM', 'disconnect']) process.once(event, () => void node.stop());
   process.send?.('started');

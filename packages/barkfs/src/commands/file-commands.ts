@@ -1,10 +1,11 @@
 /** The commands that talk to a gateway. */
-import fs from 'node:fs';
 import { posix } from 'node:path';
 import type { Argv } from 'yargs';
-import { BarkfsClient, connectionTo, type RemoteEntry } from '../client.ts';
+import type { BarkfsClient, RemoteEntry } from '../client.ts';
+import { presentNodes } from '../cluster/cluster-folder.ts';
 import type { ClusterStatus } from '../cluster/status.ts';
 import { HttpError, ignoring } from '../gateway/http-error.ts';
+import { clientOf, GATEWAY_OPTIONS } from './gateway-options.ts';
 import { formatBytes } from './quantities.ts';
 import { download, pathInside, upload } from './transfers.ts';
 
@@ -87,20 +88,9 @@ export function addFileCommands(parser: Argv<{ dir: string }>): void {
       (command) => {
         for (const name of usage.match(/path|target/g) ?? []) command.positional(name, { type: 'string' });
         for (const [name, flag] of Object.entries(flags)) command.option(name, { type: 'boolean', ...flag });
-        return command.options({
-          url: {
-            type: 'string',
-            describe: 'The gateway. Its token is $BARKFS_TOKEN',
-            defaultDescription: '$BARKFS_URL, or from --dir',
-          },
-          ca: { type: 'string', describe: 'The file ca.pem of the cluster, for HTTPS' },
-        });
+        return command.options(GATEWAY_OPTIONS);
       },
-      ({ dir, url = process.env['BARKFS_URL'], ca, ...given }) => {
-        const token = process.env['BARKFS_TOKEN'];
-        const connection = connectionTo(dir, { url, token, ca: ca && fs.readFileSync(ca, 'utf8') });
-        return run(new BarkfsClient(connection), given as typeof given & { path: string });
-      },
+      (given) => run(clientOf(given), given as typeof given & { path: string }),
     );
   }
 }
@@ -125,22 +115,26 @@ function describeEntry(entry: RemoteEntry): string[] {
   return [`path      ${entry.path}`, `kind      ${entry.kind}`, ...details];
 }
 
-function stateOf({ isUp, isRetired, isFull, corrupt = 0, failedReads = 0 }: ClusterStatus['nodes'][number]): string {
+function stateOf(node: ClusterStatus['nodes'][number], id: number, leader: ClusterStatus['leader']): string {
+  const { name, role, isUp, isRetired, isFull, corrupt = 0, failedReads = 0 } = node;
+  if (name === leader?.name) return 'leader';
   if (!isUp) return 'down';
   if (isRetired === true) return 'retired';
+  if (role === 'master' && leader?.voters.includes(id) === false) return 'spare';
+  if (leader?.draining.includes(id) === true) return 'draining';
   if (isFull === true) return 'full';
   return corrupt + failedReads > 0 ? 'damaged' : 'up';
 }
 
 function describeStatus({ nodes, leader }: ClusterStatus): string[] {
-  const lines = nodes.map((node) => {
+  const lines = presentNodes({ nodes }).map((node) => {
     const { name, role, address, replicas, bytes = 0, freeBytes = 0, corrupt = 0 } = node;
-    const state = name === leader?.name ? 'leader' : stateOf(node);
+    const state = stateOf(node, nodes.indexOf(node), leader);
     const stored =
       replicas === undefined
         ? ''
         : `replicas: ${replicas} (${formatBytes(bytes)}), corrupt: ${corrupt}, free: ${formatBytes(freeBytes)}`;
-    return `${name.padEnd(5)} ${role.padEnd(12)} ${address}  ${state.padEnd(7)} ${stored}`.trimEnd();
+    return `${name.padEnd(5)} ${role.padEnd(12)} ${address}  ${state.padEnd(8)} ${stored}`.trimEnd();
   });
   if (leader === null) return lines;
   const { files, chunks, underReplicated, unavailable } = leader.counts;

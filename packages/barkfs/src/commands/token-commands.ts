@@ -41,7 +41,7 @@ export function addTokenCommands(parser: Argv<{ dir: string }>): void {
         (command) => command,
         ({ dir }) => {
           for (const { name, permissions, path } of tokensOf(dir).list())
-            console.log(`${name.padEnd(16)} ${permissions.join(' ').padEnd(18)} ${path}`);
+            console.log(`${name.padEnd(16)} ${permissions.join(' ').padEnd(26)} ${path}`);
         },
       )
       .command(

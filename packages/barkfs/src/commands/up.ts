@@ -1,12 +1,20 @@
 /** `barkfs up`: runs a whole cluster on this machine, until Ctrl-C. */
-import { setMaxListeners } from 'node:events';
+import { once, setMaxListeners } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { listen, SetupError } from 'barksim/host';
 import { BarkfsClient, connectionTo, type Connection } from '../client.ts';
-import { clusterFileOf, readCluster, type BarkfsCluster, type Role } from '../cluster/cluster-folder.ts';
+import {
+  clusterFileOf,
+  presentNodes,
+  readCluster,
+  watchCluster,
+  type BarkfsCluster,
+  type BarkfsNode,
+  type Role,
+} from '../cluster/cluster-folder.ts';
 import { createCluster } from '../cluster/create-cluster.ts';
 import { isComplete } from '../cluster/status.ts';
 import { superviseNode } from '../cluster/supervisor.ts';
@@ -27,7 +35,7 @@ export interface LocalLayout {
 }
 
 export async function up(folder: string, layout: LocalLayout, restartMillis: number): Promise<void> {
-  const cluster = await openCluster(folder, layout);
+  let cluster = await openCluster(folder, layout);
   const client = new BarkfsClient(connectionTo(folder));
   const stop = new AbortController();
   const { signal } = stop;
@@ -36,24 +44,36 @@ export async function up(folder: string, layout: LocalLayout, restartMillis: num
   console.log(`Starting the cluster in ${folder} ...`);
   /** The nodes that cannot start. The cluster continues without them, if it can. */
   const failed: string[] = [];
-  const nodes = cluster.nodes.map((node) =>
+  let fatalError: Error | undefined;
+  const supervise = (node: BarkfsNode): Promise<void> =>
     superviseNode(node, { folder, restartMillis, signal, say: console.log }).catch((error: Error) => {
       if (signal.aborted) return;
       failed.push(node.name);
-      if (!canServeWithout(cluster, failed)) throw error;
-      console.error(error.message);
-    }),
-  );
-  const allEnded = Promise.all(nodes);
+      if (canServeWithout(cluster, failed)) return console.error(error.message);
+      fatalError = error;
+      stop.abort();
+    });
+  const nodes = presentNodes(cluster).map(supervise);
+  const stopWatching = watchCluster(folder, cluster, {
+    onChange(changed) {
+      const added = presentNodes({ nodes: changed.nodes.slice(cluster.nodes.length) });
+      cluster = changed;
+      for (const { name } of added) console.log(`${name} was added.`);
+      nodes.push(...added.map(supervise));
+    },
+    onError: console.error,
+  });
   try {
-    await Promise.race([allEnded, untilReady(client, cluster, failed, signal)]);
-    const running = { ...cluster, nodes: cluster.nodes.filter(({ name }) => !failed.includes(name)) };
+    await untilReady(client, cluster, failed, signal);
+    const running = { ...cluster, nodes: presentNodes(cluster).filter(({ name }) => !failed.includes(name)) };
     if (!signal.aborted) console.log(instructions(folder, running, client.connection));
-    await allEnded;
+    if (!signal.aborted) await once(signal, 'abort');
   } finally {
+    stopWatching();
     stop.abort();
     await Promise.allSettled(nodes);
   }
+  if (fatalError !== undefined) throw fatalError;
   console.log(`Stopped. The files stay in ${folder}.`);
 }
 
@@ -120,8 +140,8 @@ async function untilReady(
   await poll().catch(ignoring(401));
 }
 
-function countOf({ nodes }: BarkfsCluster, role: Role): number {
-  return nodes.filter((node) => node.role === role).length;
+function countOf(cluster: BarkfsCluster, role: Role): number {
+  return presentNodes(cluster, role).length;
 }
 
 function instructions(folder: string, cluster: BarkfsCluster, { url, token }: Connection): string {

@@ -8,7 +8,7 @@ import https from 'node:https';
 import type { Socket } from 'node:net';
 import { inspect } from 'node:util';
 import { isLoopback, listen, type NodeOptions, type RealNode } from 'barksim/host';
-import { readCredentials, type BarkfsCluster } from '../cluster/cluster-folder.ts';
+import { readCredentials } from '../cluster/cluster-folder.ts';
 import { clusterStatus } from '../cluster/status.ts';
 import { Locks } from '../webdav/locks.ts';
 import { serveWebdav } from '../webdav/methods.ts';
@@ -16,6 +16,7 @@ import { Connections } from './connections.ts';
 import { FileSystem } from './file-system.ts';
 import { HttpError } from './http-error.ts';
 import { startClientNode } from './operations.ts';
+import { OPERATOR_PATH, serveOperator } from './operator-requests.ts';
 import { OWN_DIRECTORY, pathOfUrl } from './paths.ts';
 import { RequestLimits } from './request-limits.ts';
 import { authorize, TokenFile, type Grant } from './tokens.ts';
@@ -64,10 +65,11 @@ export async function startGateway(folder: string, options: NodeOptions, address
     const finish = limits.admit(grant, performance.now());
     response.once('close', connections.protect(request.socket));
     try {
-      if (path !== `${OWN_DIRECTORY}/status`)
-        return await serveWebdav({ request, response, path, grant, authenticate, files, locks, limits });
+      const exchange = { request, response, path, grant, authenticate, files, locks, limits };
+      if (path === OPERATOR_PATH) return await serveOperator(exchange);
+      if (path !== `${OWN_DIRECTORY}/status`) return await serveWebdav(exchange);
       authorize(grant, 'status');
-      const status = await clusterStatus(node, options.cluster as BarkfsCluster);
+      const status = await clusterStatus(node);
       response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(status));
     } finally {
       finish();

@@ -1,11 +1,11 @@
 /** Runs the gateway program, and turns its operations into promises. */
 import type { OperationId } from 'barksim';
-import type { FileOperation, GatewayInput } from 'barksim/barkfs';
+import type { ClientOperation, GatewayInput } from 'barksim/barkfs';
 import { startNode, type NodeOptions, type RealNode } from 'barksim/host';
 import { HttpError } from './http-error.ts';
 
 /** Rejects with an HttpError. */
-export type RunOperation = <Result = unknown>(operation: FileOperation) => Promise<Result>;
+export type RunOperation = <Result = unknown>(operation: ClientOperation) => Promise<Result>;
 
 const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> = {
   ENOENT: [404, 'no such file or directory'],
@@ -20,7 +20,7 @@ const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> 
 };
 
 interface Waiting {
-  readonly operation: FileOperation;
+  readonly operation: ClientOperation;
   readonly resolve: (result: any) => void;
   readonly reject: (error: HttpError) => void;
 }
@@ -36,7 +36,7 @@ export async function startClientNode(options: NodeOptions): Promise<{ node: Rea
   const fail = (id: OperationId, errno: string, doubt = ''): void => {
     const { operation, reject } = take(id);
     const [status, text] = ERRORS[errno] ?? [503, 'the cluster does not reply'];
-    reject(new HttpError(status, `${'path' in operation ? operation.path : ''}: ${text}${doubt}`));
+    reject(new HttpError(status, `${'path' in operation ? operation.path : operation.f}: ${text}${doubt}`));
   };
   const node = await startNode({
     ...options,

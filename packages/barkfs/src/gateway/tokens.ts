@@ -6,7 +6,7 @@ import { replaceFile, SetupError } from 'barksim/host';
 import { HttpError } from './http-error.ts';
 import { isReserved, isWithin } from './paths.ts';
 
-export const PERMISSIONS = ['read', 'write', 'status'] as const;
+export const PERMISSIONS = ['read', 'write', 'status', 'operate'] as const;
 export type Permission = (typeof PERMISSIONS)[number];
 
 /** The permissions and limits of a token. */

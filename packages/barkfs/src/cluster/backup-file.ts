@@ -1,0 +1,48 @@
+/** The file with a backup of the metadata: a header in the first line, and the metadata in the second, both as JSON. */
+import { hash } from 'node:crypto';
+import fs from 'node:fs';
+import type { MetadataBackup } from 'barksim/barkfs';
+import { replaceFile, SetupError } from 'barksim/host';
+import { revisionOf, type BarkfsCluster } from './cluster-folder.ts';
+
+const FORMAT = 'barkfs-backup/1';
+
+interface Header {
+  readonly format: string;
+  readonly cluster: string;
+  /** The revision of `cluster.json`. */
+  readonly revision: number;
+  readonly time: string;
+  readonly sha256: string;
+}
+
+export function writeBackup(file: string, cluster: Pick<BarkfsCluster, 'id' | 'nodes'>, backup: MetadataBackup): void {
+  const body = JSON.stringify(backup);
+  const [revision, time, sha256] = [revisionOf(cluster), new Date().toISOString(), hash('sha256', body)];
+  const header: Header = { format: FORMAT, cluster: cluster.id, revision, time, sha256 };
+  replaceFile(file, `${JSON.stringify(header)}\n${body}\n`);
+}
+
+/** Throws SetupError unless the file is an intact backup of this cluster. */
+export function readBackup(file: string, cluster: Pick<BarkfsCluster, 'id' | 'nodes'>): MetadataBackup {
+  const refuse = (reason: string): never => {
+    throw new SetupError(`cannot restore ${file}: ${reason}. Nothing was changed`);
+  };
+  if (!fs.existsSync(file)) refuse('there is no such file');
+  const [first = '', body = ''] = fs.readFileSync(file, 'utf8').split('\n');
+  const header = parseHeader(first) ?? refuse('expected a file that `barkfs backup` has written');
+  if (header.sha256 !== hash('sha256', body)) refuse('it is damaged, because its checksum does not match');
+  if (header.cluster !== cluster.id) refuse(`it is of the cluster ${header.cluster}: expected ${cluster.id}`);
+  // The new masters could get the ids of earlier ones.
+  if (header.revision > revisionOf(cluster)) refuse('cluster.json is older than the backup: expected its latest copy');
+  return JSON.parse(body);
+}
+
+function parseHeader(line: string): Header | undefined {
+  try {
+    const header: Header = JSON.parse(line);
+    return header.format === FORMAT ? header : undefined;
+  } catch {
+    return undefined;
+  }
+}

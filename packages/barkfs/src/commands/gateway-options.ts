@@ -1,0 +1,23 @@
+/** The options of all commands that talk to a gateway. */
+import fs from 'node:fs';
+import { BarkfsClient, connectionTo } from '../client.ts';
+
+export const GATEWAY_OPTIONS = {
+  url: {
+    type: 'string',
+    describe: 'The gateway. Its token is $BARKFS_TOKEN',
+    defaultDescription: '$BARKFS_URL, or from --dir',
+  },
+  ca: { type: 'string', describe: 'The file ca.pem of the cluster, for HTTPS' },
+} as const;
+
+export interface GatewayArguments {
+  readonly dir: string;
+  readonly url: string | undefined;
+  readonly ca: string | undefined;
+}
+
+export function clientOf({ dir, url = process.env['BARKFS_URL'], ca }: GatewayArguments): BarkfsClient {
+  const token = process.env['BARKFS_TOKEN'];
+  return new BarkfsClient(connectionTo(dir, { url, token, ca: ca && fs.readFileSync(ca, 'utf8') }));
+}

@@ -1,0 +1,70 @@
+/** `barkfs backup` and `restore`. */
+import fs from 'node:fs';
+import { formatRestoredMaster, type MetadataBackup, type ReportResult } from 'barksim/barkfs';
+import { SetupError } from 'barksim/host';
+import type { BarkfsClient } from '../client.ts';
+import { readBackup, writeBackup } from '../cluster/backup-file.ts';
+import { installNodes, readChangeableCluster, withNewNode, withoutNodes } from '../cluster/change-cluster.ts';
+import { presentNodes, type BarkfsCluster } from '../cluster/cluster-folder.ts';
+import { ignoring } from '../gateway/http-error.ts';
+import { OWN_DIRECTORY } from '../gateway/paths.ts';
+import { printNextSteps } from './servers.ts';
+
+export async function backUp(client: BarkfsClient, file: string): Promise<void> {
+  if (fs.existsSync(file)) throw new SetupError(`${file} exists: expected the name of a new file`);
+  const { report } = await client.operate<ReportResult<'backup'>>({ f: 'report', subject: 'backup' });
+  writeBackup(file, await client.status(), report);
+  console.log(`Wrote the metadata to ${file}. Files: ${report.files.length - report.deletedFiles.length}.`);
+}
+
+export interface Restore {
+  readonly file: string;
+  /** The hosts of the new masters, with or without ports. */
+  readonly places: readonly string[];
+  /** Whether to continue if no gateway replies. */
+  readonly isForced: boolean;
+}
+
+/** Replaces all masters by new ones that have the metadata of the backup. Changes no existing disk. */
+export async function restore(
+  folder: string,
+  client: BarkfsClient,
+  { file, places, isForced }: Restore,
+): Promise<void> {
+  const old = readChangeableCluster(folder);
+  const backup = withUploadDirectories(readBackup(file, old), old);
+  await requireLostMasters(client, isForced);
+  const oldMasters = presentNodes(old, 'master').map(({ name }) => name);
+  const cluster = places.reduce((grown, place) => withNewNode(grown, 'master', place), withoutNodes(old, oldMasters));
+  const masters = places.map((_, position) => old.nodes.length + position);
+  const added = cluster.nodes.slice(old.nodes.length);
+  await installNodes(folder, cluster, added, (disk, id) => formatRestoredMaster(disk, id, masters, backup));
+  console.log(`Removed ${oldMasters.join(', ')}. Their disks are not deleted.`);
+  printNextSteps(folder, added);
+}
+
+async function requireLostMasters(client: BarkfsClient, isForced: boolean): Promise<void> {
+  const status = await client.status().catch(ignoring(503));
+  if (status === undefined && isForced) return;
+  if (status === undefined)
+    throw new SetupError(
+      'no gateway replies, so the masters may be intact. If they are lost, repeat this with --force',
+    );
+  const masters = presentNodes(status, 'master');
+  const intact = masters.filter(({ isUp, isRetired }) => isUp && isRetired !== true);
+  if (status.leader === null && 2 * intact.length <= masters.length) return;
+  const names = intact.map(({ name }) => name).join(', ');
+  throw new SetupError(
+    `a restore drops all changes since the backup, but these masters work: ${names}. Stop them first`,
+  );
+}
+
+/** A gateway that runs may have created its directory after the backup, and does not create it again. */
+function withUploadDirectories(backup: MetadataBackup, cluster: BarkfsCluster): MetadataBackup {
+  const paths = [OWN_DIRECTORY, ...presentNodes(cluster, 'gateway').map(({ name }) => `${OWN_DIRECTORY}/${name}`)];
+  const missing = paths.filter((path) => !backup.namespace.some(([known]) => known === path));
+  return {
+    ...backup,
+    namespace: [...backup.namespace, ...missing.map((path) => [path, { kind: 'directory' }] as const)],
+  };
+}

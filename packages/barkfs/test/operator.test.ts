@@ -1,0 +1,49 @@
+/** The operator commands refuse bad input before they change anything. No node runs. */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { emptyMetadata, takeCheckpoint } from 'barksim/barkfs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { writeBackup } from '../src/cluster/backup-file.ts';
+import { withNewNode } from '../src/cluster/change-cluster.ts';
+import { readCluster } from '../src/cluster/cluster-folder.ts';
+import { createCluster } from '../src/cluster/create-cluster.ts';
+import { runBarkfs } from './test-cluster.ts';
+
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barkfs-test-'));
+const folder = path.join(directory, 'cluster');
+const fileOf = (name: string): string => path.join(directory, name);
+const restore = (name: string): string[] => ['restore', fileOf(name), '--masters', '127.0.0.1'];
+
+beforeAll(async () => {
+  const local = ['127.0.0.1'];
+  // Nothing listens on this port.
+  await createCluster(folder, { hosts: { master: local, chunkserver: local, gateway: local }, port: 1 });
+  const [cluster, backup] = [readCluster(folder), takeCheckpoint(emptyMetadata())];
+  writeBackup(fileOf('good'), cluster, backup);
+  writeBackup(fileOf('foreign'), { ...cluster, id: 'other' }, backup);
+  writeBackup(fileOf('later'), withNewNode(cluster, 'master', 'a.lan'), backup);
+  fs.writeFileSync(fileOf('cut'), fs.readFileSync(fileOf('good')).subarray(0, -5));
+});
+afterAll(() => fs.rmSync(directory, { recursive: true }));
+
+test.each([
+  [['add', 'master', 'no host'], 'invalid address'],
+  [['add', 'chunkserver', '127.0.0.1:2'], 'm1 has the address'],
+  [['replace', 'm1', 'cs1'], 'cs1 is no master of this cluster'],
+  [['drain', 'm1'], 'm1 is no chunkserver of this cluster'],
+  [['remove', 'g1'], 'g1 is no master or chunkserver'],
+  [['purge'], 'expected either a path or --orphans'],
+  [['backup', fileOf('good')], 'expected the name of a new file'],
+  [restore('missing'), 'there is no such file'],
+  [restore('cluster/cluster.json'), 'expected a file that `barkfs backup` has written'],
+  [restore('cut'), 'it is damaged'],
+  [restore('foreign'), 'it is of the cluster other'],
+  [restore('later'), 'cluster.json is older than the backup'],
+  [restore('good'), 'repeat this with --force'],
+])('%j is refused: %s', async (args, message) => {
+  const contents = (): unknown[] => [fs.readdirSync(folder, { recursive: true }), readCluster(folder)];
+  const before = contents();
+  expect(await runBarkfs(...args, '--dir', folder)).toEqual({ status: 2, output: expect.stringContaining(message) });
+  expect(contents()).toEqual(before);
+});
