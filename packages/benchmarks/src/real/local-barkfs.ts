@@ -10,7 +10,7 @@ import { BarkfsClient, connectionTo, isComplete } from 'barkfs';
 
 export const BARKFS = fileURLToPath(new URL('../bin/barkfs.js', import.meta.resolve('barkfs')));
 /** Differs between trials that run at the same time. */
-const PORT = 8_000 + (process.pid % 199) * 20;
+const PORT = 8_000 + (process.pid % 199) * 40;
 const MAX_WAIT_MILLIS = 300_000;
 
 export interface LocalBarkfs {

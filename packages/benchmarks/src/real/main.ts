@@ -7,10 +7,12 @@ import { refuse } from '../script.ts';
 import { incidentTrial } from './incident-trial.ts';
 import { killTrial } from './kill-trial.ts';
 import { memoryTrial } from './memory-trial.ts';
+import { replacementTrial } from './replacement-trial.ts';
 import { speedTrial } from './speed-trial.ts';
 
 const TRIALS: Readonly<Record<string, { readonly needs?: string; run(count?: number): Promise<void> }>> = {
   kills: { needs: 'rclone', run: (repeats = 20) => killTrial(repeats) },
+  replacements: { run: replacementTrial },
   speed: { needs: 'weed', run: (rounds = 3) => speedTrial(rounds) },
   memory: { run: memoryTrial },
   incident: { run: () => incidentTrial(fs.mkdtempSync(path.join(os.tmpdir(), 'barkfs-incident-'))) },
@@ -19,7 +21,7 @@ const TRIALS: Readonly<Record<string, { readonly needs?: string; run(count?: num
 const [name = '', count] = process.argv.slice(2);
 const trial = TRIALS[name];
 if (trial === undefined || !/^[1-9]\d*$/.test(count ?? '1'))
-  refuse('usage: npm run trial -- kills [REPEATS] | speed [ROUNDS] | memory | incident');
+  refuse('usage: npm run trial -- kills [REPEATS] | replacements | speed [ROUNDS] | memory | incident');
 if (trial.needs !== undefined && spawnSync(trial.needs, ['version']).error !== undefined)
   refuse(`This trial needs the program ${trial.needs} on the PATH. docs/real/trials.md says where to get it.`);
 await trial.run(count === undefined ? undefined : Number(count));
