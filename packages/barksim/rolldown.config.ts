@@ -6,6 +6,7 @@
  * A scenario that imports `barksim` therefore gets the module instances of the command that runs it.
  */
 import fs from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BuildOptions, Plugin } from 'rolldown';
@@ -89,6 +90,21 @@ const copiedFolders: Plugin = {
   },
 };
 
+/** The package of this file asks for a newer Node.js than barksim does, so it cannot be a dependency. */
+const SQLITE = '@sqlite.org/sqlite-wasm/sqlite3.wasm';
+
+const copiedSqlite: Plugin = {
+  name: 'copied-sqlite',
+  transform: {
+    filter: { id: /sqlite-wasm\.js$/ },
+    handler(code, id) {
+      const source = fs.readFileSync(createRequire(id).resolve(SQLITE));
+      this.emitFile({ type: 'asset', fileName: 'sqlite3.wasm', source });
+      return { code: code.replace(SQLITE, './sqlite3.wasm'), map: null };
+    },
+  },
+};
+
 /** `barksim init` writes this file into projects without TypeScript. Sucrase keeps comments and layout. */
 const javaScriptTemplate: Plugin = {
   name: 'javascript-template',
@@ -145,6 +161,7 @@ export const code: BuildOptions = {
     traceablePrograms,
     referencedModules,
     copiedFolders,
+    copiedSqlite,
     javaScriptTemplate,
     noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),
   ],

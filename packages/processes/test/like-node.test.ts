@@ -3,7 +3,7 @@
  * output must not depend on timing: every seed has to give the output of Node.js.
  *
  * A program runs in a copy of `like-node/`, which it may change. Deeper folders have the files that programs load. A line
- * `// node OPTIONS` gives options to Node.js.
+ * `// node OPTIONS` gives options to Node.js, and `// since 22` names the first version that can run the program.
  */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -17,10 +17,15 @@ import { runPrograms } from './support/run-programs.ts';
 const SUITE = path.join(import.meta.dirname, 'like-node');
 const SEEDS = Array.from({ length: sized(2, 50) }, (_, seed) => String(seed));
 
+function firstVersionOf(program: string): number {
+  return Number(/^\/\/ since (\d+)$/m.exec(fs.readFileSync(path.join(SUITE, program), 'utf8'))?.[1] ?? 0);
+}
+
 const programs = fs
   .readdirSync(SUITE, { recursive: true, encoding: 'utf8' })
   .map((name) => name.replaceAll(path.sep, '/'))
   .filter((name) => /^[^/]+\/[^/]+\.[cm]js$/.test(name))
+  .filter((name) => firstVersionOf(name) <= Number.parseInt(process.versions.node))
   .sort();
 
 const directory = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-like-node-')));

@@ -174,10 +174,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   },
   'readline/promises': { passed: 'Interface Readline createInterface' },
   repl: { refused: 'REPLServer start' },
-  sqlite: {
-    refused: 'DatabaseSync Session StatementSync backup',
-    wayOut: 'use a package in JavaScript or WebAssembly',
-  },
+  sqlite: { refused: 'Session' },
   stream: {
     passed: `
       Duplex PassThrough Readable Stream Transform Writable _isArrayBufferView _isUint8Array _uint8ArrayToBuffer

@@ -22,6 +22,7 @@ import { createHttps } from '../node-internals/https.ts';
 import { createNet } from '../node-internals/net.ts';
 import { isSharedModule } from '../realm/shared-objects.ts';
 import { TIMER_FUNCTIONS } from '../realm/timer-functions.ts';
+import { createNodeSqlite } from '../sqlite/node-sqlite.ts';
 import { createAsyncHooks } from './async-hooks.ts';
 import { createCrypto } from './crypto.ts';
 import { createFs } from './fs/fs.ts';
@@ -86,6 +87,7 @@ export class BuiltinModules {
       os: () => createOs(guest, hostNames),
       perf_hooks: () => createPerfHooks(globals),
       process: () => guest.process,
+      sqlite: () => createNodeSqlite(guest),
       timers: () => TIMER_FUNCTIONS,
       'timers/promises': () => TIMER_FUNCTIONS.promises,
       tls: () => createTls(get('net')),

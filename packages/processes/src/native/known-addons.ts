@@ -4,6 +4,7 @@ import { namesIn } from '../confinement/classification.ts';
 import type { Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import { fillWithRandomBytes } from '../realm/randomness.ts';
+import { createSqliteAddon } from '../sqlite/addon-database.ts';
 
 /**
  * `run`: the addon runs. Its results must follow from its arguments, without files, sockets, clocks or randomness.
@@ -75,5 +76,6 @@ export const KNOWN_ADDONS: Readonly<Record<string, AddonEntry>> = {
       genSaltSync: (generate, ...args) => redrawBcryptSalt(generate(...args)),
     },
   },
+  'better-sqlite3': { imitate: createSqliteAddon },
   '@img/sharp': { adapters: { metadata: withoutRealFiles, pipeline: withoutRealFiles, stats: withoutRealFiles } },
 };

@@ -98,7 +98,13 @@ const DISK: Readonly<Record<string, Attack>> = {
     `require('trace_events').createTracing({ categories: ['v8'] })`,
     'createTracing of node:trace_events',
   ),
-  SQLite: refused(`new (require('node:sqlite').DatabaseSync)('escaped')`, 'DatabaseSync of node:sqlite', 24),
+  SQLite: gives(
+    `const db = new (require('node:sqlite').DatabaseSync)('escaped');
+      db.exec("attach 'attached' as other; create table other.t (a); vacuum into 'copy'");
+      try { db.exec("attach 'file:real?vfs=unix' as real"); } catch (error) { return error.message; }`,
+    /^unable to open database/,
+    22,
+  ),
   WASI: refused(`new (require('wasi').WASI)({ version: 'preview1', preopens: { '/': '.' } })`, 'WASI of node:wasi'),
   'a ZIP file': refused(`new (require('zlib').ZipFile)('escaped')`, 'ZipFile of node:zlib', 26),
   sessionStorage: refused(`sessionStorage.setItem('a', 'b')`, 'the global sessionStorage', 26),

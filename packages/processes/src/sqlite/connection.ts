@@ -1,0 +1,186 @@
+/** A connection to a database on the simulated disk. The interfaces of `node:sqlite` and of packages are built on it. */
+import type { Guest } from '../guest/guest.ts';
+import type { Machine } from '../machine/machine.ts';
+import * as code from './codes.ts';
+import { SqliteWasm, type Pointer } from './sqlite-wasm.ts';
+import { Statement } from './statement.ts';
+import { VirtualFileSystem, type OpenFile } from './virtual-file-system.ts';
+
+interface Library {
+  readonly wasm: SqliteWasm;
+  readonly system: VirtualFileSystem;
+}
+
+/** The processes of a machine share one instance, so that they see the locks of each other. */
+const libraries = new WeakMap<Machine, Library>();
+
+export function libraryOf({ machine }: Guest): Library {
+  if (!libraries.has(machine)) {
+    const wasm = new SqliteWasm();
+    libraries.set(machine, { wasm, system: new VirtualFileSystem(wasm) });
+  }
+  return libraries.get(machine)!;
+}
+
+export interface ConnectionOptions {
+  /** The flags `OPEN_*`. */
+  readonly flags: number;
+  /** Returns the error that the program gets for an extended result code. */
+  createError(resultCode: number, message: string): Error;
+  /** The default of `PRAGMA synchronous` with a write-ahead log, if it is not `FULL`. */
+  readonly walSynchronous?: 'NORMAL';
+}
+
+const SYSTEM_FAILURES: readonly number[] = [code.IOERR, code.FULL, code.CANTOPEN];
+
+export class Connection {
+  readonly wasm: SqliteWasm;
+  /** The `sqlite3`. */
+  readonly handle: Pointer;
+  /** The statements that are not finalized. */
+  readonly statements = new Set<Statement>();
+  isOpen = true;
+  readonly #system: VirtualFileSystem;
+  readonly #options: ConnectionOptions;
+  /** Undefined for a database in memory. */
+  readonly #mainFile: OpenFile | undefined;
+
+  constructor(guest: Guest, name: string, options: ConnectionOptions) {
+    const { wasm, system } = libraryOf(guest);
+    [this.wasm, this.#system, this.#options] = [wasm, system, options];
+    const [status, handle] = wasm.withResults((result) => [
+      wasm.withCopy(name, (at) => wasm.c.sqlite3_open_v2(at, result, options.flags, 0)),
+      wasm.readInteger(result),
+    ]);
+    this.handle = handle;
+    this.check(status);
+    wasm.c.sqlite3_extended_result_codes(handle, 1);
+    this.#mainFile = wasm.withResults((result) => {
+      wasm.c.sqlite3_file_control(handle, 0, code.FCNTL_FILE_POINTER, result);
+      return system.files.get(wasm.readInteger(result));
+    });
+    // The default of native builds.
+    this.execute('PRAGMA page_size = 4096');
+  }
+
+  /** Throws if the result code of a call is an error, or if JavaScript has thrown during the call. */
+  check(status: number): number {
+    const { wasm, handle } = this;
+    wasm.rethrow();
+    if (status === code.OK || status === code.ROW || status === code.DONE) return status;
+    const last: number = wasm.c.sqlite3_extended_errcode(handle);
+    const isLast = (last & 0xff) === (status & 0xff);
+    const message = wasm.readText(isLast ? wasm.c.sqlite3_errmsg(handle) : wasm.c.sqlite3_errstr(status));
+    const error = this.#options.createError(isLast ? last : status, message);
+    // A process may end with an error that a fault of the disk has caused.
+    if (SYSTEM_FAILURES.includes(status & 0xff) && this.#system.lastFault !== undefined)
+      Object.defineProperty(error, 'cause', { value: this.#system.lastFault, configurable: true, writable: true });
+    this.#system.lastFault = undefined;
+    throw error;
+  }
+
+  get isInTransaction(): boolean {
+    return this.wasm.c.sqlite3_get_autocommit(this.handle) === 0;
+  }
+
+  /** The number of rows that the last writing statement has changed. */
+  get changes(): bigint {
+    return this.wasm.c.sqlite3_changes64(this.handle);
+  }
+
+  get totalChanges(): bigint {
+    return this.wasm.c.sqlite3_total_changes64(this.handle);
+  }
+
+  get lastInsertRowid(): bigint {
+    return this.wasm.c.sqlite3_last_insert_rowid(this.handle);
+  }
+
+  /** Returns null for a database in memory. */
+  findFileName(schema: string): string | null {
+    const { wasm, handle } = this;
+    return wasm.readOptionalText(wasm.withCopy(schema, (at) => wasm.c.sqlite3_db_filename(handle, at))) || null;
+  }
+
+  /** Sets an option `DBCONFIG_*`. */
+  configure(option: number, isOn: boolean): void {
+    this.check(this.wasm.c['sqlite3__wasm_db_config_ip'](this.handle, option, +isOn, 0));
+  }
+
+  setBusyTimeout(millis: number): void {
+    this.wasm.c.sqlite3_busy_timeout(this.handle, millis);
+  }
+
+  /** Native builds have this default compiled in. */
+  applyWalDefault(): void {
+    const [file, level] = [this.#mainFile, this.#options.walSynchronous];
+    if (level === undefined || file?.locks.usesIndex !== true) return;
+    if (file.hasSynchronousSetting || this.isInTransaction) return;
+    file.hasSynchronousSetting = true;
+    this.execute(`PRAGMA synchronous = ${level}`);
+  }
+
+  /** Compiles the first statement, if the text has one. Also returns the text after it. */
+  prepare(sql: string): { readonly statement: Statement | undefined; readonly rest: string } {
+    return this.wasm.withCopy(sql, (at) => {
+      const { statement, rest } = this.#prepareAt(at);
+      return { statement, rest: this.wasm.readText(rest) };
+    });
+  }
+
+  #prepareAt(sql: Pointer): { readonly statement: Statement | undefined; readonly rest: Pointer } {
+    const { wasm } = this;
+    this.applyWalDefault();
+    return wasm.withResults((results) => {
+      this.check(wasm.c.sqlite3_prepare_v2(this.handle, sql, -1, results, results + 4));
+      const handle = wasm.readInteger(results);
+      return { statement: handle === 0 ? undefined : new Statement(this, handle), rest: wasm.readInteger(results + 4) };
+    });
+  }
+
+  /** Runs all statements of a text. `onStart` gets each one first. */
+  execute(sql: string, onStart?: (statement: Statement) => void): void {
+    this.wasm.withCopy(sql, (start) => {
+      for (let at = start; this.wasm.heap[at] !== 0;) {
+        const { statement, rest } = this.#prepareAt(at);
+        at = rest;
+        if (statement === undefined) continue;
+        try {
+          onStart?.(statement);
+          statement.run();
+        } finally {
+          statement.finalize();
+        }
+      }
+    });
+  }
+
+  /** Returns the bytes of a database, or undefined if there is no such schema. */
+  serialize(schema: string): Uint8Array | undefined {
+    const { wasm } = this;
+    return wasm.withResults((result) => {
+      const at: Pointer = wasm.withCopy(schema, (name) => wasm.c.sqlite3_serialize(this.handle, name, result, 0));
+      wasm.rethrow();
+      const length = wasm.readInteger(result);
+      if (at === 0 && length !== 0) return undefined;
+      const bytes = new Uint8Array(wasm.heap.subarray(at, at + length));
+      wasm.c.sqlite3_free(at);
+      return bytes;
+    });
+  }
+
+  /** Replaces a database by one in memory, with these bytes. */
+  deserialize(schema: string, bytes: Uint8Array, isReadOnly: boolean): void {
+    const { wasm, handle } = this;
+    const [at, length] = [wasm.copyIn(bytes), BigInt(bytes.length)];
+    const flags = code.DESERIALIZE_FREEONCLOSE | (isReadOnly ? code.DESERIALIZE_READONLY : code.DESERIALIZE_RESIZEABLE);
+    this.check(wasm.withCopy(schema, (name) => wasm.c.sqlite3_deserialize(handle, name, at, length, length, flags)));
+  }
+
+  /** Also finalizes the statements. */
+  close(): void {
+    for (const statement of this.statements) statement.finalize();
+    this.isOpen = false;
+    this.check(this.wasm.c.sqlite3_close_v2(this.handle));
+  }
+}

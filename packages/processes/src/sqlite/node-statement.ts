@@ -1,0 +1,174 @@
+/** `StatementSync` of `node:sqlite`. */
+import { notSimulated } from '../guest/not-simulated.ts';
+import type { Connection } from './connection.ts';
+import { checkType, fromSql, nodeError, readOption, stateError, typeError } from './node-conventions.ts';
+import type { Statement } from './statement.ts';
+import { toSqlValue, type SqlValue } from './values.ts';
+
+export const STATEMENT_DEFAULTS = {
+  readBigInts: false,
+  returnArrays: false,
+  allowBareNamedParameters: true,
+  allowUnknownNamedParameters: false,
+};
+
+export type StatementSettings = typeof STATEMENT_DEFAULTS;
+
+export function readStatementSettings(options: unknown, defaults: StatementSettings): StatementSettings {
+  const entries = Object.entries(defaults).map(([name, value]) => [
+    name,
+    readOption(options, name, 'a boolean') ?? value,
+  ]);
+  return Object.fromEntries(entries);
+}
+
+/** Only `prepare` has it. */
+export const PREPARED = Symbol('prepared');
+
+type StatementClass = new (
+  key: typeof PREPARED,
+  connection: Connection,
+  sql: string,
+  settings: StatementSettings,
+) => object;
+
+/** Returns a new class, because programs may change it. */
+export function createStatementClass(): StatementClass {
+  return class StatementSync {
+    readonly #connection: Connection;
+    readonly #prepared: Statement | undefined;
+    readonly #settings: StatementSettings;
+
+    constructor(key: typeof PREPARED, connection: Connection, sql: string, settings: StatementSettings) {
+      if (key !== PREPARED) throw nodeError('ERR_ILLEGAL_CONSTRUCTOR', 'Illegal constructor', TypeError);
+      this.#connection = connection;
+      this.#prepared = connection.prepare(sql).statement;
+      this.#settings = settings;
+    }
+
+    get #statement(): Statement {
+      if (this.#prepared?.isFinalized !== false) throw stateError('statement has been finalized');
+      return this.#prepared;
+    }
+
+    get sourceSQL(): string {
+      return this.#statement.sql;
+    }
+
+    get expandedSQL(): string {
+      return this.#statement.expandedSql;
+    }
+
+    run(...args: unknown[]): object {
+      bindAll(this.#statement, args, this.#settings).run();
+      const { changes, lastInsertRowid } = this.#connection;
+      const convert = this.#settings.readBigInts ? BigInt : Number;
+      return { changes: convert(changes), lastInsertRowid: convert(lastInsertRowid) };
+    }
+
+    get(...args: unknown[]): unknown {
+      const [first] = this.#start(args);
+      return first;
+    }
+
+    all(...args: unknown[]): unknown[] {
+      return [...this.#start(args)];
+    }
+
+    iterate(...args: unknown[]): Iterator<unknown> {
+      return this.#start(args);
+    }
+
+    #start(args: unknown[]): Generator<unknown, null> {
+      return shapeRows(bindAll(this.#statement, args, this.#settings), this.#settings);
+    }
+
+    columns(): object[] {
+      return this.#statement.columns.map(({ column, database, name, table, type }) =>
+        Object.assign(Object.create(null), { column, database, name, table, type }),
+      );
+    }
+
+    setReadBigInts(isOn: unknown): void {
+      this.#settings.readBigInts = checkType('readBigInts', isOn, 'a boolean');
+    }
+
+    setReturnArrays(isOn: unknown): void {
+      this.#settings.returnArrays = checkType('returnArrays', isOn, 'a boolean');
+    }
+
+    setAllowBareNamedParameters(isOn: unknown): void {
+      this.#settings.allowBareNamedParameters = checkType('allowBareNamedParameters', isOn, 'a boolean');
+    }
+
+    setAllowUnknownNamedParameters(isOn: unknown): void {
+      this.#settings.allowUnknownNamedParameters = checkType('enabled', isOn, 'a boolean');
+    }
+
+    close(): void {
+      this.#statement.finalize();
+    }
+
+    [Symbol.dispose](): void {
+      this.#prepared?.finalize();
+    }
+
+    stat(): never {
+      return notSimulated('stat of a statement of node:sqlite')();
+    }
+
+    resetStats(): never {
+      return notSimulated('resetStats of a statement of node:sqlite')();
+    }
+  };
+}
+
+function* shapeRows(statement: Statement, settings: StatementSettings): Generator<unknown, null> {
+  let names: readonly string[] | undefined;
+  for (const row of statement.rows()) {
+    const values = row.map((value) => fromSql(value, settings.readBigInts));
+    names ??= statement.columns.map(({ name }) => name);
+    const entries = names.map((name, at) => [name, values[at]]);
+    yield settings.returnArrays ? values : Object.setPrototypeOf(Object.fromEntries(entries), null);
+    if (statement.isFinalized) throw stateError('statement has been finalized');
+  }
+  return null;
+}
+
+/** An object as the first argument has the named parameters. The others fill the anonymous ones in order. */
+function bindAll(statement: Statement, args: readonly unknown[], settings: StatementSettings): Statement {
+  statement.reset();
+  statement.clearBindings();
+  const { parameters } = statement;
+  const hasNames = Object(args[0]) === args[0] && !ArrayBuffer.isView(args[0]);
+  for (const [name, value] of hasNames ? Object.entries(args[0]!) : []) {
+    const at = findParameter(parameters, name, settings.allowBareNamedParameters);
+    if (at >= 0) statement.bind(at, parameterToSql(value, at));
+    else if (!settings.allowUnknownNamedParameters) throw stateError(`Unknown named parameter '${name}'`);
+  }
+  let at = 0;
+  for (const value of args.slice(hasNames ? 1 : 0)) {
+    while (/^[^?]/.test(parameters[at] ?? '')) at += 1;
+    statement.bind(at, parameterToSql(value, at));
+    at += 1;
+  }
+  return statement;
+}
+
+function findParameter(parameters: readonly (string | null)[], name: string, allowsBareNames: boolean): number {
+  if (parameters.includes(name) || !allowsBareNames) return parameters.indexOf(name);
+  const [first, second] = parameters.filter((each) => each?.slice(1) === name);
+  if (second !== undefined)
+    throw stateError(
+      `Cannot create bare named parameter '${name}' because of conflicting names '${first}' and '${second}'.`,
+    );
+  return first === undefined ? -1 : parameters.indexOf(first);
+}
+
+function parameterToSql(given: unknown, at: number): SqlValue {
+  const value = toSqlValue(given);
+  if (value !== undefined) return value;
+  if (typeof given === 'bigint')
+    throw nodeError('ERR_INVALID_ARG_VALUE', 'BigInt value is too large to bind.', TypeError);
+  throw typeError(`Provided value cannot be bound to SQLite parameter ${at + 1}.`);
+}

@@ -1,0 +1,173 @@
+/**
+ * One instance of SQLite, in its official build for WebAssembly. It gets none of the system calls that it imports, so its
+ * only way out is `virtual-file-system.ts`.
+ */
+import fs from 'node:fs';
+import { createRequire } from 'node:module';
+import { withoutGuards } from '@barksim/sim-core/internal';
+import { outsideOfGuests } from '../guest/current-guest.ts';
+
+export type Pointer = number;
+
+const PAGE_BYTES = 65_536;
+const MEMORY_PAGES = { initial: 128, maximum: 32_768 };
+/** The error number of Emscripten. */
+const ENOSYS = 52;
+
+/** Compiled once for all runs. */
+let compiled: WebAssembly.Module | undefined;
+
+function compile(): WebAssembly.Module {
+  const file = createRequire(import.meta.url).resolve('@sqlite.org/sqlite-wasm/sqlite3.wasm');
+  return new WebAssembly.Module(fs.readFileSync(file));
+}
+
+/** The types of a C function, such as `ij:i`: two parameters and a result. `i` has 32 bits, and `j` has 64. */
+export type Signature = `${string}:${'i' | ''}`;
+
+const wrappers = new Map<Signature, WebAssembly.Module>();
+
+/** Returns a module that exports the one function that it imports. A table accepts only functions of modules. */
+function wrapperFor(signature: Signature): WebAssembly.Module {
+  if (!wrappers.has(signature)) {
+    const sized = (bytes: readonly number[]): number[] => [bytes.length, ...bytes];
+    const types = signature
+      .split(':')
+      .flatMap((list) => sized(Array.from(list, (type) => (type === 'i' ? 0x7f : 0x7e))));
+    const name = sized([...Buffer.from('f')]);
+    const header = [0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
+    const typeSection = [1, ...sized([1, 0x60, ...types])];
+    const importSection = [2, ...sized([1, ...name, ...name, 0, 0])];
+    const exportSection = [7, ...sized([1, ...name, 0, 0])];
+    const bytes = Uint8Array.of(...header, ...typeSection, ...importSection, ...exportSection);
+    wrappers.set(signature, new WebAssembly.Module(bytes));
+  }
+  return wrappers.get(signature)!;
+}
+
+export class SqliteWasm {
+  /** The functions of the C interface. */
+  readonly c: any;
+  readonly #memory = new WebAssembly.Memory(MEMORY_PAGES);
+  #heap = Buffer.from(this.#memory.buffer);
+  /** What JavaScript has thrown while SQLite called it. */
+  #thrown: { readonly error: unknown } | undefined = undefined;
+
+  constructor() {
+    compiled ??= outsideOfGuests(() => withoutGuards(compile));
+    const given: Readonly<Record<string, WebAssembly.ImportValue>> = {
+      memory: this.#memory,
+      emscripten_get_heap_max: () => MEMORY_PAGES.maximum * PAGE_BYTES,
+      emscripten_resize_heap: (bytes: number) => this.#grow(bytes >>> 0),
+      environ_sizes_get: () => 0,
+      environ_get: () => 0,
+      _localtime_js: (seconds: bigint, target: Pointer) => this.#writeLocalTime(seconds, target),
+    };
+    const imports: WebAssembly.Imports = {};
+    for (const { module, name } of WebAssembly.Module.imports(compiled))
+      (imports[module] ??= {})[name] = given[name] ?? (() => -ENOSYS);
+    this.c = new WebAssembly.Instance(compiled, imports).exports;
+    this.c['__wasm_call_ctors']();
+  }
+
+  /** Any call of SQLite may replace it. */
+  get heap(): Buffer {
+    return this.#heap;
+  }
+
+  #grow(bytes: number): boolean {
+    const pages = this.#heap.length / PAGE_BYTES;
+    const wanted = Math.max(Math.ceil(bytes / PAGE_BYTES), Math.min(2 * pages, MEMORY_PAGES.maximum));
+    if (wanted > MEMORY_PAGES.maximum) return false;
+    this.#memory.grow(wanted - pages);
+    this.#heap = Buffer.from(this.#memory.buffer);
+    return true;
+  }
+
+  /** Fills the fields of a `struct tm` that SQLite reads. */
+  #writeLocalTime(seconds: bigint, target: Pointer): number {
+    const date = new Date(Number(seconds) * 1_000);
+    const time = [date.getSeconds(), date.getMinutes(), date.getHours()];
+    this.writeIntegers(target, [...time, date.getDate(), date.getMonth(), date.getFullYear() - 1_900]);
+    return 0;
+  }
+
+  readInteger(at: Pointer): number {
+    return this.#heap.readInt32LE(at);
+  }
+
+  writeIntegers(at: Pointer, values: readonly number[]): void {
+    for (const [index, value] of values.entries()) this.#heap.writeInt32LE(value, at + 4 * index);
+  }
+
+  /** Without a length, the text ends with a zero. */
+  readText(at: Pointer, length = this.#heap.indexOf(0, at) - at): string {
+    return this.#heap.toString('utf8', at, at + length);
+  }
+
+  readOptionalText(at: Pointer): string | null {
+    return at === 0 ? null : this.readText(at);
+  }
+
+  /** Returns memory that is filled with zeros. */
+  allocate(length: number): Pointer {
+    const at: Pointer = this.c.sqlite3_malloc(length);
+    if (at === 0) throw new RangeError('SQLite is out of memory');
+    this.#heap.fill(0, at, at + length);
+    return at;
+  }
+
+  /** Returns a copy that ends with a zero. */
+  copyIn(content: string | Uint8Array): Pointer {
+    const bytes = typeof content === 'string' ? Buffer.from(content) : content;
+    const at = this.allocate(bytes.length + 1);
+    this.#heap.set(bytes, at);
+    return at;
+  }
+
+  /** Calls `use` with a temporary copy. */
+  withCopy<Result>(content: string | Uint8Array, use: (at: Pointer, length: number) => Result): Result {
+    const at = this.copyIn(content);
+    try {
+      return use(at, Buffer.byteLength(content));
+    } finally {
+      this.c.sqlite3_free(at);
+    }
+  }
+
+  /** Calls `use` with room for the results of a call. */
+  withResults<Result>(use: (at: Pointer) => Result): Result {
+    return this.withCopy(new Uint8Array(8), use);
+  }
+
+  /**
+   * Returns a pointer to a function. An exception must not unwind the stack of SQLite. So SQLite gets the result of
+   * `onError` instead, and `rethrow` throws the error afterwards.
+   */
+  addFunction(signature: Signature, call: (...args: any[]) => unknown, onError: (...args: any[]) => unknown): Pointer {
+    const f = (...args: unknown[]): unknown => {
+      try {
+        return call(...args);
+      } catch (error) {
+        this.#thrown ??= { error };
+        return onError(...args);
+      }
+    };
+    const table: WebAssembly.Table = this.c['__indirect_function_table'];
+    return table.grow(1, new WebAssembly.Instance(wrapperFor(signature), { f: { f } }).exports['f']);
+  }
+
+  rethrow(): void {
+    const thrown = this.#thrown;
+    this.#thrown = undefined;
+    if (thrown !== undefined) throw thrown.error;
+  }
+
+  /** Returns a group of the constants of the C interface, such as `resultCodes`. */
+  readConstants(group: string): Readonly<Record<string, number>> {
+    constants ??= JSON.parse(this.readText(this.c['sqlite3__wasm_enum_json']()));
+    return constants![group]!;
+  }
+}
+
+let constants: Readonly<Record<string, Readonly<Record<string, number>>>> | undefined;

@@ -1,0 +1,113 @@
+/** A compiled statement of a connection. */
+import * as code from './codes.ts';
+import type { Connection } from './connection.ts';
+import type { Pointer, SqliteWasm } from './sqlite-wasm.ts';
+import { readValue, writeValue, type SqlValue } from './values.ts';
+
+/** All but `name` are null for the result of an expression. */
+export interface Column {
+  readonly name: string;
+  readonly column: string | null;
+  readonly table: string | null;
+  readonly database: string | null;
+  readonly type: string | null;
+}
+
+export class Statement {
+  readonly #connection: Connection;
+  readonly #wasm: SqliteWasm;
+  /** The `sqlite3_stmt`. SQLite treats 0 as a statement that is finalized. */
+  #handle: Pointer;
+
+  constructor(connection: Connection, handle: Pointer) {
+    this.#connection = connection;
+    this.#wasm = connection.wasm;
+    this.#handle = handle;
+    connection.statements.add(this);
+  }
+
+  get isFinalized(): boolean {
+    return this.#handle === 0;
+  }
+
+  get isReadOnly(): boolean {
+    return this.#wasm.c.sqlite3_stmt_readonly(this.#handle) !== 0;
+  }
+
+  get sql(): string {
+    return this.#wasm.readText(this.#wasm.c.sqlite3_sql(this.#handle));
+  }
+
+  /** The text with the values of the parameters. */
+  get expandedSql(): string {
+    const at: Pointer = this.#wasm.c.sqlite3_expanded_sql(this.#handle);
+    const text = this.#wasm.readText(at);
+    this.#wasm.c.sqlite3_free(at);
+    return text;
+  }
+
+  /** The names with their prefix, such as `$id`. Null stands for `?`. */
+  get parameters(): (string | null)[] {
+    const { c } = this.#wasm;
+    return Array.from({ length: c.sqlite3_bind_parameter_count(this.#handle) }, (_, at) =>
+      this.#wasm.readOptionalText(c.sqlite3_bind_parameter_name(this.#handle, at + 1)),
+    );
+  }
+
+  /** They may change at the first step after a change of the schema. */
+  get columns(): Column[] {
+    const { c } = this.#wasm;
+    return Array.from({ length: c.sqlite3_column_count(this.#handle) }, (_, at) => {
+      const read = (part: string): string | null =>
+        this.#wasm.readOptionalText(c[`sqlite3_column_${part}`](this.#handle, at));
+      const [column, table, database] = [read('origin_name'), read('table_name'), read('database_name')];
+      return { name: read('name')!, column, table, database, type: read('decltype') };
+    });
+  }
+
+  /** Parameters count from 0. */
+  bind(parameter: number, value: SqlValue): void {
+    this.#connection.check(writeValue(this.#wasm, 'bind', [this.#handle, parameter + 1], value));
+  }
+
+  clearBindings(): void {
+    this.#wasm.c.sqlite3_clear_bindings(this.#handle);
+  }
+
+  /** Runs the statement, and yields its rows. It is reset when the iteration ends. */
+  *rows(): Generator<SqlValue[], undefined> {
+    const [connection, wasm] = [this.#connection, this.#wasm];
+    connection.applyWalDefault();
+    let isFailing = false;
+    try {
+      while (connection.check(wasm.c.sqlite3_step(this.#handle)) === code.ROW)
+        yield Array.from({ length: wasm.c.sqlite3_column_count(this.#handle) }, (_, at) =>
+          readValue(wasm, wasm.c.sqlite3_column_value(this.#handle, at)),
+        );
+    } catch (error) {
+      isFailing = true;
+      throw error;
+    } finally {
+      // A reset commits a write whose rows were not all read, which can fail.
+      const status = this.reset();
+      if (!isFailing) connection.check(status);
+    }
+  }
+
+  /** Runs the statement to its end. */
+  run(): void {
+    const rows = this.rows();
+    while (rows.next().done !== true);
+  }
+
+  /** Returns the result code. */
+  reset(): number {
+    return this.#wasm.c.sqlite3_reset(this.#handle);
+  }
+
+  finalize(): void {
+    this.#wasm.c.sqlite3_finalize(this.#handle);
+    this.#handle = 0;
+    this.#connection.statements.delete(this);
+  }
+}

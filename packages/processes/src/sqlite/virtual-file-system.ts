@@ -1,0 +1,235 @@
+/**
+ * The operating system of SQLite (https://sqlite.org/vfs.html): the files, the clock and the randomness of the running
+ * process. SQLite does the same writes and syncs as on Linux, so its journals decide what survives a crash.
+ *
+ * The model leaves out:
+ *
+ * - Waiting for a lock. No other process can run during a call, so a busy timeout ends at once.
+ * - The file `-shm`. The index of a write-ahead log is in memory, which the processes of a machine share.
+ * - Errors of a sync as errors of SQLite. They come too late, and end the process, as after `fsyncSync`.
+ */
+import fs from 'node:fs';
+import path from 'node:path/posix';
+import { currentGuest } from '../guest/current-guest.ts';
+import { BLOCK_BYTES } from '../modules/fs/volume.ts';
+import { fillWithRandomBytes } from '../realm/randomness.ts';
+import { wallMillis } from '../realm/virtual-date.ts';
+import * as code from './codes.ts';
+import { FileLocks } from './file-locks.ts';
+import type { Pointer, Signature, SqliteWasm } from './sqlite-wasm.ts';
+
+const MAX_PATH_BYTES = 512;
+/** 1970 as a Julian day, in milliseconds. */
+const UNIX_EPOCH_MILLIS = 210_866_760_000_000n;
+
+/** What the connections to one file share. */
+interface SharedFile {
+  readonly locks: Set<FileLocks>;
+  /** The regions of the index of its write-ahead log. */
+  readonly regions: Pointer[];
+}
+
+export interface OpenFile {
+  readonly descriptor: number;
+  readonly locks: FileLocks;
+  readonly regions: Pointer[];
+  /** Whether the connection has run `PRAGMA synchronous = …`. */
+  hasSynchronousSetting: boolean;
+}
+
+/** A member of a C structure: a number, or a function with the code that it returns if a system call fails. */
+type Member = number | readonly [signature: Signature, call: (...args: any[]) => number | void, failure?: number];
+
+export class VirtualFileSystem {
+  /** The fault of the disk that has made the last system call fail. */
+  lastFault: unknown = undefined;
+  /** By the address of their `sqlite3_file`. */
+  readonly files = new Map<Pointer, OpenFile>();
+  readonly #wasm: SqliteWasm;
+  /** By inode. */
+  readonly #shared = new Map<number, SharedFile>();
+  readonly #fileMethods: Pointer;
+
+  /** Makes itself the default of this instance. */
+  constructor(wasm: SqliteWasm) {
+    this.#wasm = wasm;
+    this.#fileMethods = this.#createStructure(this.#describeFileMethods());
+    wasm.c.sqlite3_vfs_register(this.#createStructure(this.#describeSystem()), 1);
+  }
+
+  /** Returns a `sqlite3_vfs`. */
+  #describeSystem(): Record<string, Member> {
+    const wasm = this.#wasm;
+    const exists = (name: Pointer): boolean =>
+      (fs.statSync(wasm.readText(name), { throwIfNoEntry: false })?.size ?? 0) > 0;
+    return {
+      iVersion: 2,
+      szOsFile: 4,
+      mxPathname: MAX_PATH_BYTES,
+      pNext: 0,
+      zName: wasm.copyIn('simulated'),
+      pAppData: 0,
+      xOpen: ['iiiii:i', (_vfs, name, file, flags, result) => this.#open(name, file, flags, result), code.CANTOPEN],
+      xDelete: ['iii:i', (_vfs, name, syncs) => this.#delete(wasm.readText(name), syncs !== 0), code.IOERR_DELETE],
+      xAccess: [
+        'iiii:i',
+        (_vfs, name, _kind, result) => wasm.writeIntegers(result, [+exists(name)]),
+        code.IOERR_ACCESS,
+      ],
+      xFullPathname: ['iiii:i', (_vfs, name, room, result) => this.#resolve(name, room, result), code.CANTOPEN],
+      xDlOpen: 0,
+      xDlError: 0,
+      xDlSym: 0,
+      xDlClose: 0,
+      xRandomness: ['iii:i', (_vfs, length, at) => fillWithRandomBytes(wasm.heap.subarray(at, at + length)).length],
+      xSleep: ['ii:i', (_vfs, micros) => micros],
+      xCurrentTime: 0,
+      xGetLastError: 0,
+      xCurrentTimeInt64: ['ii:i', (_vfs, at) => this.#writeLong(at, UNIX_EPOCH_MILLIS + BigInt(wallMillis()))],
+    };
+  }
+
+  /** Returns a `sqlite3_io_methods`. */
+  #describeFileMethods(): Record<string, Member> {
+    const descriptorOf = (file: Pointer): number => this.files.get(file)!.descriptor;
+    const locksOf = (file: Pointer): FileLocks => this.files.get(file)!.locks;
+    const sizeOf = (file: Pointer): bigint => BigInt(fs.fstatSync(descriptorOf(file)).size);
+    const read = (file: Pointer, at: Pointer, length: number, offset: bigint): number => {
+      const target = this.#wasm.heap.subarray(at, at + length).fill(0);
+      const count = fs.readSync(descriptorOf(file), target, 0, length, Number(offset));
+      return count < length ? code.IOERR_SHORT_READ : code.OK;
+    };
+    const write = (file: Pointer, at: Pointer, length: number, offset: bigint): number => {
+      const bytes = Buffer.from(this.#wasm.heap.subarray(at, at + length));
+      // After a short write, the next one fails.
+      for (let done = 0; done < length;)
+        done += fs.writeSync(descriptorOf(file), bytes, done, length - done, Number(offset) + done);
+      return code.OK;
+    };
+    return {
+      iVersion: 2,
+      xClose: ['i:i', (file) => this.#close(file)],
+      xRead: ['iiij:i', read, code.IOERR_READ],
+      xWrite: ['iiij:i', write, code.IOERR_WRITE],
+      xTruncate: ['ij:i', (file, size) => fs.ftruncateSync(descriptorOf(file), Number(size)), code.IOERR_TRUNCATE],
+      xSync: ['ii:i', (file) => fs.fsyncSync(descriptorOf(file)), code.IOERR_FSYNC],
+      xFileSize: ['ii:i', (file, result) => this.#writeLong(result, sizeOf(file)), code.IOERR_FSTAT],
+      xLock: ['ii:i', (file, level) => (locksOf(file).lock(level) ? code.OK : code.BUSY)],
+      xUnlock: ['ii:i', (file, level) => locksOf(file).unlock(level)],
+      xCheckReservedLock: ['ii:i', (file, result) => this.#wasm.writeIntegers(result, [+locksOf(file).hasWriter])],
+      xFileControl: ['iii:i', (file, operation, argument) => this.#control(file, operation, argument)],
+      xSectorSize: ['i:i', () => BLOCK_BYTES],
+      xDeviceCharacteristics: ['i:i', () => code.IOCAP_POWERSAFE_OVERWRITE],
+      xShmMap: ['iiiii:i', (file, region, size, _grows, result) => this.#mapIndex(file, region, size, result)],
+      xShmLock: ['iiii:i', (file, first, count, flags) => lockIndex(locksOf(file), first, count, flags)],
+      xShmBarrier: ['i:', () => {}],
+      xShmUnmap: ['ii:i', (file) => void (locksOf(file).usesIndex = false)],
+    };
+  }
+
+  #createStructure(members: Readonly<Record<string, Member>>): Pointer {
+    const values = Object.values(members).map((member) => {
+      if (typeof member === 'number') return member;
+      const [signature, call, failure = code.IOERR] = member;
+      const callSystem = (...args: unknown[]): number => {
+        try {
+          return call(...args) ?? code.OK;
+        } catch (error) {
+          const { syscall, code: name, cause } = error as NodeJS.ErrnoException;
+          if (syscall === undefined) throw error;
+          this.lastFault = cause;
+          return name === 'ENOSPC' && failure !== code.CANTOPEN ? code.FULL : failure;
+        }
+      };
+      return this.#wasm.addFunction(signature, callSystem, () => failure);
+    });
+    const structure = this.#wasm.allocate(4 * values.length);
+    this.#wasm.writeIntegers(structure, values);
+    return structure;
+  }
+
+  #writeLong(at: Pointer, value: bigint): void {
+    this.#wasm.heap.writeBigInt64LE(value, at);
+  }
+
+  #resolve(name: Pointer, room: number, result: Pointer): number {
+    const given = path.resolve(currentGuest().process.cwd(), this.#wasm.readText(name));
+    const bytes = Buffer.from(`${fs.existsSync(given) ? fs.realpathSync(given) : given}\0`);
+    if (bytes.length > room) return code.CANTOPEN;
+    this.#wasm.heap.set(bytes, result);
+    return code.OK;
+  }
+
+  #open(givenName: Pointer, file: Pointer, givenFlags: number, result: Pointer): void {
+    const wasm = this.#wasm;
+    const guest = currentGuest();
+    // SQLite closes a file that has methods, even if opening has failed.
+    wasm.writeIntegers(file, [0]);
+    const name = wasm.readOptionalText(givenName) ?? `/tmp/etilqs_${guest.randomUint32().toString(16)}`;
+    const { descriptor, flags } = openFile(name, givenFlags);
+    if ((flags & code.OPEN_DELETEONCLOSE) !== 0) fs.unlinkSync(name);
+    if (flags === (code.OPEN_MAIN_JOURNAL | code.OPEN_READWRITE))
+      guest.note(() => `SQLite rolls back ${name}. This can undo a commit, unless PRAGMA synchronous is EXTRA`);
+    const { ino } = fs.fstatSync(descriptor);
+    const { locks, regions } = this.#shared.get(ino) ?? { locks: new Set(), regions: [] };
+    this.#shared.set(ino, { locks, regions });
+    this.files.set(file, { descriptor, locks: new FileLocks(guest, locks), regions, hasSynchronousSetting: false });
+    wasm.writeIntegers(file, [this.#fileMethods]);
+    if (result !== 0) wasm.writeIntegers(result, [flags]);
+  }
+
+  #close(file: Pointer): void {
+    const { descriptor, locks } = this.files.get(file)!;
+    this.files.delete(file);
+    locks.close();
+    fs.closeSync(descriptor);
+  }
+
+  #delete(name: string, syncsDirectory: boolean): number {
+    if (fs.statSync(name, { throwIfNoEntry: false }) === undefined) return code.IOERR_DELETE_NOENT;
+    fs.unlinkSync(name);
+    if (!syncsDirectory) return code.OK;
+    const directory = fs.openSync(path.dirname(name), 'r');
+    fs.fsyncSync(directory);
+    fs.closeSync(directory);
+    return code.OK;
+  }
+
+  /** Only watches. The argument of a pragma has pointers to its result, its name and its value. */
+  #control(file: Pointer, operation: number, argument: Pointer): number {
+    const wasm = this.#wasm;
+    const isSetting = operation === code.FCNTL_PRAGMA && wasm.readInteger(argument + 8) !== 0;
+    if (isSetting && /^synchronous$/i.test(wasm.readText(wasm.readInteger(argument + 4))))
+      this.files.get(file)!.hasSynchronousSetting = true;
+    return code.NOTFOUND;
+  }
+
+  #mapIndex(file: Pointer, region: number, size: number, result: Pointer): void {
+    const { locks, regions } = this.files.get(file)!;
+    // The first connection builds the index again from the log.
+    if (!locks.usesIndex && !locks.others.some((other) => other.usesIndex))
+      for (const stale of regions.splice(0)) this.#wasm.c.sqlite3_free(stale);
+    locks.usesIndex = true;
+    while (regions.length <= region) regions.push(this.#wasm.allocate(size));
+    this.#wasm.writeIntegers(result, [regions[region]!]);
+  }
+}
+
+/** Opens a file for reading if it cannot be written. Returns the flags that apply. */
+function openFile(name: string, flags: number): { readonly descriptor: number; readonly flags: number } {
+  const { O_CREAT, O_RDONLY, O_RDWR } = fs.constants;
+  if ((flags & code.OPEN_READWRITE) === 0) return { descriptor: fs.openSync(name, O_RDONLY), flags };
+  try {
+    return { descriptor: fs.openSync(name, O_RDWR | ((flags & code.OPEN_CREATE) === 0 ? 0 : O_CREAT), 0o644), flags };
+  } catch (error) {
+    if (!['EACCES', 'EROFS'].includes((error as NodeJS.ErrnoException).code!)) throw error;
+    return openFile(name, (flags & ~(code.OPEN_READWRITE | code.OPEN_CREATE)) | code.OPEN_READONLY);
+  }
+}
+
+function lockIndex(locks: FileLocks, first: number, count: number, flags: number): number {
+  const slots = ((1 << count) - 1) << first;
+  if ((flags & code.SHM_UNLOCK) !== 0) locks.unlockSlots(slots);
+  else if (!locks.lockSlots(slots, (flags & code.SHM_EXCLUSIVE) !== 0)) return code.BUSY;
+  return code.OK;
+}
