@@ -10,7 +10,7 @@ import { isImpossible, KNOWN_FAILURES, removeKnownFailures } from './known-failu
 import { runNatively } from './run-natively.mjs';
 import { SimulationWorker } from './simulation-worker.mjs';
 
-const AREAS = ['net', 'http', 'timers', 'dgram', 'dns', 'fs'];
+const AREAS = ['net', 'http', 'timers', 'dgram', 'dns', 'fs', 'module', 'require'];
 
 const [suite, ...names] = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
 if (suite === undefined || !fs.existsSync(path.join(suite, 'test', 'parallel'))) {

@@ -80,7 +80,7 @@ describe('like Node.js', () => {
         delete require.cache[require.resolve('./child')];
         console.log(require('./child') === first, module instanceof Module, process.mainModule === module);
         require.extensions['.txt'] = (module, file) => module._compile('module.exports = "text"', file);
-        console.log(require('./a.txt'), Module.createRequire(__dirname + '/lib/')('./b.json').b);
+        console.log(require('./a'), require('./lib/deep/up.js'), Module.createRequire(__dirname + '/lib/')('./b.json').b);
         console.log(require.resolve('./b', { paths: [__dirname, __dirname + '/lib'] }).slice(-6));
         console.log(require('./default.mjs').__esModule, require('./default.mjs').default, String(process));
         try { require('./waits.mjs'); } catch ({ code }) { console.log(code); }
@@ -89,6 +89,9 @@ describe('like Node.js', () => {
           .then((loaded) => console.log(typeof loaded.inspect));`,
       'child.js': 'exports.parent = module.parent;',
       'a.txt': '',
+      'lib/deep/up.js': `module.exports = require('..');`,
+      'lib/index.js': `module.exports = 'directory';`,
+      'lib.json': '"file"',
       'lib/b.json': '{ "b": 2 }',
       'default.mjs': 'export default 1;',
       'waits.mjs': 'await 1;',
@@ -110,6 +113,10 @@ describe('like Node.js', () => {
         fs.rmSync('lib', { recursive: true });
         fs.mkdirSync('data');
         console.log(list('.'), list('data').length, list('moved'), codeOf(() => require('./lib/gone.js')));
+        fs.mkdirSync('node_modules/plugin', { recursive: true });
+        fs.writeFileSync('node_modules/plugin/package.json', '{ "main": "start" }');
+        fs.writeFileSync('node_modules/plugin/start.js', 'module.exports = 4');
+        console.log(require('plugin'));
         fs.renameSync('moved/b.txt', 'package.json');
         console.log(fs.readFileSync('package.json', 'utf8'));`,
       'old.js': 'module.exports = 1',

@@ -137,8 +137,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   https: {},
   inspector: { refused: 'Session close open waitForDebugger' },
   module: {
-    simulated: 'register registerHooks runMain stripTypeScriptTypes',
-    refused: '_initPaths _preloadModules findPackageJSON',
+    refused: '_initPaths _preloadModules _readPackage _stat findPackageJSON',
   },
   net: {
     passed: 'BlockList SocketAddress _normalizeArgs _setSimultaneousAccepts isIP isIPv4 isIPv6',

@@ -10,6 +10,9 @@ import { builtinName, resolveModule, type ResolvedBy } from './resolve-module.ts
 
 const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.ts'];
 
+/** `..` names a directory, even if a file beside it has its name and an extension. */
+const DIRECTORY_END = /(?:^|\/)\.\.?$/;
+
 /** The contents of real files, by real path. */
 const sources = new Map<string, string>();
 
@@ -39,7 +42,7 @@ export class ModuleFiles {
   /** Throws an error like Node.js if there is no such module. */
   resolve(specifier: string, importer: string, by: ResolvedBy): string {
     const request = specifier.startsWith('file:') ? fileURLToPath(specifier, { windows: false }) : specifier;
-    const file = this.#find(toHostPackage(request), importer, by);
+    const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
     if (file !== undefined) return file;
     const isOutside = path.isAbsolute(request) && !this.#guest.project.has(path.dirname(request));
     const reason = isOutside ? ': a simulated process sees no real files outside of its project' : '';
@@ -59,10 +62,25 @@ export class ModuleFiles {
   #find(request: string, importer: string, by: ResolvedBy): string | undefined {
     const isPath = /^(?:\.\.?(?:\/|$)|\/)/.test(request);
     const target = isPath ? path.resolve(path.dirname(importer), request) : request;
-    const written = isPath ? ENDINGS.find((ending) => this.#isWritten(target + ending)) : undefined;
-    if (written !== undefined) return target + written;
+    const written = isPath ? this.#findWritten(target) : undefined;
+    if (written !== undefined) return written;
     const file = this.#found.has(request) ? request : this.#findReal(request, target, importer, by);
-    return file === undefined || findChange(this.#guest, file) === 'removed' ? undefined : file;
+    if (file === undefined) return isPath ? undefined : this.#findWrittenPackage(request, importer);
+    return findChange(this.#guest, file) === 'removed' ? undefined : file;
+  }
+
+  /** Packages on the simulated disk have a `main`, but no `exports`. */
+  #findWritten(target: string): string | undefined {
+    const manifest = `${target}/package.json`;
+    const { main = '.' } = this.#isWritten(manifest) ? (JSON.parse(this.read(manifest)) as { main?: string }) : {};
+    const name = path.resolve(target, main);
+    return ENDINGS.map((ending) => name + ending).find((file) => this.#isWritten(file));
+  }
+
+  #findWrittenPackage(request: string, importer: string): string | undefined {
+    const directory = path.dirname(importer);
+    const file = this.#findWritten(path.resolve('/', directory, 'node_modules', request));
+    return file ?? (directory === path.dirname(directory) ? undefined : this.#findWrittenPackage(request, directory));
   }
 
   #findReal(request: string, target: string, importer: string, by: ResolvedBy): string | undefined {
@@ -70,7 +88,11 @@ export class ModuleFiles {
     // An importer on the simulated disk, such as `/tmp/a.js`, has no real neighbors.
     const isReal = this.#found.has(importer) || project.isWritable(importer) || project.has(path.dirname(importer));
     const real = isReal
-      ? resolveModule(project.toHost(request), project.toHost(importer), by)
+      ? resolveModule(
+          project.toHost(path.isAbsolute(request) ? path.normalize(request) : request),
+          project.toHost(importer),
+          by,
+        )
       : resolveModule(project.toHost(target), options.file, by);
     return real === undefined ? undefined : this.#note(real);
   }

@@ -4,6 +4,7 @@
  */
 import RealModule, { builtinModules, isBuiltin, SourceMap } from 'node:module';
 import path from 'node:path/posix';
+import { inspect } from 'node:util';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Hooks } from '../loader/hook-chain.ts';
 import { textOf } from '../modules/fs/paths.ts';
@@ -82,14 +83,18 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
   ): string {
     const importerIn = (directory: string): string => path.resolve(system.process.cwd(), directory, 'noop.js');
     const importers = options?.paths?.map(importerIn) ?? [parent?.filename ?? importerIn('.')];
-    for (const importer of importers.slice(0, -1)) {
-      try {
-        return system.resolve(request, importer);
-      } catch {
-        // The last directory reports the error.
+    let firstError: unknown;
+    for (const importer of importers.length === 0 ? [importerIn('.')] : importers) {
+      // The loader knows the first three extensions. Programs add others.
+      for (const extension of ['', ...Object.keys(Module._extensions).slice(3)]) {
+        try {
+          return system.resolve(request + extension, importer);
+        } catch (error) {
+          firstError ??= error;
+        }
       }
     }
-    return system.resolve(request, importers.at(-1) ?? importerIn('.'));
+    throw firstError;
   }
 
   function requireOf(module: any): Require {
@@ -104,13 +109,18 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
   }
 
   function createRequire(name: string | URL): Require {
-    const text = textOf(String(name).startsWith('file:') ? new URL(name) : name);
+    const text = String(name).startsWith('file:') ? textOf(new URL(name)) : name;
+    if (typeof text !== 'string' || !path.isAbsolute(text))
+      throw invalidValue(
+        `The argument 'filename' must be a file URL object, file URL string, or absolute path string. Received ${inspect(name)}`,
+      );
     const filename = text.endsWith('/') ? `${text}noop.js` : text;
     return requireOf(Object.assign(new Module(filename), { filename, paths: nodeModulePaths(path.dirname(filename)) }));
   }
 
   Object.assign(Module.prototype, {
     require(this: CommonJsModule, specifier: unknown): unknown {
+      if (specifier === '') throw invalidValue(`The argument 'id' must be a non-empty string. Received ''`);
       if (typeof specifier === 'string') return Module._load(specifier, this, false);
       const error = new TypeError(`The "id" argument must be of type string. Received ${typeof specifier}`);
       throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
@@ -148,7 +158,10 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     wrap: (source: string) => WRAPPER.join(source),
     // Imports of builtin modules always read the current value.
     syncBuiltinESMExports() {},
+    // barksim maps the positions in its reports itself.
     findSourceMap: () => undefined,
+    getSourceMapsSupport: () => ({ enabled: false, nodeModules: false, generatedCode: false }),
+    setSourceMapsSupport() {},
     // Programs must expect that the cache cannot be enabled.
     constants: { compileCacheStatus: { FAILED: 0, ENABLED: 1, ALREADY_ENABLED: 2, DISABLED: 3 } },
     enableCompileCache: () => ({ status: 3 }),
@@ -158,7 +171,7 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     _pathCache: Object.create(null),
     _extensions: Object.assign(Object.create(null), {
       '.js': (module: any, file: string) => void module._compile(system.read(file), file),
-      '.json': (module: CommonJsModule, file: string) => void (module.exports = JSON.parse(system.read(file))),
+      '.json': (module: CommonJsModule, file: string) => void (module.exports = parseJson(system.read(file), file)),
       '.node': (module: CommonJsModule, file: string) => void (module.exports = system.loadAddon(file)),
     }),
     _load: load,
@@ -187,6 +200,18 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     createRequire,
     findCached: (file) => Module._cache[file],
   };
+}
+
+function invalidValue(message: string): Error {
+  return Object.assign(new TypeError(message), { code: 'ERR_INVALID_ARG_VALUE' });
+}
+
+function parseJson(text: string, file: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    throw new SyntaxError(`${file}: ${(error as Error).message}`);
+  }
 }
 
 function nodeModulePaths(from: string): string[] {
