@@ -1,6 +1,8 @@
 /**
  * Busy code holds up its process. Code that polls the clock moves it ahead of the node's. Until the node's clock has
  * caught up, the process handles no event, and the messages wait that it has sent since.
+ *
+ * The engine can only hold up a whole node. The main thread of its main process does so, and other guests never stall.
  */
 import type { Micros } from '@barksim/sim-core';
 import type { Guest } from './guest.ts';
@@ -17,7 +19,8 @@ export class GuestStalls {
   }
 
   get #isStalled(): boolean {
-    return this.#guest.clock.leadMicros >= MIN_STALL_MICROS;
+    const { clock, machine } = this.#guest;
+    return clock.leadMicros >= MIN_STALL_MICROS && machine.main.guest === this.#guest;
   }
 
   /** Calls `send` now, or after the stall. */
