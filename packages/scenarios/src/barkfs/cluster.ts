@@ -8,6 +8,7 @@ import { masterNarrator } from './narrators/master-narrator.ts';
 import { fileClientNarrator } from './narrators/words.ts';
 import { makeBarkfsPrograms, type BarkfsPrograms } from './programs.ts';
 import { barkfsObserver } from './properties/barkfs-observer.ts';
+import { operatorObserver } from './properties/operator-observer.ts';
 import { barkfsRoles, chunkServerEpoch } from './roles.ts';
 import { clusterOptions, masterOptions, type BarkfsSettings } from './settings.ts';
 
@@ -26,6 +27,7 @@ export const barkfsCluster: Omit<ScenarioOptions<Groups, BarkfsSettings>, 'name'
         faults,
         quietFromMicros: liveness === undefined ? settings.quietFromMicros : null,
       }),
+    (view, report, { settings }) => operatorObserver(view, report, clusterOptions(settings)),
   ],
   deadlines: barkfsDeadlines,
 };

@@ -2,6 +2,7 @@ import type { Scenario } from '@barksim/authoring';
 import { barkfsBitRot, barkfsDiskFull, barkfsOldDisk } from './named/disks.ts';
 import { barkfsEveryRpc } from './named/every-rpc.ts';
 import { barkfsClockDrift, barkfsLeaderLost, barkfsPrimaryPaused, barkfsSnapshots } from './named/leases.ts';
+import { barkfsRestore } from './named/restore.ts';
 import { barkfsDecommission, barkfsNewServer, barkfsRackLost } from './named/servers.ts';
 import { barkfsSwarm } from './swarm.ts';
 import { barkfsTour } from './tour.ts';
@@ -21,6 +22,7 @@ export const barkfsScenarios: readonly Scenario[] = [
   barkfsRackLost,
   barkfsDecommission,
   barkfsNewServer,
+  barkfsRestore,
   barkfsEveryRpc,
   barkfsSwarm,
 ];

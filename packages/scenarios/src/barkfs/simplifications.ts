@@ -58,8 +58,14 @@ function eachWorkload(change: (workload: RandomWorkload) => Partial<RandomWorklo
 }
 
 function withOneMaster({ clocks, ...settings }: BarkfsSettings, { faults }: Plan): BarkfsSettings | undefined {
-  if (faults.some(({ kind }) => DAMAGES_LOGS.has(kind))) return undefined;
-  return { ...settings, masterCount: 1, clocks: clocks.slice(settings.masterCount - 1) };
+  const hasOperator = settings.workloads.some(({ kind }) => kind === 'operator');
+  if (hasOperator || faults.some(({ kind }) => DAMAGES_LOGS.has(kind))) return undefined;
+  return {
+    ...settings,
+    raft: { ...settings.raft, spareCount: 0 },
+    masterCount: 1,
+    clocks: clocks.slice(settings.masterCount - 1),
+  };
 }
 
 /** A server may only be lost permanently if enough others remain. */

@@ -6,6 +6,7 @@ import { CORE_CONVERGES } from './properties/property-names.ts';
 import { clusterOptions } from './settings.ts';
 import { barkfsSimplifications } from './simplifications.ts';
 import { barkfsBudget, drawFaults, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
+import { OPERATOR_COVERAGE, OPERATOR_PPM, withOperator, withOperatorFaults } from './swarm/draw-operator.ts';
 import { SWARM_RUN_MICROS, drawSettings } from './swarm/draw-settings.ts';
 import { LEASE_PRESSURE_PPM, withLeasePressure } from './swarm/lease-pressure.ts';
 import { barkfsZoo } from './zoo/index.ts';
@@ -18,11 +19,13 @@ export const barkfsSwarm: Scenario = defineScenario({
     'The seed determines the cluster, network, disks, clocks, workloads and faults. Disks lose data, but every chunk keeps ' +
     'a good replica. The last fault ends after 8.5 s. Then every server must be registered within 3 s, and every chunk ' +
     'fully replicated within 6 s. Finally, every client creates a file, writes to it and reads it back. In some runs, only ' +
-    'a core of nodes is healed, and must work while the others stay faulty.',
+    'a core of nodes is healed, and must work while the others stay faulty. In some, an operator replaces masters, drains ' +
+    'and verifies chunk servers, purges files and takes backups.',
   duration: SWARM_RUN_MICROS,
   bugs: barkfsZoo,
   expectedCoverage: [
     ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),
+    ...OPERATOR_COVERAGE,
     'liveness/phase',
     'raft/snapshot-in-pieces',
     'barkfs/lease-granted',
@@ -66,9 +69,11 @@ export const barkfsSwarm: Scenario = defineScenario({
     'barkfs/unequal-replicas',
   ],
   draw(streams) {
-    const settings = drawSettings(streams.stream('plan'));
+    const [drawn, operator] = [drawSettings(streams.stream('plan')), streams.stream('plan/operator')];
+    const settings = operator.chance(OPERATOR_PPM) ? withOperator(operator, drawn) : drawn;
     const nodeCount = settings.masterCount + settings.chunkServerCount + settings.workloads.length;
-    const plan = { settings, faults: drawFaults(streams, clusterOptions(settings), nodeCount) };
+    const faults = drawFaults(streams, clusterOptions(settings), nodeCount);
+    const plan = { settings, faults: withOperatorFaults(operator, settings, faults) };
     const random = streams.stream('plan/lease-pressure');
     return random.chance(LEASE_PRESSURE_PPM) ? withLeasePressure(random, plan) : plan;
   },

@@ -35,3 +35,6 @@ export const BALANCED = 'barkfs/balanced';
 export const COMES_TO_REST = 'barkfs/comes-to-rest';
 export const APPLIED_ONCE = 'barkfs/applied-once';
 export const CORRUPTION_FOUND = 'barkfs/corruption-found';
+export const REPLACEMENT_COMMITTED = 'barkfs/replacement-committed';
+export const REPORTS_TRUE = 'barkfs/reports-true';
+export const RESTORE_KEEPS_DATA = 'barkfs/restore-keeps-data';

@@ -11,8 +11,9 @@ import {
   type FileClientTimer,
   type ClientOperation,
 } from '@barksim/barkfs-nodes/barkfs';
-import type { OperationId } from '@barksim/authoring';
+import type { Micros, OperationId } from '@barksim/authoring';
 import type { Host, NodeProgram } from '@barksim/authoring/nodes';
+import { nextOperatorStep, onOperatorOutcome, OPERATOR_PAUSE_MICROS, type OperatorProgress } from './operator.ts';
 import { drawOperation, type ScriptStep, type Workload, type WorkloadProgress } from './workload.ts';
 
 export interface WorkloadOptions {
@@ -28,6 +29,7 @@ export interface WorkloadState {
   progress: WorkloadProgress;
   /** Position in the script, or in the last operations of a random workload. */
   step: number;
+  operator: OperatorProgress;
 }
 
 type WorkloadTimer = FileClientTimer | { readonly type: 'next-operation' };
@@ -49,7 +51,11 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
       runStep(state, workload.steps[state.step], host);
       return;
     }
-    if (host.clock.monotonic() < workload.stopAtMicros) {
+    if (workload.kind === 'operator') {
+      const step = nextOperatorStep(workload, state.operator, host);
+      if (typeof step === 'number') host.after(step, NEXT);
+      else if (step !== undefined) start(state, step, host);
+    } else if (host.clock.monotonic() < workload.stopAtMicros) {
       start(state, drawOperation(workload, barkfs, state.progress, host.id, host.random), host);
     } else if (state.recorded.size === 0) {
       const operation = workload.lastOperations?.[state.step];
@@ -95,6 +101,7 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
         // Record numbers start at the clock, so that records are unique across restarts.
         progress: { records: host.clock.monotonic() },
         step: 0,
+        operator: { task: 0, next: null },
       };
     },
     onMessage(state, message, from, host) {
@@ -118,9 +125,12 @@ function record(state: WorkloadState, ended: readonly EndedOperation[], host: Wo
     if (operation.outcome === 'ok') host.history.ok(id, operation.result);
     else if (operation.outcome === 'failed') host.history.fail(id, operation.errno);
     else host.history.unknown(id, operation.errno);
-    host.after(
-      workload.kind === 'random' ? host.random.int(workload.pauseMinMicros, workload.pauseMaxMicros) : 0,
-      NEXT,
-    );
+    if (workload.kind === 'operator') onOperatorOutcome(workload, state.operator, operation, host);
+    host.after(drawPause(workload, host), NEXT);
   }
+}
+
+function drawPause(workload: Workload, { random }: WorkloadHost): Micros {
+  if (workload.kind === 'random') return random.int(workload.pauseMinMicros, workload.pauseMaxMicros);
+  return workload.kind === 'operator' ? OPERATOR_PAUSE_MICROS : 0;
 }

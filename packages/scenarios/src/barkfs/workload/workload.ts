@@ -1,6 +1,7 @@
 /** Workloads of file clients: a script, or random operations on a few shared paths. */
 import type { Attributes, BarkfsOptions, ClientOperation, FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, RandomStream } from '@barksim/authoring';
+import type { OperatorWorkload } from './operator.ts';
 import { makeRecord } from './records.ts';
 
 export const OPERATION_KINDS = [
@@ -75,7 +76,7 @@ export interface ScriptedWorkload {
   readonly steps: readonly ScriptStep[];
 }
 
-export type Workload = RandomWorkload | ScriptedWorkload;
+export type Workload = RandomWorkload | ScriptedWorkload | OperatorWorkload;
 
 export interface WorkloadProgress {
   /** Number of the last record. */

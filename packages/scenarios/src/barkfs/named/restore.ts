@@ -1,0 +1,178 @@
+/**
+ * A scenario in which all masters are lost, and new ones start from a backup (docs/reference/barkfs.md, Backups). It has
+ * its own checks, because a restore undoes acknowledged changes, which the properties of the other scenarios forbid.
+ */
+import {
+  defineScenario,
+  group,
+  SECOND,
+  type Fault,
+  type NodeId,
+  type RandomStream,
+  type Scenario,
+} from '@barksim/authoring';
+import { wrapHost, type AnyProgram } from '@barksim/authoring/nodes';
+import type { WorldView } from '@barksim/authoring/observers';
+import {
+  formatRestoredMaster,
+  makeBarkfsOptions,
+  type BarkfsOptions,
+  type ChunkServerState,
+  type ClientOperation,
+} from '@barksim/barkfs-nodes/barkfs';
+import { DEFAULT_RAFT_OPTIONS } from '@barksim/barkfs-nodes/raft';
+import { newestMetadata } from '../masters.ts';
+import { makeBarkfsPrograms } from '../programs.ts';
+import { GARBAGE_DELETED, RESTORE_KEEPS_DATA } from '../properties/property-names.ts';
+import { QUICK_DISK, QUIET_NETWORK } from '../settings.ts';
+import { perform, type ScriptStep } from '../workload/workload.ts';
+import { between } from './under-load.ts';
+
+const [OLD_MASTERS, NEW_MASTERS, CHUNK_SERVERS] = [
+  [0, 1, 2],
+  [3, 4, 5],
+  [6, 7, 8, 9],
+];
+const TOPOLOGY = { masters: [...OLD_MASTERS, ...NEW_MASTERS], chunkServers: CHUNK_SERVERS };
+const PURGE_MICROS = 16 * SECOND;
+const RUN_MICROS = 19 * SECOND;
+
+/** The files whose contents must survive. Each has its path as its contents. */
+const KEPT_FILES = ['/old-1', '/old-2', '/new'];
+
+const waitUntil = (micros: number): ScriptStep => ({ do: 'wait-until', micros });
+const steps = (...operations: ClientOperation[]): ScriptStep[] => operations.map(perform);
+const store = (path: string): ScriptStep[] => steps({ f: 'create', path }, { f: 'write', path, offset: 0, data: path });
+const READS = steps(...KEPT_FILES.map((path) => ({ f: 'read', path, offset: 0, length: path.length }) as const));
+
+const SCRIPT: readonly ScriptStep[] = [
+  ...store('/old-1'),
+  ...store('/old-2'),
+  ...steps({ f: 'report', subject: 'backup' }),
+  waitUntil(2 * SECOND),
+  // The old masters use up handles and versions that the backup does not know.
+  ...store('/orphan-1'),
+  ...steps({ f: 'snapshot', path: '/old-1', to: '/copy' }, { f: 'append', path: '/old-2', record: 'later' }),
+  ...store('/orphan-2'),
+  waitUntil(10 * SECOND),
+  // The first change fails if the session is of the old masters.
+  ...steps({ f: 'mkdir', path: '/directory' }),
+  ...store('/new'),
+  ...READS,
+  waitUntil(PURGE_MICROS),
+  ...steps({ f: 'purge-orphans' }),
+  waitUntil(PURGE_MICROS + SECOND),
+  ...READS,
+];
+
+const { master, chunkServer, fileClient } = makeBarkfsPrograms();
+
+/** Stands in for `barkfs restore`: the client carries its backup to the machines of the new masters. */
+const operator: AnyProgram = {
+  ...fileClient,
+  messageTypes: [...fileClient.messageTypes, 'backup'],
+  onMessage(state, message, from, host) {
+    const { history } = host;
+    const ok: typeof history.ok = (id, result: any) => {
+      history.ok(id, result);
+      if ('report' in result) for (const node of NEW_MASTERS) host.send(node, { type: 'backup', ...result });
+    };
+    const tapped = {
+      invoke: history.invoke.bind(history),
+      fail: history.fail.bind(history),
+      unknown: history.unknown.bind(history),
+      ok,
+    };
+    fileClient.onMessage(state, message, from, wrapHost(host, { history: tapped }));
+  },
+};
+
+/** Has no identity, and ignores the cluster, until it restarts with the backup on its disk. */
+const newMaster: AnyProgram = {
+  ...master,
+  messageTypes: [...master.messageTypes, 'backup'],
+  format() {},
+  onMessage(state, message, from, host) {
+    if (message.type !== 'backup') return master.onMessage(state, message, from, host);
+    formatRestoredMaster(host.disk, host.id, NEW_MASTERS, message.report);
+    host.disk.sync();
+  },
+};
+
+export const barkfsRestore: Scenario = defineScenario({
+  name: 'barkfs/restore',
+  summary: 'all masters are lost, and new ones start from an older backup',
+  description:
+    'A client writes files before and after a backup. The masters are lost, and new ones start from the backup, while ' +
+    'chunk servers and a new master crash. Old and new files must read back. The chunks that the backup does not know ' +
+    'must stay until the operator purges them.',
+  duration: RUN_MICROS,
+  faultsEnd: 12 * SECOND,
+  expectedCoverage: ['barkfs/orphan-dropped', 'barkfs/fenced'],
+  draw(streams) {
+    const consistency = streams.stream('plan').pick<BarkfsOptions['consistency']>(['paper', 'strict']);
+    return { settings: makeBarkfsOptions(TOPOLOGY, { consistency }), faults: drawFaults(streams.stream('faults')) };
+  },
+  nodes(barkfs) {
+    const raft = { clusterSize: 6, spareCount: 3, preVote: true, checkQuorum: true, awaitsDurableSnapshots: true };
+    const options = { ...DEFAULT_RAFT_OPTIONS, ...raft, barkfs };
+    return {
+      old: group(master, { count: OLD_MASTERS.length, options }),
+      m: group(newMaster, { count: NEW_MASTERS.length, options }),
+      cs: group(chunkServer, { count: CHUNK_SERVERS.length, options: barkfs }),
+      c: group(operator, { count: 1, options: { barkfs, workload: { kind: 'script', steps: SCRIPT } } }),
+    };
+  },
+  network: QUIET_NETWORK,
+  disk: QUICK_DISK,
+  deadlines: [
+    {
+      property: RESTORE_KEEPS_DATA,
+      atMicros: PURGE_MICROS - 1,
+      expected: 'before the purge, the replicas of chunks that the backup does not know stay',
+      check: (view) => (countOrphans(view) >= 2 ? undefined : `${countOrphans(view)} such replicas are left`),
+    },
+    {
+      property: RESTORE_KEEPS_DATA,
+      atMicros: RUN_MICROS,
+      expected: 'the files of the backup, and those written after the restore, read back',
+      check: findWrongRead,
+    },
+    {
+      property: GARBAGE_DELETED,
+      atMicros: RUN_MICROS,
+      expected: 'after the purge, the replicas of unknown chunks are deleted',
+      check: (view) => (countOrphans(view) === 0 ? undefined : `${countOrphans(view)} are left`),
+    },
+  ],
+});
+
+/** One chunk server is down at a time. */
+function drawFaults(random: RandomStream): Fault[] {
+  const crash = (nodes: readonly NodeId[], at: number): Fault => ({
+    kind: 'crash',
+    nodes: [random.pick(nodes)],
+    at,
+    until: at + between(random, 100, 2_500),
+  });
+  const faults: Fault[] = [
+    { kind: 'crash', nodes: OLD_MASTERS, at: between(random, 2_100, 4_500) },
+    { kind: 'restart', nodes: NEW_MASTERS, loss: 'power', at: 5 * SECOND },
+    crash(NEW_MASTERS, between(random, 5_001, 9_000)),
+    ...[2_100, 5_500, 8_900].map((millis) => crash(CHUNK_SERVERS, between(random, millis, millis + 600))),
+  ];
+  return faults.sort((left, right) => left.at - right.at);
+}
+
+function countOrphans(view: WorldView): number {
+  const { chunks } = newestMetadata(view, makeBarkfsOptions({ ...TOPOLOGY, masters: NEW_MASTERS }));
+  const handles = CHUNK_SERVERS.flatMap((server) => [...(view.stateOf(server) as ChunkServerState).replicas.keys()]);
+  return handles.filter((handle) => !chunks.has(handle)).length;
+}
+
+function findWrongRead(view: WorldView): string | undefined {
+  const reads = view.history.operations.filter(({ operation }) => operation.f === 'read');
+  if (reads.length < 2 * READS.length) return `only ${reads.length} reads have started`;
+  const wrong = reads.find(({ operation, result }) => result?.data !== operation.path);
+  return wrong && `the read of ${wrong.operation.path} ended with ${JSON.stringify(wrong.result)}`;
+}

@@ -1,0 +1,67 @@
+/** What the operations of an operator return. */
+import { REPLICA_FILE_PREFIX, type ClientOperation } from '@barksim/barkfs-nodes/barkfs';
+import { MILLISECOND, SECOND, type Fault } from '@barksim/sim-core';
+import { expect, it } from 'vitest';
+import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
+import { perform, results, runScripts, wait } from './script-runs.ts';
+
+const store = (path: string): ScriptStep[] =>
+  [{ f: 'create', path } as const, { f: 'write', path, offset: 0, data: 'woof' } as const].map(perform);
+
+it('a verification finds all corrupt replicas, and the report names the lost and the degraded files', () => {
+  const rot = (node: number, handle: number): Fault => ({
+    kind: 'bit-rot',
+    node,
+    filePrefix: `${REPLICA_FILE_PREFIX}${handle}/`,
+    at: 1_500 * MILLISECOND,
+  });
+  const verify = (isStart: boolean): ScriptStep[] => [1, 2].map((server) => perform({ f: 'verify', server, isStart }));
+  const damaged = perform({ f: 'report', subject: 'damaged-files' });
+  const { operations, report } = runScripts({
+    scripts: [
+      [
+        ...store('/a'),
+        ...store('/b'),
+        wait(2 * SECOND),
+        ...verify(true),
+        wait(300 * MILLISECOND),
+        ...verify(false),
+        damaged,
+      ],
+    ],
+    faults: [rot(1, 1), rot(2, 1)],
+    settings: { chunkServerCount: 2, options: { scrubMicros: 60 * SECOND } },
+    durationMicros: 4 * SECOND,
+  });
+  expect(report.violations).toEqual([]);
+  const found = { replicasLeft: 0, corruptReplicas: 1 };
+  const files = [
+    { path: '/a', damage: 'lost' },
+    { path: '/b', damage: 'degraded' },
+  ];
+  expect(results(operations[0]).slice(-3)).toEqual([found, found, { report: files }]);
+});
+
+it('a replacement can be repeated, and never changes the number of voters', () => {
+  const replace = (leaving: number, joining: number): ClientOperation => ({ f: 'replace-master', leaving, joining });
+  const steps = [replace(0, 1), replace(0, 1), replace(1, 2), replace(0, 1), replace(2, 2), replace(2, 3)];
+  const { operations, report } = runScripts({
+    scripts: [steps.map(perform)],
+    settings: { masterCount: 3, chunkServerCount: 1, raft: { spareCount: 2 } },
+    durationMicros: 6 * SECOND,
+  });
+  expect(report.violations).toEqual([]);
+  const done = { done: true };
+  expect(results(operations[0])).toEqual([done, done, done, 'EINVAL', 'EINVAL', 'EINVAL']);
+});
+
+it('a backup starts again if the leader is lost between its pieces', () => {
+  const { operations, report } = runScripts({
+    scripts: [[...store('/a'), { do: 'wait-until', micros: 2 * SECOND }, perform({ f: 'report', subject: 'backup' })]],
+    faults: [{ kind: 'crash', nodes: ['leader'], at: 2 * SECOND + 10 * MILLISECOND }],
+    settings: { masterCount: 3, chunkServerCount: 2, options: { chunkBytes: 16, checksumBlockBytes: 16 } },
+    durationMicros: 4 * SECOND,
+  });
+  expect([report.violations, report.coverage['barkfs/report-restarted']]).toEqual([[], 1]);
+  expect(results(operations[0]).at(-1)).toMatchObject({ report: { files: [{ chunks: [1] }] } });
+});
