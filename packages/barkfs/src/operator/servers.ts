@@ -46,8 +46,8 @@ export async function replaceMaster(
   const [leaving, joining] = [idOfPresent(cluster, oldName, 'master'), idOfPresent(cluster, newName, 'master')];
   const { leader } = await statusWhenInformed(client, cluster);
   const [isOldVoter, isNewVoter] = [leader.voters.includes(leaving), leader.voters.includes(joining)];
-  // If only the new master votes, an earlier attempt has succeeded.
-  if (isOldVoter === isNewVoter)
+  const isRepetition = !isOldVoter && isNewVoter && joining > leaving;
+  if (!isRepetition && (!isOldVoter || isNewVoter))
     throw new SetupError(
       `cannot replace ${oldName} by ${newName}: expected a voting master, and one from \`barkfs add\``,
     );
@@ -120,13 +120,14 @@ function statusWhenInformed(client: BarkfsClient, cluster: BarkfsCluster): Promi
   });
 }
 
-function requireOtherServers(cluster: BarkfsCluster, { leader }: LedStatus, leaving: number): void {
+function requireOtherServers(cluster: BarkfsCluster, { nodes, leader }: LedStatus, leaving: number): void {
   const { replicationGoal } = masterOptionsOf(cluster).barkfs;
   const ids = presentNodes(cluster, 'chunkserver').map((node) => cluster.nodes.indexOf(node));
-  const others = ids.filter((id) => id !== leaving && !leader.draining.includes(id));
+  const running = ids.filter((id) => nodes[id]!.isUp || leader.registered.includes(id));
+  const others = running.filter((id) => id !== leaving && !leader.draining.includes(id));
   if (others.length >= replicationGoal) return;
   const name = cluster.nodes[leaving]!.name;
-  throw new SetupError(`without ${name}, too few chunk servers are left: expected ${replicationGoal}. Add one first`);
+  throw new SetupError(`without ${name}, too few chunk servers run: expected ${replicationGoal}. Add or start one`);
 }
 
 function markRemoved(folder: string, name: string): void {
