@@ -42,10 +42,6 @@ const LEAKS: Readonly<Record<string, [program: string, suspect: RegExp]>> = {
     `\nArray.prototype.map.served = (Array.prototype.map.served ?? 0) + 1;`,
     /^all processes and runs share the change of Array\.prototype\.map\.served \(.*main\.ts:2\)$/,
   ],
-  'a random signature': [
-    `import crypto from 'node:crypto';\n\ncrypto.createECDH('prime256v1').generateKeys();`,
-    /^createECDH of node:crypto uses real randomness \(.*main\.ts:3\)$/,
-  ],
   'the address of a blob': [
     `\nURL.createObjectURL(new Blob(['x']));`,
     /^createObjectURL of node:url uses real randomness \(.*main\.ts:2\)$/,

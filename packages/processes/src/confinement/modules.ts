@@ -84,18 +84,18 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   console: {},
   constants: { passed: 'defaultCipherList' },
   crypto: {
-    // Some of these use real randomness for some algorithms. `realm/suspects.ts` names them.
     passed: `
-      Certificate Cipher Cipheriv Decipher Decipheriv DiffieHellman DiffieHellmanGroup ECDH Hash Hmac KeyObject Sign
-      Verify X509Certificate argon2Sync checkPrimeSync constants createCipher createCipheriv createDecipher
-      createDecipheriv createDiffieHellman createDiffieHellmanGroup createECDH createHash createHmac createMac
-      createPrivateKey createPublicKey createSecretKey createSign createVerify fips getCipherInfo getCiphers getCurves
-      getDiffieHellman getFips getHashes getMacs hash hkdfSync parsePKCS12 pbkdf2Sync privateDecrypt privateEncrypt
-      publicDecrypt publicEncrypt scryptSync timingSafeEqual`,
+      Certificate Cipher Cipheriv Decipher Decipheriv Hash Hmac KeyObject Verify X509Certificate argon2Sync checkPrimeSync
+      constants createCipher createCipheriv createDecipher createDecipheriv createHash createHmac createMac
+      createPrivateKey createPublicKey createSecretKey createVerify fips getCipherInfo getCiphers getCurves getFips
+      getHashes getMacs hash hkdfSync parsePKCS12 pbkdf2Sync privateDecrypt privateEncrypt publicDecrypt scryptSync
+      timingSafeEqual`,
     simulated: `
-      argon2 checkPrime decapsulate diffieHellman getRandomValues hkdf pbkdf2 prng pseudoRandomBytes randomBytes
-      randomFill randomFillSync randomInt randomUUID randomUUIDv7 rng scrypt sign subtle verify webcrypto`,
-    refused: `${withSync('generateKey generateKeyPair generatePrime')} encapsulate secureHeapUsed setEngine setFips`,
+      ${withSync('generateKey generateKeyPair generatePrime randomFill')} DiffieHellman DiffieHellmanGroup ECDH Sign
+      argon2 checkPrime createDiffieHellman createDiffieHellmanGroup createECDH createSign decapsulate diffieHellman
+      getDiffieHellman getRandomValues hkdf pbkdf2 prng pseudoRandomBytes publicEncrypt randomBytes randomInt randomUUID
+      randomUUIDv7 rng scrypt sign subtle verify webcrypto`,
+    refused: 'encapsulate secureHeapUsed setEngine setFips',
   },
   dgram: { refused: '_createSocketHandle' },
   diagnostics_channel: {

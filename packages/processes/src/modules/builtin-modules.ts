@@ -24,7 +24,7 @@ import { isSharedModule } from '../realm/shared-objects.ts';
 import { TIMER_FUNCTIONS } from '../realm/timer-functions.ts';
 import { createNodeSqlite } from '../sqlite/node-sqlite.ts';
 import { createAsyncHooks } from './async-hooks.ts';
-import { createCrypto } from './crypto.ts';
+import { createCrypto } from './crypto/crypto.ts';
 import { createFs } from './fs/fs.ts';
 import { HostNames } from './host-names.ts';
 import { MessageChannel } from './message-channel.ts';

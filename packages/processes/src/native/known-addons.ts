@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { namesIn } from '../confinement/classification.ts';
 import type { Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
-import { fillWithRandomBytes } from '../realm/randomness.ts';
+import { drawBytes } from '../realm/randomness.ts';
 import { createSqliteAddon } from '../sqlite/addon-database.ts';
 
 /**
@@ -22,7 +22,7 @@ export type AddonEntry =
   /** The addon is not loaded. */
   | { readonly imitate: (guest: Guest) => object };
 
-const drawSalt = (): Buffer => fillWithRandomBytes(Buffer.alloc(16));
+const drawSalt = (): Buffer => drawBytes(16);
 
 const withSaltOption: Adapter = (hash, password, options, ...rest) =>
   hash(password, { ...options, salt: options?.salt ?? drawSalt() }, ...rest);
@@ -34,9 +34,7 @@ const BCRYPT_DIGITS = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz012
 
 /** A salt such as `$2b$12$…` ends with 22 digits. The last one has only two bits. */
 function redrawBcryptSalt(salt: string): string {
-  const digits = [...fillWithRandomBytes(Buffer.alloc(22))].map(
-    (byte, at) => BCRYPT_DIGITS[byte & (at < 21 ? 63 : 48)],
-  );
+  const digits = [...drawBytes(22)].map((byte, at) => BCRYPT_DIGITS[byte & (at < 21 ? 63 : 48)]);
   return salt.replace(/[^$]+$/, digits.join(''));
 }
 

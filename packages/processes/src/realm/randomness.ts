@@ -27,14 +27,18 @@ export function fillWithRandomBytes<T extends ArrayBufferView | ArrayBuffer>(tar
   return target;
 }
 
+export function drawBytes(length: number): Buffer {
+  return fillWithRandomBytes(Buffer.alloc(length));
+}
+
 /** Like `crypto.randomUUID`: a UUID of version 4. */
 export function drawUuid(): string {
-  return formatUuid(fillWithRandomBytes(Buffer.alloc(16)), 4);
+  return formatUuid(drawBytes(16), 4);
 }
 
 /** Like `crypto.randomUUIDv7`: a UUID that starts with the time. */
 export function drawTimedUuid(): string {
-  const bytes = fillWithRandomBytes(Buffer.alloc(16));
+  const bytes = drawBytes(16);
   bytes.writeUIntBE(wallMillis(), 0, 6);
   return formatUuid(bytes, 7);
 }

@@ -15,10 +15,10 @@ import { OWN_GLOBALS } from '../guest/guest-globals.ts';
 import { Immediate, Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
+import { privateKeyReplacement } from '../modules/crypto/key-objects.ts';
 import { WORKING_DIRECTORY } from '../modules/fs/project.ts';
 import { DECORATOR_HELPERS } from '../loader/decorators.ts';
 import { MessageChannel } from '../modules/message-channel.ts';
-import { simulatedSubtle } from '../modules/web-crypto.ts';
 import { denySharedFunctions } from '../node-internals/classified-bindings.ts';
 import { SIMULATED_COMPRESSORS } from '../node-internals/compression.ts';
 import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../node-internals/diagnostics-channel.ts';
@@ -101,7 +101,7 @@ let allReplacements: readonly Property[] | undefined;
 const LANGUAGE_CLOCKS = languageClocks(globalThis);
 
 function collectReplacements(): Property[] {
-  const values = [...REPLACEMENTS, ...languageReplacements(), ...denySharedFunctions()];
+  const values = [...REPLACEMENTS, privateKeyReplacement(), ...languageReplacements(), ...denySharedFunctions()];
   return [
     ...values.flatMap(([owner, members]) => valueProperties(owner, members)),
     ...LANGUAGE_CLOCKS,
@@ -126,7 +126,6 @@ function listSimulatedObjects(): Record<string, object> {
     Timeout,
     Immediate,
     timers: TIMER_FUNCTIONS,
-    subtle: simulatedSubtle,
     babelHelpers: DECORATOR_HELPERS,
   };
 }

@@ -2,7 +2,6 @@
  * Finds what may make two runs of a seed differ: calls whose results do not follow from the seed, and changes that
  * `own-changes.ts` does not undo. Only `--verify` uses this, because it slows runs down.
  */
-import crypto from 'node:crypto';
 import asyncHooks from 'node:async_hooks';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import { currentStack, locateCall } from '../loader/source-positions.ts';
@@ -17,12 +16,6 @@ interface SuspectCalls {
 }
 
 const CALLS: readonly SuspectCalls[] = [
-  {
-    module: 'crypto',
-    owner: crypto,
-    names: ['createDiffieHellman', 'createECDH', 'createSign', 'getDiffieHellman', 'publicEncrypt', 'sign'],
-    why: 'uses real randomness',
-  },
   {
     module: 'async_hooks',
     owner: asyncHooks,

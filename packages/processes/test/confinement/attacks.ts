@@ -148,7 +148,10 @@ const CLOCK: Readonly<Record<string, Attack>> = {
     `const stream = new ReadableStream(); structuredClone(stream, { transfer: [stream] })`,
     'transferring other objects than ArrayBuffers',
   ),
-  'crypto.subtle in eval': refused(`(0, eval)('crypto').subtle.generateKey()`, 'crypto.subtle.generateKey'),
+  'crypto.subtle in eval': gives(
+    `return (await (0, eval)('crypto').subtle.digest('SHA-1', Buffer.of())).byteLength`,
+    /^20$/,
+  ),
 };
 
 /** The attacks that the running version of Node.js allows, by name. */

@@ -1,0 +1,104 @@
+/** `node:crypto`: all randomness comes from the seed, and work of the thread pool is done at once. */
+import crypto, { webcrypto } from 'node:crypto';
+import { promisify } from 'node:util';
+import { namesIn } from '../../confinement/classification.ts';
+import { copyModule } from '../../confinement/modules.ts';
+import type { Guest } from '../../guest/guest.ts';
+import { callBackLater } from '../../guest/thread-pool.ts';
+import { bytesOf } from '../../native/helper-messages.ts';
+import { drawInt, drawTimedUuid, drawUuid, fillWithRandomBytes } from '../../realm/randomness.ts';
+import { createKeyAgreement } from './key-agreement.ts';
+import { generateKeyPairSync, generateKeySync, generatePrimeSync } from './key-generation.ts';
+import { createSignClass, publicEncrypt, sign } from './signatures.ts';
+import { createSubtle } from './web-crypto.ts';
+
+type AnyFunction = (...args: any[]) => any;
+
+const realGetRandomValues = webcrypto.getRandomValues.bind(webcrypto);
+
+/** Each function for random values calls Node's own first, which checks the arguments. */
+const RANDOM_VALUES = {
+  getRandomValues: (target: Uint8Array) => fillWithRandomBytes(realGetRandomValues(target)),
+  randomBytes: (size: number) => fillWithRandomBytes(crypto.randomBytes(size)),
+  randomFillSync(target: any, offset = 0, size?: number): unknown {
+    crypto.randomFillSync(target, offset, size);
+    const unit: number = target.BYTES_PER_ELEMENT ?? 1;
+    fillWithRandomBytes(bytesOf(target).subarray(offset * unit, size === undefined ? size : (offset + size) * unit));
+    return target;
+  },
+  randomInt(first: number, second?: number): number {
+    const [min, max] = second === undefined ? [0, first] : [first, second];
+    crypto.randomInt(min, max);
+    return drawInt(min, max);
+  },
+  randomUUID: drawUuid,
+  randomUUIDv7: drawTimedUuid,
+};
+
+const SYNCHRONOUS: Readonly<Record<string, AnyFunction>> = {
+  ...RANDOM_VALUES,
+  generateKeyPairSync,
+  generateKeySync,
+  generatePrimeSync,
+  publicEncrypt,
+  sign,
+};
+
+/** Functions that use the thread pool if their last argument is a callback. Some have a synchronous version of another name. */
+const ON_THREAD_POOL = namesIn(`
+  argon2 checkPrime decapsulate diffieHellman generateKey generateKeyPair generatePrime hkdf pbkdf2 randomBytes randomFill
+  randomInt scrypt sign verify`);
+
+/** Node.js throws these errors at once. A callback gets the others. */
+const ARGUMENT_ERROR = /^ERR_(?:INVALID_|OUT_OF_RANGE|MISSING_|INCOMPATIBLE_|CRYPTO_(?:INVALID|INCOMPATIBLE|UNKNOWN)_)/;
+
+function withThreadPool(guest: Guest, name: string): AnyFunction {
+  const find = (each: string): AnyFunction | undefined => SYNCHRONOUS[each] ?? Reflect.get(crypto, each);
+  const withoutCallback = find(name)!;
+  const work = find(`${name}Sync`) ?? withoutCallback;
+  return (...args) => {
+    if (typeof args.at(-1) !== 'function') return withoutCallback(...args);
+    const callback: AnyFunction = args.pop();
+    let outcome: unknown[];
+    try {
+      const result = work(...args);
+      outcome = name === 'generateKeyPair' ? [null, result.publicKey, result.privateKey] : [null, result];
+    } catch (error) {
+      if (ARGUMENT_ERROR.test((error as NodeJS.ErrnoException).code ?? '')) throw error;
+      outcome = [error];
+    }
+    return callBackLater(
+      guest,
+      () => callback(...outcome),
+      () => undefined,
+    );
+  };
+}
+
+export function createCrypto(guest: Guest): typeof crypto {
+  const asynchronous = Object.fromEntries(ON_THREAD_POOL.map((name) => [name, withThreadPool(guest, name)]));
+  const { randomBytes, generateKeyPair } = asynchronous;
+  const generateLater = (type: unknown, options: unknown): Promise<object> =>
+    new Promise((resolve, reject) => {
+      generateKeyPair!(type, options, (error: Error | null, publicKey: unknown, privateKey: unknown) =>
+        error === null ? resolve({ publicKey, privateKey }) : reject(error),
+      );
+    });
+  Object.defineProperty(generateKeyPair, promisify.custom, { value: generateLater });
+  const Sign = createSignClass();
+  const subtle = createSubtle(guest);
+  const { getRandomValues, randomUUID } = RANDOM_VALUES;
+  const ofWeb = { subtle, getRandomValues, randomUUID, CryptoKey };
+  return copyModule(crypto, {
+    ...SYNCHRONOUS,
+    ...asynchronous,
+    ...createKeyAgreement(),
+    Sign,
+    createSign: (algorithm: string, options?: object) => new Sign(algorithm, options),
+    subtle,
+    webcrypto: Object.create(Object.getPrototypeOf(webcrypto), Object.getOwnPropertyDescriptors(ofWeb)),
+    pseudoRandomBytes: randomBytes,
+    prng: randomBytes,
+    rng: randomBytes,
+  });
+}

@@ -1,0 +1,42 @@
+/** As much of the encoding DER (X.690) as keys and signatures need. */
+import { toBytes } from './integers.ts';
+
+export const [INTEGER, BIT_STRING, OCTET_STRING, SEQUENCE] = [0x02, 0x03, 0x04, 0x30];
+
+/** Returns an element with these contents. */
+export function encode(tag: number, ...contents: readonly Uint8Array[]): Buffer {
+  const content = Buffer.concat(contents);
+  const length = toBytes(BigInt(content.length));
+  const prefix = content.length < 0x80 ? [tag] : [tag, 0x80 + length.length];
+  return Buffer.concat([Buffer.from(prefix), length, content]);
+}
+
+export function encodeInteger(value: bigint): Buffer {
+  const bytes = toBytes(value);
+  // The highest bit is the sign.
+  return encode(INTEGER, Buffer.alloc(bytes[0]! >> 7), bytes);
+}
+
+/** Returns where the content of the first element starts and ends. */
+function locate(bytes: Buffer): [start: number, end: number] {
+  const lengthBytes = bytes[1]! < 0x80 ? 0 : bytes[1]! - 0x80;
+  const start = 2 + lengthBytes;
+  return [start, start + (lengthBytes === 0 ? bytes[1]! : bytes.readUIntBE(2, lengthBytes))];
+}
+
+export function contentOf(element: Buffer): Buffer {
+  return element.subarray(...locate(element));
+}
+
+/** Returns the elements inside an element. */
+export function partsOf(element: Buffer): Buffer[] {
+  const parts: Buffer[] = [];
+  for (let rest = contentOf(element); rest.length > 0; rest = rest.subarray(parts.at(-1)!.length))
+    parts.push(rest.subarray(0, locate(rest)[1]));
+  return parts;
+}
+
+/** Descends into an element. Each number selects a part. */
+export function partAt(element: Buffer, ...path: readonly number[]): Buffer {
+  return path.reduce((outer, at) => partsOf(outer)[at]!, element);
+}

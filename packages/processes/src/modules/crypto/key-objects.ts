@@ -1,0 +1,77 @@
+/** Reads the keys that programs pass, and exports private keys. */
+import crypto, { KeyObject, type webcrypto } from 'node:crypto';
+import process from 'node:process';
+import { types } from 'node:util';
+import { notSimulated } from '../../guest/not-simulated.ts';
+import { drawBytes } from '../../realm/randomness.ts';
+import { encode, encodeInteger, OCTET_STRING, partAt, partsOf, SEQUENCE } from './der.ts';
+
+/** Node.js 26 warns about a key that cannot be extracted. The program has not made this call. */
+export function keyObjectOf(key: webcrypto.CryptoKey): KeyObject {
+  const { emitWarning } = process;
+  process.emitWarning = () => {};
+  try {
+    return KeyObject.from(key);
+  } finally {
+    process.emitWarning = emitWarning;
+  }
+}
+
+/** `given` is a key in any form, or options that have one. `parse` gets it if it is not yet an object. */
+export function readKey(given: any, parse: (given: any) => KeyObject): KeyObject {
+  const key: unknown = given.key ?? given;
+  if (types.isKeyObject(key)) return key;
+  return types.isCryptoKey(key) ? keyObjectOf(key) : parse(given);
+}
+
+export const toPkcs8 = (key: KeyObject): Buffer => key.export({ type: 'pkcs8', format: 'der' });
+export const fromPkcs8 = (key: Buffer): KeyObject => crypto.createPrivateKey({ key, type: 'pkcs8', format: 'der' });
+
+/** The default of OpenSSL. */
+const ITERATIONS = 2_048;
+
+/** Encrypts a key with PBES2 (RFC 8018, section 6.2). `model` is Node's own result, and has the identifiers. */
+function encryptKey(key: KeyObject, cipherName: string, passphrase: crypto.BinaryLike, model: Buffer): Buffer {
+  const { keyLength, ivLength } = crypto.getCipherInfo(cipherName)!;
+  const [salt, iv] = [drawBytes(16), drawBytes(ivLength!)];
+  const cipher = crypto.createCipheriv(
+    cipherName,
+    crypto.pbkdf2Sync(passphrase, salt, ITERATIONS, keyLength, 'sha256'),
+    iv,
+  );
+  const [derivation, encryption] = partsOf(partAt(model, 0, 1)) as [Buffer, Buffer];
+  const hash = partsOf(partAt(derivation, 1)).at(-1)!;
+  const parameters = encode(
+    SEQUENCE,
+    encode(
+      SEQUENCE,
+      partAt(derivation, 0),
+      encode(SEQUENCE, encode(OCTET_STRING, salt), encodeInteger(BigInt(ITERATIONS)), hash),
+    ),
+    encode(SEQUENCE, partAt(encryption, 0), encode(OCTET_STRING, iv)),
+  );
+  const encrypted = encode(OCTET_STRING, cipher.update(toPkcs8(key)), cipher.final());
+  return encode(SEQUENCE, encode(SEQUENCE, partAt(model, 0, 0), parameters), encrypted);
+}
+
+/** Returns the prototype of private keys, with an `export` that takes the salt of a passphrase from the seed. */
+export function privateKeyReplacement(): readonly [owner: object, values: Readonly<Record<string, unknown>>] {
+  const prototype: KeyObject = Object.getPrototypeOf(crypto.generateKeyPairSync('x25519').privateKey);
+  const original = Reflect.get(prototype, 'export') as (this: KeyObject, options: unknown) => any;
+  function exportKey(this: KeyObject, options: any): unknown {
+    const result: unknown = original.call(this, options);
+    if ((options?.cipher ?? undefined) === undefined) return result;
+    if (options.type !== 'pkcs8' || crypto.getCipherInfo(options.cipher)?.mode !== 'cbc')
+      notSimulated(`encrypting a key as ${options.type} with ${options.cipher}`, 'use pkcs8 with aes-256-cbc')();
+    const der = encryptKey(
+      this,
+      options.cipher,
+      options.passphrase,
+      original.call(this, { ...options, format: 'der' }),
+    );
+    if (options.format === 'der') return der;
+    const lines = der.toString('base64').match(/.{1,64}/g)!;
+    return ['-----BEGIN ENCRYPTED PRIVATE KEY-----', ...lines, '-----END ENCRYPTED PRIVATE KEY-----', ''].join('\n');
+  }
+  return [prototype, { export: exportKey }];
+}

@@ -1,0 +1,68 @@
+/** Signatures and encryption with public keys. Node's own functions run first, so that a program gets their errors. */
+import crypto, { type KeyObject } from 'node:crypto';
+import { notSimulated } from '../../guest/not-simulated.ts';
+import { bytesOf } from '../../native/helper-messages.ts';
+import { callableClass } from '../callable-class.ts';
+import { signOnCurve } from './elliptic-curves.ts';
+import { readKey } from './key-objects.ts';
+import { encryptWithRsa, signWithPss } from './rsa.ts';
+
+type Data = string | ArrayBufferView | ArrayBuffer;
+
+const toBuffer = (data: Data, encoding?: BufferEncoding): Buffer =>
+  typeof data === 'string' ? Buffer.from(data, encoding) : Buffer.from(bytesOf(data));
+
+/** Returns a signature with randomness from the seed, or undefined if the algorithm uses none. */
+export function signFromSeed(
+  algorithm: string | null | undefined,
+  data: Buffer,
+  key: KeyObject,
+  { padding, saltLength, dsaEncoding }: crypto.SigningOptions,
+): Buffer | undefined {
+  const { asymmetricKeyType: type, asymmetricKeyDetails: details } = key;
+  const hash = algorithm ?? details?.hashAlgorithm ?? 'sha256';
+  const digest = (): Buffer => crypto.createHash(hash).update(data).digest();
+  if (type === 'ec' && details?.namedCurve !== undefined) return signOnCurve(key, digest(), dsaEncoding);
+  if (type === 'rsa-pss' || (type === 'rsa' && padding === crypto.constants.RSA_PKCS1_PSS_PADDING))
+    return signWithPss(key, hash, digest(), saltLength);
+  if (type === 'rsa' || type === 'ed25519' || type === 'ed448') return undefined;
+  return notSimulated(`signing with a key of the type ${type}`, 'use RSA, ECDSA or EdDSA')();
+}
+
+export function sign(algorithm: string | null | undefined, data: any, key: any): Buffer {
+  const real = crypto.sign(algorithm, data, key);
+  return signFromSeed(algorithm, toBuffer(data), readKey(key, crypto.createPrivateKey), key) ?? real;
+}
+
+export function publicEncrypt(key: any, message: any): Buffer {
+  crypto.publicEncrypt(key, message);
+  const { padding, oaepHash, oaepLabel, encoding } = key;
+  const options = { padding, oaepHash, oaepLabel: oaepLabel === undefined ? undefined : toBuffer(oaepLabel, encoding) };
+  return encryptWithRsa(readKey(key, crypto.createPublicKey), toBuffer(message, encoding), options);
+}
+
+export function createSignClass(): new (algorithm: string, options?: object) => object {
+  class Sign extends (crypto.Sign as unknown as new (algorithm: string, options?: object) => crypto.Sign) {
+    readonly #algorithm: string;
+    readonly #chunks: Buffer[] = [];
+
+    constructor(algorithm: string, options?: object) {
+      super(algorithm, options);
+      this.#algorithm = algorithm;
+    }
+
+    override update(data: any, encoding?: any): this {
+      super.update(data, encoding);
+      this.#chunks.push(toBuffer(data, Buffer.isEncoding(encoding) ? encoding : 'utf8'));
+      return this;
+    }
+
+    override sign(key: any, encoding?: any): any {
+      const real = super.sign(key);
+      const data = Buffer.concat(this.#chunks);
+      const signature = signFromSeed(this.#algorithm, data, readKey(key, crypto.createPrivateKey), key) ?? real;
+      return Buffer.isEncoding(encoding) ? signature.toString(encoding) : signature;
+    }
+  }
+  return callableClass(Sign);
+}
