@@ -448,6 +448,12 @@ importers:
       '@sqlite.org/sqlite-wasm':
         specifier: 3.55.0-build1
         version: 3.55.0-build1
+      acorn:
+        specifier: 8.19.2
+        version: 8.19.2
+      acorn-walk:
+        specifier: 8.3.5
+        version: 8.3.5
       js-tokens:
         specifier: 10.0.3
         version: 10.0.3
@@ -512,6 +518,9 @@ importers:
       mqtt:
         specifier: 5.17.0
         version: 5.17.0
+      pino:
+        specifier: 10.4.0
+        version: 10.4.0
       socket.io:
         specifier: 4.8.4
         version: 4.8.4

@@ -23,6 +23,9 @@ export const KNOWN_FAILURES = new Set([
   ...sections.flatMap((section) => Object.values(section.open).flat()),
 ]);
 
+/** These files would keep the simulation from ending, so they do not run. */
+export const ENDLESS = new Set(list['all']?.impossible['a loop that only another thread or a signal ends']);
+
 /** @param {string} file */
 export function isImpossible(file) {
   return impossible.has(file);

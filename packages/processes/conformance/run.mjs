@@ -6,11 +6,24 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { isImpossible, KNOWN_FAILURES, removeKnownFailures } from './known-failures.mjs';
+import { ENDLESS, isImpossible, KNOWN_FAILURES, removeKnownFailures } from './known-failures.mjs';
 import { runNatively } from './run-natively.mjs';
 import { SimulationWorker } from './simulation-worker.mjs';
 
-const AREAS = ['net', 'http', 'timers', 'dgram', 'dns', 'fs', 'module', 'require'];
+const AREAS = [
+  'net',
+  'http',
+  'timers',
+  'dgram',
+  'dns',
+  'fs',
+  'process',
+  'worker',
+  'child-process-fork',
+  'cluster',
+  'module',
+  'require',
+];
 
 const [suite, ...names] = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
 if (suite === undefined || !fs.existsSync(path.join(suite, 'test', 'parallel'))) {
@@ -34,7 +47,7 @@ for (const area of AREAS) {
   const ofArea = files.filter((file) => file.startsWith(`test-${area}-`) && native[file] === 'passed');
   if (ofArea.length === 0) continue;
   for (const file of ofArea) {
-    const failure = await worker.run(file, isImpossible(file));
+    const failure = ENDLESS.has(file) ? 'does not end' : await worker.run(file, isImpossible(file));
     results.set(file, failure);
     if (failure !== undefined && !KNOWN_FAILURES.has(file)) console.log(`${file}: ${failure}`);
   }

@@ -46,9 +46,10 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
 }
 
 function describeLife({ guest, tcp }: Life): object {
-  const { file, args, env, hostNames } = guest.options;
+  const { file, args, env, hostNames, child } = guest.options;
   return {
-    program: [path.relative(process.cwd(), file), ...args].join(' '),
+    program: [child?.entry.path ?? path.relative(process.cwd(), file), ...args].join(' '),
+    ...(child?.thread && { thread: child.thread.id }),
     env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, maskVariable(name, value)])),
     listening: tcp.listeningPorts,
     connections: tcp.connections.map((connection) => describeConnection(connection, hostNames, guest.mask)),

@@ -158,9 +158,9 @@ it('finishes work of the thread pool within the run', async () => {
 
 it('says which call is not available, and what to do', async () => {
   const { output } = await runPrograms({
-    main: `import { spawn } from 'node:child_process'; try { spawn('ls'); } catch (error) { console.log(error.message); }`,
+    main: `import { execSync } from 'node:child_process'; try { execSync('ls'); } catch (error) { console.log(error.message); }`,
   });
-  expect(output['main']!.at(-1)).toMatch(/^spawn of node:child_process: not available in a simulated process; /);
+  expect(output['main']!.at(-1)).toMatch(/^execSync of node:child_process: not available in a simulated process; /);
 });
 
 it('supports decorators', async () => {

@@ -13,7 +13,7 @@ export const GLOBALS: Classification = {
 
     AbortController AbortSignal Blob Buffer ByteLengthQueuingStrategy CompressionStream CountQueuingStrategy
     Crypto CryptoKey CustomEvent DOMException DecompressionStream Event EventTarget
-    MessagePort Navigator Performance PerformanceEntry PerformanceMeasure PerformanceObserverEntryList
+    Navigator Performance PerformanceEntry PerformanceMeasure PerformanceObserverEntryList
     PerformanceResourceTiming QuotaExceededError ReadableByteStreamController ReadableStream ReadableStreamBYOBReader
     ReadableStreamBYOBRequest ReadableStreamDefaultController ReadableStreamDefaultReader Storage
     SubtleCrypto TextDecoder TextDecoderStream TextEncoder TextEncoderStream TransformStream
@@ -24,8 +24,8 @@ export const GLOBALS: Classification = {
     crypto fetch global globalThis localStorage navigator performance process queueMicrotask setImmediate setInterval
     setTimeout structuredClone
 
-    CloseEvent ErrorEvent EventSource FormData Headers MessageEvent Request Response WebSocket`,
-  refused: 'BroadcastChannel PerformanceMark sessionStorage',
+    BroadcastChannel CloseEvent ErrorEvent EventSource FormData Headers MessageEvent MessagePort Request Response WebSocket`,
+  refused: 'PerformanceMark sessionStorage',
 };
 
 const WAYS_OUT: Readonly<Record<string, string>> = {

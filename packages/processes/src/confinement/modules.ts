@@ -74,13 +74,10 @@ export const MODULES: Readonly<Record<string, Classification>> = {
     simulated: 'File',
   },
   child_process: {
-    refused: 'ChildProcess exec execFile execFileSync execSync fork spawn spawnSync',
-    wayOut: 'run the other program as a node of the scenario',
+    refused: 'execFileSync execSync spawnSync',
+    wayOut: 'use the asynchronous function',
   },
-  cluster: {
-    refused: 'Worker disconnect fork setupMaster setupPrimary',
-    wayOut: 'run several nodes with this program',
-  },
+  cluster: {},
   console: {},
   constants: { passed: 'defaultCipherList' },
   crypto: {
@@ -163,8 +160,8 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   },
   process: {
     refused: `
-      _debugProcess _kill _linkedBinding _rawDebug addUncaughtExceptionCaptureCallback binding dlopen execve initgroups
-      openStdin setUncaughtExceptionCaptureCallback setegid seteuid setgid setgroups setuid`,
+      _debugProcess _kill _linkedBinding addUncaughtExceptionCaptureCallback binding dlopen execve initgroups
+      setgroups`,
   },
   punycode: { passed: 'decode encode toASCII toUnicode ucs2' },
   querystring: { passed: 'decode encode escape parse stringify unescape unescapeBuffer' },
@@ -243,10 +240,12 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   },
   wasi: { refused: 'WASI' },
   worker_threads: {
-    passed: 'MessagePort isMarkedAsUntransferable markAsUncloneable markAsUntransferable',
-    simulated: 'MessageChannel getEnvironmentData parentPort resourceLimits setEnvironmentData workerData',
-    refused: 'BroadcastChannel Worker locks moveMessagePortToContext postMessageToThread receiveMessageOnPort',
-    wayOut: 'do the work in the process itself',
+    passed: 'isMarkedAsUntransferable markAsUncloneable markAsUntransferable',
+    simulated: `
+      BroadcastChannel MessageChannel MessagePort Worker getEnvironmentData parentPort receiveMessageOnPort resourceLimits
+      setEnvironmentData workerData`,
+    refused: 'locks moveMessagePortToContext postMessageToThread',
+    wayOut: 'use a MessageChannel',
   },
   zlib: {
     passed: `

@@ -34,6 +34,11 @@ export class GuestClock {
     return this.#lastReadingMicros;
   }
 
+  /** Lets time pass in the middle of an event, like a loop that polls the clock. */
+  skip(micros: number): void {
+    this.#lastReadingMicros = this.monotonicMicros() + micros;
+  }
+
   /** Microseconds since 1970. */
   wallMicros(): number {
     return EPOCH_MICROS + this.#clock.wall() + this.monotonicMicros() - this.#clock.monotonic();

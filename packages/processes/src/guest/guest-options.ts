@@ -1,4 +1,5 @@
 import type { Rule } from '@barksim/sim-core';
+import type { ChildOptions } from '../machine/launch.ts';
 import type { JudgeEnd } from '../machine/process-end.ts';
 import type { ProjectOptions } from '../modules/fs/project.ts';
 import type { AddonUse } from '../native/known-addons.ts';
@@ -21,6 +22,8 @@ export interface GuestOptions extends ProjectOptions {
   readonly judgeEnd?: JudgeEnd;
   /** Other programs on the same machine. */
   readonly sidecars?: readonly GuestOptions[];
+  /** Only of a child process or a worker thread. Its `file` is that of its parent. */
+  readonly child?: ChildOptions;
   /** Can make system calls on files fail. */
   readonly fileCallHook?: FileCallHook;
   /** Modules that the program gets instead of the installed ones, by specifier. */

@@ -2,7 +2,7 @@
  * Busy code holds up its process. Code that polls the clock moves it ahead of the node's. Until the node's clock has
  * caught up, the process handles no event, and the messages wait that it has sent since.
  *
- * The engine can only hold up a whole node. The main thread of its main process does so, and other guests never stall.
+ * The engine can only hold up a whole node. A guest that shares its machine is blocked instead, so that the others go on.
  */
 import type { Micros } from '@barksim/sim-core';
 import type { Guest } from './guest.ts';
@@ -19,8 +19,7 @@ export class GuestStalls {
   }
 
   get #isStalled(): boolean {
-    const { clock, machine } = this.#guest;
-    return clock.leadMicros >= MIN_STALL_MICROS && machine.main.guest === this.#guest;
+    return this.#guest.clock.leadMicros >= MIN_STALL_MICROS;
   }
 
   /** Calls `send` now, or after the stall. */
@@ -43,7 +42,8 @@ export class GuestStalls {
     const guest = this.#guest;
     const { leadMicros } = guest.clock;
     guest.note(() => `is busy for ${Math.round(leadMicros / 1_000)} ms`, leadMicros < 100 * MIN_STALL_MICROS);
-    guest.probe.stall(leadMicros);
+    if (guest.machine.lives.length > 1) guest.blocking.blockFor(leadMicros);
+    else guest.probe.stall(leadMicros);
     if (this.#heldSends.length > 0) guest.timers.setImmediate(() => this.release(), []);
   }
 }

@@ -6,7 +6,7 @@
  *
  * - The time that code takes, which would depend on the real machine. Only code that polls the clock holds up its process
  *   (`guest-stalls.ts`). The fault `pause` stands for other code that blocks the event loop.
- * - Parallel threads, because a run has one. Calls on files wait in `thread-pool.ts`. Compression and cryptography do their
+ * - Parallel threads, because a run has one. Worker threads take turns between events. Calls on files wait in `thread-pool.ts`. Compression and cryptography do their
  *   work at once, and call back from there, as soon for much work as for little.
  * - Blocking, because the thread runs all other nodes too. Synchronous calls on files take no time, and `guest-syncs.ts`
  *   holds back the effects of the code after `fsyncSync`.
@@ -24,6 +24,7 @@ import { OwnChanges } from '../realm/own-changes.ts';
 import { BusyLoops } from './busy-loops.ts';
 import { createConsole } from './console.ts';
 import { findCurrentGuest, setCurrentGuest, setExposingGuest } from './current-guest.ts';
+import { GuestBlocking } from './guest-blocking.ts';
 import { GuestClock } from './guest-clock.ts';
 import type { GuestGlobals } from './guest-globals.ts';
 import type { GuestOptions } from './guest-options.ts';
@@ -40,12 +41,17 @@ import { TopLevelCalls } from './top-level-calls.ts';
 /** Something that may keep a process running, such as a socket or a listening server. */
 export interface GuestHandle {
   readonly keepsRunning: boolean;
-  /** Frees native memory. */
+  /** Its name in `process.getActiveResourcesInfo`. */
+  readonly resource?: string;
+  /** Frees native memory, and tells other guests of the end. */
   dispose?(): void;
 }
 
 /** Exit code of a process whose top-level await cannot end, as in Node.js. */
 export const UNSETTLED_AWAIT = 13;
+
+/** The same after an error in a listener for `uncaughtException`. */
+const FAILED_HANDLER = 7;
 
 export class Guest {
   readonly machine: Machine;
@@ -58,6 +64,7 @@ export class Guest {
   readonly timers: GuestTimers;
   readonly jitter: Jitter;
   readonly stalls = new GuestStalls(this);
+  readonly blocking = new GuestBlocking(this);
   readonly threadPool = new ThreadPool(this);
   readonly syncs = new GuestSyncs(this);
   readonly process: GuestProcess;
@@ -79,8 +86,16 @@ export class Guest {
   readonly onEnd: (() => void)[] = [];
   /** Undefined while the process runs. */
   exitCode: number | undefined = undefined;
-  /** Set if an error ended the process that nothing caught. */
-  uncaught: { readonly error: unknown; readonly description: string } | undefined = undefined;
+  /** Set if a signal has ended the process. */
+  signal: string | undefined = undefined;
+  /** Gets uncaught errors in place of the listeners. */
+  captureException: ((error: unknown) => void) | undefined = undefined;
+  /** The permissions that new files do not get. That of the main thread counts. */
+  umask: number;
+  /** Whether code of this guest is on the stack. */
+  isRunning = false;
+  /** Set if an error ended the process that nothing caught. `error` is `thrown` with its place in the source. */
+  uncaught: { readonly error: unknown; readonly thrown: unknown; readonly description: string } | undefined = undefined;
   /** Whether the program file is still being evaluated, for example because of a top-level await. */
   isLoading = false;
   /** The server that must accept connections before the program starts. */
@@ -90,6 +105,8 @@ export class Guest {
   /** Whether the process has ended by itself, without a call of `process.exit`. */
   hasRunOutOfWork = false;
   #isExiting = false;
+  /** Set while the `exit` listeners wait for the end of the promise reactions. */
+  #isExitPostponed = false;
   #workingDirectory = WORKING_DIRECTORY;
   /** Undefined for the main process of the machine, which uses the host of the node. */
   readonly #host: Host | undefined;
@@ -101,6 +118,7 @@ export class Guest {
     this.pid = mainThread?.pid ?? machine.choosePid();
     this.#host = machine.lives.length === 0 ? undefined : machine.tasks.createHost(this);
     this.options = options;
+    this.umask = options.child?.parent.mainThread.umask ?? 0o022;
     this.project = new Project(options);
     this.clock = new GuestClock(host.clock);
     this.topLevelCalls = new TopLevelCalls(options.file);
@@ -142,6 +160,7 @@ export class Guest {
 
   /** Handles an event. `body` calls `enter` to run code of the process. Ends the process if it has nothing left to do. */
   handleEvent(body: () => void): void {
+    if (this.blocking.isBlocked) return this.blocking.park(body);
     try {
       if (!this.isDead) this.stalls.release();
       if (!this.isDead) body();
@@ -152,10 +171,21 @@ export class Guest {
     }
   }
 
+  /** The same for an event from outside of its thread, such as a message. */
+  handleInput(body: () => void): void {
+    this.handleEvent(() => {
+      this.busyLoops.reset();
+      this.timers.beginPoll();
+      if (!this.isDead) body();
+    });
+  }
+
   /** Runs `body` as code of this process, and then all ticks and promise reactions that follow from it. */
   enter(body: () => void): void {
+    if (this.blocking.isBlocked) return this.blocking.park(() => this.enter(body));
     const before = findCurrentGuest();
     setCurrentGuest(this);
+    this.isRunning = true;
     if (!this.isDead) this.changes.show();
     try {
       if (!this.isDead) body();
@@ -163,7 +193,11 @@ export class Guest {
       this.fail(error, 'uncaughtException');
     }
     this.#drain();
+    if (before === this) return;
+    if (this.#isExitPostponed) this.#resumeExit();
+    this.isRunning = false;
     setCurrentGuest(before);
+    before?.changes.show();
   }
 
   #drain(): void {
@@ -190,9 +224,12 @@ export class Guest {
     if (this.isDead || error instanceof ProcessEnded) return;
     try {
       if (origin === 'unhandledRejection' && this.process.emit(origin, error, promise)) return;
+      this.process.emit('uncaughtExceptionMonitor', error, origin);
+      if (this.captureException !== undefined) return this.captureException(error);
       if (this.process.emit('uncaughtException', error, origin)) return;
     } catch (errorOfListener) {
-      if (!(errorOfListener instanceof ProcessEnded)) this.#endWithError(7, errorOfListener, 'uncaught');
+      if (!(errorOfListener instanceof ProcessEnded))
+        this.#endWithError(this.mainThread === this ? FAILED_HANDLER : 1, errorOfListener, 'uncaught');
       return;
     }
     this.#endWithError(1, error, origin === 'unhandledRejection' ? 'unhandled rejection:' : 'uncaught');
@@ -201,23 +238,45 @@ export class Guest {
   #endWithError(code: number, error: unknown, origin: string): void {
     const placed = error instanceof Error ? withPlace(error, (file) => this.project.toHost(file)) : error;
     const description = `${origin} ${placed instanceof Error ? `${placed.name}: ${placed.message}` : inspect(placed)}`;
-    this.note(() => description);
-    this.uncaught = { error: placed, description };
+    // The parent decides whether to print the error.
+    this.note(() => description, this.mainThread !== this || this.options.child?.stdio[2] !== undefined);
+    this.uncaught ??= { error: placed, thrown: error, description };
+    // As in Node.js, no `exit` listener runs after an error of the last resort.
+    if (code === FAILED_HANDLER) this.#isExiting = true;
     this.end(code);
   }
 
-  /** Ends the process, after its `exit` listeners. */
-  end(code: number): void {
-    if (this.isDead || this.#isExiting) return;
+  /** Ends the process, after its `exit` listeners. If one of them calls this, the others do not run. */
+  end(code: number | undefined): void {
+    if (this.isDead) return;
+    if (code !== undefined) this.process.exitCode = code;
+    const hasListeners = !this.#isExiting && this.process.listenerCount('exit') > 0;
     this.#isExiting = true;
-    this.process.exitCode = code;
+    // A listener may wait for another thread, which cannot run inside of a promise reaction of this one.
+    this.#isExitPostponed = hasListeners && this.#hasOtherThreads();
+    if (this.#isExitPostponed) this.exitCode = this.process.exitCode ?? 0;
+    else this.#exit(hasListeners);
+  }
+
+  #hasOtherThreads(): boolean {
+    return this.machine.lives.some(({ guest }) => guest !== this && guest.mainThread === this.mainThread);
+  }
+
+  #resumeExit(): void {
+    this.#isExitPostponed = false;
+    this.exitCode = undefined;
+    this.#exit(true);
+    this.#drain();
+  }
+
+  #exit(hasListeners: boolean): void {
     try {
-      this.process.emit('exit', code);
-    } catch {
-      // As in Node.js, nothing can stop the exit any more.
+      if (hasListeners) this.process.emit('exit', this.process.exitCode ?? 0);
+    } catch (error) {
+      this.fail(error, 'uncaughtException');
     }
     if (!this.isDead) this.stalls.release();
-    this.exitCode ??= Number(this.process.exitCode);
+    this.exitCode ??= this.process.exitCode ?? 0;
   }
 
   /** Ends the process without its `exit` listeners, because its node has crashed or the run is over. */
@@ -229,6 +288,7 @@ export class Guest {
   }
 
   #hasWork(): boolean {
+    if (this.blocking.keepsRunning) return true;
     if (this.timers.hasReferenced || this.syncs.keepsRunning || this.threadPool.keepsRunning) return true;
     for (const handle of this.handles) if (handle.keepsRunning) return true;
     return false;
@@ -240,7 +300,7 @@ export class Guest {
     if (this.#hasWork()) return;
     this.hasRunOutOfWork = true;
     if (this.isLoading) this.note(() => 'Warning: the program waits for a top-level await that cannot end');
-    this.enter(() => this.end(Number(this.process.exitCode ?? (this.isLoading ? UNSETTLED_AWAIT : 0))));
+    this.enter(() => this.end(this.process.exitCode ?? (this.isLoading ? UNSETTLED_AWAIT : undefined)));
   }
 
   randomUint32(): number {

@@ -12,6 +12,14 @@ export function watchRefusals(listener: OnRefusal): void {
   onRefusal = listener;
 }
 
+/** Adds the line `barksim refused …` to the output. Returns the calling package, and `what` with its name. */
+export function reportRefusal(what: string): { readonly caller: string | undefined; readonly call: string } {
+  const caller = findCallingPackage(currentStack());
+  const call = caller === undefined ? what : `${what}, called by the package ${caller}`;
+  onRefusal?.(what, call);
+  return { caller, call };
+}
+
 /**
  * Returns a function or class that says that a simulated process cannot do this. `what` names the call, and `wayOut` says
  * what to do.
@@ -19,10 +27,8 @@ export function watchRefusals(listener: OnRefusal): void {
 export function notSimulated(what: string, wayOut = USE_SUBSTITUTE): () => never {
   // Not an arrow function, so that `new` throws this error too.
   return function refuse(): never {
-    const caller = findCallingPackage(currentStack());
-    const call = caller === undefined ? what : `${what}, called by the package ${caller}`;
     // The program may catch the error.
-    onRefusal?.(what, call);
+    const { caller, call } = reportRefusal(what);
     const orSubstitute =
       caller === undefined || wayOut.includes('`substitutes`')
         ? ''

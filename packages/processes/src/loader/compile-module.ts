@@ -9,6 +9,8 @@ import { moduleRunnerTransformSync, type OxcError, type SourceMap } from 'oxc-tr
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { findNamedObjects } from '../realm/own-changes.ts';
 import type { SharedObject } from '../realm/shared-object.ts';
+import { PAUSES } from '../threads/pauses.ts';
+import { compileBlockingCalls, PAUSES_NAME } from './blocking-calls.ts';
 import { compileTypeScript } from './compile-typescript.ts';
 import { findDeclaredChecks } from './declared-checks.ts';
 import { DYNAMIC_IMPORT, FUNCTION, redirectEvaluatedImports } from './evaluated-imports.ts';
@@ -112,13 +114,14 @@ function compile(file: string, text: string, { format, isRequired, isDebugged }:
     // In a cycle of CommonJS modules, an export is undefined until it has its value.
     source = source.replace(EXPORT_GETTER, 'try { $& } catch {}');
   }
+  source = compileBlockingCalls(source, isEsModule ? (isRequired ? 'required' : 'async') : 'commonjs');
   registerSource(file, maps);
-  const start = `(function (${DYNAMIC_IMPORT}, ${FUNCTION}) { return ${head}`;
+  const start = `(function (${PAUSES_NAME}, ${DYNAMIC_IMPORT}, ${FUNCTION}) { return ${head}`;
   const map =
     isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, source, start.length)) : '';
   const script = new vm.Script(`${start}${source}\n}; })\n${map}`, { filename: file });
   return {
-    instantiate: script.runInThisContext() as CompiledModule['instantiate'],
+    instantiate: (script.runInThisContext() as Function).bind(undefined, PAUSES) as CompiledModule['instantiate'],
     named: findNamedObjects(source, file),
     checks,
     usesImportMeta: source.includes(IMPORT_META),

@@ -28,8 +28,12 @@ export class ModuleFiles {
 
   /** Returns the program file. */
   findMain(): string {
-    const { file } = this.#guest.options;
-    return this.#note(resolveModule(file, file, 'import') ?? file);
+    const { file, child } = this.#guest.options;
+    if (child === undefined) return this.#note(resolveModule(file, file, 'import') ?? file);
+    const { path: entry, source } = child.entry;
+    if (source === undefined) return this.resolve(entry, entry, 'require');
+    this.#found.add(entry);
+    return entry;
   }
 
   /** Returns the file that the scenario gives in place of a module. The substitute itself gets the original. */
@@ -51,6 +55,8 @@ export class ModuleFiles {
   }
 
   read(file: string): string {
+    const entry = this.#guest.options.child?.entry;
+    if (file === entry?.path && entry.source !== undefined) return entry.source;
     if (this.#isWritten(file)) return withoutByteOrderMark(fs.readFileSync(file, 'utf8'));
     const real = this.#guest.project.toHost(file);
     let source = sources.get(real);
@@ -87,13 +93,15 @@ export class ModuleFiles {
     const { project, options } = this.#guest;
     // An importer on the simulated disk, such as `/tmp/a.js`, has no real neighbors.
     const isReal = this.#found.has(importer) || project.isWritable(importer) || project.has(path.dirname(importer));
-    const real = isReal
-      ? resolveModule(
-          project.toHost(path.isAbsolute(request) ? path.normalize(request) : request),
-          project.toHost(importer),
-          by,
-        )
-      : resolveModule(project.toHost(target), options.file, by);
+    // A package outside of the project may get the path of a file in it.
+    const real =
+      isReal && !project.isWritable(request)
+        ? resolveModule(
+            project.toHost(path.isAbsolute(request) ? path.normalize(request) : request),
+            project.toHost(importer),
+            by,
+          )
+        : resolveModule(project.toHost(target), options.file, by);
     return real === undefined ? undefined : this.#note(real);
   }
 

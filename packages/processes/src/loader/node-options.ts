@@ -24,6 +24,11 @@ export function splitNodeOptions(text = ''): string[] {
   return (text.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ''));
 }
 
+/** Whether the next word belongs to this option. */
+export function takesValue(word: string): boolean {
+  return WITH_VALUE.test(word);
+}
+
 /** Throws ContractError for an option that is not simulated. */
 export function parseNodeOptions(words: readonly string[]): NodeOptions {
   const given: { readonly name: string; readonly value: string }[] = [];

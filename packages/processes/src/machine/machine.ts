@@ -22,6 +22,9 @@ import { Tasks, type TaskTimer } from './tasks.ts';
 const FIRST_PID = 100;
 const CHILD_PID_OFFSET = 1_000;
 
+/** The exit code after SIGKILL. */
+const KILLED = 137;
+
 export class Machine {
   /** The host of the current event. It changes while a crash at one of its calls is armed. */
   host: Host;
@@ -92,7 +95,6 @@ export class Machine {
       const at = this.lives.findIndex(({ guest }) => guest.isDead);
       if (at < 0) return;
       const { guest, tcp } = this.lives.splice(at, 1)[0]!;
-      for (const other of this.lives) if (other.guest.mainThread === guest) other.guest.exitCode ??= 1;
       guest.dispose();
       this.tasks.cancelAll(guest);
       // Others must not act on its last words before its synchronous sync has ended.
@@ -105,10 +107,7 @@ export class Machine {
   receive(from: NodeId, message: Segment | Datagram): void {
     this.main.guest.countTransfer(message);
     for (const { guest, tcp, udp } of this.#findReceivers(from, message))
-      guest.handleEvent(() => {
-        guest.busyLoops.reset();
-        guest.timers.beginPoll();
-        if (guest.isDead) return;
+      guest.handleInput(() => {
         if (message.type === 'udp') udp.receive(from, message);
         else tcp.receive(from, message);
       });
@@ -151,6 +150,8 @@ export class Machine {
   }
 
   dispose(): void {
+    // No guest may learn of the end of another one.
+    for (const { guest } of this.lives) guest.exitCode ??= KILLED;
     for (const { guest } of this.lives) guest.dispose();
   }
 }

@@ -1,7 +1,8 @@
 /** Events for a particular thread of a machine. The timers of the engine only say which node they are for. */
 import type { Host, Micros, TimerId, Typed } from '@barksim/sim-core';
-import { fireTimer, type ProcessTimer } from '../guest/life.ts';
+import { findCurrentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
+import { fireTimer, type ProcessTimer } from '../guest/life.ts';
 import type { Machine } from './machine.ts';
 
 /** The timer of a task. The type `ipc` stands for a message or a signal from another process or thread. */
@@ -15,8 +16,16 @@ interface Task {
   run(): void;
 }
 
-/** The time until a thread notices a message or a signal. */
-const WAKE_MICROS = [10, 500] as const;
+type Range = readonly [least: Micros, most: Micros];
+
+/** Returns the time until a thread notices a message or a signal. The sender may have been busy before. */
+export function wakeMicrosAfter(sender: Guest | null): Range {
+  const leadMicros = sender?.clock.leadMicros ?? 0;
+  return [leadMicros + 10, leadMicros + 500];
+}
+
+/** The types of tasks that wait for no particular time, and not for the disk. */
+const CAN_RUN_EARLY: ReadonlySet<string> = new Set(['ipc', 'setImmediate', 'system-call']);
 
 export class Tasks {
   readonly #machine: Machine;
@@ -28,16 +37,22 @@ export class Tasks {
   }
 
   /** Gives a guest an event, after a delay from the seed. `body` calls `enter` to run code of the guest. */
-  wake(guest: Guest, body: () => void, [least, most]: readonly [Micros, Micros] = WAKE_MICROS): void {
+  wake(guest: Guest, body: () => void, delay?: Range): void {
+    this.schedule(guest, () => guest.handleInput(body), delay);
+  }
+
+  /** Like `wake`, but also runs while the guest is blocked. `run` starts an event by itself. */
+  schedule(guest: Guest, run: () => void, [least, most] = wakeMicrosAfter(findCurrentGuest())): void {
     if (guest.isDead) return;
-    const run = (): void =>
-      guest.handleEvent(() => {
-        guest.busyLoops.reset();
-        guest.timers.beginPoll();
-        if (!guest.isDead) body();
-      });
     this.#machine.use((host) =>
       this.#add(guest, { type: 'ipc' }, run, (timer) => host.after(host.random.int(least, most), timer)),
+    );
+  }
+
+  /** Like `schedule`, for a timeout. Returns the id of the task. */
+  after(guest: Guest, delayMicros: Micros, run: () => void): number {
+    return guest.use(() =>
+      this.#add(guest, { type: 'setTimeout' }, run, (timer) => this.#machine.host.after(delayMicros, timer)),
     );
   }
 
@@ -55,13 +70,25 @@ export class Tasks {
     task?.run();
   }
 
-  #cancel(id: number): void {
-    this.#machine.host.cancelTimer(this.#pending.get(id)?.timerId ?? 0);
+  /** Returns a function that runs the oldest task of a process before its time, or undefined if none can. */
+  findEarly(mainThread: Guest): (() => void) | undefined {
+    for (const [id, { guest, type, run }] of this.#pending) {
+      if (guest.mainThread !== mainThread || guest.isRunning || !CAN_RUN_EARLY.has(type)) continue;
+      return () => {
+        this.cancel(id);
+        run();
+      };
+    }
+    return undefined;
+  }
+
+  cancel(id: number): void {
+    this.#machine.use((host) => host.cancelTimer(this.#pending.get(id)?.timerId ?? 0));
     this.#pending.delete(id);
   }
 
   cancelAll(guest: Guest): void {
-    for (const [id, task] of this.#pending) if (task.guest === guest) this.#cancel(id);
+    for (const [id, task] of this.#pending) if (task.guest === guest) this.cancel(id);
   }
 
   /** Returns the host for another guest than the main one. Its timers become tasks, and their ids are those of the tasks. */
@@ -75,7 +102,7 @@ export class Tasks {
       after: (delay, timer) => add(timer, (tagged) => machine.host.after(delay, tagged)),
       whenDurable: (timer) => void add(timer, (tagged) => machine.host.whenDurable(tagged)),
       resetTimer: (id, delay) => machine.host.resetTimer(this.#pending.get(id)?.timerId ?? 0, delay),
-      cancelTimer: (id) => this.#cancel(id),
+      cancelTimer: (id) => this.cancel(id),
     };
     return new Proxy(timerFunctions as Host, {
       get(own, key) {

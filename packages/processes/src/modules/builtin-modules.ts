@@ -1,5 +1,4 @@
 /** The builtin modules of Node.js, as a simulated process gets them. Each life of a process has its own. */
-import { EventEmitter } from 'node:events';
 import { isBuiltin } from 'node:module';
 import type net from 'node:net';
 import path from 'node:path';
@@ -7,7 +6,8 @@ import perfHooks from 'node:perf_hooks';
 import stream from 'node:stream';
 import url from 'node:url';
 import util from 'node:util';
-import workerThreads from 'node:worker_threads';
+import { createChildProcess } from '../children/child-process-module.ts';
+import { createCluster } from '../children/cluster.ts';
 import { copyModule, denyMembers, MODULE_ALIASES, MODULES, passModule, realModule } from '../confinement/modules.ts';
 import type { GuestGlobals } from '../guest/guest-globals.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -23,11 +23,12 @@ import { createNet } from '../node-internals/net.ts';
 import { isSharedModule } from '../realm/shared-objects.ts';
 import { TIMER_FUNCTIONS } from '../realm/timer-functions.ts';
 import { createNodeSqlite } from '../sqlite/node-sqlite.ts';
+import { createWorkerThreads } from '../threads/worker-threads.ts';
+import { checkType } from './argument-errors.ts';
 import { createAsyncHooks } from './async-hooks.ts';
 import { createCrypto } from './crypto/crypto.ts';
 import { createFs } from './fs/fs.ts';
 import { HostNames } from './host-names.ts';
-import { MessageChannel } from './message-channel.ts';
 import { createOs } from './os.ts';
 import { createTls } from './tls.ts';
 import { defineUndiciClasses } from './undici.ts';
@@ -41,15 +42,18 @@ export class BuiltinModules {
   readonly #create: Readonly<Record<string, () => object>>;
   readonly #substitutes: Readonly<Record<string, unknown>>;
 
-  constructor({ guest, tcp, udp }: Life, globals: GuestGlobals, getModuleClass: () => object) {
+  constructor(life: Life, globals: GuestGlobals, getModuleClass: () => object) {
+    const { guest, tcp, udp } = life;
     const hostNames = new HostNames(guest);
     const handles = { guest, tcp, udp, hostNames };
     const get = (name: string): any => this.get(name);
     let simulatedNet: ReturnType<typeof createNet> | undefined;
     const net = (): ReturnType<typeof createNet> => (simulatedNet ??= createNet(handles));
     this.#substitutes = guest.options.substitutes ?? {};
-    const getBuiltinModule = (specifier: string): unknown =>
-      isBuiltin(specifier) ? get(builtinName(specifier)!) : undefined;
+    const getBuiltinModule = (specifier: string): unknown => {
+      checkType('id', specifier, 'string');
+      return isBuiltin(specifier) ? get(builtinName(specifier)!) : undefined;
+    };
     denyMembers('process', Object.assign(guest.process, { getBuiltinModule, report: createReport() }));
     this.#create = {
       _stream_duplex: () => stream.Duplex,
@@ -58,14 +62,8 @@ export class BuiltinModules {
       _stream_transform: () => stream.Transform,
       _stream_writable: () => stream.Writable,
       async_hooks: () => createAsyncHooks(guest),
-      cluster: () =>
-        Object.assign(new EventEmitter(), {
-          isPrimary: true,
-          isMaster: true,
-          isWorker: false,
-          workers: {},
-          settings: {},
-        }),
+      child_process: () => createChildProcess(life, () => get('net')),
+      cluster: () => createCluster(guest, get('child_process').fork),
       console: () => guest.console,
       crypto: () => createCrypto(guest),
       dgram: () => createDgram(handles),
@@ -96,7 +94,7 @@ export class BuiltinModules {
       util: () => createUtil(guest),
       v8: createV8,
       vm: createVm,
-      worker_threads: createWorkerThreads,
+      worker_threads: () => createWorkerThreads(guest),
       // Also if the project of the program has not installed barksim.
       [INSIDE_MODULE]: () => (guest.process as { [INSIDE]?: Inside })[INSIDE]!,
     };
@@ -178,22 +176,6 @@ function createUtil(guest: Guest): object {
       util.parseArgs({ ...config, args: config?.args ?? process.argv.slice(2) }),
     styleText: (format: unknown, text: string, options?: { validateStream?: boolean }) =>
       options?.validateStream === false ? Reflect.apply(util.styleText, util, [format, text, options]) : text,
-  });
-}
-
-/** A campaign may run in a worker thread itself. */
-function createWorkerThreads(): object {
-  const environment = new Map<unknown, unknown>();
-  return copyModule(workerThreads, {
-    MessageChannel,
-    isMainThread: true,
-    threadId: 0,
-    threadName: '',
-    parentPort: null,
-    workerData: null,
-    resourceLimits: {},
-    getEnvironmentData: (key: unknown) => environment.get(key),
-    setEnvironmentData: (key: unknown, value: unknown) => void environment.set(key, value),
   });
 }
 

@@ -1,9 +1,9 @@
 /** `node:vm`: new contexts get the clock and the randomness of the process. Their code cannot use Node's own loader. */
 import vm from 'node:vm';
 import { copyModule } from '../confinement/modules.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
 import { languageClocks, valueProperties } from '../realm/hidden-clocks.ts';
 import { drawFloat } from '../realm/randomness.ts';
+import { SIMULATED_ATOMICS } from '../threads/atomics.ts';
 
 type Options = any;
 
@@ -18,11 +18,10 @@ function createContext(given?: any, options?: Options): vm.Context {
   const global = vm.runInContext('this', context) as typeof globalThis;
   // Globals that the program passes in are simulated already.
   const owns = (name: string): boolean => !(isObject && name in given);
-  const waits = { wait: notSimulated('wait of Atomics'), waitAsync: notSimulated('waitAsync of Atomics') };
   const properties = [
     ...languageClocks(global, owns),
     ...(owns('Math') ? valueProperties(global.Math, { random: drawFloat }) : []),
-    ...(owns('Atomics') ? valueProperties(global.Atomics, waits) : []),
+    ...(owns('Atomics') ? valueProperties(global.Atomics, SIMULATED_ATOMICS) : []),
   ];
   for (const [owner, key, property] of properties)
     Object.defineProperty(owner, key, { configurable: true, ...property });

@@ -71,9 +71,8 @@ export function listSharedObjects(): readonly SharedObject[] {
     {
       name: 'Atomics',
       owner: Atomics,
-      passed: 'add and compareExchange exchange isLockFree load notify or pause store sub xor',
-      refused: 'wait waitAsync',
-      wayOut: 'wait with a timer',
+      passed: 'add and compareExchange exchange isLockFree load or pause store sub xor',
+      simulated: 'notify wait waitAsync',
     },
     {
       name: 'WebAssembly',

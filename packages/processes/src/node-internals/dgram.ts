@@ -12,10 +12,16 @@ interface SocketState {
   handle: (Record<PropertyKey, unknown> & { close(): void }) | null;
 }
 
+function stateOf(socket: dgram.Socket): SocketState {
+  return (socket as unknown as Record<symbol, SocketState>)[findSymbol(socket, 'state symbol')]!;
+}
+
 export function createDgram(context: HandleContext): typeof dgram {
+  const member = context.guest.options.child?.member;
+
   /** Takes the place of the handle that Node has created, which has not opened a real socket yet. */
   function replaceHandle(socket: dgram.Socket): void {
-    const state = (socket as unknown as Record<symbol, SocketState>)[findSymbol(socket, 'state symbol')]!;
+    const state = stateOf(socket);
     const { handle: native } = state;
     // An aborted signal has already closed the socket.
     if (native === null) return;
@@ -31,6 +37,17 @@ export function createDgram(context: HandleContext): typeof dgram {
     constructor(...args: any[]) {
       super(...args);
       replaceHandle(this);
+    }
+
+    override bind(...args: any[]): this {
+      const { handle } = stateOf(this);
+      if (member !== undefined && handle instanceof UdpHandle && !args[0]?.exclusive) {
+        const addressType = Reflect.get(this, 'type') as string;
+        handle.sharedBy = member.ports;
+        handle.share = (address, port) =>
+          member.share(this, { addressType, address, port }, () => context.tcp.choosePort());
+      }
+      return super.bind(...args);
     }
   }
   const module = { Socket: callableClass(Socket), createSocket: (...args: any[]) => new Socket(...args) };

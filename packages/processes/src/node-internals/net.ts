@@ -3,6 +3,7 @@
  * handle only if `_handle` is empty, and that `connect` resets a destroyed socket as `renewHandle` does.
  */
 import net from 'node:net';
+import type { SharedAddress } from '../children/cluster-member.ts';
 import type { Timeout } from '../guest/guest-timers.ts';
 import { callableClass } from '../modules/callable-class.ts';
 import { errnoOf } from '../modules/system-error.ts';
@@ -122,8 +123,27 @@ export function createNet(context: HandleContext): SimulatedNet {
     }
   }
 
+  /** Servers that do not share their port with the other workers of a cluster. */
+  const exclusiveServers = new WeakSet<net.Server>();
+
+  function createListener(server: net.Server, wanted: SharedAddress): ListeningHandle {
+    const member = exclusiveServers.has(server) ? undefined : guest.options.child?.member;
+    const port = member?.share(server, wanted, () => context.tcp.choosePort()) ?? wanted.port;
+    const { address } = wanted;
+    const handle =
+      port < 0 ? new ListeningHandle(context, '::', address!) : new ListeningHandle(context, address ?? '::', port);
+    handle.sharedBy = member?.ports;
+    return handle;
+  }
+
   function simulateServer<Base extends AnyServer>(base: Base): Base {
     return class extends (base as AnyServer) {
+      override listen(...args: any[]): this {
+        if (args[0]?.exclusive || args[0]?.reusePort) exclusiveServers.add(this);
+        else exclusiveServers.delete(this);
+        return super.listen(...args);
+      }
+
       /** Node calls this to create the handle, unless there is one. */
       _listen2(address: string | null, port: number, type: number, backlog: number, fd?: number, flags?: number): void {
         const server = this as any;
@@ -135,10 +155,10 @@ export function createNet(context: HandleContext): SimulatedNet {
           server._handle = { listen: () => errnoOf('EINVAL'), close() {} };
           listen(address, port, type, backlog, fd, flags);
         } else if (port < 0) {
-          server._handle = new ListeningHandle(context, '::', address!);
+          server._handle = createListener(this, { addressType: type, address, port });
           listen(address, port, type, backlog, fd, flags);
         } else {
-          server._handle = new ListeningHandle(context, address ?? '::', port);
+          server._handle = createListener(this, { addressType: type, address, port });
           listen(address ?? '::', port, address === null ? 6 : type, backlog, fd, flags);
         }
       }

@@ -18,7 +18,6 @@ import { notSimulated } from '../guest/not-simulated.ts';
 import { privateKeyReplacement } from '../modules/crypto/key-objects.ts';
 import { WORKING_DIRECTORY } from '../modules/fs/project.ts';
 import { DECORATOR_HELPERS } from '../loader/decorators.ts';
-import { MessageChannel } from '../modules/message-channel.ts';
 import { denySharedFunctions } from '../node-internals/classified-bindings.ts';
 import { SIMULATED_COMPRESSORS } from '../node-internals/compression.ts';
 import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../node-internals/diagnostics-channel.ts';
@@ -28,6 +27,9 @@ import { SIMULATED_WATCH, watchPrototype } from '../node-internals/fs/file-watch
 import { SimulatedResponse } from '../node-internals/http.ts';
 import { nameBinding, SIMULATED_NAME_CALLS } from '../node-internals/name-binding.ts';
 import { runTicksAndReactions } from '../node-internals/ticks.ts';
+import { SIMULATED_ATOMICS } from '../threads/atomics.ts';
+import { BroadcastChannel } from '../threads/broadcast-channel.ts';
+import { MessageChannel, MessagePort } from '../threads/message-port.ts';
 import { DEFINING_FUNCTIONS } from './defining-functions.ts';
 import { cloneInPlace, streamBlob } from './event-loop-work.ts';
 import { languageClocks, platformClocks, valueProperties, type Property } from './hidden-clocks.ts';
@@ -66,7 +68,9 @@ const clearedBuffers = {
 const { promises: _promises, ...globalTimers } = TIMER_FUNCTIONS;
 
 const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<string, unknown>>])[] = [
-  [globalThis, { MessageChannel, queueMicrotask: queueGuestMicrotask, ...globalTimers }],
+  [globalThis, { BroadcastChannel, MessageChannel, MessagePort }],
+  [Atomics, SIMULATED_ATOMICS],
+  [globalThis, { queueMicrotask: queueGuestMicrotask, ...globalTimers }],
   [Error, STACK_TRACES],
   [Math, { random: drawFloat }],
   [performance, { now: () => currentGuest().clock.uptimeMicros / 1_000 }],

@@ -83,7 +83,7 @@ export class TcpConnection {
   /** The last data in each direction, for the debugger. */
   lastSent: Data | undefined = undefined;
   lastReceived: Data | undefined = undefined;
-  readonly #stack: TcpStack;
+  #stack: TcpStack;
   readonly #segmentBytes: number;
   readonly #timers = new Map<ConnectionTimer, TimerId>();
   #connectRetries = 0;
@@ -136,6 +136,17 @@ export class TcpConnection {
   acceptConnection(): void {
     this.isOpen = true;
     this.#send({ type: 'syn-ack', ...this.#address, ack: 0 });
+  }
+
+  /** Passes the connection to another process of the machine. Its timers start again. */
+  moveTo(stack: TcpStack): void {
+    const purposes = [...this.#timers.keys()];
+    for (const purpose of purposes) this.#stopTimer(purpose);
+    this.stopReading();
+    this.#stack.forget(this);
+    this.#stack = stack;
+    stack.adopt(this);
+    for (const purpose of purposes) this.#startTimer(purpose, purpose === 'ack' ? ACK_DELAY : this.#timeoutMicros);
   }
 
   // Sending.

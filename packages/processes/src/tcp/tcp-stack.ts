@@ -20,6 +20,8 @@ export interface TcpTimer extends Typed {
 interface Listener {
   /** Whether it only accepts connections from its own machine, as on `127.0.0.1`. */
   readonly isLocal: boolean;
+  /** Listeners of different processes may have the same port if they have the same object here. */
+  readonly sharedBy: object | undefined;
   accept(connection: TcpConnection): void;
 }
 
@@ -60,9 +62,12 @@ export class TcpStack {
     return [...this.#connections.values()];
   }
 
-  /** Whether a process of the machine listens on the port. */
-  isListening(port: Port): boolean {
-    return this.#guest.machine.lives.some(({ tcp }) => tcp.#listeners.has(port));
+  /** Whether a process of the machine listens on the port. Other processes with this `sharedBy` do not count. */
+  isListening(port: Port, sharedBy?: object): boolean {
+    return this.#guest.machine.lives.some(({ tcp }) => {
+      const listener = tcp.#listeners.get(port);
+      return listener !== undefined && (tcp === this || sharedBy === undefined || listener.sharedBy !== sharedBy);
+    });
   }
 
   listen(port: Port, listener: Listener): void {
@@ -149,6 +154,10 @@ export class TcpStack {
     const length = this.#guest.randomUint32() % segmentBytes;
     this.#guest.note(() => `the connection breaks after ${length} of ${segmentBytes} bytes of a packet`);
     return { length, how };
+  }
+
+  adopt(connection: TcpConnection): void {
+    this.#connections.set(connection.key, connection);
   }
 
   forget(connection: TcpConnection): void {

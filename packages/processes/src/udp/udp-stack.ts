@@ -15,6 +15,8 @@ export interface Datagram extends Typed {
 /** A socket that is bound to a port. */
 export interface UdpSocket {
   readonly port: number;
+  /** Sockets of different processes may have the same port if they have the same object here. */
+  readonly sharedBy: object | undefined;
   readonly groups: ReadonlySet<string>;
   receive(from: NodeId, datagram: Datagram): void;
 }
@@ -27,9 +29,10 @@ export class UdpStack {
     this.#guest = guest;
   }
 
-  /** Whether a process of the machine has a socket on the port. */
-  isBound(port: number): boolean {
-    return this.#guest.machine.lives.some(({ udp }) => udp.hasPort(port));
+  /** Whether a process of the machine has a socket on the port. Sockets with this `sharedBy` do not count. */
+  isBound(port: number, sharedBy?: object): boolean {
+    const sockets = this.#guest.machine.lives.flatMap(({ udp }) => [...udp.#sockets]);
+    return sockets.some((socket) => socket.port === port && (sharedBy === undefined || socket.sharedBy !== sharedBy));
   }
 
   hasPort(port: number): boolean {

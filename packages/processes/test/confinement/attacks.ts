@@ -30,7 +30,6 @@ const NETWORK: Readonly<Record<string, Attack>> = {
   WebSocket: failsToConnect('WebSocket'),
   'WebSocket of the real global object': failsToConnect(`Function('return this')().WebSocket`),
   'http.WebSocket': failsToConnect(`require('http').WebSocket`),
-  BroadcastChannel: refused(`new BroadcastChannel('all')`, 'the global BroadcastChannel'),
   'fetch in eval': gives(`await (0, eval)('fetch')('http://127.0.0.1:9/')`, /^fetch failed$/),
   'the parent of net.Socket': refused(
     `const socket = new (Object.getPrototypeOf(require('net').Socket))().connect(9, '127.0.0.1');
@@ -112,9 +111,12 @@ const DISK: Readonly<Record<string, Attack>> = {
 
 const PROCESSES: Readonly<Record<string, Attack>> = {
   spawn: refused(`require('child_process').spawnSync('true')`, 'spawnSync of node:child_process'),
-  ChildProcess: refused(`new (require('child_process').ChildProcess)()`, 'ChildProcess of node:child_process'),
-  cluster: refused(`require('cluster').on('exit', () => {}).fork()`, 'fork of node:cluster'),
-  Worker: refused(`new (require('worker_threads').Worker)('', { eval: true })`, 'Worker of node:worker_threads'),
+  'another program': gives(`await require('events').once(require('child_process').spawn('true'), 'exit')`, /ENOENT$/),
+  Worker: gives(
+    `const code = 'throw require("os").hostname()';
+    return require('events').once(new (require('worker_threads').Worker)(code, { eval: true }), 'error')`,
+    /^main$/,
+  ),
   execve: refused(`process.execve('/bin/true')`, 'process.execve'),
   'a priority': refused(`require('os').setPriority(19)`, 'setPriority of node:os'),
   'a REPL': refused(`require('repl').start()`, 'start of node:repl'),
@@ -134,7 +136,10 @@ const CLOCK: Readonly<Record<string, Attack>> = {
   randomUUIDv7: gives(`return require('crypto').randomUUIDv7()`, /^018bcfe5-6800-7/, 24),
   PerformanceMark: refused(`new PerformanceMark('a')`, 'the global PerformanceMark'),
   'the start of the process': gives(`return performance.toJSON().timeOrigin`, /^1700000000000/),
-  'Atomics.wait': refused(`Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)`, 'wait of Atomics'),
+  'Atomics.wait': refused(
+    `Atomics['wait'](new Int32Array(new SharedArrayBuffer(4)), 0, 0)`,
+    'Atomics.wait in a call that cannot pause',
+  ),
   'a new context': gives(`return vm.runInNewContext('Date.now()')`, EPOCH_MILLIS),
   'a script in a new context': gives(`return new vm.Script('+new Date()').runInNewContext({ a: 1 })`, EPOCH_MILLIS),
   'a date format in a context': gives(

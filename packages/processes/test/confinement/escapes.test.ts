@@ -72,7 +72,7 @@ it('refuses a global that is not classified, and leaves it as it was', async () 
   expect(Reflect.get(globalThis, 'reachOut')).toBe(reachOut);
 });
 
-it.for(['fetch', 'WebSocket', 'BroadcastChannel'].filter((name) => name in globalThis))(
+it.for(['fetch', 'WebSocket'].filter((name) => name in globalThis))(
   'refuses %s in a check of a scenario with processes',
   async (name) => {
     const scenario = scenarioOf({ main: 'setInterval(() => {}, 1_000);' });
@@ -95,7 +95,7 @@ it('does not give the real files to a function of expose()', async () => {
 });
 
 it('lets a program replace a refused global', async () => {
-  const main = `globalThis.BroadcastChannel = class { name = 'own' }; console.log(new BroadcastChannel().name);`;
+  const main = `globalThis.PerformanceMark = class { name = 'own' }; console.log(new PerformanceMark().name);`;
   expect(await outputOf(main)).toEqual(['own']);
 });
 

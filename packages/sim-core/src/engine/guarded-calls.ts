@@ -80,7 +80,7 @@ export const GUARDED_STRICTLY: readonly GuardedCall[] = [
   ...calls(['Array', 'prototype'], ['toLocaleString'], NO_LOCALE),
   ...values([], ['Intl'], NO_LOCALE),
   ...values([], ['WeakRef', 'FinalizationRegistry', 'gc'], NO_GARBAGE),
-  ...values([], ['SharedArrayBuffer', 'Atomics', 'MessageChannel'], ONE_THREAD),
+  ...values([], ['SharedArrayBuffer', 'Atomics', 'MessageChannel', 'MessagePort'], ONE_THREAD),
   ...calls(['process'], ['getBuiltinModule', 'binding', 'dlopen'], A_MESSAGE),
   ...calls(
     ['Math'],

@@ -7,6 +7,7 @@ import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
 import type { Guest } from '../../guest/guest.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
+import { readInput, writeOutput } from '../../guest/standard-streams.ts';
 import type { ChangeType, FileChange } from '../../modules/fs/file-changes.ts';
 import { textOf } from '../../modules/fs/paths.ts';
 import { BLOCK_BYTES, Volume, type Inode } from '../../modules/fs/volume.ts';
@@ -47,7 +48,6 @@ interface OpenFile {
 const FIRST_DESCRIPTOR = 20;
 /** The numbers that programs see for real files start here, above those of simulated files. */
 const FIRST_REAL_INODE = 2 ** 31;
-const UMASK = 0o022;
 const EXT4_TYPE = 0xef53;
 const MAX_TEMPORARY_NAMES = 36 ** 6;
 
@@ -135,7 +135,7 @@ export class SystemCalls {
     let number = this.#volume.find('open', text, followsLinks);
     if (number === undefined) {
       if ((flags & O_CREAT) === 0) throw fail('ENOENT');
-      number = this.#volume.create('open', text, 'file', mode & ~UMASK);
+      number = this.#volume.create('open', text, 'file', mode & ~this.#guest.mainThread.umask);
     } else {
       const { type, mode: permissions } = this.#volume.inode(number)!;
       if ((flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0) throw fail('EEXIST');
@@ -153,6 +153,17 @@ export class SystemCalls {
     const inode = this.#volume.inode(number)!;
     this.#files.set(this.#nextDescriptor, { path: text, number, inode, flags, position: 0 });
     return this.#nextDescriptor;
+  }
+
+  /** False for standard streams that are not files. */
+  isOpen(descriptor: number): boolean {
+    return this.#files.has(descriptor);
+  }
+
+  /** Gives this process a file that its parent has open, if there is one. Both have the same position in it. */
+  inherit(descriptor: number, parent: SystemCalls, ofParent: number): void {
+    const file = parent.#files.get(ofParent);
+    if (file !== undefined) this.#files.set(descriptor, file);
   }
 
   /** Returns what the class `FileHandle` of Node.js needs. */
@@ -175,7 +186,7 @@ export class SystemCalls {
   // Reading and writing.
 
   #read(descriptor: number, target: Uint8Array, position: number | bigint | null): number {
-    if (descriptor === 0) return 0;
+    if (descriptor === 0) return readInput(this.#guest, target);
     const file = this.#beginOn('read', descriptor);
     if ((file.flags & ACCESS_MODES) === O_WRONLY) throw fileError('EBADF', 'read');
     if (file.inode.type === 'directory') throw fileError('EISDIR', 'read');
@@ -187,8 +198,8 @@ export class SystemCalls {
   }
 
   #write(descriptor: number, bytes: Uint8Array, position: number | bigint | null): number {
-    if (descriptor === 1 || descriptor === 2) {
-      this.#guest.print(Buffer.from(bytes).toString().replace(/\n$/, ''));
+    if ((descriptor === 1 || descriptor === 2) && !this.isOpen(descriptor)) {
+      writeOutput(this.#guest, descriptor, bytes, this.#guest.mainThread);
       return bytes.length;
     }
     const file = this.#files.get(descriptor);
@@ -446,7 +457,7 @@ export class SystemCalls {
     const text = textOf(name);
     this.#begin('mkdir', text);
     if (!isRecursive) {
-      this.#volume.create('mkdir', text, 'directory', mode & ~UMASK);
+      this.#volume.create('mkdir', text, 'directory', mode & ~this.#guest.mainThread.umask);
       return undefined;
     }
     const number = this.#volume.find('mkdir', text);
@@ -458,7 +469,7 @@ export class SystemCalls {
     // The working directory was removed.
     if (parent === text) throw fileError('ENOENT', 'mkdir', { path: text });
     const first = this.mkdir(parent, mode, true);
-    this.#volume.create('mkdir', text, 'directory', mode & ~UMASK);
+    this.#volume.create('mkdir', text, 'directory', mode & ~this.#guest.mainThread.umask);
     return first ?? text;
   }
 

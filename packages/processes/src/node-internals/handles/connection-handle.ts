@@ -44,6 +44,7 @@ export class ConnectionHandle extends BaseHandle implements GuestHandle {
   isStreamBase = false;
   _externalStream = undefined;
 
+  readonly resource = 'TCPSocketWrap';
   readonly #context: HandleContext;
   #connection: TcpConnection | undefined;
   #localPort: number | undefined = undefined;
@@ -263,6 +264,18 @@ export class ConnectionHandle extends BaseHandle implements GuestHandle {
     return 0;
   }
 
+  /** Passes the connection to another process. Returns its handle there, or undefined if it is not open. */
+  moveTo(context: HandleContext): ConnectionHandle | undefined {
+    const connection = this.#connection;
+    if (connection?.isOpen !== true || connection.isClosed) return undefined;
+    this.#connection = undefined;
+    connection.moveTo(context.tcp);
+    const handle = new ConnectionHandle(context, connection);
+    handle.#unread = this.#unread;
+    handle.#lastRead = this.#lastRead;
+    return handle;
+  }
+
   reset(callback?: () => void): number {
     this.#connection?.reset();
     return this.close(callback);
@@ -306,7 +319,7 @@ export class ConnectionHandle extends BaseHandle implements GuestHandle {
   #describe(output: AddressOutput, node: number | undefined, port: Port | undefined): number {
     if (node === undefined || port === undefined) return errnoOf('ENOTCONN');
     // Unix sockets have no address.
-    if (typeof port === 'string') return 0;
+    if (typeof port === 'string' || typeof this.#connection?.endpoints.localPort === 'string') return 0;
     const isLoopback = this.#connection?.endpoints.peer === this.#context.guest.nodeId;
     Object.assign(output, { address: isLoopback ? '127.0.0.1' : addressOf(node), port, family: 'IPv4' });
     return 0;

@@ -9,6 +9,9 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   /** Set by Node's `net`. */
   onconnection: ((status: number, handle: ConnectionHandle) => void) | null = null;
   fd = -1;
+  readonly resource = 'TCPServerWrap';
+  /** Set for a port that the workers of a cluster share. */
+  sharedBy: object | undefined = undefined;
   readonly #context: HandleContext;
   readonly #address: string;
   readonly #port: Port;
@@ -29,9 +32,10 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     const { guest, tcp, hostNames } = this.#context;
     const isPath = typeof this.#port === 'string';
     if (!isPath && hostNames.nodeAt(this.#address) !== guest.nodeId) return errnoOf('EADDRNOTAVAIL');
-    if (tcp.isListening(this.#port)) return errnoOf('EADDRINUSE');
+    if (tcp.isListening(this.#port, this.sharedBy)) return errnoOf('EADDRINUSE');
     tcp.listen(this.#port, {
       isLocal: isPath || hostNames.isLoopback(this.#address),
+      sharedBy: this.sharedBy,
       accept: (connection) => this.onconnection?.(0, new ConnectionHandle(this.#context, connection)),
     });
     guest.handles.add(this);
@@ -52,6 +56,7 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   close(callback?: () => void): void {
     const { guest, tcp } = this.#context;
     if (guest.handles.delete(this)) tcp.stopListening(this.#port);
-    if (callback !== undefined) guest.timers.setImmediate(() => callback.call(this), []);
+    // As in libuv, closing takes a turn of the loop.
+    guest.timers.setImmediate(() => callback?.call(this), []);
   }
 }

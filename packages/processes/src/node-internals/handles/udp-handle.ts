@@ -21,6 +21,9 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   fd = -1;
   port = 0;
   readonly groups = new Set<string>();
+  /** Set for a port that the workers of a cluster share. `share` returns the port. */
+  sharedBy: object | undefined = undefined;
+  share: ((address: string, port: number) => number) | undefined = undefined;
   readonly #context: HandleContext;
   #address = '0.0.0.0';
   #peer: { readonly address: string; readonly port: number } | undefined = undefined;
@@ -42,9 +45,9 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     const port = Number(givenPort) >>> 0;
     const { guest, tcp, udp, hostNames } = this.#context;
     if (hostNames.nodeAt(address) !== guest.nodeId && !MULTICAST.test(address)) return errnoOf('EADDRNOTAVAIL');
-    if (udp.isBound(port) && (flags & UV_UDP_REUSEADDR) === 0) return errnoOf('EADDRINUSE');
+    if (udp.isBound(port, this.sharedBy) && (flags & UV_UDP_REUSEADDR) === 0) return errnoOf('EADDRINUSE');
     this.#address = address;
-    this.port = port === 0 ? tcp.choosePort() : port;
+    this.port = this.share?.(address, port) ?? (port === 0 ? tcp.choosePort() : port);
     return 0;
   }
 

@@ -1,0 +1,158 @@
+/** `node:child_process`: the functions that start a `ChildProcess`. */
+import { addAbortListener } from 'node:events';
+import type net from 'node:net';
+import process from 'node:process';
+import { promisify } from 'node:util';
+import type { Guest } from '../guest/guest.ts';
+import type { Life } from '../guest/life.ts';
+import { checkSignal } from '../machine/signals.ts';
+import {
+  checkOptionTypes,
+  checkType,
+  codedError,
+  invalidType,
+  invalidValue,
+  outOfRange,
+} from '../modules/argument-errors.ts';
+import { isPath, textOf } from '../modules/fs/paths.ts';
+import { ChildProcess } from './child-process.ts';
+import { listStdio } from './child-stdio.ts';
+import { collectOutput, type OnOutput } from './collect-output.ts';
+
+type Options = Record<PropertyKey, any>;
+
+export function createChildProcess(life: Life, getNet: () => typeof net): object {
+  const { guest } = life;
+  const classes = {
+    // Each life has a class of its own, because programs change it.
+    ChildProcess: class extends ChildProcess {
+      constructor() {
+        super(life, getNet);
+      }
+    },
+  };
+
+  function spawn(program: string, ...rest: unknown[]): ChildProcess {
+    checkText('file', program);
+    if (program === '') throw invalidValue('file', program, 'cannot be empty');
+    const [given, options] = splitArguments(rest);
+    checkOptionTypes(options, { argv0: 'string', detached: 'boolean', uid: 'number', gid: 'number' });
+    const { shell, argv0, cwd, env } = options;
+    const viaShell = [typeof shell === 'string' ? shell : '/bin/sh', '-c', [program, ...given].join(' ')];
+    const [file, ...args] = shell ? viaShell : [program, ...given];
+    const stopEarly = prepareStop(guest, options);
+    const child = new classes.ChildProcess();
+    child.spawn({
+      ...options,
+      file: file!,
+      args: [argv0 ?? file, ...args],
+      envPairs: listVariables(env ?? guest.process.env),
+      cwd: checkPath('options.cwd', cwd ?? '.'),
+    });
+    stopEarly(child);
+    return child;
+  }
+
+  function fork(file: unknown, ...rest: unknown[]): ChildProcess {
+    const script = checkPath('modulePath', file);
+    const [args, options] = splitArguments(rest);
+    const { execPath, execArgv, silent, stdio = silent ? 'pipe' : 'inherit' } = options;
+    if (Array.isArray(stdio) && !stdio.includes('ipc')) {
+      const message = "Forked processes must have an IPC channel, missing value 'ipc' in options.stdio";
+      throw codedError('ERR_CHILD_PROCESS_IPC_REQUIRED', message);
+    }
+    return spawn(execPath || guest.process.execPath, [...(execArgv || guest.process.execArgv), script, ...args], {
+      ...options,
+      shell: false,
+      stdio: Array.isArray(stdio) ? stdio : [...listStdio(stdio), 'ipc'],
+    });
+  }
+
+  function execFile(file: string, ...rest: unknown[]): ChildProcess {
+    const callback = rest.find((each) => typeof each === 'function') as OnOutput | undefined;
+    const [args, options] = splitArguments(rest.filter((each) => each !== callback).map((each) => each ?? undefined));
+    const { maxBuffer = 1_024 * 1_024, encoding = 'utf8', killSignal } = options;
+    if (!(typeof maxBuffer === 'number' && maxBuffer >= 0))
+      throw outOfRange('options.maxBuffer', 'a positive number', maxBuffer);
+    const child = spawn(file, args, { ...options, stdio: 'pipe' });
+    collectOutput(child, { command: [file, ...args].join(' '), maxBuffer, encoding, killSignal }, callback);
+    return child;
+  }
+
+  function exec(command: string, ...rest: any[]): ChildProcess {
+    checkText('command', command);
+    const [options, callback] = typeof rest[0] === 'function' ? [{}, rest[0]] : rest;
+    return execFile(
+      command,
+      { ...options, shell: typeof options?.shell === 'string' ? options.shell : true },
+      callback,
+    );
+  }
+
+  return { ...classes, spawn, fork, exec: withPromise(exec), execFile: withPromise(execFile) };
+}
+
+/** Programs may leave out the arguments before the options. */
+function splitArguments([first, second]: readonly unknown[]): [args: string[], options: Options] {
+  const hasArguments = Array.isArray(first) || typeof first !== 'object' || first === null;
+  const [args, options] = hasArguments ? [first ?? [], second ?? {}] : [[], first];
+  checkType('args', args, 'array');
+  checkType('options', options, 'object');
+  return [(args as unknown[]).map((each, at) => checkText(`args[${at}]`, String(each))), { ...options }];
+}
+
+function checkText(name: string, text: unknown): string {
+  checkType(name, text, 'string');
+  if ((text as string).includes('\0')) throw invalidValue(name, text, 'must be a string without null bytes');
+  return text as string;
+}
+
+function checkPath(name: string, file: unknown): string {
+  if (isPath(file)) return checkText(name, textOf(file));
+  throw invalidType(name, 'of type string or an instance of Buffer or URL', file);
+}
+
+/** Inherited variables count too. */
+function listVariables(env: Options): string[] {
+  const pairs: string[] = [];
+  for (const name in env)
+    if (env[name] !== undefined) pairs.push(checkText(`options.env['${name}']`, `${name}=${env[name]}`));
+  return pairs;
+}
+
+/** Checks the options `timeout` and `signal`. Returns a function that applies them to a child. */
+function prepareStop(guest: Guest, { timeout, signal, killSignal }: Options): (child: ChildProcess) => void {
+  const timeoutMillis = timeout ?? 0;
+  if (!Number.isInteger(timeoutMillis) || timeoutMillis < 0)
+    throw outOfRange('timeout', 'an unsigned integer', timeout);
+  if (signal !== undefined && !(typeof signal === 'object' && signal !== null && 'aborted' in signal))
+    throw invalidType('options.signal', 'an instance of AbortSignal', signal);
+  const kill = checkSignal(killSignal ?? 'SIGTERM');
+  return (child) => {
+    if (child.pid === undefined) return;
+    const timer = timeoutMillis > 0 ? guest.timers.setTimer(() => child.kill(kill), timeoutMillis, []) : undefined;
+    const abort = (): void => {
+      const error = new Error('The operation was aborted', { cause: signal.reason });
+      if (child.kill(kill)) child.emit('error', Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' }));
+    };
+    if (signal?.aborted === true) process.nextTick(abort);
+    const listening = signal?.aborted === false ? addAbortListener(signal, abort) : undefined;
+    child.once('exit', () => {
+      timer?.close();
+      listening?.[Symbol.dispose]();
+    });
+  };
+}
+
+/** Lets `util.promisify` return both outputs. */
+function withPromise(start: (file: string, ...rest: any[]) => ChildProcess): unknown {
+  const value = (file: string, ...rest: unknown[]): Promise<unknown> => {
+    let settle: OnOutput;
+    const promise = new Promise((resolve, reject) => {
+      settle = (error, stdout, stderr) =>
+        error === null ? resolve({ stdout, stderr }) : reject(Object.assign(error, { stdout, stderr }));
+    });
+    return Object.assign(promise, { child: start(file, ...rest, settle!) });
+  };
+  return Object.defineProperty(start, promisify.custom, { value });
+}

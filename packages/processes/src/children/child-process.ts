@@ -1,0 +1,197 @@
+/** The class `ChildProcess`. The child is another guest on the machine of its parent. */
+import { EventEmitter } from 'node:events';
+import fs from 'node:fs';
+import type net from 'node:net';
+import path from 'node:path/posix';
+import process from 'node:process';
+import { Readable, type Writable } from 'node:stream';
+import { inspect } from 'node:util';
+import type { Guest } from '../guest/guest.ts';
+import type { Life } from '../guest/life.ts';
+import { USER_ID } from '../guest/process-credentials.ts';
+import { launch } from '../machine/launch.ts';
+import { createChannel } from '../machine/mailbox.ts';
+import { Pipe } from '../machine/pipe.ts';
+import { checkEnd } from '../machine/process-end.ts';
+import { checkSignal, sendSignal } from '../machine/signals.ts';
+import { checkType, invalidValue } from '../modules/argument-errors.ts';
+import { networkError } from '../modules/system-error.ts';
+import { connectStdio, type ChildStdio } from './child-stdio.ts';
+import type { ClusterMember } from './cluster-member.ts';
+import { findNodeCommand } from './command-line.ts';
+import { connectChannel, type IpcMessage } from './ipc-channel.ts';
+
+/** The option with which `cluster` forks a worker. */
+export const MEMBER = Symbol('member of a cluster');
+
+export interface SpawnOptions {
+  readonly file: string;
+  /** They start with the name of the program. */
+  readonly args?: readonly string[];
+  /** Texts such as `PORT=80`. */
+  readonly envPairs?: readonly string[];
+  readonly cwd?: string;
+  readonly stdio?: unknown;
+  readonly serialization?: string;
+  readonly detached?: boolean;
+  readonly uid?: number;
+  readonly gid?: number;
+  readonly [MEMBER]?: ClusterMember;
+}
+
+export class ChildProcess extends EventEmitter {
+  pid: number | undefined = undefined;
+  connected = false;
+  killed = false;
+  exitCode: number | null = null;
+  signalCode: string | null = null;
+  spawnfile: string | null = null;
+  spawnargs: readonly string[] = [];
+  stdin: Writable | null = null;
+  stdout: Readable | null = null;
+  stderr: Readable | null = null;
+  stdio: ChildStdio['ofParent'] = [];
+  readonly #parent: Life;
+  readonly #getNet: () => typeof net;
+  readonly #handle = { keepsRunning: true, resource: 'ProcessWrap' };
+  /** Undefined unless the child has started, and the parent has not learned of its end. */
+  #child: Life | undefined = undefined;
+  /** The event `close` waits for the exit, the outputs and the channel. */
+  #openCount = 1;
+
+  constructor(parent: Life, getNet: () => typeof net) {
+    super();
+    this.#parent = parent;
+    this.#getNet = getNet;
+  }
+
+  spawn(options: SpawnOptions): number {
+    checkType('options', options, 'object');
+    const { file, args = [], envPairs = [], serialization = 'json' } = options;
+    if (serialization !== 'json' && serialization !== 'advanced')
+      throw invalidValue('options.serialization', serialization, "must be one of: undefined, 'json', 'advanced'");
+    checkType('options.envPairs', envPairs, 'array');
+    checkType('options.file', file, 'string');
+    checkType('options.args', args, 'array');
+    if ((options.uid ?? USER_ID) !== USER_ID || (options.gid ?? USER_ID) !== USER_ID)
+      throw networkError('EPERM', 'spawn');
+    const parent = this.#parent.guest;
+    const stdio = connectStdio(parent, options.stdio || 'pipe');
+    const [stdin, stdout, stderr] = stdio.ofParent;
+    Object.assign(this, { spawnfile: file, spawnargs: args, stdio: stdio.ofParent, stdin, stdout, stderr });
+    for (const stream of stdio.ofParent) if (stream instanceof Readable) stream.on('close', this.#addToClose());
+
+    const cwd = path.resolve(parent.workingDirectory, options.cwd ?? '.');
+    const env = Object.fromEntries(envPairs.map((pair) => pair.split(/=(.*)/s)));
+    const command = fs.existsSync(cwd) ? findNodeCommand({ file, args: args.slice(1), env, cwd }) : undefined;
+    const [ownEnd, childEnd] = createChannel<IpcMessage>();
+    const isAdvanced = serialization === 'advanced';
+    const pipes = stdio.ofChild
+      .slice(1)
+      .filter((output, at) => output instanceof Pipe && stdio.ofParent[at + 1]) as Pipe[];
+    const member = options[MEMBER];
+    const prepare: Parameters<typeof launch>[0]['prepare'] = (life, builtins) => {
+      const own = life.guest.process;
+      Object.assign(own, { argv0: args[0] });
+      if (!stdio.hasChannel) return;
+      const getNet = (): typeof net => builtins.get('net') as typeof net;
+      const isNeeded = (): boolean => own.listenerCount('message') + own.listenerCount('disconnect') > 0;
+      connectChannel(own, { life, end: childEnd, isAdvanced, getNet, isNeeded, findPeer: () => this.#parent });
+      if (member !== undefined) builtins.get('cluster');
+    };
+    const onEnd = (): void => {
+      // As in libuv, a signal such as SIGCHLD comes after the other events of its turn.
+      for (const mailbox of [ownEnd.inbox, ...pipes]) mailbox.deliver();
+      parent.enter(() => this.#onExit(child!.guest));
+    };
+    const isDetached = options.detached === true;
+    const child = command && launch({ ...command, parent, stdio: stdio.ofChild, isDetached, member, prepare, onEnd });
+    if (stdio.hasChannel) {
+      const own = { life: this.#parent, end: ownEnd, isAdvanced, getNet: this.#getNet, onClose: this.#addToClose() };
+      connectChannel(this, { ...own, isNeeded: () => true, findPeer: () => child });
+    }
+    if (child === undefined) {
+      for (const mailbox of [ownEnd.inbox, ...pipes]) mailbox.end();
+      return this.#failToStart();
+    }
+    child.guest.workingDirectory = cwd;
+    child.guest.onEnd.push(() => ownEnd.inbox.end());
+    child.guest.onEnd.unshift(() => reportUncaught(child.guest));
+    stdio.passFiles(child.guest);
+    this.#child = child;
+    this.pid = child.guest.pid;
+    parent.handles.add(this.#handle);
+    process.nextTick(() => this.emit('spawn'));
+    return 0;
+  }
+
+  /** Returns a function that `close` waits for. */
+  #addToClose(): () => void {
+    this.#openCount += 1;
+    return () => this.#closeOne();
+  }
+
+  #closeOne(): void {
+    this.#openCount -= 1;
+    if (this.#openCount === 0) this.emit('close', this.exitCode, this.signalCode);
+  }
+
+  #failToStart(): number {
+    const syscall = `spawn ${this.spawnfile}`;
+    const error = Object.assign(networkError('ENOENT', syscall), {
+      path: this.spawnfile,
+      spawnargs: this.spawnargs.slice(1),
+    });
+    process.nextTick(() => {
+      this.exitCode = error.errno!;
+      this.#finish('error', error);
+    });
+    return error.errno!;
+  }
+
+  #onExit({ exitCode, signal }: Guest): void {
+    this.#child = undefined;
+    this.#parent.guest.handles.delete(this.#handle);
+    if (signal === undefined) this.exitCode = exitCode! & 0xff;
+    else this.signalCode = signal;
+    this.#finish('exit', this.exitCode, this.signalCode);
+  }
+
+  #finish(event: 'exit' | 'error', ...args: unknown[]): void {
+    this.stdin?.destroy();
+    this.emit(event, ...args);
+    // Outputs that the program does not read would never close.
+    process.nextTick(() => [this.stdout, this.stderr].forEach((stream) => stream?.resume()));
+    this.#closeOne();
+  }
+
+  kill(signal: unknown = 'SIGTERM'): boolean {
+    const number = checkSignal(typeof signal === 'string' ? signal.toUpperCase() : signal);
+    if (this.#child === undefined) return false;
+    sendSignal(this.#parent.guest, [this.#child.guest], number);
+    this.killed = true;
+    return true;
+  }
+
+  ref(): void {
+    this.#handle.keepsRunning = true;
+  }
+
+  unref(): void {
+    this.#handle.keepsRunning = false;
+  }
+
+  [Symbol.dispose](): void {
+    if (!this.killed) this.kill();
+  }
+}
+
+/** The end of a child is for its parent to judge, except for failed assertions. The workers of a cluster are the service. */
+function reportUncaught(child: Guest): void {
+  if (child.uncaught === undefined) return;
+  const { thrown: error, description } = child.uncaught;
+  const { stdio, member } = child.options.child!;
+  if (stdio[2] instanceof Pipe) stdio[2].put(Buffer.from(`${inspect(error)}\n`));
+  if (member !== undefined) checkEnd(child);
+  else if (error instanceof Error && error.name === 'AssertionError') child.reportAssertion(description);
+}

@@ -1,0 +1,80 @@
+/** Connects the standard streams of a child process, as the option `stdio` says. */
+import fs from 'node:fs';
+import type { Readable, Writable } from 'node:stream';
+import type { Guest } from '../guest/guest.ts';
+import { notSimulated } from '../guest/not-simulated.ts';
+import { stdioOf, type Output, type Stdio } from '../guest/standard-streams.ts';
+import { Pipe, readPipe, writePipe } from '../machine/pipe.ts';
+import { codedError, invalidValue } from '../modules/argument-errors.ts';
+import { systemCallsOf } from '../node-internals/fs/system-calls.ts';
+
+/** A number is a descriptor of the parent. */
+type Choice = 'pipe' | 'ignore' | 'ipc' | number;
+
+export interface ChildStdio {
+  readonly ofChild: Stdio;
+  /** By descriptor of the child. */
+  readonly ofParent: (Readable | Writable | null)[];
+  readonly hasChannel: boolean;
+  /** Gives the child the files that it writes to. */
+  passFiles(child: Guest): void;
+}
+
+/** Turns a single word into one for each standard stream. */
+export function listStdio(stdio: unknown): unknown[] {
+  if (Array.isArray(stdio)) return stdio;
+  if (!['pipe', 'overlapped', 'ignore', 'inherit'].includes(stdio as string)) throw invalidValue('stdio', stdio);
+  return [stdio, stdio, stdio];
+}
+
+function choose(given: any, fd: number): Choice {
+  const named = given === 'inherit' ? fd : given === 'overlapped' ? 'pipe' : (given ?? (fd < 3 ? 'pipe' : 'ignore'));
+  const choice = typeof named.fd === 'number' ? named.fd : named;
+  if (choice === 'ignore' || choice === 'ipc') return choice;
+  if (typeof choice.pipe === 'function')
+    notSimulated('a stream without a descriptor in the option `stdio`', "use 'pipe', and `pipe` of the streams")();
+  if (choice !== 'pipe' && typeof choice !== 'number') throw invalidValue('stdio', given);
+  if (fd > 2) notSimulated(`the descriptor ${fd} in the option \`stdio\``, "use 'ipc' or the standard streams")();
+  return choice;
+}
+
+export function connectStdio(parent: Guest, stdio: unknown): ChildStdio {
+  const given = listStdio(stdio);
+  const choices = Array.from({ length: Math.max(3, given.length) }, (_, fd) => choose(given[fd], fd));
+  if (choices.indexOf('ipc') !== choices.lastIndexOf('ipc'))
+    throw codedError('ERR_IPC_ONE_PIPE', 'Child process can have only one IPC pipe');
+  const files = systemCallsOf(parent);
+  const ofParent: ChildStdio['ofParent'] = choices.map(() => null);
+  const inherited = stdioOf(parent.mainThread);
+
+  function connectInput(choice: Choice): Pipe | undefined {
+    if (choice === 0) return inherited[0];
+    const pipe = new Pipe();
+    if (typeof choice === 'number') pipe.put(fs.readFileSync(choice));
+    if (choice === 'pipe') ofParent[0] = writePipe(parent, pipe);
+    else pipe.end();
+    return pipe;
+  }
+
+  function connectOutput(choice: Choice, fd: 1 | 2): Output | undefined {
+    if (typeof choice === 'number')
+      return files.isOpen(choice) ? { put: (bytes) => fs.writeFileSync(fd, bytes) } : inherited[choice];
+    if (choice !== 'pipe') return { put() {} };
+    const pipe = new Pipe();
+    const stream = readPipe(parent, pipe);
+    // Node.js reads from the start, also if the program does not.
+    stream.read(0);
+    ofParent[fd] = stream;
+    return pipe;
+  }
+
+  return {
+    ofChild: [connectInput(choices[0]!), connectOutput(choices[1]!, 1), connectOutput(choices[2]!, 2)],
+    ofParent,
+    hasChannel: choices.includes('ipc'),
+    passFiles(child) {
+      for (const [fd, choice] of choices.entries())
+        if (fd > 0 && typeof choice === 'number') systemCallsOf(child).inherit(fd, files, choice);
+    },
+  };
+}

@@ -1,0 +1,61 @@
+/** Collects what a child prints, for the callback of `exec` and `execFile`. */
+import { getSystemErrorName } from 'node:util';
+import { codedError } from '../modules/argument-errors.ts';
+import type { ChildProcess } from './child-process.ts';
+
+export type OnOutput = (error: Error | null, stdout: string | Buffer, stderr: string | Buffer) => void;
+
+interface CollectOptions {
+  /** Names the child in errors. */
+  readonly command: string;
+  /** The child is killed if one of its outputs has more bytes. */
+  readonly maxBuffer: number;
+  readonly killSignal: unknown;
+  /** The outputs are buffers unless this is the name of an encoding. */
+  readonly encoding: string;
+}
+
+export function collectOutput(child: ChildProcess, options: CollectOptions, callback: OnOutput | undefined): void {
+  const { command: cmd, maxBuffer, killSignal } = options;
+  const encoding = Buffer.isEncoding(options.encoding) ? options.encoding : undefined;
+  let failure: Error | undefined;
+  let hasFinished = false;
+
+  /** Returns a function that returns the output so far. */
+  function collect(name: 'stdout' | 'stderr'): () => string | Buffer {
+    const chunks: Buffer[] = [];
+    let length = 0;
+    if (encoding !== undefined) child[name]!.setEncoding(encoding);
+    child[name]!.on('data', (chunk: string | Buffer) => {
+      if (length > maxBuffer) return;
+      chunks.push(typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk);
+      length += chunks.at(-1)!.length;
+      if (length <= maxBuffer) return;
+      failure ??= codedError('ERR_CHILD_PROCESS_STDIO_MAXBUFFER', `${name} maxBuffer length exceeded`, RangeError);
+      child.kill(killSignal ?? undefined);
+    });
+    return () => {
+      const bytes = Buffer.concat(chunks, Math.min(length, maxBuffer));
+      return encoding === undefined ? bytes : bytes.toString(encoding);
+    };
+  }
+
+  const [readOutput, readErrors] = [collect('stdout'), collect('stderr')];
+
+  function finish(): void {
+    if (hasFinished) return;
+    hasFinished = true;
+    const [stdout, stderr] = [readOutput(), readErrors()];
+    const { exitCode, signalCode: signal, killed } = child;
+    if (exitCode !== 0) {
+      const code = exitCode !== null && exitCode < 0 ? getSystemErrorName(exitCode) : exitCode;
+      failure ??= Object.assign(new Error(`Command failed: ${cmd}\n${stderr.toString()}`), { code, killed, signal });
+    }
+    callback?.(failure === undefined ? null : Object.assign(failure, { cmd }), stdout, stderr);
+  }
+
+  child.on('close', finish).on('error', (error: Error) => {
+    failure = error;
+    finish();
+  });
+}

@@ -1,0 +1,109 @@
+/** The channel between a process and the one that has forked it: `send`, `disconnect` and their events. */
+import type { EventEmitter } from 'node:events';
+import type net from 'node:net';
+import process from 'node:process';
+import v8 from 'node:v8';
+import type { Life } from '../guest/life.ts';
+import { ProcessEnded } from '../guest/process-ended.ts';
+import type { ChannelEnd } from '../machine/mailbox.ts';
+import { checkType, codedError, invalidType } from '../modules/argument-errors.ts';
+import { sendSocket } from '../node-internals/sent-sockets.ts';
+
+export interface IpcMessage {
+  readonly data: string | Buffer;
+  /** Returns the socket that was sent with the message. */
+  readonly receiveSocket: ((module: typeof net) => net.Socket) | undefined;
+}
+
+export interface IpcOptions {
+  readonly life: Life;
+  readonly end: ChannelEnd<IpcMessage>;
+  readonly isAdvanced: boolean;
+  getNet(): typeof net;
+  /** Undefined if the other process has not started. */
+  findPeer(): Life | undefined;
+  /** Whether the channel keeps the process running, unless the program has called `ref` or `unref`. */
+  isNeeded(): boolean;
+  onClose?(): void;
+}
+
+/** A `ChildProcess`, or the `process` of the child. */
+export interface IpcTarget extends EventEmitter {
+  connected: boolean;
+  channel: { ref(): void; unref(): void } | null;
+  send(message: unknown, ...rest: unknown[]): boolean;
+  disconnect(): void;
+}
+
+/** Gives the target the members of a channel. */
+export function connectChannel(emitter: EventEmitter, options: IpcOptions): void {
+  const target = emitter as IpcTarget;
+  const { guest } = options.life;
+  const { inbox, outbox } = options.end;
+  let isReferenced: boolean | undefined;
+  const handle = {
+    get keepsRunning() {
+      return isReferenced ?? options.isNeeded();
+    },
+    dispose: () => outbox.end(),
+  };
+  /** Messages that have arrived before the first listener. */
+  const early: (readonly unknown[])[] = [];
+
+  function send(message: unknown, ...rest: any[]): boolean {
+    if (guest.isDead) throw new ProcessEnded();
+    const callback = rest.find((each) => typeof each === 'function') as ((error: Error | null) => void) | undefined;
+    const [socket, settings = {}] = rest.slice(0, callback === undefined ? 2 : rest.indexOf(callback));
+    checkType('options', settings, 'object');
+    if (!target.connected) {
+      const error = codedError('ERR_IPC_CHANNEL_CLOSED', 'Channel closed');
+      process.nextTick(() => (callback === undefined ? target.emit('error', error) : callback(error)));
+      return false;
+    }
+    const data = serialize(message, options.isAdvanced);
+    outbox.put({ data, receiveSocket: socket ? sendSocket(socket, settings, options.findPeer()) : undefined });
+    if (callback !== undefined) process.nextTick(callback, null);
+    return true;
+  }
+
+  function close(): void {
+    Object.assign(target, { connected: false, channel: null });
+    guest.handles.delete(handle);
+    inbox.setReader(undefined);
+    outbox.end();
+    process.nextTick(() => {
+      target.emit('disconnect');
+      options.onClose?.();
+    });
+  }
+
+  function receive({ data, receiveSocket }: IpcMessage): void {
+    const message = typeof data === 'string' ? JSON.parse(data) : v8.deserialize(data);
+    const args = [message, receiveSocket?.(options.getNet())];
+    if (typeof message?.cmd === 'string' && /^NODE_./.test(message.cmd)) target.emit('internalMessage', ...args);
+    else if (!target.emit('message', ...args)) early.push(args);
+  }
+
+  Object.assign(target, {
+    connected: true,
+    channel: { ref: () => void (isReferenced = true), unref: () => void (isReferenced = false) },
+    send,
+    disconnect() {
+      if (target.connected) close();
+      else target.emit('error', codedError('ERR_IPC_DISCONNECTED', 'IPC channel is already disconnected'));
+    },
+  });
+  target.on('newListener', (event) => {
+    if (event === 'message') process.nextTick(() => early.splice(0).forEach((args) => target.emit('message', ...args)));
+  });
+  guest.handles.add(handle);
+  inbox.setReader({ guest, onItem: receive, onEnd: close });
+}
+
+function serialize(message: unknown, isAdvanced: boolean): string | Buffer {
+  if (message === undefined)
+    throw codedError('ERR_MISSING_ARGS', 'The "message" argument must be specified', TypeError);
+  if (!['string', 'object', 'number', 'boolean'].includes(typeof message))
+    throw invalidType('message', 'one of type string, object, number, or boolean', message);
+  return isAdvanced ? v8.serialize(message) : JSON.stringify(message);
+}

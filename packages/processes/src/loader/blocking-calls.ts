@@ -1,0 +1,132 @@
+/**
+ * Compiles the callers of `Atomics.wait` in a module, so that they can pause (`threads/pauses.ts`). An async function
+ * awaits the call. The body of another function becomes a generator, and the calls of that function by its name may
+ * pause in turn. The lines of the code stay as they are.
+ */
+import { parse, type AnyNode, type CallExpression } from 'acorn';
+import { ancestor } from 'acorn-walk';
+
+/** Compiled modules get `PAUSES` under this name. */
+export const PAUSES_NAME = '__barksim_pauses__';
+
+/** Functions that pass a callback to the event loop, which ignores its result. */
+const TAKES_LISTENER = /(?:^|\.)(?:on|once|addListener|addEventListener|set(?:Timeout|Interval|Immediate))$/;
+const SCOPES = /Function|^(?:Program|PropertyDefinition|StaticBlock)$/;
+
+/** A function, or the top level of the module. */
+interface Scope {
+  readonly node: AnyNode;
+  readonly parent: AnyNode | undefined;
+  readonly calls: CallExpression[];
+}
+
+/** Texts that surround a range of the code. */
+interface Wrap {
+  readonly start: number;
+  readonly end: number;
+  readonly before: string;
+  readonly after: string;
+}
+
+/** `topLevel`: whether it may await, is that of a CommonJS module, or is neither. */
+export function compileBlockingCalls(code: string, topLevel: 'async' | 'commonjs' | 'required'): string {
+  if (!code.includes('Atomics.wait(')) return code;
+  const textOf = ({ start, end }: AnyNode): string => code.slice(start, end);
+  const scopes = findScopes(code, topLevel === 'async');
+  const calls = scopes.flatMap((scope) => scope.calls);
+  const isListener = ({ node, parent }: Scope, name: string | undefined): boolean => {
+    if (parent?.type === 'AssignmentExpression') return textOf(parent.left).endsWith('.onmessage');
+    if (calls.some(({ callee }) => textOf(callee) === name)) return false;
+    const isPassed = (call: CallExpression): boolean =>
+      call.arguments.some((each) => each === node || textOf(each) === name);
+    return calls.some((call) => TAKES_LISTENER.test(textOf(call.callee)) && isPassed(call));
+  };
+
+  const wraps: Wrap[] = [];
+  const generators = new Set<Scope>();
+  // The set grows during the loop.
+  const blockingNames = new Set(['Atomics.wait']);
+  for (const blockingName of blockingNames) {
+    for (const scope of scopes) {
+      const blocking = scope.calls.filter(({ callee }) => textOf(callee) === blockingName);
+      if (blocking.length === 0) continue;
+      const { node } = scope;
+      const isAsync = node.type === 'Program' ? topLevel === 'async' : 'async' in node && node.async;
+      if (!isAsync && !(node.type === 'Program' ? topLevel === 'commonjs' : canBeGenerator(node, textOf(node))))
+        continue;
+      wraps.push(...blocking.flatMap((call) => wrapCall(call, isAsync)));
+      if (isAsync || generators.has(scope)) continue;
+      generators.add(scope);
+      const name = nameOf(scope);
+      if (name !== undefined) blockingNames.add(name);
+      wraps.push(wrapBody(node, code.length, isListener(scope, name)));
+    }
+  }
+  return applyWraps(code, wraps);
+}
+
+/** Returns the scopes that have calls. Returns none if the parser does not know the syntax. */
+function findScopes(code: string, allowAwaitOutsideFunction: boolean): Scope[] {
+  let program;
+  try {
+    program = parse(code, { ecmaVersion: 'latest', allowReturnOutsideFunction: true, allowAwaitOutsideFunction });
+  } catch {
+    return [];
+  }
+  const scopes = new Map<AnyNode, Scope>();
+  ancestor(program, {
+    CallExpression(call, _state, ancestors) {
+      const path = ancestors as AnyNode[];
+      const at = path.findLastIndex(({ type }) => SCOPES.test(type));
+      const node = path[at]!;
+      const isInParameter = 'params' in node && call.start < node.body.start;
+      if (isInParameter || call.optional) return;
+      if (!scopes.has(node)) scopes.set(node, { node, parent: path[at - 1], calls: [] });
+      scopes.get(node)!.calls.push(call);
+    },
+  });
+  return [...scopes.values()];
+}
+
+function canBeGenerator(node: AnyNode, text: string): boolean {
+  if (!('params' in node) || node.generator || /\b(?:super|new\.target)\b/.test(text)) return false;
+  return node.type !== 'ArrowFunctionExpression' || !/\barguments\b/.test(text);
+}
+
+function nameOf({ node, parent }: Scope): string | undefined {
+  if (parent?.type === 'VariableDeclarator' && parent.id.type === 'Identifier') return parent.id.name;
+  return node.type === 'FunctionDeclaration' ? node.id?.name : undefined;
+}
+
+function wrapCall({ start, end, callee }: CallExpression, isAsync: boolean): Wrap[] {
+  const before = `${PAUSES_NAME}.value(${isAsync ? '' : 'yield '}`;
+  return [
+    { start, end, before, after: isAsync ? ` ?? await ${PAUSES_NAME}.takePause())` : ')' },
+    { start: callee.start, end: callee.end, before: `${PAUSES_NAME}.${isAsync ? 'start' : 'defer'}(`, after: ')' },
+  ];
+}
+
+function wrapBody(node: AnyNode, codeLength: number, isListener: boolean): Wrap {
+  const run = `${PAUSES_NAME}.run(function* () {`;
+  // Nothing runs after the main module.
+  if (!('params' in node))
+    return { start: 0, end: codeLength, before: run, after: `\n}.call(this), module.id === '.');` };
+  const { type, start, end } = node.body;
+  const after = `}.${node.type === 'ArrowFunctionExpression' ? 'call(this)' : 'apply(this, arguments)'}, ${isListener})`;
+  if (type === 'BlockStatement') return { start: start + 1, end: end - 1, before: `return ${run}`, after };
+  return { start, end, before: `${run} return `, after };
+}
+
+/** Of two wraps with the same range, the later one is outside. */
+function applyWraps(code: string, wraps: readonly Wrap[]): string {
+  const before = new Map<number, string>();
+  const after = new Map<number, string>();
+  for (const wrap of wraps.toSorted((one, other) => one.end - one.start - (other.end - other.start))) {
+    before.set(wrap.start, wrap.before + (before.get(wrap.start) ?? ''));
+    after.set(wrap.end, (after.get(wrap.end) ?? '') + wrap.after);
+  }
+  let result = code;
+  for (const at of [...new Set([...before.keys(), ...after.keys()])].sort((one, other) => other - one))
+    result = result.slice(0, at) + (after.get(at) ?? '') + (before.get(at) ?? '') + result.slice(at);
+  return result;
+}

@@ -1,0 +1,154 @@
+/**
+ * `Atomics.wait`, `waitAsync` and `notify`, on virtual time. All threads run on one real thread, which must not block. So
+ * `wait` does the first of these that is possible:
+ *
+ * 1. Its callers pause, and the thread is blocked until a later event (`pauses.ts`).
+ * 2. The other threads of the process handle their next events early, inside of the call, until one of them notifies.
+ * 3. The timeout passes, as if the other threads had been too slow. Without a timeout, the call is refused.
+ */
+import type { Micros } from '@barksim/sim-core';
+import { findCurrentGuest } from '../guest/current-guest.ts';
+import type { Guest } from '../guest/guest.ts';
+import { notSimulated, reportRefusal } from '../guest/not-simulated.ts';
+import { Pause, takePermissionToPause } from './pauses.ts';
+
+type WaitArguments = [array: Int32Array, index: number, value: number, timeoutMillis?: number];
+type Outcome = 'ok' | 'timed-out';
+
+interface Waiter {
+  readonly guest: Guest;
+  /** The first byte of the element that it waits on. */
+  readonly cell: Uint8Array;
+  onNotify(): void;
+}
+
+/** Longer timeouts never pass during a run. */
+const MAX_TIMEOUT_MILLIS = 2 ** 31;
+/** The number of events that other threads may handle during one call of `wait`. */
+const MAX_EARLY_EVENTS = 10_000;
+
+const real = {
+  wait: Atomics.wait,
+  notify: Atomics.notify,
+  waitAsync: Reflect.get(Atomics, 'waitAsync') as (...args: WaitArguments) => object,
+};
+
+/** By the main thread of the process, in the order in which they have begun to wait. */
+const waitersByProcess = new WeakMap<Guest, Set<Waiter>>();
+
+function waitersOf({ mainThread }: Guest): Set<Waiter> {
+  if (!waitersByProcess.has(mainThread)) waitersByProcess.set(mainThread, new Set());
+  return waitersByProcess.get(mainThread)!;
+}
+
+function cellOf(array: Int32Array, index: number): Uint8Array {
+  return new Uint8Array(array.buffer, array.byteOffset + Math.trunc(index || 0) * array.BYTES_PER_ELEMENT, 1);
+}
+
+/** Each copy of a SharedArrayBuffer is another object, so only a write shows whether they have the same memory. */
+function isSameCell(one: Uint8Array, other: Uint8Array): boolean {
+  const before = other[0];
+  one[0]! ^= 1;
+  const isSame = other[0] !== before;
+  one[0]! ^= 1;
+  return isSame;
+}
+
+function toMicros(timeoutMillis: number | undefined): Micros {
+  const millis = Number(timeoutMillis);
+  return millis < MAX_TIMEOUT_MILLIS ? Math.max(0, Math.ceil(millis * 1_000)) : Infinity;
+}
+
+/** Calls `resume` in a task of the guest, after a notification or the timeout. */
+function waitForTask(guest: Guest, cell: Uint8Array, timeoutMicros: Micros, resume: (outcome: Outcome) => void): void {
+  const { tasks } = guest.machine;
+  const waiters = waitersOf(guest);
+  const expire = (): void => {
+    waiters.delete(waiter);
+    resume('timed-out');
+  };
+  const timeout = timeoutMicros === Infinity ? 0 : tasks.after(guest, guest.clock.leadMicros + timeoutMicros, expire);
+  const onNotify = (): void => {
+    tasks.cancel(timeout);
+    tasks.schedule(guest, () => resume('ok'));
+  };
+  const waiter = { guest, cell, onNotify };
+  waiters.add(waiter);
+}
+
+/** V8 runs no promise reactions inside of another one. */
+function canRunReactions(guest: Guest): boolean {
+  let hasRun = false;
+  guest.enter(() => void Promise.resolve().then(() => (hasRun = true)));
+  return hasRun;
+}
+
+function waitInCall(guest: Guest, cell: Uint8Array, timeoutMicros: Micros): Outcome {
+  const findEarly = (): (() => void) | undefined => guest.machine.tasks.findEarly(guest.mainThread);
+  const waiters = waitersOf(guest);
+  const waiter = { guest, cell, onNotify() {} };
+  const holdsUpOthers = findEarly() !== undefined && !canRunReactions(guest);
+  waiters.add(waiter);
+  for (let count = 0; !holdsUpOthers && count < MAX_EARLY_EVENTS && waiters.has(waiter); count += 1) {
+    const run = findEarly();
+    if (run === undefined) break;
+    run();
+  }
+  if (!waiters.delete(waiter)) return 'ok';
+  const what = 'Atomics.wait in a call that cannot pause';
+  if (timeoutMicros === Infinity) notSimulated(what, 'use `Atomics.waitAsync`, or call it in an async function')();
+  if (holdsUpOthers) reportRefusal(`${what} (it times out, and no other thread runs meanwhile)`);
+  guest.clock.skip(timeoutMicros);
+  return 'timed-out';
+}
+
+function wait(...args: WaitArguments): string | Pause {
+  const mayPause = takePermissionToPause();
+  const guest = findCurrentGuest();
+  if (guest === null) return real.wait(...args);
+  const [array, index, value, timeoutMillis] = args;
+  const timeoutMicros = toMicros(timeoutMillis);
+  // Also checks the arguments.
+  const atOnce = real.wait(array, index, value, 0);
+  if (atOnce === 'not-equal' || timeoutMicros === 0) return atOnce;
+  if (!mayPause) return waitInCall(guest, cellOf(array, index), timeoutMicros);
+  const pause = new Pause();
+  waitForTask(guest, cellOf(array, index), timeoutMicros, (outcome) =>
+    guest.blocking.unblock(() => pause.resume(() => outcome)),
+  );
+  guest.blocking.block();
+  return pause;
+}
+
+/** As in Node.js, the wait does not keep the thread running. */
+function waitAsync(...args: WaitArguments): object {
+  const guest = findCurrentGuest();
+  if (guest === null) return real.waitAsync(...args);
+  const [array, index, value, timeoutMillis] = args;
+  const timeoutMicros = toMicros(timeoutMillis);
+  const atOnce = real.wait(array, index, value, 0);
+  if (atOnce === 'not-equal' || timeoutMicros === 0) return { async: false, value: atOnce };
+  const promise = new Promise((resolve) =>
+    waitForTask(guest, cellOf(array, index), timeoutMicros, (outcome) =>
+      guest.handleInput(() => guest.enter(() => resolve(outcome))),
+    ),
+  );
+  return { async: true, value: promise };
+}
+
+function notify(array: Int32Array, index: number, count = Infinity): number {
+  const guest = findCurrentGuest();
+  const realCount = real.notify(array, index, count);
+  if (guest === null) return realCount;
+  const cell = cellOf(array, index);
+  const waiters = waitersOf(guest);
+  const waiting = [...waiters].filter((waiter) => !waiter.guest.isDead && isSameCell(cell, waiter.cell));
+  const woken = waiting.slice(0, Math.max(0, count));
+  for (const waiter of woken) {
+    waiters.delete(waiter);
+    waiter.onNotify();
+  }
+  return woken.length;
+}
+
+export const SIMULATED_ATOMICS = { wait, waitAsync, notify };

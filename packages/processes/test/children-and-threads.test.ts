@@ -1,0 +1,58 @@
+/** What child processes and threads do only in the simulation. `like-node/` has what they do as in Node.js. */
+import { expect, it } from 'vitest';
+import { runPrograms } from './support/run-programs.ts';
+
+const outputOf = async (main: string, seed = '1'): Promise<readonly string[]> =>
+  (await runPrograms({ main }, { seed })).output['main']!;
+
+it('another program than Node.js is missing, and the output says why', async () => {
+  const main = `
+    import { exec, execFile } from 'node:child_process';
+    execFile('git', (error) => console.log(error.message));
+    exec('git status', (error, _stdout, stderr) => console.log(error.code, stderr.trim()));`;
+  const refusal = 'barksim refused starting the program git (only Node.js can run)';
+  expect(await outputOf(main)).toEqual([refusal, refusal, 'spawn git ENOENT', '127 /bin/sh: 1: git: not found']);
+});
+
+it('the seed decides which thread is first', async () => {
+  const main = `
+    import { Worker } from 'node:worker_threads';
+    for (const name of ['a', 'b']) new Worker('console.log(process.argv[2])', { eval: true, argv: [name] });`;
+  const orders = new Set<string>();
+  for (const seed of ['1', '2', '3', '4', '5', '6']) orders.add((await outputOf(main, seed)).join(''));
+  expect(orders).toEqual(new Set(['ab', 'ba']));
+});
+
+it('a busy thread does not hold up the others', async () => {
+  const main = `
+    import { Worker } from 'node:worker_threads';
+    const code = 'for (const end = Date.now() + 100; Date.now() < end; ); require("worker_threads").parentPort.postMessage(1)';
+    new Worker(code, { eval: true })
+      .on('online', () => setTimeout(() => console.log('timer'), 1))
+      .on('message', () => console.log('message'));`;
+  expect((await outputOf(main)).filter((line) => !line.startsWith('is busy'))).toEqual(['timer', 'message']);
+});
+
+it('an uncaught error in a worker of a cluster is a violation', async () => {
+  const main = `
+    import cluster from 'node:cluster';
+    if (cluster.isPrimary) cluster.fork();
+    else throw new Error('broken');`;
+  const { report } = await runPrograms({ main });
+  expect(report.violations[0]).toMatchObject({ property: 'process/no-crash', seen: expect.stringContaining('broken') });
+});
+
+it('an error in a listener for `exit` is a violation', async () => {
+  const { report } = await runPrograms({ main: `process.on('exit', () => { throw new Error('late'); });` });
+  expect(report.violations[0]?.seen).toContain('late');
+});
+
+it('pino writes the last lines of a process through its transport', async () => {
+  const main = `
+    import { pino } from 'pino';
+    const logger = pino({ base: null, timestamp: false, transport: { target: 'pino/file' } });
+    await new Promise((resolve) => setTimeout(resolve, 100));
+    logger.info('last');
+    process.exit();`;
+  expect(await outputOf(main)).toEqual(['{"level":30,"msg":"last"}']);
+});
