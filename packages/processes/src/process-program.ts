@@ -8,6 +8,7 @@ import { checkEnd } from './machine/process-end.ts';
 import { startPrograms } from './machine/programs.ts';
 import type { TaskTimer } from './machine/tasks.ts';
 import type { UnansweredRequest } from './modules/unanswered-requests.ts';
+import { findShownChanges } from './realm/own-changes.ts';
 import { processRealm } from './realm/realm.ts';
 import { replyWithoutConnection, SEGMENT_TYPES, type Segment } from './tcp/segment.ts';
 import type { Datagram } from './udp/udp-stack.ts';
@@ -70,6 +71,8 @@ function handle(state: ProcessState, host: Host, body: (machine: Machine) => voi
     for (const { guest } of machine.lives)
       if (guest.exposed.size > 0) state.exposed = { ...state.exposed, ...guest.readExposed() };
   } finally {
+    // Comes first, because a process may have replaced the iterator of arrays.
+    findShownChanges()?.hide();
     for (const { guest } of machine.lives) {
       guest.changes.endEvent();
       guest.topLevelCalls.isWatching = false;
