@@ -1,4 +1,4 @@
-/** What the operations of an operator return. */
+/** The results of the operations of an operator. */
 import { REPLICA_FILE_PREFIX, type ClientOperation } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Fault } from '@barksim/sim-core';
 import { expect, it } from 'vitest';

@@ -67,7 +67,7 @@ const SCRIPT: readonly ScriptStep[] = [
 
 const { master, chunkServer, fileClient } = makeBarkfsPrograms();
 
-/** Stands in for `barkfs restore`: the client carries its backup to the machines of the new masters. */
+/** A client that sends its backup to the new masters. On real machines, `barkfs restore` formats their disks. */
 const operator: AnyProgram = {
   ...fileClient,
   messageTypes: [...fileClient.messageTypes, 'backup'],
