@@ -38,6 +38,7 @@ const SCENARIO: OptionNames<Options> = {
   network: true,
   disk: true,
   duration: true,
+  startDate: true,
   faults: true,
   faultsEnd: true,
   budget: true,
@@ -263,4 +264,20 @@ function isProperty(property: Partial<Property> | undefined): boolean {
   const { name, isChecked, check } = property ?? {};
   const hasTime = isChecked === 'always' || isChecked === 'at the end' || isFunction(isChecked);
   return typeof name === 'string' && hasTime && isFunction(check);
+}
+
+/** A time without a zone would depend on the machine. */
+const DATE_WITH_ZONE = /^\d{4}-\d\d-\d\d(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/;
+/** The year 2200. Later dates have no exact number of microseconds. */
+const LATEST_START_MILLIS = 7_258_118_400_000;
+
+/** Returns milliseconds since 1970. Throws ContractError if the date is invalid. */
+export function readStartDate(given: string | Date | undefined): number | undefined {
+  if (given === undefined) return undefined;
+  // oxlint-disable-next-line no-restricted-globals -- reads no clock
+  const millis = typeof given === 'string' ? (DATE_WITH_ZONE.test(given) ? Date.parse(given) : NaN) : Number(given);
+  if (millis >= 0 && millis <= LATEST_START_MILLIS) return millis;
+  throw new ContractError(
+    `invalid \`startDate\` ${String(given)}: expected a date from 1970 to 2200 with a time zone, such as '2026-03-29T00:59:55Z'`,
+  );
 }

@@ -28,6 +28,7 @@ import {
   checkRunOptions,
   exposedValuesIn,
   readProperties,
+  readStartDate,
 } from './check-options.ts';
 import { toMicros } from './duration.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
@@ -77,6 +78,7 @@ class Definition {
   readonly #options: Options;
   /** Returns the file and line of the definition. */
   readonly #locate: () => string | undefined;
+  readonly #startDateMillis: number | undefined;
   readonly #durationMicros: Micros;
   readonly #faults: FaultPlan;
   readonly #properties: readonly Property[];
@@ -92,6 +94,7 @@ class Definition {
     checkOptions(options);
     this.#options = options;
     this.#locate = locate;
+    this.#startDateMillis = readStartDate(options.startDate);
     this.#durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
     this.#faults = new FaultPlan(options.faults ?? []);
     this.#properties = readProperties(options, locate);
@@ -236,7 +239,8 @@ class Definition {
     const replaced = bug === undefined ? {} : this.#bugs.programsOf(bug, name, Object.keys(cluster.programs));
     const isOn: RunRules['isOn'] = (rule, subject) => isRuleOn(disable, rule, subject);
     // Faults that every run has may end a process too.
-    const rules = { isOn, hasDrawnFaults: plan.drawsNoFaults !== true || plan.faults.length > 0 };
+    const hasDrawnFaults = plan.drawsNoFaults !== true || plan.faults.length > 0;
+    const rules = { isOn, hasDrawnFaults, startDateMillis: this.#startDateMillis };
     const properties = [...this.#properties, ...cluster.builtInProperties.filter((each) => isOn(each.name as Rule))];
     const quietFromMicros = this.#faultsEndOf(plan);
     const run = {

@@ -56,6 +56,11 @@ export interface ScenarioOptions<G extends Groups, Settings> {
   readonly disk?: PerRun<DiskOptions, NoInfer<Settings>>;
   /** Duration of a run. Default: 10 s. */
   readonly duration?: Duration;
+  /**
+   * The date that processes see at the start of a run, such as `'2026-03-29T00:59:55Z'`. Default: November 14, 2023. The
+   * wall clocks of other nodes always start at 0.
+   */
+  readonly startDate?: string | Date;
 
   /** Default: no faults. */
   readonly faults?: FaultChoice<Extract<keyof G, string>>;

@@ -201,6 +201,7 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
       args,
       waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
       hostNames: names,
+      startDateMillis: rules.startDateMillis,
       replacements,
       // A fault may well keep a function from returning.
       isOn: (rule: Rule) => rules.isOn(rule, group) && (rule !== 'process/finishes' || !rules.hasDrawnFaults),

@@ -43,6 +43,8 @@ export interface RunRules {
   readonly isOn: (rule: Rule, subject?: string) => boolean;
   /** False for the seed `no-faults`. */
   readonly hasDrawnFaults: boolean;
+  /** The option `startDate`, in milliseconds since 1970. */
+  readonly startDateMillis?: number | undefined;
 }
 
 /** Facts about the scenario that properties need. */

@@ -5,15 +5,17 @@
 import type { NodeClock } from '@barksim/sim-core';
 
 /** The wall clock of a node starts at 0. Programs expect a date of the present. */
-const EPOCH_MICROS = 1_700_000_000_000_000;
+const DEFAULT_START_MILLIS = 1_700_000_000_000;
 
 export class GuestClock {
   readonly #clock: NodeClock;
+  readonly #startMicros: number;
   readonly #bootMicros: number;
   #lastReadingMicros = 0;
 
-  constructor(clock: NodeClock) {
+  constructor(clock: NodeClock, startMillis = DEFAULT_START_MILLIS) {
     this.#clock = clock;
+    this.#startMicros = startMillis * 1_000;
     this.#bootMicros = clock.monotonic();
   }
 
@@ -41,7 +43,7 @@ export class GuestClock {
 
   /** Microseconds since 1970. */
   wallMicros(): number {
-    return EPOCH_MICROS + this.#clock.wall() + this.monotonicMicros() - this.#clock.monotonic();
+    return this.#startMicros + this.#clock.wall() + this.monotonicMicros() - this.#clock.monotonic();
   }
 
   get uptimeMicros(): number {

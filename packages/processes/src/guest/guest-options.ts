@@ -32,6 +32,8 @@ export interface GuestOptions extends ProjectOptions {
   readonly substituteFiles?: ReadonlyMap<string, string>;
   /** What happens with native addons, by the name of their package or file. */
   readonly addons?: Readonly<Record<string, AddonUse>>;
+  /** The date at the start of the run, in milliseconds since 1970. */
+  readonly startDateMillis?: number | undefined;
   /** Options of Node.js, such as `--import`. */
   readonly nodeOptions?: readonly string[];
   /** Texts to replace in files, by absolute path. */

@@ -120,7 +120,7 @@ export class Guest {
     this.options = options;
     this.umask = options.child?.parent.mainThread.umask ?? 0o022;
     this.project = new Project(options);
-    this.clock = new GuestClock(host.clock);
+    this.clock = new GuestClock(host.clock, options.startDateMillis);
     this.topLevelCalls = new TopLevelCalls(options.file);
     this.jitter = new Jitter(host.random);
     this.timers = new GuestTimers(this);

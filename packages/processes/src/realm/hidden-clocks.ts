@@ -1,6 +1,8 @@
 /** Replaces the parts of JavaScript and Node.js, besides `Date` and `performance`, that read the real clock. */
 import buffer from 'node:buffer';
 import { currentGuest } from '../guest/current-guest.ts';
+import { localDateMethods, localDateTimeFormat } from './local-dates.ts';
+import { findTimeZone } from './time-zone.ts';
 import { createVirtualDate, wallMillis } from './virtual-date.ts';
 
 export type Property = readonly [owner: object, key: string, property: PropertyDescriptor];
@@ -30,11 +32,12 @@ function dateFormatProperties({ prototype }: typeof Intl.DateTimeFormat): Proper
 function temporalProperties({ Now, Instant }: any): Property[] {
   const instant = (): any =>
     Instant.fromEpochNanoseconds(BigInt(Math.floor(currentGuest().clock.wallMicros())) * 1_000n);
-  const zonedDateTimeISO = (zone = 'UTC'): any => instant().toZonedDateTimeISO(zone);
+  const timeZoneId = (): string => findTimeZone()?.id ?? 'UTC';
+  const zonedDateTimeISO = (zone = timeZoneId()): any => instant().toZonedDateTimeISO(zone);
   return valueProperties(Now, {
     instant,
     zonedDateTimeISO,
-    timeZoneId: () => 'UTC',
+    timeZoneId,
     plainDateISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDate(),
     plainDateTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDateTime(),
     plainTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainTime(),
@@ -54,9 +57,18 @@ export function languageClocks(global: typeof globalThis, owns: (name: string) =
   const replacements: Readonly<Record<string, (original: any) => Property[]>> = {
     Date(original: DateConstructor) {
       const Date = createVirtualDate(original);
-      return [...valueProperties(global, { Date }), ...valueProperties(original.prototype, { constructor: Date })];
+      const methods = { ...localDateMethods(original.prototype), constructor: Date };
+      return [...valueProperties(global, { Date }), ...valueProperties(original.prototype, methods)];
     },
-    Intl: ({ DateTimeFormat }) => dateFormatProperties(DateTimeFormat),
+    Intl(original: typeof Intl) {
+      const { prototype } = original.DateTimeFormat;
+      const DateTimeFormat = localDateTimeFormat(original.DateTimeFormat);
+      return [
+        ...dateFormatProperties(original.DateTimeFormat),
+        ...valueProperties(original, { DateTimeFormat }),
+        ...valueProperties(prototype, { constructor: DateTimeFormat }),
+      ];
+    },
     Temporal: temporalProperties,
     FinalizationRegistry: (original) => valueProperties(global, { FinalizationRegistry: withoutCallbacks(original) }),
   };

@@ -1,5 +1,5 @@
-/** Gives processes the language `en-US` on machines with another one. */
-const LANGUAGE = 'en-US';
+/** Gives processes the language `en-US` on machines with another one. `local-dates.ts` does it for dates. */
+export const LANGUAGE = 'en-US';
 
 type AnyFunction = (...args: any[]) => unknown;
 type AnyClass = new (...args: any[]) => object;
@@ -23,15 +23,7 @@ function classWithLanguage(original: AnyClass): AnyClass {
   });
 }
 
-/** These texts end with the name of the time zone, which is UTC. */
-function timeText(name: 'toString' | 'toTimeString'): () => string {
-  const original = Date.prototype[name];
-  return function text(this: Date): string {
-    return original.call(this).replace(/\(.*\)$/, '(Coordinated Universal Time)');
-  };
-}
-
-const CLASSES = ['Collator', 'DateTimeFormat', 'ListFormat', 'NumberFormat', 'PluralRules', 'RelativeTimeFormat'];
+const CLASSES = ['Collator', 'ListFormat', 'NumberFormat', 'PluralRules', 'RelativeTimeFormat'];
 
 function methods(owner: object, names: readonly string[], at?: number): [object, Record<string, AnyFunction>] {
   return [owner, Object.fromEntries(names.map((name) => [name, withLanguage(owner, name, at)]))];
@@ -48,10 +40,8 @@ export function languageReplacements(): Replacements {
   ]);
   return [
     [Intl, Object.fromEntries(classes)],
-    [Date.prototype, { toString: timeText('toString'), toTimeString: timeText('toTimeString') }],
     methods(Number.prototype, ['toLocaleString']),
     methods(BigInt.prototype, ['toLocaleString']),
-    methods(Date.prototype, ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString']),
     methods(String.prototype, ['localeCompare'], 1),
   ];
 }

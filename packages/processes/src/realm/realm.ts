@@ -144,7 +144,7 @@ interface Replaced {
   readonly original: PropertyDescriptor | undefined;
 }
 
-/** Simulated processes are in UTC. Only the main thread can change its time zone. */
+/** `local-dates.ts` assumes this real time zone. Only the main thread can change it. */
 const TIME_ZONE = 'UTC';
 
 let originalTimeZone: string | undefined;

@@ -1,5 +1,6 @@
-/** `Date` with the wall clock of the running process. */
+/** `Date` with the wall clock and the time zone of the running process. */
 import { currentGuest } from '../guest/current-guest.ts';
+import { fromLocal, parseLocal } from './local-dates.ts';
 
 export const wallMillis = (): number => Math.floor(currentGuest().clock.wallMicros() / 1_000);
 
@@ -9,10 +10,16 @@ export function createVirtualDate(RealDate: DateConstructor): object {
   function construct(...args: unknown[]): string | object {
     if (!new.target) return new RealDate(wallMillis()).toString();
     const target = new.target === construct ? RealDate : new.target;
-    return Reflect.construct(RealDate, args.length === 0 ? [wallMillis()] : args, target) as object;
+    return Reflect.construct(RealDate, [toTime(args)], target) as object;
+  }
+
+  function toTime(args: readonly unknown[]): unknown {
+    if (args.length === 0) return wallMillis();
+    if (args.length > 1) return fromLocal(Reflect.apply(RealDate.UTC, undefined, args));
+    return typeof args[0] === 'string' ? parseLocal(args[0]) : args[0];
   }
 
   Object.setPrototypeOf(construct, RealDate);
   Object.defineProperty(construct, 'name', { value: 'Date' });
-  return Object.assign(construct, { prototype: RealDate.prototype, now: wallMillis });
+  return Object.assign(construct, { prototype: RealDate.prototype, now: wallMillis, parse: parseLocal });
 }
