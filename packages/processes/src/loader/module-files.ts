@@ -4,10 +4,11 @@ import path from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
-import { findChange } from '../modules/fs/volume.ts';
+import { findChange, hasChanges } from '../modules/fs/volume.ts';
 import { toHostPackage } from '../native/host-binaries.ts';
 import { builtinName, resolveModule, type ResolvedBy } from './resolve-module.ts';
 
+const PATH = /^(?:\.\.?(?:\/|$)|\/)/;
 const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.ts'];
 
 /** `..` names a directory, even if a file beside it has its name and an extension. */
@@ -66,11 +67,10 @@ export class ModuleFiles {
   }
 
   #find(request: string, importer: string, by: ResolvedBy): string | undefined {
-    const isPath = /^(?:\.\.?(?:\/|$)|\/)/.test(request);
-    const target = isPath ? path.resolve(path.dirname(importer), request) : request;
-    const written = isPath ? this.#findWritten(target) : undefined;
+    const isPath = PATH.test(request);
+    const written = isPath && hasChanges(this.#guest) ? this.#findWritten(targetOf(request, importer)) : undefined;
     if (written !== undefined) return written;
-    const file = this.#found.has(request) ? request : this.#findReal(request, target, importer, by);
+    const file = this.#found.has(request) ? request : this.#findReal(request, importer, by);
     if (file === undefined) return isPath ? undefined : this.#findWrittenPackage(request, importer);
     return findChange(this.#guest, file) === 'removed' ? undefined : file;
   }
@@ -89,7 +89,7 @@ export class ModuleFiles {
     return file ?? (directory === path.dirname(directory) ? undefined : this.#findWrittenPackage(request, directory));
   }
 
-  #findReal(request: string, target: string, importer: string, by: ResolvedBy): string | undefined {
+  #findReal(request: string, importer: string, by: ResolvedBy): string | undefined {
     const { project, options } = this.#guest;
     // An importer on the simulated disk, such as `/tmp/a.js`, has no real neighbors.
     const isReal = this.#found.has(importer) || project.isWritable(importer) || project.has(path.dirname(importer));
@@ -101,7 +101,7 @@ export class ModuleFiles {
             project.toHost(importer),
             by,
           )
-        : resolveModule(project.toHost(target), options.file, by);
+        : resolveModule(project.toHost(targetOf(request, importer)), options.file, by);
     return real === undefined ? undefined : this.#note(real);
   }
 
@@ -114,6 +114,11 @@ export class ModuleFiles {
   #isWritten(file: string): boolean {
     return findChange(this.#guest, file) === 'written';
   }
+}
+
+/** Makes a relative request absolute. */
+function targetOf(request: string, importer: string): string {
+  return PATH.test(request) ? path.resolve(path.dirname(importer), request) : request;
 }
 
 function withoutByteOrderMark(text: string): string {

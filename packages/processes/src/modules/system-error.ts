@@ -2,7 +2,8 @@
 import { getSystemErrorMap } from 'node:util';
 import type { DiskError } from '@barksim/sim-core';
 
-const numbers = new Map([...getSystemErrorMap()].map(([errno, [code]]) => [code, errno]));
+const SYSTEM_ERRORS = getSystemErrorMap();
+const numbers = new Map([...SYSTEM_ERRORS].map(([errno, [code]]) => [code, errno]));
 // Errors of the resolver, not of the system.
 numbers.set('ENOTFOUND', -3008);
 numbers.set('EAI_AGAIN', -3001);
@@ -28,7 +29,7 @@ export function fileError(
   const errno = errnoOf(code);
   const { path, dest } = details;
   const paths = (path === undefined ? '' : ` '${path}'`) + (dest === undefined ? '' : ` -> '${dest}'`);
-  const message = `${code}: ${getSystemErrorMap().get(errno)?.[1]}, ${syscall}${paths}`;
+  const message = `${code}: ${SYSTEM_ERRORS.get(errno)?.[1]}, ${syscall}${paths}`;
   const error = cause === undefined ? new Error(message) : new Error(message, { cause });
   return Object.assign(error, { errno, code, syscall }, details);
 }

@@ -208,7 +208,11 @@ export class OwnChanges {
     for (let at = 0; at < this.#registrations.length; at += 1) this.#registrations[at]!.remove();
     if (redefined.length > 0) redefined = [];
     mayHaveLeaks = !this.#isLoading;
-    for (let at = knownCount; at < changes.length; at += 1) this.#watch(changes[at]!.shared);
+    for (let at = knownCount; at < changes.length; at += 1) {
+      const { shared, key } = changes[at]!;
+      // undici keeps its dispatcher under a symbol. That is no sign of a polyfill, and the global object is slow to compare.
+      if (shared !== objects.global || typeof key !== 'symbol') this.#watch(shared);
+    }
   }
 
   register(registration: Registration): void {

@@ -34,5 +34,6 @@ export function textOf(name: PathLike | Uint8Array): string {
 
 /** Whether `file` is the directory, or anything in it. */
 export function isInside(file: string, directory: string): boolean {
-  return `${file}/`.startsWith(directory === '/' ? '/' : `${directory}/`);
+  if (!file.startsWith(directory)) return false;
+  return file.length === directory.length || file[directory.length] === '/' || directory === '/';
 }

@@ -6,7 +6,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { outsideOfGuests } from '../../guest/current-guest.ts';
 import { findProjectRoot } from '../../loader/project-boundary.ts';
-import { isInside, toHostPath, toSimulatedPath } from './paths.ts';
+import { Mounts, type Mount } from './mounts.ts';
+import { isInside, toSimulatedPath } from './paths.ts';
 
 /** The first working directory of a simulated process. */
 export const WORKING_DIRECTORY = '/app';
@@ -26,47 +27,65 @@ export interface ProjectOptions {
   readonly visibleFiles?: readonly string[];
 }
 
-type Mount = readonly [real: string, inside: string];
+const NO_MOUNTS = new Mounts([]);
+const mountsByDirectory = new Map<string, Mounts>();
 
-const mountsByDirectory = new Map<string, readonly Mount[]>();
-
-function mountsOf(packageDirectory: string): readonly Mount[] {
+function mountsOf(packageDirectory: string): Mounts {
   let mounts = mountsByDirectory.get(packageDirectory);
   if (mounts !== undefined) return mounts;
   const real = outsideOfGuests(() => fs.realpathSync(packageDirectory));
   const root = outsideOfGuests(() => findProjectRoot(real));
-  mounts = [[toSimulatedPath(real), WORKING_DIRECTORY]];
-  if (root !== undefined) mounts = [...mounts, [toSimulatedPath(root), WORKSPACE]];
+  const all: Mount[] = [[toSimulatedPath(real), WORKING_DIRECTORY]];
+  if (root !== undefined) all.push([toSimulatedPath(root), WORKSPACE]);
+  mounts = new Mounts(all);
   mountsByDirectory.set(packageDirectory, mounts);
   return mounts;
 }
 
+/** The project of one life of a process. Real files are assumed not to change during that life. */
 export class Project {
   readonly #options: ProjectOptions;
+  readonly #statuses = new Map<string, fs.Stats | undefined>();
+  /** Programs read a file in many parts. */
+  #lastRead: { readonly file: string; readonly bytes: Uint8Array } | undefined = undefined;
 
   constructor(options: ProjectOptions) {
     this.#options = options;
   }
 
-  get #mounts(): readonly Mount[] {
-    return this.#options.isMounted === true ? mountsOf(this.#options.packageDirectory) : [];
+  get #mounts(): Mounts {
+    return this.#options.isMounted === true ? mountsOf(this.#options.packageDirectory) : NO_MOUNTS;
   }
 
   get #directory(): string {
-    return this.#mounts[0]?.[0] ?? toSimulatedPath(this.#options.packageDirectory);
+    return this.#mounts.all[0]?.[0] ?? toSimulatedPath(this.#options.packageDirectory);
   }
 
   /** Returns the path that a real file has for the process. */
   toInside(hostFile: string): string {
-    const file = toSimulatedPath(hostFile);
-    const mount = this.#mounts.find(([real]) => isInside(file, real));
-    return mount === undefined ? file : mount[1] + file.slice(mount[0].length);
+    return this.#mounts.toInside(hostFile);
   }
 
   /** Undoes `toInside`. */
   toHost(file: string): string {
-    const mount = this.#mounts.find(([, inside]) => isInside(file, inside));
-    return toHostPath(mount === undefined ? file : mount[0] + file.slice(mount[1].length));
+    return this.#mounts.toHost(file);
+  }
+
+  /** Returns the status of the real file at this path, also of a hidden one. Undefined if there is none. */
+  statusOf(file: string): fs.Stats | undefined {
+    if (!this.#statuses.has(file)) {
+      const host = this.toHost(file);
+      const status = outsideOfGuests(() => (fs.existsSync(host) ? fs.statSync(host) : undefined));
+      this.#statuses.set(file, status);
+    }
+    return this.#statuses.get(file);
+  }
+
+  /** Returns a part of a real file. The caller must not change it. */
+  read(file: string, offset: number, length: number): Uint8Array {
+    if (this.#lastRead?.file !== file)
+      this.#lastRead = { file, bytes: outsideOfGuests(() => fs.readFileSync(this.toHost(file))) };
+    return this.#lastRead.bytes.subarray(offset, offset + length);
   }
 
   /** Whether the process may change a real file. It then gets a copy. */
@@ -98,7 +117,7 @@ export class Project {
 
   #leadsToPackage(file: string): boolean {
     if (this.#options.isMounted !== true) return isInside(this.#directory, file);
-    return file === WORKSPACE && this.#mounts.length > 1;
+    return file === WORKSPACE && this.#mounts.all.length > 1;
   }
 
   #isHiddenSetting(real: string): boolean {
@@ -108,6 +127,6 @@ export class Project {
   }
 
   #exists(file: string): boolean {
-    return outsideOfGuests(() => fs.existsSync(this.toHost(file)));
+    return this.statusOf(file) !== undefined;
   }
 }

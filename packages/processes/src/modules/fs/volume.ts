@@ -7,10 +7,8 @@
  *
  * The real files of `project.ts` lie below the disk. A process that changes one of them gets a copy on its disk.
  */
-import fs from 'node:fs';
 import path from 'node:path';
 import { DiskError, REFUSED, type Cell, type Disk, type File } from '@barksim/sim-core';
-import { outsideOfGuests } from '../../guest/current-guest.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { fileError } from '../system-error.ts';
 import { findChangedEntries, type FileChange } from './file-changes.ts';
@@ -72,9 +70,8 @@ function isRemoved(file: string, { removed }: Table): boolean {
   return removed?.some((each) => isInside(file, each)) === true;
 }
 
-/** Tells the loader whether a file is on the disk, or is a real file that was removed. This is not a system call. */
-export function findChange(guest: Guest, file: string): 'written' | 'removed' | undefined {
-  const table = guest.use(({ disk }) => {
+function peekTable(guest: Guest): Table | undefined {
+  return guest.use(({ disk }) => {
     try {
       return disk.cellNames().includes('names') ? (disk.cell('names') as SimulatedCell).peek() : undefined;
     } catch (error) {
@@ -83,6 +80,16 @@ export function findChange(guest: Guest, file: string): 'written' | 'removed' | 
       throw error;
     }
   });
+}
+
+/** Tells the loader whether `findChange` can find anything. */
+export function hasChanges(guest: Guest): boolean {
+  return peekTable(guest) !== undefined;
+}
+
+/** Tells the loader whether a file is on the disk, or is a real file that was removed. This is not a system call. */
+export function findChange(guest: Guest, file: string): 'written' | 'removed' | undefined {
+  const table = peekTable(guest);
   if (table === undefined) return undefined;
   if (table.inodes[table.names[file] ?? 0]?.type === 'file') return 'written';
   return isRemoved(file, table) ? 'removed' : undefined;
@@ -283,7 +290,7 @@ export class Volume {
   inode(number: number): Inode | undefined {
     const packageFile = this.#packageFiles[-1 - number];
     if (packageFile !== undefined) {
-      const isDirectory = outsideOfGuests(() => fs.statSync(this.#guest.project.toHost(packageFile)).isDirectory());
+      const isDirectory = this.#guest.project.statusOf(packageFile)!.isDirectory();
       const fileMode = this.#guest.project.isWritable(packageFile) ? 0o644 : 0o444;
       return { type: isDirectory ? 'directory' : 'file', mode: isDirectory ? 0o755 : fileMode, ...NO_TIMES };
     }
@@ -422,18 +429,13 @@ export class Volume {
 
   length(inode: number): number {
     const packageFile = this.#packageFiles[-1 - inode];
-    if (packageFile !== undefined)
-      return outsideOfGuests(() => fs.statSync(this.#guest.project.toHost(packageFile)).size);
+    if (packageFile !== undefined) return this.#guest.project.statusOf(packageFile)!.size;
     return this.#file('fstat', inode, (file) => file.length);
   }
 
   read(inode: number, offset: number, length: number): Uint8Array {
     const packageFile = this.#packageFiles[-1 - inode];
-    if (packageFile !== undefined)
-      return outsideOfGuests(() => fs.readFileSync(this.#guest.project.toHost(packageFile))).subarray(
-        offset,
-        offset + length,
-      );
+    if (packageFile !== undefined) return this.#guest.project.read(packageFile, offset, length);
     return this.#file('read', inode, (file) => file.read(offset, length));
   }
 

@@ -13,6 +13,9 @@ import { textOf } from '../../modules/fs/paths.ts';
 import { BLOCK_BYTES, Volume, type Inode } from '../../modules/fs/volume.ts';
 import { fileError } from '../../modules/system-error.ts';
 
+/** Receives the parts of a file that is read at once. */
+const SCRATCH = new Uint8Array(BLOCK_BYTES * 16);
+
 type Path = string | Uint8Array;
 type Encoding = BufferEncoding | 'buffer' | undefined;
 
@@ -269,10 +272,9 @@ export class SystemCalls {
   #readAll(descriptor: number): Buffer {
     const parts: Uint8Array[] = [];
     for (;;) {
-      const part = new Uint8Array(BLOCK_BYTES * 16);
-      const length = this.#read(descriptor, part, null);
+      const length = this.#read(descriptor, SCRATCH, null);
       if (length === 0) return Buffer.concat(parts);
-      parts.push(part.subarray(0, length));
+      parts.push(SCRATCH.slice(0, length));
     }
   }
 

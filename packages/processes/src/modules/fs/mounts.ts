@@ -1,0 +1,38 @@
+/** Translates between real paths and those inside the simulation. */
+import { isInside, toHostPath, toSimulatedPath } from './paths.ts';
+
+/** Far more than the modules of a project. */
+const MAX_REMEMBERED_PATHS = 50_000;
+
+export type Mount = readonly [real: string, inside: string];
+
+/** Remembers the paths of modules, because each life needs them again. */
+export class Mounts {
+  readonly all: readonly Mount[];
+  readonly #insideByHost = new Map<string, string>();
+  readonly #hostByInside = new Map<string, string>();
+
+  constructor(all: readonly Mount[]) {
+    this.all = all;
+  }
+
+  toInside(hostFile: string): string {
+    let inside = this.#insideByHost.get(hostFile);
+    if (inside !== undefined) return inside;
+    const file = toSimulatedPath(hostFile);
+    const mount = this.all.find(([real]) => isInside(file, real));
+    inside = mount === undefined ? file : mount[1] + file.slice(mount[0].length);
+    if (this.#insideByHost.size < MAX_REMEMBERED_PATHS) {
+      this.#insideByHost.set(hostFile, inside);
+      this.#hostByInside.set(inside, this.toHost(inside));
+    }
+    return inside;
+  }
+
+  toHost(file: string): string {
+    const known = this.#hostByInside.get(file);
+    if (known !== undefined) return known;
+    const mount = this.all.find(([, inside]) => isInside(file, inside));
+    return toHostPath(mount === undefined ? file : mount[0] + file.slice(mount[1].length));
+  }
+}
