@@ -181,3 +181,22 @@ it('lets system calls overtake one another, as in a thread pool', async () => {
   });
   expect(output['main']).toEqual(['20 false']);
 });
+
+it('makes each write durable if the file was opened with O_SYNC', async () => {
+  const main = `
+    import fs from 'node:fs';
+    if (fs.existsSync('log')) console.log(fs.readFileSync('log', 'utf8'));
+    else fs.writeSync(fs.openSync('log', 'as'), 'kept');
+    setInterval(() => {}, 1_000);`;
+  expect((await runPrograms({ main }, { faults: CRASH })).output['main']).toEqual(['kept']);
+});
+
+it('shows a full disk in statfs, and lets no process give a file away', async () => {
+  const main = `
+    import fs from 'node:fs';
+    fs.chownSync('/tmp', process.getuid(), -1);
+    try { fs.chownSync('/tmp', 0, 0); } catch (error) { console.log(error.code); }
+    setTimeout(() => console.log(fs.statfsSync('/').bavail), 100);`;
+  const faults = [{ kind: 'disk-full', nodes: [0], capacityBytes: 10_000, at: 1, until: SECOND }] as const;
+  expect((await runPrograms({ main }, { faults })).output['main']).toEqual(['EPERM', '2']);
+});

@@ -225,9 +225,9 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   },
   v8: {
     passed: `
-      DefaultDeserializer DefaultSerializer Deserializer Serializer cachedDataVersionTag deserialize
+      DefaultDeserializer DefaultSerializer Deserializer Serializer deserialize
       isStringOneByteRepresentation serialize startupSnapshot`,
-    simulated: 'getHeapCodeStatistics getHeapSpaceStatistics getHeapStatistics',
+    simulated: 'cachedDataVersionTag getHeapCodeStatistics getHeapSpaceStatistics getHeapStatistics',
     refused: `
       GCProfiler getCppHeapStatistics getHeapSnapshot promiseHooks queryObjects setFlagsFromString
       setHeapProfileNearHeapLimit setHeapSnapshotNearHeapLimit startCpuProfile startHeapProfile stopCoverage takeCoverage

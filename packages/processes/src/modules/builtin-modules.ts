@@ -2,7 +2,6 @@
 import { isBuiltin } from 'node:module';
 import type net from 'node:net';
 import path from 'node:path';
-import perfHooks from 'node:perf_hooks';
 import stream from 'node:stream';
 import url from 'node:url';
 import util from 'node:util';
@@ -30,6 +29,7 @@ import { createCrypto } from './crypto/crypto.ts';
 import { createFs } from './fs/fs.ts';
 import { HostNames } from './host-names.ts';
 import { createOs } from './os.ts';
+import { createPerfHooks } from './perf-hooks.ts';
 import { createTls } from './tls.ts';
 import { defineUndiciClasses } from './undici.ts';
 import { createV8 } from './v8.ts';
@@ -83,7 +83,7 @@ export class BuiltinModules {
       module: getModuleClass,
       net: () => net().module,
       os: () => createOs(guest, hostNames),
-      perf_hooks: () => createPerfHooks(globals),
+      perf_hooks: () => createPerfHooks(guest, globals),
       process: () => guest.process,
       sqlite: () => createNodeSqlite(guest),
       timers: () => TIMER_FUNCTIONS,
@@ -143,21 +143,6 @@ function createReport(): object {
     }),
     writeReport: notSimulated('process.report.writeReport'),
   };
-}
-
-function createPerfHooks({ performance, PerformanceObserver }: GuestGlobals): object {
-  const { eventLoopUtilization, timerify } = performance as unknown as typeof perfHooks.performance;
-  const createHistogram = (options?: perfHooks.CreateHistogramOptions): object =>
-    Object.assign(perfHooks.createHistogram(options), { recordDelta: notSimulated('recordDelta of a histogram') });
-  return copyModule(perfHooks, {
-    performance,
-    PerformanceObserver,
-    createHistogram,
-    eventLoopUtilization,
-    timerify,
-    // Code takes no virtual time, so nothing is ever recorded.
-    monitorEventLoopDelay: () => Object.assign(createHistogram(), { enable: () => true, disable: () => true }),
-  });
 }
 
 /** Converts between URLs and POSIX paths, on every host. */

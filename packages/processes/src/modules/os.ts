@@ -1,10 +1,20 @@
 /** `node:os`: a small Linux machine. */
 import os from 'node:os';
 import type { Guest } from '../guest/guest.ts';
+import { USER_ID } from '../guest/process-credentials.ts';
 import { WORKING_DIRECTORY } from './fs/project.ts';
 import type { HostNames } from './host-names.ts';
 
 const GIGABYTE = 2 ** 30;
+
+const LOOPBACK = {
+  address: '127.0.0.1',
+  netmask: '255.0.0.0',
+  family: 'IPv4',
+  mac: '00:00:00:00:00:00',
+  internal: true,
+  cidr: '127.0.0.1/8',
+};
 
 export function createOs(guest: Guest, { ownAddress }: HostNames): object {
   const networkInterface = {
@@ -15,6 +25,7 @@ export function createOs(guest: Guest, { ownAddress }: HostNames): object {
     internal: false,
     cidr: `${ownAddress}/16`,
   };
+  const variable = (name: string): string | undefined => guest.process.env[name] || undefined;
   return {
     ...os,
     EOL: '\n',
@@ -33,9 +44,12 @@ export function createOs(guest: Guest, { ownAddress }: HostNames): object {
     loadavg: () => [0, 0, 0],
     totalmem: () => 8 * GIGABYTE,
     freemem: () => 4 * GIGABYTE,
-    tmpdir: () => '/tmp',
-    homedir: () => WORKING_DIRECTORY,
-    networkInterfaces: () => ({ eth0: [networkInterface] }),
-    userInfo: () => ({ username: 'node', uid: 1_000, gid: 1_000, shell: null, homedir: WORKING_DIRECTORY }),
+    tmpdir: () => (variable('TMPDIR') ?? variable('TMP') ?? variable('TEMP') ?? '/tmp').replace(/(?<=.)\/$/, ''),
+    homedir: () => variable('HOME') ?? WORKING_DIRECTORY,
+    networkInterfaces: () => ({ lo: [{ ...LOOPBACK }], eth0: [{ ...networkInterface }] }),
+    userInfo(options?: { readonly encoding?: string }) {
+      const encode = (text: string): string | Buffer => (options?.encoding === 'buffer' ? Buffer.from(text) : text);
+      return { uid: USER_ID, gid: USER_ID, username: encode('node'), homedir: encode(WORKING_DIRECTORY), shell: null };
+    },
   };
 }

@@ -1,10 +1,11 @@
 /** `performance` and its marks, in virtual time. Node's own marks belong to all processes. */
-import { performance } from 'node:perf_hooks';
+import { performance, type RecordableHistogram } from 'node:perf_hooks';
 import type { Guest } from '../guest/guest.ts';
+import { notSimulated } from '../guest/not-simulated.ts';
 
 interface Entry {
   readonly name: string;
-  readonly entryType: 'mark' | 'measure';
+  readonly entryType: 'function' | 'mark' | 'measure';
   readonly startTime: number;
   readonly duration: number;
   readonly detail: unknown;
@@ -16,6 +17,15 @@ interface MeasureOptions {
   readonly duration?: number;
   readonly detail?: unknown;
 }
+
+interface ObserveOptions {
+  readonly type?: string;
+  readonly entryTypes?: readonly string[];
+  readonly buffered?: boolean;
+}
+
+/** Node.js reports these from its own clock. `gc` is allowed: a simulated process has no collections. */
+const REFUSED_ENTRY_TYPES: ReadonlySet<string> = new Set(['dns', 'http', 'http2', 'net', 'resource']);
 
 type Observe = (list: object, observer: PerformanceObserver) => void;
 
@@ -44,8 +54,10 @@ export function createPerformance(guest: Guest): {
   let entries: readonly Entry[] = [];
   const observers = new Set<(entry: Entry) => void>();
 
-  const add = (entry: Entry): Entry => {
-    entries = [...entries, entry];
+  const add = (fields: Entry): Entry => {
+    const entry = Object.defineProperty({ ...fields }, 'toJSON', { value: () => fields });
+    // Only observers get the calls of functions.
+    if (entry.entryType !== 'function') entries = [...entries, entry];
     for (const observe of observers) observe(entry);
     return entry;
   };
@@ -59,6 +71,21 @@ export function createPerformance(guest: Guest): {
     entries = entries.filter((entry) => entry.entryType !== type || (name !== undefined && entry.name !== name));
   };
 
+  function timerify(measured: Function, { histogram }: { readonly histogram?: RecordableHistogram } = {}): Function {
+    return function timerified(this: unknown, ...args: unknown[]): unknown {
+      const startTime = now();
+      const finish = (): void => {
+        const duration = now() - startTime;
+        histogram?.record(Math.ceil(duration * 1e6));
+        add({ name: measured.name, entryType: 'function', startTime, duration, detail: args });
+      };
+      const result = new.target === undefined ? measured.apply(this, args) : Reflect.construct(measured, args);
+      if (typeof result?.finally === 'function') return result.finally(finish);
+      finish();
+      return result;
+    };
+  }
+
   const functions: Readonly<Record<string, unknown>> = {
     now,
     timeOrigin,
@@ -66,43 +93,46 @@ export function createPerformance(guest: Guest): {
       add({ name, entryType: 'mark', startTime, duration: 0, detail }),
     measure(name: string, from: string | MeasureOptions = {}, to?: string) {
       const { start, end = to, duration, detail = null } = typeof from === 'string' ? { start: from } : from;
-      const startTime = timeOf(start, 0);
-      return add({
-        name,
-        entryType: 'measure',
-        startTime,
-        duration: duration ?? timeOf(end, now()) - startTime,
-        detail,
-      });
+      const endsAfterDuration = end === undefined && start !== undefined && duration !== undefined;
+      const endTime = endsAfterDuration ? timeOf(start, 0) + duration : timeOf(end, now());
+      const startTime = timeOf(start, end !== undefined && duration !== undefined ? endTime - duration : 0);
+      return add({ name, entryType: 'measure', startTime, duration: endTime - startTime, detail });
     },
     clearMarks: (name?: string) => clear('mark', name),
     clearMeasures: (name?: string) => clear('measure', name),
     ...readersOf(() => entries),
+    timerify,
     // Code takes no virtual time.
-    timerify: (measured: unknown) => measured,
-    eventLoopUtilization: () => ({ idle: 0, active: 0, utilization: 0 }),
+    eventLoopUtilization(later?: { readonly idle: number }, earlier?: { readonly idle: number }) {
+      const idle = earlier === undefined ? now() - (later?.idle ?? 0) : later!.idle - earlier.idle;
+      return { idle, active: 0, utilization: 0 };
+    },
     markResourceTiming() {},
     nodeTiming: NODE_TIMING,
     toJSON: () => ({ nodeTiming: NODE_TIMING, timeOrigin }),
   };
 
   class Observer {
-    static readonly supportedEntryTypes = ['mark', 'measure'];
+    static readonly supportedEntryTypes = ['function', 'gc', 'mark', 'measure'];
     readonly #callback: Observe;
     #observed: Entry[] = [];
-    #listener: ((entry: Entry) => void) | undefined = undefined;
+    #types: readonly string[] = [];
+    readonly #listener = (entry: Entry): void => {
+      if (!this.#types.includes(entry.entryType)) return;
+      if (this.#observed.push(entry) === 1) guest.timers.setImmediate(() => this.#report(), []);
+    };
 
     constructor(callback: Observe) {
       this.#callback = callback;
     }
 
-    observe({ type, entryTypes = [type!] }: { type?: string; entryTypes?: readonly string[] }): void {
-      this.disconnect();
-      this.#listener = (entry) => {
-        if (!entryTypes.includes(entry.entryType)) return;
-        if (this.#observed.push(entry) === 1) guest.timers.setImmediate(() => this.#report(), []);
-      };
+    /** `type` adds to the earlier types, and `entryTypes` replaces them. */
+    observe({ type, entryTypes = [...this.#types, type!], buffered = false }: ObserveOptions): void {
+      const refused = entryTypes.find((each) => REFUSED_ENTRY_TYPES.has(each));
+      if (refused !== undefined) notSimulated(`observing performance entries of the type ${refused}`)();
+      this.#types = entryTypes;
       observers.add(this.#listener);
+      for (const entry of entries) if (buffered && entry.entryType === type) this.#listener(entry);
     }
 
     #report(): void {
@@ -121,7 +151,8 @@ export function createPerformance(guest: Guest): {
     }
 
     disconnect(): void {
-      if (this.#listener !== undefined) observers.delete(this.#listener);
+      observers.delete(this.#listener);
+      [this.#types, this.#observed] = [[], []];
     }
   }
 
@@ -131,10 +162,12 @@ export function createPerformance(guest: Guest): {
   };
 }
 
-function readersOf(read: () => readonly Entry[]): object {
+function readersOf(readAll: () => readonly Entry[]): object {
+  const read = (): Entry[] => readAll().toSorted((left, right) => left.startTime - right.startTime);
   return {
-    getEntries: () => [...read()],
-    getEntriesByName: (wanted: string) => read().filter(({ name }) => name === wanted),
+    getEntries: read,
+    getEntriesByName: (wanted: string, type?: string) =>
+      read().filter(({ name, entryType }) => name === wanted && entryType === (type ?? entryType)),
     getEntriesByType: (type: string) => read().filter(({ entryType }) => entryType === type),
   };
 }

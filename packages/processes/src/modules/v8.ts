@@ -13,6 +13,8 @@ function withValues(real: object, values: Readonly<Record<string, unknown>> = {}
 export function createV8(): typeof v8 {
   const { heapTotal, heapUsed, external } = MEMORY;
   return copyModule(v8, {
+    // The real one depends on the processor.
+    cachedDataVersionTag: () => 1,
     getHeapCodeStatistics: () => withValues(v8.getHeapCodeStatistics()),
     getHeapStatistics: () =>
       withValues(v8.getHeapStatistics(), {

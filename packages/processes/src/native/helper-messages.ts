@@ -68,7 +68,7 @@ export function pack(value: any, packSpecial: (value: object) => Packed | undefi
   if (Array.isArray(value)) return { kind: 'array', items: value.map((item) => pack(item, packSpecial)) };
   if (value instanceof Error) {
     const isDom = value instanceof DOMException;
-    const fields = pack(isDom ? { name: value.name } : { ...value }, packSpecial);
+    const fields = pack(isDom ? { name: value.name } : Object.fromEntries(Object.entries(value)), packSpecial);
     return { kind: 'error', className: isDom ? 'DOMException' : value.name, message: value.message, fields };
   }
   if (isCloned(value)) return { kind: 'clone', value };

@@ -1,12 +1,9 @@
 /** How `node:sqlite` checks arguments, converts values and reports errors. */
+import { codedError } from '../modules/argument-errors.ts';
 import { toSqlValue, type SqlValue } from './values.ts';
 
-export function nodeError(code: string, message: string, Class: ErrorConstructor = Error): Error {
-  return Object.assign(new Class(message), { code });
-}
-
-export const stateError = (message: string): Error => nodeError('ERR_INVALID_STATE', message);
-export const typeError = (message: string): Error => nodeError('ERR_INVALID_ARG_TYPE', message, TypeError);
+export const stateError = (message: string): Error => codedError('ERR_INVALID_STATE', message);
+export const typeError = (message: string): Error => codedError('ERR_INVALID_ARG_TYPE', message, TypeError);
 
 interface Types {
   'a boolean': boolean;
@@ -36,7 +33,7 @@ export function readOption<Type extends keyof Types>(
 export function readPath(path: unknown): string {
   const { href } = Object(path) as Partial<URL>;
   if (typeof href === 'string' && !href.startsWith('file:'))
-    throw nodeError('ERR_INVALID_URL_SCHEME', 'The URL must be of scheme file:', TypeError);
+    throw codedError('ERR_INVALID_URL_SCHEME', 'The URL must be of scheme file:', TypeError);
   const text = path instanceof Uint8Array ? Buffer.from(path).toString() : (href ?? path);
   if (typeof text === 'string' && !text.includes('\0')) return text;
   throw typeError('The "path" argument must be a string, Uint8Array, or URL without null bytes.');
@@ -45,7 +42,7 @@ export function readPath(path: unknown): string {
 export function fromSql(value: SqlValue, readsBigInts: boolean): unknown {
   if (typeof value !== 'bigint' || readsBigInts) return value;
   if (Number.isSafeInteger(Number(value))) return Number(value);
-  throw nodeError(
+  throw codedError(
     'ERR_OUT_OF_RANGE',
     `Value is too large to be represented as a JavaScript number: ${value}`,
     RangeError,
@@ -57,10 +54,10 @@ export function resultToSql(result: unknown): SqlValue {
   const value = toSqlValue(result ?? null);
   if (value !== undefined) return value;
   if (typeof result === 'bigint')
-    throw nodeError('ERR_OUT_OF_RANGE', 'BigInt value is too large for SQLite', RangeError);
+    throw codedError('ERR_OUT_OF_RANGE', 'BigInt value is too large for SQLite', RangeError);
   const message =
     result instanceof Promise
       ? 'Asynchronous user-defined functions are not supported'
       : 'Returned JavaScript value cannot be converted to a SQLite value';
-  throw Object.assign(nodeError('ERR_SQLITE_ERROR', message), { errcode: 1, errstr: 'SQL logic error' });
+  throw Object.assign(codedError('ERR_SQLITE_ERROR', message), { errcode: 1, errstr: 'SQL logic error' });
 }

@@ -2,19 +2,11 @@
 import type { Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import { callBackLater } from '../guest/thread-pool.ts';
+import { codedError } from '../modules/argument-errors.ts';
 import { Backup } from './backup.ts';
 import * as code from './codes.ts';
 import { Connection, libraryOf } from './connection.ts';
-import {
-  checkType,
-  fromSql,
-  nodeError,
-  readOption,
-  readPath,
-  resultToSql,
-  stateError,
-  typeError,
-} from './node-conventions.ts';
+import { checkType, fromSql, readOption, readPath, resultToSql, stateError, typeError } from './node-conventions.ts';
 import {
   createStatementClass,
   PREPARED,
@@ -34,7 +26,7 @@ function connect(guest: Guest, path: string, isReadOnly: boolean): Connection {
     flags: code.OPEN_URI | (isReadOnly ? code.OPEN_READONLY : code.OPEN_READWRITE | code.OPEN_CREATE),
     createError(errcode, message) {
       const errstr = wasm.readText(wasm.c.sqlite3_errstr(errcode));
-      return Object.assign(nodeError('ERR_SQLITE_ERROR', message), { errcode, errstr });
+      return Object.assign(codedError('ERR_SQLITE_ERROR', message), { errcode, errstr });
     },
   });
 }
@@ -148,7 +140,7 @@ export function createNodeSqlite(guest: Guest): object {
 
     serialize(schema: unknown = 'main'): Uint8Array {
       const bytes = connectionOf(this).serialize(checkType('dbName', schema, 'a string'));
-      if (bytes === undefined) throw nodeError('ERR_SQLITE_ERROR', `unknown database ${String(schema)}`);
+      if (bytes === undefined) throw codedError('ERR_SQLITE_ERROR', `unknown database ${String(schema)}`);
       return bytes;
     }
 

@@ -1,7 +1,8 @@
 /** `StatementSync` of `node:sqlite`. */
 import { notSimulated } from '../guest/not-simulated.ts';
+import { codedError } from '../modules/argument-errors.ts';
 import type { Connection } from './connection.ts';
-import { checkType, fromSql, nodeError, readOption, stateError, typeError } from './node-conventions.ts';
+import { checkType, fromSql, readOption, stateError, typeError } from './node-conventions.ts';
 import type { Statement } from './statement.ts';
 import { toSqlValue, type SqlValue } from './values.ts';
 
@@ -40,7 +41,7 @@ export function createStatementClass(): StatementClass {
     readonly #settings: StatementSettings;
 
     constructor(key: typeof PREPARED, connection: Connection, sql: string, settings: StatementSettings) {
-      if (key !== PREPARED) throw nodeError('ERR_ILLEGAL_CONSTRUCTOR', 'Illegal constructor', TypeError);
+      if (key !== PREPARED) throw codedError('ERR_ILLEGAL_CONSTRUCTOR', 'Illegal constructor', TypeError);
       this.#connection = connection;
       this.#prepared = connection.prepare(sql).statement;
       this.#settings = settings;
@@ -169,6 +170,6 @@ function parameterToSql(given: unknown, at: number): SqlValue {
   const value = toSqlValue(given);
   if (value !== undefined) return value;
   if (typeof given === 'bigint')
-    throw nodeError('ERR_INVALID_ARG_VALUE', 'BigInt value is too large to bind.', TypeError);
+    throw codedError('ERR_INVALID_ARG_VALUE', 'BigInt value is too large to bind.', TypeError);
   throw typeError(`Provided value cannot be bound to SQLite parameter ${at + 1}.`);
 }

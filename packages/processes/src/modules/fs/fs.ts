@@ -3,15 +3,14 @@
  * functions leave that binding, so they are replaced here.
  */
 import fs from 'node:fs';
-import path from 'node:path/posix';
 import { callbackify } from 'node:util';
 import { copyModule, denyMembers } from '../../confinement/modules.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { runInThreadPool } from '../../node-internals/fs/file-binding.ts';
 import { functionsWithJobs } from '../../node-internals/fs/file-jobs.ts';
 import { openDirectory } from '../../node-internals/fs/open-directory.ts';
-import { fileError } from '../system-error.ts';
-import { isPath, textOf } from './paths.ts';
+import { copyTree, copyTreeLater } from './copy-tree.ts';
+import { isPath } from './paths.ts';
 import { createStatWatching } from './status-watching.ts';
 
 export function createFs(guest: Guest): typeof fs {
@@ -19,7 +18,9 @@ export function createFs(guest: Guest): typeof fs {
     <Args extends unknown[], Result>(call: (...args: Args) => Result) =>
     (...args: Args): Promise<Result> =>
       runInThreadPool(guest, () => call(...args));
-  const promises = denyMembers('fs/promises', { ...fs.promises, cp: later(copyTree), opendir: later(openDirectory) });
+  const cp = (source: string | URL, target: string | URL, options?: fs.CopyOptions): Promise<void> =>
+    copyTreeLater(guest, source, target, options);
+  const promises = denyMembers('fs/promises', { ...fs.promises, cp, opendir: later(openDirectory) });
   const openLater = callbackify(promises.opendir) as (...args: unknown[]) => void;
   const module = copyModule(fs, functionsWithJobs());
   const ReadStream = withFunctionsOf(module, fs.ReadStream as any);
@@ -61,33 +62,4 @@ function withFunctionsOf(module: typeof fs, Stream: new (name: any, options: any
       return Reflect.construct(target, [name, complete], newTarget) as object;
     },
   });
-}
-
-/** Like `fs.cpSync`. */
-function copyTree(source: string | URL, target: string | URL, options: fs.CopySyncOptions = {}): void {
-  const { recursive = false, force = true, errorOnExist = false, dereference = false, filter } = options;
-  const [from, to] = [textOf(source), textOf(target)];
-  if (`${path.resolve(to)}/`.startsWith(`${path.resolve(from)}/`))
-    throw Object.assign(fileError('EINVAL', 'cp', { path: to }), { code: 'ERR_FS_CP_EINVAL' });
-  if (filter !== undefined && !filter(from, to)) return;
-  const status = dereference ? fs.statSync(from) : fs.lstatSync(from);
-  if (status.isDirectory()) {
-    if (!recursive) throw Object.assign(fileError('EISDIR', 'cp', { path: from }), { code: 'ERR_FS_EISDIR' });
-    fs.mkdirSync(to, { recursive: true });
-    for (const name of fs.readdirSync(from)) copyTree(path.join(from, name), path.join(to, name), options);
-    return;
-  }
-  fs.mkdirSync(path.dirname(to), { recursive: true });
-  if (fs.existsSync(to)) {
-    if (errorOnExist && !force)
-      throw Object.assign(fileError('EEXIST', 'cp', { path: to }), { code: 'ERR_FS_CP_EEXIST' });
-    if (!force) return;
-  }
-  if (status.isSymbolicLink()) {
-    fs.rmSync(to, { force: true });
-    fs.symlinkSync(fs.readlinkSync(from), to);
-  } else {
-    fs.copyFileSync(from, to);
-  }
-  if (options.preserveTimestamps === true) fs.utimesSync(to, status.atime, status.mtime);
 }

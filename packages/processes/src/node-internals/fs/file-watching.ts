@@ -7,6 +7,7 @@
 import path from 'node:path/posix';
 import { currentGuest } from '../../guest/current-guest.ts';
 import type { Guest } from '../../guest/guest.ts';
+import { notSimulated } from '../../guest/not-simulated.ts';
 import type { ChangeType } from '../../modules/fs/file-changes.ts';
 import { textOf } from '../../modules/fs/paths.ts';
 import { errnoOf } from '../../modules/system-error.ts';
@@ -26,9 +27,11 @@ function start(
   this: WatchHandle,
   name: string | Uint8Array,
   isPersistent: boolean,
-  _isRecursive: boolean,
+  isRecursive: boolean,
   encoding: BufferEncoding | 'buffer' = 'utf8',
 ): number {
+  // On Linux, Node.js watches each directory by itself.
+  if (isRecursive) notSimulated('a recursive watch, unless barksim runs on Linux', 'watch each directory')();
   const guest = currentGuest();
   const text = textOf(name);
   const encode = (changed: string): string | Buffer =>

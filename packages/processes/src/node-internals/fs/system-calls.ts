@@ -6,6 +6,7 @@ import { constants } from 'node:fs';
 import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
 import type { Guest } from '../../guest/guest.ts';
+import { USER_ID } from '../../guest/process-credentials.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
 import { readInput, writeOutput } from '../../guest/standard-streams.ts';
 import type { ChangeType, FileChange } from '../../modules/fs/file-changes.ts';
@@ -55,7 +56,7 @@ const EXT4_TYPE = 0xef53;
 const MAX_TEMPORARY_NAMES = 36 ** 6;
 
 const { O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_RDONLY, O_WRONLY, O_DIRECTORY, O_NOFOLLOW } = constants;
-const { COPYFILE_EXCL, W_OK, R_OK } = constants;
+const { COPYFILE_EXCL, COPYFILE_FICLONE_FORCE, O_DSYNC, O_SYNC, W_OK, R_OK } = constants;
 const ACCESS_MODES = 3;
 const TYPE_BITS = {
   file: constants.S_IFREG,
@@ -214,6 +215,7 @@ export class SystemCalls {
     const offset = isPositioned ? position : file.position;
     const length = this.#volume.write(file.number, offset, bytes.subarray(0, fitting));
     if (!isPositioned) file.position += length;
+    if ((file.flags & (O_SYNC | O_DSYNC)) !== 0) this.fsync(descriptor);
     return length;
   }
 
@@ -286,7 +288,15 @@ export class SystemCalls {
     const flags = O_WRONLY | O_CREAT | O_TRUNC | ((mode & COPYFILE_EXCL) === 0 ? 0 : O_EXCL);
     try {
       const bytes = this.#withFile(from, O_RDONLY, 0, (descriptor) => this.#readAll(descriptor));
-      this.#withFile(to, flags, 0o666, (descriptor) => this.#writeAll(descriptor, bytes));
+      const source = this.#volume.inodeOf('stat', textOf(from));
+      // Files of packages only seem to be read-only.
+      const permissions = source < 0 ? 0o644 : this.#volume.inode(source)!.mode;
+      // As on ext4.
+      if ((mode & COPYFILE_FICLONE_FORCE) !== 0) throw fileError('ENOTSUP', 'copyfile');
+      this.#withFile(to, flags, permissions, (descriptor) => {
+        if (this.#files.get(descriptor)!.inode.mode !== permissions) this.fchmod(descriptor, permissions);
+        this.#writeAll(descriptor, bytes);
+      });
     } catch (error) {
       const { code, cause } = error as NodeJS.ErrnoException;
       if (code === undefined) throw error;
@@ -329,8 +339,8 @@ export class SystemCalls {
       1, // The device.
       TYPE_BITS[inode.type] | inode.mode,
       this.#volume.countNames(number),
-      1_000, // The user and the group.
-      1_000,
+      USER_ID, // The user and the group.
+      USER_ID,
       0,
       BLOCK_BYTES,
       number < 0 ? FIRST_REAL_INODE - number : number,
@@ -372,13 +382,14 @@ export class SystemCalls {
     return this.#statusOf(number, this.#volume.inode(number) ?? inode, isBig);
   }
 
-  /** Returns the status of a disk with a terabyte of free space. `binding.statfs` has one more value since Node.js 24. */
+  /** Returns the status of a disk of a terabyte, which only a fault fills. `binding.statfs` has one more value since Node.js 24. */
   statfs(name: Path, isBig: boolean): Float64Array | BigInt64Array {
     this.#begin('statfs', name);
     this.#volume.inodeOf('statfs', textOf(name));
     const blocks = 2 ** 40 / BLOCK_BYTES;
     const sizes = Number(process.versions.node.split('.')[0]) < 24 ? [BLOCK_BYTES] : [BLOCK_BYTES, BLOCK_BYTES];
-    const values = [EXT4_TYPE, ...sizes, blocks, blocks, blocks, blocks, blocks];
+    const free = Math.min(blocks, Math.floor(this.#guest.use(({ disk }) => disk.freeBytes()) / BLOCK_BYTES));
+    const values = [EXT4_TYPE, ...sizes, blocks, free, free, blocks, blocks];
     return isBig ? BigInt64Array.from(values, BigInt) : Float64Array.from(values);
   }
 
@@ -565,19 +576,27 @@ export class SystemCalls {
     this.#volume.setAttributes('futime', number, timesOf(accessedSeconds, modifiedSeconds));
   }
 
-  chown(name: Path): void {
+  chown(name: Path, user: number, group: number): void {
     this.#begin('chown', name);
     this.#volume.inodeOf('chown', textOf(name));
+    if (!keepsOwner(user, group)) throw fileError('EPERM', 'chown', { path: textOf(name) });
   }
 
-  lchown(name: Path): void {
+  lchown(name: Path, user: number, group: number): void {
     this.#begin('lchown', name);
     this.#volume.inodeOf('lchown', textOf(name), false);
+    if (!keepsOwner(user, group)) throw fileError('EPERM', 'lchown', { path: textOf(name) });
   }
 
-  fchown(descriptor: number): void {
+  fchown(descriptor: number, user: number, group: number): void {
     this.#beginOn('fchown', descriptor);
+    if (!keepsOwner(user, group)) throw fileError('EPERM', 'fchown');
   }
+}
+
+/** -1 means no change. */
+function keepsOwner(...ids: readonly number[]): boolean {
+  return ids.every((id) => id === USER_ID || (id | 0) === -1);
 }
 
 function timesOf(accessedSeconds: number, modifiedSeconds: number): Partial<Inode> {
