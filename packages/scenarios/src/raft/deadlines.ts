@@ -3,13 +3,13 @@ import type { KeyValueClientState, RaftState } from '@barksim/barkfs-nodes/raft'
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { DelayShape, NetworkOptions } from '@barksim/authoring/faults';
 import type { Deadline, WorldView } from '@barksim/authoring/observers';
-import { hasLostDisks } from './properties/disk-state.ts';
+import { hasLostQuorum } from './properties/disk-state.ts';
 import { LEADER_ELECTED, PROGRESS } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';
 
 /**
- * Every running client receives replies again. The deadlines do not apply if members may change and a server has lost
- * its disk or repairs its log: the remaining servers may not be a quorum of the current configuration.
+ * Every running client receives replies again. The deadlines do not apply if members have changed so that the
+ * servers with intact disks are no quorum.
  */
 export function raftDeadlines(settings: RaftSettings): Deadline[] {
   const { quietFromMicros, progressBoundMicros: boundMicros, operators, clientCount } = settings;
@@ -17,7 +17,7 @@ export function raftDeadlines(settings: RaftSettings): Deadline[] {
   const { clusterSize } = settings.raft;
   const clients = Array.from({ length: clientCount }, (_, slot) => clusterSize + slot);
   const describeSilentClient = (view: WorldView): string | undefined => {
-    if (operators.length > 0 && hasLostDisks(view, clusterSize)) return undefined;
+    if (operators.length > 0 && hasLostQuorum(view, clusterSize)) return undefined;
     const running = clients.filter((client) => view.isUp(client));
     return findSilentClient(view, running, boundMicros);
   };

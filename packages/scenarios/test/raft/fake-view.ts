@@ -193,6 +193,9 @@ class FakeView implements WorldView {
     return false;
   }
 
+  /** Tests damage disks by hand. This fault stands for that. */
+  startedFaults: WorldView['startedFaults'] = [{ kind: 'wipe-disk', nodes: [0, 1, 2, 3, 4, 5, 6], at: 0 }];
+
   bootCountOf(): number {
     return 1;
   }

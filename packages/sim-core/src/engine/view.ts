@@ -1,5 +1,6 @@
 /** Implements `WorldView`, which observers, roles and deadlines receive. */
 import type { Disk, NodeId } from '../node-contract.ts';
+import type { Fault } from '../faults/fault.ts';
 import type { History } from '../history/history.ts';
 import type { DurableView, WorldView } from '../properties/observer.ts';
 import type { Micros } from '../time.ts';
@@ -8,14 +9,18 @@ import { MESSAGE } from './event-kind.ts';
 import type { Execution } from './moment.ts';
 import type { SimNode } from './sim-node.ts';
 
+interface ViewedWorld extends Execution {
+  readonly faults: { readonly faults: readonly Fault[]; readonly fired: readonly number[] };
+}
+
 export class View implements WorldView {
   readonly nodeCount: number;
   readonly history: History;
-  readonly #world: Execution;
+  readonly #world: ViewedWorld;
   readonly #nodes: readonly SimNode[];
 
   /** All nodes must have been created. */
-  constructor(world: Execution, history: History) {
+  constructor(world: ViewedWorld, history: History) {
     this.#world = world;
     this.#nodes = world.nodes;
     this.nodeCount = world.nodes.length;
@@ -81,6 +86,11 @@ export class View implements WorldView {
   get handledFrom(): NodeId {
     const { kind, source } = this.#world.queue;
     return kind === MESSAGE ? source : -1;
+  }
+
+  get startedFaults(): readonly Fault[] {
+    const { faults, fired } = this.#world.faults;
+    return fired.map((position) => faults[position]!);
   }
 
   get eventCount(): number {

@@ -6,6 +6,7 @@
  * of a protocol into one observer: a list of observers is twice as slow (docs/internals/performance.md).
  */
 import type { DiskErrorCode } from '../disk/disk-error.ts';
+import type { Fault } from '../faults/fault.ts';
 import type { History } from '../history/history.ts';
 import type { Disk, NodeId } from '../node-contract.ts';
 import type { Payload } from '../payload.ts';
@@ -43,6 +44,8 @@ export interface WorldView {
   /** Number of events executed. */
   readonly eventCount: number;
   readonly history: History;
+  /** The faults that have started so far, with node ids instead of roles. A check can excuse a loss by them. */
+  readonly startedFaults: readonly Fault[];
 }
 
 /**

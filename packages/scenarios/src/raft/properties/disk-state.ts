@@ -17,6 +17,7 @@ import {
 import type { NodeId } from '@barksim/authoring';
 import type { Log } from '@barksim/authoring/nodes';
 import type { WorldView } from '@barksim/authoring/observers';
+import { isQuorum, voterSetsOf } from './node-sets.ts';
 
 export function durableHardState(view: WorldView, node: NodeId): HardState | undefined {
   return view.durableDiskOf(node).readCell(HARD_STATE_CELL);
@@ -60,12 +61,19 @@ export function hasLostDisk(view: WorldView, node: NodeId): boolean {
   return view.durableDiskOf(node).readCell(IDENTITY_CELL) === undefined;
 }
 
-/** Whether a node has lost its disk or is in repair. The remaining nodes may then be no quorum. */
+/** Whether a node has lost its disk or is in repair. */
 export function hasLostDisks(view: WorldView, clusterSize: number): boolean {
   for (let node = 0; node < clusterSize; node += 1) {
     if (hasLostDisk(view, node) || isInRepair(view, node)) return true;
   }
   return false;
+}
+
+/** Whether the nodes that have lost neither their disk nor entries are no quorum in the configuration of some node. */
+export function hasLostQuorum(view: WorldView, clusterSize: number): boolean {
+  const kept = Array.from({ length: clusterSize }, (_, node) => node).filter((node) => !hasLostDisk(view, node));
+  const intact = kept.filter((node) => !isInRepair(view, node)).reduce((set, node) => set | (1 << node), 0);
+  return kept.some((node) => !isQuorum(intact, voterSetsOf((view.stateOf(node) as RaftState).configuration)));
 }
 
 /**

@@ -80,6 +80,8 @@ export const DURABLE_BEFORE_SEND = 'raft/S18-durable-before-send';
 export const COMPACTS_WHAT_IS_COVERED = 'raft/S18-compacts-what-is-covered';
 /** A node that has lost its disk sends nothing and changes nothing (etcd raft #197). */
 export const LOST_DISK_STAYS_OUT = 'raft/S18-lost-disk-stays-out';
+/** A node retires or repairs its log only after a fault of its disk. Only then do other properties excuse it. */
+export const LOSSES_HAVE_CAUSE = 'raft/S18-losses-have-cause';
 /** Within a term, a follower keeps the entries that it has acknowledged, across restarts (§5.3). */
 export const ACKNOWLEDGED_ENTRIES_STAY = 'raft/S18-acknowledged-entries-stay';
 /**

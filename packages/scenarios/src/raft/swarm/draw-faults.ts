@@ -89,7 +89,7 @@ function onUnorderedDisk(draw: DrawFaults): DrawFaults {
  *
  * - Usually a minority of the voters may be damaged. If nodes wait for durable snapshots, it is the minority whose writes
  *   may also be reordered.
- * - If the membership changes, one server may be damaged. It may be the only voter left, so the progress deadlines do
+ * - If the membership changes, one server may be damaged. It may be the only voter left, and the progress deadlines do
  *   not apply then (`deadlines.ts`).
  * - If the first configuration has two voters, none may be damaged: the other voter could not commit anything.
  */
