@@ -120,7 +120,7 @@ describe('namespace (§4.1)', () => {
     change({ f: 'delete', path: '/g' });
     expect(change({ f: 'undelete', path: '/g' })).toEqual(DONE);
     expect(resolveFile(metadata, '/g')).toMatchObject({ fileId: 3, keepUntilWall: null });
-    expect(expireFile(metadata, 3, removed)).toBe(false);
+    expect(expireFile(metadata, 3, Infinity, removed)).toBe(false);
   });
 
   it('replaces a file or an empty directory by a rename', () => {
@@ -158,7 +158,8 @@ describe('namespace (§4.1)', () => {
     expect(removed).toEqual([1]);
     expect(metadata.files.has(2)).toBe(false);
     change({ f: 'delete', path: '/d/f' });
-    expect(expireFile(metadata, 1, removed)).toBe(true);
+    expect(expireFile(metadata, 1, metadata.files.get(1)!.keepUntilWall! - 1, removed)).toBe(false);
+    expect(expireFile(metadata, 1, Infinity, removed)).toBe(true);
     expect(metadata.files.size).toBe(0);
   });
 });

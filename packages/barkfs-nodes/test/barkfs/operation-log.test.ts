@@ -31,7 +31,7 @@ const operation: fc.Arbitrary<MasterOperation> = fc.oneof(
     request: small,
     maxSessions: fc.constant(2),
   }),
-  fc.record({ kind: fc.constant('expire' as const), fileId: small }),
+  fc.record({ kind: fc.constant('expire' as const), fileId: small, byWall: fc.nat() }),
   fc.record({
     kind: fc.constant('add-chunk' as const),
     fileId: small,

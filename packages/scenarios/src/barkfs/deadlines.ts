@@ -2,6 +2,7 @@
 import type { BarkfsOptions, ChunkMetadata, ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { Deadline, WorldView } from '@barksim/authoring/observers';
+import { mayBeUnavailable } from './properties/excuses.ts';
 import { activeServers, countRacks } from './properties/placement-checks.ts';
 import { findReplica, readIntactReplica } from './properties/replica-view.ts';
 import { findFailedOperation } from './last-operations.ts';
@@ -63,16 +64,15 @@ export function barkfsDeadlines(settings: BarkfsSettings): Deadline[] {
       atMicros: quietFromMicros + lastOperationsBoundMicros,
       expected: `every client has created a file, written to it and read the data back within ${formatMicros(lastOperationsBoundMicros)} after the last fault`,
       check: (view) =>
-        findUnavailableChunk(view, options) !== undefined
+        lacksChunkByFaults(view, options)
           ? undefined
-          : findFailedOperation(view, settings.workloads, options),
+          : (findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options)),
     });
     deadlines.push({
       property: SUCCESS_AFTER_FAULTS,
       atMicros: quietFromMicros + lastOperationsBoundMicros,
       expected: 'every operation that started after the last fault has succeeded, or was refused because of its paths',
-      check: (view) =>
-        findUnsuccessfulOperation(view, quietFromMicros, findUnavailableChunk(view, options) !== undefined, options),
+      check: (view) => findUnsuccessfulOperation(view, quietFromMicros, lacksChunkByFaults(view, options), options),
     });
   }
   return deadlines;
@@ -149,12 +149,21 @@ function findMisplaced(
 
 /** Names a chunk without a usable replica on any running server, if there is one. Operations on it cannot succeed. */
 export function findUnavailableChunk(view: WorldView, options: BarkfsOptions): string | undefined {
-  const metadata = newestMetadata(view, options);
+  const [lost] = unavailableChunks(view, options);
+  return lost && `chunk ${lost.handle} has no usable replica`;
+}
+
+/** Whether a chunk is unavailable, and the faults explain each such chunk. Only this excuses failed reads and writes. */
+export function lacksChunkByFaults(view: WorldView, options: BarkfsOptions): boolean {
+  const lost = unavailableChunks(view, options);
+  return lost.length > 0 && lost.every((chunk) => mayBeUnavailable(view, options, chunk));
+}
+
+function unavailableChunks(view: WorldView, options: BarkfsOptions): ChunkMetadata[] {
   const up = options.chunkServers.filter((server) => view.isUp(server));
-  const lost = Array.from(metadata.chunks.values()).find(
+  return Array.from(newestMetadata(view, options).chunks.values()).filter(
     (chunk) => chunk.version > 0 && !up.some((server) => isUsable(view, server, chunk, options)),
   );
-  return lost && `chunk ${lost.handle} has no usable replica`;
 }
 
 /** Whether the server has an intact replica with all acknowledged writes. */

@@ -65,6 +65,6 @@ export const barkfsRecorded: Scenario = defineScenario({
   disk: { syncMinMicros: 20, syncMaxMicros: 80 },
   observers: [
     (view, report, { settings, faults }) =>
-      barkfsObserver(view, report, settings.options.barkfs, { faults, quietFromMicros: null }),
+      barkfsObserver(view, report, settings.options.barkfs, { faults, quietFromMicros: null, cancelsOperations: true }),
   ],
 });

@@ -4,7 +4,7 @@ import { QUIET_LINK, type DiskOptions, type NetworkOptions, type NodeClockOption
 import { makeBarkfsOptions, type BarkfsOptions, type MasterOptions } from '@barksim/barkfs-nodes/barkfs';
 import { DEFAULT_RAFT_OPTIONS, type RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { checkCounts } from '../count-limit.ts';
-import type { Workload } from './workload/workload.ts';
+import type { RandomWorkload, Workload } from './workload/workload.ts';
 
 export interface BarkfsSettings {
   /** The masters are a Raft group. */
@@ -40,6 +40,13 @@ export function clusterOptions(settings: BarkfsSettings): BarkfsOptions {
   const masters = Array.from({ length: masterCount }, (_, position) => position);
   const chunkServers = Array.from({ length: chunkServerCount }, (_, position) => masterCount + position);
   return makeBarkfsOptions({ masters, chunkServers }, settings.options);
+}
+
+/** Changes the random workloads of all clients. */
+export function changeWorkloads(settings: BarkfsSettings, changes: Partial<RandomWorkload>): BarkfsSettings {
+  const change = (workload: Workload): Workload =>
+    workload.kind === 'random' ? { ...workload, ...changes } : workload;
+  return { ...settings, workloads: settings.workloads.map(change) };
 }
 
 export function masterOptions(settings: BarkfsSettings, barkfs: BarkfsOptions): MasterOptions {

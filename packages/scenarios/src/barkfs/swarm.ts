@@ -8,6 +8,7 @@ import { barkfsSimplifications } from './simplifications.ts';
 import { barkfsBudget, drawFaults, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
 import { OPERATOR_COVERAGE, OPERATOR_PPM, withOperator, withOperatorFaults } from './swarm/draw-operator.ts';
 import { SWARM_RUN_MICROS, drawSettings } from './swarm/draw-settings.ts';
+import { EXPIRY_PRESSURE_PPM, withExpiryPressure } from './swarm/expiry-pressure.ts';
 import { LEASE_PRESSURE_PPM, withLeasePressure } from './swarm/lease-pressure.ts';
 import { barkfsZoo } from './zoo/index.ts';
 
@@ -74,8 +75,9 @@ export const barkfsSwarm: Scenario = defineScenario({
     const nodeCount = settings.masterCount + settings.chunkServerCount + settings.workloads.length;
     const faults = drawFaults(streams, clusterOptions(settings), nodeCount);
     const plan = { settings, faults: withOperatorFaults(operator, settings, faults) };
-    const random = streams.stream('plan/lease-pressure');
-    return random.chance(LEASE_PRESSURE_PPM) ? withLeasePressure(random, plan) : plan;
+    const random = streams.stream('plan/focus');
+    if (random.chance(LEASE_PRESSURE_PPM)) return withLeasePressure(random, plan);
+    return random.chance(EXPIRY_PRESSURE_PPM) ? withExpiryPressure(random, plan) : plan;
   },
   budget: (settings) => barkfsBudget(clusterOptions(settings)),
   liveness: (settings) => ({ ...barkfsLiveness(settings), ppm: PHASE_PPM }),

@@ -1,10 +1,47 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import type { ClientOperation, Errno, FileOutcome } from '@barksim/barkfs-nodes/barkfs';
 import { describe, expect, it } from 'vitest';
 import { barkfsScenarios } from '../../src/barkfs/index.ts';
 import * as propertyNames from '../../src/barkfs/properties/property-names.ts';
 
 const PAGE = readFileSync(new URL('../../../../docs/reference/barkfs.md', import.meta.url), 'utf8');
 const SOURCES = ['../../src/barkfs/', '../../../barkfs-nodes/src/barkfs/', '../../../authoring/src/rpc/'];
+
+/** The compiler checks that this has every operation, outcome and error. */
+const SUBJECTS: Record<ClientOperation['f'] | Exclude<FileOutcome['outcome'], 'ok'> | Errno, 0> = {
+  create: 0,
+  mkdir: 0,
+  delete: 0,
+  rename: 0,
+  'set-attributes': 0,
+  truncate: 0,
+  undelete: 0,
+  snapshot: 0,
+  list: 0,
+  stat: 0,
+  read: 0,
+  write: 0,
+  append: 0,
+  failed: 0,
+  unknown: 0,
+  drain: 0,
+  undrain: 0,
+  'replace-master': 0,
+  verify: 0,
+  report: 0,
+  'purge-orphans': 0,
+  ENOENT: 0,
+  EEXIST: 0,
+  ENOTDIR: 0,
+  EISDIR: 0,
+  ENOTEMPTY: 0,
+  E2BIG: 0,
+  EINVAL: 0,
+  ENOSPC: 0,
+  EIO: 0,
+  EAGAIN: 0,
+  ESTALE: 0,
+};
 
 /** Returns the headings that comments cite, as in "docs/reference/barkfs.md, Leases, Clocks". */
 function citedHeadings(source: string): string[] {
@@ -18,6 +55,15 @@ describe('docs/reference/barkfs.md', () => {
   it('has a row for every property', () => {
     const rows = Array.from(PAGE.matchAll(/^\| `(barkfs\/[\w-]+)` \|/gm), ([, property]) => property);
     expect(rows.toSorted()).toEqual(Object.values(propertyNames).toSorted());
+  });
+
+  it('names a property for each promise, operation and error', () => {
+    const section = PAGE.slice(PAGE.indexOf('## Guarantees'), PAGE.indexOf('The option `consistency`'));
+    const rows = Array.from(section.matchAll(/^\| (`.*?) \|.*\| (.*) \|$/gm));
+    const named = rows.flatMap(([, , checks]) => checks!.replaceAll('`', '').split(', '));
+    expect(Object.values(propertyNames)).toEqual(expect.arrayContaining(named));
+    const subjects = new Set(rows.flatMap(([, first]) => first!.replaceAll('`', '').split(', ')));
+    expect(subjects).toEqual(new Set(Object.keys(SUBJECTS)));
   });
 
   it('shows every scenario beside a rule or property, with a file that exists', () => {

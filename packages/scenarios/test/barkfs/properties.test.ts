@@ -1,5 +1,6 @@
 /** Each faulty program violates its property in the swarm. test/known-bugs.test.ts covers the remaining properties. */
-import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
+import { wrapHost } from '@barksim/authoring/nodes';
+import type { BarkfsOptions, Errno } from '@barksim/barkfs-nodes/barkfs';
 import { MINUTE, runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../../test-kit.ts';
@@ -9,12 +10,17 @@ import {
   APPEND,
   CORRUPTION_FOUND,
   DURABILITY,
+  ERRORS_HAVE_CAUSE,
+  FAILURE_HAS_NO_EFFECT,
   INTEGRITY,
+  LEASES_EXTENDED,
   NO_STALE_PARTICIPATION,
+  OLD_MESSAGES_IGNORED,
   READ_CONTENTS,
   READ_FRESHNESS,
   REPLICA_ORDER,
   REPLICATION_RESTORED,
+  REQUESTS_ANSWERED,
   SIZE_LIMITS,
   UNIQUE_PRIMARY,
   VERSION_MONOTONIC,
@@ -30,6 +36,34 @@ function withServerOptions(changed: Partial<BarkfsOptions>): ProgramChanges {
     wrapChunkServer: (server) => ({
       ...server,
       start: (host, options) => server.start(host, { ...options, ...changed }),
+    }),
+  };
+}
+
+function changingRequests(change: (write: any) => any): ProgramChanges {
+  return {
+    wrapChunkServer: (server) => ({
+      ...server,
+      onMessage: (state, message, from, host) =>
+        server.onMessage(state, message.type === 'write' ? change(message) : message, from, host),
+    }),
+  };
+}
+
+/** Reports each write or append that has succeeded as failed. */
+function failingWrites(errno: Errno): ProgramChanges {
+  return {
+    wrapFileClient: (client) => ({
+      ...client,
+      onMessage(state, message, from, host) {
+        const history: typeof host.history = {
+          invoke: (operation) => host.history.invoke(operation),
+          ok: (id) => host.history.fail(id, errno),
+          fail: (id, reason) => host.history.fail(id, reason),
+          unknown: (id, reason) => host.history.unknown(id, reason),
+        };
+        client.onMessage(state, message, from, message.type === 'mutation-reply' ? wrapHost(host, { history }) : host);
+      },
     }),
   };
 }
@@ -103,6 +137,47 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
   ['a chunk server that does not verify idle replicas', withServerOptions({ scrubMicros: MINUTE }), CORRUPTION_FOUND],
   ['a master that does not re-replicate', { masterRules: { missingReplicas: () => 0 } }, REPLICATION_RESTORED],
   ['a master that keeps dead servers', { masterRules: { serverIsSilent: () => false } }, REPLICATION_RESTORED],
+  [
+    'a primary that writes other bytes',
+    changingRequests((write) => ({ ...write, data: write.data.toUpperCase() })),
+    WRITE_WHOLE,
+  ],
+  ['a client that calls an applied write failed', failingWrites('ENOENT'), FAILURE_HAS_NO_EFFECT],
+  ['a client that gives up at once', failingWrites('EAGAIN'), ERRORS_HAVE_CAUSE],
+  ['a primary that lets its leases expire', { chunkServerRules: { wantsExtension: () => false } }, LEASES_EXTENDED],
+  ['a master that extends no lease', { masterRules: { mayExtend: () => false } }, LEASES_EXTENDED],
+  [
+    'a chunk server that follows orders of any session',
+    {
+      wrapChunkServer: (server) => ({
+        ...server,
+        onMessage: (state, message, from, host) =>
+          server.onMessage(
+            state,
+            'term' in message && message.type !== 'registered' ? { ...message, session: state.session } : message,
+            from,
+            host,
+          ),
+      }),
+    },
+    OLD_MESSAGES_IGNORED,
+  ],
+  [
+    'a chunk server that does not confirm deletions',
+    {
+      wrapChunkServer: (server) => ({
+        ...server,
+        onMessage: (state, message, from, host) =>
+          server.onMessage(
+            state,
+            message,
+            from,
+            message.type === 'delete-replica' ? wrapHost(host, { send() {} }) : host,
+          ),
+      }),
+    },
+    REQUESTS_ANSWERED,
+  ],
   ['a client that mixes two files (C4)', barkfsZoo.find(({ id }) => id === 'C4')!, WRITE_WHOLE],
 ];
 

@@ -251,6 +251,6 @@ function expireDeletedFiles({ machine, leading }: MasterNode, host: MasterHost):
   const wall = host.clock.wall();
   for (const fileId of machine.deletedFiles) {
     if (wall <= machine.files.get(fileId)!.keepUntilWall! || leading.expiring.includes(fileId)) continue;
-    if (host.propose({ kind: 'expire', fileId })) leading.expiring.push(fileId);
+    if (host.propose({ kind: 'expire', fileId, byWall: wall })) leading.expiring.push(fileId);
   }
 }

@@ -36,7 +36,8 @@ export function applyMasterOperation(metadata: MasterMetadata, operation: Master
       return { kind: 'orphans-purged' };
     case 'expire': {
       const removedChunks: ChunkHandle[] = [];
-      return expireFile(metadata, operation.fileId, removedChunks) ? { kind: 'expired', removedChunks } : REFUSED;
+      const isRemoved = expireFile(metadata, operation.fileId, operation.byWall, removedChunks);
+      return isRemoved ? { kind: 'expired', removedChunks } : REFUSED;
     }
     case 'add-chunk':
       return addChunk(metadata, operation);

@@ -204,10 +204,15 @@ function removeFile(metadata: MasterMetadata, path: string, fileId: number, remo
   removeEntry(metadata, path);
 }
 
-/** Removes a deleted file. Returns false if it was restored or removed before. */
-export function expireFile(metadata: MasterMetadata, fileId: number, removedChunks: ChunkHandle[]): boolean {
+/** Removes a deleted file. Returns false if it was restored or removed before, or is kept beyond `byWall`. */
+export function expireFile(
+  metadata: MasterMetadata,
+  fileId: number,
+  byWall: Micros,
+  removedChunks: ChunkHandle[],
+): boolean {
   const path = hiddenPath(fileId);
-  if (!metadata.namespace.has(path)) return false;
+  if (!metadata.namespace.has(path) || metadata.files.get(fileId)!.keepUntilWall! > byWall) return false;
   removeFile(metadata, path, fileId, removedChunks);
   return true;
 }

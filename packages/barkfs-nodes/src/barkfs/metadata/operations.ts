@@ -135,8 +135,8 @@ export type MasterOperation =
     }
   /** Allows to delete the replicas of unknown chunks again, after a restore. */
   | { readonly kind: 'purge-orphans'; readonly client: NodeId; readonly once: OnceHeader }
-  /** Removes a deleted file that has expired. */
-  | { readonly kind: 'expire'; readonly fileId: FileId }
+  /** Removes a deleted file that has expired by this time. It may have been restored and deleted again meanwhile. */
+  | { readonly kind: 'expire'; readonly fileId: FileId; readonly byWall: Micros }
   /** Gives the file its own chunk at `index`: the next one, or the copy of a shared one. Refused if it has one. */
   | {
       readonly kind: 'add-chunk';

@@ -6,55 +6,33 @@
  */
 import type { BarkfsMessage, BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import type { Fault, Micros, NodeId } from '@barksim/authoring';
-import { findFaultDefinition, targetsOf } from '@barksim/authoring/faults';
 import type { Observer, Reporter, WorldView } from '@barksim/authoring/observers';
 import { checkReplicasAgree, checkDurability } from './durability-checks.ts';
 import { checkGarbage } from './garbage-checks.ts';
 import { checkHistory } from './history-checks.ts';
 import { checkFinalMetadata, checkMaster } from './master-checks.ts';
 import { checkMessage } from './message-checks.ts';
-import type { ObserverContext, ObserverState } from './observer-context.ts';
+import type { ObserverContext, ObserverState, SentMessage } from './observer-context.ts';
 import { newObserverState } from './observer-context.ts';
 import { checkRest } from './rest-checks.ts';
+import { checkConduct } from './server-conduct-checks.ts';
 import { checkServer, onServerAbort, onServerBoot } from './server-checks.ts';
-
-interface SentMessage {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly message: BarkfsMessage;
-}
-
-/** Types of the messages that `checkMessage` checks. */
-const CHECKED_TYPES: ReadonlySet<BarkfsMessage['type']> = new Set<BarkfsMessage['type']>([
-  'chunk-found',
-  'grant-lease',
-  'clone-chunk',
-  'read-reply',
-  'chunk-copy',
-  'chunk-cloned',
-  'mutation-reply',
-  'registered',
-  'heartbeat-reply',
-  'unknown-session',
-]);
 
 /** The part of a plan that the properties need. */
 export interface PlannedFaults {
   readonly faults: readonly Fault[];
   /** When the last fault ends, or null if some nodes stay faulty. */
   readonly quietFromMicros: Micros | null;
+  /** Whether clients may end operations early. Default: false. */
+  readonly cancelsOperations?: boolean;
 }
 
 export function barkfsObserver(
   view: WorldView,
   report: Reporter,
   options: BarkfsOptions,
-  { faults, quietFromMicros }: PlannedFaults,
+  { faults, quietFromMicros, cancelsOperations = false }: PlannedFaults,
 ): Observer {
-  const damaged = new Set(faults.filter(mayCorruptReplicas).flatMap(targetsOf));
-  // A target can be a role, which any server may have.
-  const hasDiskFaults = (server: NodeId): boolean =>
-    damaged.has(server) || [...damaged].some((target) => typeof target === 'string');
   const context: ObserverContext = {
     view,
     report,
@@ -63,7 +41,7 @@ export function barkfsObserver(
     hasBoundedDrift: faults.every(
       (fault) => fault.kind !== 'clock-drift' || Math.abs(fault.driftPpm) <= options.maxDriftPpm,
     ),
-    hasDiskFaults,
+    cancelsOperations,
     state: newObserverState(),
   };
   const firstServer = options.masters.length;
@@ -71,11 +49,12 @@ export function barkfsObserver(
   let sent: SentMessage[] = [];
   return {
     onSend(from, to, message: BarkfsMessage) {
-      if (CHECKED_TYPES.has(message.type)) sent.push({ from, to, message });
+      if (from >= firstClient || (from < firstServer && to < firstServer)) return;
+      sent.push({ from, to, message });
     },
     afterEvent(node) {
       if (node >= firstClient) checkHistory(context);
-      else if (node >= firstServer) checkServer(context, node);
+      else if (node >= firstServer) checkServerEvent(context, node, sent);
       else if (node >= 0) checkMaster(context, node);
       if (sent.length > 0) {
         for (const { from, to, message } of sent) checkMessage(context, from, to, message);
@@ -107,13 +86,8 @@ export function barkfsObserver(
   };
 }
 
-/** A full disk may force a server to delete a file before its log says so. */
-function mayCorruptReplicas(fault: Fault): boolean {
-  const { kind } = fault;
-  return (
-    kind === 'read-errors' ||
-    kind === 'misdirected-read' ||
-    kind === 'disk-full' ||
-    findFaultDefinition(kind)?.damagesDurable?.(fault) === true
-  );
+function checkServerEvent(context: ObserverContext, server: NodeId, sent: readonly SentMessage[]): void {
+  // A sync may end on the disk of a server that is down.
+  if (context.view.isUp(server)) checkConduct(context, server, sent);
+  checkServer(context, server);
 }

@@ -34,6 +34,8 @@ export interface ChunkLedger {
   readonly handle: ChunkHandle;
   /** The files that have had the chunk, and when a copy replaced it. Infinity if none has. */
   files: Map<FileId, Micros>;
+  /** The position of the chunk in these files. */
+  index: number;
   /** Sorted by `order`. */
   mutations: LedgerMutation[];
   /** The result of the acknowledged mutations. Nearly all data equals it, and needs no other check. */
@@ -50,6 +52,7 @@ export function newLedger(handle: ChunkHandle): ChunkLedger {
   return {
     handle,
     files: new Map(),
+    index: 0,
     mutations: [],
     acknowledgedData: '',
     grantedAtMicros: 0,

@@ -1,6 +1,7 @@
 /**
- * Checks durability and the equality of replicas. An acknowledged byte must be on all current replicas at first, and
- * later on at least one, unless disk faults have hit at least `minReplicas` of them.
+ * Checks durability and the equality of replicas. An acknowledged byte must be on all current replicas at first. It must
+ * stay on `minReplicas` usable replicas, less one for each disk that a fault has damaged. If that leaves none, it may
+ * still only be lost if the faults have hit its own replicas.
  *
  * Later checks run when data could be lost: when a version becomes current, when a replica changes or disappears, when
  * a server boots, and at the end.
@@ -10,6 +11,7 @@ import type { NodeId } from '@barksim/authoring';
 import { APPEND, DURABILITY, REPLICAS_EQUAL } from './property-names.ts';
 import type { ChunkLedger, LedgerMutation } from './chunk-ledger.ts';
 import { evidenceOf, findMissingByte, mayShow } from './chunk-ledger.ts';
+import { promisedCopies, requiredCopies } from './excuses.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, serverStateOf } from './observer-context.ts';
 import { findDurableReplica, isIntact, readDurableReplica, readReplica, type ReplicaWithData } from './replica-view.ts';
@@ -25,10 +27,12 @@ export function checkAcknowledgedMutation(
 ): void {
   const chunk = chunkOf(context, ledger.handle);
   if (chunk === undefined) return;
+  let copies = 0;
   for (const server of context.options.chunkServers) {
     const stored = readDurableReplica(context.view, server, ledger.handle);
     if (stored === undefined || stored.version < chunk.version) continue;
     const missing = findMissingByte(ledger, stored.data, mutation.offset, mutation.data.length);
+    if (missing < 0) copies += 1;
     if (missing < 0 || !isIntact(stored, context.options)) continue;
     const { view, report } = context;
     const end = mutation.offset + mutation.data.length;
@@ -41,6 +45,7 @@ export function checkAcknowledgedMutation(
     );
     return;
   }
+  if (copies < promisedCopies(context.options, chunk)) checkDurability(context, ledger.handle);
 }
 
 /** Checks that a fence does not leave the data on fewer disks than a write would. `servers` have adopted it. */
@@ -49,7 +54,7 @@ export function checkFenceKeepsReplicas(
   chunk: ChunkMetadata,
   servers: readonly NodeId[],
 ): void {
-  const least = leastReplicas(context, chunk);
+  const least = promisedCopies(context.options, chunk);
   if (chunk.isLeased || chunk.settledVersion < chunk.version || servers.length >= least) return;
   context.report.violation(
     DURABILITY,
@@ -59,26 +64,29 @@ export function checkFenceKeepsReplicas(
   );
 }
 
-function leastReplicas({ options }: ObserverContext, { replicationGoal }: ChunkMetadata): number {
-  return Math.min(options.minReplicas, replicationGoal);
-}
-
-/** Checks that a replica which the master can still use has each acknowledged byte. */
+/** Checks that enough replicas which the master can still use have each acknowledged byte. */
 export function checkDurability(context: ObserverContext, handle: ChunkHandle): void {
   const ledger = context.state.ledgers.get(handle);
   const chunk = chunkOf(context, handle);
   if (ledger === undefined || chunk === undefined || ledger.acknowledgedData === '') return;
+  const required = requiredCopies(context.view, context.options, chunk);
   const current: ReplicaWithData[] = [];
+  let copies = 0;
   for (const server of context.options.chunkServers) {
     const stored = readDurableReplica(context.view, server, handle);
     if (stored === undefined || stored.version < chunk.settledVersion) continue;
     if (isIntact(stored, context.options)) {
-      if (findMissingByte(ledger, stored.data) < 0) return;
+      if (findMissingByte(ledger, stored.data) < 0) copies += 1;
+      if (copies >= Math.max(1, required)) return;
       current.push(stored);
     }
   }
   const lost = findLostByte(ledger, current);
-  if (lost < 0 || isLostToFaults(context, ledger, chunk)) return;
+  if (lost < 0 && copies < required) {
+    const expected = `after the faults so far, the acknowledged bytes of chunk ${handle} are on ${required} usable replicas`;
+    context.report.violation(DURABILITY, expected, `they are on ${copies}`, ledger.members.slice());
+  }
+  if (lost < 0 || (required <= 0 && isLostToFaults(context, ledger, chunk))) return;
   context.report.violation(
     DURABILITY,
     `the acknowledged byte ${lost} of chunk ${handle} is on a replica at version ${chunk.settledVersion} or later`,
@@ -143,7 +151,9 @@ function findLostByte(ledger: ChunkLedger, current: readonly ReplicaWithData[]):
  */
 function isLostToFaults(context: ObserverContext, { members, damaged }: ChunkLedger, chunk: ChunkMetadata): boolean {
   const lost = members.filter((server) => damaged.includes(server) || isDamagedNow(context, server, chunk.handle));
-  return lost.length >= (chunk.settledVersion === chunk.version ? members.length : leastReplicas(context, chunk));
+  return (
+    lost.length >= (chunk.settledVersion === chunk.version ? members.length : promisedCopies(context.options, chunk))
+  );
 }
 
 function isDamagedNow(context: ObserverContext, server: NodeId, handle: ChunkHandle): boolean {

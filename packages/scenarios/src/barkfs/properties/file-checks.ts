@@ -10,8 +10,10 @@ import {
   type FileId,
   type MasterMetadata,
   type NamespaceRequest,
+  type OperationOf,
 } from '@barksim/barkfs-nodes/barkfs';
-import type { NodeId } from '@barksim/authoring';
+import { formatMicros, type NodeId } from '@barksim/authoring';
+import { findFaultDefinition, targetsOf } from '@barksim/authoring/faults';
 import { ledgerOf, type ObserverContext } from './observer-context.ts';
 import { CONTENTS_KEPT, NO_RESURRECTION, REFERENCES_COUNTED, SNAPSHOT_ISOLATION } from './property-names.ts';
 
@@ -19,7 +21,11 @@ import { CONTENTS_KEPT, NO_RESURRECTION, REFERENCES_COUNTED, SNAPSHOT_ISOLATION 
 export type FilesByPath = ReadonlyMap<string, FileId>;
 
 /** Called after a change has succeeded. Also notes which files it has deleted. */
-export function checkChangedFiles(context: ObserverContext, change: NamespaceRequest, before: FilesByPath): void {
+export function checkChangedFiles(
+  context: ObserverContext,
+  { change, wall }: OperationOf<'namespace'>,
+  before: FilesByPath,
+): void {
   const { state } = context;
   const { path } = change;
   state.deletions = state.deletions.filter(({ fileId }) => state.metadata.files.has(fileId));
@@ -44,7 +50,7 @@ export function checkChangedFiles(context: ObserverContext, change: NamespaceReq
   const replaced = 'to' in change ? change.to : path;
   const fileId = before.get(replaced);
   if (fileId === undefined || fileId === fileAt(context, replaced)) return;
-  state.deletions.push({ path: replaced, fileId });
+  state.deletions.push({ path: replaced, fileId, wall });
   const kept = state.metadata.files.get(fileId);
   if (kept !== undefined && kept.keepUntilWall !== null) return;
   const expected = `the file that was at ${replaced} is kept until it expires`;
@@ -58,6 +64,19 @@ export function checkNothingToRestore({ state, report, options }: ObserverContex
   if (kept === undefined) return;
   const expected = `file ${kept.fileId} can be restored at ${path} until it expires`;
   report.violation(CONTENTS_KEPT, expected, 'undelete failed with ENOENT', options.masters);
+}
+
+/** Called when a deleted file has expired. Checks that its time is over on the leader's clock, unless that had a fault. */
+export function checkExpiry({ state, view, options, report }: ObserverContext, leader: NodeId, fileId: FileId): void {
+  const deletion = state.deletions.findLast((other) => other.fileId === fileId);
+  const clockFaults = view.startedFaults.filter(({ kind }) => findFaultDefinition(kind)!.family === 'clocks');
+  if (deletion === undefined || clockFaults.flatMap(targetsOf).includes(leader)) return;
+  const policy = options.policies.find(({ directory }) => deletion.path.startsWith(`${directory}/`));
+  const retentionMicros = policy?.deletedFileRetentionMicros ?? options.deletedFileRetentionMicros;
+  const keptMicros = view.wallClockOf(leader) - deletion.wall;
+  if (keptMicros >= retentionMicros) return;
+  const expected = `the file that was at ${deletion.path} can be restored for ${formatMicros(retentionMicros)}`;
+  report.violation(CONTENTS_KEPT, expected, `it was removed after ${formatMicros(keptMicros)}`, [leader]);
 }
 
 function fileAt({ state }: ObserverContext, path: string): FileId | undefined {
@@ -88,7 +107,7 @@ function expectContents(context: ObserverContext, change: NamespaceRequest, path
 /** Notes which chunks a new or changed file reads from. Checks that none of them was removed before. */
 export function recordChunksOf(context: ObserverContext, fileId: FileId): void {
   const { state, report, options } = context;
-  for (const handle of state.metadata.files.get(fileId)?.chunks ?? []) {
+  for (const [index, handle] of (state.metadata.files.get(fileId)?.chunks ?? []).entries()) {
     if (state.removedChunks.has(handle)) {
       report.violation(
         NO_RESURRECTION,
@@ -98,7 +117,9 @@ export function recordChunksOf(context: ObserverContext, fileId: FileId): void {
       );
       return;
     }
-    ledgerOf(context, readableChunk(state.metadata, handle).handle).files.set(fileId, Infinity);
+    const ledger = ledgerOf(context, readableChunk(state.metadata, handle).handle);
+    ledger.files.set(fileId, Infinity);
+    ledger.index = index;
   }
 }
 

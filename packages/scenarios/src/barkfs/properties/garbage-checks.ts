@@ -2,6 +2,7 @@
 import type { ChunkHandle, MasterMetadata } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import { findLeadingMaster } from '../masters.ts';
+import { mayHaveCorruptReplicas } from './excuses.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, ledgerOf, serverStateOf } from './observer-context.ts';
 import { GARBAGE_DELETED } from './property-names.ts';
@@ -36,7 +37,8 @@ function replacedAt(context: ObserverContext, handle: ChunkHandle, version: numb
   const chunk = chunkOf(context, handle);
   if (chunk === undefined || version >= chunk.version) return Infinity;
   const { servers } = context.state.proposals.get(handle)!;
-  const isGood = (server: NodeId): boolean => context.view.isUp(server) && !context.hasDiskFaults(server);
+  const isGood = (server: NodeId): boolean =>
+    context.view.isUp(server) && !mayHaveCorruptReplicas(context.view, server);
   return servers.filter(isGood).length < chunk.replicationGoal ? Infinity : ledgerOf(context, handle).grantedAtMicros;
 }
 

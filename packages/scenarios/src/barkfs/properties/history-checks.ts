@@ -1,4 +1,4 @@
-/** Checks the results that clients record: reads, writes, the order of appends, and the namespace. */
+/** Checks the results that clients record: reads, writes, the order of appends, the namespace, and errors. */
 import type {
   ChunkHandle,
   FileId,
@@ -9,11 +9,13 @@ import type {
 } from '@barksim/barkfs-nodes/barkfs';
 import type { OperationRecord } from '@barksim/authoring/observers';
 import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
+import { findMutation, mutationOrder } from './chunk-ledger.ts';
+import { checkError, dataOf } from './error-checks.ts';
 import { possibleFiles, dropExpiredNames } from './file-names.ts';
 import { addNamespaceOperation, checkNamespace } from './namespace-checks.ts';
 import type { ObserverContext, FileAppends } from './observer-context.ts';
 import { chunkOf, ledgerOf } from './observer-context.ts';
-import { checkReadContents, checkSize } from './read-checks.ts';
+import { checkReadContents, checkStat } from './read-checks.ts';
 
 export function checkHistory(context: ObserverContext): void {
   const { view, state, options } = context;
@@ -23,15 +25,20 @@ export function checkHistory(context: ObserverContext): void {
   while (state.endedSeen < ended.length) {
     const record = ended[state.endedSeen++]!;
     addNamespaceOperation(state.namespace, record);
-    if (record.outcome !== 'ok') continue;
+    if (record.outcome !== 'ok') {
+      checkError(context, record);
+      continue;
+    }
     const operation = record.operation as FileOperation;
     if (operation.f === 'read') {
       checkRead(context, record, record.result as ReadResult);
       checkReadContents(context, record, record.result as ReadResult);
     }
-    if (operation.f === 'stat' && operation.withoutSize !== true)
-      checkSize(context, record, record.result as StatResult);
-    if (operation.f === 'write') checkWrite(context, record, record.result as MutationResult);
+    if (operation.f === 'stat') checkStat(context, record, record.result as StatResult);
+    if (operation.f === 'write' || operation.f === 'append') {
+      checkWrite(context, record, record.result as MutationResult);
+      checkWrittenData(context, record, record.result as MutationResult);
+    }
     if (operation.f === 'append') checkAppend(context, record, record.result as MutationResult);
   }
   if (view.history.invokedCount !== view.history.endedCount) return;
@@ -72,6 +79,32 @@ function checkWrite(context: ObserverContext, record: OperationRecord, result: M
     `all chunks of the acknowledged write to ${record.operation.path} belong to one file that had this path`,
     `${view.nameOf(record.client)} wrote to file ${written.join(' and file ')}; the path named file ${files.map(({ fileId }) => fileId).join(', then file ')}`,
     [record.client],
+  );
+}
+
+/** Checks that primaries have acknowledged exactly the data of the operation, at its offset or at the returned one. */
+function checkWrittenData(context: ObserverContext, record: OperationRecord, { pieces }: MutationResult): void {
+  const { operation, client } = record;
+  const { chunkBytes } = context.options;
+  let written = '';
+  for (const { handle, index, version, serial, offset, length } of pieces) {
+    const ledger = ledgerOf(context, handle);
+    const mutation = findMutation(ledger, mutationOrder(version, serial));
+    const isAsReturned =
+      mutation?.acknowledged === true &&
+      ledger.index === index &&
+      mutation.offset === offset &&
+      mutation.data.length === length;
+    const isInPlace = operation.f === 'append' || index * chunkBytes + offset === operation.offset + written.length;
+    if (!isAsReturned || !isInPlace) break;
+    written += mutation.data;
+  }
+  if (written === dataOf(operation)) return;
+  context.report.violation(
+    operation.f === 'append' ? APPEND : WRITE_WHOLE,
+    `the ${dataOf(operation).length} bytes of the acknowledged ${operation.f} to ${operation.path} are at their place`,
+    `primaries have acknowledged ${written.length} bytes there, or other ones`,
+    [client],
   );
 }
 

@@ -12,12 +12,19 @@ import {
   type MasterOperation,
   type MasterState,
   type ChunkMetadata,
+  type FileId,
   type OperationOf,
   type OperationResult,
 } from '@barksim/barkfs-nodes/barkfs';
 import { SERVICE, type LogEntry } from '@barksim/barkfs-nodes/raft';
 import { copyLedger } from './chunk-ledger.ts';
-import { checkChangedFiles, checkNothingToRestore, checkReferences, recordChunksOf } from './file-checks.ts';
+import {
+  checkChangedFiles,
+  checkExpiry,
+  checkNothingToRestore,
+  checkReferences,
+  recordChunksOf,
+} from './file-checks.ts';
 import { parentOf } from './namespace-model.ts';
 import { checkRoundServers } from './placement-checks.ts';
 import { DRAINED, MASTERS_AGREE, VERSION_MONOTONIC } from './property-names.ts';
@@ -28,6 +35,7 @@ import {
   checkReplicasAgree,
   recordDamageSinceAdoption,
 } from './durability-checks.ts';
+import { mayHaveCorruptReplicas } from './excuses.ts';
 import { updateFileNames } from './file-names.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, ledgerOf } from './observer-context.ts';
@@ -90,7 +98,9 @@ function checkApplied(context: ObserverContext, node: NodeId, index: number, ent
   if (known === undefined) {
     terms[index] = entry.term;
     context.state.workedAtMicros = context.view.nowMicros;
-    if (entry.client === SERVICE) onAppliedOperation(context, entry.command as MasterOperation);
+    const { role, currentTerm }: MasterState = context.view.stateOf(node);
+    const proposer = role === 'leader' && currentTerm === entry.term ? node : undefined;
+    if (entry.client === SERVICE) onAppliedOperation(context, entry.command as MasterOperation, proposer);
   } else if (known !== entry.term) {
     context.report.violation(
       MASTERS_AGREE,
@@ -101,12 +111,25 @@ function checkApplied(context: ObserverContext, node: NodeId, index: number, ent
   }
 }
 
-function onAppliedOperation(context: ObserverContext, operation: MasterOperation): void {
+/** `proposer` is undefined if a later leader has committed the operation. */
+function onAppliedOperation(context: ObserverContext, operation: MasterOperation, proposer: NodeId | undefined): void {
+  const { state } = context;
+  if ('wall' in operation) state.logTimeWall = Math.max(state.logTimeWall, operation.wall);
+  if (operation.kind === 'open-session') state.openedSessions += 1;
   if (operation.kind === 'namespace') return onNamespaceChange(context, operation);
   if (operation.kind === 'versions') return onVersions(context, operation);
   if (operation.kind === 'drain') return onDrain(context, operation);
-  apply(context, operation);
-  if (operation.kind === 'add-chunk') recordChunksOf(context, operation.fileId);
+  const result = apply(context, operation);
+  if (operation.kind === 'expire' && result.kind === 'expired' && proposer !== undefined)
+    checkExpiry(context, proposer, operation.fileId);
+  if (operation.kind === 'add-chunk' && result.kind === 'chunk-added') recordChange(context, operation.fileId);
+}
+
+/** The file is new, or has got a chunk. */
+function recordChange(context: ObserverContext, fileId: FileId): void {
+  const { changeTimes, logTimeWall } = context.state;
+  changeTimes.set(fileId, [...(changeTimes.get(fileId) ?? []), logTimeWall]);
+  recordChunksOf(context, fileId);
 }
 
 function onDrain(context: ObserverContext, operation: OperationOf<'drain'>): void {
@@ -149,8 +172,8 @@ function onNamespaceChange(context: ObserverContext, operation: OperationOf<'nam
     return;
   }
   const named = fileNames.filter(({ untilMicros }) => untilMicros === null);
-  checkChangedFiles(context, change, new Map(named.map(({ path, fileId }) => [path, fileId])));
-  for (let fileId = firstNewFile; fileId < metadata.nextFileId; fileId += 1) recordChunksOf(context, fileId);
+  checkChangedFiles(context, operation, new Map(named.map(({ path, fileId }) => [path, fileId])));
+  for (let fileId = firstNewFile; fileId < metadata.nextFileId; fileId += 1) recordChange(context, fileId);
   updateFileNames(fileNames, metadata, context.view.nowMicros);
 }
 
@@ -195,7 +218,7 @@ function onVersionGranted(
   ledger.members = [...servers, ...earlier];
   ledger.damaged = ledger.damaged.filter((server) => earlier.includes(server));
   for (const server of servers) {
-    if (context.hasDiskFaults(server)) recordDamageSinceAdoption(context, server, handle);
+    if (mayHaveCorruptReplicas(context.view, server)) recordDamageSinceAdoption(context, server, handle);
   }
   checkFenceKeepsReplicas(context, chunk, servers);
   checkDurability(context, handle);

@@ -14,11 +14,13 @@ import {
   NO_FALSE_DEATH,
   NO_RESURRECTION,
   NO_STALE_PARTICIPATION,
+  OLD_MESSAGES_IGNORED,
   READ_FRESHNESS,
   VERSION_MONOTONIC,
 } from './property-names.ts';
 import { acknowledge, findMutation, findStaleByte, mutationOrder } from './chunk-ledger.ts';
 import { checkAcknowledgedMutation, checkReplicasAgree, recordClone } from './durability-checks.ts';
+import { checkExtensionsAsked, checkExtensionsGranted, recordGrant } from './lease-checks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, ledgerOf } from './observer-context.ts';
 import { findReplica } from './replica-view.ts';
@@ -36,11 +38,17 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
     case 'heartbeat-reply':
     case 'unknown-session':
       checkSession(context, from, to, message);
+      checkHeartbeatIsNew(context, from, to, message);
+      if (message.type === 'heartbeat-reply') checkExtensionsGranted(context, from, to, message);
+      break;
+    case 'heartbeat':
+      checkExtensionsAsked(context, from, message);
       break;
     case 'grant-lease':
       checkParticipants(context, message.handle, [to, ...message.secondaries], 'part of a lease');
       checkGrant(context, to, message.handle, message.version, message.secondaries);
       checkCopies(context, to, message.handle, message.secondaries);
+      recordGrant(context, from, to, message);
       break;
     case 'clone-chunk':
       checkParticipants(context, message.handle, [message.source], 'cloned');
@@ -93,6 +101,23 @@ function checkSession(
     `${view.nameOf(master)} has removed ${view.nameOf(server)} after at most ${formatMicros(now - known.heardAt)}`,
     [master, server],
   );
+}
+
+/** Checks that a leader does not accept a heartbeat after a later one. Only a registration starts again. */
+function checkHeartbeatIsNew(
+  { state, view, report }: ObserverContext,
+  master: NodeId,
+  server: NodeId,
+  order: ServerOrder,
+): void {
+  const key = `${master}:${server}`;
+  if (order.type === 'registered') state.heartbeats.delete(key);
+  if (order.type !== 'heartbeat-reply') return;
+  const last = state.heartbeats.get(key) ?? -1;
+  state.heartbeats.set(key, order.sentAt);
+  if (order.sentAt > last) return;
+  const seen = `${view.nameOf(master)} has accepted the one that ${view.nameOf(server)} sent at ${order.sentAt}, after that of ${last}`;
+  report.violation(OLD_MESSAGES_IGNORED, 'a master ignores old heartbeats', seen, [master, server]);
 }
 
 /** Checks that clients get the current version. */

@@ -41,7 +41,7 @@ export function addNamespaceOperation(history: NamespaceHistory, record: Operati
     history.operations.push({ id, client, f, value, invokedOrder, returnedOrder, result });
   } else if (NAMESPACE_CHANGES.includes(f) && outcome !== 'failed') {
     history.operations.push({ id, client, f, value, invokedOrder, returnedOrder: Infinity });
-  } else if (isRefused && ['ENOENT', 'EISDIR'].includes(record.result)) {
+  } else if (isRefused && record.result !== 'EINVAL') {
     history.operations.push({ id, client, f: 'resolve', value, invokedOrder, returnedOrder, result: record.result });
   }
 }

@@ -1,7 +1,9 @@
 /** State and queries that all checks of the BarkFS observer share. */
 import {
   emptyMetadata,
+  type BarkfsMessage,
   type BarkfsOptions,
+  type Bytes,
   type ChunkHandle,
   type ChunkMetadata,
   type ChunkServerState,
@@ -23,13 +25,28 @@ export interface ObserverContext {
   readonly quietFromMicros: Micros | null;
   /** Whether all clocks stay within the drift bound. Otherwise, leases may overlap. */
   readonly hasBoundedDrift: boolean;
-  /** Whether a fault of the run may have damaged the data of a server. */
-  hasDiskFaults(server: NodeId): boolean;
+  readonly cancelsOperations: boolean;
   state: ObserverState;
+}
+
+export type MessageOf<Type extends BarkfsMessage['type']> = Extract<BarkfsMessage, { type: Type }>;
+
+export interface SentMessage {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly message: BarkfsMessage;
 }
 
 /** A chunk server at the last check. */
 export interface WatchedServer {
+  master: NodeId;
+  session: Micros;
+  term: number;
+  cloneCount: number;
+  /** The version of each chunk to which it has written as primary since its last heartbeat. */
+  written: Map<ChunkHandle, number>;
+  /** When it last started to verify each replica. */
+  scrubbedAt: Map<ChunkHandle, Micros>;
   changeCount: number;
   mutationCount: number;
   versions: Map<ChunkHandle, number>;
@@ -56,9 +73,24 @@ export interface ObserverState {
   /** When each clone was first ordered, by `server:handle@version`. */
   cloneOrders: Map<string, Micros>;
   /** The deleted files that can be restored, oldest first. */
-  deletions: { readonly path: string; readonly fileId: FileId }[];
+  deletions: { readonly path: string; readonly fileId: FileId; readonly wall: Micros }[];
+  /** The highest wall-clock time in the log, and the times at which each file was created or got a chunk. */
+  logTimeWall: Micros;
+  changeTimes: Map<FileId, Micros[]>;
   /** The serial number that a primary has given to each request, by `client:request:handle@version`. */
   serials: Map<string, number>;
+  /** The highest `firstOpen` that a chunk server has got from each client session. */
+  firstOpen: Map<number, number>;
+  /** The data of all writes and appends that primaries have applied, and of the first pieces of those that have failed. */
+  appliedData: Set<Bytes>;
+  failedData: Set<Bytes>;
+  /** `sentAt` of the last heartbeat that a master has replied to, by `master:server`. */
+  heartbeats: Map<string, Micros>;
+  /** The lease of each chunk, as the leader of `term` has granted or extended it. On that leader's clock. */
+  leases: Map<ChunkHandle, { term: number; primary: NodeId; version: number; expiresAt: Micros }>;
+  /** The last heartbeat of each chunk server. */
+  lastHeartbeats: Map<NodeId, MessageOf<'heartbeat'>>;
+  openedSessions: number;
   appends: Map<number, FileAppends>;
   namespace: NamespaceHistory;
   fileNames: FileName[];
@@ -87,6 +119,15 @@ export function newObserverState(): ObserverState {
     proposals: new Map(),
     grants: new Map(),
     serials: new Map(),
+    logTimeWall: 0,
+    changeTimes: new Map(),
+    firstOpen: new Map(),
+    appliedData: new Set(),
+    failedData: new Set(),
+    heartbeats: new Map(),
+    leases: new Map(),
+    lastHeartbeats: new Map(),
+    openedSessions: 0,
     appends: new Map(),
     namespace: { entries: {}, operations: [] },
     fileNames: [],
@@ -124,7 +165,19 @@ export function ledgerOf(context: ObserverContext, handle: ChunkHandle): ChunkLe
 export function watchedServer(context: ObserverContext, server: NodeId): WatchedServer {
   let watched = context.state.servers.get(server);
   if (watched === undefined) {
-    watched = { changeCount: 0, mutationCount: 0, versions: new Map(), orders: new Map(), corrupt: new Set() };
+    watched = {
+      master: -1,
+      session: -1,
+      term: 0,
+      cloneCount: 0,
+      written: new Map(),
+      scrubbedAt: new Map(),
+      changeCount: 0,
+      mutationCount: 0,
+      versions: new Map(),
+      orders: new Map(),
+      corrupt: new Set(),
+    };
     context.state.servers.set(server, watched);
   }
   return watched;

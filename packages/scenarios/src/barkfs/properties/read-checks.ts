@@ -7,7 +7,7 @@
  *
  * A strict read has to see every write that was acknowledged before it began, or that an earlier read has returned.
  */
-import type { Bytes, FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes/barkfs';
+import type { Bytes, FileId, FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros } from '@barksim/authoring';
 import { payloadText } from '@barksim/authoring/nodes';
 import type { OperationRecord, ViolationEvents } from '@barksim/authoring/observers';
@@ -15,8 +15,8 @@ import { checkAcknowledgedMutation } from './durability-checks.ts';
 import { READ_CONTENTS } from './property-names.ts';
 import type { LedgerMutation } from './chunk-ledger.ts';
 import { acknowledge, byteOf, evidenceOf, findStaleByte, mutationOrder, type ChunkLedger } from './chunk-ledger.ts';
-import type { FileName } from './file-names.ts';
 import { oldestLocationMicros, possibleFiles } from './file-names.ts';
+import { isHidden } from './namespace-model.ts';
 import { ledgerOf, type ObserverContext } from './observer-context.ts';
 
 type ReadOperation = Extract<FileOperation, { f: 'read' }>;
@@ -32,15 +32,15 @@ export function checkReadContents(context: ObserverContext, record: OperationRec
     const to = Math.min(end, (index + 1) * chunkBytes);
     const data = payloadText(result.data).slice(from - offset, to - offset);
     const piece = result.pieces.find((other) => other.index === index);
-    const handle = piece === undefined ? onlyChunkAt(context, files, index) : piece.handle;
+    const handle = piece === undefined ? context.state.metadata.files.get(result.fileId)?.chunks[index] : piece.handle;
     const ledger = handle === undefined ? undefined : ledgerOf(context, handle);
     if (piece !== undefined) {
       files = files.filter(({ fileId }) => (ledger?.files.get(fileId) ?? -Infinity) >= cachedSince);
-      if (files.length === 0) {
+      if (files.length === 0 || ledger?.index !== index) {
         reportWrong(
           context,
           record,
-          `bytes ${from} to ${to} from chunk ${piece.handle}, which is not part of the file`,
+          `bytes ${from} to ${to} from chunk ${piece.handle}, which is not that part of the file`,
         );
         return;
       }
@@ -61,6 +61,7 @@ export function checkReadContents(context: ObserverContext, record: OperationRec
       recordSeen(context, ledger, data, from % chunkBytes);
     from = to;
   }
+  checkLength(context, record, result);
 }
 
 /** Treats a mutation as acknowledged if a read has returned a byte that only it, or a retry of it, has written. */
@@ -76,19 +77,47 @@ function recordSeen(context: ObserverContext, ledger: ChunkLedger, data: Bytes, 
   }
 }
 
+/** Checks that the status is of a file that had the path, and its time and size. */
+export function checkStat(context: ObserverContext, record: OperationRecord, result: StatResult): void {
+  if (result.kind === 'directory') return;
+  const { state, report, view } = context;
+  const { path, withoutSize = false } = record.operation;
+  const violation = (expected: string, seen: string): void =>
+    report.violation(READ_CONTENTS, expected, `${view.nameOf(record.client)} got ${seen}`, [record.client]);
+  if (!hadPath(context, record, result.fileId))
+    violation(`stat returns a file that had the path ${path}`, `file ${result.fileId}`);
+  const times = state.changeTimes.get(result.fileId) ?? [];
+  if (!times.includes(result.changedAtWall))
+    violation(`${path} was created or got a chunk at ${times.join(' or ')}`, String(result.changedAtWall));
+  const [least, greatest] = withoutSize ? [0, 0] : sizeBounds(context, record, result);
+  if (result.size < least || result.size > greatest)
+    violation(`the size of ${path} is between ${least} and ${greatest} bytes`, `${result.size} bytes`);
+}
+
+/** Hidden paths have no recorded names. */
+function hadPath({ state, options }: ObserverContext, record: OperationRecord, fileId: FileId): boolean {
+  return (
+    isHidden(record.operation.path) ||
+    possibleFiles(state.fileNames, record, options).some((name) => name.fileId === fileId)
+  );
+}
+
 /**
- * Checks the size of a file. It includes all writes that a read would have to see, and nothing that was never written. Not
- * checked if the path may have named several files.
+ * Returns the bounds for the size of a file. It includes all writes that a read would have to see, and nothing that was
+ * never written.
  */
-export function checkSize(context: ObserverContext, record: OperationRecord, result: StatResult): void {
-  const { state, options, report, view } = context;
-  const files = possibleFiles(state.fileNames, record, options);
-  const file = files.length === 1 ? state.metadata.files.get(files[0]!.fileId) : undefined;
-  if (result.kind === 'directory' || file === undefined) return;
+function sizeBounds(
+  context: ObserverContext,
+  record: OperationRecord,
+  { fileId, pieces }: Pick<ReadResult, 'fileId' | 'pieces'>,
+): [least: number, greatest: number] {
+  const { state, options } = context;
+  const file = state.metadata.files.get(fileId);
+  if (file === undefined) return [0, Infinity];
   const cachedSince = oldestLocationMicros(record, options);
   let [least, greatest] = [0, 0];
   for (const [index, handle] of file.chunks.entries()) {
-    const piece = result.pieces.find((other) => other.index === index);
+    const piece = pieces.find((other) => other.index === index);
     // The last chunk may be empty, because a write to it has failed.
     greatest = Math.max(greatest, index * options.chunkBytes);
     for (const mutation of ledgerOf(context, piece?.handle ?? handle).mutations) {
@@ -97,13 +126,18 @@ export function checkSize(context: ObserverContext, record: OperationRecord, res
       if (mustSee(mutation, record, piece, cachedSince)) least = Math.max(least, end);
     }
   }
-  if (result.size >= least && result.size <= greatest) return;
-  report.violation(
-    READ_CONTENTS,
-    `the size of ${record.operation.path} is between ${least} and ${greatest} bytes`,
-    `${view.nameOf(record.client)} got ${result.size} bytes`,
-    [record.client],
-  );
+  return [least, greatest];
+}
+
+/** Checks that a read names its file, and returns the requested bytes up to the end of that file. */
+function checkLength(context: ObserverContext, record: OperationRecord, result: ReadResult): void {
+  const { offset, length }: ReadOperation = record.operation;
+  if (length === 0) return;
+  if (!hadPath(context, record, result.fileId)) return reportWrong(context, record, `file ${result.fileId}`);
+  const [least, greatest] = sizeBounds(context, record, result);
+  const upTo = (size: number): number => Math.min(length, Math.max(0, size - offset));
+  if (result.data.length >= upTo(least) && result.data.length <= upTo(greatest)) return;
+  reportWrong(context, record, `${result.data.length} bytes of a file with ${least} to ${greatest}`);
 }
 
 function mustSee(
@@ -115,11 +149,6 @@ function mustSee(
   if (!mutation.acknowledged) return false;
   const isOfServedVersion = piece !== undefined && mutation.order < mutationOrder(piece.servedVersion + 1, 0);
   return mutation.acknowledgedAtMicros < (isOfServedVersion ? record.invokedAtMicros : cachedSince);
-}
-
-/** Returns the chunk that the read should have found, or undefined if the path may have named several files. */
-function onlyChunkAt(context: ObserverContext, files: readonly FileName[], index: number): number | undefined {
-  return files.length === 1 ? context.state.metadata.files.get(files[0]!.fileId)?.chunks[index] : undefined;
 }
 
 function reportWrong(

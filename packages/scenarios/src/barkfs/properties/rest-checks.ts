@@ -1,9 +1,9 @@
 /** Checks a cluster that has had nothing to do for a while: it is silent, balanced, verified, and has cleaned up. */
-import { isReplicaCell, rackOf, REPLICA_LOG } from '@barksim/barkfs-nodes/barkfs';
+import { isReplicaCell, rackOf, REPLICA_LOG, type ChunkHandle } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
-import { findUnavailableChunk } from '../deadlines.ts';
+import { lacksChunkByFaults } from '../deadlines.ts';
 import { findLeadingMaster } from '../masters.ts';
-import { serverStateOf, type ObserverContext } from './observer-context.ts';
+import { serverStateOf, watchedServer, type ObserverContext } from './observer-context.ts';
 import { activeServers } from './placement-checks.ts';
 import { BALANCED, COMES_TO_REST, CORRUPTION_FOUND } from './property-names.ts';
 import { readIntactReplica } from './replica-view.ts';
@@ -18,7 +18,7 @@ export function checkRest(context: ObserverContext): void {
   const restMicros = view.nowMicros - Math.max(quietFromMicros + REST_MICROS, state.workedAtMicros);
   if (restMicros < REST_MICROS) return;
   const leader = findLeadingMaster(view, options);
-  if (leader === undefined || findUnavailableChunk(view, options) !== undefined) return;
+  if (leader === undefined || lacksChunkByFaults(view, options)) return;
   const expected = `nothing is left to do ${formatMicros(REST_MICROS)} after the last change`;
   const { busy, surplus, moves, additions } = leader.leading;
   const [handle] = [...busy, ...surplus, ...moves];
@@ -57,9 +57,15 @@ function checkScrubbed(context: ObserverContext, server: NodeId, restMicros: Mic
   const replicas = Array.from(serverStateOf(context, server).replicas.values());
   const steps = replicas.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / options.scrubBytes)), 2);
   if (steps * (options.scrubMicros + options.heartbeatMicros) > restMicros) return;
-  const missed = replicas.find(({ handle, corrupt }) => !corrupt && !readIntactReplica(view, server, handle, options));
+  const { scrubbedAt } = watchedServer(context, server);
+  const isSkipped = (handle: ChunkHandle): boolean => (scrubbedAt.get(handle) ?? 0) < view.nowMicros - restMicros;
+  const missed = replicas.find(
+    ({ handle, corrupt }) => !corrupt && (isSkipped(handle) || !readIntactReplica(view, server, handle, options)),
+  );
   if (missed === undefined) return;
-  const seen = `${view.nameOf(server)} has not noticed that its replica of chunk ${missed.handle} is corrupt`;
+  const seen = isSkipped(missed.handle)
+    ? `${view.nameOf(server)} has not verified its replica of chunk ${missed.handle} for ${formatMicros(restMicros)}`
+    : `${view.nameOf(server)} has not noticed that its replica of chunk ${missed.handle} is corrupt`;
   report.violation(CORRUPTION_FOUND, 'chunk servers find corrupt replicas that nobody reads', seen, [server]);
 }
 

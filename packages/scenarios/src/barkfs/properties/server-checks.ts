@@ -17,9 +17,12 @@ import {
 import type { ChunkLedger } from './chunk-ledger.ts';
 import { addMutation, findMutation, mutationOrder } from './chunk-ledger.ts';
 import { checkDurability, recordCorruption, recordDamage } from './durability-checks.ts';
+import { checkNotFailed } from './error-checks.ts';
+import { mayHaveCorruptReplicas } from './excuses.ts';
 import type { ObserverContext, WatchedServer } from './observer-context.ts';
 import { chunkOf, ledgerOf, serverStateOf, watchedServer } from './observer-context.ts';
 import { lastLoggedData, readReplica } from './replica-view.ts';
+import { watchSession } from './server-conduct-checks.ts';
 
 export function checkServer(context: ObserverContext, server: NodeId): void {
   const state = serverStateOf(context, server);
@@ -58,6 +61,8 @@ export function onServerBoot(context: ObserverContext, server: NodeId): void {
   watched.mutationCount = state.mutationCount;
   watched.versions = new Map();
   watched.orders = new Map();
+  watched.written = new Map();
+  watchSession(watched, state);
   for (const replica of state.replicas.values()) {
     watched.versions.set(replica.handle, replica.version);
     watched.orders.set(replica.handle, mutationOrder(replica.version, replica.serial));
@@ -101,6 +106,8 @@ function recordMutation(
     checkSizeLimits(context, server, applied);
     checkNothingOverwritten(context, server, ledger, applied);
     addMutation(ledger, applied, data, context.view.eventCount);
+    if (applied.kind !== 'pad') checkNotFailed(context, data);
+    watched.written.set(applied.handle, applied.version);
   } else if (known === undefined) {
     context.report.violation(
       REPLICA_ORDER,
@@ -242,7 +249,7 @@ function checkReplicas(
 
 /** Checks that a replica only becomes corrupt through a disk fault. */
 function checkCorruption(context: ObserverContext, server: NodeId, handle: ChunkHandle): void {
-  if (context.hasDiskFaults(server)) return;
+  if (mayHaveCorruptReplicas(context.view, server)) return;
   const name = context.view.nameOf(server);
   context.report.violation(
     REPLICAS_STAY_INTACT,

@@ -27,6 +27,7 @@ import {
 import type { WorldView } from '@barksim/authoring/observers';
 import { REPLICA_FILE_PREFIX, type BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { newestMetadata } from '../masters.ts';
+import { promisedCopies } from '../properties/excuses.ts';
 import { findDurableReplica } from '../properties/replica-view.ts';
 import { BASE_DRIFT_PPM, MAX_DRIFT_PPM, QUIET_FROM_MICROS } from './draw-settings.ts';
 
@@ -210,11 +211,16 @@ export function barkfsBudget(options: BarkfsOptions): FaultBudget {
   };
 }
 
-/** Whether a chunk would only have current replicas on damaged servers. */
+/**
+ * Whether a chunk would only have current replicas on damaged servers. Fewer damaged servers than the promised copies are
+ * always allowed, whatever the master has done with the chunk.
+ */
 function losesLastReplica(view: WorldView, damaged: readonly NodeId[], options: BarkfsOptions): boolean {
   const { chunkServers } = options;
   const metadata = newestMetadata(view, options);
-  for (const { handle, version } of metadata.chunks.values()) {
+  for (const chunk of metadata.chunks.values()) {
+    const { handle, version } = chunk;
+    if (damaged.length < promisedCopies(options, chunk)) continue;
     const holders = chunkServers.filter((server) => {
       const stored = findDurableReplica(view, server, handle);
       return stored !== undefined && stored.version >= version;

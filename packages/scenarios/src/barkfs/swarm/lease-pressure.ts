@@ -5,7 +5,7 @@
 import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
 import { findFaultDefinition, type Plan } from '@barksim/authoring/faults';
-import { clusterOptions, type BarkfsSettings } from '../settings.ts';
+import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
 import type { RandomWorkload } from '../workload/workload.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
 
@@ -46,11 +46,8 @@ export function withLeasePressure(random: RandomStream, plan: Plan<BarkfsSetting
 function withBusyLeases(random: RandomStream, settings: BarkfsSettings): BarkfsSettings {
   const leaseMicros = random.pick([300, 500]) * MILLISECOND;
   return {
-    ...settings,
+    ...changeWorkloads(settings, BUSY_FILES),
     options: { ...settings.options, ...TIMEOUTS, replicationGoal: 3, leaseMicros },
-    workloads: settings.workloads.map((workload) =>
-      workload.kind === 'random' ? { ...workload, ...BUSY_FILES } : workload,
-    ),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Known bugs in how replicas and files are deleted. */
 import { wrapHost } from '@barksim/authoring/nodes';
-import { COMES_TO_REST, GARBAGE_DELETED } from '../properties/property-names.ts';
+import { COMES_TO_REST, GARBAGE_DELETED, MASTERS_AGREE } from '../properties/property-names.ts';
 import { assumeSuccess } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
@@ -49,6 +49,18 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
         master.onTimer(state, timer, host);
         state.machine.deletedFiles = deletedFiles;
       },
+    }),
+  }),
+  barkfsBug({
+    id: 'G4',
+    summary: 'a file that is restored and deleted again while its expiry is being committed is removed at once',
+    source: 'an earlier version of BarkFS',
+    expectedProperties: [MASTERS_AGREE],
+    needs: ['a slow commit'],
+    wrapMetadata: (machine) => ({
+      ...machine,
+      apply: (metadata, operation) =>
+        machine.apply(metadata, operation.kind === 'expire' ? { ...operation, byWall: Infinity } : operation),
     }),
   }),
   barkfsBug({

@@ -1,6 +1,7 @@
 /** Known bugs in how the master changes and persists its metadata. */
 import {
   DURABILITY,
+  ERRORS_HAVE_CAUSE,
   GARBAGE_DELETED,
   LIVE_CHUNKS_KEPT,
   MASTERS_AGREE,
@@ -51,6 +52,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
       DURABILITY,
       REPLICAS_EQUAL,
       USABLE_AGAIN,
+      ERRORS_HAVE_CAUSE,
     ],
     needs: ['crash'],
     wrapMaster: (master) => ({
@@ -114,8 +116,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
       onTimer(state, timer, host) {
         master.onTimer(state, timer, host);
         for (const fileId of state.machine.deletedFiles) {
-          const isExpired = host.clock.wall() > state.machine.files.get(fileId)!.keepUntilWall!;
-          if (isExpired) applyMasterOperation(state.machine, { kind: 'expire', fileId });
+          applyMasterOperation(state.machine, { kind: 'expire', fileId, byWall: host.clock.wall() });
         }
       },
     }),

@@ -8,6 +8,7 @@ import {
   DURABILITY,
   NO_STALE_PARTICIPATION,
   PLACEMENT,
+  OLD_MESSAGES_IGNORED,
   REPLICATION_RESTORED,
   SERVERS_REGISTERED,
   USABLE_AGAIN,
@@ -77,7 +78,7 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
     id: 'D7',
     summary: 'the master replies to heartbeats of chunk servers that it does not know, and they never register again',
     source: 'a variant of HDFS-7009',
-    expectedProperties: [SERVERS_REGISTERED, CORE_CONVERGES, REPLICATION_RESTORED, USABLE_AGAIN],
+    expectedProperties: [OLD_MESSAGES_IGNORED, SERVERS_REGISTERED, CORE_CONVERGES, REPLICATION_RESTORED, USABLE_AGAIN],
     needs: ['partition or pause'],
     wrapMaster: (master) => ({
       ...master,

@@ -1,0 +1,116 @@
+/**
+ * Checks operations that did not succeed: each error has its cause, and a failed write has no effect. The model of the
+ * namespace checks the errors that depend only on paths, and that failed changes of the namespace have no effect.
+ */
+import type { Bytes, Errno, FileId, FileOperation } from '@barksim/barkfs-nodes/barkfs';
+import type { Micros } from '@barksim/authoring';
+import { payloadText } from '@barksim/authoring/nodes';
+import type { OperationRecord } from '@barksim/authoring/observers';
+import { mayHaveCorruptReplicas } from './excuses.ts';
+import { possibleFiles } from './file-names.ts';
+import { ledgerOf, type ObserverContext } from './observer-context.ts';
+import { ERRORS_HAVE_CAUSE, FAILURE_HAS_NO_EFFECT } from './property-names.ts';
+
+interface Cause {
+  readonly description: string;
+  holds(context: ObserverContext, record: OperationRecord): boolean;
+}
+
+const CAUSES: Readonly<Partial<Record<Errno, Cause>>> = {
+  EINVAL: { description: 'its arguments are invalid', holds: hasInvalidArguments },
+  ENOSPC: {
+    description: 'a disk was full',
+    holds: ({ view }) => view.startedFaults.some(({ kind }) => kind === 'disk-full'),
+  },
+  EIO: {
+    description: 'the disk of a chunk server had a fault',
+    holds: ({ view, options }) => options.chunkServers.some((server) => mayHaveCorruptReplicas(view, server)),
+  },
+  EAGAIN: { description: 'its time is over', holds: hasTimedOut },
+  ESTALE: {
+    description: 'clients have opened more sessions than the masters keep',
+    holds: ({ state, options }) => state.openedSessions > options.maxSessions,
+  },
+};
+
+/** Called for the outcomes `failed` and `unknown`. */
+export function checkError(context: ObserverContext, record: OperationRecord): void {
+  const { operation, outcome, result, client } = record;
+  const cause = CAUSES[result as Errno];
+  if (cause?.holds(context, record) === false) {
+    const seen = `${context.view.nameOf(client)} got it for ${operation.f} ${operation.path}`;
+    context.report.violation(ERRORS_HAVE_CAUSE, `an operation ends with ${result} only if ${cause.description}`, seen, [
+      client,
+    ]);
+  }
+  const data = outcome === 'failed' ? firstPieceOf(context, operation) : '';
+  if (data === '') return;
+  context.state.failedData.add(data);
+  if (context.state.appliedData.has(data)) reportEffect(context, data);
+}
+
+/** Called when a primary has applied a write or a record. A late request may do that after its operation has ended. */
+export function checkNotFailed(context: ObserverContext, data: Bytes): void {
+  context.state.appliedData.add(data);
+  if (context.state.failedData.has(data)) reportEffect(context, data);
+}
+
+/** Does nothing if another operation explains the data. */
+function reportEffect({ view, report }: ObserverContext, data: Bytes): void {
+  const writers = view.history.operations.filter(({ operation }) => dataOf(operation).includes(data));
+  if (writers.some(({ outcome }) => outcome !== 'failed')) return;
+  const { operation, client, result } = writers.at(-1)!;
+  report.violation(
+    FAILURE_HAS_NO_EFFECT,
+    `the ${operation.f} to ${operation.path}, which has failed with ${result}, changes nothing`,
+    `a primary has applied ${data.length} of its bytes`,
+    [client],
+  );
+}
+
+/** Returns the data that an operation writes, which may be none. */
+export function dataOf(operation: FileOperation): Bytes {
+  if (operation.f === 'append') return payloadText(operation.record);
+  return operation.f === 'write' ? payloadText(operation.data) : '';
+}
+
+/** A client writes the later pieces only after the first one. */
+function firstPieceOf({ options: { chunkBytes } }: ObserverContext, operation: FileOperation): Bytes {
+  return dataOf(operation).slice(0, chunkBytes - (operation.f === 'write' ? operation.offset % chunkBytes : 0));
+}
+
+function hasTimedOut(
+  { options, cancelsOperations, hasBoundedDrift }: ObserverContext,
+  record: OperationRecord,
+): boolean {
+  const timeoutMicros = Math.min(record.operation.timeoutMicros ?? Infinity, options.operationTimeoutMicros);
+  const leastMicros = timeoutMicros * (1 - (2 * options.maxDriftPpm) / 1_000_000);
+  return cancelsOperations || !hasBoundedDrift || record.returnedAtMicros - record.invokedAtMicros >= leastMicros;
+}
+
+function hasInvalidArguments(context: ObserverContext, record: OperationRecord): boolean {
+  const { chunkBytes, appendMaxBytes } = context.options;
+  const operation: FileOperation = record.operation;
+  if (operation.f === 'append' && operation.record.length > appendMaxBytes) return true;
+  if (!['read', 'write', 'append', 'truncate'].includes(operation.f)) return true;
+  const { offset = 0, length = dataOf(operation).length } = operation as { offset?: number; length?: number };
+  if (![offset, length].every((number) => Number.isSafeInteger(number) && number >= 0)) return true;
+  const files = possibleFiles(context.state.fileNames, record, context.options);
+  // The model of the namespace checks other paths than those of files.
+  if (files.length === 0) return true;
+  if (operation.f === 'read' || operation.f === 'append') return false;
+  // The operation must skip a chunk. A write only does that at its start, unless the path names another file meanwhile.
+  const position = operation.f === 'write' && files.length === 1 ? offset : offset + length - 1;
+  const index = Math.floor(position / chunkBytes);
+  return files.some(({ fileId }) => countWrittenChunks(context, fileId, record.invokedAtMicros) < index);
+}
+
+/** Counts the chunks of a file up to the last one with a write that was acknowledged before this time. */
+function countWrittenChunks(context: ObserverContext, fileId: FileId, beforeMicros: Micros): number {
+  const isWritten = (handle: number): boolean =>
+    ledgerOf(context, handle).mutations.some(
+      ({ acknowledged, acknowledgedAtMicros, data }) =>
+        acknowledged && acknowledgedAtMicros < beforeMicros && data !== '',
+    );
+  return (context.state.metadata.files.get(fileId)?.chunks ?? []).findLastIndex(isWritten) + 1;
+}

@@ -1,0 +1,28 @@
+/** What the injected faults excuse. Nothing here depends on which replicas the master has chosen or given up. */
+import type { BarkfsOptions, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
+import type { FaultKind, NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/observers';
+import { hadDiskFault } from '../../disk-faults.ts';
+
+/** A server gives up a replica that it cannot read. A full disk may force it to delete a file before its log says so. */
+const LIKE_DAMAGE: readonly FaultKind[] = ['read-errors', 'misdirected-read', 'disk-full'];
+
+/** Returns the number of disks that BarkFS promises to have each acknowledged byte on. */
+export function promisedCopies({ minReplicas }: BarkfsOptions, { replicationGoal }: ChunkMetadata): number {
+  return Math.min(minReplicas, replicationGoal);
+}
+
+/** Returns how many of the promised copies must be left, if each damaged disk has lost one. */
+export function requiredCopies(view: WorldView, options: BarkfsOptions, chunk: ChunkMetadata): number {
+  return promisedCopies(options, chunk) - options.chunkServers.filter((server) => hadDiskFault(view, server)).length;
+}
+
+export function mayHaveCorruptReplicas(view: WorldView, server: NodeId): boolean {
+  return hadDiskFault(view, server, LIKE_DAMAGE);
+}
+
+/** Whether enough servers are down or had faults of their disks to take all promised copies away. */
+export function mayBeUnavailable(view: WorldView, options: BarkfsOptions, chunk: ChunkMetadata): boolean {
+  const faulty = options.chunkServers.filter((server) => !view.isUp(server) || mayHaveCorruptReplicas(view, server));
+  return faulty.length >= promisedCopies(options, chunk);
+}

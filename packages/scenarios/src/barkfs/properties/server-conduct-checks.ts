@@ -1,0 +1,98 @@
+/**
+ * Checks what a chunk server does with a message. A retry or a timeout hides most mistakes here from clients, except by
+ * a delay.
+ */
+import type { BarkfsMessage, ChunkServerState, ServerOrder } from '@barksim/barkfs-nodes/barkfs';
+import type { NodeId } from '@barksim/authoring';
+import { checkExtensionsUsed } from './lease-checks.ts';
+import type { MessageOf, ObserverContext, SentMessage, WatchedServer } from './observer-context.ts';
+import { serverStateOf, watchedServer } from './observer-context.ts';
+import { OLD_MESSAGES_IGNORED, REQUESTS_ANSWERED } from './property-names.ts';
+
+/** A message that a server has handled, and what it has sent meanwhile. */
+interface Step<Message = BarkfsMessage> {
+  readonly server: NodeId;
+  readonly from: NodeId;
+  readonly message: Message;
+  readonly sent: readonly SentMessage[];
+}
+
+/** Runs before the other checks of the server, which update what is watched. */
+export function checkConduct(context: ObserverContext, server: NodeId, sent: readonly SentMessage[]): void {
+  const { handled, handledFrom: from, nowMicros } = context.view;
+  const state = serverStateOf(context, server);
+  const watched = watchedServer(context, server);
+  const message = handled as BarkfsMessage | { readonly type: 'scrub-loaded' } | undefined;
+  if (message === undefined) return;
+  if (message.type === 'scrub-loaded') watched.scrubbedAt.set(state.scrub.handle, nowMicros);
+  else if (message.type === 'write' || message.type === 'append')
+    checkRepeatedReply(context, { server, from, message, sent });
+  else if (message.type === 'mutation-ack') checkRefusalTold(context, { server, from, message, sent });
+  else if ('term' in message) checkOrder(context, { server, from, message, sent });
+  watchSession(watched, state);
+}
+
+export function watchSession(watched: WatchedServer, { master, session, term, cloneCount }: ChunkServerState): void {
+  watched.master = master.node;
+  watched.session = session;
+  watched.term = term;
+  watched.cloneCount = cloneCount;
+}
+
+function checkOrder(context: ObserverContext, step: Step<ServerOrder>): void {
+  const { server, from, message } = step;
+  const { master, session, term } = watchedServer(context, server);
+  const isOfSession = message.type === 'registered' ? message.session > session : message.session === session;
+  if (from !== master || message.term < term || !isOfSession) return checkIgnored(context, step);
+  const { replicas } = serverStateOf(context, server);
+  if (message.type === 'heartbeat-reply') checkExtensionsUsed(context, server, message);
+  if (message.type === 'unknown-session' && serverStateOf(context, server).session === session && session >= 0)
+    reportUnanswered(context, step, 'another registration');
+  if (message.type === 'delete-replica' && !replicas.has(message.handle)) expectReply(context, step, 'replica-deleted');
+  if (message.type === 'grant-lease') {
+    const lease = replicas.get(message.handle)?.lease;
+    const isNew = serverStateOf(context, server).changeCount !== watchedServer(context, server).changeCount;
+    if (isNew && lease?.version === message.version) expectReply(context, step, 'lease-held');
+  }
+}
+
+function checkIgnored(context: ObserverContext, { server, from, message, sent }: Step<ServerOrder>): void {
+  const { view, report } = context;
+  const { changeCount, cloneCount, session } = serverStateOf(context, server);
+  const before = watchedServer(context, server);
+  const isSame = changeCount === before.changeCount && cloneCount === before.cloneCount && session === before.session;
+  if (isSame && !sent.some((each) => each.from === server)) return;
+  report.violation(
+    OLD_MESSAGES_IGNORED,
+    'a chunk server ignores the orders of other sessions, and of replaced leaders',
+    `${view.nameOf(server)} has followed ${message.type} of session ${message.session} and term ${message.term}`,
+    [server, from],
+  );
+}
+
+/** Checks that a primary replies again to a request that it has completed, as long as the client waits for it. */
+function checkRepeatedReply(context: ObserverContext, step: Step<MessageOf<'write' | 'append'>>): void {
+  const { serials, firstOpen } = context.state;
+  const { session, request, handle, version } = step.message;
+  const first = Math.max(firstOpen.get(session) ?? 0, step.message.firstOpen);
+  firstOpen.set(session, first);
+  if (request >= first && serials.has(`${step.from}:${request}:${handle}@${version}`))
+    expectReply(context, step, 'mutation-reply');
+}
+
+/** Checks that a client learns that the disk of a secondary is full, and of no other one. */
+function checkRefusalTold(context: ObserverContext, step: Step<MessageOf<'mutation-ack'>>): void {
+  const { message } = step.sent.find(({ from }) => from === step.server) ?? {};
+  if (message?.type === 'mutation-reply' && (message.outcome === 'no-space') !== step.message.diskIsFull)
+    reportUnanswered(context, step, 'a reply that tells the client whether the disk is full');
+}
+
+function expectReply(context: ObserverContext, step: Step, type: BarkfsMessage['type']): void {
+  if (!step.sent.some(({ to, message }) => to === step.from && message.type === type))
+    reportUnanswered(context, step, type);
+}
+
+function reportUnanswered({ view, report }: ObserverContext, { server, from, message }: Step, reply: string): void {
+  const expected = `${view.nameOf(server)} answers ${message.type} of ${view.nameOf(from)} with ${reply}`;
+  report.violation(REQUESTS_ANSWERED, expected, 'it does not', [server, from]);
+}

@@ -1,0 +1,29 @@
+/** Runs in which clients delete and restore files at about the time when they expire. */
+import { MILLISECOND, SECOND, type Fault, type RandomStream } from '@barksim/authoring';
+import type { Plan } from '@barksim/authoring/faults';
+import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
+import { DEFAULT_WEIGHTS } from '../workload/workload.ts';
+import { QUIET_FROM_MICROS } from './draw-settings.ts';
+
+/** Probability of such a run, in parts per million. */
+export const EXPIRY_PRESSURE_PPM = 60_000;
+
+/** Changes a drawn plan. The disks of the masters stall often, so that several changes wait for one commit. */
+export function withExpiryPressure(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
+  const settings = changeWorkloads(plan.settings, {
+    weights: { ...DEFAULT_WEIGHTS, delete: 24, undelete: 16, create: 4 },
+    writtenPaths: ['/data-a'],
+    appendedPaths: ['/log-a'],
+    directories: ['/d'],
+    concurrency: 3,
+    pauseMaxMicros: 60 * MILLISECOND,
+  });
+  const nodes = clusterOptions(settings).masters;
+  const faults: Fault[] = [...plan.faults];
+  for (let at = SECOND; at < QUIET_FROM_MICROS - SECOND; at += random.int(300, 500) * MILLISECOND)
+    faults.push({ kind: 'stalled-disk', nodes, at, until: at + 200 * MILLISECOND });
+  return {
+    settings: { ...settings, options: { ...settings.options, deletedFileRetentionMicros: 100 * MILLISECOND } },
+    faults: faults.sort((left, right) => left.at - right.at),
+  };
+}
