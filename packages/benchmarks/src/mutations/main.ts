@@ -1,121 +1,102 @@
 /**
  * Measures how many random mistakes in the compiled BarkFS its swarm finds (docs/internals/mutations.md).
  *
- * Usage: node packages/benchmarks/dist/mutations/main.js [--count 200] [--seeds 500] [--draw SEED] [--write]
+ * Usage: node packages/benchmarks/dist/mutations/main.js --results FILE [--count 200] [--seeds 500] [--draw SEED]
+ *   [--only REGEXP] [--workers 1] [--write]
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { fork, type ChildProcess } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { runSeed, SeededStreams, shuffled, type RunReport } from '@barksim/sim-core/internal';
-import { publish } from '../script.ts';
-import { findMutations, instrument, type MutantSwitch, type Mutation } from './find-mutations.ts';
+import { publish, refuse } from '../script.ts';
+import {
+  appendLine,
+  counted,
+  formatMutation,
+  formatResults,
+  readResults,
+  SURVIVED,
+  type Header,
+  type Result,
+  type Verdict,
+} from './results.ts';
+import { drawSample, type SampleOptions } from './sample.ts';
 
-const BARKFS = new URL('../../../barkfs-nodes/dist/barkfs/', import.meta.url);
 const PAGE = new URL('../../../../docs/internals/mutations.md', import.meta.url);
-/** A mutation only counts if it changes the fingerprint of one of the first seeds. */
-const COMPARED_SEEDS = 20;
-/** Both are far more than any run of the correct code needs. */
-const MAX_EVENTS = 500_000;
-const MAX_ITERATIONS = 3_000_000;
+/** A mutation may fill the memory. The limit ends its worker soon. */
+const WORKER_FLAGS = ['--max-old-space-size=1024'];
 
 const { values } = parseArgs({
   options: {
+    results: { type: 'string' },
     count: { type: 'string', default: '200' },
     seeds: { type: 'string', default: '500' },
     draw: { type: 'string', default: 'barkfs' },
+    only: { type: 'string', default: '' },
+    workers: { type: 'string', default: '1' },
     write: { type: 'boolean', default: false },
   },
 });
-const [count, seeds] = [Number(values.count), Number(values.seeds)];
+const path = values.results ?? refuse('--results is missing: expected the file that keeps the results');
+const earlier = readResults(path);
+// A file continues with its own options.
+const options: SampleOptions = earlier?.header ?? {
+  draw: values.draw,
+  count: positive('count'),
+  seeds: positive('seeds'),
+  only: values.only,
+};
+const workerCount = positive('workers');
+const { code, possible, drawn } = drawSample(options);
+const header: Header = earlier?.header ?? { ...options, code, possible };
+const results = earlier?.results ?? [];
+const waiting = [...drawn.keys()].filter((number) => !results.some((result) => result.number === number));
+let inProgress = 0;
 
-const files = readdirSync(BARKFS, { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.js'))
-  .sort();
-const read = (file: string): string => readFileSync(new URL(file, BARKFS), 'utf8');
-const possible = files.flatMap((file) => findMutations(read(file)).map((mutation) => ({ file, ...mutation })));
-// More than half of them change a fingerprint.
-const drawn = [
-  ...shuffled(new SeededStreams(values.draw).stream('mutations'), possible)
-    .slice(0, 2 * count)
-    .entries(),
-];
-
-const mutant: MutantSwitch = { active: -1, iterationsLeft: MAX_ITERATIONS };
-Object.assign(globalThis, { mutant });
-const sources = files.map(
-  (file) =>
-    [
-      new URL(file, BARKFS).href,
-      instrument(
-        read(file),
-        drawn.filter(([, mutation]) => mutation.file === file),
-      ),
-    ] as const,
-);
-register('./load-hook.js', import.meta.url, { data: new Map(sources) });
-const { findScenario } = await import('@barksim/scenarios');
-
-function run(seed: number): RunReport {
-  mutant.iterationsLeft = MAX_ITERATIONS;
-  return runSeed(findScenario('barkfs/swarm')!, String(seed), { maxEvents: MAX_EVENTS });
+function positive(name: 'count' | 'seeds' | 'workers'): number {
+  const value = Number(values[name]);
+  return Number.isInteger(value) && value > 0 ? value : refuse(`--${name} is ${values[name]}: expected an integer > 0`);
 }
 
-const correct = Array.from({ length: seeds }, (_, seed) => run(seed));
-if (correct.some(({ verdict }) => verdict !== 'pass')) throw new Error('barkfs/swarm fails without a mutation');
+function needsMore(): boolean {
+  return waiting.length > 0 && counted(results).length + inProgress < options.count;
+}
 
-/** Returns the property that the active mutation violates first, `unchanged` or `survived`. */
-function judge(): string {
-  let hasChanged = false;
-  for (let seed = 0; seed < seeds && (hasChanged || seed < COMPARED_SEEDS); seed += 1) {
-    let report: RunReport;
-    try {
-      report = run(seed);
-    } catch {
-      // The observer applies the log with the mutated code, and relies on well-formed results.
-      return 'exception in a check';
-    }
-    const { violations, fingerprint, events } = report;
-    if (violations.length > 0) return violations[0]!.property;
-    if (events >= MAX_EVENTS) return 'endless run';
-    hasChanged ||= fingerprint !== correct[seed]!.fingerprint;
+/** Returns undefined if the worker has run out of memory. Ends the script if it has failed otherwise. */
+function nextMessage(worker: ChildProcess): Promise<Verdict | undefined> {
+  return new Promise((resolve) => {
+    worker.removeAllListeners('exit');
+    worker.once('message', resolve);
+    worker.once('exit', (_code, signal) => (signal === 'SIGABRT' ? resolve(undefined) : refuse('a worker has failed')));
+  });
+}
+
+/** Judges mutations in a new worker, until there are enough or the worker has died. */
+async function useWorker(): Promise<void> {
+  const worker = fork(new URL('worker.js', import.meta.url), [JSON.stringify(options)], { execArgv: WORKER_FLAGS });
+  await nextMessage(worker);
+  while (needsMore()) {
+    const number = waiting.shift()!;
+    inProgress += 1;
+    worker.send(number);
+    const verdict = await nextMessage(worker);
+    inProgress -= 1;
+    record(number, verdict ?? { outcome: 'out of memory', runs: 1 });
+    if (verdict === undefined) return useWorker();
   }
-  return hasChanged ? 'survived' : 'unchanged';
+  worker.removeAllListeners('exit').disconnect();
 }
 
-function describe({ file, scope, original, replacement }: Mutation & { readonly file: string }): string {
-  const code = (text: string): string =>
-    `\`${text
-      .replaceAll(/\s+/g, ' ')
-      .replace(/(.{90}).+/, '$1…')
-      .replaceAll('|', '\\|')}\``;
-  return `| \`${file}\`, \`${scope}\` | ${code(original)} | ${replacement === null ? 'removed' : code(replacement)} |`;
+function record(number: number, verdict: Verdict): void {
+  const { file, scope, original, replacement } = drawn[number]!;
+  const toClassify = verdict.outcome === SURVIVED ? { class: '', why: '' } : {};
+  const result: Result = { number, ...verdict, ...toClassify, file, scope, original, replacement };
+  results.push(result);
+  appendLine(path, result);
+  console.error(`${counted(results).length} of ${options.count}: ${verdict.outcome} | ${formatMutation(result)}`);
 }
 
-const outcomes = new Map<string, string[]>();
-let judged = 0;
-for (const [number, mutation] of drawn) {
-  if (judged === count) break;
-  mutant.active = number;
-  const outcome = judge();
-  outcomes.set(outcome, [...(outcomes.get(outcome) ?? []), describe(mutation)]);
-  if (outcome !== 'unchanged') judged += 1;
-  console.error(`${judged} of ${count}: ${outcome} ${describe(mutation)}`);
+if (needsMore()) {
+  if (header.code !== code) refuse(`BarkFS has changed since ${path} was begun: expected another file`);
+  if (earlier === undefined) appendLine(path, header);
+  await Promise.all(Array.from({ length: workerCount }, useWorker));
 }
-
-const survivors = outcomes.get('survived') ?? [];
-const detections = [...outcomes].filter(([outcome]) => outcome !== 'survived' && outcome !== 'unchanged');
-const report = [
-  `**${judged - survivors.length} of ${judged} mutations are found within ${seeds} seeds.** They are drawn from ${possible.length}.`,
-  `Another ${outcomes.get('unchanged')?.length ?? 0} were drawn, but change no fingerprint of the first ${COMPARED_SEEDS} seeds.`,
-  '',
-  '| found by | mutations |',
-  '|---|---:|',
-  ...detections
-    .sort(([, left], [, right]) => right.length - left.length)
-    .map(([property, { length }]) => `| \`${property}\` | ${length} |`),
-  '',
-  '| survivor in | code | mutation |',
-  '|---|---|---|',
-  ...survivors.sort(),
-].join('\n');
-publish(PAGE, 'mutations', report);
+publish(PAGE, 'mutations', formatResults(header, results));
