@@ -6,7 +6,7 @@ const FILE = new URL('known-failures.json', import.meta.url);
 const MAJOR = `node ${process.versions.node.split('.')[0]}`;
 
 /**
- * Files by reason. `impossible`: they need something that is not simulated by design, such as child processes.
+ * Files by reason. `impossible`: they need something that is not simulated by design, such as other programs.
  * `open`: the simulation differs from Node.js.
  *
  * @typedef {Record<'impossible' | 'open', Record<string, string[]>>} KnownFailures

@@ -53,7 +53,8 @@ function findFailure(file) {
     const { violations } = runSeed(scenario, '1', {
       trace({ kind, data }) {
         if (kind === 'exit') exit = String(data);
-        if (kind === 'note') lastNote = String(data);
+        // The checks at the exit also fail after an uncaught error.
+        if (kind === 'note' && !/^un(?:caught|handled) /.test(lastNote)) lastNote = String(data);
         if (kind === 'note' && process.env['PRINT'] !== undefined) console.error(data);
       },
     });

@@ -1,4 +1,4 @@
-/** What child processes and threads do only in the simulation. `like-node/` has what they do as in Node.js. */
+/** Child processes and threads, where the simulation adds to Node.js. `like-node/` has the comparisons. */
 import { expect, it } from 'vitest';
 import { runPrograms } from './support/run-programs.ts';
 

@@ -1,5 +1,5 @@
 /**
- * What the sockets of a cluster's worker know about the cluster. In Node.js, the primary accepts connections and passes
+ * A worker of a cluster, as its sockets see it. In Node.js, the primary accepts connections and passes
  * them on. Here the workers listen on the same port, and the machine gives each new connection to the next one.
  */
 import type { EventEmitter } from 'node:events';

@@ -24,7 +24,7 @@ function onNotice(target: IpcTarget, listener: (notice: Notice) => void): void {
   target.on('internalMessage', (message) => message.cmd === COMMAND && listener(message));
 }
 
-/** What the class `Worker` has in both kinds of process. */
+/** The members of `Worker` that the primary and a worker both have. */
 abstract class BaseWorker extends EventEmitter {
   readonly id: number;
   declare readonly process: WorkerProcess;

@@ -44,7 +44,7 @@ export class GuestSyncs {
   }
 
   onSyncFailed(error: DiskError): void {
-    this.#guest.hasDiskFault = true;
+    this.#guest.machine.hasDiskFault = true;
     const callbacks = [...this.#waits.values()];
     this.#waits.clear();
     for (const callback of callbacks) this.#guest.enter(() => callback(error));

@@ -137,6 +137,8 @@ export class GuestTimers {
   /** Number of armed timers that keep the process running. */
   #referencedCount = 0;
   #lastOrder = 0;
+  /** The timer whose callback runs. */
+  #running: Timeout | undefined = undefined;
   #hostTimer: TimerId = 0;
   #hostDeadlineMicros: Micros = Infinity;
   /** Only of timers that the program has converted to a number. */
@@ -298,10 +300,20 @@ export class GuestTimers {
       .map(({ timer }) => timer);
   }
 
+  /** Returns a name for each timer and immediate that keeps the process running. */
+  listResources(): string[] {
+    const all = new Set([this.#running, ...this.list(), ...this.#immediates]);
+    return [...all].flatMap((each) =>
+      each?.run && each.hasRef() ? (each instanceof Timeout ? 'Timeout' : 'Immediate') : [],
+    );
+  }
+
   #fire(timer: Timeout): void {
     this.#disarm(timer);
     const { run } = timer;
+    this.#running = timer;
     if (run !== null) this.#guest.enter(run);
+    this.#running = undefined;
     if (timer.isInterval && timer.run !== null && timer.deadline === undefined && !this.#guest.isDead) this.arm(timer);
   }
 

@@ -6,8 +6,9 @@
  *
  * - The time that code takes, which would depend on the real machine. Only code that polls the clock holds up its process
  *   (`guest-stalls.ts`). The fault `pause` stands for other code that blocks the event loop.
- * - Parallel threads, because a run has one. Worker threads take turns between events. Calls on files wait in `thread-pool.ts`. Compression and cryptography do their
- *   work at once, and call back from there, as soon for much work as for little.
+ * - Parallel threads, because a run has one. Worker threads take turns between events. Calls on files wait in
+ *   `thread-pool.ts`. Compression and cryptography do their work at once, and call back from there, as soon for much work
+ *   as for little.
  * - Blocking, because the thread runs all other nodes too. Synchronous calls on files take no time, and `guest-syncs.ts`
  *   holds back the effects of the code after `fsyncSync`.
  * - Signals from outside, limits of memory, and callbacks of the garbage collector. No fault sends a signal, and the real
@@ -100,8 +101,6 @@ export class Guest {
   isLoading = false;
   /** The server that must accept connections before the program starts. */
   waitsFor: string | undefined = undefined;
-  /** Whether a fault of the disk has made a system call fail. */
-  hasDiskFault = false;
   /** Whether the process has ended by itself, without a call of `process.exit`. */
   hasRunOutOfWork = false;
   #isExiting = false;

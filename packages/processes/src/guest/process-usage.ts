@@ -26,7 +26,7 @@ export function createUsage(guest: Guest): object {
     _getActiveRequests: () => [],
     getActiveResourcesInfo: () => [
       ...[...guest.handles].flatMap(({ keepsRunning, resource }) => (keepsRunning ? (resource ?? []) : [])),
-      ...guest.timers.list().flatMap((timer) => (timer.hasRef() ? 'Timeout' : [])),
+      ...guest.timers.listResources(),
     ],
     cpuUsage: (since?: object) => measureProcessor(since),
     threadCpuUsage: (since?: object) => measureProcessor(since),

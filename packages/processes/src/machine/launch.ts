@@ -11,14 +11,14 @@ import type { ThreadOptions } from '../threads/worker.ts';
 import { Pipe } from './pipe.ts';
 import { wakeMicrosAfter } from './tasks.ts';
 
-/** What a child runs: a file, or code that has no file. */
+/** The program of a child: a file, or code that has no file. */
 export interface Entry {
   /** An absolute path inside the simulation. It may lack the extension. */
   readonly path: string;
   readonly source?: string;
 }
 
-/** What only a child process or a worker thread has. */
+/** The options that only a child process or a worker thread has. */
 export interface ChildOptions {
   readonly parent: Guest;
   readonly entry: Entry;

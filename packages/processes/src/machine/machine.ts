@@ -33,7 +33,9 @@ export class Machine {
   readonly main: Life;
   readonly tasks = new Tasks(this);
   readonly files = new SharedFileState();
-  /** What the host threw: a crash or a disk error. The engine must get it, even if the program catches everything. */
+  /** Whether a fault of the disk has made a system call fail. */
+  hasDiskFault = false;
+  /** A crash or a disk error that the host has thrown. The engine must get it, even if the program catches everything. */
   #hostError: unknown = undefined;
   #childCount = 0;
   /** The number of connections that each shared port has accepted. */

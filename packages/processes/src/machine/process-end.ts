@@ -20,7 +20,7 @@ const EXPECTED = {
 export function checkEnd(guest: Guest): void {
   const { uncaught, exitCode } = guest;
   // As for other programs, a process may stop because of a failing disk. It starts again later.
-  const isFromDiskFault = uncaught === undefined ? guest.hasDiskFault : isDiskFault(uncaught.error);
+  const isFromDiskFault = uncaught === undefined ? guest.machine.hasDiskFault : isDiskFault(uncaught.error);
   const hasFailed = (uncaught !== undefined || exitCode !== 0) && !isFromDiskFault;
   const rule = hasFailed ? guest.options.judgeEnd?.(uncaught !== undefined) : undefined;
   if (rule !== undefined) {

@@ -12,7 +12,7 @@ const SIGNALS = `
   .split(/\s+/)
   .map((name) => `SIG${name}`);
 
-/** What signals do to Node.js without a listener. All others end the process. */
+/** Without a listener, all other signals end the process. */
 const IGNORED = /^SIG(?:0|CHLD|CONT|PIPE|URG|WINCH|XFSZ)$/;
 const REFUSED = /^SIG(?:STOP|TSTP|TTIN|TTOU|USR1)$/;
 

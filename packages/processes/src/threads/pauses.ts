@@ -75,7 +75,7 @@ function toPromise(pause: Pause): Promise<Result> {
 
 let lastPause: Promise<Result> | undefined;
 
-/** What compiled modules call. */
+/** The functions that compiled modules call. */
 export const PAUSES = {
   /** Runs the body of a function. `isOutermost`: only the event loop calls it. */
   run: (body: Body, isOutermost = false): unknown =>

@@ -5,6 +5,7 @@ import process from 'node:process';
 import type { Readable, Writable } from 'node:stream';
 import { inspect } from 'node:util';
 import { SHARE_ENV } from 'node:worker_threads';
+import { DiskError } from '@barksim/sim-core';
 import { entryOfCode } from '../children/command-line.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -17,7 +18,7 @@ import { checkOptionTypes, checkType, codedError, invalidType, invalidValue } fr
 import { textOf } from '../modules/fs/paths.ts';
 import { listTransfers, pack, unpack, type Envelope, type PortEnd } from './message-port.ts';
 
-/** What a thread gets from the one that has started it. */
+/** A thread gets these from the one that has started it. */
 export interface ThreadOptions {
   readonly id: number;
   readonly name: string;
@@ -227,6 +228,8 @@ function copyError(error: unknown): unknown {
   if (copy.name !== error.name)
     Object.defineProperty(copy, 'name', { value: error.name, writable: true, configurable: true });
   for (const [key, value] of Object.entries(error)) Reflect.set(copy, key, copyOrDescribe(value));
+  // The parent may stop because of a failing disk too.
+  if (error.cause instanceof DiskError) copy.cause = error.cause;
   return copy;
 }
 

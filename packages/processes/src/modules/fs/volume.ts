@@ -95,7 +95,7 @@ export function findChange(guest: Guest, file: string): 'written' | 'removed' | 
   return isRemoved(file, table) ? 'removed' : undefined;
 }
 
-/** What the operating system knows about the files, for all processes of a machine. */
+/** The state of the files that all processes of a machine share, besides the disk. */
 export class SharedFileState {
   /** When processes have written to files. The disk gets these times with the next change of its names. */
   readonly writtenMillis = new Map<number, number>();
@@ -131,7 +131,7 @@ export class Volume {
       }
     });
     if ('result' in outcome) return outcome.result;
-    this.#guest.hasDiskFault = true;
+    this.#guest.machine.hasDiskFault = true;
     const code = outcome.error.code === 'ENOSPC' ? 'ENOSPC' : 'EIO';
     throw fileError(code, syscall, name === undefined ? {} : { path: name }, outcome.error);
   }
