@@ -63,7 +63,7 @@ export interface ProcessOptions {
    */
   readonly visibleFiles?: readonly string[];
   /**
-   * Files that the process and its packages get in place of modules, such as `{ bcrypt: 'sim/bcrypt.ts' }`. The paths are
+   * Files that the process and its packages get in place of modules, such as `{ level: 'sim/level.ts' }`. The paths are
    * relative, like that of the program. The substitute itself can import the original.
    */
   readonly substitutes?: Readonly<Record<string, string | URL>>;

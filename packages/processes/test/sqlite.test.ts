@@ -85,3 +85,20 @@ it('refuses extensions', async () => {
   const { output } = await runPrograms({ main: `${OPEN} try { db.loadExtension('vec'); } catch {}` });
   expect(output['main']).toEqual(['barksim refused an extension of SQLite, called by the package better-sqlite3']);
 });
+
+it('shares locks and the write-ahead log between the processes of a machine, until one ends', async () => {
+  const child = `${OPEN} db.exec('insert into t values (1); begin; insert into t values (2)'); process.send('locked'); setInterval(() => {}, 1_000);`;
+  const main = `${OPEN}
+    import { fork } from 'node:child_process';
+    import { once } from 'node:events';
+    db.exec('pragma journal_mode = wal; create table t (n)');
+    const child = fork('./child.mjs');
+    await once(child, 'message');
+    try { db.exec('insert into t values (3)'); } catch (error) { console.log(error.code, read('select count(*) from t')); }
+    child.kill('SIGKILL');
+    await once(child, 'exit');
+    db.exec('insert into t values (4)');
+    console.log(read('select group_concat(n) from t'));`;
+  const { output } = await runPrograms({ main }, { files: { 'child.mjs': child, 'package.json': '{}' } });
+  expect(output['main']).toEqual(expect.arrayContaining(['SQLITE_BUSY 1', '1,4']));
+});

@@ -30,7 +30,7 @@ export interface GuestOptions extends ProjectOptions {
   readonly substitutes?: Readonly<Record<string, unknown>>;
   /** Real files that the program gets instead of modules, by specifier without `node:`. */
   readonly substituteFiles?: ReadonlyMap<string, string>;
-  /** What happens with native addons, by the name of their package or file. */
+  /** Additions to the table of native addons, by the name of their package or file. */
   readonly addons?: Readonly<Record<string, AddonUse>>;
   /** The date at the start of the run, in milliseconds since 1970. */
   readonly startDateMillis?: number | undefined;

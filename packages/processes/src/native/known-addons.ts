@@ -1,4 +1,4 @@
-/** What a process gets for the native addon of a package. The option `addons` of `nodeProcess` adds to this table. */
+/** The native addons that barksim knows. The option `addons` of `nodeProcess` adds to this table. */
 import fs from 'node:fs';
 import { namesIn } from '../confinement/classification.ts';
 import type { Guest } from '../guest/guest.ts';

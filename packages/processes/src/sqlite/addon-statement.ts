@@ -3,7 +3,7 @@ import type { Connection } from './connection.ts';
 import type { Column, Statement } from './statement.ts';
 import { toSqlValue, type SqlValue } from './values.ts';
 
-/** What a database shares with its statements. */
+/** The state that a database shares with its statements. */
 export interface DatabaseState {
   readonly connection: Connection;
   readonly log: ((sql: string) => void) | null;

@@ -28,7 +28,7 @@ export class FileLocks {
     return [this, ...this.others].some((each) => each.#level >= RESERVED);
   }
 
-  /** Returns false if another connection is in the way. */
+  /** Returns false if another connection has a conflicting lock. */
   lock(level: number): boolean {
     if (this.#level >= level) return true;
     const highest = Math.max(UNLOCKED, ...this.others.map((other) => other.#level));
@@ -44,7 +44,7 @@ export class FileLocks {
     this.#level = Math.min(this.#level, level);
   }
 
-  /** Returns false if another connection is in the way. */
+  /** Returns false if another connection has a conflicting lock. */
   lockSlots(slots: number, isExclusive: boolean): boolean {
     const taken = (other: FileLocks): number => other.#exclusiveSlots | (isExclusive ? other.#sharedSlots : 0);
     if (this.others.some((other) => (taken(other) & slots) !== 0)) return false;

@@ -22,7 +22,7 @@ const MAX_PATH_BYTES = 512;
 /** 1970 as a Julian day, in milliseconds. */
 const UNIX_EPOCH_MILLIS = 210_866_760_000_000n;
 
-/** What the connections to one file share. */
+/** The state that the connections to one file share. */
 interface SharedFile {
   readonly locks: Set<FileLocks>;
   /** The regions of the index of its write-ahead log. */
