@@ -38,7 +38,11 @@ export function withLeasePressure(random: RandomStream, plan: Plan<BarkfsSetting
   const kept = plan.faults.filter(
     ({ kind }) => ['links', 'clocks'].includes(findFaultDefinition(kind)!.family) || random.chance(KEPT_PPM),
   );
-  const faults = [...kept, ...drawPrimaryFaults(random, clusterOptions(settings))];
+  // Without its crash, a wipe would erase the disk of a running program.
+  const faults = [
+    ...kept.filter(({ kind }) => kind !== 'wipe-disk'),
+    ...drawPrimaryFaults(random, clusterOptions(settings)),
+  ];
   return { settings, faults: faults.sort((left, right) => left.at - right.at) };
 }
 
