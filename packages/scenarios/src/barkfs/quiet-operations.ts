@@ -22,9 +22,11 @@ export function findUnsuccessfulOperation(
     invokedAtMicros >= sinceMicros + (result === 'ENOSPC' ? fullDiskMicros : 0) &&
     (outcome === 'failed' || outcome === 'unknown') &&
     !isNamespaceError(result) &&
+    // The server may be lost permanently.
+    !(operation.f === 'verify' && !view.isUp(operation.server)) &&
     !(lacksChunk && DATA_OPERATIONS.includes((operation as FileOperation).f));
   const record = view.history.operations.find(isUnsuccessful);
   if (record === undefined) return undefined;
   const { operation, client, outcome, result } = record;
-  return `${operation.f} ${operation.path} by ${view.nameOf(client)} ended with the outcome ${outcome}: ${result}`;
+  return `${operation.f} ${operation.path ?? 'request'} by ${view.nameOf(client)} ended with the outcome ${outcome}: ${result}`;
 }
