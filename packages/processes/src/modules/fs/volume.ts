@@ -22,7 +22,7 @@ const MAX_LINKS = 40;
 /** Copies of real files have their own numbers, so that no new file gets the data of a copy that a crash has undone. */
 const FIRST_COPY_INODE = 2 ** 29;
 
-type FileType = 'file' | 'directory' | 'link' | 'device';
+type FileType = 'file' | 'directory' | 'link' | 'device' | 'socket';
 
 export interface FileTimes {
   readonly accessedMillis: number;

@@ -63,9 +63,10 @@ const TYPE_BITS = {
   directory: constants.S_IFDIR,
   link: constants.S_IFLNK,
   device: constants.S_IFCHR,
+  socket: constants.S_IFSOCK,
 };
 /** The types of directory entries in Node's binding. */
-export const ENTRY_TYPES = { file: 1, directory: 2, link: 3, device: 6 } as const;
+export const ENTRY_TYPES = { file: 1, directory: 2, link: 3, socket: 5, device: 6 } as const;
 
 /** Standard input, which is empty, and both outputs. */
 const STANDARD_STREAMS: ReadonlySet<number> = new Set([0, 1, 2]);
@@ -144,6 +145,7 @@ export class SystemCalls {
       const { type, mode: permissions } = this.#volume.inode(number)!;
       if ((flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0) throw fail('EEXIST');
       if (type === 'link') throw fail('ELOOP');
+      if (type === 'socket') throw fail('ENXIO');
       if (type === 'directory' && isWriting) throw fail('EISDIR');
       if (type !== 'directory' && (flags & O_DIRECTORY) !== 0) throw fail('ENOTDIR');
       if (number < 0 && isWriting) number = this.#volume.own('open', text);
@@ -427,6 +429,12 @@ export class SystemCalls {
   symlink(target: Path, name: Path): void {
     this.#begin('symlink', name);
     this.#volume.create('symlink', textOf(name), 'link', 0o777, textOf(target));
+  }
+
+  /** Creates the file of a Unix socket. */
+  bind(name: string): undefined {
+    this.#begin('bind', name);
+    this.#volume.create('bind', name, 'socket', 0o777 & ~this.#guest.mainThread.umask);
   }
 
   readlink(name: Path, encoding?: Encoding): string | Buffer {

@@ -7,6 +7,7 @@ import type { Port } from '../../tcp/segment.ts';
 import type { TcpConnection } from '../../tcp/tcp-connection.ts';
 import { binding } from '../private-parts.ts';
 import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
+import { findSocketFile } from './socket-files.ts';
 
 const HTTPParser: new () => { close(): void } = realModule('_http_common').HTTPParser;
 
@@ -155,13 +156,14 @@ export class ConnectionHandle extends BaseHandle implements GuestHandle {
   }
 
   /** Connects to an address, or to the path of a Unix socket. */
-  connect(request: PendingRequest, address: string, port: Port = address): number {
+  connect(request: PendingRequest, address: string, given: Port = address): number {
     const { guest, tcp, hostNames } = this.#context;
     guest.handles.add(this);
     this.#connectRequest = request;
-    const isPath = typeof port === 'string';
-    if (isPath && !tcp.isListening(port)) {
-      this.#later(() => this.#completeConnect(errnoOf('ENOENT')));
+    const isPath = typeof given === 'string';
+    const port = isPath ? findSocketFile(guest, given) : given;
+    if (isPath && (typeof port === 'number' || !tcp.isListening(port))) {
+      this.#later(() => this.#completeConnect(typeof port === 'number' ? port : errnoOf('ECONNREFUSED')));
       return 0;
     }
     const peer = isPath ? guest.nodeId : hostNames.nodeAt(address);

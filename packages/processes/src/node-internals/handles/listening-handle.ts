@@ -4,6 +4,7 @@ import { errnoOf } from '../../modules/system-error.ts';
 import type { Port } from '../../tcp/segment.ts';
 import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
 import { ConnectionHandle } from './connection-handle.ts';
+import { createSocketFile, findSocketFile, removeSocketFile } from './socket-files.ts';
 
 export class ListeningHandle extends BaseHandle implements GuestHandle {
   /** Set by Node's `net`. */
@@ -14,7 +15,7 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   sharedBy: object | undefined = undefined;
   readonly #context: HandleContext;
   readonly #address: string;
-  readonly #port: Port;
+  #port: Port;
 
   /** `port` is the path of a Unix socket if there is no address. */
   constructor(context: HandleContext, address: string, port: Port) {
@@ -32,7 +33,10 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     const { guest, tcp, hostNames } = this.#context;
     const isPath = typeof this.#port === 'string';
     if (!isPath && hostNames.nodeAt(this.#address) !== guest.nodeId) return errnoOf('EADDRNOTAVAIL');
-    if (tcp.isListening(this.#port, this.sharedBy)) return errnoOf('EADDRINUSE');
+    const port = typeof this.#port === 'string' ? this.#bindPath(this.#port) : this.#port;
+    if (isPath && typeof port === 'number') return port;
+    this.#port = port;
+    if (tcp.isListening(port, this.sharedBy)) return errnoOf('EADDRINUSE');
     tcp.listen(this.#port, {
       isLocal: isPath || hostNames.isLoopback(this.#address),
       sharedBy: this.sharedBy,
@@ -40,6 +44,13 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     });
     guest.handles.add(this);
     return 0;
+  }
+
+  /** The workers of a cluster share the file that the first one has created. */
+  #bindPath(path: string): string | number {
+    const { guest, tcp } = this.#context;
+    const existing = this.sharedBy && findSocketFile(guest, path);
+    return typeof existing === 'string' && tcp.isListening(existing) ? existing : createSocketFile(guest, path);
   }
 
   getsockname(output: AddressOutput): number {
@@ -55,7 +66,10 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
 
   close(callback?: () => void): void {
     const { guest, tcp } = this.#context;
-    if (guest.handles.delete(this)) tcp.stopListening(this.#port);
+    if (guest.handles.delete(this)) {
+      tcp.stopListening(this.#port);
+      if (typeof this.#port === 'string' && !tcp.isListening(this.#port)) removeSocketFile(guest, this.#port);
+    }
     // As in libuv, closing takes a turn of the loop.
     guest.timers.setImmediate(() => callback?.call(this), []);
   }
