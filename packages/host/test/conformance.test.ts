@@ -1,11 +1,22 @@
 /** The same programs and the same disk operations, on the simulated host and on the real one. */
-import { payloadText, QUIET_LINK, runSeed, SECOND, type AnyProgram, type Host, type Scenario } from '@barksim/sim-core';
+import { isDeepStrictEqual } from 'node:util';
+import {
+  payloadText,
+  QUIET_LINK,
+  runSeed,
+  SECOND,
+  type AnyProgram,
+  type Fault,
+  type Host,
+  type Scenario,
+} from '@barksim/sim-core';
 import { ScriptedDisk } from '@barksim/sim-core/testing';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sized } from '../../../test-kit.ts';
 import { formatNode } from '../src/index.ts';
-import { contentsOf, diskStep, runStep, type DiskStep } from './disk-steps.ts';
+import { copyRot } from './copy-rot.ts';
+import { contentsOf, diskStep, runStep, type Contents, type DiskStep } from './disk-steps.ts';
 import { durable, localCluster, openDisk, startTestNode, temporaryDirectory, until } from './fixtures.ts';
 
 /** Node 0 runs the script. Node 1 returns every message. A script ends when it has seen `END`. */
@@ -34,7 +45,7 @@ function programOf({ start: boot, on = (value, _, see) => see(value) }: Script, 
   };
 }
 
-async function simulate(script: Script): Promise<unknown[]> {
+async function simulate(script: Script, faults: Fault[] = []): Promise<unknown[]> {
   const seen: unknown[] = [];
   const nodes = ['n1', 'n2'].map((name) => ({ name, program: programOf(script, seen), options: {} }));
   const scenario: Scenario = {
@@ -44,7 +55,7 @@ async function simulate(script: Script): Promise<unknown[]> {
     durationMicros: 3_600 * SECOND,
     bugs: [],
     expectedCoverage: [],
-    draw: () => ({ settings: {}, faults: [] }),
+    draw: () => ({ settings: {}, faults }),
     build: () => ({ nodes, network: { defaults: QUIET_LINK }, disk: { syncMinMicros: 100, syncMaxMicros: 900 } }),
   };
   expect(runSeed(scenario, '0').violations).toEqual([]);
@@ -170,10 +181,13 @@ describe.each([
   });
 });
 
-type Step = DiskStep | 'sync' | 'restart';
+/** During `rot`, the node is down, and one bit flips. It follows a restart, so that all data is durable. */
+type Step = DiskStep | 'sync' | 'restart' | 'rot';
+
+const ROT_AT_MICROS = 1_000 * SECOND;
 
 /** Returns the result of each operation, and the contents of the disk after each restart. */
-async function onRealDisk(steps: readonly Step[]): Promise<unknown[]> {
+async function onRealDisk(steps: readonly Step[], rotten?: Contents): Promise<unknown[]> {
   const SEGMENT_BYTES = 300;
   const directory = temporaryDirectory();
   const seen: unknown[] = [];
@@ -181,8 +195,10 @@ async function onRealDisk(steps: readonly Step[]): Promise<unknown[]> {
   for (const step of steps) {
     if (step === 'sync') {
       await durable(disk);
-    } else if (step === 'restart') {
+    } else if (step === 'restart' || step === 'rot') {
+      const intact = contentsOf(disk);
       await disk.close();
+      if (step === 'rot') copyRot(directory, intact, rotten!);
       disk = openDisk(directory, SEGMENT_BYTES);
       seen.push(contentsOf(disk));
     } else {
@@ -200,10 +216,15 @@ function onSimulatedDisk(steps: readonly Step[]): Promise<unknown[]> {
     for (let step = left.shift(); step !== undefined; step = left.shift()) {
       if (step === 'sync') return host.whenDurable(the('synced'));
       if (step === 'restart') return host.exit(1);
+      if (step === 'rot') return host.disk.sync();
       see(runStep(host.disk, step));
     }
   };
-  return simulate({
+  const rot: Fault[] = [
+    { kind: 'crash', nodes: [0], at: ROT_AT_MICROS - 1, until: ROT_AT_MICROS + 1 },
+    { kind: 'bit-rot', node: 0, at: ROT_AT_MICROS },
+  ];
+  const script: Script = {
     start(host, see) {
       // The real disk is not formatted.
       if (left.length === steps.length) host.disk.cell('format').remove();
@@ -211,24 +232,43 @@ function onSimulatedDisk(steps: readonly Step[]): Promise<unknown[]> {
       proceed(host, see);
     },
     on: (_, host, see) => proceed(host, see),
-  });
+  };
+  return simulate(script, steps.includes('rot') ? rot : []);
 }
 
 /** The same on the disk of unit tests, which has nothing to sync and no restarts. */
-function onScriptedDisk(steps: readonly Step[]): unknown[] {
+function onScriptedDisk(steps: readonly Exclude<Step, 'rot'>[]): unknown[] {
   const disk = new ScriptedDisk(() => undefined);
   return steps
     .filter((step) => step !== 'sync')
     .map((step) => (step === 'restart' ? contentsOf(disk) : runStep(disk, step)));
 }
 
+const step = fc.oneof({ weight: 8, arbitrary: diskStep }, fc.constantFrom('sync', 'restart'));
+const RUNS = { seed: 1, numRuns: Number(process.env['BARKSIM_DISK_RUNS'] ?? sized(30, 300)) };
+
 test('the real, the simulated and the scripted disk agree on any operations, syncs and restarts', async () => {
-  const step = fc.oneof({ weight: 8, arbitrary: diskStep }, fc.constantFrom('sync', 'restart'));
   const property = fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (drawn) => {
     const steps = [...drawn, 'restart' as const];
     const real = await onRealDisk(steps);
     expect(await onSimulatedDisk(steps)).toEqual(real);
     expect(onScriptedDisk(steps)).toEqual(real);
   });
-  await fc.assert(property, { seed: 1, numRuns: Number(process.env['BARKSIM_DISK_RUNS'] ?? sized(30, 300)) });
+  await fc.assert(property, RUNS);
+});
+
+test('the real and the simulated disk agree on any operations after a bit has flipped', async () => {
+  const someSteps = fc.array(step, { maxLength: 60, size: 'max' });
+  const places = new Set<string | undefined>();
+  const property = fc.asyncProperty(someSteps, someSteps, async (before, after) => {
+    const steps = [...before, 'restart', 'rot', ...after, 'restart'] as const;
+    const simulated = await onSimulatedDisk(steps);
+    const position = before.filter((each) => each !== 'sync').length;
+    const [intact, rotten] = simulated.slice(position) as Contents[];
+    places.add((['logs', 'cells', 'files'] as const).find((part) => !isDeepStrictEqual(intact![part], rotten![part])));
+    expect(simulated).toEqual(await onRealDisk(steps, rotten));
+  });
+  const onlyCell: Step[] = [['writeCell', 'a', 1, 'woof']];
+  await fc.assert(property, { ...RUNS, examples: [[onlyCell, onlyCell]] });
+  expect([...places]).toEqual(expect.arrayContaining(['logs', 'cells', 'files']));
 });

@@ -1,8 +1,8 @@
 /** Random operations that run on any `Disk`. */
-import { payloadText, type Disk } from '@barksim/sim-core';
+import { DiskError, payloadText, type Disk } from '@barksim/sim-core';
 import fc from 'fast-check';
 
-const NAMES = ['a', 'b/../ü'];
+export const NAMES = ['a', 'b/../ü'];
 
 const OPERATIONS = {
   append: (disk, name, _, text) => disk.log(name).append({ text }),
@@ -29,24 +29,32 @@ export const diskStep: fc.Arbitrary<DiskStep> = fc.tuple(
   fc.string(),
 );
 
-/** Returns the result, or the name of the error. */
 export function runStep(disk: Disk, [operation, name, number, text]: DiskStep): unknown {
+  return outcomeOf(() => OPERATIONS[operation](disk, name, number, text));
+}
+
+/** Returns the result, the code of a DiskError, or the name of another error. */
+function outcomeOf(call: () => unknown): unknown {
   try {
-    return OPERATIONS[operation](disk, name, number, text);
+    return call();
   } catch (error) {
-    return (error as Error).name;
+    return error instanceof DiskError ? error.code : (error as Error).name;
   }
 }
 
-export function contentsOf(disk: Disk): unknown {
+export type Contents = ReturnType<typeof contentsOf>;
+
+export function contentsOf(disk: Disk) {
   return {
     logs: NAMES.map((name) => disk.log(name)).map((log) => ({
       first: log.firstIndex,
-      records: Array.from({ length: log.lastIndex - log.firstIndex + 1 }, (_, i) => log.get(log.firstIndex + i)),
+      records: Array.from({ length: log.lastIndex - log.firstIndex + 1 }, (_, i) =>
+        outcomeOf(() => log.get(log.firstIndex + i)),
+      ),
     })),
-    cells: disk.cellNames().map((name) => [name, disk.cell(name).read()]),
+    cells: disk.cellNames().map((name) => [name, outcomeOf(() => disk.cell(name).read())] as const),
     files: disk
       .fileNames()
-      .map((name) => [name, disk.file(name).length, payloadText(disk.file(name).readPayload(0, 99))]),
+      .map((name) => [name, disk.file(name).length, payloadText(disk.file(name).readPayload(0, 99))] as const),
   };
 }

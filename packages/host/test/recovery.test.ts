@@ -133,7 +133,7 @@ test.each(['append', 'writeCell', 'write'] as const)(
       .mockImplementationOnce(() => {
         throw Object.assign(new Error('full'), { code: 'ENOSPC', syscall: 'write' });
       });
-    expect(runStep(disk, [kind, 'a', 0, 'new and longer'])).toBe('DiskError');
+    expect(runStep(disk, [kind, 'a', 0, 'new and longer'])).toBe('ENOSPC');
     expect(contentsOf(disk)).toEqual(before);
     await disk.close();
     expect(contentsOf(openDisk(directory))).toEqual(before);

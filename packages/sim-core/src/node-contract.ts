@@ -181,8 +181,8 @@ export interface Log<Record> {
 }
 
 /**
- * A single value. Writes are atomic: after a crash, the cell has either the old or the new value. There is no checksum,
- * so a program that must detect bit rot stores one in the value.
+ * A single value. Writes are atomic: after a crash, the cell has either the old or the new value. After bit rot, `read`
+ * throws `ECORRUPT`. A misdirected read or write can still give it another valid value.
  */
 export interface Cell<Value> {
   read(): Value | undefined;

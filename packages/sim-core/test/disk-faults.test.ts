@@ -158,23 +158,20 @@ function holding(faults: readonly object[], write: (disk: Disk) => void): World 
 }
 
 describe('bit rot', () => {
-  const value = { label: 'a', bytes: 'the longest text', rest: [1, null], index: new Map([['k', 1]]) };
+  const value = { version: 1 };
   const cellAfter = (fault: Partial<Fault>, name = 'chunk/7'): { world: World; value: any } => {
     const world = worldWith([{ kind: 'bit-rot', at: 5_000, node: 0, cellPrefix: 'chunk/', ...fault }]);
     const { disk } = hostOf(world, 0);
     disk.cell(name).write(value);
     disk.sync();
     world.runUntil(6_000);
-    return { world, value: disk.cell(name).read() };
+    return { world, value: asProgram(world, () => disk.cell(name).read()) };
   };
 
-  it('changes one character of the longest string in a cell, in the cache and on the disk', () => {
+  it('makes a cell unreadable, in the cache and on the disk', () => {
     const { world, value: rotten } = cellAfter({});
-    expect(rotten).toEqual({ ...value, bytes: rotten.bytes });
-    const changed = Array.from(value.bytes).filter((character, i) => character !== rotten.bytes[i]);
-    expect(changed).toHaveLength(1);
-    expect(rotten.bytes).toHaveLength(value.bytes.length);
-    expect(world.view.durableDiskOf(0).readCell('chunk/7')).toEqual(rotten);
+    expect(rotten).toBe('ECORRUPT');
+    expect(world.view.durableDiskOf(0).readCell('chunk/7')).toBeUndefined();
   });
 
   it('ends when the cell is rewritten', () => {
@@ -191,17 +188,13 @@ describe('bit rot', () => {
     hostOf(world, 0).disk.cell('data').write('sound');
     hostOf(world, 0).disk.sync();
     world.runUntil(8_000);
-    expect(hostOf(world, 0).disk.cell('data').read()).not.toBe('sound');
+    expect(asProgram(world, (disk) => disk.cell('data').read())).toBe('ECORRUPT');
   });
 
   it('affects only cells with the prefix, and counts when there are none', () => {
     const { world, value: sound } = cellAfter({}, 'journal');
     expect(sound).toEqual(value);
     expect(world.coverage.get('fault/bit-rot-found-nothing')).toBe(1);
-  });
-
-  it('affects the same character in every run of a seed', () => {
-    expect(cellAfter({}).value).toEqual(cellAfter({}).value);
   });
 });
 
@@ -269,7 +262,7 @@ describe('bit rot outside of cells', () => {
   it('affects any data if no prefix is given', () => {
     const world = holding([place({})], (disk) => disk.cell('only').write('text'));
     world.runUntil(6_000);
-    expect(hostOf(world, 0).disk.cell('only').read()).not.toBe('text');
+    expect(asProgram(world, (disk) => disk.cell('only').read())).toBe('ECORRUPT');
   });
 });
 

@@ -1,7 +1,7 @@
 /**
  * Cells with a checksum.
  *
- * The disk does not detect corrupt or misdirected writes to cells. Each value is therefore stored with a checksum of
+ * The disk detects bit rot, but not misdirected reads and writes of cells. Each value is therefore stored with a checksum of
  * the cell's name and the value. A mismatch stops the program with `ECORRUPT`, so that the node cannot vote or
  * acknowledge entries on false data.
  *

@@ -1,5 +1,4 @@
 import { candidates, randomRecord } from '../../disk/damage-at-rest.ts';
-import type { SimCell } from '../../disk/sim-cell.ts';
 import type { SimDisk } from '../../disk/sim-disk.ts';
 import type { SimFile } from '../../disk/sim-file.ts';
 import type { RandomStream } from '../../node-contract.ts';
@@ -8,8 +7,8 @@ import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.t
 import { drawServer } from '../fault-drawing.ts';
 
 /**
- * Flips a bit of a file, or a bit in the longest string of a cell. Reads then return wrong data. Logs have checksums:
- * reads of a corrupt record fail. The damage lasts until the data is rewritten or the fault ends.
+ * Flips a bit of a file, whose reads then return wrong data. Logs and cells have checksums, as on the real host: reads of
+ * a corrupt record or cell fail. The damage lasts until the data is rewritten or the fault ends.
  */
 export interface BitRotFault extends FaultWindow {
   readonly kind: 'bit-rot';
@@ -51,17 +50,16 @@ export const bitRot: FaultDefinition<BitRotFault> = {
   },
 };
 
-/** Returns false if the disk has nothing to corrupt: no string in a cell, no record and no byte. */
+/** Returns false if the disk has nothing to corrupt: no cell, no record and no byte. */
 function corruptData(disk: SimDisk, fault: BitRotFault, label: string, stream: RandomStream): boolean {
   const { cells, logs, files } = candidates(disk, placesOf(fault));
-  const withText = cells.filter((cell) => longestText(cell.pristine).length > 0);
-  const all = [...withText, ...logs, ...files];
+  const all = [...cells, ...logs, ...files];
   if (all.length === 0) return false;
   const at = stream.int(0, all.length - 1);
-  const cell = withText[at];
-  const log = logs[at - withText.length];
+  const cell = cells[at];
+  const log = logs[at - cells.length];
   if (cell !== undefined) {
-    corruptCell(cell, label, stream);
+    cell.damage({ label, value: undefined, code: 'ECORRUPT' });
   } else if (log !== undefined) {
     const index = fault.hitsEnd === true ? log.durableLastIndex : randomRecord(log, stream);
     log.damage({ label, index, code: 'ECORRUPT' });
@@ -71,45 +69,9 @@ function corruptData(disk: SimDisk, fault: BitRotFault, label: string, stream: R
   return true;
 }
 
-function corruptCell(cell: SimCell, label: string, stream: RandomStream): void {
-  const value = cell.peek();
-  const text = longestText(value);
-  const at = stream.int(0, text.length - 1);
-  const flipped = String.fromCharCode(text.charCodeAt(at) ^ (1 << stream.int(0, 7)));
-  cell.damage({ label, value: replaceText(value, text, text.slice(0, at) + flipped + text.slice(at + 1)), code: null });
-}
-
 function corruptFile(file: SimFile, label: string, stream: RandomStream): void {
   const offset = stream.int(0, file.durableLength - 1);
   const bytes = file.pristineDurable(offset, 1);
   bytes[0] = (bytes[0] as number) ^ (1 << stream.int(0, 7));
   file.damage({ label, offset, length: 1, bytes });
-}
-
-function longestText(value: unknown): string {
-  if (typeof value === 'string') return value;
-  if (typeof value !== 'object' || value === null) return '';
-  let longest = '';
-  for (const item of Object.values(value)) {
-    const text = longestText(item);
-    if (text.length > longest.length) longest = text;
-  }
-  return longest;
-}
-
-/** Copies the value and replaces the first occurrence of the text. */
-function replaceText(value: unknown, text: string, replacement: string): unknown {
-  let isDone = false;
-  const copy = (item: unknown): unknown => {
-    if (item === text && !isDone) {
-      isDone = true;
-      return replacement;
-    }
-    if (typeof item !== 'object' || item === null || isDone) return item;
-    if (Array.isArray(item)) return item.map(copy);
-    // `longestText` does not look into Maps and Sets.
-    if (item instanceof Map || item instanceof Set) return item;
-    return Object.fromEntries(Object.entries(item).map(([key, child]) => [key, copy(child)]));
-  };
-  return copy(value);
 }
