@@ -129,6 +129,14 @@ describe('replicas on disk', () => {
     expect([host.disk.fileNames(), host.disk.cellNames()]).toEqual([[], ['format']]);
   });
 
+  it('stay if the cell that marks the disk as used is corrupt', () => {
+    deliver(create(), MASTER);
+    vi.spyOn(host.disk.cell('format'), 'read').mockImplementation(() => {
+      throw new DiskError('ECORRUPT', 'read', 'a cell');
+    });
+    expect(boot()).toMatchObject([{ message: { type: 'register', replicas: [{ handle: 7 }] } }]);
+  });
+
   it('need a log of limited length', () => {
     deliver(create(), MASTER);
     for (let i = 0; i < 100; i += 1) {
@@ -236,6 +244,17 @@ describe('background verification', () => {
       [32, 16],
       [0, 16],
     ]);
+  });
+
+  it('starts at a random replica after each boot', () => {
+    deliver({ ...create(), handle: 8 } as BarkfsMessage, MASTER);
+    const firstHandles = [0, 1].map((position) => {
+      boot();
+      vi.spyOn(host.random, 'pick').mockImplementationOnce((items) => items[position]!);
+      tick(OPTIONS.scrubMicros);
+      return state.scrub.handle;
+    });
+    expect(firstHandles).toEqual([7, 8]);
   });
 
   it('gives up a replica that is unreadable twice in a row', () => {

@@ -55,7 +55,9 @@ export function makeChunkServerProgram(
 
 function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: ChunkServerHost): ChunkServerState {
   const format = host.disk.cell<{ readonly layout: number }>(FORMAT_CELL);
-  const diskWasEmpty = format.read() === undefined;
+  let diskWasEmpty = false;
+  // A corrupt cell also shows that the disk was in use.
+  failsWith('ECORRUPT', () => void (diskWasEmpty = format.read() === undefined));
   const now = host.clock.monotonic();
   const diskIsFull = failsWith('ENOSPC', () => format.write({ layout: 1 }));
   const state: ChunkServerState = {

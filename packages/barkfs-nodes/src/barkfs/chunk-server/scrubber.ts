@@ -16,16 +16,19 @@ export function startScrub(state: ChunkServerState, host: ChunkServerHost): void
   state.nextScrubAt = now + state.options.scrubMicros;
   const { handle, offset } = state.scrub;
   const replica = state.replicas.get(handle);
-  if (replica === undefined || replica.corrupt || offset >= replica.length) scrubNextReplica(state);
+  if (replica === undefined || replica.corrupt || offset >= replica.length) scrubNextReplica(state, host);
   const next = state.replicas.get(state.scrub.handle);
   if (next === undefined) return;
   const loaded: ChunkServerTimer = { type: 'scrub-loaded' };
   host.disk.file(next.file).prefetch(state.scrub.offset, state.options.scrubBytes, loaded);
 }
 
-function scrubNextReplica(state: ChunkServerState): void {
+/** The first one after a boot is random, so that a server that restarts often still verifies all its replicas. */
+function scrubNextReplica(state: ChunkServerState, { random }: ChunkServerHost): void {
   const handles = Array.from(state.replicas.keys());
-  const next = handles[(handles.indexOf(state.scrub.handle) + 1) % handles.length] ?? 0;
+  if (handles.length === 0) return;
+  const last = handles.indexOf(state.scrub.handle);
+  const next = last < 0 ? random.pick(handles) : handles[(last + 1) % handles.length]!;
   state.scrub = { handle: next, offset: 0, hasFailed: false };
 }
 
