@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { Element } from '@xmldom/xmldom';
 import type { FileSystem } from '../gateway/file-system.ts';
-import { HttpError } from '../gateway/http-error.ts';
+import { HttpError, ignoring } from '../gateway/http-error.ts';
 import type { RequestLimits } from '../gateway/request-limits.ts';
 import type { Grant } from '../gateway/tokens.ts';
 import type { Locks } from './locks.ts';
@@ -80,6 +80,14 @@ function* documentOf(root: string, content: Iterable<string>): Generator<string>
     piece = '';
   }
   yield `${piece}</D:${root}>\n`;
+}
+
+/** For `catch`, after an operation that creates an entry: a missing parent is a conflict. */
+export function refuseOrphan(path: string): (error: unknown) => never {
+  return (error) => {
+    ignoring(404)(error);
+    throw new HttpError(409, `${posix.dirname(path)}: no such directory`);
+  };
 }
 
 export async function requireParent({ files }: Exchange, path: string): Promise<void> {

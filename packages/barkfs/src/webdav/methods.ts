@@ -6,7 +6,7 @@ import { authorize, type Permission } from '../gateway/tokens.ts';
 import { checkConditions, holdsLock } from './conditions.ts';
 import { copyOrMove } from './copy-and-move.ts';
 import { download } from './download.ts';
-import { headerOf, reply, replyWithXml, requireParent, xmlOf, type Exchange } from './exchange.ts';
+import { headerOf, refuseOrphan, reply, replyWithXml, requireParent, xmlOf, type Exchange } from './exchange.ts';
 import { describeLock } from './locks.ts';
 import { findProperties, patchProperties } from './properties.ts';
 import { upload } from './upload.ts';
@@ -48,9 +48,8 @@ async function makeDirectory(exchange: Exchange): Promise<void> {
   const { files, path } = exchange;
   if (Number(headerOf(exchange, 'content-length')) > 0) throw new HttpError(415, 'expected a request without a body');
   if (path === '/') throw new HttpError(405, '/: it exists');
-  await requireParent(exchange, path);
   await checkConditions(exchange, path);
-  await files.run({ f: 'mkdir', path });
+  await files.run({ f: 'mkdir', path }).catch(refuseOrphan(path));
   reply(exchange, 201);
 }
 

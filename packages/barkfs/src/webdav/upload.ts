@@ -5,7 +5,7 @@ import { DEFAULT_MAX_FILE_BYTES } from '../gateway/tokens.ts';
 import { hashBody, MODIFIED, parseSeconds, storedPropertiesOf } from './attributes.ts';
 import { checkConditions } from './conditions.ts';
 import { refuseExisting } from './copy-and-move.ts';
-import { bodyOf, headerOf, reply, requireParent, type Exchange } from './exchange.ts';
+import { bodyOf, headerOf, refuseOrphan, reply, requireParent, type Exchange } from './exchange.ts';
 
 export async function upload(exchange: Exchange): Promise<void> {
   const { response, files, path, grant } = exchange;
@@ -24,7 +24,9 @@ export async function upload(exchange: Exchange): Promise<void> {
       exchange.authenticate();
       await checkConditions(exchange, path);
       const attributes = { ...storedPropertiesOf(existing && (await files.find(path))), ...hashes, ...time };
-      const renamed = files.run({ f: 'rename', path: temporary, to: path, noReplace, attributes });
+      const renamed = files
+        .run({ f: 'rename', path: temporary, to: path, noReplace, attributes })
+        .catch(refuseOrphan(path));
       await (noReplace ? renamed.catch(refuseExisting(path)) : renamed);
     });
   });
