@@ -131,6 +131,20 @@ describe('WebDAV', () => {
     },
   );
 
+  test('of several uploads for one entity tag, through two gateways, one succeeds', async () => {
+    await cluster.client.put('/counter', '0');
+    const headers = {
+      authorization: `Bearer ${cluster.client.connection.token}`,
+      'if-match': (await request('HEAD /counter')).headers.get('etag')!,
+    };
+    const hosts = (await cluster.client.status()).nodes.flatMap(({ http }) => http ?? []);
+    const replies = [...hosts, ...hosts].map((host) =>
+      fetch(`http://${host}/counter`, { method: 'PUT', headers, body: '1' }),
+    );
+    const statuses = (await Promise.all(replies)).map(({ status }) => status);
+    expect(statuses.toSorted((left, right) => left - right)).toEqual([204, 412, 412, 412]);
+  });
+
   test('a file exists at all times while a copy replaces it', async () => {
     await Promise.all([cluster.client.put('/original', 'new'), cluster.client.put('/replaced', 'old')]);
     const copies = Promise.all([1, 2, 3].map(() => statusOf('COPY /original', { destination: '/replaced' })));

@@ -40,6 +40,8 @@ describe('namespace (§4.1)', () => {
   });
 
   it.each<[NamespaceRequest, string]>([
+    [{ f: 'delete', path: '/g', onlyIf: { path: '/g', fileId: 1 } }, 'ECANCELED'],
+    [{ f: 'rename', path: '/g', to: '/x', onlyIf: { path: '/x', fileId: 1 } }, 'ECANCELED'],
     [{ f: 'create', path: 'x' }, 'EINVAL'],
     [{ f: 'create', path: '/x/' }, 'EINVAL'],
     [{ f: 'create', path: '/x//y' }, 'EINVAL'],

@@ -40,6 +40,10 @@ function either(...checks: readonly Check[]): Check {
   return (value, bounds) => checks.some((check) => check(value, bounds));
 }
 
+function both(first: Check, second: Check): Check {
+  return (value, bounds) => first(value, bounds) && second(value, bounds);
+}
+
 function listOf(check: Check): Check {
   return (value, bounds) => Array.isArray(value) && value.every((item) => check(item, bounds));
 }
@@ -70,6 +74,7 @@ const LOCATION = {
   chunkCount: natural,
 };
 const ATTRIBUTES: Check = (value, bounds) => record({})(value, bounds) && listOf(text)(Object.values(value), bounds);
+const CONDITION = record({ onlyIf: optional(record({ path: text, fileId: natural })) });
 const CHANGE = either(
   record({ f: oneOf('create', 'mkdir', 'delete', 'undelete'), path: text, to: oneOf(undefined) }),
   record({ f: oneOf('rename', 'snapshot'), path: text, to: text, attributes: optional(ATTRIBUTES) }),
@@ -88,7 +93,7 @@ const MASTERS: Route[] = ['master>master'];
 
 const BARKFS_RULES: Readonly<Record<BarkfsMessage['type'], Rule>> = {
   'open-session': [MASTER_REQUEST, CALL],
-  'change-namespace': [MASTER_REQUEST, { ...ONCE, change: CHANGE }],
+  'change-namespace': [MASTER_REQUEST, { ...ONCE, change: both(CHANGE, CONDITION) }],
   drain: [MASTER_REQUEST, { ...ONCE, server: node, isDraining: flag }],
   'purge-orphans': [MASTER_REQUEST, ONCE],
   'replace-master': [MASTER_REQUEST, { ...CALL, leaving: master, joining: master }],

@@ -1,7 +1,7 @@
 /** Whole files and trees, made of the operations of BarkFS. Data moves in pieces, so memory does not grow with a file. */
 import { randomUUID } from 'node:crypto';
 import { posix } from 'node:path';
-import type { BarkfsOptions, ListResult, ReadResult, StatResult } from 'barksim/barkfs';
+import type { BarkfsOptions, ChangeCondition, ListResult, ReadResult, StatResult } from 'barksim/barkfs';
 import { payloadBytes } from 'barksim/nodes';
 import { inParallel, mapInParallel } from '../in-parallel.ts';
 import { ByteWindow } from './byte-window.ts';
@@ -141,8 +141,8 @@ export class FileSystem {
   }
 
   /** Removes a file, or a directory with its contents. */
-  async remove(path: string): Promise<void> {
-    if (await this.run({ f: 'delete', path }).catch(ignoring(409))) return;
+  async remove(path: string, condition: ChangeCondition = {}): Promise<void> {
+    if (await this.run({ f: 'delete', path, ...condition }).catch(ignoring(409))) return;
     await this.#removeContents(path);
     await this.run({ f: 'delete', path });
   }

@@ -8,6 +8,7 @@ import { HttpError } from './http-error.ts';
 export type RunOperation = <Result = unknown>(operation: ClientOperation) => Promise<Result>;
 
 const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> = {
+  ECANCELED: [412, 'a condition of the request does not hold'],
   ENOENT: [404, 'no such file or directory'],
   EEXIST: [405, 'it exists'],
   EISDIR: [405, 'it is a directory'],

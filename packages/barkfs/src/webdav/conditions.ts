@@ -1,4 +1,5 @@
 /** Conditional requests: entity tags and dates (RFC 9110 §13), locks and the `If` header (RFC 4918 §10.4). */
+import type { ChangeCondition } from 'barksim/barkfs';
 import type { Entry, FileStart } from '../gateway/file-system.ts';
 import { HttpError } from '../gateway/http-error.ts';
 import { isWithin, pathOfUrl } from '../gateway/paths.ts';
@@ -39,8 +40,11 @@ export function holdsLock(exchange: Exchange, { client, token }: Lock, header = 
   return client === exchange.grant.name && headerOf(exchange, header)?.includes(`<${token}>`) === true;
 }
 
-/** Throws unless the conditions of the request hold, and the client has the locks of the paths that it changes. */
-export async function checkConditions(exchange: Exchange, ...changed: readonly string[]): Promise<void> {
+/**
+ * Throws unless the conditions of the request hold, and the client has the locks of the paths that it changes. Pass the
+ * result to the change: the master then checks an entity tag of `If-Match` again, which also orders other gateways.
+ */
+export async function checkConditions(exchange: Exchange, ...changed: readonly string[]): Promise<ChangeCondition> {
   const { files, path, locks } = exchange;
   const [wanted, unwanted, lists] = ['if-match', 'if-none-match', 'if'].map((name) => headerOf(exchange, name));
   const entry =
@@ -51,6 +55,8 @@ export async function checkConditions(exchange: Exchange, ...changed: readonly s
   if (!tagsFit || (lists !== undefined && !(await anyListHolds(exchange, lists))))
     throw new HttpError(412, `${path}: a condition of the request does not hold`);
   for (const each of changed) locks.check(each, (lock) => holdsLock(exchange, lock));
+  const hasTag = wanted !== undefined && wanted !== '*';
+  return hasTag && entry?.kind === 'file' ? { onlyIf: { path, fileId: entry.fileId } } : {};
 }
 
 /** The header looks like `<url> (<lock token> ["etag"]) (Not <lock token>)`. */

@@ -1,5 +1,5 @@
 /** COPY and MOVE (RFC 4918 §9.8, §9.9). The master decides whether the destination exists, also between gateways. */
-import type { DoneResult } from 'barksim/barkfs';
+import type { ChangeCondition, DoneResult } from 'barksim/barkfs';
 import type { Entry } from '../gateway/file-system.ts';
 import { HttpError, ignoring } from '../gateway/http-error.ts';
 import { isWithin, pathOfUrl } from '../gateway/paths.ts';
@@ -18,15 +18,17 @@ export async function copyOrMove(exchange: Exchange): Promise<void> {
     throw new HttpError(403, `${path} and ${to}: expected two paths of which neither contains the other`);
   const status = await files.turns.run(to, async () => {
     const [source, existing] = await Promise.all([files.lookUp(path), files.kindOf(to), requireParent(exchange, to)]);
-    await checkConditions(exchange, to, ...(isMove ? [path] : []));
+    const condition = await checkConditions(exchange, to, ...(isMove ? [path] : []));
     const replaceWith = async (from: string): Promise<void> => {
       // A rename replaces a file with a file in one step.
       if (existing !== undefined && (existing !== 'file' || source.kind !== 'file'))
         await files.remove(to).catch(ignoring(404));
-      await files.run({ f: 'rename', path: from, to });
+      await files.run({ f: 'rename', path: from, to, ...condition });
     };
     if (overwrite === 'F') {
-      const created = isMove ? files.run({ f: 'rename', path, to, noReplace: true }) : copy(exchange, source, to);
+      const created = isMove
+        ? files.run({ f: 'rename', path, to, noReplace: true, ...condition })
+        : copy(exchange, source, to, condition);
       await created.catch(refuseExisting(to));
       return 201;
     }
@@ -50,9 +52,14 @@ export function refuseExisting(path: string): (error: unknown) => never {
 }
 
 /** A copy is a snapshot: it shares its chunks with the original. */
-async function copy(exchange: Exchange, { kind, path }: Entry, to: string): Promise<unknown> {
+async function copy(
+  exchange: Exchange,
+  { kind, path }: Entry,
+  to: string,
+  condition?: ChangeCondition,
+): Promise<unknown> {
   const { files, grant, limits } = exchange;
-  if (kind === 'file') return files.run({ f: 'snapshot', path, to });
+  if (kind === 'file') return files.run({ f: 'snapshot', path, to, ...condition });
   if (headerOf(exchange, 'depth') === '0') return files.run({ f: 'mkdir', path: to });
   return limits.copyTree(
     grant,

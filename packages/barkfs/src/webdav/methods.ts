@@ -56,8 +56,10 @@ async function makeDirectory(exchange: Exchange): Promise<void> {
 /** With `Depth: 0`, a directory must be empty. */
 async function remove(exchange: Exchange): Promise<void> {
   const { files, path, locks } = exchange;
-  await checkConditions(exchange, path);
-  await (headerOf(exchange, 'depth') === '0' ? files.run({ f: 'delete', path }) : files.remove(path));
+  const condition = await checkConditions(exchange, path);
+  await (headerOf(exchange, 'depth') === '0'
+    ? files.run({ f: 'delete', path, ...condition })
+    : files.remove(path, condition));
   locks.removeWhere((held) => isWithin(held.path, path));
   reply(exchange, 204);
 }

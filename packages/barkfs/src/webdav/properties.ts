@@ -77,7 +77,7 @@ export async function patchProperties(exchange: Exchange): Promise<void> {
   const properties = withinLimits(body === undefined ? [] : childrenOf(body, 'set', 'remove').flatMap(propertiesIn));
   if (properties.length === 0) throw new HttpError(400, 'expected properties to set or to remove');
   const response = await files.turns.run(path, async () => {
-    await checkConditions(exchange, path);
+    const condition = await checkConditions(exchange, path);
     const entry = await files.lookUp(path);
     const changes = properties.map((property) => changeOf(property, entry));
     const namesOf = (isAllowed: boolean): string[] =>
@@ -91,7 +91,7 @@ export async function patchProperties(exchange: Exchange): Promise<void> {
         .filter(([, xml]) => xml !== '')
         .flat()
         .join('').length <= MAX_STORED_LENGTH;
-    if (fits) await files.run({ f: 'set-attributes', path, attributes });
+    if (fits) await files.run({ f: 'set-attributes', path, attributes, ...condition });
     return responseFor(entry, propstat(fits ? 200 : 507, namesOf(true)));
   });
   await replyWithXml(exchange, 207, 'multistatus', [response]);

@@ -22,10 +22,10 @@ export async function upload(exchange: Exchange): Promise<void> {
     const hashes = body.finish();
     await files.turns.run(path, async () => {
       exchange.authenticate();
-      await checkConditions(exchange, path);
+      const condition = await checkConditions(exchange, path);
       const attributes = { ...storedPropertiesOf(existing && (await files.find(path))), ...hashes, ...time };
       const renamed = files
-        .run({ f: 'rename', path: temporary, to: path, noReplace, attributes })
+        .run({ f: 'rename', path: temporary, to: path, noReplace, attributes, ...condition })
         .catch(refuseOrphan(path));
       await (noReplace ? renamed.catch(refuseExisting(path)) : renamed);
     });

@@ -85,7 +85,8 @@ export function advance(
     callMaster(state, active, (request) => ({ type: 'open-session', request }), host);
   } else if (changesNamespace(operation)) {
     active.changesInDoubt += 1;
-    const change = withAttributesOf({ ...operation }, operation);
+    const { onlyIf } = operation;
+    const change = withAttributesOf({ ...operation, ...(onlyIf && { onlyIf: { ...onlyIf } }) }, operation);
     const request = (number: number): BarkfsMessage => ({
       type: 'change-namespace',
       ...onceHeader(state.caller, state.session, number),

@@ -28,6 +28,7 @@ export function changeNamespace(
   removedChunks: ChunkHandle[],
 ): NamespaceResult | LeasedChunks {
   const { keepUntilWall } = terms;
+  if (!meetsCondition(metadata, request)) return { errno: 'ECANCELED' };
   switch (request.f) {
     case 'create':
       return createEntry(metadata, request.path, 'file');
@@ -46,6 +47,12 @@ export function changeNamespace(
     case 'undelete':
       return restoreFile(metadata, request.path);
   }
+}
+
+function meetsCondition({ namespace }: MasterMetadata, { onlyIf }: NamespaceRequest): boolean {
+  if (onlyIf === undefined) return true;
+  const entry = namespace.get(onlyIf.path);
+  return entry?.kind === 'file' && entry.fileId === onlyIf.fileId;
 }
 
 function createEntry(metadata: MasterMetadata, path: string, kind: 'file' | 'directory'): NamespaceResult {

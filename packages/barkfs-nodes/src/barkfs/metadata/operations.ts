@@ -16,6 +16,7 @@ export type FileId = number;
  *
  * | errno | operation | reason |
  * |---|---|---|
+ * | ECANCELED | changes with `onlyIf` | that path does not have that file |
  * | EINVAL | all | the path is malformed, or an offset or length is negative or not an integer |
  * | EINVAL | create, mkdir, set-attributes | the path is the root or hidden |
  * | EINVAL | delete | the path is the root or the hidden directory |
@@ -38,6 +39,7 @@ export type FileId = number;
  * | ESTALE | all changes | the masters have closed the client's session, and do not know whether the change was made |
  */
 export type Errno =
+  | 'ECANCELED'
   | 'EINVAL'
   | 'ENOENT'
   | 'ENOTDIR'
@@ -50,7 +52,14 @@ export type Errno =
   | 'EAGAIN'
   | 'ESTALE';
 
-export type NamespaceRequest =
+/** Makes a change depend on the file at some path. The master checks this in the same step. */
+export interface ChangeCondition {
+  readonly onlyIf?: { readonly path: string; readonly fileId: FileId };
+}
+
+export type NamespaceRequest = ChangeCondition & NamespaceChange;
+
+type NamespaceChange =
   | { readonly f: 'create'; readonly path: string }
   | { readonly f: 'mkdir'; readonly path: string }
   | { readonly f: 'delete'; readonly path: string }
