@@ -1,0 +1,75 @@
+/** What WebDAV promises to clients: each request takes effect at one instant, on one tree of files. */
+import { IMPOSSIBLE, isPending, type Specification } from 'barksim/checkers';
+
+export const DIRECTORY = 'directory';
+/** The result for 201 and 204. The gateway chooses between them before the change. */
+export const DONE = 'done';
+
+/** Each path has `DIRECTORY`, or a text that identifies the content of its file. */
+type Tree = Readonly<Record<string, string>>;
+
+export type Method = 'GET' | 'PROPFIND' | 'PUT' | 'MKCOL' | 'DELETE' | 'MOVE' | 'COPY';
+
+/** The value of an operation. */
+export interface Request {
+  readonly path: string;
+  readonly to?: string;
+  readonly content?: string;
+  /** `Overwrite: F`, or `If-None-Match: *`. */
+  readonly onlyIfNew?: boolean;
+  /** `If-Match`, with an entity tag that the client got for this content. */
+  readonly onlyIfContent?: string;
+}
+
+/** A result is `DONE`, the status of a refusal, or what the tree has at the path. */
+export const treeModel: Specification<Tree> = {
+  name: 'tree',
+  functions: ['GET', 'PROPFIND', 'PUT', 'MKCOL', 'DELETE', 'MOVE', 'COPY'] satisfies Method[],
+  initial: {},
+  apply(tree, operation) {
+    const [method, request] = [operation.f as Method, operation.value as Request];
+    if (isRead(method))
+      return isPending(operation) || operation.result === (tree[request.path] ?? 404) ? tree : IMPOSSIBLE;
+    const refusals = refusalsOf(tree, method, request);
+    if (isPending(operation)) return refusals.length > 0 ? tree : change(tree, method, request);
+    if (operation.result === DONE) return refusals.length > 0 ? IMPOSSIBLE : change(tree, method, request);
+    // A copy has the same content, but another entity tag.
+    const mayDiffer = operation.result === 412 && request.onlyIfContent !== undefined;
+    return mayDiffer || refusals.includes(operation.result as number) ? tree : IMPOSSIBLE;
+  },
+  isObserver: (operation) => isRead(operation.f as Method) || (!isPending(operation) && operation.result !== DONE),
+  describeState: (tree) => JSON.stringify(tree),
+};
+
+export function isRead(method: Method): boolean {
+  return method === 'GET' || method === 'PROPFIND';
+}
+
+/** Returns each status with which the gateway may refuse the request. If there is one, it must not make the change. */
+function refusalsOf(tree: Tree, method: Method, { path, to = path, onlyIfNew, onlyIfContent }: Request): number[] {
+  const parent = to.slice(0, to.lastIndexOf('/'));
+  const lacksParent = method !== 'DELETE' && parent !== '' && !(parent in tree);
+  const hasSource = method === 'MOVE' || method === 'COPY';
+  const reasons: [status: number, applies: boolean][] = [
+    [404, (hasSource || method === 'DELETE') && !(path in tree)],
+    // The master has one error for a missing source and a missing parent.
+    [404, hasSource && lacksParent],
+    [405, method === 'MKCOL' && path in tree],
+    [409, lacksParent],
+    [409, method === 'DELETE' && Object.keys(tree).some((other) => other.startsWith(`${path}/`))],
+    [412, onlyIfNew === true && to in tree],
+    [412, onlyIfContent !== undefined && tree[path] !== onlyIfContent],
+  ];
+  return reasons.filter(([, applies]) => applies).map(([status]) => status);
+}
+
+function change(tree: Tree, method: Method, { path, to, content }: Request): Tree {
+  if (method === 'PUT' || method === 'MKCOL') return { ...tree, [path]: content ?? DIRECTORY };
+  const after = { ...tree };
+  for (const [other, entry] of Object.entries(tree)) {
+    if (other !== path && !other.startsWith(`${path}/`)) continue;
+    if (method !== 'COPY') delete after[other];
+    if (to !== undefined) after[to + other.slice(path.length)] = entry;
+  }
+  return after;
+}

@@ -1,0 +1,77 @@
+/** BarkFS as it runs on real machines, in simulated processes: with its gateway, its journal and its transport. */
+import { createRequire } from 'node:module';
+import { defineScenario, linearizable, nodeProcess, progress, type ProcessOptions } from 'barksim';
+import { treeModel } from './tree-model.ts';
+
+/** Takes the bundle of barksim. `tsconfig.json` leads to its sources, which load more slowly at each boot. */
+const BUNDLES = Object.fromEntries(
+  ['barkfs', 'host', 'nodes', 'raft'].map((name) => [
+    `barksim/${name}`,
+    createRequire(import.meta.url).resolve(`barksim/${name}`),
+  ]),
+);
+
+function server(patch: ProcessOptions['patch'] = {}) {
+  return nodeProcess('sim/server.ts', {
+    env: ({ hosts }) => ({ HOSTS: ['master', 'chunkserver', 'gateway'].flatMap((role) => hosts[role]!).join() }),
+    substitutes: { ...BUNDLES, tls: 'sim/without-tls.ts' },
+    onError: 'report',
+    patch,
+  });
+}
+
+export default defineScenario({
+  name: 'webdav',
+  summary: 'the real servers of BarkFS, and WebDAV clients that race for a few paths',
+  nodes: {
+    master: [3, server()],
+    chunkserver: [3, server()],
+    gateway: [2, server()],
+    client: [4, nodeProcess('sim/client.ts', { env: ({ hosts }) => ({ GATEWAYS: hosts['gateway']!.join() }) })],
+  },
+  duration: '18s',
+  faultsEnd: '8s',
+  faults: {
+    on: ['master', 'chunkserver', 'gateway'],
+    timeouts: ['1s', '2s', '5s'],
+    kinds: [
+      'crash',
+      'correlated-crash',
+      'crash-at',
+      'restart',
+      'kill',
+      'pause',
+      'partial-sync',
+      'reordered-writes',
+      'torn-write',
+      'disk-full',
+      'disk-latency',
+      'stalled-disk',
+      'partition',
+      'one-way-partition',
+      'isolation',
+      'clog',
+      'slow-link',
+      'connection-reset',
+      'clock-step',
+    ],
+  },
+  // Torn writes count as damage, but BarkFS must survive them on all servers.
+  budget: { limits: [] },
+  // Servers and clients run forever.
+  disable: ['process/finishes'],
+  properties: [linearizable(treeModel), progress({ within: '9s' })],
+  bugs: {
+    'if-match-checks-first': {
+      gateway: server({ '../src/webdav/conditions.ts': { 'return hasTag &&': 'return false &&' } }),
+    },
+    'move-checks-first': {
+      gateway: server({
+        '../src/webdav/copy-and-move.ts': {
+          "if (overwrite === 'F') {": "if (overwrite === 'F') { if (existing) throw new HttpError(412, 'it exists');",
+          'noReplace: true': 'noReplace: false',
+        },
+      }),
+    },
+  },
+});

@@ -1,0 +1,9 @@
+/** Replaces `node:tls` in the servers, because simulated connections have no certificates. */
+import net from 'node:net';
+
+export default {
+  TLSSocket: class {},
+  createSecureContext: () => ({}),
+  createServer: (_options: object, accept: (socket: net.Socket) => void) => net.createServer(accept),
+  connect: ({ host, port }: net.TcpNetConnectOpts, onConnected: () => void) => net.connect(port, host!, onConnected),
+};

@@ -1,0 +1,18 @@
+/** The real servers in simulated processes. */
+import { runSeed } from 'barksim/runner';
+import { expect, test } from 'vitest';
+import webdav from '../sim/webdav.sim.ts';
+
+const seeds = (count: number): string[] => Array.from({ length: count }, (_, seed) => String(seed));
+
+test.each(seeds(20))('what WebDAV clients are told is linearizable (seed %s)', async (seed) => {
+  expect(await runSeed(webdav, seed)).toMatchObject({ verdict: 'pass', violations: [] });
+});
+
+test.each(webdav.bugs.map(({ id }) => id))('the bug %s is found', async (bug) => {
+  for (const seed of seeds(100)) {
+    const { violations } = await runSeed(webdav, seed, { bug });
+    if (violations.length > 0) return expect(violations).toMatchObject([{ property: 'linearizable' }]);
+  }
+  expect.unreachable('all seeds have passed');
+});
