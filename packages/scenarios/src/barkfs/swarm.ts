@@ -37,6 +37,7 @@ export const barkfsSwarm: Scenario = defineScenario({
     'barkfs/fenced',
     'barkfs/unsettled-fence',
     'barkfs/reserve-used',
+    'barkfs/corrupt-cell-dropped',
     'barkfs/fenced-mutation-refused',
     'barkfs/no-lease',
     'barkfs/mutation-failed',

@@ -111,9 +111,14 @@ function drawTornLog({ random, at, until }: FaultDrawing, servers: readonly Node
   ];
 }
 
-/** Corrupts several replicas of one server. */
+/** Corrupts several replicas of one server, or a cell. Servers read cells only at boot, so this one also restarts. */
 function drawChunkRot({ random, at, until }: FaultDrawing, chunkServers: readonly NodeId[]): Fault[] {
   const node = random.pick(chunkServers);
+  if (random.chance(250_000))
+    return [
+      { kind: 'bit-rot', node, cellPrefix: '', at },
+      { kind: 'restart', nodes: [node], at: random.int(at, until - 1) },
+    ];
   const count = random.int(1, 6);
   // Without an end, the data on the disk is corrupt. With an end, later reads return the correct data.
   const end = random.chance(300_000) ? { until } : {};
