@@ -24,6 +24,7 @@ import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
 import { findReplacements } from './loader/replacements.ts';
 import { builtinName } from './loader/resolve-module.ts';
 import type { ErrorPolicy, JudgeEnd } from './machine/process-end.ts';
+import { WORKING_DIRECTORY } from './modules/fs/project.ts';
 import { processNarrator } from './narrator.ts';
 import type { AddonUse } from './native/known-addons.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
@@ -48,7 +49,7 @@ export interface ProcessContext {
 type Environment = Readonly<Record<string, string>>;
 
 export interface ProcessOptions {
-  /** Environment variables. The process sees no others, except `NODE_ENV`, which is `production` by default. */
+  /** Environment variables. The process sees no others, except the defaults `NODE_ENV=production`, `HOME=/app` and `PATH`. */
   readonly env?: Environment | ((context: ProcessContext) => Environment);
   /** Command-line arguments. */
   readonly args?: readonly string[];
@@ -127,6 +128,7 @@ const OPTION_NAMES: OptionNames<ProcessOptions> = {
   patch: true,
 };
 const ADDON_USES: readonly AddonUse[] = ['run', 'hide'];
+const DEFAULT_ENVIRONMENT: Environment = { NODE_ENV: 'production', HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
 const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'restart'];
 
 type CreateOptions = (...args: Parameters<NodeProcess['createProgram']>) => GuestOptions;
@@ -197,7 +199,7 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
       nodeOptions,
       substituteFiles,
       addons,
-      env: { NODE_ENV: 'production', ...variables },
+      env: { ...DEFAULT_ENVIRONMENT, ...variables },
       args,
       waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
       hostNames: names,
