@@ -100,8 +100,8 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   },
   dns: DNS,
   'dns/promises': DNS,
-  // Node's own module changes all promises and timers.
-  domain: { refused: 'Domain create createDomain' },
+  // Loading Node's own module would change all emitters.
+  domain: { simulated: 'Domain create createDomain' },
   events: {
     passed: `
       EventEmitter EventEmitterAsyncResource addAbortListener captureRejections defaultMaxListeners getEventListeners

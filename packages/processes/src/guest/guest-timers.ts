@@ -5,9 +5,9 @@
  * A turn of libuv's loop has three phases: timers, poll for I/O, and check for immediates. Each is an event here. `Jitter`
  * varies when they happen, and this file keeps them in an order that the loop can produce.
  */
-import { AsyncResource } from 'node:async_hooks';
 import type { Micros, TimerId } from '@barksim/sim-core';
 import TinyQueue from 'tinyqueue';
+import { keepAsyncScope } from './async-scope.ts';
 import type { Guest } from './guest.ts';
 import { MAX_HICCUP_MICROS, TURN_MICROS } from './jitter.ts';
 import { ProcessEnded } from './process-ended.ts';
@@ -163,8 +163,8 @@ export class GuestTimers {
       const text = `${delayMillis} does not fit into a 32-bit signed integer.\nTimeout duration was set to 1.`;
       this.#guest.process.emitWarning(text, 'TimeoutOverflowWarning');
     }
-    const resource = new AsyncResource('Timeout');
-    const run = (): unknown => resource.runInAsyncScope(callback, timer, ...args);
+    const inScope = keepAsyncScope(this.#guest, 'Timeout');
+    const run = (): void => inScope(callback, timer, args);
     const timer: Timeout = new Timeout(this, run, Number(delayMillis), isInterval);
     this.arm(timer);
     return timer;
@@ -173,8 +173,8 @@ export class GuestTimers {
   setImmediate(callback: unknown, args: readonly unknown[]): Immediate {
     if (this.#guest.isDead) throw new ProcessEnded();
     checkCallback(callback);
-    const resource = new AsyncResource('Immediate');
-    const immediate: Immediate = new Immediate(() => resource.runInAsyncScope(callback, immediate, ...args));
+    const inScope = keepAsyncScope(this.#guest, 'Immediate');
+    const immediate: Immediate = new Immediate(() => inScope(callback, immediate, args));
     this.#immediates.push(immediate);
     if (this.#immediates.length === 1) this.#scheduleCheck();
     return immediate;

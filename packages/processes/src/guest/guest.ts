@@ -91,6 +91,8 @@ export class Guest {
   signal: string | undefined = undefined;
   /** Gets uncaught errors in place of the listeners. */
   captureException: ((error: unknown) => void) | undefined = undefined;
+  /** Returns whether a domain has taken an uncaught error, or that of a rejected promise. */
+  catchInDomain: ((error: unknown, rejected?: object) => boolean) | undefined = undefined;
   /** The permissions that new files do not get. That of the main thread counts. */
   umask: number;
   /** Whether code of this guest is on the stack. */
@@ -222,8 +224,10 @@ export class Guest {
   fail(error: unknown, origin: 'uncaughtException' | 'unhandledRejection', promise?: Promise<unknown>): void {
     if (this.isDead || error instanceof ProcessEnded) return;
     try {
+      if (promise !== undefined && this.catchInDomain?.(error, promise) === true) return;
       if (origin === 'unhandledRejection' && this.process.emit(origin, error, promise)) return;
       this.process.emit('uncaughtExceptionMonitor', error, origin);
+      if (this.catchInDomain?.(error) === true) return;
       if (this.captureException !== undefined) return this.captureException(error);
       if (this.process.emit('uncaughtException', error, origin)) return;
     } catch (errorOfListener) {

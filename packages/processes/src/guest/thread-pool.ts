@@ -1,6 +1,6 @@
 /** Node's thread pool, in virtual time. */
-import { AsyncResource } from 'node:async_hooks';
 import type { Typed } from '@barksim/sim-core';
+import { keepAsyncScope } from './async-scope.ts';
 import type { Guest } from './guest.ts';
 
 const THREADS = 4;
@@ -64,5 +64,6 @@ export function callBackLater<Result>(
   } catch (error) {
     complete = () => callback(error as Error);
   }
-  guest.threadPool.call(AsyncResource.bind(complete));
+  const inScope = keepAsyncScope(guest, 'WORK');
+  guest.threadPool.call(() => inScope(complete, undefined, []));
 }

@@ -26,6 +26,7 @@ import { createWorkerThreads } from '../threads/worker-threads.ts';
 import { checkType } from './argument-errors.ts';
 import { createAsyncHooks } from './async-hooks.ts';
 import { createCrypto } from './crypto/crypto.ts';
+import { createDomainModule } from './domain.ts';
 import { createFs } from './fs/fs.ts';
 import { HostNames } from './host-names.ts';
 import { createOs } from './os.ts';
@@ -69,6 +70,7 @@ export class BuiltinModules {
       dgram: () => createDgram(handles),
       dns: () => createDns(),
       'dns/promises': () => get('dns').promises,
+      domain: () => createDomainModule(guest, get('async_hooks')),
       fs: () => createFs(guest),
       'fs/promises': () => get('fs').promises,
       http: () => {

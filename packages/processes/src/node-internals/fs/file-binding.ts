@@ -5,8 +5,8 @@
  * Assumes that Node.js looks these functions up in the binding for each call, and passes a request or `kUsePromises` to
  * asynchronous ones. `system-calls.ts` assumes their parameters and results.
  */
-import { AsyncResource } from 'node:async_hooks';
 import fs from 'node:fs';
+import { keepAsyncScope } from '../../guest/async-scope.ts';
 import { findCurrentGuest, isProgramRunning } from '../../guest/current-guest.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { notSimulated } from '../../guest/not-simulated.ts';
@@ -135,10 +135,8 @@ function simulate(name: string): Call {
       return new Promise((resolve, reject) =>
         start((error, result) => (error === null ? resolve(result) : reject(error))),
       );
-    const resource = new AsyncResource('FSREQCALLBACK');
-    start((error, result) =>
-      resource.runInAsyncScope(request.oncomplete, request, ...(result === undefined ? [error] : [error, result])),
-    );
+    const inScope = keepAsyncScope(guest, 'FSREQCALLBACK');
+    start((error, result) => inScope(request.oncomplete, request, result === undefined ? [error] : [error, result]));
     return undefined;
   };
 }
