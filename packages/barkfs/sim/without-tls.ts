@@ -1,4 +1,4 @@
-/** Replaces `node:tls` in the servers, because simulated connections have no certificates. */
+/** Replaces `node:tls` in the servers, so that they need no certificates for each other. */
 import net from 'node:net';
 
 export default {
