@@ -10,12 +10,13 @@ import { findLeadingMaster, newestMetadata, type LeadingMaster } from './masters
 import {
   DRAINED,
   PLACEMENT,
+  PROMPT,
   REPLICATION_RESTORED,
   SERVERS_REGISTERED,
   SUCCESS_AFTER_FAULTS,
   USABLE_AGAIN,
 } from './properties/property-names.ts';
-import { findUnsuccessfulOperation } from './quiet-operations.ts';
+import { findSlowOperation, findUnsuccessfulOperation } from './quiet-operations.ts';
 import { clusterOptions, type BarkfsSettings } from './settings.ts';
 
 export function barkfsDeadlines(settings: BarkfsSettings): Deadline[] {
@@ -73,6 +74,15 @@ export function barkfsDeadlines(settings: BarkfsSettings): Deadline[] {
       atMicros: quietFromMicros + lastOperationsBoundMicros,
       expected: 'every operation that started after the last fault has succeeded, or was refused because of its paths',
       check: (view) => findUnsuccessfulOperation(view, quietFromMicros, lacksChunkByFaults(view, options), options),
+    });
+  }
+  const { operationBoundMicros } = settings;
+  if (operationBoundMicros !== undefined) {
+    deadlines.push({
+      property: PROMPT,
+      atMicros: quietFromMicros + replicationBoundMicros,
+      expected: `without faults, every operation ends within ${formatMicros(operationBoundMicros)}`,
+      check: (view) => findSlowOperation(view, quietFromMicros, operationBoundMicros),
     });
   }
   return deadlines;

@@ -1,6 +1,6 @@
 /** Operations that started after the last fault. They must succeed, or be refused because of their paths. */
 import type { BarkfsOptions, FileOperation } from '@barksim/barkfs-nodes/barkfs';
-import type { Micros } from '@barksim/authoring';
+import { formatMicros, SECOND, type Micros } from '@barksim/authoring';
 import type { OperationRecord, WorldView } from '@barksim/authoring/observers';
 import { isNamespaceError } from './properties/namespace-model.ts';
 
@@ -29,4 +29,20 @@ export function findUnsuccessfulOperation(
   if (record === undefined) return undefined;
   const { operation, client, outcome, result } = record;
   return `${operation.f} ${operation.path ?? 'request'} by ${view.nameOf(client)} ended with the outcome ${outcome}: ${result}`;
+}
+
+/** A cluster needs this long to elect a leader, and to know its chunk servers. */
+const STARTUP_MICROS = 2 * SECOND;
+
+/** Returns the first operation that took longer than `boundMicros`, or undefined. */
+export function findSlowOperation(view: WorldView, sinceMicros: Micros, boundMicros: Micros): string | undefined {
+  const durationOf = ({ outcome, invokedAtMicros, returnedAtMicros }: OperationRecord): Micros =>
+    (outcome === 'open' ? view.nowMicros : returnedAtMicros) - invokedAtMicros;
+  const slow = view.history.operations.find(
+    (record) => record.invokedAtMicros >= Math.max(sinceMicros, STARTUP_MICROS) && durationOf(record) > boundMicros,
+  );
+  return (
+    slow &&
+    `${slow.operation.f} ${slow.operation.path} by ${view.nameOf(slow.client)} took ${formatMicros(durationOf(slow))}`
+  );
 }

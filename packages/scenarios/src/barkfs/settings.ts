@@ -29,6 +29,8 @@ export interface BarkfsSettings {
   readonly replicationBoundMicros: Micros;
   /** Time limit for `barkfs/usable-again`, after the last fault. Not checked if absent. */
   readonly lastOperationsBoundMicros?: Micros;
+  /** Time limit for `barkfs/prompt`, for each operation. Not checked if absent. */
+  readonly operationBoundMicros?: Micros;
 }
 
 export const QUIET_NETWORK: NetworkOptions = { defaults: QUIET_LINK };

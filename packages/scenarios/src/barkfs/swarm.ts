@@ -5,6 +5,7 @@ import { barkfsLiveness } from './liveness.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';
 import { clusterOptions } from './settings.ts';
 import { barkfsSimplifications } from './simplifications.ts';
+import { CALM_PPM, calmPlan } from './swarm/calm-runs.ts';
 import { barkfsBudget, drawFaults, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
 import { OPERATOR_COVERAGE, OPERATOR_PPM, withOperator, withOperatorFaults } from './swarm/draw-operator.ts';
 import { SWARM_RUN_MICROS, drawSettings } from './swarm/draw-settings.ts';
@@ -72,6 +73,7 @@ export const barkfsSwarm: Scenario = defineScenario({
   ],
   draw(streams) {
     const [drawn, operator] = [drawSettings(streams.stream('plan')), streams.stream('plan/operator')];
+    if (streams.stream('plan/calm').chance(CALM_PPM)) return calmPlan(drawn);
     const settings = operator.chance(OPERATOR_PPM) ? withOperator(operator, drawn) : drawn;
     const nodeCount = settings.masterCount + settings.chunkServerCount + settings.workloads.length;
     const faults = drawFaults(streams, clusterOptions(settings), nodeCount);

@@ -1,4 +1,4 @@
-/** What the injected faults excuse. Nothing here depends on which replicas the master has chosen or given up. */
+/** The excuses that injected faults provide. Nothing here depends on which replicas the master has chosen or given up. */
 import type { BarkfsOptions, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { FaultKind, NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/observers';

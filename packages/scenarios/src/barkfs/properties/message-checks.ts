@@ -22,7 +22,7 @@ import { acknowledge, findMutation, findStaleByte, mutationOrder } from './chunk
 import { checkAcknowledgedMutation, checkReplicasAgree, recordClone } from './durability-checks.ts';
 import { checkExtensionsAsked, checkExtensionsGranted, recordGrant } from './lease-checks.ts';
 import type { ObserverContext } from './observer-context.ts';
-import { chunkOf, ledgerOf } from './observer-context.ts';
+import { chunkOf, ledgerOf, watchedServer } from './observer-context.ts';
 import { findReplica } from './replica-view.ts';
 
 export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId, message: BarkfsMessage): void {
@@ -40,6 +40,9 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
       checkSession(context, from, to, message);
       checkHeartbeatIsNew(context, from, to, message);
       if (message.type === 'heartbeat-reply') checkExtensionsGranted(context, from, to, message);
+      break;
+    case 'version-adopted':
+      watchedServer(context, from).owedAcks.delete(message.handle);
       break;
     case 'heartbeat':
       checkExtensionsAsked(context, from, message);

@@ -43,6 +43,8 @@ export interface WatchedServer {
   session: Micros;
   term: number;
   cloneCount: number;
+  /** The chunks whose version it has adopted, but not confirmed yet. */
+  owedAcks: Set<ChunkHandle>;
   /** The version of each chunk to which it has written as primary since its last heartbeat. */
   written: Map<ChunkHandle, number>;
   /** When it last started to verify each replica. */
@@ -170,6 +172,7 @@ export function watchedServer(context: ObserverContext, server: NodeId): Watched
       session: -1,
       term: 0,
       cloneCount: 0,
+      owedAcks: new Set(),
       written: new Map(),
       scrubbedAt: new Map(),
       changeCount: 0,

@@ -43,3 +43,4 @@ export const FAILURE_HAS_NO_EFFECT = 'barkfs/failure-has-no-effect';
 export const OLD_MESSAGES_IGNORED = 'barkfs/old-messages-ignored';
 export const REQUESTS_ANSWERED = 'barkfs/requests-answered';
 export const LEASES_EXTENDED = 'barkfs/leases-extended';
+export const PROMPT = 'barkfs/prompt';

@@ -47,6 +47,7 @@ function findLeftover(context: ObserverContext, server: NodeId): string | undefi
   if (lastIndex - firstIndex > context.options.checkpointRecords)
     return `a log of ${lastIndex - firstIndex + 1} records`;
   if (inFlight.length + fileChanges.length > 0) return 'a mutation in progress';
+  if (watchedServer(context, server).owedAcks.size > 0) return 'a version that it has not confirmed';
   if (clones.length > 0) return 'a copy in progress';
   return unreported.size > 0 ? 'a change that it still reports' : undefined;
 }

@@ -3,7 +3,7 @@
  * ledger.
  */
 import type { AppliedMutation, ChunkHandle, ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
-import type { NodeId } from '@barksim/authoring';
+import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import {
   APPEND,
   LIVE_CHUNKS_KEPT,
@@ -62,6 +62,7 @@ export function onServerBoot(context: ObserverContext, server: NodeId): void {
   watched.versions = new Map();
   watched.orders = new Map();
   watched.written = new Map();
+  watched.owedAcks = new Set();
   watchSession(watched, state);
   for (const replica of state.replicas.values()) {
     watched.versions.set(replica.handle, replica.version);
@@ -193,6 +194,7 @@ function checkLeases(context: ObserverContext, server: NodeId, state: ChunkServe
   const { view, report } = context;
   for (const { handle, lease } of state.replicas.values()) {
     if (lease === null || view.monotonicClockOf(server) >= lease.expiresAt) continue;
+    checkLeaseMargin(context, server, handle, lease.expiresAt);
     for (const other of context.options.chunkServers) {
       if (other === server || !view.isUp(other)) continue;
       const rival = serverStateOf(context, other).replicas.get(handle)?.lease;
@@ -205,6 +207,21 @@ function checkLeases(context: ObserverContext, server: NodeId, state: ChunkServe
       );
     }
   }
+}
+
+/** Checks that a lease would end in time if the primary's clock were as slow as allowed, and the leader's as fast. */
+function checkLeaseMargin(
+  { view, options, report }: ObserverContext,
+  server: NodeId,
+  handle: ChunkHandle,
+  expiresAt: Micros,
+): void {
+  const leftMicros = expiresAt - view.monotonicClockOf(server);
+  const mostMicros = Math.ceil(options.leaseMicros * (1 - (2 * options.maxDriftPpm) / 1_000_000));
+  if (leftMicros <= mostMicros) return;
+  const expected = `a primary holds a lease for at most ${formatMicros(mostMicros)}, because clocks drift`;
+  const seen = `${view.nameOf(server)} holds that of chunk ${handle} for ${formatMicros(leftMicros)}`;
+  report.violation(UNIQUE_PRIMARY, expected, seen, [server]);
 }
 
 /** Checks the versions of replicas. Checks durability when a replica has changed or disappeared. */

@@ -23,11 +23,13 @@ export function checkConduct(context: ObserverContext, server: NodeId, sent: rea
   const state = serverStateOf(context, server);
   const watched = watchedServer(context, server);
   const message = handled as BarkfsMessage | { readonly type: 'scrub-loaded' } | undefined;
+  if (sent.some((each) => each.message.type === 'mutation-reply')) checkReadsReleased(context, server);
   if (message === undefined) return;
   if (message.type === 'scrub-loaded') watched.scrubbedAt.set(state.scrub.handle, nowMicros);
   else if (message.type === 'write' || message.type === 'append')
     checkRepeatedReply(context, { server, from, message, sent });
   else if (message.type === 'mutation-ack') checkRefusalTold(context, { server, from, message, sent });
+  else if (message.type === 'chunk-copy') checkCloneContinues(context, { server, from, message, sent });
   else if ('term' in message) checkOrder(context, { server, from, message, sent });
   watchSession(watched, state);
 }
@@ -49,6 +51,12 @@ function checkOrder(context: ObserverContext, step: Step<ServerOrder>): void {
   if (message.type === 'unknown-session' && serverStateOf(context, server).session === session && session >= 0)
     reportUnanswered(context, step, 'another registration');
   if (message.type === 'delete-replica' && !replicas.has(message.handle)) expectReply(context, step, 'replica-deleted');
+  if (message.type === 'adopt-version') {
+    const replica = replicas.get(message.handle);
+    // The reply waits for the disk.
+    if (replica?.version === message.version && !replica.corrupt)
+      watchedServer(context, server).owedAcks.add(message.handle);
+  }
   if (message.type === 'grant-lease') {
     const lease = replicas.get(message.handle)?.lease;
     const isNew = serverStateOf(context, server).changeCount !== watchedServer(context, server).changeCount;
@@ -85,6 +93,25 @@ function checkRefusalTold(context: ObserverContext, step: Step<MessageOf<'mutati
   const { message } = step.sent.find(({ from }) => from === step.server) ?? {};
   if (message?.type === 'mutation-reply' && (message.outcome === 'no-space') !== step.message.diskIsFull)
     reportUnanswered(context, step, 'a reply that tells the client whether the disk is full');
+}
+
+/** Checks that strict reads only wait while a mutation of their chunk is in progress. */
+function checkReadsReleased(context: ObserverContext, server: NodeId): void {
+  const { replicas, inFlight } = serverStateOf(context, server);
+  for (const { handle, lease } of replicas.values()) {
+    if (lease === null || lease.reads.length === 0 || inFlight.some((mutation) => mutation.handle === handle)) continue;
+    const expected = `a read of chunk ${handle} is answered once the mutations before it are complete`;
+    context.report.violation(REQUESTS_ANSWERED, expected, `${context.view.nameOf(server)} still holds it`, [server]);
+  }
+}
+
+/** Checks that the target of a clone asks for the next piece, unless it has to wait for the bandwidth. */
+function checkCloneContinues(context: ObserverContext, step: Step<MessageOf<'chunk-copy'>>): void {
+  const { handle, offset, data } = step.message;
+  const now = context.view.monotonicClockOf(step.server);
+  const clone = serverStateOf(context, step.server).clones.find((other) => other.handle === handle);
+  const hasStored = clone?.progressAt === now && clone.length === offset + data.length;
+  if (hasStored && !clone.isComplete && clone.askedAt < now) expectReply(context, step, 'pull-chunk');
 }
 
 function expectReply(context: ObserverContext, step: Step, type: BarkfsMessage['type']): void {
