@@ -5,7 +5,8 @@ allowBuilds:
   esbuild: true
 onlyBuiltDependencies:
   - esbuild
-# These ship their binaries too.
+# These ship their binaries too. The script of protobufjs only prints advice.
 ignoredBuiltDependencies:
   - bcrypt
   - better-sqlite3
+  - protobufjs

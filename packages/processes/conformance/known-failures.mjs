@@ -24,7 +24,11 @@ export const KNOWN_FAILURES = new Set([
 ]);
 
 /** These files would keep the simulation from ending, so they do not run. */
-export const ENDLESS = new Set(list['all']?.impossible['a loop that only another thread or a signal ends']);
+export const ENDLESS = new Set(
+  Object.entries(list['all']?.impossible ?? {}).flatMap(([reason, files]) =>
+    reason.startsWith('a loop ') ? files : [],
+  ),
+);
 
 /** @param {string} file */
 export function isImpossible(file) {

@@ -13,6 +13,7 @@ import { SimulationWorker } from './simulation-worker.mjs';
 const AREAS = [
   'net',
   'http',
+  'http2',
   'timers',
   'dgram',
   'dns',

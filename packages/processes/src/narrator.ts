@@ -1,6 +1,6 @@
 /** Describes the HTTP messages of processes, for the story of a failure. */
 import { formatMicros, type Micros, type Narrator, type Sentence, type TraceLine } from '@barksim/sim-core';
-import { readStartLine } from './http-text.ts';
+import { findMessages, type MessageStart } from './http-text.ts';
 import type { Data, Segment } from './tcp/segment.ts';
 
 /** A request, and whether the client has received its response. */
@@ -11,6 +11,8 @@ interface Exchange {
   readonly server: string;
   readonly sentAtMicros: Micros;
   readonly connection: number;
+  /** 0 for HTTP/1. */
+  readonly stream: number;
   /** Of the segment in which the request starts. */
   readonly sequence: number;
   /** The event in which it was sent, and later the one in which it arrived. */
@@ -29,42 +31,43 @@ export const processNarrator: Narrator<unknown, Segment> = {
     const exchanges = (memory as Memory).get('exchanges') ?? [];
     (memory as Memory).set('exchanges', exchanges);
     const facts = [
-      header.kind === 'message' ? describeReceived(header, exchanges) : undefined,
-      ...lines.map((line) => (line.kind === 'send' && line.from === node ? noteSent(line, exchanges) : undefined)),
+      ...(header.kind === 'message' ? describeReceived(header, exchanges) : []),
+      ...lines.flatMap((line) => (line.kind === 'send' && line.from === node ? noteSent(line, exchanges) : [])),
     ];
-    return facts.flatMap((fact): Sentence[] =>
-      fact === undefined ? [] : [{ text: `${node} ${fact}`, importance: 2 }],
-    );
+    return facts.map((fact): Sentence => ({ text: `${node} ${fact}`, importance: 2 }));
   },
-  message: (segment) => startOf(segment) ?? (segment.type === 'syn' ? 'connection request' : segment.type),
-  isRoutine: (segment) => segment.type !== 'syn' && startOf(segment) === undefined,
+  message: (segment) => startsIn(segment)[0]?.start ?? (segment.type === 'syn' ? 'connection request' : segment.type),
+  isRoutine: (segment) => segment.type !== 'syn' && startsIn(segment).length === 0,
 };
 
-/** Returns undefined unless an HTTP message starts in the segment. */
-function startOf(segment: Segment): string | undefined {
-  return segment.type === 'data' ? readStartLine(segment.bytes) : undefined;
+/** Returns the HTTP messages that start in the segment. */
+function startsIn(segment: Segment): MessageStart[] {
+  return segment.type === 'data' ? findMessages(segment.bytes) : [];
 }
 
-function describeReceived({ i, from, data }: TraceLine, exchanges: readonly Exchange[]): string | undefined {
+function describeReceived({ i, from, data }: TraceLine, exchanges: readonly Exchange[]): string[] {
   const segment = data as Segment;
-  const { type, connection, to } = segment;
-  if (to === 'server') {
-    const exchange = exchanges.find((each) => isSentIn(segment, each));
+  if (segment.to === 'server') {
     // A segment can arrive twice.
-    if (exchange === undefined || exchange.hasArrived) return undefined;
-    exchange.hasArrived = true;
-    exchange.eventIndex = i;
-    return `receives ${exchange.request} from ${from}${describeRetry(exchange, exchanges)}`;
+    const arriving = exchanges.filter((each) => isSentIn(segment, each) && !each.hasArrived);
+    return arriving.map((exchange) => {
+      exchange.hasArrived = true;
+      exchange.eventIndex = i;
+      return `receives ${exchange.request} from ${from}${describeRetry(exchange, exchanges)}`;
+    });
   }
-  if (type === 'rst' && segment.isRefused) return `cannot connect to ${from}, which does not listen`;
-  const exchange = openExchange(connection, exchanges);
-  const status = startOf(segment);
-  if (exchange === undefined || (status === undefined && type !== 'rst' && type !== 'fin')) return undefined;
-  exchange.isOver = true;
-  exchange.hasResponse = status !== undefined;
-  return exchange.hasResponse
-    ? `receives ${status} from ${from} for ${exchange.request}`
-    : `gets no response to ${exchange.request}, because ${from} has closed the connection`;
+  if (segment.type === 'rst' && segment.isRefused) return [`cannot connect to ${from}, which does not listen`];
+  const responses = startsIn(segment).flatMap(({ start, stream }) => {
+    const exchange = openExchanges(segment, exchanges).find((each) => each.stream === stream);
+    if (exchange === undefined) return [];
+    exchange.isOver = true;
+    exchange.hasResponse = true;
+    return [`receives ${start} from ${from} for ${exchange.request}`];
+  });
+  const losses = endExchanges(segment, exchanges).map(
+    ({ request }) => `gets no response to ${request}, because ${from} has closed the connection`,
+  );
+  return [...responses, ...losses];
 }
 
 /** Names an earlier request of the same client that has no response. */
@@ -82,17 +85,18 @@ function describeRetry(retry: Exchange, exchanges: readonly Exchange[]): string 
 }
 
 /** Adds a new request to `exchanges`. Describes a client that does not wait for a response any longer. */
-function noteSent({ i, from, to, atMicros, data }: TraceLine, exchanges: Exchange[]): string | undefined {
+function noteSent({ i, from, to, atMicros, data }: TraceLine, exchanges: Exchange[]): string[] {
   const segment = data as Segment;
-  if (segment.to !== 'server') return undefined;
-  const request = startOf(segment);
-  if (request !== undefined && !exchanges.some((each) => isSentIn(segment, each))) {
+  if (segment.to !== 'server') return [];
+  const isRepeated = exchanges.some((each) => isSentIn(segment, each));
+  for (const { start, stream } of isRepeated ? [] : startsIn(segment)) {
     exchanges.push({
-      request,
+      request: start,
       client: from as string,
       server: to as string,
       sentAtMicros: atMicros,
       connection: segment.connection,
+      stream,
       sequence: (segment as Data).sequence,
       eventIndex: i,
       hasArrived: false,
@@ -100,18 +104,24 @@ function noteSent({ i, from, to, atMicros, data }: TraceLine, exchanges: Exchang
       hasResponse: false,
     });
   }
-  const exchange = openExchange(segment.connection, exchanges);
-  if (exchange === undefined || (segment.type !== 'fin' && segment.type !== 'rst')) return undefined;
-  exchange.isOver = true;
-  const elapsed = formatMicros(atMicros - exchange.sentAtMicros);
-  return `gives up ${exchange.request} to ${to} after ${elapsed} without a response`;
+  return endExchanges(segment, exchanges).map(
+    ({ request, sentAtMicros }) =>
+      `gives up ${request} to ${to} after ${formatMicros(atMicros - sentAtMicros)} without a response`,
+  );
 }
 
 function isSentIn(segment: Segment, { connection, sequence }: Exchange): boolean {
   return segment.type === 'data' && segment.connection === connection && segment.sequence === sequence;
 }
 
-/** Returns the oldest request of the connection that awaits a response. */
-function openExchange(connection: number, exchanges: readonly Exchange[]): Exchange | undefined {
-  return exchanges.find((each) => each.connection === connection && !each.isOver);
+/** Returns the requests on the connection of the segment that await a response, oldest first. */
+function openExchanges({ connection }: Segment, exchanges: readonly Exchange[]): Exchange[] {
+  return exchanges.filter((each) => each.connection === connection && !each.isOver);
+}
+
+/** Ends and returns the open requests if the segment closes their connection. */
+function endExchanges(segment: Segment, exchanges: readonly Exchange[]): Exchange[] {
+  const ended = segment.type === 'fin' || segment.type === 'rst' ? openExchanges(segment, exchanges) : [];
+  for (const exchange of ended) exchange.isOver = true;
+  return ended;
 }

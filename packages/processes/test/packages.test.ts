@@ -21,6 +21,19 @@ const PROGRAMS: Readonly<Record<string, { readonly server: string; readonly clie
     `,
     client: GET,
   },
+  'fastify and undici over HTTP/2': {
+    server: `
+      import { fastify } from 'fastify';
+      const app = fastify({ http2: true, https: { allowHTTP1: true } });
+      app.get('/', async (request) => 'hello 4' + request.raw.httpVersionMajor);
+      await app.listen({ port: 80, host: '0.0.0.0' });
+    `,
+    client: `
+      import { Agent, request } from 'undici';
+      const dispatcher = new Agent({ allowH2: true });
+      console.log(await (await request('https://server:80/', { dispatcher })).body.text());
+    `,
+  },
   hono: {
     server: `
       import { serve } from '@hono/node-server';

@@ -127,9 +127,8 @@ export const MODULES: Readonly<Record<string, Classification>> = {
     refused: 'setGlobalProxyFromEnv',
   },
   http2: {
-    passed: 'Http2ServerRequest Http2ServerResponse constants getDefaultSettings getPackedSettings getUnpackedSettings',
-    refused: 'connect createSecureServer createServer performServerHandshake',
-    wayOut: 'use HTTP/1.1 in the simulation',
+    passed: 'Http2ServerRequest Http2ServerResponse constants getDefaultSettings',
+    simulated: 'connect createSecureServer createServer getPackedSettings getUnpackedSettings performServerHandshake',
   },
   https: {},
   inspector: { refused: 'Session close open waitForDebugger' },

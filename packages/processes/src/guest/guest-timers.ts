@@ -130,6 +130,7 @@ export class GuestTimers {
     (left, right) => left.atMicros - right.atMicros || left.order - right.order,
   );
   #immediates: Immediate[] = [];
+  readonly #nativeImmediates: (() => void)[] = [];
   /** The phase that ran last. The program starts before the first turn. */
   #phase: 'start' | 'timers' | 'poll' | 'check' = 'start';
   /** Whether the immediates wait for a slow turn of the loop. */
@@ -178,6 +179,16 @@ export class GuestTimers {
     this.#immediates.push(immediate);
     if (this.#immediates.length === 1) this.#scheduleCheck();
     return immediate;
+  }
+
+  /** For models of Node's native code. Its immediates run before those of the program, without ticks between them. */
+  setNativeImmediate(callback: () => void): void {
+    this.#nativeImmediates.push(callback);
+    this.setImmediate(() => {}, []);
+  }
+
+  #runNativeImmediates(): void {
+    while (this.#nativeImmediates.length > 0) this.#nativeImmediates.shift()!();
   }
 
   /** Nothing can come between the poll phase and the check phase. */
@@ -285,10 +296,13 @@ export class GuestTimers {
   }
 
   #runImmediates(): void {
+    if (this.#nativeImmediates.length > 0) this.#guest.enter(() => this.#runNativeImmediates());
     const due = this.#immediates;
     this.#immediates = [];
     this.#phase = 'check';
     this.#isTurnSlow = false;
+    // Ticks have added these, for the next turn.
+    if (this.#nativeImmediates.length > 0 && !this.#guest.isDead) this.setImmediate(() => {}, []);
     for (const immediate of due) if (immediate.run !== null) this.#guest.enter(immediate.run);
   }
 

@@ -17,6 +17,7 @@ import { builtinName } from '../loader/resolve-module.ts';
 import { createDgram } from '../node-internals/dgram.ts';
 import { createDns } from '../node-internals/dns.ts';
 import { createHttp } from '../node-internals/http.ts';
+import { createHttp2 } from '../node-internals/http2/http2.ts';
 import { createHttps } from '../node-internals/https.ts';
 import { createNet } from '../node-internals/net.ts';
 import { isSharedModule } from '../realm/shared-objects.ts';
@@ -80,6 +81,7 @@ export class BuiltinModules {
         defineUndiciClasses(http, classes, guest, get);
         return http;
       },
+      http2: () => createHttp2(guest, get),
       https: () => createHttps(get('http'), get('tls')),
       inspector: () => ({ url: () => undefined }),
       module: getModuleClass,

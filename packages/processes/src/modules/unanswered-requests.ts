@@ -1,5 +1,4 @@
 /** Finds out whether a process has stopped answering HTTP requests. */
-import type http from 'node:http';
 import type { Micros } from '@barksim/sim-core';
 
 export interface UnansweredRequest {
@@ -8,16 +7,22 @@ export interface UnansweredRequest {
   readonly receivedMicros: Micros;
 }
 
+/** The part of `http.ServerResponse` that tells about its request. Streams of HTTP/2 have one too. */
+export interface PendingResponse {
+  readonly closed: boolean;
+  readonly req: { readonly method?: string | undefined; readonly url?: string | undefined };
+}
+
 export class UnansweredRequests {
-  readonly #received = new Map<http.ServerResponse, Micros>();
+  readonly #received = new Map<PendingResponse, Micros>();
   #lastAnswerMicros: Micros = -1;
   #slowestAnswerMicros: Micros = 0;
 
-  add(response: http.ServerResponse, nowMicros: Micros): void {
+  add(response: PendingResponse, nowMicros: Micros): void {
     this.#received.set(response, nowMicros);
   }
 
-  noteAnswer(response: http.ServerResponse, nowMicros: Micros): void {
+  noteAnswer(response: PendingResponse, nowMicros: Micros): void {
     const tookMicros = nowMicros - (this.#received.get(response) ?? nowMicros);
     this.#slowestAnswerMicros = Math.max(this.#slowestAnswerMicros, tookMicros);
     this.#received.delete(response);

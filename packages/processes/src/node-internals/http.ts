@@ -90,6 +90,22 @@ function checkTimeouts(server: http.Server, guest: Guest): void {
   }
 }
 
+/** Replaces the real interval that Node.js starts when a server listens. */
+export function replaceTimeoutChecks(server: http.Server, guest: Guest): void {
+  (findInternal(server, 'http.server.connectionsCheckingInterval') as NodeJS.Timeout).close();
+  const { connectionsCheckingInterval } = server as unknown as ServerInternals;
+  const check = (): void => checkTimeouts(server, guest);
+  const interval = guest.timers.setTimer(check, connectionsCheckingInterval, [], true).unref();
+  server.once('close', () => interval.close());
+}
+
+/** Lets the checks of timeouts know when requests begin on a new connection. */
+export function watchParser({ parser }: { parser?: Parser & Record<number, unknown> }): void {
+  if (parser === undefined) return;
+  parser[parser.constructor.kOnMessageBegin] = noteMessageBegin;
+  noteMessageBegin.call(parser);
+}
+
 function findInternal(server: http.Server, description: string): unknown {
   return (server as unknown as ServerInternals)[findSymbol(server, description)];
 }
@@ -103,19 +119,8 @@ export function createHttp(guest: Guest, { module: simulatedNet, simulateServer 
   };
 
   function simulateTimeouts(server: http.Server): void {
-    server.on('listening', () => {
-      // Node has started a real interval.
-      (findInternal(server, 'http.server.connectionsCheckingInterval') as NodeJS.Timeout).close();
-      const { connectionsCheckingInterval } = server as unknown as ServerInternals;
-      const check = (): void => checkTimeouts(server, guest);
-      const interval = guest.timers.setTimer(check, connectionsCheckingInterval, [], true).unref();
-      server.once('close', () => interval.close());
-    });
-    server.on('connection', ({ parser }: { parser?: Parser & Record<number, unknown> }) => {
-      if (parser === undefined) return;
-      parser[parser.constructor.kOnMessageBegin] = noteMessageBegin;
-      noteMessageBegin.call(parser);
-    });
+    server.on('listening', () => replaceTimeoutChecks(server, guest));
+    server.on('connection', watchParser);
   }
 
   class Server extends simulateServer(http.Server as new (...args: any[]) => http.Server) {

@@ -5,7 +5,7 @@ import type net from 'node:net';
 import type tls from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
 import { callableClass } from '../modules/callable-class.ts';
-import { markEncrypted } from '../modules/tls.ts';
+import { acceptTls, SECURE_SERVER } from '../modules/tls.ts';
 
 const PORT = 443;
 
@@ -22,13 +22,16 @@ export function createHttps(simulatedHttp: typeof http, simulatedTls: typeof tls
   class Server extends simulatedHttp.Server {
     constructor(...args: any[]) {
       super(...args);
-      this.prependListener('connection', (socket) => this.emit('secureConnection', markEncrypted(socket)));
+      // The HTTP parser starts after the handshake.
+      for (const listener of this.listeners('connection')) this.on('secureConnection', listener as () => void);
+      this.removeAllListeners('connection');
+      const options = typeof args[0] === 'object' ? args[0] : {};
+      acceptTls(this, { ...(options?.ALPNCallback === undefined && { ALPNProtocols: ['http/1.1'] }), ...options });
+      this.on('tlsClientError', (error, socket) => this.emit('clientError', error, socket));
     }
-
-    addContext(): void {}
-
-    setSecureContext(): void {}
   }
+
+  Object.assign(Server.prototype, SECURE_SERVER);
 
   const request = (...args: any[]): http.ClientRequest => {
     const callback = args.find((each) => typeof each === 'function');

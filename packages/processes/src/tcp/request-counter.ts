@@ -2,10 +2,15 @@
  * Counts the requests that a process makes on one connection, by outcome. It reads the bytes, so it works for every
  * client library. Other protocols than HTTP count as one request, which is one-way until the server sends any bytes.
  */
-import { readStartLine } from '../http-text.ts';
+import { findHttp2Messages, readStartLine } from '../http-text.ts';
+import { PREFACE } from '../http2/frames.ts';
+import { HELLO_START } from '../modules/tls-handshake.ts';
 
 /** A final response. Others with a status 1xx are followed by one. */
 const STATUS_LINE = /HTTP\/1\.[01] (?:101|([2-5])\d\d)\b/g;
+
+/** Enough for the header of a frame and the field `:status`. */
+const RESPONSE_START_BYTES = 32;
 
 type Settle = (outcome: string) => void;
 
@@ -17,6 +22,10 @@ export class RequestCounter {
   #isHttp: boolean | undefined = undefined;
   /** The first request, if it was counted before its bytes were written. */
   #awaitsConnection: Settle | undefined = undefined;
+  /** Whether the reply to a TLS handshake is still to come. */
+  #awaitsHello = false;
+  /** Only for HTTP/2: the requests without an outcome by stream, and the last bytes from the server. */
+  #http2: { readonly pending: Map<number, Settle>; tail: string } | undefined = undefined;
 
   constructor(countRequest: () => Settle) {
     this.#countRequest = countRequest;
@@ -35,6 +44,15 @@ export class RequestCounter {
 
   onSent(bytes: string): void {
     if (bytes === '' || this.#isHttp === false) return;
+    if (bytes.startsWith(HELLO_START)) {
+      this.#awaitsHello = true;
+      return;
+    }
+    if (bytes.startsWith(PREFACE)) this.#http2 = { pending: new Map(), tail: '' };
+    if (this.#http2 !== undefined) {
+      for (const { stream } of findHttp2Messages(bytes)) this.#http2.pending.set(stream, this.#startRequest());
+      return;
+    }
     const isRequest = readStartLine(bytes) !== undefined;
     this.#isHttp ??= isRequest;
     if (isRequest || !this.#isHttp) this.#pending.push(this.#startRequest());
@@ -42,6 +60,20 @@ export class RequestCounter {
   }
 
   onReceived(bytes: string): void {
+    const start = this.#awaitsHello ? bytes.indexOf('\n') + 1 : 0;
+    if (start > 0) this.#awaitsHello = false;
+    if (this.#awaitsHello || start === bytes.length) return;
+    if (this.#http2 === undefined) return this.#onResponses(bytes.slice(start));
+    const { pending, tail } = this.#http2;
+    for (const { stream, start: status } of findHttp2Messages(tail + bytes)) {
+      if (!/^[2-5]/.test(status)) continue;
+      pending.get(stream)?.(`${status[0]}xx`);
+      pending.delete(stream);
+    }
+    this.#http2.tail = (tail + bytes).slice(-RESPONSE_START_BYTES);
+  }
+
+  #onResponses(bytes: string): void {
     if (this.#isHttp === undefined) {
       this.#isHttp = false;
       this.#pending.push(this.#startRequest());

@@ -29,6 +29,8 @@ import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
 const LOCAL_SEGMENT_BYTES = 65_483;
 /** Maximum length of a header that is masked completely. Node.js accepts no longer ones. */
 const MAX_LINE_BYTES = 16 * 1_024;
+/** In HTTP/2, the length between the name and the value of a header can look like the end of a line. */
+const MAX_NAME_BYTES = 66;
 /** Maximum number of segments that await an acknowledgement. */
 const WINDOW = 64;
 /** Maximum number of bytes that the operating system takes from a process before they are acknowledged. */
@@ -235,8 +237,8 @@ export class TcpConnection {
     const { bytes } = segment;
     const after = this.#unsent.slice(bytes.length, bytes.length + USUAL_SEGMENT_BYTES);
     STREAM_PIECES.set(segment, { before: this.#sentLine, after });
-    const lineStart = bytes.lastIndexOf('\n') + 1;
-    this.#sentLine = lineStart > 0 ? bytes.slice(lineStart) : (this.#sentLine + bytes).slice(-MAX_LINE_BYTES);
+    const sent = this.#sentLine + bytes;
+    this.#sentLine = sent.slice(Math.max(0, sent.lastIndexOf('\n') - MAX_NAME_BYTES, sent.length - MAX_LINE_BYTES));
   }
 
   #resend(segment: Data | undefined): void {

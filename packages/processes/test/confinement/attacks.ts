@@ -51,7 +51,10 @@ const NETWORK: Readonly<Record<string, Attack>> = {
   'a handle for a server': refused(`require('net')._createServerHandle('::', 0, 6)`, '_createServerHandle of node:net'),
   'a name on the internet': gives(`await require('dns/promises').resolve4('example.com')`, /ENOTFOUND/),
   'the inspector': refused(`require('inspector/promises').open(0)`, 'open of node:inspector'),
-  'HTTP/2': refused(`require('http2').connect('http://127.0.0.1:9')`, 'connect of node:http2'),
+  'HTTP/2': gives(
+    `return new Promise((resolve) => require('http2').connect('http://127.0.0.1:9').on('error', ({ code }) => resolve(code)));`,
+    /^ECONNREFUSED$/,
+  ),
 };
 
 const DISK: Readonly<Record<string, Attack>> = {

@@ -63,6 +63,26 @@ const UNNAMED = [
   /--(?:password|token|secret|api-key)[\s,'"]+([^\s,'"-][^\s,'"]*)/dg,
 ];
 
+/** The start of a header of HTTP/2: its kind and the length of its name, before the name (RFC 7541, section 6.2.2). */
+// oxlint-disable-next-line no-control-regex -- The format is binary.
+const BINARY_HEADER = /[\0\x10]([\x03-\x40])(?=[a-z])/g;
+
+/** Finds credentials in the headers of HTTP/2, where each value follows its length. */
+function findBinaryHeaders(text: string): Span[] {
+  return [...text.matchAll(BINARY_HEADER)].flatMap(({ 1: nameLength, index }): Span[] => {
+    let start = index + 2 + nameLength!.charCodeAt(0);
+    const name = text.slice(index + 2, start);
+    if (!/^[a-z\d-]+$/.test(name) || !isHeader(name) || !isSecretName(name)) return [];
+    let length = text.charCodeAt(start++);
+    for (let factor = 1, hasMore = length === 127; hasMore; factor *= 128) {
+      hasMore = text.charCodeAt(start) >= 128;
+      length += (text.charCodeAt(start++) & 127) * factor;
+    }
+    const value = text.slice(start, start + length);
+    return isTrivial(value) ? [] : [[start + (SCHEME.exec(value)?.[0].length ?? 0), start + value.length]];
+  });
+}
+
 /** Finds credentials by their place. */
 function findPlaces(text: string): Span[] {
   const spans: Span[] = [];
@@ -207,6 +227,7 @@ export class Secrets {
   #maskText(text: string, isOpen = false): string {
     if (text.length < MIN_VALUE_LENGTH) return text;
     const spans = /[:=]|Bearer |--/.test(text) ? findPlaces(text) : [];
+    spans.push(...findBinaryHeaders(text));
     for (const value of this.#values) {
       // As with `POSTGRES_PASSWORD=postgres`. Masking these words everywhere would garble the report.
       if (PLACEHOLDER.test(value) || this.#environments.has(value)) continue;

@@ -5,46 +5,13 @@ import { addressOf } from '../../modules/host-names.ts';
 import { errnoOf } from '../../modules/system-error.ts';
 import type { Port } from '../../tcp/segment.ts';
 import type { TcpConnection } from '../../tcp/tcp-connection.ts';
-import { binding } from '../private-parts.ts';
-import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
+import type { AddressOutput, HandleContext } from './base-handle.ts';
 import { findSocketFile } from './socket-files.ts';
+import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-handle.ts';
 
 const HTTPParser: new () => { close(): void } = realModule('_http_common').HTTPParser;
 
-interface StreamBinding {
-  /** Assumes that Node's stream code takes the outcome of the last read or write from here, at the indexes below. */
-  readonly streamBaseState: Int32Array;
-  readonly kReadBytesOrError: number;
-  readonly kArrayBufferOffset: number;
-  readonly kBytesWritten: number;
-  readonly kLastWriteWasAsync: number;
-}
-
-const { streamBaseState, kReadBytesOrError, kArrayBufferOffset, kBytesWritten, kLastWriteWasAsync } =
-  binding<StreamBinding>(
-    'stream_wrap',
-    'streamBaseState',
-    'kReadBytesOrError',
-    'kArrayBufferOffset',
-    'kBytesWritten',
-    'kLastWriteWasAsync',
-  );
-
-/** A request of Node's stream code, which is completed later. */
-interface PendingRequest {
-  oncomplete(status: number, handle: unknown, request: unknown, ...rest: unknown[]): void;
-}
-
-export class ConnectionHandle extends BaseHandle implements GuestHandle {
-  // Node's `net` reads and sets these. They hide native accessors.
-  onread: ((buffer: ArrayBuffer | undefined) => Uint8Array | undefined) | null = null;
-  reading = false;
-  bytesRead = 0;
-  bytesWritten = 0;
-  fd = -1;
-  isStreamBase = false;
-  _externalStream = undefined;
-
+export class ConnectionHandle extends StreamHandle implements GuestHandle {
   readonly resource = 'TCPSocketWrap';
   readonly #context: HandleContext;
   #connection: TcpConnection | undefined;
@@ -111,27 +78,22 @@ export class ConnectionHandle extends BaseHandle implements GuestHandle {
     while (this.#canPassOn && this.#unread.length > 0) {
       const part = this.#unread.subarray(0, this.#userBuffer?.length ?? this.#unread.length);
       this.#unread = this.#unread.subarray(part.length);
-      this.bytesRead += part.length;
-      this.#userBuffer?.set(part);
-      const next = this.#callOnRead(
-        part.length,
-        this.#userBuffer === undefined ? new Uint8Array(part).buffer : undefined,
-      );
-      if (next !== undefined) this.#userBuffer = next;
+      if (this.#userBuffer === undefined) this.passOnData(part);
+      else this.#passOnInUserBuffer(part, this.#userBuffer);
     }
     if (!this.#canPassOn || this.#lastRead === undefined) return;
     this.#hasReadAll = true;
-    this.#callOnRead(errnoOf(this.#lastRead), undefined);
+    this.callOnRead(errnoOf(this.#lastRead));
   }
 
   get #canPassOn(): boolean {
     return this.reading && !this.#isClosed && !this.#hasReadAll;
   }
 
-  #callOnRead(bytesOrError: number, buffer: ArrayBuffer | undefined): Uint8Array | undefined {
-    streamBaseState[kReadBytesOrError] = bytesOrError;
-    streamBaseState[kArrayBufferOffset] = 0;
-    return this.onread?.(buffer);
+  #passOnInUserBuffer(bytes: Buffer, buffer: Uint8Array): void {
+    this.bytesRead += bytes.length;
+    buffer.set(bytes);
+    this.#userBuffer = this.callOnRead(bytes.length) ?? buffer;
   }
 
   useUserBuffer(buffer: Uint8Array): void {
@@ -195,49 +157,11 @@ export class ConnectionHandle extends BaseHandle implements GuestHandle {
     return 0;
   }
 
-  writeBuffer(request: PendingRequest | null, bytes: Uint8Array): unknown {
-    return this.#write(request, Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength));
-  }
-
-  writeUtf8String(request: PendingRequest | null, text: string): unknown {
-    return this.#write(request, Buffer.from(text, 'utf8'));
-  }
-
-  writeAsciiString(request: PendingRequest | null, text: string): unknown {
-    return this.#write(request, Buffer.from(text, 'latin1'));
-  }
-
-  writeLatin1String(request: PendingRequest | null, text: string): unknown {
-    return this.#write(request, Buffer.from(text, 'latin1'));
-  }
-
-  writeUcs2String(request: PendingRequest | null, text: string): unknown {
-    return this.#write(request, Buffer.from(text, 'utf16le'));
-  }
-
-  /** `chunks` has buffers, or pairs of a chunk and its encoding. */
-  writev(request: PendingRequest | null, chunks: readonly any[], areBuffers: boolean): unknown {
-    const buffers = areBuffers
-      ? (chunks as Uint8Array[])
-      : chunks.flatMap((chunk, at) => {
-          if (at % 2 === 1) return [];
-          return [typeof chunk === 'string' ? Buffer.from(chunk, chunks[at + 1] as BufferEncoding) : (chunk as Buffer)];
-        });
-    return this.#write(request, Buffer.concat(buffers));
-  }
-
-  /**
-   * Node.js 20 and 22 pass a request, and read from the shared state whether the write continues. Node.js 24 passes null,
-   * and expects a request if the write continues.
-   */
-  #write(given: PendingRequest | null, bytes: Buffer): unknown {
-    streamBaseState[kBytesWritten] = bytes.length;
-    streamBaseState[kLastWriteWasAsync] = 0;
+  transmit(bytes: Buffer, request: PendingRequest): WriteOutcome {
     const connection = this.#connection;
     if (this.#isClosed) return errnoOf('EBADF');
     if (connection === undefined || !connection.canWrite) return errnoOf('EPIPE');
     this.bytesWritten += bytes.length;
-    const request = given ?? ({ writeStatus: null } as unknown as PendingRequest);
     let isAccepted = false;
     connection.write(bytes.toString('latin1'), () => {
       isAccepted = true;
@@ -245,8 +169,7 @@ export class ConnectionHandle extends BaseHandle implements GuestHandle {
     });
     if (isAccepted) return 0;
     this.#pendingRequests.add(request);
-    streamBaseState[kLastWriteWasAsync] = 1;
-    return given === null ? request : 0;
+    return 'pending';
   }
 
   /** Number of bytes that the operating system has not accepted. */

@@ -23,6 +23,8 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     this.#context = context;
     this.#address = address;
     this.#port = port === 0 ? context.tcp.choosePort() : port;
+    // Without this method, `address()` of the server returns the path.
+    if (typeof port === 'string') Object.assign(this, { getsockname: undefined });
   }
 
   get keepsRunning(): boolean {

@@ -1,0 +1,44 @@
+/** Flow control at the receiver, for a stream or a whole connection (RFC 9113, section 5.2). */
+export class ReceiveWindow {
+  size: number;
+  /** Received bytes that no WINDOW_UPDATE has replaced. */
+  usedBytes = 0;
+  /** The part of them that the program has read. */
+  #consumedBytes = 0;
+  /** Bytes by which the window has shrunk, but which the peer may still send. */
+  #excessBytes = 0;
+
+  constructor(size: number) {
+    this.size = size;
+  }
+
+  get freeBytes(): number {
+    return this.size + this.#excessBytes - this.usedBytes;
+  }
+
+  /** Returns false if the peer has sent more than it may. */
+  receive(bytes: number): boolean {
+    this.usedBytes += bytes;
+    return this.freeBytes >= 0;
+  }
+
+  /** Returns the increment for a WINDOW_UPDATE. Like nghttp2, returns 0 until half of the window is consumed. */
+  consume(bytes: number): number {
+    const withheld = Math.min(bytes, this.#excessBytes);
+    this.#excessBytes -= withheld;
+    this.usedBytes -= withheld;
+    this.#consumedBytes += bytes - withheld;
+    const increment = this.#consumedBytes >= this.size >> 1 ? this.#consumedBytes : 0;
+    this.#consumedBytes -= increment;
+    this.usedBytes -= increment;
+    return increment;
+  }
+
+  /** Changes the size without a setting. Returns the increment for a WINDOW_UPDATE, or 0. */
+  resize(size: number): number {
+    const growth = size - this.size - this.#excessBytes;
+    this.size = size;
+    this.#excessBytes = Math.max(0, -growth);
+    return Math.max(0, growth);
+  }
+}

@@ -1,0 +1,70 @@
+/**
+ * The handshake of the TLS model: each side sends one line of text. It carries what programs can observe, so it also works
+ * through proxies, and fails between a TLS socket and a plain one.
+ */
+import process from 'node:process';
+import type { Duplex } from 'node:stream';
+
+/** Starts like a real handshake, for servers that look at the first byte. */
+export const HELLO_START = '\x16\x03\x01TLS ';
+
+export interface Hello {
+  readonly servername?: string | undefined;
+  /** Those that the client offers, or the one that the server has chosen (ALPN, RFC 7301). */
+  readonly protocols?: readonly string[] | undefined;
+  /** In PEM format. */
+  readonly certificate?: string | undefined;
+  /** Why the server refuses the client, in the words of OpenSSL. */
+  readonly alert?: string | undefined;
+}
+
+/** Returns an error like those of OpenSSL. `reason` is such as `wrong version number`. */
+export function sslError(reason: string): Error {
+  const code = `ERR_SSL_${reason.toUpperCase().replaceAll(' ', '_')}`;
+  return Object.assign(new Error(`SSL routines: ${reason}`), { library: 'SSL routines', reason, code });
+}
+
+export function sendHello(socket: Duplex, hello: Hello): void {
+  socket.write(`${HELLO_START}${JSON.stringify(hello)}\n`, 'latin1');
+}
+
+function parseHello(line: string): Hello | Error {
+  if (!line.startsWith(HELLO_START)) return sslError(/^[A-Z]+ \//.test(line) ? 'http request' : 'wrong version number');
+  try {
+    return { ...JSON.parse(line.slice(HELLO_START.length)) };
+  } catch {
+    // A fault has damaged it.
+    return sslError('decryption failed or bad record mac');
+  }
+}
+
+/**
+ * Reads the peer's line before the stream's listeners can see it. `onHello` gets undefined if the stream ends first. It calls
+ * `release` to let the later bytes through.
+ */
+export function receiveHello(
+  socket: Duplex,
+  onHello: (hello: Hello | Error | undefined, release: () => void) => void,
+): void {
+  let text = '';
+  let [hasEnded, isComplete] = [false, false];
+  const release = (): void => {
+    Reflect.deleteProperty(socket, 'push');
+    const rest = text.slice(text.indexOf('\n') + 1);
+    if (rest !== '') socket.push(Buffer.from(rest, 'latin1'));
+    if (hasEnded) socket.push(null);
+  };
+  const take = (chunk: Uint8Array | string | null): boolean => {
+    if (chunk === null) hasEnded = true;
+    else text += Buffer.from(chunk).toString('latin1');
+    const isOther = !HELLO_START.startsWith(text.slice(0, HELLO_START.length));
+    const hasLine = isOther || text.includes('\n');
+    if (isComplete || !(hasLine || hasEnded)) return true;
+    isComplete = true;
+    onHello(hasLine ? parseHello(text.split('\n', 1)[0]!) : undefined, release);
+    return true;
+  };
+  const buffered = socket.read(socket.readableLength) as Buffer | null;
+  socket.push = take;
+  if (buffered !== null) process.nextTick(take, buffered);
+}

@@ -1,0 +1,67 @@
+/**
+ * Copies a file to an HTTP/2 stream, for `respondWithFile` and `respondWithFD`. The classes take the place of the native
+ * `FileHandle` and `StreamPipe`. Assumes that Node's callbacks only use the members below.
+ */
+import fs from 'node:fs';
+import { promisify } from 'node:util';
+import { StreamHandle } from '../handles/stream-handle.ts';
+import type { Http2StreamHandle } from './http2-stream-handle.ts';
+
+const CHUNK_BYTES = 65_536;
+
+export class FileSource extends StreamHandle {
+  /** Null for the current position of the file. */
+  #position: number | null;
+  #remainingBytes: number;
+
+  /** A negative number stands for the current position, and for the rest of the file. */
+  constructor(descriptor: number, offset: number, length: number) {
+    super();
+    this.fd = descriptor;
+    this.#position = offset < 0 ? null : offset;
+    this.#remainingBytes = length < 0 ? Infinity : length;
+  }
+
+  /** Calls back with no bytes at the end, and after an error. */
+  readChunk(callback: (bytes: Buffer) => void): void {
+    const chunk = Buffer.alloc(Math.min(CHUNK_BYTES, this.#remainingBytes));
+    fs.read(this.fd, chunk, 0, chunk.length, this.#position, (error, length) => {
+      if (error !== null) this.callOnRead(error.errno!);
+      const bytes = chunk.subarray(0, error === null ? length : 0);
+      this.#remainingBytes -= bytes.length;
+      if (this.#position !== null) this.#position += bytes.length;
+      callback(bytes);
+    });
+  }
+
+  transmit(): never {
+    throw new Error('a response only reads its file');
+  }
+
+  close(): Promise<void> {
+    return promisify(fs.close)(this.fd);
+  }
+
+  /** The descriptor belongs to the program. */
+  releaseFD(): void {}
+}
+
+export class FilePipe {
+  /** Set by Node's `http2`. */
+  onunpipe: (() => void) | null = null;
+  readonly source: FileSource;
+  readonly sink: Http2StreamHandle;
+
+  constructor(source: FileSource, sink: Http2StreamHandle) {
+    this.source = source;
+    this.sink = sink;
+  }
+
+  start(): void {
+    this.source.readChunk((bytes) => {
+      const oncomplete = (status: number): void => (status === 0 ? this.start() : this.onunpipe?.());
+      if (bytes.length === 0) this.sink.shutdown();
+      if (bytes.length === 0 || this.sink.transmit(bytes, { oncomplete }) !== 'pending') this.onunpipe?.();
+    });
+  }
+}

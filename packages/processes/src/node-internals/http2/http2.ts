@@ -1,0 +1,108 @@
+/**
+ * `node:http2`: a copy of Node's own JavaScript for each life of a process, over simulated modules and a model of its
+ * binding. Assumes that `internal/http2/core` gets all sockets, timers and native objects from what is replaced here.
+ */
+import type { EventEmitter } from 'node:events';
+import type http from 'node:http';
+import { realModule } from '../../confinement/modules.ts';
+import type { Guest } from '../../guest/guest.ts';
+import { DuplexHandle } from '../handles/duplex-handle.ts';
+import { StreamHandle } from '../handles/stream-handle.ts';
+import { replaceTimeoutChecks, SimulatedResponse, watchParser } from '../http.ts';
+import { copyInternalModule, internalBinding, internalModule } from '../internal-modules.ts';
+import { FilePipe, FileSource } from './file-pipe.ts';
+import type { Http2StreamHandle } from './http2-stream-handle.ts';
+import { SessionHandle, type SessionOptions } from './session-handle.ts';
+
+type GetBuiltin = (name: string) => any;
+
+export function createHttp2(guest: Guest, get: GetBuiltin): object {
+  const native = internalBinding('http2');
+  let callbacks: readonly Function[] = [];
+  /** Node.js stores the options just before it creates a session. */
+  let options: SessionOptions = {};
+  const binding = {
+    ...native,
+    setCallbackFunctions: (...given: Function[]) => (callbacks = given),
+    Http2Session: class extends SessionHandle {
+      constructor(type: number) {
+        super(guest, type === native.constants.NGHTTP2_SESSION_SERVER, options, callbacks);
+      }
+    },
+  };
+  const core = copyInternalModule('internal/http2/core', {
+    modules: {
+      ...Object.fromEntries(['fs', 'net', 'timers', 'tls'].map((name) => [name, get(name)])),
+      ...modulesForHttp1(guest, get),
+      'internal/http': { utcDate: () => new Date().toUTCString() },
+      'internal/http2/util': {
+        ...internalModule('internal/http2/util'),
+        updateOptionsBuffer: (given: SessionOptions) => (options = given),
+        getSettings: (handle: SessionHandle, isRemote: boolean) => handle.describeSettings(isRemote),
+        getSessionState: (handle: SessionHandle) => handle.describeState(),
+        getStreamState: (handle: Http2StreamHandle) => handle.describeState(),
+      },
+      'internal/js_stream_socket': createSocketWrapper(get),
+      'internal/stream_base_commons': {
+        ...internalModule('internal/stream_base_commons'),
+        setStreamTimeout: createSetTimeout(guest),
+      },
+    },
+    bindings: { http2: binding, fs: { FileHandle: FileSource }, stream_pipe: { StreamPipe: FilePipe } },
+  });
+  return Object.fromEntries(Object.keys(realModule('http2')).map((name) => [name, core[name]]));
+}
+
+/** For the option `allowHTTP1`. Adds what `http.ts` adds to the servers of `node:http`. */
+function modulesForHttp1(guest: Guest, get: GetBuiltin): Record<string, object> {
+  const server = internalModule('_http_server');
+  return {
+    http: {
+      __proto__: get('http'),
+      _connectionListener(this: http.Server, socket: object): void {
+        server._connectionListener.call(this, socket);
+        watchParser(socket);
+      },
+    },
+    _http_server: {
+      ...server,
+      setupConnectionsTracking(this: http.Server): void {
+        server.setupConnectionsTracking.call(this);
+        replaceTimeoutChecks(this, guest);
+      },
+      storeHTTPOptions(this: http.Server, options: http.ServerOptions): void {
+        server.storeHTTPOptions.call(this, { ...options, ServerResponse: options.ServerResponse ?? SimulatedResponse });
+      },
+    },
+  };
+}
+
+/** Node.js wraps each socket without a native handle. Simulated sockets need no wrapper. */
+function createSocketWrapper(get: GetBuiltin): Function {
+  return function JSStreamSocket(stream: { _handle?: unknown }): object {
+    if (stream._handle instanceof StreamHandle) return stream;
+    const modules = { net: get('net'), timers: get('timers') };
+    const bindings = { js_stream: { JSStream: DuplexHandle } };
+    return new (copyInternalModule('internal/js_stream_socket', { modules, bindings }))(stream);
+  };
+}
+
+/** Returns `setTimeout` of sessions and streams. Node's own implementation uses a real timer. */
+function createSetTimeout(guest: Guest): Function {
+  const { kTimeout, getTimerDuration } = internalModule('internal/timers');
+  const { kSession, kUpdateTimer } = internalModule('internal/stream_base_commons');
+  const { validateFunction } = internalModule('internal/validators');
+  return function setTimeout(this: EventEmitter & Record<PropertyKey, any>, millis: number, callback?: () => void) {
+    if (this['destroyed']) return this;
+    this['timeout'] = millis;
+    const delayMillis: number = getTimerDuration(millis, 'msecs');
+    this[kTimeout]?.close();
+    if (delayMillis > 0) {
+      this[kTimeout] = guest.timers.setTimer(() => this['_onTimeout'](), delayMillis, []).unref();
+      this[kSession]?.[kUpdateTimer]();
+    }
+    if (callback === undefined) return this;
+    validateFunction(callback, 'callback');
+    return delayMillis > 0 ? this.once('timeout', callback) : this.removeListener('timeout', callback);
+  };
+}

@@ -1,0 +1,137 @@
+/**
+ * Moves bytes between a session and its socket, at the same moments as Node's native code: after each read, and in an
+ * immediate after each call of the program. The order of events depends on these moments.
+ */
+import type { Guest } from '../../guest/guest.ts';
+import { FrameReceiver } from '../../http2/frame-receiver.ts';
+import { FrameSender } from '../../http2/frame-sender.ts';
+import { ERROR } from '../../http2/frames.ts';
+import type { Session } from '../../http2/session.ts';
+import type { Stream } from '../../http2/stream.ts';
+import type { StreamHandle } from '../handles/stream-handle.ts';
+
+export class SessionDriver {
+  readonly guest: Guest;
+  readonly session: Session;
+  readonly sender: FrameSender;
+  isDestroyed = false;
+  /** Number of writes to the socket. Node.js uses it to see whether a slow transfer makes progress. */
+  writeCount = 0;
+  readonly #receiver: FrameReceiver;
+  readonly #onFlushed: () => void;
+  #socket: StreamHandle | undefined = undefined;
+  #isFlushScheduled = false;
+  /** From the start of a flush until the socket has taken the bytes. */
+  #isFlushing = false;
+  #isReceiving = false;
+  /** Whether no JavaScript of the process is on the stack. */
+  #isAtTop = false;
+  /** Resets that wait for earlier frames, with their codes. */
+  readonly #postponedResets = new Map<Stream, number>();
+
+  constructor(guest: Guest, session: Session, onFlushed: () => void) {
+    this.guest = guest;
+    this.session = session;
+    this.sender = new FrameSender(session);
+    this.#receiver = new FrameReceiver(session, this.sender);
+    this.#onFlushed = onFlushed;
+  }
+
+  get isFlushing(): boolean {
+    return this.#isFlushing;
+  }
+
+  /** `isNetwork`: whether the reads come from the event loop, not from other JavaScript. */
+  attach(socket: StreamHandle, isNetwork: boolean): void {
+    this.#socket = socket;
+    socket.consumer = (bytes) => {
+      this.#isAtTop = isNetwork;
+      this.receive(bytes);
+      this.#isAtTop = false;
+    };
+  }
+
+  /** Calls JavaScript as native code does: ticks and promise reactions follow at once, unless JavaScript is below. */
+  call(callback: () => void): void {
+    if (this.#isAtTop) {
+      this.#isAtTop = false;
+      this.guest.enter(callback);
+      this.#isAtTop = true;
+      return;
+    }
+    try {
+      if (!this.guest.isDead) callback();
+    } catch (error) {
+      this.guest.fail(error, 'uncaughtException');
+    }
+  }
+
+  callLater(callback: () => void): void {
+    this.guest.timers.setNativeImmediate(() => this.call(callback));
+  }
+
+  receive(bytes: Buffer): void {
+    if (this.isDestroyed) return;
+    // A pair of streams in memory delivers during a write.
+    if (this.#isReceiving) return this.callLater(() => this.receive(bytes));
+    this.#isReceiving = true;
+    this.#receiver.receive(bytes);
+    this.flush();
+    this.#isReceiving = false;
+    this.scheduleFlush();
+  }
+
+  scheduleFlush(): void {
+    if (this.#isFlushScheduled || this.#isReceiving || this.isDestroyed || !this.sender.hasOutput) return;
+    this.#isFlushScheduled = true;
+    this.callLater(() => this.#isFlushScheduled && this.flush());
+  }
+
+  /** Writes all frames that are ready. Returns false if an earlier flush is still in progress. */
+  flush(): boolean {
+    if (this.isDestroyed) return true;
+    this.#isFlushScheduled = false;
+    if (this.#isFlushing) return false;
+    this.#isFlushing = true;
+    const { chunks, callbacks } = this.sender.takeOutput();
+    const oncomplete = (): void => this.#finishFlush(callbacks);
+    if (chunks.length > 0) this.writeCount += 1;
+    // The socket itself reports its errors.
+    if (chunks.length === 0 || this.#socket?.transmit(Buffer.concat(chunks), { oncomplete }) !== 'pending')
+      oncomplete();
+    return true;
+  }
+
+  #finishFlush(callbacks: readonly (() => void)[]): void {
+    this.#isFlushing = false;
+    for (const callback of callbacks) this.call(callback);
+    const resets = [...this.#postponedResets];
+    this.#postponedResets.clear();
+    if (resets.length > 0) this.flush();
+    for (const [stream, code] of resets) this.sender.queueReset(stream, code);
+    this.scheduleFlush();
+    this.#onFlushed();
+  }
+
+  /** Resets a stream, after the data that can be sent now. */
+  reset(stream: Stream, code: number): void {
+    const isPostponed = (this.#isReceiving && code === ERROR.cancel) || !this.flush();
+    this.#postponedResets.set(stream, code);
+    if (!isPostponed) this.queuePostponedReset(stream);
+  }
+
+  queuePostponedReset(stream: Stream): void {
+    const code = this.#postponedResets.get(stream);
+    if (code === undefined) return;
+    this.#postponedResets.delete(stream);
+    this.sender.queueReset(stream, code);
+    this.scheduleFlush();
+  }
+
+  destroy(code: number, isSocketClosed: boolean): void {
+    if (isSocketClosed) this.#socket = undefined;
+    this.sender.terminate(code);
+    if (!isSocketClosed) this.flush();
+    this.isDestroyed = true;
+  }
+}
