@@ -19,6 +19,7 @@ import {
 } from '@barksim/sim-core/internal';
 import { ANSWERS } from './answers.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
+import { RESERVED_DESCRIPTORS } from './guest/descriptors.ts';
 import type { GuestOptions } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
 import { findReplacements } from './loader/replacements.ts';
@@ -75,6 +76,11 @@ export interface ProcessOptions {
    */
   readonly addons?: Readonly<Record<string, AddonUse>>;
   /**
+   * The limit of open files and sockets, like `ulimit -n`. Beyond it, calls fail with `EMFILE`. A low limit makes a leak
+   * show within a short run. Node.js itself uses 20. Default: 524,288.
+   */
+  readonly maxDescriptors?: number;
+  /**
    * The program starts only when these servers accept connections: `({ hosts }) => hosts.server.map((name) => name + ':80')`.
    * After a crash, it starts at once.
    */
@@ -121,6 +127,7 @@ const OPTION_NAMES: OptionNames<ProcessOptions> = {
   visibleFiles: true,
   substitutes: true,
   addons: true,
+  maxDescriptors: true,
   waitFor: true,
   sidecars: true,
   onError: true,
@@ -175,6 +182,11 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
   const absolute = findFile('program file', file, base);
   const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
   for (const [name, use] of Object.entries(addons)) checkName(use, ADDON_USES, `value '${use}' for the addon ${name}`);
+  const { maxDescriptors } = options;
+  if (maxDescriptors !== undefined && !(Number.isInteger(maxDescriptors) && maxDescriptors > RESERVED_DESCRIPTORS))
+    throw new ContractError(
+      `invalid maxDescriptors ${maxDescriptors}: expected an integer above ${RESERVED_DESCRIPTORS}`,
+    );
   const envFiles = parseNodeOptions(nodeOptions).envFiles.map((each) => each.file);
   const substituteFiles = new Map(
     Object.entries(substitutes).map(([name, each]) => {
@@ -203,6 +215,8 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
       args,
       waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
       hostNames: names,
+      groups,
+      maxDescriptors,
       startDateMillis: rules.startDateMillis,
       replacements,
       // A fault may well keep a function from returning.

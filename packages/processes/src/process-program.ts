@@ -1,7 +1,7 @@
 /** The node program of all simulated processes. It passes messages and timers on to the machine of the node. */
 import type { Host, Micros, NodeKind, NodeProgram } from '@barksim/sim-core';
 import type { GuestOptions } from './guest/guest-options.ts';
-import type { ProcessTimer } from './guest/life.ts';
+import type { Life, ProcessTimer } from './guest/life.ts';
 import { createInspector } from './inspector.ts';
 import { Machine } from './machine/machine.ts';
 import { checkEnd } from './machine/process-end.ts';
@@ -41,8 +41,10 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   },
   onMessageDuringPause(state, message, from, host) {
     const [machine, segment] = [machines.get(state), message as Segment];
-    if (machine === undefined || segment.type !== 'syn') return;
-    const { tcp } = machine.lives.find((life) => life.tcp.accepts(from, segment.port)) ?? machine.main;
+    if (machine === undefined || message.type === 'udp') return;
+    const isFor = ({ tcp }: Life): boolean =>
+      segment.type === 'syn' ? tcp.accepts(from, segment.port) : tcp.hasConnection(from, segment);
+    const { tcp } = machine.lives.find(isFor) ?? machine.main;
     const reply = tcp.replyDuringPause(from, segment);
     if (reply !== undefined) host.send(from, reply);
   },

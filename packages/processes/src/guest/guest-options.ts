@@ -16,6 +16,10 @@ export interface GuestOptions extends ProjectOptions {
   readonly waitFor: readonly string[];
   /** The names of all nodes, which are their host names, by node id. */
   readonly hostNames: readonly string[];
+  /** The node ids by group. The name of a group has the addresses of all its nodes. */
+  readonly groups?: Readonly<Record<string, readonly number[]>>;
+  /** The limit of open files and sockets. */
+  readonly maxDescriptors?: number | undefined;
   /** Whether a built-in rule applies to this process. Default: only `process/no-busy-loop` does. */
   readonly isOn?: (rule: Rule) => boolean;
   /** Says which ends of the process are violations. Default: none. */

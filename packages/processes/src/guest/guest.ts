@@ -26,6 +26,7 @@ import { BusyLoops } from './busy-loops.ts';
 import { createConsole } from './console.ts';
 import { findCurrentGuest, setCurrentGuest, setExposingGuest } from './current-guest.ts';
 import { GuestBlocking } from './guest-blocking.ts';
+import { Descriptors } from './descriptors.ts';
 import { GuestClock } from './guest-clock.ts';
 import type { GuestGlobals } from './guest-globals.ts';
 import type { GuestOptions } from './guest-options.ts';
@@ -44,6 +45,7 @@ export interface GuestHandle {
   readonly keepsRunning: boolean;
   /** Its name in `process.getActiveResourcesInfo`. */
   readonly resource?: string;
+  readonly hasDescriptor?: boolean;
   /** Frees native memory, and tells other guests of the end. */
   dispose?(): void;
 }
@@ -76,6 +78,7 @@ export class Guest {
   globals: GuestGlobals | undefined = undefined;
   /** Everything that keeps the process running besides timers. */
   readonly handles = new Set<GuestHandle>();
+  readonly descriptors: Descriptors;
   readonly unansweredRequests = new UnansweredRequests();
   readonly lastOutput = new LastOutput();
   readonly topLevelCalls: TopLevelCalls;
@@ -119,6 +122,7 @@ export class Guest {
     this.pid = mainThread?.pid ?? machine.choosePid();
     this.#host = machine.lives.length === 0 ? undefined : machine.tasks.createHost(this);
     this.options = options;
+    this.descriptors = mainThread?.descriptors ?? new Descriptors(this);
     this.umask = options.child?.parent.mainThread.umask ?? 0o022;
     this.project = new Project(options);
     this.clock = new GuestClock(host.clock, options.startDateMillis);

@@ -1,4 +1,4 @@
-/** The names and addresses of a simulated network. Host names are the names of the nodes. */
+/** The names and addresses of a simulated network. Host names are the names of the nodes and of their groups. */
 import { isIP } from 'node:net';
 import type { NodeId } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
@@ -18,12 +18,16 @@ export class HostNames {
     return addressOf(this.#guest.nodeId);
   }
 
-  /** Returns the address of a host name, or undefined if there is no such host. */
-  find(name: string): string | undefined {
-    if (name === 'localhost') return '127.0.0.1';
-    if (isIP(name) !== 0) return name;
-    const id = this.#guest.options.hostNames.indexOf(name.replace(/\.$/, ''));
-    return id < 0 ? undefined : addressOf(id);
+  /** Returns the addresses of a name. Like many DNS servers, starts those of a group at a random one. */
+  find(name: string): string[] {
+    if (name.toLowerCase() === 'localhost') return ['127.0.0.1'];
+    if (isIP(name) !== 0) return [name];
+    const { hostNames, groups = {} } = this.#guest.options;
+    const isWanted = (each: string): boolean => each.toLowerCase() === name.toLowerCase().replace(/\.$/, '');
+    const id = hostNames.findIndex(isWanted);
+    const ids = id >= 0 ? [id] : (Object.entries(groups).find(([group]) => isWanted(group))?.[1] ?? []);
+    const first = ids.length > 1 ? this.#guest.randomUint32() % ids.length : 0;
+    return [...ids.slice(first), ...ids.slice(0, first)].map(addressOf);
   }
 
   /** Returns the host name of an address, or undefined if there is no such host. */

@@ -23,6 +23,7 @@ export function createDns(): typeof dns {
   const resolver = new dns.Resolver() as Resolver;
   const promised = new dns.promises.Resolver() as Resolver;
   promised._handle = required('_handle of dns.Resolver', resolver._handle);
+  let order = 'verbatim';
   const shared = {
     /** A new resolver, because queries in progress keep their servers. */
     setServers(servers: readonly string[]) {
@@ -30,9 +31,13 @@ export function createDns(): typeof dns {
       next.setServers(servers);
       resolver._handle = promised._handle = next._handle;
     },
-    // A host has one address.
-    setDefaultResultOrder() {},
-    getDefaultResultOrder: () => 'verbatim',
+    // No name has addresses of both families, so the order changes no result.
+    setDefaultResultOrder(given: Parameters<typeof dns.setDefaultResultOrder>[0]) {
+      // Node's own function reports an invalid order.
+      if (!['verbatim', 'ipv4first', 'ipv6first'].includes(given)) dns.setDefaultResultOrder(given);
+      order = given;
+    },
+    getDefaultResultOrder: () => order,
   };
   // Node's own functions may have kept the binding from before the run.
   const lookup = promisify(dns.lookup);

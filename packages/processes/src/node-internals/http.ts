@@ -12,6 +12,7 @@ import type { Micros } from '@barksim/sim-core';
 import { realModule } from '../confinement/modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
+import { notSimulated } from '../guest/not-simulated.ts';
 import { callableClass } from '../modules/callable-class.ts';
 import type { SimulatedNet } from './net.ts';
 import { assumeMembers, findSymbol } from './private-parts.ts';
@@ -137,6 +138,14 @@ export function createHttp(guest: Guest, { module: simulatedNet, simulateServer 
   }
 
   class Agent extends http.Agent {
+    constructor(options?: http.AgentOptions) {
+      super(options);
+      // Node.js connects to the proxy in its own `createConnection`.
+      const variables = Object.entries((options as { proxyEnv?: object } | undefined)?.proxyEnv ?? {});
+      if (variables.some(([name, value]) => /^https?_proxy$/i.test(name) && value))
+        notSimulated('the option proxyEnv of an agent', 'set no proxy in the simulation')();
+    }
+
     override createConnection(...args: any[]): net.Socket {
       return (simulatedNet.createConnection as (...args: any[]) => net.Socket)(...args);
     }

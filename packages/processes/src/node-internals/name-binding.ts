@@ -4,6 +4,7 @@
  *
  * Assumes that Node.js looks these functions up in the binding for each call, and waits for `oncomplete` of its request.
  */
+import { V4MAPPED } from 'node:dns';
 import { isIP } from 'node:net';
 import process from 'node:process';
 import { currentGuest } from '../guest/current-guest.ts';
@@ -38,11 +39,14 @@ function answer(request: Request, failure: string | number, results: readonly un
   else process.nextTick(() => request.oncomplete(...(results as [null])));
 }
 
-function getaddrinfo(request: Request, name: string, family: number): number {
-  const address = family === 6 && name === 'localhost' ? '::1' : new HostNames(currentGuest()).find(name);
-  if (address === undefined) currentGuest().probe.countRequest(name)('unknown host');
-  const isFound = address !== undefined && (family === 0 || isIP(address) === family);
-  const results = isFound ? [null, [address]] : [errnoOf('ENOTFOUND')];
+function getaddrinfo(request: Request, name: string, family: number, hints: number): number {
+  const all = family === 6 && name === 'localhost' ? ['::1'] : new HostNames(currentGuest()).find(name);
+  if (all.length === 0) currentGuest().probe.countRequest(name)('unknown host');
+  const isMapped = family === 6 && (hints & V4MAPPED) !== 0;
+  const addresses = all
+    .map((address) => (isMapped && isIP(address) === 4 ? `::ffff:${address}` : address))
+    .filter((address) => family === 0 || isIP(address) === family);
+  const results = addresses.length > 0 ? [null, addresses] : [errnoOf('ENOTFOUND')];
   if (name === 'localhost') process.nextTick(() => request.oncomplete(...(results as [null])));
   else answer(request, errnoOf('EAI_AGAIN'), results, RESOLVER_TIMEOUT_MILLIS);
   return 0;
@@ -55,7 +59,7 @@ function getnameinfo(request: Request, address: string, port: number): number {
   return 0;
 }
 
-/** Answers the queries of a `Resolver`. Hosts have an address, and no other records. */
+/** Answers the queries of a `Resolver`. Names have IPv4 addresses, and no other records. */
 class Channel {
   readonly #hostNames = new HostNames(currentGuest());
   readonly #timeoutMillis: number;
@@ -76,11 +80,11 @@ class Channel {
     return 0;
   }
 
-  /** Answers with what `describe` returns for the address of the host. */
-  #find(request: Request, name: string, describe: (address: string) => readonly unknown[] | undefined): number {
-    const address = this.#hostNames.find(name);
-    if (address === undefined) return this.#answer(request, 'ENOTFOUND');
-    const results = describe(address);
+  /** Answers with what `describe` returns for the addresses of the name. */
+  #find(request: Request, name: string, describe: (addresses: string[]) => readonly unknown[] | undefined): number {
+    const addresses = this.#hostNames.find(name);
+    if (addresses.length === 0) return this.#answer(request, 'ENOTFOUND');
+    const results = describe(addresses);
     return results === undefined ? this.#answer(request, 'ENODATA') : this.#answer(request, null, ...results);
   }
 
@@ -89,11 +93,13 @@ class Channel {
   }
 
   queryA(request: Request, name: string): number {
-    return this.#find(request, name, (address) => [[address], [TTL_SECONDS]]);
+    return this.#find(request, name, (addresses) => [addresses, addresses.map(() => TTL_SECONDS)]);
   }
 
   queryAny(request: Request, name: string): number {
-    return this.#find(request, name, (address) => [[{ type: 'A', address, ttl: TTL_SECONDS }]]);
+    return this.#find(request, name, (addresses) => [
+      addresses.map((address) => ({ type: 'A', address, ttl: TTL_SECONDS })),
+    ]);
   }
 
   getHostByAddr(request: Request, address: string): number {

@@ -10,7 +10,8 @@ import { errnoOf } from '../modules/system-error.ts';
 import type { HandleContext } from './handles/base-handle.ts';
 import { ConnectionHandle } from './handles/connection-handle.ts';
 import { ListeningHandle } from './handles/listening-handle.ts';
-import { assumeMembers, findSymbol, required } from './private-parts.ts';
+import { assumeMembers, binding, findSymbol, required } from './private-parts.ts';
+import { lookUpAll } from './several-addresses.ts';
 
 assumeMembers('net.Socket', new net.Socket(), '_handle', '_onTimeout', '_undestroy');
 assumeMembers('net.Server', net.Server.prototype, '_listen2');
@@ -40,6 +41,9 @@ const TIMEOUT = findSymbol(new net.Socket(), 'timeout');
 /** The buffer of the option `onread`, and the function that returns the next one. */
 const BUFFER = findSymbol(new net.Socket(), 'kBuffer');
 const NEXT_BUFFER = findSymbol(new net.Socket(), 'kBufferGen');
+
+/** Node.js 20 ignores the option `reusePort`. */
+const HAS_REUSE_PORT = 'UV_TCP_REUSEPORT' in binding('tcp_wrap', 'constants').constants;
 
 const MAX_TIMEOUT_MILLIS = 2 ** 31 - 1;
 
@@ -86,6 +90,14 @@ export function createNet(context: HandleContext): SimulatedNet {
     adoptHandle(socket);
   }
 
+  function chooseLookup(socket: net.Socket, options: any, isAutomatic: boolean): unknown {
+    const { family, localAddress, lookup, autoSelectFamilyAttemptTimeout: millis } = options;
+    const hasOneFamily = [4, 6, 'IPv4', 'IPv6'].includes(family) || Boolean(localAddress);
+    if (!isAutomatic || hasOneFamily || typeof (lookup ?? lookUpAll) !== 'function') return lookup;
+    const attemptMillis = Math.max(10, millis ?? settings.getDefaultAutoSelectFamilyAttemptTimeout!());
+    return lookUpAll({ guest, socket, attemptMillis }, lookup ?? undefined);
+  }
+
   // Without private members, because accepted sockets only get the prototype of this class.
   class Socket extends net.Socket {
     override connect(...args: any[]): this {
@@ -93,9 +105,10 @@ export function createNet(context: HandleContext): SimulatedNet {
       const [options] = normalized;
       if (options.autoSelectFamilyAttemptTimeout !== undefined)
         checkAttemptTimeout(options.autoSelectFamilyAttemptTimeout);
-      // Node would try several addresses with real handles. Simulated hosts have one address each.
-      if (options.autoSelectFamily === undefined || options.autoSelectFamily === true)
-        normalized[0] = { ...options, autoSelectFamily: false };
+      const isAutomatic = options.autoSelectFamily ?? settings.getDefaultAutoSelectFamily!();
+      // Node.js reports other values.
+      if (typeof isAutomatic === 'boolean')
+        normalized[0] = { ...options, autoSelectFamily: false, lookup: chooseLookup(this, options, isAutomatic) };
       if (options.port !== undefined || options.path) renewHandle(this);
       return super.connect(normalized as any);
     }
@@ -125,6 +138,8 @@ export function createNet(context: HandleContext): SimulatedNet {
 
   /** Servers that do not share their port with the other workers of a cluster. */
   const exclusiveServers = new WeakSet<net.Server>();
+  /** Servers with `reusePort`, which share it with any process of the machine that has this option too. */
+  const reusingServers = new WeakSet<net.Server>();
 
   function createListener(server: net.Server, wanted: SharedAddress): ListeningHandle {
     const member = exclusiveServers.has(server) ? undefined : guest.options.child?.member;
@@ -132,7 +147,7 @@ export function createNet(context: HandleContext): SimulatedNet {
     const { address } = wanted;
     const handle =
       port < 0 ? new ListeningHandle(context, '::', address!) : new ListeningHandle(context, address ?? '::', port);
-    handle.sharedBy = member?.ports;
+    handle.sharedBy = reusingServers.has(server) ? guest.machine : member?.ports;
     return handle;
   }
 
@@ -141,6 +156,8 @@ export function createNet(context: HandleContext): SimulatedNet {
       override listen(...args: any[]): this {
         if (args[0]?.exclusive || args[0]?.reusePort) exclusiveServers.add(this);
         else exclusiveServers.delete(this);
+        if (args[0]?.reusePort && HAS_REUSE_PORT) reusingServers.add(this);
+        else reusingServers.delete(this);
         return super.listen(...args);
       }
 

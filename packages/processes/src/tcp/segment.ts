@@ -33,6 +33,8 @@ export interface Reset extends SegmentOf<'rst'> {
 /** The receiver has all segments below `ack`. */
 export interface Ack extends SegmentOf<'ack' | 'syn-ack'> {
   readonly ack: number;
+  /** A keepalive probe, which the receiver answers. */
+  readonly isProbe?: true;
 }
 
 /** Segments are numbered from 0 in each direction. */

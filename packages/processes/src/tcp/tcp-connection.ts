@@ -12,15 +12,15 @@
  * - The third step of the handshake, and the backlog. A process accepts at the first `syn`, because its code takes no time
  *   in which a backlog could fill.
  * - TIME_WAIT. A random number identifies a connection, so old segments do not reach a new one. Ports never run out.
- * - Keep-alive probes, which Linux by default starts after two hours. An idle connection to a machine without power stays
- *   open, even after `setKeepAlive` with a short delay.
  * - A kernel that runs beside the process. This state belongs to the process, which keeps the model small. A paused
- *   process acknowledges no data, and the last segments of an ended one are never sent again.
+ *   process answers keepalive probes but acknowledges no data, and the last segments of an ended one are never sent
+ *   again.
  *
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
 import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
 import { USUAL_SEGMENT_BYTES } from '../guest/jitter.ts';
+import { KeepAlive, type KeepAliveSettings } from './keep-alive.ts';
 import type { RequestCounter } from './request-counter.ts';
 import { otherSide, type Data, type Port, type Segment, type Side } from './segment.ts';
 import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
@@ -88,6 +88,7 @@ export class TcpConnection {
   #stack: TcpStack;
   readonly #segmentBytes: number;
   readonly #timers = new Map<ConnectionTimer, TimerId>();
+  readonly #keepAlive = new KeepAlive();
   #connectRetries = 0;
 
   // Sending.
@@ -136,6 +137,7 @@ export class TcpConnection {
   }
 
   acceptConnection(): void {
+    this.#keepAlive.onSegment(this.#stack.nowMicros);
     this.isOpen = true;
     this.#send({ type: 'syn-ack', ...this.#address, ack: 0 });
   }
@@ -252,6 +254,7 @@ export class TcpConnection {
   // Receiving.
 
   receive(segment: Segment): void {
+    this.#keepAlive.onSegment(this.#stack.nowMicros);
     switch (segment.type) {
       case 'syn':
         // The reply was lost.
@@ -265,6 +268,7 @@ export class TcpConnection {
         return;
       case 'ack':
         this.#onAck(segment.ack, true);
+        if (segment.isProbe === true && !this.isClosed) this.#sendAck();
         return;
       case 'data':
       case 'fin':
@@ -384,7 +388,32 @@ export class TcpConnection {
     if (purpose === 'connect') this.#onConnectTimeout();
     else if (purpose === 'retransmit') this.#onRetransmitTimeout();
     else if (purpose === 'break') this.#break();
+    else if (purpose === 'keepalive') this.#onKeepAliveDue();
     else this.#onAckDue();
+  }
+
+  /** Undefined turns the probes off. */
+  setKeepAlive(settings: KeepAliveSettings | undefined): void {
+    this.#keepAlive.settings = settings;
+    this.#stopTimer('keepalive');
+    if (settings !== undefined && this.isOpen && !this.isClosed)
+      this.#startTimer('keepalive', this.#keepAlive.delayMicros(this.#stack.nowMicros));
+  }
+
+  #onKeepAliveDue(): void {
+    if (this.events === undefined || this.#hasPeerEnded) return;
+    const { idleMicros, intervalMicros } = this.#keepAlive.settings!;
+    // Retransmissions watch a connection that has data in flight.
+    const delay = this.#inFlight.length > 0 ? idleMicros : this.#keepAlive.delayMicros(this.#stack.nowMicros);
+    if (delay > 0) {
+      this.#startTimer('keepalive', delay);
+    } else if (this.#keepAlive.takeProbe()) {
+      this.#send({ type: 'ack', ...this.#address, ack: this.#expected, isProbe: true });
+      this.#startTimer('keepalive', intervalMicros);
+    } else {
+      this.#send({ type: 'rst', ...this.#address, isRefused: false });
+      this.#fail('ETIMEDOUT');
+    }
   }
 
   #onConnectTimeout(): void {

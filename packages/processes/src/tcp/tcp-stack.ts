@@ -2,13 +2,13 @@
 import type { Host, Micros, NodeId, TimerId, Typed } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
 import { RequestCounter } from './request-counter.ts';
-import { replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
+import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
 import { TcpConnection, type ConnectionEvents } from './tcp-connection.ts';
 
 const FIRST_EPHEMERAL_PORT = 32_768;
 const LAST_EPHEMERAL_PORT = 60_999;
 
-export type ConnectionTimer = 'connect' | 'retransmit' | 'ack' | 'break';
+export type ConnectionTimer = 'connect' | 'retransmit' | 'ack' | 'break' | 'keepalive';
 
 /** A timer of the TCP, as the engine and traces see it. */
 export interface TcpTimer extends Typed {
@@ -111,10 +111,13 @@ export class TcpStack {
     }
   }
 
-  /** The operating system accepts connections while the process is paused. The process handles them later. */
-  replyDuringPause(from: NodeId, syn: Syn): Segment | undefined {
-    if (!this.accepts(from, syn.port)) return replyWithoutConnection(syn);
-    return { type: 'syn-ack', connection: syn.connection, to: 'client', ack: 0 };
+  /** The operating system accepts connections and answers probes while the process is paused. */
+  replyDuringPause(from: NodeId, segment: Segment): Segment | undefined {
+    const address = { connection: segment.connection, to: otherSide(segment.to), ack: 0 };
+    if (segment.type === 'syn')
+      return this.accepts(from, segment.port) ? { type: 'syn-ack', ...address } : replyWithoutConnection(segment);
+    if (segment.type !== 'ack' || segment.isProbe !== true) return undefined;
+    return this.hasConnection(from, segment) ? { type: 'ack', ...address } : replyWithoutConnection(segment);
   }
 
   accepts(from: NodeId, port: Port): boolean {
@@ -145,6 +148,10 @@ export class TcpStack {
   }
 
   // Used by connections.
+
+  get nowMicros(): Micros {
+    return this.#guest.clock.eventMicros;
+  }
 
   /** Returns where to cut off this segment, or undefined if no fault breaks its connection. */
   takeBreak(segmentBytes: number): { readonly length: number; readonly how: 'close' | 'reset' } | undefined {

@@ -34,6 +34,8 @@ interface Options extends ProcessOptions, RunOptions {
   readonly seed?: string;
   /** Default: ten virtual seconds. */
   readonly durationMicros?: Micros;
+  /** Further groups of the nodes, by name. */
+  readonly groups?: Readonly<Record<string, readonly number[]>>;
   /** Further files that the programs import, by name. */
   readonly files?: Readonly<Record<string, string | Uint8Array>>;
 }
@@ -57,6 +59,7 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
   const {
     faults = [],
     files = {},
+    groups: otherGroups,
     durationMicros = 10 * SECOND,
     seed: _seed,
     strict: _strict,
@@ -69,7 +72,7 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
     fs.writeFileSync(path.join(folder, name), text);
   }
   const names = Object.keys(programs);
-  const groups = Object.fromEntries(names.map((name, id) => [name, [id]]));
+  const groups = { ...Object.fromEntries(names.map((name, id) => [name, [id]])), ...otherGroups };
   const nodes = Object.entries(programs).map(([name, program]) => {
     const process = typeof program === 'string' ? processOf(name, program, ofProcess, folder) : program;
     return {

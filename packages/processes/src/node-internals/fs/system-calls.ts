@@ -5,6 +5,7 @@
 import { constants } from 'node:fs';
 import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
+import { RESERVED_DESCRIPTORS } from '../../guest/descriptors.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { USER_ID } from '../../guest/process-credentials.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
@@ -48,8 +49,6 @@ interface OpenFile {
   position: number;
 }
 
-/** Real programs have the first descriptors open: input, output and some of Node's own. */
-const FIRST_DESCRIPTOR = 20;
 /** The numbers that programs see for real files start here, above those of simulated files. */
 const FIRST_REAL_INODE = 2 ** 31;
 const EXT4_TYPE = 0xef53;
@@ -100,7 +99,7 @@ export class SystemCalls {
   readonly #guest: Guest;
   readonly #volume: Volume;
   readonly #files: Map<number, OpenFile>;
-  #nextDescriptor = FIRST_DESCRIPTOR;
+  #nextDescriptor = RESERVED_DESCRIPTORS;
 
   /** The threads of a process share its descriptors. */
   constructor(guest: Guest) {
@@ -108,6 +107,7 @@ export class SystemCalls {
     this.#guest = guest;
     this.#volume = new Volume(guest, ofMainThread && ofMainThread.#volume);
     this.#files = ofMainThread === undefined ? new Map() : ofMainThread.#files;
+    guest.descriptors.files = this.#files;
   }
 
   /** Starts a system call. Throws its error if a fault affects it. Returns the number of bytes that a write may write. */
@@ -135,6 +135,7 @@ export class SystemCalls {
     const text = textOf(name);
     this.#begin('open', text);
     const fail = (code: string): Error => fileError(code, 'open', { path: text });
+    if (this.#guest.descriptors.areUsedUp) throw fail('EMFILE');
     const isWriting = (flags & ACCESS_MODES) !== O_RDONLY;
     const followsLinks = (flags & O_NOFOLLOW) === 0 && (flags & O_EXCL) === 0;
     let number = this.#volume.find('open', text, followsLinks);

@@ -5,6 +5,7 @@
  * Assumes that Node.js needs no native object behind a handle, as long as it is an instance of `TCP`.
  */
 import type { Guest } from '../../guest/guest.ts';
+import { notSimulated } from '../../guest/not-simulated.ts';
 import type { HostNames } from '../../modules/host-names.ts';
 import type { Port } from '../../tcp/segment.ts';
 import type { TcpStack } from '../../tcp/tcp-stack.ts';
@@ -44,6 +45,10 @@ export class BaseHandle {
     this.#isReferenced = false;
   }
 
+  open(): never {
+    return notSimulated('a socket from a file descriptor', 'give it a port or a path')();
+  }
+
   getAsyncId(): number {
     return 0;
   }
@@ -53,23 +58,17 @@ export class BaseHandle {
   }
 }
 
-/** Options of real sockets that change nothing here. */
-const IGNORED_OPTIONS = ['setKeepAlive', 'setSimultaneousAccepts', 'setTypeOfService', 'getTypeOfService', 'open'];
-
 /**
  * Makes `handle instanceof TCP` hold, because Node checks it. Hides all native methods and accessors, which do not work
  * with other objects.
  */
 function inheritFromNativeTcp(): void {
   const { prototype } = BaseHandle;
-  for (const name of IGNORED_OPTIONS) hide(prototype, name, () => 0);
+  const hidden = { value: undefined, writable: true, configurable: true };
   for (let each = NativeTcp.prototype; each !== Object.prototype; each = Object.getPrototypeOf(each) as object)
-    for (const name of Object.getOwnPropertyNames(each)) if (!(name in prototype)) hide(prototype, name, undefined);
+    for (const name of Object.getOwnPropertyNames(each))
+      if (!(name in prototype)) Object.defineProperty(prototype, name, hidden);
   Object.setPrototypeOf(prototype, NativeTcp.prototype);
-}
-
-function hide(prototype: object, name: string, value: unknown): void {
-  Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
 }
 
 // In another context, the modules of Node.js use other globals than those that a run replaces. A process would then

@@ -3,6 +3,7 @@ import { realModule } from '../../confinement/modules.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
 import { addressOf } from '../../modules/host-names.ts';
 import { errnoOf } from '../../modules/system-error.ts';
+import { keepAliveSettings } from '../../tcp/keep-alive.ts';
 import type { Port } from '../../tcp/segment.ts';
 import type { TcpConnection } from '../../tcp/tcp-connection.ts';
 import type { AddressOutput, HandleContext } from './base-handle.ts';
@@ -13,6 +14,7 @@ const HTTPParser: new () => { close(): void } = realModule('_http_common').HTTPP
 
 export class ConnectionHandle extends StreamHandle implements GuestHandle {
   readonly resource = 'TCPSocketWrap';
+  readonly hasDescriptor = true;
   readonly #context: HandleContext;
   #connection: TcpConnection | undefined;
   #localPort: number | undefined = undefined;
@@ -25,6 +27,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   #hasReadAll = false;
   /** Where the process wants its data, if it has provided a buffer. */
   #userBuffer: Uint8Array | undefined = undefined;
+  #typeOfService = 0;
   #isClosed = false;
 
   constructor(context: HandleContext, accepted?: TcpConnection) {
@@ -120,7 +123,11 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   /** Connects to an address, or to the path of a Unix socket. */
   connect(request: PendingRequest, address: string, given: Port = address): number {
     const { guest, tcp, hostNames } = this.#context;
+    if (!guest.handles.has(this) && guest.descriptors.areUsedUp) return errnoOf('EMFILE');
     guest.handles.add(this);
+    // An earlier attempt, to another address of the name.
+    this.#connection?.reset();
+    this.#connection = undefined;
     this.#connectRequest = request;
     const isPath = typeof given === 'string';
     const port = isPath ? findSocketFile(guest, given) : given;
@@ -130,7 +137,8 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     }
     const peer = isPath ? guest.nodeId : hostNames.nodeAt(address);
     if (peer === undefined) guest.probe.countRequest(address)('unknown host');
-    if (peer === undefined) guest.timers.setTimer(() => this.#completeConnect(errnoOf('EHOSTUNREACH')), 3_000, []);
+    const giveUp = (): unknown => this.#connectRequest === request && this.#completeConnect(errnoOf('EHOSTUNREACH'));
+    if (peer === undefined) guest.timers.setTimer(giveUp, 3_000, []);
     else this.#connection = tcp.connect(peer, port, this.#events, this.#localPort);
     return 0;
   }
@@ -142,6 +150,25 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   setNoDelay(isSet: boolean): number {
     this.#connection?.setNoDelay(isSet);
     return 0;
+  }
+
+  /** Node.js calls this again when the connection opens. */
+  setKeepAlive(isOn: boolean, idleSeconds: number, intervalSeconds?: number, maxProbes?: number): number {
+    const connection = this.#connection;
+    // Within a machine, no peer vanishes unnoticed.
+    if (connection?.endpoints.peer === this.#context.guest.nodeId) return 0;
+    connection?.setKeepAlive(isOn ? keepAliveSettings(idleSeconds, intervalSeconds, maxProbes) : undefined);
+    return 0;
+  }
+
+  /** The network has no classes of traffic. */
+  setTypeOfService(type: number): number {
+    this.#typeOfService = type;
+    return 0;
+  }
+
+  getTypeOfService(): number {
+    return this.#typeOfService;
   }
 
   readStart(): number {

@@ -11,7 +11,8 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   onconnection: ((status: number, handle: ConnectionHandle) => void) | null = null;
   fd = -1;
   readonly resource = 'TCPServerWrap';
-  /** Set for a port that the workers of a cluster share. */
+  readonly hasDescriptor = true;
+  /** Set for a port that processes share. */
   sharedBy: object | undefined = undefined;
   readonly #context: HandleContext;
   readonly #address: string;
@@ -35,6 +36,7 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     const { guest, tcp, hostNames } = this.#context;
     const isPath = typeof this.#port === 'string';
     if (!isPath && hostNames.nodeAt(this.#address) !== guest.nodeId) return errnoOf('EADDRNOTAVAIL');
+    if (guest.descriptors.areUsedUp) return errnoOf('EMFILE');
     const port = typeof this.#port === 'string' ? this.#bindPath(this.#port) : this.#port;
     if (isPath && typeof port === 'number') return port;
     this.#port = port;
@@ -42,7 +44,11 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     tcp.listen(this.#port, {
       isLocal: isPath || hostNames.isLoopback(this.#address),
       sharedBy: this.sharedBy,
-      accept: (connection) => this.onconnection?.(0, new ConnectionHandle(this.#context, connection)),
+      accept: (connection) => {
+        // Without a free descriptor, libuv closes the connection and tells nobody.
+        if (guest.descriptors.areUsedUp) connection.close();
+        else this.onconnection?.(0, new ConnectionHandle(this.#context, connection));
+      },
     });
     guest.handles.add(this);
     return 0;

@@ -2,6 +2,7 @@
 import { isIP } from 'node:net';
 import type { NodeId } from '@barksim/sim-core';
 import type { GuestHandle } from '../../guest/guest.ts';
+import { notSimulated } from '../../guest/not-simulated.ts';
 import { addressOf } from '../../modules/host-names.ts';
 import { errnoOf } from '../../modules/system-error.ts';
 import type { Datagram, UdpSocket } from '../../udp/udp-stack.ts';
@@ -10,7 +11,7 @@ import { BaseHandle, type AddressOutput, type HandleContext } from './base-handl
 
 const MAX_BYTES = 65_507;
 const BUFFER_BYTES = 212_992;
-const { UV_UDP_REUSEADDR } = binding<{ constants: { UV_UDP_REUSEADDR: number } }>('udp_wrap', 'constants').constants;
+const { UV_UDP_REUSEADDR, UV_UDP_REUSEPORT = 0 } = binding('udp_wrap', 'constants').constants;
 
 const MULTICAST = /^2(?:2[4-9]|3\d)\./;
 const BROADCAST = /^(?:255\.255\.255\.255|10\.0\.255\.255)$/;
@@ -20,6 +21,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   onmessage: ((size: number, handle: this, bytes: Buffer, from: object) => void) | null = null;
   fd = -1;
   port = 0;
+  readonly hasDescriptor = true;
   readonly groups = new Set<string>();
   /** Set for a port that the workers of a cluster share. `share` returns the port. */
   sharedBy: object | undefined = undefined;
@@ -29,6 +31,8 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   #peer: { readonly address: string; readonly port: number } | undefined = undefined;
   #isReceiving = false;
   #canBroadcast = false;
+  /** Whether its multicast datagrams reach its own machine, and others. */
+  readonly #multicast = { isLooped: true, leaves: true };
   readonly #bufferBytes = new Map<boolean, number>();
 
   constructor(context: HandleContext) {
@@ -45,7 +49,9 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     const port = Number(givenPort) >>> 0;
     const { guest, tcp, udp, hostNames } = this.#context;
     if (hostNames.nodeAt(address) !== guest.nodeId && !MULTICAST.test(address)) return errnoOf('EADDRNOTAVAIL');
-    if (udp.isBound(port, this.sharedBy) && (flags & UV_UDP_REUSEADDR) === 0) return errnoOf('EADDRINUSE');
+    if (guest.descriptors.areUsedUp) return errnoOf('EMFILE');
+    if (udp.isBound(port, this.sharedBy) && (flags & (UV_UDP_REUSEADDR | UV_UDP_REUSEPORT)) === 0)
+      return errnoOf('EADDRINUSE');
     this.#address = address;
     this.port = this.share?.(address, port) ?? (port === 0 ? tcp.choosePort() : port);
     return 0;
@@ -71,6 +77,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
 
   receive(from: NodeId, { fromPort, bytes }: Datagram): void {
     const address = from === this.#context.guest.nodeId ? '127.0.0.1' : addressOf(from);
+    if (address !== '127.0.0.1' && this.#context.hostNames.isLoopback(this.#address)) return;
     if (this.#peer !== undefined && (this.#peer.address !== address || this.#peer.port !== fromPort)) return;
     const data = Buffer.from(bytes, 'latin1');
     this.onmessage?.(data.length, this, data, { address, family: 'IPv4', port: fromPort });
@@ -109,8 +116,10 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     const group = MULTICAST.test(target.address) ? { group: target.address } : {};
     const datagram: Datagram = { type: 'udp', port: target.port, fromPort: this.port, ...group, bytes };
     const peer = hostNames.nodeAt(target.address);
-    if (isBroadcast || 'group' in group) for (const node of guest.options.hostNames.keys()) udp.send(node, datagram);
-    else if (peer !== undefined) udp.send(peer, datagram);
+    const { isLooped, leaves } = this.#multicast;
+    const reaches = (node: NodeId): boolean =>
+      'group' in group ? (node === guest.nodeId ? isLooped : leaves) : isBroadcast || node === peer;
+    for (const node of guest.options.hostNames.keys()) if (reaches(node)) udp.send(node, datagram);
     return bytes.length + 1;
   }
 
@@ -149,6 +158,14 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     return this.groups.delete(group) ? 0 : errnoOf(MULTICAST.test(group) ? 'EADDRNOTAVAIL' : 'EINVAL');
   }
 
+  addSourceSpecificMembership(): never {
+    return notSimulated('addSourceSpecificMembership of a UDP socket', 'use addMembership')();
+  }
+
+  dropSourceSpecificMembership(): number {
+    return errnoOf('EADDRNOTAVAIL');
+  }
+
   setBroadcast(isOn: boolean): number {
     this.#canBroadcast = isOn;
     return this.#checkOption(true);
@@ -159,10 +176,13 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   }
 
   setMulticastTTL(hops: number): number {
-    return this.#checkOption(hops >= 0 && hops <= 255);
+    const status = this.#checkOption(hops >= 0 && hops <= 255);
+    if (status === 0) this.#multicast.leaves = hops > 0;
+    return status;
   }
 
-  setMulticastLoopback(): number {
+  setMulticastLoopback(isOn: boolean): number {
+    this.#multicast.isLooped = isOn;
     return this.#checkOption(true);
   }
 

@@ -1,0 +1,41 @@
+/** Decides when an idle connection sends a probe, and when it gives up, like Linux (RFC 9293, section 3.8.4). */
+import { SECOND, type Micros } from '@barksim/sim-core';
+
+export interface KeepAliveSettings {
+  /** Time without a segment from the peer before the first probe. */
+  readonly idleMicros: Micros;
+  readonly intervalMicros: Micros;
+  readonly maxProbes: number;
+}
+
+/** The defaults of Linux. */
+const OF_SYSTEM: KeepAliveSettings = { idleMicros: 7_200 * SECOND, intervalMicros: 75 * SECOND, maxProbes: 9 };
+
+/** Returns what libuv sets. Without a delay, it leaves the defaults of the system. */
+export function keepAliveSettings(idleSeconds: number, intervalSeconds = 1, maxProbes = 10): KeepAliveSettings {
+  if (!(idleSeconds > 0 && intervalSeconds > 0 && maxProbes > 0)) return OF_SYSTEM;
+  return { idleMicros: idleSeconds * SECOND, intervalMicros: intervalSeconds * SECOND, maxProbes };
+}
+
+export class KeepAlive {
+  /** Undefined while the connection sends no probes. */
+  settings: KeepAliveSettings | undefined = undefined;
+  #heardMicros: Micros = 0;
+  #unansweredProbes = 0;
+
+  onSegment(nowMicros: Micros): void {
+    this.#heardMicros = nowMicros;
+    this.#unansweredProbes = 0;
+  }
+
+  /** Returns the time until the next probe is due, unless a segment arrives. */
+  delayMicros(nowMicros: Micros): Micros {
+    return Math.max(0, this.#heardMicros + this.settings!.idleMicros - nowMicros);
+  }
+
+  /** Counts a probe. Returns false if the peer has left too many unanswered. */
+  takeProbe(): boolean {
+    this.#unansweredProbes += 1;
+    return this.#unansweredProbes <= this.settings!.maxProbes;
+  }
+}
