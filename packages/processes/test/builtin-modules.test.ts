@@ -35,6 +35,22 @@ it('runs https and tls between nodes, without certificates', async () => {
   expect(output['client']!.toSorted()).toEqual(['/atrue', '/btrue', 'hello', 'true']);
 });
 
+it('agrees on a protocol when a plain connection becomes secure', async () => {
+  const main = `
+    import net from 'node:net';
+    import tls from 'node:tls';
+    net.createServer((plain) => {
+      plain.write('start');
+      new tls.TLSSocket(plain, { isServer: true, ALPNProtocols: ['b', 'c'] }).end('early');
+    }).listen(25);
+    const plain = net.connect(25).once('data', () => {
+      const socket = tls.connect({ socket: plain, ALPNProtocols: ['a', 'c', 'b'] });
+      socket.on('data', (data) => console.log(socket.alpnProtocol, String(data)));
+    });
+  `;
+  expect((await runPrograms({ main })).output['main']).toEqual(['b early']);
+});
+
 it('tells watches of a directory about changes', async () => {
   const program = `
     import fs from 'node:fs';

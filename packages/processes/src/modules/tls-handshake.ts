@@ -28,6 +28,22 @@ export function sendHello(socket: Duplex, hello: Hello): void {
   socket.write(`${HELLO_START}${JSON.stringify(hello)}\n`, 'latin1');
 }
 
+/** Holds back what the program writes before the handshake. `replay` sends it, after `stop`. */
+export function holdWrites(socket: Duplex): { stop(): void; replay(): void } {
+  const held: (() => void)[] = [];
+  const hold =
+    (method: 'write' | 'end', result: unknown) =>
+    (...args: unknown[]) => {
+      held.push(() => Reflect.apply(socket[method], socket, args));
+      return result;
+    };
+  Object.assign(socket, { write: hold('write', true), end: hold('end', socket) });
+  return {
+    stop: () => ['write', 'end'].forEach((method) => Reflect.deleteProperty(socket, method)),
+    replay: () => held.forEach((call) => call()),
+  };
+}
+
 function parseHello(line: string): Hello | Error {
   if (!line.startsWith(HELLO_START)) return sslError(/^[A-Z]+ \//.test(line) ? 'http request' : 'wrong version number');
   try {

@@ -10,7 +10,7 @@ import { copyModule } from '../confinement/modules.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import { callableClass } from './callable-class.ts';
-import { receiveHello, sendHello, sslError, type Hello } from './tls-handshake.ts';
+import { holdWrites, receiveHello, sendHello, sslError, type Hello } from './tls-handshake.ts';
 
 type Options = tls.TlsOptions & tls.ConnectionOptions;
 
@@ -70,16 +70,17 @@ function checkOptions(options: Options): void {
   if (ALPNCallback && ALPNProtocols) tls.createServer({ ALPNCallback, ALPNProtocols });
 }
 
-/** Shows the outcome of the handshake to the program. */
-function finishHandshake(socket: Duplex, { servername, protocols }: Hello, peerCertificate: string | undefined): void {
-  const parse = (): X509Certificate | undefined =>
-    peerCertificate === undefined ? undefined : new X509Certificate(peerCertificate);
+/** Shows the outcome of the handshake to the program. `own` has its own certificate. */
+function finishHandshake(socket: Duplex, own: Hello, peerCertificate: string | undefined): void {
+  const parse = (text?: string) => (text === undefined ? undefined : new X509Certificate(text));
   Object.assign(socket, {
     secureConnecting: false,
-    servername: servername ?? false,
-    alpnProtocol: protocols?.[0] ?? false,
-    getPeerX509Certificate: parse,
-    getPeerCertificate: () => parse()?.toLegacyObject() ?? {},
+    servername: own.servername ?? false,
+    alpnProtocol: own.protocols?.[0] ?? false,
+    getX509Certificate: () => parse(own.certificate),
+    getCertificate: () => parse(own.certificate)?.toLegacyObject() ?? {},
+    getPeerX509Certificate: () => parse(peerCertificate),
+    getPeerCertificate: () => parse(peerCertificate)?.toLegacyObject() ?? {},
   });
 }
 
@@ -89,6 +90,7 @@ function connectionReset(message: string): Error {
 
 function startClient(socket: Duplex, options: Options): void {
   const servername = options.servername || undefined;
+  const certificate = certificateOf(options);
   Object.assign(socket, SECURE_SOCKET, { secureConnecting: true });
   receiveHello(socket, (hello, release) => {
     if (hello === undefined) {
@@ -98,13 +100,13 @@ function startClient(socket: Duplex, options: Options): void {
     } else if (hello instanceof Error || hello.alert !== undefined) {
       socket.destroy(hello instanceof Error ? hello : sslError(hello.alert!));
     } else {
-      finishHandshake(socket, { ...hello, servername }, hello.certificate);
+      finishHandshake(socket, { servername, protocols: hello.protocols, certificate }, hello.certificate);
       socket.emit('secure');
       socket.emit('secureConnect');
       release();
     }
   });
-  sendHello(socket, { servername, protocols: protocolsOf(options), certificate: certificateOf(options) });
+  sendHello(socket, { servername, protocols: protocolsOf(options), certificate });
 }
 
 /** Returns the protocol for a client, in a list. Returns undefined if the server must refuse the client. */
@@ -120,6 +122,7 @@ function chooseProtocol(socket: Duplex, options: Options, { servername, protocol
 /** Calls `onSecure` after the handshake. If that fails, the socket emits an error. */
 function startServer(socket: Duplex, options: Options, onSecure?: () => void): void {
   Object.assign(socket, SECURE_SOCKET, { secureConnecting: true });
+  const writes = holdWrites(socket);
   receiveHello(socket, (hello, release) => {
     if (hello === undefined || hello instanceof Error)
       return void socket.destroy(hello ?? connectionReset('socket hang up'));
@@ -127,12 +130,19 @@ function startServer(socket: Duplex, options: Options, onSecure?: () => void): v
     const answer = (error: Error | null, secureContext?: tls.SecureContext): void => {
       if (error || socket.destroyed) return void socket.destroy(error ?? undefined);
       const protocols = chooseProtocol(socket, options, hello);
+      writes.stop();
       if (protocols === undefined) {
         sendHello(socket, { alert: 'tlsv1 alert no application protocol' });
         return void socket.destroy(sslError('no application protocol'));
       }
-      sendHello(socket, { protocols, certificate: certificateOf(secureContext ? { secureContext } : options) });
-      finishHandshake(socket, { servername, protocols }, options.requestCert === true ? hello.certificate : undefined);
+      const certificate = certificateOf(secureContext ? { secureContext } : options);
+      sendHello(socket, { protocols, certificate });
+      writes.replay();
+      finishHandshake(
+        socket,
+        { servername, protocols, certificate },
+        options.requestCert === true ? hello.certificate : undefined,
+      );
       socket.emit('secure');
       onSecure?.();
       release();

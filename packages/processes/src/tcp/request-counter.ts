@@ -1,6 +1,7 @@
 /**
  * Counts the requests that a process makes on one connection, by outcome. It reads the bytes, so it works for every
- * client library. Other protocols than HTTP count as one request, which is one-way until the server sends any bytes.
+ * client library. Other protocols than HTTP/1 and HTTP/2 count as one request, which is one-way until the server
+ * sends any bytes.
  */
 import { findHttp2Messages, readStartLine } from '../http-text.ts';
 import { PREFACE } from '../http2/frames.ts';
@@ -9,6 +10,8 @@ import { HELLO_START } from '../modules/tls-handshake.ts';
 /** A final response. Others with a status 1xx are followed by one. */
 const STATUS_LINE = /HTTP\/1\.[01] (?:101|([2-5])\d\d)\b/g;
 
+/** The first frame of an HTTP/2 server, after its length. It can arrive before the client has sent anything. */
+const SETTINGS_HEADER = '\x04\0\0\0\0\0';
 /** Enough for the header of a frame and the field `:status`. */
 const RESPONSE_START_BYTES = 32;
 
@@ -48,7 +51,7 @@ export class RequestCounter {
       this.#awaitsHello = true;
       return;
     }
-    if (bytes.startsWith(PREFACE)) this.#http2 = { pending: new Map(), tail: '' };
+    if (bytes.startsWith(PREFACE)) this.#http2 ??= { pending: new Map(), tail: '' };
     if (this.#http2 !== undefined) {
       for (const { stream } of findHttp2Messages(bytes)) this.#http2.pending.set(stream, this.#startRequest());
       return;
@@ -63,6 +66,8 @@ export class RequestCounter {
     const start = this.#awaitsHello ? bytes.indexOf('\n') + 1 : 0;
     if (start > 0) this.#awaitsHello = false;
     if (this.#awaitsHello || start === bytes.length) return;
+    if (this.#isHttp === undefined && bytes.startsWith(SETTINGS_HEADER, start + 3))
+      this.#http2 ??= { pending: new Map(), tail: '' };
     if (this.#http2 === undefined) return this.#onResponses(bytes.slice(start));
     const { pending, tail } = this.#http2;
     for (const { stream, start: status } of findHttp2Messages(tail + bytes)) {
