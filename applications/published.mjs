@@ -60,6 +60,12 @@ export const PUBLISHED = [
     ],
   },
   {
+    name: 'functions-framework',
+    packages: ['@google-cloud/functions-framework'],
+    shows: 'a cloud function',
+    app: command('@google-cloud/functions-framework/build/src/main.js', '--target word'),
+  },
+  {
     name: 'http-server',
     packages: ['http-server'],
     shows: 'static files',
