@@ -80,7 +80,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Deadline[] {
   if (operationBoundMicros !== undefined) {
     deadlines.push({
       property: PROMPT,
-      atMicros: quietFromMicros + replicationBoundMicros,
+      atMicros: quietFromMicros + (lastOperationsBoundMicros ?? replicationBoundMicros),
       expected: `without faults, every operation ends within ${formatMicros(operationBoundMicros)}`,
       check: (view) => findSlowOperation(view, quietFromMicros, operationBoundMicros),
     });

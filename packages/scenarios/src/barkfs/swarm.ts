@@ -22,7 +22,8 @@ export const barkfsSwarm: Scenario = defineScenario({
     'a good replica. The last fault ends after 8.5 s. Then every server must be registered within 3 s, and every chunk ' +
     'fully replicated within 6 s. Finally, every client creates a file, writes to it and reads it back. In some runs, only ' +
     'a core of nodes is healed, and must work while the others stay faulty. In some, an operator replaces masters, drains ' +
-    'and verifies chunk servers, purges files and takes backups.',
+    'and verifies chunk servers, purges files and takes backups. Some runs put leases or the expiry of files under ' +
+    'pressure. A few have no faults, and each operation must then be quick.',
   duration: SWARM_RUN_MICROS,
   bugs: barkfsZoo,
   expectedCoverage: [
@@ -83,7 +84,11 @@ export const barkfsSwarm: Scenario = defineScenario({
     return random.chance(EXPIRY_PRESSURE_PPM) ? withExpiryPressure(random, plan) : plan;
   },
   budget: (settings) => barkfsBudget(clusterOptions(settings)),
-  liveness: (settings) => ({ ...barkfsLiveness(settings), ppm: PHASE_PPM }),
+  // A phase would replace the time limit of a calm run.
+  liveness: (settings) => ({
+    ...barkfsLiveness(settings),
+    ppm: settings.operationBoundMicros === undefined ? PHASE_PPM : 0,
+  }),
   disable: phaseMayLack(CORE_CONVERGES),
   simplifications: barkfsSimplifications,
 });

@@ -2,8 +2,8 @@
  * Checks operations that did not succeed: each error has its cause, and a failed write has no effect. The model of the
  * namespace checks the errors that depend only on paths, and that failed changes of the namespace have no effect.
  */
-import type { Bytes, Errno, FileId, FileOperation } from '@barksim/barkfs-nodes/barkfs';
-import type { Micros } from '@barksim/authoring';
+import type { Bytes, ClientOperation, Errno, FileId, FileOperation, MasterState } from '@barksim/barkfs-nodes/barkfs';
+import type { Micros, NodeId } from '@barksim/authoring';
 import { payloadText } from '@barksim/authoring/nodes';
 import type { OperationRecord } from '@barksim/authoring/observers';
 import { mayHaveCorruptReplicas } from './excuses.ts';
@@ -91,7 +91,10 @@ function hasTimedOut(
 
 function hasInvalidArguments(context: ObserverContext, record: OperationRecord): boolean {
   const { chunkBytes, appendMaxBytes } = context.options;
-  const operation: FileOperation = record.operation;
+  const operation: ClientOperation = record.operation;
+  if (operation.f === 'replace-master') return mayRefuseReplacement(context, operation);
+  if ('server' in operation) return !context.options.chunkServers.includes(operation.server);
+  if (!('path' in operation)) return false;
   if (operation.f === 'append' && operation.record.length > appendMaxBytes) return true;
   if (!['read', 'write', 'append', 'truncate'].includes(operation.f)) return true;
   const { offset = 0, length = dataOf(operation).length } = operation as { offset?: number; length?: number };
@@ -104,6 +107,20 @@ function hasInvalidArguments(context: ObserverContext, record: OperationRecord):
   const position = operation.f === 'write' && files.length === 1 ? offset : offset + length - 1;
   const index = Math.floor(position / chunkBytes);
   return files.some(({ fileId }) => countWrittenChunks(context, fileId, record.invokedAtMicros) < index);
+}
+
+/** A spare can replace one of the first voters, unless a client has asked for another replacement. */
+function mayRefuseReplacement(
+  { view, options: { masters } }: ObserverContext,
+  { leaving, joining }: { leaving: NodeId; joining: NodeId },
+): boolean {
+  const { spareCount } = (view.stateOf(masters[0]!) as MasterState).options;
+  const spares = masters.slice(masters.length - spareCount);
+  const hasOther = view.history.operations.some(
+    ({ operation }) =>
+      operation.f === 'replace-master' && (operation.leaving !== leaving || operation.joining !== joining),
+  );
+  return hasOther || !masters.includes(leaving) || spares.includes(leaving) || !spares.includes(joining);
 }
 
 /** Counts the chunks of a file up to the last one with a write that was acknowledged before this time. */

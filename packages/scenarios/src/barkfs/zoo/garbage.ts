@@ -9,7 +9,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
     id: 'G1',
     summary: 'the master does not tell chunk servers to delete the replicas of removed files',
     source: 'a textbook mutation of GFS §4.4',
-    expectedProperties: [GARBAGE_DELETED],
+    expectedProperties: [GARBAGE_DELETED, COMES_TO_REST],
     needs: [],
     wrapMaster: (master) => ({
       ...master,
