@@ -10,7 +10,7 @@ import { WORK } from './folders.mjs';
 /** @import { ChildProcess } from 'node:child_process' */
 /** @import { Case, Program } from '../../applications/case.mjs' */
 
-const TIMEOUT_MILLIS = 60_000;
+const TIMEOUT_MILLIS = 120_000;
 const SHOWN_CHARACTERS = 1_500;
 
 /**
