@@ -35,7 +35,7 @@ export const DEFAULT_LIMITS = {
 
 export type Limits = Readonly<typeof DEFAULT_LIMITS>;
 
-/** What header fields are. `other`: trailers, or what follows an informational response. */
+/** The role of header fields. `other`: trailers. */
 export type FieldsKind = 'request' | 'response' | 'pushed response' | 'other';
 
 /** Why a session cannot continue. */

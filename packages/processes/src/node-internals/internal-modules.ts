@@ -66,7 +66,7 @@ export function internalBinding(name: string): any {
   return findLoader().internalBinding(name);
 }
 
-/** What a copy gets instead of Node's own modules and bindings, by name. */
+/** The modules and bindings that a copy gets instead of Node's own, by name. */
 interface Replacements {
   readonly modules: Readonly<Record<string, unknown>>;
   readonly bindings: Readonly<Record<string, unknown>>;

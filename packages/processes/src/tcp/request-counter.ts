@@ -27,7 +27,7 @@ export class RequestCounter {
   #awaitsConnection: Settle | undefined = undefined;
   /** Whether the reply to a TLS handshake is still to come. */
   #awaitsHello = false;
-  /** Only for HTTP/2: the requests without an outcome by stream, and the last bytes from the server. */
+  /** Only for HTTP/2. `pending` is by stream. `tail` has the last bytes from the server. */
   #http2: { readonly pending: Map<number, Settle>; tail: string } | undefined = undefined;
 
   constructor(countRequest: () => Settle) {

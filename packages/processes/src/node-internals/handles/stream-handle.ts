@@ -1,4 +1,4 @@
-/** What the handles of byte streams share: the ways in which Node's stream code writes to them and reads from them. */
+/** The methods with which Node's stream code writes to the handle of a byte stream, and reads from it. */
 import { binding } from '../private-parts.ts';
 import { BaseHandle } from './base-handle.ts';
 

@@ -1,4 +1,6 @@
 /** The handle of an HTTP/2 session, in place of the native `Http2Session`. */
+import process from 'node:process';
+import type { Readable } from 'node:stream';
 import type { Micros } from '@barksim/sim-core';
 import type { Guest } from '../../guest/guest.ts';
 import { copyOf, encodeText, encodeWords, FRAME, MAX_INT31, NO_BYTES } from '../../http2/frames.ts';
@@ -8,7 +10,7 @@ import { DEFAULT_SETTINGS, SETTING } from '../../http2/settings.ts';
 import type { Stream } from '../../http2/stream.ts';
 import { DuplexHandle } from '../handles/duplex-handle.ts';
 import type { StreamHandle } from '../handles/stream-handle.ts';
-import { internalBinding } from '../internal-modules.ts';
+import { internalBinding, internalModule } from '../internal-modules.ts';
 import { Http2StreamHandle, NO_STREAM_ID, unpackFields, type PackedFields } from './http2-stream-handle.ts';
 import { NodeCallbacks } from './node-callbacks.ts';
 import { SessionDriver } from './session-driver.ts';
@@ -49,6 +51,11 @@ export class SessionHandle {
 
   consume(socket: StreamHandle): void {
     this.driver.attach(socket, !(socket instanceof DuplexHandle));
+    // Frames that have arrived together with a TLS handshake are in the buffer of the socket by then.
+    process.nextTick(() => {
+      const owner: Readable = Reflect.get(socket, internalModule('internal/async_hooks').symbols.owner_symbol);
+      while (owner.readableLength > 0) this.receive(owner.read());
+    });
   }
 
   /** Takes bytes that the socket had read before the session started. */
