@@ -153,9 +153,8 @@ export class SessionHandle {
     this.#isClosing = true;
   }
 
-  /** Like Node's native code, returns false if the session wants both to read and to write. */
   hasPendingData(): boolean {
-    return this.driver.session.expectsFrames !== this.driver.sender.hasOutput;
+    return this.driver.session.expectsFrames || this.driver.sender.hasOutput;
   }
 
   /** Takes the next step of closing, once the socket has all frames. */
@@ -163,8 +162,7 @@ export class SessionHandle {
     const { driver } = this;
     if (driver.isFlushing) return;
     if (driver.isDestroyed) driver.call(() => this.ondone?.());
-    else if (this.#isClosing && !driver.session.expectsFrames && !driver.sender.hasOutput)
-      driver.call(() => this.ongracefulclosecomplete?.());
+    else if (this.#isClosing && !this.hasPendingData()) driver.call(() => this.ongracefulclosecomplete?.());
   }
 
   destroy(code: number | undefined, isSocketClosed: boolean): void {

@@ -54,6 +54,16 @@ await withPair('GOAWAY with an error', ({ server, session, client }) => {
   ];
 });
 
+const vanishing = http2.createServer().listen(0);
+await once(vanishing, 'listening');
+const abandoned = http2.connect(`http://127.0.0.1:${vanishing.address().port}`);
+abandoned.on('close', () => show('the socket has closed'));
+const [[socket]] = await Promise.all([once(vanishing, 'connection'), once(abandoned, 'localSettings')]);
+await new Promise((resolve) => abandoned.ping(resolve));
+socket.destroy();
+await once(abandoned, 'close');
+vanishing.close();
+
 const plain = net.createServer((socket) => socket.resume().end('HTTP/1.1 400 Bad Request\r\n\r\n')).listen(0);
 await once(plain, 'listening');
 show('a server without HTTP/2', await errorOf(http2.connect(`http://127.0.0.1:${plain.address().port}`)));
