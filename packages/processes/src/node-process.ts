@@ -19,7 +19,6 @@ import {
 } from '@barksim/sim-core/internal';
 import { ANSWERS } from './answers.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
-import { RESERVED_DESCRIPTORS } from './guest/descriptors.ts';
 import type { GuestOptions } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
 import { findReplacements } from './loader/replacements.ts';
@@ -29,6 +28,7 @@ import { WORKING_DIRECTORY } from './modules/fs/project.ts';
 import { processNarrator } from './narrator.ts';
 import type { AddonUse } from './native/known-addons.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
+import { checkOptionTypes } from './option-types.ts';
 import { createProcessProgram, MESSAGE_TYPES, NODE_PROCESS, type ProcessState } from './process-program.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
@@ -55,7 +55,7 @@ export interface ProcessOptions {
   /** Command-line arguments. */
   readonly args?: readonly string[];
   /**
-   * Options of Node.js itself: `--import`, `--require`, `--env-file` and `--env-file-if-exists`. Their paths are relative to
+   * Options of Node.js itself: `--import`, `--require`, `--loader`, `--env-file` and `--env-file-if-exists`. Their paths are relative to
    * the package of the program. `NODE_OPTIONS` in `env` works too.
    */
   readonly nodeOptions?: readonly string[];
@@ -175,6 +175,7 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
 
 function describeProcess(file: string | URL, options: ProcessOptions, caller: string | undefined): CreateOptions {
   checkOptionNames(options, OPTION_NAMES, 'nodeProcess()');
+  checkOptionTypes(options);
   const { env = {}, args = [], waitFor = [], onError = 'report-exits', replace = {}, patch = {} } = options;
   checkName(onError, ERROR_POLICIES, `value '${onError}' of onError`);
   // A scenario may call this while it builds a run, when real files are forbidden.
@@ -183,10 +184,6 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
   const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
   for (const [name, use] of Object.entries(addons)) checkName(use, ADDON_USES, `value '${use}' for the addon ${name}`);
   const { maxDescriptors } = options;
-  if (maxDescriptors !== undefined && !(Number.isInteger(maxDescriptors) && maxDescriptors > RESERVED_DESCRIPTORS))
-    throw new ContractError(
-      `invalid maxDescriptors ${maxDescriptors}: expected an integer above ${RESERVED_DESCRIPTORS}`,
-    );
   const envFiles = parseNodeOptions(nodeOptions).envFiles.map((each) => each.file);
   const substituteFiles = new Map(
     Object.entries(substitutes).map(([name, each]) => {
@@ -195,6 +192,7 @@ function describeProcess(file: string | URL, options: ProcessOptions, caller: st
     }),
   );
   const packageDirectory = withoutGuards(() => workingPackageOf(absolute, base));
+  for (const name of visibleFiles) findFile('visible file', name, packageDirectory);
   const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
   const sidecars = findSidecars(options.sidecars ?? []);
   return (group, cluster, rules) => {

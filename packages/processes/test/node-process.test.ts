@@ -41,3 +41,14 @@ it('runs the command of an installed package in the project, as npx does', async
   const { coverage } = await callFromEventLoop(() => runSeed(tool, '1'));
   expect(coverage).toHaveProperty('from the project');
 });
+
+it.each([
+  [{ nodeOptions: '--require a' }, "invalid nodeOptions '--require a': expected a list"],
+  [{ nodeOptions: ['--require a'] }, 'one string for each word'],
+  [{ addons: { a: true } }, "invalid addons { a: true }: expected 'run' or 'hide'"],
+  [{ substitutes: { pg: {} } }, 'invalid substitutes { pg: {} }: expected files'],
+  [{ maxDescriptors: '64' }, "invalid maxDescriptors '64': expected an integer"],
+  [{ visibleFiles: ['.evn'] }, 'unknown visible file .evn'],
+])('refuses the option %j', (options, message) => {
+  expect(() => nodeProcess('src/index.ts', options as object)).toThrow(message);
+});

@@ -10,6 +10,7 @@ export class TopLevelCalls {
   readonly #calls: { readonly promise: Promise<unknown>; readonly place: string }[] = [];
   /** A stack trace for each promise is slow, so only the event that starts the program is watched. */
   isWatching = false;
+  #isImporting = false;
 
   constructor(file: string) {
     this.#file = file;
@@ -17,8 +18,19 @@ export class TopLevelCalls {
 
   /** Call this for each new promise that is not chained to another one. `hook` is the function that V8 has called. */
   add(promise: Promise<unknown>, hook: Function): void {
-    const place = this.isWatching ? locateTopLevelCall(currentStack(hook), this.#file) : undefined;
+    const place =
+      this.isWatching && !this.#isImporting ? locateTopLevelCall(currentStack(hook), this.#file) : undefined;
     if (place !== undefined) this.#calls.push({ promise, place });
+  }
+
+  /** Loads an import of the program file, whose own code waits meanwhile. Large packages create many promises. */
+  async ignore<Result>(load: () => Promise<Result>): Promise<Result> {
+    this.#isImporting = true;
+    try {
+      return await load();
+    } finally {
+      this.#isImporting = false;
+    }
   }
 
   /** Returns the line of a call that has not returned. */

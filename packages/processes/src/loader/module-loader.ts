@@ -97,7 +97,7 @@ export class ModuleLoader {
       return;
     }
     const load = async (): Promise<unknown> => {
-      for (const specifier of imports) await this.#import({ specifier, importer });
+      for (const specifier of imports) await guest.topLevelCalls.ignore(() => this.#import({ specifier, importer }));
       return isEsModule
         ? this.#import({ specifier: main, importer: NO_IMPORTER })
         : this.commonJs.load(main, null, true);
@@ -290,7 +290,9 @@ export class ModuleLoader {
   }
 
   async #evaluate(module: EsModule): Promise<void> {
-    await this.#start(module, false, (request) => this.#import({ ...request, waiting: module }));
+    const load = (request: Import): Promise<Namespace> => this.#import({ ...request, waiting: module });
+    const loadForMain = (request: Import): Promise<Namespace> => this.#guest.topLevelCalls.ignore(() => load(request));
+    await this.#start(module, false, idOf(module) === this.#mainFile ? loadForMain : load);
   }
 
   /** Calls the function of an ES module, which returns a promise unless the module is required. */

@@ -22,6 +22,8 @@ type GetBuiltin = (name: string) => unknown;
 
 interface Undici {
   readonly fetch: typeof fetch;
+  /** Gives a handler of undici 7 the methods that the dispatchers of undici 8 call. */
+  readonly wrapHandler: (handler: object) => object;
   readonly [name: string]: unknown;
 }
 
@@ -68,6 +70,7 @@ interface CompiledFile {
 
 const compiled = new Map<string, CompiledFile>();
 let entry: CompiledFile | undefined;
+let handlerWrapper: CompiledFile | undefined;
 
 /** Compiles each file once for all runs. */
 function compile(specifier: string, importer: string): CompiledFile {
@@ -100,7 +103,9 @@ function evaluateUndici(getBuiltin: GetBuiltin): Undici {
     return module.exports;
   };
   entry ??= compile(ENTRY, import.meta.url);
-  return load(entry) as Undici;
+  const wrapper = (handlerWrapper ??= compile('./lib/handler/wrap-handler.js', entry.file));
+  const wrapHandler = (handler: object): object => (load(wrapper) as { wrap(handler: object): object }).wrap(handler);
+  return Object.create(load(entry) as object, { wrapHandler: { value: wrapHandler } }) as Undici;
 }
 
 const copies = new WeakMap<Guest, Undici>();
@@ -123,6 +128,16 @@ export function defineUndiciClasses(
   }
 }
 
+/** Whether Node's own `fetch` takes the dispatchers of undici 8. */
+const HAS_NEW_DISPATCHERS = Number.parseInt(process.versions['undici'] ?? '', 10) >= 8;
+
+function withNewDispatcher(init: RequestInit | undefined, { wrapHandler }: Undici): RequestInit | undefined {
+  const given: any = (init as { dispatcher?: object } | undefined)?.dispatcher;
+  if (!HAS_NEW_DISPATCHERS || typeof given?.dispatch !== 'function') return init;
+  const dispatch = (options: object, handler: object): unknown => given.dispatch(options, wrapHandler(handler));
+  return { ...init, dispatcher: { dispatch, isMockActive: given.isMockActive } } as RequestInit;
+}
+
 /** Returns a `fetch` that also adds each request to the trace, with the line that has sent it. */
 export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch {
   return function fetch(input, init = undefined) {
@@ -131,7 +146,7 @@ export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch 
     const url = request?.url ?? (typeof input === 'string' || input instanceof URL ? String(input) : '');
     const method = init?.method ?? request?.method ?? 'GET';
     if (/^https?:/i.test(url) && typeof method === 'string') guest.print(`sends ${method.toUpperCase()} ${url}`, true);
-    return undici.fetch(input, init).catch((error: unknown) => {
+    return undici.fetch(input, withNewDispatcher(init, undici)).catch((error: unknown) => {
       // Here, the stack includes the code that awaits the response.
       if (error instanceof Error) Error.captureStackTrace(error);
       throw error;
