@@ -16,7 +16,7 @@ describe('the report of a violation', () => {
         seen      20 rumors
         at        event 198, at 1.200279s of virtual time
         nodes     n2
-        run       test/relay, seed 0, fingerprint 90aa8d17f3997ea2
+        run       test/relay, seed 0, fingerprint 9ca217a51a7921d8
 
       The last events
         #196  1.200000s  n1  timer tell
