@@ -27,6 +27,7 @@ const IMPORT_META = '__vite_ssr_import_meta__';
 
 /** `import a, * as b from 'c'`, for which the compiler forgets `a`. */
 const DEFAULT_AND_NAMESPACE = /\bimport\s+([\w$]+)\s*,(\s*\*\s*as\s+[\w$]+\s+from\s*('[^'\n]*'|"[^"\n]*"))/g;
+const AWAITED_IMPORT = /^(?:const \w+ = )?await __vite_ssr_import__\(/gm;
 /** The body of the getter that the compiler writes for an export. */
 const EXPORT_GETTER = /(?<=\(__vite_ssr_exports__, .*\n.*\n.*\n\tget\(\) \{\n\t\t)return .*;/g;
 
@@ -40,6 +41,8 @@ export interface CompiledModule {
   /** The names of the checks in it. */
   readonly checks: readonly string[];
   readonly usesImportMeta: boolean;
+  /** The number of static imports that it awaits. */
+  readonly importCount: number;
 }
 
 export interface CompileOptions {
@@ -124,6 +127,7 @@ function compile(file: string, text: string, { format, isRequired, isDebugged }:
     instantiate: (script.runInThisContext() as Function).bind(undefined, PAUSES) as CompiledModule['instantiate'],
     named: findNamedObjects(source, file),
     checks,
+    importCount: source.match(AWAITED_IMPORT)?.length ?? 0,
     usesImportMeta: source.includes(IMPORT_META),
   };
 }

@@ -6,6 +6,8 @@ import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { findChange, hasChanges } from '../modules/fs/volume.ts';
 import { toHostPackage } from '../native/host-binaries.ts';
+import { isTypeScript } from './find-module.ts';
+import { namesTypeScriptLoader, splitNodeOptions } from './node-options.ts';
 import { builtinName, resolveModule, type ResolvedBy } from './resolve-module.ts';
 
 const PATH = /^(?:\.\.?(?:\/|$)|\/)/;
@@ -22,9 +24,13 @@ export class ModuleFiles {
   readonly #guest: Guest;
   /** Real files that `resolve` has returned. Their paths may be resolved again, also if they are outside of the project. */
   readonly #found = new Set<string>();
+  readonly #hasTypeScriptLoader: boolean;
 
   constructor(guest: Guest) {
     this.#guest = guest;
+    const { file, nodeOptions = [], env } = guest.options;
+    this.#hasTypeScriptLoader =
+      isTypeScript(file) || namesTypeScriptLoader([...nodeOptions, ...splitNodeOptions(env['NODE_OPTIONS'])]);
   }
 
   /** Returns the program file. */
@@ -48,11 +54,25 @@ export class ModuleFiles {
   resolve(specifier: string, importer: string, by: ResolvedBy): string {
     const request = specifier.startsWith('file:') ? fileURLToPath(specifier, { windows: false }) : specifier;
     const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
+    if (file !== undefined && by === 'import') this.#checkExactName(request, importer, file);
     if (file !== undefined) return file;
     const isOutside = path.isAbsolute(request) && !this.#guest.project.has(path.dirname(request));
     const reason = isOutside ? ': a simulated process sees no real files outside of its project' : '';
     const error = new Error(`Cannot find module '${specifier}' imported from ${importer}${reason}`);
     throw Object.assign(error, { code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND' });
+  }
+
+  /** Node.js does not complete the path of an import. Loaders of TypeScript do, also in JavaScript files. */
+  #checkExactName(request: string, importer: string, found: string): void {
+    if (!/^\.\.?\//.test(request) || this.#hasTypeScriptLoader || isTypeScript(importer)) return;
+    const named = path.resolve(path.dirname(importer), request);
+    if (named === found) return;
+    const status = fs.statSync(named, { throwIfNoEntry: false });
+    if (status?.isFile() === true) return;
+    const error = new Error(
+      `Cannot find module '${request}' imported from ${importer}: expected the whole name of ${found}`,
+    );
+    throw Object.assign(error, { code: status === undefined ? 'ERR_MODULE_NOT_FOUND' : 'ERR_UNSUPPORTED_DIR_IMPORT' });
   }
 
   read(file: string): string {

@@ -7,6 +7,7 @@ import type { BuiltinModules } from '../modules/builtin-modules.ts';
 import { loadAddon } from '../native/addons.ts';
 import { createCommonJs, type CommonJs, type CommonJsModule, type Require } from '../node-internals/module-class.ts';
 import { compileModule, type ModuleFormat, type ModuleFunction } from './compile-module.ts';
+import { Evaluation } from './evaluation.ts';
 import { createFunctionConstructor } from './evaluated-imports.ts';
 import { isTypeScript } from './find-module.ts';
 import type { Hooks } from './hook-chain.ts';
@@ -21,8 +22,8 @@ interface EsModule extends Target {
   /** The hooks for its static imports. */
   readonly chain: Chain;
   readonly namespace: Namespace;
-  /** Resolves once the module and its imports have been evaluated. */
-  evaluation: Promise<unknown>;
+  /** Undefined if `require` evaluates the module. */
+  evaluation: Evaluation | undefined;
   /** The import that its evaluation waits for. */
   awaited: EsModule | undefined;
 }
@@ -173,7 +174,7 @@ export class ModuleLoader {
       return undefined;
     }
     const { exports } = module;
-    return this.#compile(target, 'commonjs').call(
+    return this.#compile(target, 'commonjs').run.call(
       exports,
       exports,
       require,
@@ -193,7 +194,7 @@ export class ModuleLoader {
     if (known !== undefined) return known.namespace;
     const module = this.#addEsModule(target, this.#hooks.chain);
     try {
-      this.#start(module, true, (request) => {
+      this.#call(module, this.#compile(module, 'module', true).run, (request) => {
         const imported = this.#findNow(request, module.chain);
         if (!this.#isEsModule(imported)) return this.#importCommonJs(imported, request);
         return this.#link(this.#requireEsModule(imported), imported, request);
@@ -232,9 +233,12 @@ export class ModuleLoader {
       // Before the evaluation, so that it notices cycles.
       waiting.awaited = module;
     }
-    if (known === undefined) module.evaluation = this.#evaluate(module);
-    await module.evaluation;
-    if (waiting !== undefined) waiting.awaited = undefined;
+    if (known === undefined) this.#evaluate(module);
+    const { evaluation } = module;
+    await evaluation?.started;
+    if (waiting === undefined) await evaluation?.finished;
+    else waiting.awaited = undefined;
+    if (evaluation !== undefined) waiting?.evaluation?.dependOn(evaluation);
     return this.#link(module.namespace, module, request);
   }
 
@@ -282,21 +286,29 @@ export class ModuleLoader {
       ...target,
       chain,
       namespace: createNamespace(),
-      evaluation: Promise.resolve(),
+      evaluation: undefined,
       awaited: undefined,
     };
     this.#esModules.set(idOf(target), module);
     return module;
   }
 
-  async #evaluate(module: EsModule): Promise<void> {
-    const load = (request: Import): Promise<Namespace> => this.#import({ ...request, waiting: module });
-    const loadForMain = (request: Import): Promise<Namespace> => this.#guest.topLevelCalls.ignore(() => load(request));
-    await this.#start(module, false, idOf(module) === this.#mainFile ? loadForMain : load);
+  /** Throws if the module cannot be compiled. A later import then tries again. */
+  #evaluate(module: EsModule): void {
+    this.#esModules.delete(idOf(module));
+    const { run, importCount } = this.#compile(module, 'module');
+    this.#esModules.set(idOf(module), module);
+    const evaluation = (module.evaluation = new Evaluation());
+    const isMain = idOf(module) === this.#mainFile;
+    const importStatically = (request: Import): Promise<Namespace> => {
+      const load = (): Promise<Namespace> => this.#import({ ...request, waiting: module });
+      return evaluation.track(isMain ? this.#guest.topLevelCalls.ignore(load) : load());
+    };
+    evaluation.run(importCount, () => this.#call(module, run, importStatically));
   }
 
   /** Calls the function of an ES module, which returns a promise unless the module is required. */
-  #start(module: EsModule, isRequired: boolean, importStatically: (request: Import) => unknown): unknown {
+  #call(module: EsModule, run: ModuleFunction, importStatically: (request: Import) => unknown): unknown {
     const { file, namespace } = module;
     const meta = Object.assign(Object.create(null), {
       ...(file.startsWith('/') && { dirname: path.dirname(file), filename: file }),
@@ -304,7 +316,7 @@ export class ModuleLoader {
       resolve: (specifier: string) => this.#resolveUrl(specifier, module),
       url: urlOf(module),
     });
-    return this.#compile(module, 'module', isRequired)(
+    return run(
       namespace,
       (specifier: string, details?: { readonly importedNames?: readonly string[] }) =>
         importStatically({ specifier, importer: module, names: details?.importedNames }),
@@ -319,21 +331,26 @@ export class ModuleLoader {
     return urlOf(this.#hooks.resolveNow(specifier, urlOf(importer), 'import'));
   }
 
-  #compile(target: Target, format: ModuleFormat, isRequired = false): ModuleFunction {
+  #compile(target: Target, format: ModuleFormat, isRequired = false): { run: ModuleFunction; importCount: number } {
     const { options, probe, changes, project } = this.#guest;
     const real = target.file.startsWith('/') ? project.toHost(target.file) : target.file;
     const source = this.#sourceOf(target);
     // Tracers load their own text for a file with a query, beside the file itself.
     const isOtherText = target.suffix !== '' && target.source !== undefined && !isTypeScript(real);
-    const { instantiate, named, checks } = compileModule(isOtherText ? real + target.suffix : real, source, format, {
-      isRequired,
-      replace: options.replacements?.[real],
-    });
+    const { instantiate, named, checks, importCount } = compileModule(
+      isOtherText ? real + target.suffix : real,
+      source,
+      format,
+      {
+        isRequired,
+        replace: options.replacements?.[real],
+      },
+    );
     for (const name of checks) probe.declareCheck(name);
     changes.startModule(named);
     const importDynamically = (specifier: unknown): Promise<Namespace> =>
       this.#import({ specifier: String(specifier), importer: target });
-    return instantiate(importDynamically, createFunctionConstructor(importDynamically));
+    return { run: instantiate(importDynamically, createFunctionConstructor(importDynamically)), importCount };
   }
 }
 

@@ -19,6 +19,10 @@ const TYPESCRIPT_LOADERS = `
   tsx tsx/cjs tsx/esm ts-node/esm ts-node/register ts-node/register/transpile-only tsconfig-paths/register
   @swc-node/register @swc-node/register/esm-register esbuild-register jiti/register`.split(/\s+/);
 
+export function namesTypeScriptLoader(words: readonly string[]): boolean {
+  return words.some((word) => TYPESCRIPT_LOADERS.includes(word.replace(/^.*=/, '')));
+}
+
 /** Splits the value of `NODE_OPTIONS`, in which double quotes protect spaces. */
 export function splitNodeOptions(text = ''): string[] {
   return (text.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ''));

@@ -1,0 +1,4 @@
+import './waits.mjs';
+import './word.mjs';
+
+console.log('imports the waiting module');

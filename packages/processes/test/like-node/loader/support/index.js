@@ -1,0 +1,1 @@
+// Only `require` finds this file by the name of its directory.

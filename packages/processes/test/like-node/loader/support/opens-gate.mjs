@@ -1,0 +1,2 @@
+console.log('opens the gate');
+setImmediate(globalThis.openGate);

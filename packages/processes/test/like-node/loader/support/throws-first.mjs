@@ -1,0 +1,2 @@
+import './throws.mjs';
+import './opens-gate.mjs?never';

@@ -1,0 +1,3 @@
+import './word.mjs';
+
+throw new Error('thrown');

@@ -1,0 +1,3 @@
+console.log('waits');
+await new Promise((resolve) => (globalThis.openGate = resolve));
+console.log('has waited');
