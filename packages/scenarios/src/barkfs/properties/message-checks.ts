@@ -127,6 +127,8 @@ function checkHeartbeatIsNew(
 function checkVersionTold(context: ObserverContext, handle: ChunkHandle, version: number): void {
   const chunk = chunkOf(context, handle);
   if (chunk === undefined) {
+    // One event may commit many entries. The request is then concurrent with the removal, and may be answered first.
+    if (context.state.removedChunks.get(handle) === context.view.nowMicros) return;
     const seen = `a client got the location of chunk ${handle}`;
     context.report.violation(NO_RESURRECTION, 'removed chunks stay removed', seen, context.options.masters);
   } else if (version !== chunk.version) {

@@ -43,6 +43,8 @@ export interface WatchedServer {
   session: Micros;
   term: number;
   cloneCount: number;
+  /** The bytes that its clones in progress have stored. */
+  clonedBytes: number;
   /** The chunks whose version it has adopted, but not confirmed yet. */
   owedAcks: Set<ChunkHandle>;
   /** The version of each chunk to which it has written as primary since its last heartbeat. */
@@ -172,6 +174,7 @@ export function watchedServer(context: ObserverContext, server: NodeId): Watched
       session: -1,
       term: 0,
       cloneCount: 0,
+      clonedBytes: 0,
       owedAcks: new Set(),
       written: new Map(),
       scrubbedAt: new Map(),

@@ -34,11 +34,17 @@ export function checkConduct(context: ObserverContext, server: NodeId, sent: rea
   watchSession(watched, state);
 }
 
-export function watchSession(watched: WatchedServer, { master, session, term, cloneCount }: ChunkServerState): void {
+export function watchSession(watched: WatchedServer, state: ChunkServerState): void {
+  const { master, session, term, cloneCount } = state;
   watched.master = master.node;
   watched.session = session;
   watched.term = term;
   watched.cloneCount = cloneCount;
+  watched.clonedBytes = clonedBytesOf(state);
+}
+
+function clonedBytesOf({ clones }: ChunkServerState): number {
+  return clones.reduce((sum, { length }) => sum + length, 0);
 }
 
 function checkOrder(context: ObserverContext, step: Step<ServerOrder>): void {
@@ -107,11 +113,11 @@ function checkReadsReleased(context: ObserverContext, server: NodeId): void {
 
 /** Checks that the target of a clone asks for the next piece, unless it has to wait for the bandwidth. */
 function checkCloneContinues(context: ObserverContext, step: Step<MessageOf<'chunk-copy'>>): void {
-  const { handle, offset, data } = step.message;
   const now = context.view.monotonicClockOf(step.server);
-  const clone = serverStateOf(context, step.server).clones.find((other) => other.handle === handle);
-  const hasStored = clone?.progressAt === now && clone.length === offset + data.length;
-  if (hasStored && !clone.isComplete && clone.askedAt < now) expectReply(context, step, 'pull-chunk');
+  const state = serverStateOf(context, step.server);
+  const clone = state.clones.find(({ handle }) => handle === step.message.handle);
+  const hasStored = clonedBytesOf(state) > watchedServer(context, step.server).clonedBytes;
+  if (hasStored && clone?.isComplete === false && clone.askedAt < now) expectReply(context, step, 'pull-chunk');
 }
 
 function expectReply(context: ObserverContext, step: Step, type: BarkfsMessage['type']): void {
