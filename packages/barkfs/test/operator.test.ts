@@ -4,10 +4,12 @@ import os from 'node:os';
 import path from 'node:path';
 import { emptyMetadata, takeCheckpoint } from 'barksim/barkfs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { BarkfsClient } from '../src/client.ts';
 import { writeBackup } from '../src/cluster/backup-file.ts';
 import { withNewNode } from '../src/cluster/change-cluster.ts';
 import { readCluster } from '../src/cluster/cluster-folder.ts';
 import { createCluster } from '../src/cluster/create-cluster.ts';
+import { drainServer, removeServer } from '../src/operator/servers.ts';
 import { runBarkfs } from './test-cluster.ts';
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barkfs-test-'));
@@ -35,6 +37,9 @@ test.each([
   [['remove', 'g1'], 'g1 is no master or chunkserver'],
   [['purge'], 'expected either a path or --orphans'],
   [['backup', fileOf('good')], 'expected the name of a new file'],
+  [['backup', fileOf('missing/new')], 'expected a directory'],
+  [['backup', fileOf('good/new')], 'expected a directory'],
+  [restore('cluster'), 'it is a directory'],
   [restore('missing'), 'there is no such file'],
   [restore('cluster/cluster.json'), 'expected a file that `barkfs backup` has written'],
   [restore('cut'), 'it is damaged'],
@@ -46,4 +51,12 @@ test.each([
   const before = contents();
   expect(await runBarkfs(...args, '--dir', folder)).toEqual({ status: 2, output: expect.stringContaining(message) });
   expect(contents()).toEqual(before);
+});
+
+test.each([drainServer, removeServer])('$name refuses while the chunks of a newer backup are kept', async (command) => {
+  const cluster = readCluster(folder);
+  const status = { ...cluster, leader: { voters: [], orphans: 0 } };
+  const client = { status: () => Promise.resolve(status) } as unknown as BarkfsClient;
+  await expect(command(folder, client, 'cs1')).rejects.toThrow('cs1 may have chunks that a newer backup needs');
+  expect(readCluster(folder)).toEqual(cluster);
 });

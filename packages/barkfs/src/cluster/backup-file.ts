@@ -29,6 +29,7 @@ export function readBackup(file: string, cluster: Pick<BarkfsCluster, 'id' | 'no
     throw new SetupError(`cannot restore ${file}: ${reason}. Nothing was changed`);
   };
   if (!fs.existsSync(file)) refuse('there is no such file');
+  if (fs.statSync(file).isDirectory()) refuse('it is a directory');
   const [first = '', body = ''] = fs.readFileSync(file, 'utf8').split('\n');
   const header = parseHeader(first) ?? refuse('expected a file that `barkfs backup` has written');
   if (header.sha256 !== hash('sha256', body)) refuse('it is damaged, because its checksum does not match');

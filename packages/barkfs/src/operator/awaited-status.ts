@@ -15,11 +15,12 @@ export async function awaitStatus(
   obstacleIn: (status: LedStatus) => string | undefined = () => undefined,
 ): Promise<LedStatus> {
   const deadlineMillis = performance.now() + PATIENCE_MILLIS;
-  for (;;) {
+  for (let shown: string | undefined; ; await sleep(POLL_MILLIS)) {
     const status = await client.status();
     const obstacle = status.leader === null ? 'no master leads' : obstacleIn(status as LedStatus);
     if (obstacle === undefined) return status as LedStatus;
     if (performance.now() > deadlineMillis) throw new HttpError(503, obstacle);
-    await sleep(POLL_MILLIS);
+    if (process.stderr.isTTY && obstacle !== shown) console.error(`Waiting: ${obstacle}`);
+    shown = obstacle;
   }
 }

@@ -1,5 +1,6 @@
 /** `barkfs backup` and `restore`. */
 import fs from 'node:fs';
+import { dirname } from 'node:path';
 import { formatRestoredMaster, type MetadataBackup, type ReportResult } from 'barksim/barkfs';
 import { SetupError } from 'barksim/host';
 import type { BarkfsClient } from '../client.ts';
@@ -12,6 +13,8 @@ import { printNextSteps } from './servers.ts';
 
 export async function backUp(client: BarkfsClient, file: string): Promise<void> {
   if (fs.existsSync(file)) throw new SetupError(`${file} exists: expected the name of a new file`);
+  if (!fs.existsSync(`${dirname(file)}/`))
+    throw new SetupError(`cannot write ${file}: expected a directory ${dirname(file)}`);
   const { report } = await client.operate<ReportResult<'backup'>>({ f: 'report', subject: 'backup' });
   writeBackup(file, await client.status(), report);
   console.log(`Wrote the metadata to ${file}. Files: ${report.files.length - report.deletedFiles.length}.`);

@@ -64,7 +64,7 @@ export async function replaceMaster(
 export async function drainServer(folder: string, client: BarkfsClient, name: string): Promise<void> {
   const cluster = readCluster(folder);
   const server = idOfPresent(cluster, name, 'chunkserver');
-  requireOtherServers(cluster, await statusWhenInformed(client, cluster), server);
+  requireDispensable(cluster, await statusWhenInformed(client, cluster), server);
   for (let shownAtMillis = performance.now(); ; await sleep(POLL_MILLIS)) {
     await awaitStatus(client, ({ leader }) =>
       leader.registered.includes(server) ? undefined : `${name} is down. Start it, or run \`barkfs remove ${name}\``,
@@ -89,7 +89,7 @@ export async function removeServer(folder: string, client: BarkfsClient, name: s
   const status = await statusWhenInformed(client, cluster);
   if (status.leader.voters.includes(id)) throw new SetupError(`${name} is a voting master. Use \`barkfs replace\``);
   if (cluster.nodes[id]!.role === 'chunkserver') {
-    requireOtherServers(cluster, status, id);
+    requireDispensable(cluster, status, id);
     const { isUp } = status.nodes[id]!;
     if (isUp && !(await isDrained(client, status, id)))
       throw new SetupError(`${name} is not drained. Run \`barkfs drain ${name}\` first`);
@@ -120,13 +120,18 @@ function statusWhenInformed(client: BarkfsClient, cluster: BarkfsCluster): Promi
   });
 }
 
-function requireOtherServers(cluster: BarkfsCluster, { nodes, leader }: LedStatus, leaving: number): void {
+function requireDispensable(cluster: BarkfsCluster, { nodes, leader }: LedStatus, leaving: number): void {
+  const name = cluster.nodes[leaving]!.name;
+  // The masters do not copy orphans. Even a count of 0 proves nothing, because it leaves out servers that are down.
+  if (leader.orphans !== null)
+    throw new SetupError(
+      `${name} may have chunks that a newer backup needs. Restore that backup, or run \`barkfs purge --orphans\` first`,
+    );
   const { replicationGoal } = masterOptionsOf(cluster).barkfs;
   const ids = presentNodes(cluster, 'chunkserver').map((node) => cluster.nodes.indexOf(node));
   const running = ids.filter((id) => nodes[id]!.isUp || leader.registered.includes(id));
   const others = running.filter((id) => id !== leaving && !leader.draining.includes(id));
   if (others.length >= replicationGoal) return;
-  const name = cluster.nodes[leaving]!.name;
   throw new SetupError(`without ${name}, too few chunk servers run: expected ${replicationGoal}. Add or start one`);
 }
 
