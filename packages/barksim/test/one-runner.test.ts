@@ -44,6 +44,12 @@ describe('fuzz and assertHolds', () => {
   });
 });
 
+it('a strict run can use node:http2, although traps wrap the functions of Node.js', async () => {
+  fs.writeFileSync(path.join(workingDirectory(), 'server.mjs'), "import 'node:http2'; setTimeout(() => {}, 1);");
+  const ended = await barksim(['run', 'server=server.mjs', '--strict', '--disable', 'process/takes-part']);
+  expect(ended).toMatchObject({ status: 0, stderr: '' });
+});
+
 describe('barksim/jest', () => {
   const JEST = new URL('../bundle/jest.cjs', import.meta.url).href;
   const check = (argument: string): Promise<Ended> =>

@@ -1,8 +1,9 @@
 /**
  * Node's internal modules, and copies of them that run on other modules and bindings.
  *
- * No function gives access to these. Assumes that `process.binding` is a closure of Node's internal loader, whose variables
- * the inspector can read. That opens no port and enables no debugger.
+ * No function gives access to these. Assumes that `process._linkedBinding` is a closure of Node's internal loader, whose
+ * variables the inspector can read. That opens no port and enables no debugger. `process.binding` is such a closure too,
+ * but traps, guards and `--pending-deprecation` wrap it.
  */
 import process from 'node:process';
 import vm from 'node:vm';
@@ -29,7 +30,7 @@ function readScopes(): readonly { readonly object: object }[] {
   };
   session.connect();
   try {
-    const { objectId } = post('Runtime.evaluate', { expression: 'process.binding' }).result;
+    const { objectId } = post('Runtime.evaluate', { expression: 'process._linkedBinding' }).result;
     const { internalProperties } = post('Runtime.getProperties', { objectId, ownProperties: true });
     const scopes = internalProperties.find(({ name }: { name: string }) => name === '[[Scopes]]');
     const functionDeclaration = `function () { process.${RESULT} = this; }`;
