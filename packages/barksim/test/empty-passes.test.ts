@@ -127,31 +127,31 @@ const EMPTY_PASSES: readonly Case[] = [
   [
     'a server at another port',
     withServer(serve(undefined, '3000')),
-    'requests/succeed:server',
+    'requests/succeed:client to server:80',
     'server listens on 3000.',
   ],
   [
     'a server at localhost',
     withServer(serve(undefined, `80, 'localhost'`)),
-    'requests/succeed:server',
+    'requests/succeed:client to server:80',
     'cannot connect to localhost',
   ],
   [
     'a server that always fails',
     withServer(serve(`console.error('no table'); response.writeHead(500).end()`)),
-    'requests/succeed:server',
+    'requests/succeed:client to server',
     'Last output of server: no table',
   ],
   [
     'a route that does not exist',
     withServer(serve('response.writeHead(404).end()')),
-    'requests/succeed:server',
+    'requests/succeed:client to server',
     '(4xx: 10)',
   ],
   [
     'a misspelled host beside one that works',
     withClient(forever(ask() + ask('http://bnak/'))),
-    'requests/succeed:bnak',
+    'requests/succeed:client to bnak',
     'The hosts are server, client.',
   ],
   [
@@ -162,7 +162,7 @@ const EMPTY_PASSES: readonly Case[] = [
         client: run(`net.connect(80, 'server').on('error', () => {}).write('PING')`),
       },
     },
-    'requests/succeed:server',
+    'requests/succeed:client to server',
     '(one-way: 1)',
   ],
   [
@@ -235,6 +235,15 @@ describe('a scenario that tests too little', () => {
   it('reports an exit code with the last output, without any option', async () => {
     expect(await verdictOf(withServer(EXITS))).toMatch(/fails even without faults.*process\/no-crash.*DATABASE_URL/);
     expect(await verdictOf(withServer('await new Promise(() => {});'))).toContain('its top-level await can never end');
+  });
+
+  it('still reports other requests to a host if the rule is off for those to a missing agent', async () => {
+    const disable = ['requests/succeed:server to server:8126'];
+    const verdictWith = (text: string): Promise<string> =>
+      verdictOf({ ...withServer(text + ask('http://localhost:8126/')), disable });
+    expect(await verdictWith(serve())).toBe('pass');
+    expect(await verdictWith(serve(undefined, '3000'))).toContain('requests/succeed:client to server:80');
+    expect(await verdictWith(serve() + ask('http://localhost:81/'))).toContain('requests/succeed:server to server:81"');
   });
 
   it('reports a request without a response, unless that rule is off for the group', async () => {

@@ -141,11 +141,24 @@ function findFailedRequests(report: RunReport): NodeGap[] {
       const [server] = namesIn(report, target);
       const hosts = nodesOf(report).map(({ name }) => name);
       const hint = server === undefined ? `The hosts are ${hosts.join(', ')}.` : describePorts(report, server);
-      const text = `No request of ${group} to ${target} succeeds (${describeOutcomes(outcomes)}). ${hint}`;
       const nodes = [...namesIn(report, target).slice(0, 1), ...namesIn(report, group).slice(0, 1)];
-      return [{ rule: 'requests/succeed', subject: target, text, nodes }];
+      return [...splitByAddress(target, outcomes)].map(([address, counts]) => {
+        const text = `No request of ${group} to ${target} succeeds (${describeOutcomes(counts)}). ${hint}`;
+        return { rule: 'requests/succeed', subject: `${group} to ${address}`, text, nodes };
+      });
     }),
   );
+}
+
+/** Gives each port that refuses connections its own address, so that disabling the rule for it hides nothing else. */
+function splitByAddress(target: string, outcomes: Counts): Map<string, Counts> {
+  const byAddress = new Map<string, Counts>();
+  for (const [outcome, count] of Object.entries(outcomes)) {
+    const port = /^refused at port (.+)/.exec(outcome)?.[1];
+    const address = port === undefined ? target : `${target}:${port}`;
+    byAddress.set(address, { ...byAddress.get(address), [outcome]: count });
+  }
+  return byAddress;
 }
 
 /** Finds servers that have stopped listening, and refuse most requests. Some refusals are normal while a server starts. */
