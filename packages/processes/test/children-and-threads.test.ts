@@ -56,3 +56,13 @@ it('pino writes the last lines of a process through its transport', async () => 
     process.exit();`;
   expect(await outputOf(main)).toEqual(['{"level":30,"msg":"last"}']);
 });
+
+it('code for a worker or for --eval has `require`, even in a package of ES modules', async () => {
+  const main = `
+    import { execFile } from 'node:child_process';
+    import { Worker } from 'node:worker_threads';
+    new Worker('console.log(typeof require)', { eval: true });
+    execFile('node', ['-p', 'typeof require'], (_error, text) => console.log(text.trim()));`;
+  const { output } = await runPrograms({ main }, { files: { 'package.json': '{ "type": "module" }' } });
+  expect(output['main']).toEqual(['function', 'function']);
+});

@@ -19,7 +19,8 @@ export function formatOf(file: string, source: string): ModuleFormat {
 }
 
 function detectFormat(file: string, source: string): ModuleFormat {
-  const type = packageTypeOf(path.dirname(file));
+  // The code of `--eval` or of a worker belongs to no package.
+  const type = path.basename(file) === '[eval]' ? undefined : packageTypeOf(path.dirname(file));
   if (type === 'module') return 'module';
   if (!isTypeScript(file)) return type === 'commonjs' || !hasModuleSyntax(source) ? 'commonjs' : 'module';
   // TypeScript has `import` and `export` in both formats.
