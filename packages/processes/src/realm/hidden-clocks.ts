@@ -7,8 +7,18 @@ import { createVirtualDate, wallMillis } from './virtual-date.ts';
 
 export type Property = readonly [owner: object, key: string, property: PropertyDescriptor];
 
+/** Also gives each function the name and the length of the one that it replaces. */
 export function valueProperties(owner: object, values: object): Property[] {
-  return Object.entries(values).map(([key, value]) => [owner, key, { value, writable: true }]);
+  return Object.entries(values).map(([key, value]) => {
+    if (typeof value === 'function') imitate(value, Reflect.get(owner, key));
+    return [owner, key, { value, writable: true }];
+  });
+}
+
+function imitate(replacement: Function, original: unknown): void {
+  if (typeof original !== 'function') return;
+  for (const key of ['name', 'length'] as const)
+    if (replacement[key] !== original[key]) Reflect.defineProperty(replacement, key, { value: original[key] });
 }
 
 /** Without an argument, these functions format the present time. */

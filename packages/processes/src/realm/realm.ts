@@ -103,10 +103,12 @@ let allReplacements: readonly Property[] | undefined;
 
 // Taken before a test can install fake timers.
 const LANGUAGE_CLOCKS = languageClocks(globalThis);
+const FIXED_REPLACEMENTS = REPLACEMENTS.flatMap(([owner, members]) => valueProperties(owner, members));
 
 function collectReplacements(): Property[] {
-  const values = [...REPLACEMENTS, privateKeyReplacement(), ...languageReplacements(), ...denySharedFunctions()];
+  const values = [privateKeyReplacement(), ...languageReplacements(), ...denySharedFunctions()];
   return [
+    ...FIXED_REPLACEMENTS,
     ...values.flatMap(([owner, members]) => valueProperties(owner, members)),
     ...LANGUAGE_CLOCKS,
     ...platformClocks(),

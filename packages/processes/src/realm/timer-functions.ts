@@ -83,9 +83,9 @@ export const TIMER_FUNCTIONS = {
   setTimeout,
   setInterval,
   setImmediate,
-  clearTimeout: clear,
-  clearInterval: clear,
-  clearImmediate: clear,
+  clearTimeout: (timer: unknown): void => clear(timer),
+  clearInterval: (timer: unknown): void => clear(timer),
+  clearImmediate: (timer: unknown): void => clear(timer),
   promises: {
     setTimeout: sleep,
     setImmediate: nextImmediate,

@@ -20,6 +20,7 @@ export function createVirtualDate(RealDate: DateConstructor): object {
   }
 
   Object.setPrototypeOf(construct, RealDate);
-  Object.defineProperty(construct, 'name', { value: 'Date' });
-  return Object.assign(construct, { prototype: RealDate.prototype, now: wallMillis, parse: parseLocal });
+  const now = (): number => wallMillis();
+  const parse = (text: string): number => parseLocal(text);
+  return Object.assign(construct, { prototype: RealDate.prototype, now, parse });
 }
