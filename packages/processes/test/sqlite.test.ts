@@ -102,3 +102,13 @@ it('shares locks and the write-ahead log between the processes of a machine, unt
   const { output } = await runPrograms({ main }, { files: { 'child.mjs': child, 'package.json': '{}' } });
   expect(output['main']).toEqual(expect.arrayContaining(['SQLITE_BUSY 1', '1,4']));
 });
+
+it('says that it does not wait for the transaction of another thread', async () => {
+  const main = `${OPEN}
+    import { Worker } from 'node:worker_threads';
+    db.exec('begin immediate');
+    const code = "new (require('better-sqlite3'))('data.db').exec('begin immediate')";
+    new Worker(code, { eval: true }).on('error', (error) => console.log(error.message));`;
+  const { output } = await runPrograms({ main });
+  expect(output['main']).toEqual([expect.stringContaining('database is locked (barksim does not wait')]);
+});

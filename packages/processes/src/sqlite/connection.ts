@@ -32,6 +32,7 @@ export interface ConnectionOptions {
 }
 
 const SYSTEM_FAILURES: readonly number[] = [code.IOERR, code.FULL, code.CANTOPEN];
+const NO_WAIT = ' (barksim does not wait for the busy timeout: another process or thread has an open transaction)';
 
 export class Connection {
   readonly wasm: SqliteWasm;
@@ -66,12 +67,16 @@ export class Connection {
   /** Throws if the result code of a call is an error, or if JavaScript has thrown during the call. */
   check(status: number): number {
     const { wasm, handle } = this;
+    const { hasSkippedSleep } = this.#system;
+    this.#system.hasSkippedSleep = false;
     wasm.rethrow();
     if (status === code.OK || status === code.ROW || status === code.DONE) return status;
     const last: number = wasm.c.sqlite3_extended_errcode(handle);
     const isLast = (last & 0xff) === (status & 0xff);
     const message = wasm.readText(isLast ? wasm.c.sqlite3_errmsg(handle) : wasm.c.sqlite3_errstr(status));
-    const error = this.#options.createError(isLast ? last : status, message);
+    const wouldWait =
+      hasSkippedSleep && (status & 0xff) === code.BUSY && this.#mainFile?.locks.isHeldElsewhere === true;
+    const error = this.#options.createError(isLast ? last : status, wouldWait ? message + NO_WAIT : message);
     // A process may end with an error that a fault of the disk has caused.
     if (SYSTEM_FAILURES.includes(status & 0xff) && this.#system.lastFault !== undefined)
       Object.defineProperty(error, 'cause', { value: this.#system.lastFault, configurable: true, writable: true });

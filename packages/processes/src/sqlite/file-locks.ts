@@ -24,6 +24,11 @@ export class FileLocks {
     return [...this.#all].filter((other) => other !== this && !other.#guest.isDead);
   }
 
+  /** Whether another process or thread has a lock, which it might release during a wait. */
+  get isHeldElsewhere(): boolean {
+    return this.others.some((other) => other.#guest !== this.#guest && other.#level > UNLOCKED);
+  }
+
   get hasWriter(): boolean {
     return [this, ...this.others].some((each) => each.#level >= RESERVED);
   }

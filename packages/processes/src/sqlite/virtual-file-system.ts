@@ -43,6 +43,8 @@ type Member = number | readonly [signature: Signature, call: (...args: any[]) =>
 export class VirtualFileSystem {
   /** The fault of the disk that has made the last system call fail. */
   lastFault: unknown = undefined;
+  /** Whether SQLite has asked to sleep during the last call, because of a busy timeout. */
+  hasSkippedSleep = false;
   /** By the address of their `sqlite3_file`. */
   readonly files = new Map<Pointer, OpenFile>();
   readonly #wasm: SqliteWasm;
@@ -82,7 +84,7 @@ export class VirtualFileSystem {
       xDlSym: 0,
       xDlClose: 0,
       xRandomness: ['iii:i', (_vfs, length, at) => fillWithRandomBytes(wasm.heap.subarray(at, at + length)).length],
-      xSleep: ['ii:i', (_vfs, micros) => micros],
+      xSleep: ['ii:i', () => void (this.hasSkippedSleep = true)],
       xCurrentTime: 0,
       xGetLastError: 0,
       xCurrentTimeInt64: ['ii:i', (_vfs, at) => this.#writeLong(at, UNIX_EPOCH_MILLIS + BigInt(wallMillis()))],
