@@ -200,6 +200,22 @@ describe('the project', () => {
     ]);
   });
 
+  it('hides links to local files', async () => {
+    const main = `console.log(require('node:fs').readdirSync('.').join())`;
+    const program = writeProject({ ...files, 'main.cjs': main });
+    for (const [name, target] of Object.entries({ settings: '.env', head: '.git/HEAD', copy: 'main.cjs' }))
+      fs.symlinkSync(target, path.join(path.dirname(program), name));
+    expect(await simulate(program)).toEqual(['copy,main.cjs,package.json']);
+    expect(await simulate(program, { visibleFiles: ['settings'] })).toEqual(['copy,main.cjs,package.json,settings']);
+  });
+
+  it('has files that are one day old', async () => {
+    const main = `
+      const ageOf = (name) => Date.now() - require('node:fs').statSync(name).mtimeMs;
+      console.log(['.', 'main.cjs'].map((name) => Math.round(ageOf(name) / 3_600_000)).join());`;
+    expect(await simulate(writeProject({ 'main.cjs': main }))).toEqual(['24,24']);
+  });
+
   it('has the same paths in stack traces, wherever it is', async () => {
     const program = writeProject({
       'main.mjs': `console.log(JSON.stringify(new Error().stack.match(/[^ (]*main.mjs/)));`,

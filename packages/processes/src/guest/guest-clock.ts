@@ -8,12 +8,15 @@ import type { NodeClock } from '@barksim/sim-core';
 const DEFAULT_START_MILLIS = 1_700_000_000_000;
 
 export class GuestClock {
+  /** The date at which the run starts, without the skew of this clock. */
+  readonly startMillis: number;
   readonly #clock: NodeClock;
   readonly #startMicros: number;
   readonly #bootMicros: number;
   #lastReadingMicros = 0;
 
   constructor(clock: NodeClock, startMillis = DEFAULT_START_MILLIS) {
+    this.startMillis = startMillis;
     this.#clock = clock;
     this.#startMicros = startMillis * 1_000;
     this.#bootMicros = clock.monotonic();

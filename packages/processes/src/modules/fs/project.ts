@@ -46,6 +46,7 @@ function mountsOf(packageDirectory: string): Mounts {
 export class Project {
   readonly #options: ProjectOptions;
   readonly #statuses = new Map<string, fs.Stats | undefined>();
+  readonly #targets = new Map<string, string>();
   /** Programs read a file in many parts. */
   #lastRead: { readonly file: string; readonly bytes: Uint8Array } | undefined = undefined;
 
@@ -97,14 +98,18 @@ export class Project {
   has(file: string): boolean {
     const real = toSimulatedPath(this.toHost(file));
     const isVisible = isInside(real, this.#directory)
-      ? !LOCAL_DIRECTORIES.test(real.slice(this.#directory.length)) && !this.#isHiddenSetting(real)
+      ? !this.#isLocal(real)
       : `${file}/`.includes('/node_modules/') || this.#leadsToPackage(file);
-    return isVisible && this.#exists(file);
+    return isVisible && this.#exists(file) && !this.#isLocal(this.#targetOf(file)) && !this.hides(file);
   }
 
-  /** Whether a real file with settings exists at this path, but the scenario has not named it. */
+  /** Whether a real file with settings exists at this path, but the scenario has not named it or a link to it. */
   hides(file: string): boolean {
-    return this.#isHiddenSetting(toSimulatedPath(this.toHost(file))) && this.#exists(file);
+    const real = toSimulatedPath(this.toHost(file));
+    if (!(isInside(real, this.#directory) || real.includes('/node_modules/')) || !this.#exists(file)) return false;
+    const names = [real, this.#targetOf(file)].map((each) => path.posix.relative(this.#directory, each));
+    if (names.some((name) => this.#options.visibleFiles?.includes(name) === true)) return false;
+    return names.some((name) => SETTINGS.test(name) && !name.includes('node_modules/'));
   }
 
   /** Returns the names of the real files that the process sees in a directory. */
@@ -120,10 +125,15 @@ export class Project {
     return file === WORKSPACE && this.#mounts.all.length > 1;
   }
 
-  #isHiddenSetting(real: string): boolean {
-    if (!SETTINGS.test(real) || !isInside(real, this.#directory)) return false;
-    const name = real.slice(this.#directory.length + 1);
-    return !name.includes('node_modules/') && this.#options.visibleFiles?.includes(name) !== true;
+  #isLocal(real: string): boolean {
+    return isInside(real, this.#directory) && LOCAL_DIRECTORIES.test(real.slice(this.#directory.length));
+  }
+
+  /** Returns the real path of an existing file, without symbolic links. */
+  #targetOf(file: string): string {
+    if (!this.#targets.has(file))
+      this.#targets.set(file, toSimulatedPath(outsideOfGuests(() => fs.realpathSync.native(this.toHost(file)))));
+    return this.#targets.get(file)!;
   }
 
   #exists(file: string): boolean {

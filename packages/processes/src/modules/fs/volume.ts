@@ -55,13 +55,21 @@ interface Place {
   readonly inode: number | undefined;
 }
 
-const NO_TIMES = { accessedMillis: 0, modifiedMillis: 0, changedMillis: 0, createdMillis: 0 };
-const FIRST_DIRECTORY: Inode = { type: 'directory', mode: 0o755, ...NO_TIMES };
-const NEW_DISK: Table = {
-  nextInode: 4,
-  inodes: { 1: FIRST_DIRECTORY, 2: FIRST_DIRECTORY, 3: FIRST_DIRECTORY },
-  names: { '/': 1, [WORKING_DIRECTORY]: 2, '/tmp': 3 },
-};
+/** The age of the real files at the start of a run. Their real times differ between checkouts. */
+const PROJECT_AGE_MILLIS = 24 * 60 * 60 * 1_000;
+
+function timesAt(millis: number): Omit<Inode, 'type' | 'mode'> {
+  return { accessedMillis: millis, modifiedMillis: millis, changedMillis: millis, createdMillis: millis };
+}
+
+function createTable(millis: number): Table {
+  const directory: Inode = { type: 'directory', mode: 0o755, ...timesAt(millis) };
+  return {
+    nextInode: 4,
+    inodes: { 1: directory, 2: directory, 3: directory },
+    names: { '/': 1, [WORKING_DIRECTORY]: 2, '/tmp': 3 },
+  };
+}
 
 /** Faults of the disk do not affect the search for modules, as they do not affect real files. */
 type SimulatedCell = Cell<unknown> & { peek(): Table | undefined };
@@ -112,12 +120,17 @@ export class Volume {
   readonly #packageFiles: string[];
   /** The hidden files that the process has looked for. */
   readonly #hinted = new Set<string>();
+  /** The time of the real files and of the first directories. */
+  readonly #installedMillis: number;
+  readonly #firstTable: Table;
 
   /** A worker thread passes the volume of its main thread. */
   constructor(guest: Guest, ofMainThread?: Volume) {
     this.#guest = guest;
     this.#shared = guest.machine.files;
     this.#packageFiles = ofMainThread === undefined ? [] : ofMainThread.#packageFiles;
+    this.#installedMillis = Math.max(0, guest.clock.startMillis - PROJECT_AGE_MILLIS);
+    this.#firstTable = createTable(this.#installedMillis);
   }
 
   /** Uses the disk. The program gets a disk error as an error of the system call, like from Linux. */
@@ -137,7 +150,7 @@ export class Volume {
   }
 
   #table(syscall: string, name?: string): Table {
-    return this.#use(syscall, name, (disk) => disk.cell<Table>('names').read() ?? NEW_DISK);
+    return this.#use(syscall, name, (disk) => disk.cell<Table>('names').read() ?? this.#firstTable);
   }
 
   #save(syscall: string, name: string, table: Table): void {
@@ -292,7 +305,8 @@ export class Volume {
     if (packageFile !== undefined) {
       const isDirectory = this.#guest.project.statusOf(packageFile)!.isDirectory();
       const fileMode = this.#guest.project.isWritable(packageFile) ? 0o644 : 0o444;
-      return { type: isDirectory ? 'directory' : 'file', mode: isDirectory ? 0o755 : fileMode, ...NO_TIMES };
+      const times = timesAt(this.#installedMillis);
+      return { type: isDirectory ? 'directory' : 'file', mode: isDirectory ? 0o755 : fileMode, ...times };
     }
     const inode = this.#table('stat').inodes[number];
     const modifiedMillis = this.#shared.writtenMillis.get(number);
@@ -312,9 +326,7 @@ export class Volume {
     if (place.inode !== undefined)
       throw fileError('EEXIST', syscall, target === undefined ? { path: name } : { path: target, dest: name });
     this.#checkParent(syscall, name, place.path, table);
-    const now = this.#nowMillis();
-    const times = { accessedMillis: now, modifiedMillis: now, changedMillis: now, createdMillis: now };
-    const inode = { type, mode, ...times, ...(target === undefined ? {} : { target }) };
+    const inode = { type, mode, ...timesAt(this.#nowMillis()), ...(target === undefined ? {} : { target }) };
     const { nextInode } = table;
     this.#save(syscall, name, {
       ...table,
