@@ -54,6 +54,6 @@ test('a missing leader and a full disk are problems', () => {
   const nodes = [{ name: 'cs1', role: 'chunkserver', address: '', isUp: true, isFull: true }] as const;
   expect(problemsOf({ nodes, leader: null })).toEqual([
     { severity: 'bad', text: expect.stringContaining('No master leads') },
-    { severity: 'warning', text: 'The disk of cs1 is full.' },
+    { severity: 'warning', text: 'The disk of cs1 is full, or nearly so.' },
   ]);
 });

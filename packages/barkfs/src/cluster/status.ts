@@ -215,7 +215,7 @@ export function problemsOf({ nodes, leader }: Pick<ClusterStatus, 'nodes' | 'lea
     );
     add(outdated.includes(name), 'warning', `${name} has an old cluster.json.`);
     add(isRetired, 'warning', `${name} has lost its disk, and is retired.`);
-    add(isFull, 'warning', `The disk of ${name} is full.`);
+    add(isFull, 'warning', `The disk of ${name} is full, or nearly so.`);
     add(corrupt + failedReads > 0, 'warning', `${name} has found corrupt data since its start.`);
   }
   add(underReplicated > 0, 'warning', 'Some chunks miss replicas.');
