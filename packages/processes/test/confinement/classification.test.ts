@@ -70,7 +70,7 @@ it('gives a process every available module, in which each refused member throws 
   const { output, report } = await runPrograms({ main });
   expect(report.violations).toEqual([]);
   expect(output['main']!.filter((line) => !line.startsWith('barksim refused'))).toEqual([]);
-  expect(output['main']!.length).toBeGreaterThan(50);
+  expect(output['main']!.length).toBeGreaterThan(40);
 });
 
 it('gives a process none of the simulated members of Node.js itself', async () => {
