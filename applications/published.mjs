@@ -49,6 +49,12 @@ export const PUBLISHED = [
     packages: ['dynalite'],
     shows: 'DynamoDB, in memory',
     app: command('dynalite/cli.js', `--port ${PORT} --createTableMs 0`),
+    defects: [
+      {
+        violation: /process\/no-crash: uncaught Error: aborted/,
+        description: 'It does not survive a connection that breaks during a request, also in plain Node.js.',
+      },
+    ],
     requests: [
       dynamoRequest('CreateTable', {
         AttributeDefinitions: [{ AttributeName: 'id', AttributeType: 'S' }],

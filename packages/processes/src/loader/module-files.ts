@@ -65,9 +65,9 @@ export class ModuleFiles {
   /** Node.js does not complete the path of an import. Loaders of TypeScript do, also in JavaScript files. */
   #checkExactName(request: string, importer: string, found: string): void {
     if (!/^\.\.?\//.test(request) || this.#hasTypeScriptLoader || isTypeScript(importer)) return;
-    const named = path.resolve(path.dirname(importer), request);
-    if (named === found) return;
-    const status = fs.statSync(named, { throwIfNoEntry: false });
+    if (path.basename(request) === path.basename(found)) return;
+    // A symbolic link may have another name.
+    const status = fs.statSync(path.resolve(path.dirname(importer), request), { throwIfNoEntry: false });
     if (status?.isFile() === true) return;
     const error = new Error(
       `Cannot find module '${request}' imported from ${importer}: expected the whole name of ${found}`,
