@@ -50,7 +50,7 @@ const JUDGE = `
   const judged = {};
   for (const name of fs.readdirSync('attempts')) {
     judged[name] = 'none';
-    const seeds = name === 'solution' ? ${sized(10, 300)} : 300;
+    const seeds = name === 'solution' ? ${sized(10, 300)} : 1000;
     for (const scenario of Object.values(await import('./attempts/' + name + '/exercise.sim.js'))) {
       for (let seed = 0; seed < seeds && judged[name] === 'none'; seed += 1)
         judged[name] = (await runSeed(scenario, String(seed), { strict: seed < 3 })).violations[0]?.property ?? 'none';

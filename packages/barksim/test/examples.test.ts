@@ -11,7 +11,7 @@ import { barksim, failureFilesIn, parsed, workingDirectory } from './support/spa
 const EXAMPLES = fileURLToPath(new URL('../../../examples', import.meta.url));
 
 /** A seed that finds the bug `ignores-votes` of the counter. */
-const SEED = '4';
+const SEED = '9';
 
 beforeEach(installPackages);
 

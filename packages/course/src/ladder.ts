@@ -184,7 +184,7 @@ export const LADDER: readonly Exercise[] = [
     file: 'barkfs.ts',
     hints: [
       'Holes 1 and 2: `file.writer` has the lease until `file.leaseEndMicros`. If it is late, somebody else may get a lease, for the next version. Then `file.leased` is higher than the version of the slow writer.',
-      'Hole 3: a writer stores its text on one server, and disappears. Readers still want the old version. It needs a cell of its own, such as `${file}, version ${version}`.',
+      'Hole 3: a writer stores its text on one server, and disappears. Readers still want the old version. It needs a name of its own, such as `${file}, version ${version}`.',
       'Hole 4: calculate the checksum again. If it is not the one on the disk, the text is not the one that was written. `return` sends no answer, and another server will.',
     ],
     afterwards:

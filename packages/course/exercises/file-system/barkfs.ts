@@ -70,21 +70,35 @@ function checksumOf(text: string): number {
   return checksum;
 }
 
+/** A chunk is a plain file. Nothing tells its reader if a bit of it has changed. */
+function writeChunk(node: Node, name: string, { text, checksum }: Chunk): void {
+  const file = node.disk.file(name);
+  file.truncate(0);
+  file.write(0, new TextEncoder().encode(`${checksum} ${text}`));
+}
+
+function readChunk(node: Node, name: string): Chunk | undefined {
+  const file = node.disk.file(name);
+  if (file.length === 0) return undefined;
+  const [checksum, ...words] = new TextDecoder().decode(file.read(0, file.length)).split(' ');
+  return { text: words.join(' '), checksum: Number(checksum) };
+}
+
 export const chunkServer = program({
   start: (_node: Node<Message>) => ({}),
   on: {
     store(_state, { id, file, version, text }, client, node) {
       // HOLE 3: write the text to the disk. The writer may vanish before it has told the master.
-      //| node.disk.cell<Chunk>(file).write({ text, checksum: checksumOf(text) });
-      node.disk.cell<Chunk>(`${file}, version ${version}`).write({ text, checksum: checksumOf(text) });
+      //| writeChunk(node, file, { text, checksum: checksumOf(text) });
+      writeChunk(node, `${file}, version ${version}`, { text, checksum: checksumOf(text) });
       // END 3
       node.sendWhenDurable(client, { type: 'stored', id });
     },
     read(_state, { id, file, version }, client, node) {
       // HOLE 4: find the text. The client also asks other servers, so it is better to stay silent than to be wrong.
-      //| const chunk = node.disk.cell<Chunk>(file).read();
+      //| const chunk = readChunk(node, file);
       //| if (chunk === undefined) return;
-      const chunk = node.disk.cell<Chunk>(`${file}, version ${version}`).read();
+      const chunk = readChunk(node, `${file}, version ${version}`);
       if (chunk === undefined || checksumOf(chunk.text) !== chunk.checksum) return;
       // END 4
       node.send(client, { type: 'text', id, text: chunk.text });

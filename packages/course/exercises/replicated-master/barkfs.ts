@@ -16,4 +16,4 @@ export interface File {
   leased: number;
 }
 
-//< file-system/barkfs.ts: Chunk, checksumOf, chunkServer
+//< file-system/barkfs.ts: Chunk, checksumOf, writeChunk, readChunk, chunkServer

@@ -1,5 +1,5 @@
 // VIOLATES linearizable
 // HOLE 4
-const chunk = node.disk.cell<Chunk>(`${file}, version ${version}`).read();
+const chunk = readChunk(node, `${file}, version ${version}`);
 if (chunk === undefined) return;
 // END 4
