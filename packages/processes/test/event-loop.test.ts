@@ -1,4 +1,4 @@
-/** What varies with the seed. `like-node/event-loop` has the orders that must not vary. */
+/** Orders that vary with the seed. `like-node/event-loop` has the orders that must not vary. */
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
 import { runPrograms } from './support/run-programs.ts';

@@ -55,6 +55,9 @@ export class Evaluation {
 
   /** The code of the module runs in the first reaction to `ready`. If it has not ended two reactions later, it awaits. */
   #expectBody(ready: Promise<unknown>): void {
-    ready.then().then().then(this.#markStarted, this.#fail);
+    ready
+      .then(() => {})
+      .then(() => {})
+      .then(this.#markStarted, this.#fail);
   }
 }

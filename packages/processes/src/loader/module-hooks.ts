@@ -22,7 +22,7 @@ export interface Target {
   readonly source?: string | undefined;
 }
 
-/** What the loader does without hooks. */
+/** The steps of the loader without hooks. */
 export interface DefaultSteps {
   resolve(specifier: string, importer: string, by: ResolvedBy): Target;
   /** Returns `builtin`, `json`, `addon`, `module` or `commonjs`. */

@@ -49,7 +49,7 @@ export class ModuleLoader {
   readonly #builtins: BuiltinModules;
   readonly #files: ModuleFiles;
   readonly #hooks: ModuleHooks;
-  /** What hooks have said about the files of CommonJS, which knows them only by name. */
+  /** The results of load hooks, by file. CommonJS passes on only the name of a file. */
   readonly #hooked = new Map<string, Target>();
   readonly #esModules = new Map<string, EsModule>();
   readonly #namespaces = new Namespaces();
