@@ -44,6 +44,19 @@ describe('a file client', () => {
     expect(lastRead(operations[1])).toBe(`HEAD${'\0'.repeat(CHUNK_BYTES - 4)}TAIL`);
   });
 
+  it('may end a read at the cached end of the file, also if a later chunk was copied on write', () => {
+    const snapshot: FileOperation = { f: 'snapshot', path: '/a', to: '/b' };
+    const readStart: FileOperation = { f: 'read', path: '/a', offset: 0, length: 10 };
+    const { operations } = run([
+      [
+        ...startingAt(1000, create, write('HEAD')),
+        ...startingAt(600, write('TAIL', CHUNK_BYTES), snapshot, write('COPY', CHUNK_BYTES)),
+      ],
+      [...startingAt(1500, readStart), ...startingAt(700, readStart), ...startingAt(1000, readStart)],
+    ]);
+    expect(dataOfReads(operations[1])).toEqual(['HEAD', 'HEAD', 'HEAD'.padEnd(10, '\0')]);
+  });
+
   it('reads from one file only if the path is renamed', () => {
     const rename: FileOperation = { f: 'rename', path: '/a', to: '/b' };
     const [old, young] = ['o'.repeat(CHUNK_BYTES), 'y'.repeat(2 * CHUNK_BYTES)];

@@ -69,15 +69,18 @@ export function copyLedger(
 ): ChunkLedger {
   const data = zeroBytes(minLength);
   const ledger = newLedger(handle);
-  ledger.mutations.push({
-    order: 0,
-    kind: 'pad',
-    offset: 0,
-    data,
-    appliedIn: 0,
-    acknowledged: true,
-    acknowledgedAtMicros: 0,
-  });
+  // Only `truncate` sets a minimum length. It makes a new file, so no cached location is older than these zeros.
+  if (minLength > 0) {
+    ledger.mutations.push({
+      order: 0,
+      kind: 'pad',
+      offset: 0,
+      data,
+      appliedIn: 0,
+      acknowledged: true,
+      acknowledgedAtMicros: 0,
+    });
+  }
   for (const mutation of source.mutations) {
     const kept = copiedBytes - mutation.offset;
     if (kept > 0) ledger.mutations.push({ ...mutation, data: mutation.data.slice(0, kept) });
