@@ -4,8 +4,8 @@ import { defineScenario, nodeProcess } from 'barksim';
 
 const { name, hosts } = JSON.parse(fs.readFileSync(new URL('case.json', import.meta.url), 'utf8'));
 
-/** The faults that `barksim fuzz` gives to program files. */
-const DEFAULT_FAULTS = ['crash', 'pause', 'partition', 'connection-reset', 'slow-link'];
+/** The recorded results are for these kinds, on all hosts. */
+const FAULTS = ['crash', 'pause', 'partition', 'connection-reset', 'slow-link'];
 
 function toProcess([{ file, ...options }, ...sidecars]) {
   return nodeProcess(file, { ...options, sidecars: sidecars.map((sidecar) => toProcess([sidecar])) });
@@ -15,4 +15,4 @@ const nodes = Object.fromEntries(Object.entries(hosts).map(([host, programs]) =>
 
 export const withoutFaults = defineScenario({ name: `${name}-without-faults`, nodes, faults: [] });
 
-export default defineScenario({ name, nodes, faults: DEFAULT_FAULTS });
+export default defineScenario({ name, nodes, faults: FAULTS });

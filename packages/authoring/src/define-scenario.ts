@@ -3,8 +3,10 @@ import {
   callOptions,
   checkArguments,
   isRuleOn,
+  NO_FAULTS,
   QUIET_LINK,
   rememberCaller,
+  runSeed,
   SECOND,
   SeededStreams,
   type DiskOptions,
@@ -30,6 +32,7 @@ import {
   readProperties,
   readStartDate,
 } from './check-options.ts';
+import { findSparedGroups } from './default-faults.ts';
 import { toMicros } from './duration.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
 import { FaultPlan } from './faults.ts';
@@ -88,6 +91,7 @@ class Definition {
   /** The compiled nodes of the fixed cluster, by bug. */
   readonly #compiled = new Map<string | undefined, readonly NodeSpec[]>();
   #timeouts: readonly Micros[] | undefined;
+  #spared: readonly string[] | undefined;
   #checkedSample: Sample | undefined;
 
   constructor(options: Options, locate: () => string | undefined) {
@@ -96,7 +100,7 @@ class Definition {
     this.#locate = locate;
     this.#startDateMillis = readStartDate(options.startDate);
     this.#durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
-    this.#faults = new FaultPlan(options.faults ?? []);
+    this.#faults = new FaultPlan(options.faults ?? (options.draw === undefined ? {} : []));
     this.#properties = readProperties(options, locate);
     this.#bugs = new BugList(options.bugs ?? {});
     this.#fixedCluster = typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes);
@@ -184,10 +188,18 @@ class Definition {
       ...this.scenario,
       draw: (own) => ({ settings: this.#drawRun(own).settings, faults: [] }),
     });
-    const targets = this.#clusterFor(plan).faultTargets(faults.on);
+    const targets = this.#clusterFor(plan).faultTargets(this.#affectedGroups(plan));
     const roles = Object.keys(this.#options.roles ?? {});
     const endMicros = this.#faultsEndOf(plan) ?? this.#durationMicros;
     return faults.draw(streams, { ...targets, roles, endMicros }, this.#timeouts);
+  }
+
+  /** Returns the groups that crash and pause, or undefined for all. */
+  #affectedGroups(plan: Plan): readonly string[] | undefined {
+    const { on, isDefault } = this.#faults;
+    if (on !== undefined || !isDefault) return on;
+    this.#spared ??= findSparedGroups(runSeed(this.scenario, NO_FAULTS));
+    return this.#clusterFor(plan).serverGroupsExcept(this.#spared);
   }
 
   #drawWithoutFaults(streams: RandomStreams): Plan {

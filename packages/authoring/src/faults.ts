@@ -15,6 +15,7 @@ import {
   type RandomStreams,
   type SwarmCluster,
 } from '@barksim/sim-core';
+import { DEFAULT_FAULTS } from './default-faults.ts';
 import { toMicros, type Duration } from './duration.ts';
 import { drawSwarmFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
 
@@ -23,13 +24,13 @@ export type FaultChoice<Name extends string = string> = 'all' | readonly (FaultK
 
 /** Which faults to draw, for which nodes, and how many at most. */
 export interface FaultOptions<Name extends string = string> {
-  /** Default: all kinds, except those that the nodes cannot have. */
-  readonly kinds?: readonly (FaultKind | Fault)[];
+  /** `all`: all kinds that the nodes can have. Default: common faults in production, such as crashes and partitions. */
+  readonly kinds?: 'all' | readonly (FaultKind | Fault)[];
   /** Kinds to leave out. */
   readonly except?: readonly FaultKind[];
   /**
-   * The groups that crash, pause, and have faults of clocks and disks. Default: all groups, and for faults of disks all
-   * except clients.
+   * The groups that crash, pause, and have faults of clocks and disks. Default: without `kinds`, all groups except
+   * clients and stubs; otherwise all groups, and for faults of disks all except clients.
    */
   readonly on?: readonly Name[];
   /** The damage that the system promises to survive. */
@@ -72,7 +73,9 @@ export class FaultPlan {
   readonly on: readonly string[] | undefined;
   /** The faults that every run has. */
   readonly fixed: readonly Fault[];
-  /** The kinds that the user named. */
+  /** Whether the scenario leaves the kinds to barksim. */
+  readonly isDefault: boolean;
+  /** Undefined for all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
   readonly #limits: FaultLimits;
@@ -81,17 +84,21 @@ export class FaultPlan {
   constructor(choice: FaultChoice) {
     if (typeof choice !== 'object' && choice !== 'all')
       throw new ContractError(`invalid faults ${JSON.stringify(choice)}: expected 'all', or a list such as ['crash']`);
-    const options: FaultOptions = choice === 'all' ? {} : 'length' in choice ? { kinds: choice } : choice;
+    const options: FaultOptions = choice === 'all' || 'length' in choice ? { kinds: choice } : choice;
     checkOptionNames(options, OPTION_NAMES, '`faults`');
-    const { kinds, except = [], on, atMost = {}, timeouts } = options;
+    const { kinds = DEFAULT_FAULTS, except = [], on, atMost = {}, timeouts } = options;
     checkOptionNames(atMost, LIMIT_NAMES, '`faults.atMost`');
     if (on?.length === 0)
       throw new ContractError('`faults.on` is empty: expected at least one group, or no such option');
-    const named = kinds?.filter((kind) => typeof kind === 'string');
+    if (kinds !== 'all' && !Array.isArray(kinds))
+      throw new ContractError("invalid `faults.kinds`: expected 'all', or a list such as ['crash']");
+    const listed: readonly (FaultKind | Fault)[] | undefined = kinds === 'all' ? undefined : kinds;
+    const named = listed?.filter((kind) => typeof kind === 'string');
     for (const kind of [...(named ?? []), ...except]) checkName(kind, FAULT_KINDS, `fault '${kind}'`);
     this.#named = named;
     this.#except = except;
-    this.fixed = kinds?.filter((kind) => typeof kind === 'object') ?? [];
+    this.isDefault = options.kinds === undefined;
+    this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     this.on = on;
     this.timeouts = timeouts?.map((timeout) => toMicros(timeout, 'timeout of `faults`'));
@@ -105,7 +112,7 @@ export class FaultPlan {
 
   /** Coverage that a few hundred seeds should reach. */
   get expectedCoverage(): readonly string[] {
-    return (this.#named ?? []).map((kind) => `fault/${kind}`);
+    return this.isDefault ? [] : (this.#named ?? []).map((kind) => `fault/${kind}`);
   }
 
   /** Whether runs draw faults, so that timeouts matter. */

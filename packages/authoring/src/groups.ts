@@ -263,6 +263,12 @@ export class Cluster {
     return (groups.length > 0 ? groups : this.#groups).map(({ ids }) => ids);
   }
 
+  /** Returns the names of the groups that are neither clients nor spared, or undefined if there are none. */
+  serverGroupsExcept(spared: readonly string[]): string[] | undefined {
+    const groups = this.#serverGroups(undefined).filter(({ name, ids }) => ids.length > 0 && !spared.includes(name));
+    return groups.length > 0 ? groups.map(({ name }) => name) : undefined;
+  }
+
   #serverGroups(on: readonly string[] | undefined): PlacedGroup[] {
     return this.#groups.filter(({ name, program }) => on?.includes(name) ?? !isClient(program));
   }

@@ -62,7 +62,7 @@ export interface ScenarioOptions<G extends Groups, Settings> {
    */
   readonly startDate?: string | Date;
 
-  /** Default: no faults. */
+  /** `[]` for none. Default: common faults in production, such as crashes and partitions; with `draw`, only its own. */
   readonly faults?: FaultChoice<Extract<keyof G, string>>;
   /** The time by which all faults have ended, or null if they never end. Default: after three fifths of the run. */
   readonly faultsEnd?: PerRun<Duration | null, NoInfer<Settings>>;

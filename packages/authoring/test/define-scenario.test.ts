@@ -77,6 +77,7 @@ it('a program may send a message to several nodes at once', () => {
   const scenario = defineScenario({
     name: 'calls',
     nodes: { caller, callee: [3, callee] },
+    faults: [],
     atTheEnd: { 'each is called twice': ({ callee }) => callee.every(({ state }) => state.calls === 2) || 'not so' },
   });
   expect(runSeed(scenario, '0').verdict).toBe('pass');
@@ -84,7 +85,7 @@ it('a program may send a message to several nodes at once', () => {
 
 it('a run that is cut short does not violate what must hold at its end', () => {
   const { violations } = runSeed(
-    defineScenario({ name: 'short', nodes: { idle }, atTheEnd: { 'it never ends': () => 'it ended' } }),
+    defineScenario({ name: 'short', nodes: { idle }, faults: [], atTheEnd: { 'it never ends': () => 'it ended' } }),
     '0',
     { untilMicros: 1_000 },
   );
@@ -105,9 +106,17 @@ describe('faults', () => {
     expect(kinds(scenario('all')).size).toBeGreaterThan(30);
   });
 
+  it('are common ones that the nodes can have, unless the scenario names kinds or draws its own', () => {
+    const options = { name: 'idle', nodes: { server: [3, idle] } } as const;
+    const common = ['crash', 'partition', 'pause', 'slow-link'];
+    expect([...kinds(defineScenario(options))].toSorted()).toEqual(common);
+    expect([...kinds(scenario({ on: ['server'], except: ['crash'] }))].toSorted()).toEqual(common.slice(1));
+    expect([...kinds(defineScenario({ ...options, draw: () => ({ settings: {}, faults: [] }) }))]).toEqual([]);
+  });
+
   it('that lose durable data are drawn only if the scenario allows them', () => {
     expect(kinds(scenario('all'))).not.toContain('wipe-disk');
-    expect(kinds(scenario({ atMost: { damaged: 1 } }))).toContain('wipe-disk');
+    expect(kinds(scenario({ kinds: 'all', atMost: { damaged: 1 } }))).toContain('wipe-disk');
     expect(kinds(scenario(['wipe-disk']))).toContain('wipe-disk');
   });
 
@@ -152,6 +161,7 @@ describe('a mistake in a scenario is one clear error', () => {
     defineScenario({
       name: 'mistaken',
       nodes: { server: [2, program({ start, on: { ping() {} } })], other: idle },
+      faults: [],
     });
 
   it('for unknown nodes, groups, timers and faults', () => {
@@ -170,13 +180,19 @@ describe('a mistake in a scenario is one clear error', () => {
 
   it('for a run that is too short for its properties', () => {
     const short = (): Scenario =>
-      defineScenario({ name: 'x', nodes: { idle }, duration: '1s', properties: [progress({ within: '2s' })] });
+      defineScenario({
+        name: 'x',
+        nodes: { idle },
+        faults: [],
+        duration: '1s',
+        properties: [progress({ within: '2s' })],
+      });
     expect(run(short)).toMatch(
       /'clients make progress' is checked at 2.600000s, after the end of the run at 1.000000s/,
     );
-    expect(run(() => defineScenario({ name: 'x', nodes: { idle }, duration: 0.5 * MILLISECOND + 0.1 }))).toMatch(
-      /invalid `duration`/,
-    );
+    expect(
+      run(() => defineScenario({ name: 'x', nodes: { idle }, faults: [], duration: 0.5 * MILLISECOND + 0.1 })),
+    ).toMatch(/invalid `duration`/);
   });
 });
 

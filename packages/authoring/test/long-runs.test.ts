@@ -42,7 +42,7 @@ const nodes = { counter: [3, counter] } as const;
 describe('a run of 30 days', () => {
   it.each([
     ['learned timeouts', 'all'],
-    ['timeouts of days', { timeouts: ['4d'] }],
+    ['timeouts of days', { kinds: 'all', timeouts: ['4d'] }],
   ] as const)('reaches its last day with all faults and %s', (_name, faults) => {
     const scenario = defineScenario({ name: 'month', nodes, faults, duration: '30d' });
     const reports = Array.from({ length: 30 }, (_, seed) => runSeed(scenario, String(seed)));
@@ -77,6 +77,6 @@ describe('a run of 30 days', () => {
 
 describe('a timer that is longer than the run', () => {
   it('is learned as a timeout of the length of the run', () => {
-    expect(learnTimeouts(defineScenario({ name: 'short', nodes, duration: '10s' }))).toEqual([10 * SECOND]);
+    expect(learnTimeouts(defineScenario({ name: 'short', nodes, faults: [], duration: '10s' }))).toEqual([10 * SECOND]);
   });
 });

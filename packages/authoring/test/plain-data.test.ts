@@ -58,7 +58,7 @@ function cross(crossing: Crossing, value: unknown, options: RunOptions = {}): un
     on: { echo: (_state, { data }) => receive(data) },
     timers: { echo: (_state, _node, data) => receive(data) },
   });
-  runSeed(defineScenario({ name: 'echo', nodes: { echo } }), '0', options);
+  runSeed(defineScenario({ name: 'echo', nodes: { echo }, faults: [] }), '0', options);
   return received;
 }
 
@@ -78,7 +78,7 @@ describe('other data than plain data is refused with its path', () => {
     expect(() => cross(({ history }) => void history.invoke({ data }), data)).toThrow(`operation.data${problem}`);
     expect(() => cross(({ history }) => history.ok(history.invoke({}), data), data)).toThrow(`result${problem}`);
     const keeper = program({ start: (node: Node) => (node.after(1, 'tick'), { data }), timers: { tick() {} } });
-    const scenario = defineScenario({ name: 'keeper', nodes: { keeper } });
+    const scenario = defineScenario({ name: 'keeper', nodes: { keeper }, faults: [] });
     expect(() => runSeed(scenario, '0', { strict: true })).toThrow(`state.data${problem}`);
   });
 
@@ -90,7 +90,7 @@ describe('other data than plain data is refused with its path', () => {
     ['a Date', new Date(0)],
   ])('in settings, and so is %s, which a failure file would change', (what, limit) => {
     const idle = program({ start: () => ({}) });
-    const scenario = defineScenario({ name: 'drawn', settings: () => ({ limit }), nodes: { idle } });
+    const scenario = defineScenario({ name: 'drawn', settings: () => ({ limit }), nodes: { idle }, faults: [] });
     expect(() => runSeed(scenario, '0')).toThrow(`settings.limit is ${what}: expected what a failure file`);
   });
 });

@@ -39,6 +39,7 @@ describe('drawn settings', () => {
         clock: (at) => ({ driftPpm: at }),
       }),
     }),
+    faults: [],
     network: ({ lossPpm }) => ({ lossPpm }),
     disk: ({ syncMicros }) => ({ syncMinMicros: syncMicros, syncMaxMicros: syncMicros }),
     simplifications: simplifySettings([(settings) => ({ ...settings, lossPpm: 0 })]),
@@ -107,7 +108,13 @@ describe('observers', () => {
   it('see sent messages, beside other observers and checks', () => {
     const violationWith = (...limits: number[]) => {
       const observers = limits.map(atMostMessages);
-      const scenario = defineScenario({ name: 'a', nodes: { n: [3, greeter] }, observers, always: { a: () => true } });
+      const scenario = defineScenario({
+        name: 'a',
+        nodes: { n: [3, greeter] },
+        faults: [],
+        observers,
+        always: { a: () => true },
+      });
       return runSeed(scenario, '1').violations[0]?.property;
     };
     expect([violationWith(6, 7), violationWith(6, 5), violationWith(4, 6)]).toEqual([
@@ -118,7 +125,12 @@ describe('observers', () => {
   });
 
   it('need the methods for checkpoints', () => {
-    const scenario = defineScenario({ name: 'a', nodes: { idle }, observers: [() => ({ afterEvent() {} }) as never] });
+    const scenario = defineScenario({
+      name: 'a',
+      nodes: { idle },
+      faults: [],
+      observers: [() => ({ afterEvent() {} }) as never],
+    });
     expect(() => runSeed(scenario, '1')).toThrow(/an observer has no method save\(\)/);
   });
 });
@@ -164,19 +176,30 @@ describe('the liveness phase', () => {
 
   it('leaves the checks at the end unrun, which counts unless the user has asked for the phase', () => {
     const liveness = { within: '1s', ppm: 1_000_000, check() {} } as const;
-    const scenario = defineScenario({ name: 'idle', nodes: { idle }, liveness, atTheEnd: { last: () => false } });
+    const scenario = defineScenario({
+      name: 'idle',
+      nodes: { idle },
+      faults: [],
+      liveness,
+      atTheEnd: { last: () => false },
+    });
     const countOf = (isForced: boolean) => runSeed(scenario, '1', { liveness: isForced }).tested.checks['last'];
     expect([countOf(false), countOf(true)]).toEqual([0, undefined]);
   });
 
   it('counts as a check that has not run, in runs without it', () => {
-    const scenario = defineScenario({ name: 'idle', nodes: { idle }, liveness: { within: '1s', ppm: 1, check() {} } });
+    const scenario = defineScenario({
+      name: 'idle',
+      nodes: { idle },
+      faults: [],
+      liveness: { within: '1s', ppm: 1, check() {} },
+    });
     const countOf = (liveness: boolean) => Object.values(runSeed(scenario, '1', { liveness }).tested.checks);
     expect([countOf(false), countOf(true)]).toEqual([[0], [1]]);
   });
 
   it('is an error if there is nothing to check', () => {
-    const scenario = defineScenario({ name: 'idle', nodes: { idle }, liveness: { within: '1s' } });
+    const scenario = defineScenario({ name: 'idle', nodes: { idle }, faults: [], liveness: { within: '1s' } });
     expect(() => runSeed(scenario, '1', { liveness: true })).toThrow(/the liveness phase has nothing to check/);
   });
 });
@@ -187,6 +210,7 @@ it('a listed bug has a description, and its programs are created once', () => {
   const scenario = defineScenario({
     name: 'a',
     nodes: { n: [2, idle] },
+    faults: [],
     bugs: [{ id: 'G', source: 'here', programs }],
   });
   expect([scenario.bugs[0]?.source, count]).toEqual(['here', 0]);
@@ -222,6 +246,7 @@ it('a listed bug of an unknown group is refused', () => {
   const scenario = defineScenario({
     name: 'a',
     nodes: { idle },
+    faults: [],
     bugs: [{ id: 'G', programs: () => ({ idel: idle }) as never }],
   });
   expect(() => runSeed(scenario, '1', { bug: 'G' })).toThrow("unknown group 'idel' in the bug 'G'");
@@ -230,7 +255,7 @@ it('a listed bug of an unknown group is refused', () => {
 it('a deadline has the same results as other checks', () => {
   const verdictOf = (result: boolean) => {
     const deadlines = [{ property: 'a', atMicros: 1, expected: 'a', check: () => result }];
-    return runSeed(defineScenario({ name: 'a', nodes: { idle }, deadlines }), '1').verdict;
+    return runSeed(defineScenario({ name: 'a', nodes: { idle }, faults: [], deadlines }), '1').verdict;
   };
   expect([verdictOf(true), verdictOf(false)]).toEqual(['pass', 'violation']);
 });
@@ -238,7 +263,7 @@ it('a deadline has the same results as other checks', () => {
 const quiet = { afterEvent() {}, save() {}, load() {} };
 
 it('a search refuses observers, which it would not call for messages', () => {
-  const scenario = defineScenario({ name: 'a', nodes: { idle }, observers: [() => quiet] });
+  const scenario = defineScenario({ name: 'a', nodes: { idle }, faults: [], observers: [() => quiet] });
   expect(() => scenario.exploreScope!()).toThrow('no events for `observers`');
 });
 
@@ -266,5 +291,7 @@ it.each([
   ["unknown option 'loss' of `network`", { network: () => ({ loss: 1 }) }],
   ['`faultsEnd` is 20', { faultsEnd: '20s' }],
 ])('an invalid option is refused: %s', (text, options) => {
-  expect(() => runSeed(defineScenario({ name: 'a', nodes: { idle }, ...(options as object) }), '1')).toThrow(text);
+  expect(() =>
+    runSeed(defineScenario({ name: 'a', nodes: { idle }, faults: [], ...(options as object) }), '1'),
+  ).toThrow(text);
 });

@@ -40,6 +40,7 @@ for (const order of ['a', 'b'] as const) {
 export default defineScenario({
   name: 'orders',
   nodes: { server: nodeProcess('./src/server.ts'), client: nodeProcess('./sim/client.ts') },
+  faults: [],
 });
 `,
 };

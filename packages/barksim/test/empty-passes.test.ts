@@ -433,7 +433,10 @@ describe('the report of a run', () => {
       server: run(serve(statuses)),
       client: run(asks + ask('http://server:81/'), { waitFor: ['server:80'] }),
     };
-    const { tested } = await runSeed(defineScenario({ name: 'shop', nodes, atTheEnd: { outside: () => true } }), '0');
+    const { tested } = await runSeed(
+      defineScenario({ name: 'shop', nodes, faults: [], atTheEnd: { outside: () => true } }),
+      '0',
+    );
     expect(tested.nodes['client']!['client']).toMatchObject({ boots: 1 });
     expect(tested.nodes['client']!['client']!.requests).toEqual({
       server: { '2xx': 2, '4xx': 1, '5xx': 1, 'refused at port 81': 1 },

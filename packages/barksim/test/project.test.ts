@@ -45,6 +45,7 @@ export const pair = defineScenario({
   name: 'pair',
   duration: '100ms',
   nodes: { a: sender, b: receiver },
+  faults: [],
   always: {},
 });
 `;

@@ -116,6 +116,7 @@ export default defineScenario({
   name: 'dice',
   duration: '20ms',
   nodes: { player },
+  faults: [],
   always: { 'no six': ({ player }) => player.state.last <= 5 || 'a six' },
 });
 `;

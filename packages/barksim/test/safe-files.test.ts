@@ -146,7 +146,7 @@ describe('credentials', () => {
          start: (node) => (node.send(node.id, { type: 'call', authorization: 'Bearer ${credential(12)}' }), {}),
          on: { call: (_state, message) => { throw new Error('refused ' + JSON.stringify(message)); } },
        });
-       export default defineScenario({ name: 'call', nodes: { caller } });`,
+       export default defineScenario({ name: 'call', nodes: { caller }, faults: [] });`,
     );
     const { file } = parsed(await barksim(['run', 'call', '--json']));
     const page = (await barksim(['view', file])).stdout.trim();

@@ -37,7 +37,7 @@ function scatter(size: number): Scenario {
       // No node sets a timer.
     },
   };
-  return defineScenario({ name: `bench/scatter-${size}`, nodes: { n: [size, program] } });
+  return defineScenario({ name: `bench/scatter-${size}`, nodes: { n: [size, program] }, faults: [] });
 }
 
 export function measureClusterSizes(sizes: readonly number[], turns: number, events = EVENTS): ClusterSizeFigures[] {

@@ -125,6 +125,7 @@ export function paxosRegister(clients: number): Scenario {
   return defineScenario({
     name: 'paxos-register',
     nodes: { server: [3, server], client: [clients, client] },
+    faults: [],
     properties: [linearizable(register())],
     explore: { nodes: { client: clients }, messages: 20, timers: 0, operations: 2 * clients },
   });

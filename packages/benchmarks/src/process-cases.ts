@@ -35,6 +35,7 @@ function requests(kind: ServerKind, count: number, duration: Micros): Scenario {
       server: program(`../test/programs/${kind}-server.mjs`),
       client: program(`../test/programs/${kind === 'ws' ? 'ws' : 'http'}-client.mjs`, { env, waitFor }),
     },
+    faults: [],
     duration,
   });
 }
@@ -54,7 +55,7 @@ const counter = defineScenario({
 /** Servers that do nothing but start. */
 function starts(kind: ServerKind, count: number): Scenario {
   const nodes = { server: [count, program(`../test/programs/${kind}-server.mjs`)] as const };
-  return defineScenario({ name: `benchmark/start-${kind}`, nodes, duration: 1 });
+  return defineScenario({ name: `benchmark/start-${kind}`, nodes, faults: [], duration: 1 });
 }
 
 /** Throws if the run fails, because it would not have done its work. */

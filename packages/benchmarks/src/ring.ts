@@ -37,5 +37,6 @@ const ringProgram: NodeProgram<RingState, Token, never, null> = {
 export const ring: Scenario = defineScenario({
   name: 'bench/ring',
   summary: 'five nodes pass tokens around',
+  faults: [],
   nodes: { n: [SIZE, ringProgram] },
 });

@@ -126,6 +126,7 @@ describe('liveness', () => {
     const sleeping = defineScenario({
       name: 'sleeping',
       nodes: { sleeper: [2, sleeper] },
+      faults: [],
       atTheEnd: { 'all hear': ({ sleeper }) => sleeper.every(({ state }) => state.hasHeard) || 'one has not' },
     });
     expect(explore(sleeping).report?.violations).toMatchObject([{ property: 'all hear' }]);
@@ -161,6 +162,7 @@ describe('symmetry', () => {
     return defineScenario({
       name: 'greeting',
       nodes: { node: [3, greeter] },
+      faults: [],
       always: { 'friends are allowed': ({ node }) => node.every(({ state }) => state.friend !== forbidden) || 'no' },
       explore: { symmetric: ['node'] },
     });
@@ -189,7 +191,8 @@ it('refuses a handler that depends on its clock, unless the scenario allows it',
     },
     timers: { look: (state, node) => void (state.lookedAtMicros = node.clock.monotonic()) },
   });
-  const search = (options: object) => explore(defineScenario({ name: 'watch', nodes: { watch }, explore: options }));
+  const search = (options: object) =>
+    explore(defineScenario({ name: 'watch', nodes: { watch }, faults: [], explore: options }));
   expect(() => search({})).toThrow('when watch handles look, the result depends on its clock');
   expect(search({ relevant: { watch: () => ({}) } })).toMatchObject({ end: 'complete', stopsClocks: false });
   expect(search({ stopClocks: true })).toMatchObject({ end: 'complete', stopsClocks: true });
@@ -197,7 +200,9 @@ it('refuses a handler that depends on its clock, unless the scenario allows it',
 
 it('refuses a handler with more random choices than it can try', () => {
   const gambler = program({ start: ({ random }) => Array.from({ length: 13 }, () => random.chance(1)).length });
-  expect(() => explore(defineScenario({ name: 'coins', nodes: { gambler } }))).toThrow('too many random choices');
+  expect(() => explore(defineScenario({ name: 'coins', nodes: { gambler }, faults: [] }))).toThrow(
+    'too many random choices',
+  );
 });
 
 it('keeps the order of messages on a link only if the network does, and loses none', () => {
@@ -212,6 +217,7 @@ it('keeps the order of messages on a link only if the network does, and loses no
     defineScenario({
       name: 'numbers',
       nodes: { node: [2, node] },
+      faults: [],
       network: { fifo, lossPpm },
       always: { 'numbers arrive in order': ({ node }) => node[1]!.state.values[0] !== 2 || '2 came first' },
     });
@@ -224,6 +230,7 @@ it('refuses a property that remembers earlier states', () => {
   const scenario = defineScenario({
     name: 'remembering',
     nodes: { idle: program({ start: () => ({}) }) },
+    faults: [],
     always: { remembers: (_nodes, { memory }) => void memory.set('seen', true) },
   });
   expect(() => explore(scenario)).toThrow('a property remembers earlier states');

@@ -107,7 +107,7 @@ it('runs a kind without a realm under the guards, and draws no failures of DNS f
 });
 
 it('advises a process as the client of a process', async () => {
-  const scenario = defineScenario({ name: 'test/kinds', nodes: { ticker, machine: senderTo('ticker') } });
+  const scenario = defineScenario({ name: 'test/kinds', nodes: { ticker, machine: senderTo('ticker') }, faults: [] });
   await expect(callFromEventLoop(() => runSeed(scenario, '1'))).rejects.toThrow(
     "machine sent 'add' to ticker, a Node.js process: expected TCP or UDP. Write the sender as a nodeProcess()",
   );

@@ -37,7 +37,11 @@ it('runs the command of an installed package in the project, as npx does', async
     'node_modules/tool/cli.js',
     `require('barksim/inside').sometimes(require('fs').readFileSync('word.txt', 'utf8'))`,
   );
-  const tool = defineScenario({ name: 'tool', nodes: { tool: scenario(nodeProcess, 'node_modules/tool/cli.js') } });
+  const tool = defineScenario({
+    name: 'tool',
+    nodes: { tool: scenario(nodeProcess, 'node_modules/tool/cli.js') },
+    faults: [],
+  });
   const { coverage } = await callFromEventLoop(() => runSeed(tool, '1'));
   expect(coverage).toHaveProperty('from the project');
 });

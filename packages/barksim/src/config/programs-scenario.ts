@@ -3,12 +3,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
-import { RULES, SECOND, type DisabledRule, type FaultKind, type Scenario } from '@barksim/sim-core';
+import { RULES, SECOND, type DisabledRule, type Scenario } from '@barksim/sim-core';
 import { unknownName, UsageError } from '../usage-error.ts';
 import { PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';
 
-/** Common faults in production. */
-const DEFAULT_FAULTS: readonly FaultKind[] = ['crash', 'pause', 'partition', 'connection-reset', 'slow-link'];
 const DEFAULT_DURATION = 10 * SECOND;
 
 /** Throws UsageError if a file is missing, or if a name is invalid. */
@@ -17,7 +15,7 @@ export function createProgramsScenario({ files, env = [], faults, duration, disa
   return defineScenario({
     name: PROGRAMS_PREFIX + Object.keys(nodes).join('-'),
     nodes,
-    faults: faults ?? DEFAULT_FAULTS,
+    ...(faults && { faults }),
     duration: duration ?? DEFAULT_DURATION,
     disable: disable.map(readRule),
   });

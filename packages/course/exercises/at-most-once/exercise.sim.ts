@@ -8,6 +8,7 @@ export default defineScenario({
   name: 'at-most-once',
   duration: '2s',
   nodes,
+  faults: [],
   network: { lossPpm: 50_000, duplicatePpm: 50_000, duplicateSpreadMicros: 60_000 },
   always: {
     'no request is executed twice': ({ server }, { history }) => {
@@ -40,6 +41,7 @@ export const withoutFaults = defineScenario({
   name: 'at-most-once-without-faults',
   duration: '2s',
   nodes,
+  faults: [],
   always: {
     'two messages are enough for a request': (_nodes, { node, view, history, memory }) => {
       if (view.handledFrom < 0 || view.handledFrom === node?.id) return undefined;

@@ -6,6 +6,7 @@ export default defineScenario({
   name: 'causal-chat',
   duration: '500ms',
   nodes: { member: [3, member] },
+  faults: [],
   network: { reorderPpm: 200_000, reorderWindowMicros: 100_000 },
   always: {
     'no answer before its question': (_nodes, { node, memory }) => {

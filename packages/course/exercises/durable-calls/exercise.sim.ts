@@ -92,6 +92,7 @@ export const withoutFaults = defineScenario({
   name: 'durable-calls-without-faults',
   duration: '1s',
   nodes: { server, client: createClient('1s') },
+  faults: [],
   disk: { syncMinMicros: 10 * MILLISECOND, syncMaxMicros: 10 * MILLISECOND },
   always: {
     'a request costs one sync': (_nodes, { history }) => {

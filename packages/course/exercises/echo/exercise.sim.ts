@@ -27,6 +27,7 @@ export default defineScenario({
   name: 'echo',
   duration: '1s',
   nodes: { server, client: [3, client] },
+  faults: [],
   always: {
     'each client hears its own words': ({ client }) => {
       const wrong = client.find(({ state }) => state.heard !== null && state.heard !== state.said);

@@ -30,6 +30,7 @@ export const withoutFaults = defineScenario({
   name: 'election-without-faults',
   duration: '4s',
   nodes: { node: [5, server] },
+  faults: [],
   always: {
     'without faults, 230 messages a second are enough': (_nodes, { node, view, memory }) => {
       if (view.handledFrom < 0 || view.handledFrom === node?.id) return undefined;

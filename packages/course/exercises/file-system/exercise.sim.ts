@@ -31,6 +31,7 @@ export const withoutFaults = defineScenario({
   name: 'file-system-without-faults',
   duration: '1s',
   nodes,
+  faults: [],
   always: {
     'a quick writer does not lose its line': (_nodes, { history }) => {
       const last = history.ended.at(-1);

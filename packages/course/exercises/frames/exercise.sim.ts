@@ -35,6 +35,7 @@ export default defineScenario({
   name: 'frames',
   duration: '400ms',
   nodes: { sender, receiver },
+  faults: [],
   network: { fifo: true },
   always: {
     'texts arrive as they were sent': ({ sender, receiver }) => {

@@ -90,6 +90,7 @@ export const withoutFaults = defineScenario({
   name: 'primary-backup-without-faults',
   duration: '1s',
   nodes,
+  faults: [],
   network,
   always: {
     'four messages are enough for a request': ({ monitor }, { node, view, history, memory }) => {

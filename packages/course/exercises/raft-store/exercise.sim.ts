@@ -35,6 +35,7 @@ export const withoutFaults = defineScenario({
   name: 'raft-store-without-faults',
   duration: '1s',
   nodes,
+  faults: [],
   always: {
     'the log has at most 20 entries': (_nodes, { node }) => {
       const count = node?.state.log?.entries.length ?? 0;

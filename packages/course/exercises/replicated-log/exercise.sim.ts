@@ -68,6 +68,7 @@ export const withoutFaults = defineScenario({
   name: 'replicated-log-without-faults',
   duration: '1s',
   nodes,
+  faults: [],
   always: {
     'the leader sends each entry once to each follower': (_nodes, { node, view, memory }) => {
       const message = view.handled as Message | undefined;

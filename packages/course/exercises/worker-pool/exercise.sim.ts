@@ -66,6 +66,7 @@ export default defineScenario({
   name: 'worker-pool',
   duration: '400ms',
   nodes: { pool, worker: [3, worker], client: createClient(20, [20, 200]) },
+  faults: [],
   network: { fifo: true },
   always: {
     'no job is done twice': (_nodes, { node, view, memory }) => {
@@ -94,6 +95,7 @@ export const smallBursts = defineScenario({
   name: 'worker-pool-with-small-bursts',
   duration: '400ms',
   nodes: { pool, worker: [3, worker], client: createClient(10, [100, 200]) },
+  faults: [],
   network: { fifo: true },
   always: {
     'ten jobs are not too many': ({ client }) => {

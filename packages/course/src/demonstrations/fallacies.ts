@@ -48,6 +48,7 @@ export const reliable: Demonstration<boolean> = {
     return defineScenario({
       name: 'reliable',
       nodes: { server, client },
+      faults: [],
       duration: '3s',
       network: { lossPpm: 50_000 },
       atTheEnd: observe,
@@ -82,6 +83,7 @@ export const latency: Demonstration<number> = {
     return defineScenario({
       name: 'latency',
       nodes: { server, client },
+      faults: [],
       duration: '30s',
       network: { delay: { kind: 'uniform', minMicros: 80 * MILLISECOND, maxMicros: 80 * MILLISECOND } },
       atTheEnd: observe,
@@ -123,6 +125,7 @@ export const bandwidth: Demonstration<number> = {
     return defineScenario({
       name: 'bandwidth',
       nodes: { primary, replica },
+      faults: [],
       duration: '5s',
       network: { bytesPerSecond: 1_000_000 },
       atTheEnd: observe,
@@ -225,6 +228,7 @@ export const topology: Demonstration<boolean> = {
     return defineScenario({
       name: 'topology',
       nodes: { server: [2, serving], directory, client },
+      faults: [],
       duration: '2s',
       atTheEnd: observe,
     });
@@ -271,6 +275,7 @@ export const administrator: Demonstration<boolean> = {
     return defineScenario({
       name: 'administrator',
       nodes: { server: [2, writable], administrators, client: [2, client] },
+      faults: [],
       duration: '1s',
       atTheEnd: observe,
     });
@@ -302,7 +307,13 @@ export const transport: Demonstration<boolean> = {
         },
       },
     });
-    return defineScenario({ name: 'transport', nodes: { node: [25, member] }, duration: '1s', atTheEnd: observe });
+    return defineScenario({
+      name: 'transport',
+      nodes: { node: [25, member] },
+      faults: [],
+      duration: '1s',
+      atTheEnd: observe,
+    });
   },
   rows: {
     'nodes that know it': ({ nodes }) => `${nodes.node.filter((each: any) => each.state.received > 0).length} of 25`,

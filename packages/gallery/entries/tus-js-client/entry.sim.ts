@@ -7,6 +7,7 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
       client: nodeProcess(new URL('client.mjs', import.meta.url), { waitFor: ['server:80'], ...options }),
       server: nodeProcess(new URL('server.mjs', import.meta.url)),
     },
+    faults: [],
     duration: '10s',
     network: { fifo: true },
   });

@@ -4,6 +4,7 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
   defineScenario({
     name,
     nodes: { app: nodeProcess(new URL('app.mjs', import.meta.url), options) },
+    faults: [],
   });
 
 export const published = scenario('winston-daily-rotate-file');

@@ -17,7 +17,12 @@ it.each([
   ['kafka', kafkaServer(), 9092],
 ])('serves a client of %s', async (name, server, port) => {
   const report = await run(
-    defineScenario({ name: `test/${name}`, nodes: { server, client: client(name, port) }, duration: 10 * SECOND }),
+    defineScenario({
+      name: `test/${name}`,
+      nodes: { server, client: client(name, port) },
+      faults: [],
+      duration: 10 * SECOND,
+    }),
   );
   expect(report.violations).toEqual([]);
   expect(report.coverage).toMatchObject({ done: 1 });

@@ -40,6 +40,7 @@ function activityByGroup({ nodes, history, tally }: World): Tested['nodes'] {
       operations: Object.fromEntries(operations[id]!),
       requests: tally.requestsOf(id),
       ...(nodeKind.countsActions === true && { actions: (tally.actions.get(id) ?? 0) + disk.writtenCount }),
+      ...(nodeKind.countsActions === true && disk.writtenCount > 0 && { diskWrites: disk.writtenCount }),
     };
   }
   return Object.fromEntries(groups);

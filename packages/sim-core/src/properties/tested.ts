@@ -23,6 +23,8 @@ export interface NodeActivity {
   readonly requests: Readonly<Record<string, Counts>>;
   /** Only for processes: how often they exchanged data, changed a file, ran a check or exposed a value. */
   readonly actions?: number;
+  /** Only for processes that have written to their disk: how often. */
+  readonly diskWrites?: number;
 }
 
 export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skipped: {} };
