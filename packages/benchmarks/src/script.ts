@@ -21,3 +21,10 @@ export function refuse(message: string): never {
   console.error(message);
   process.exit(2);
 }
+
+/** Returns the value of an option that is a count. Ends the script if it is invalid. */
+export function parseCount(option: string, typed: string, least = 1): number {
+  if (!/^\d{1,8}$/.test(typed) || Number(typed) < least)
+    refuse(`invalid --${option} "${typed}": expected an integer from ${least} to 99999999`);
+  return Number(typed);
+}

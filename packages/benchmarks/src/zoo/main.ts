@@ -6,6 +6,7 @@ import { performance } from 'node:perf_hooks';
 import { parseArgs } from 'node:util';
 import { scenarios } from '@barksim/scenarios';
 import { didYouMean } from '@barksim/sim-core';
+import { parseCount, refuse } from '../script.ts';
 import { compareRates, recordedRates } from './compare-rates.ts';
 import { runHunts, type Hunt, type HuntResult } from './hunt.ts';
 import { zooPage } from './zoo-page.ts';
@@ -63,22 +64,12 @@ async function zoo(): Promise<number> {
   return outcomes.has('missed') || outcomes.has('misjudged') || comparison?.isSlower === true ? 1 : 0;
 }
 
-function refuse(message: string): never {
-  console.error(`zoo: ${message}`);
-  process.exit(2);
-}
-
 function readOptions(): ReturnType<typeof parseArgs<{ options: typeof OPTIONS }>>['values'] {
   try {
     return parseArgs({ options: OPTIONS }).values;
   } catch (error) {
     return refuse(`${(error as Error).message}\n${USAGE}`);
   }
-}
-
-function parseCount(option: string, typed: string): number {
-  if (!/^[1-9]\d{0,7}$/.test(typed)) refuse(`invalid --${option} "${typed}": expected an integer from 1 to 99999999`);
-  return Number(typed);
 }
 
 /** Returns the wanted bugs, each with the swarm scenario of its family. Without `wanted`, returns all bugs. */

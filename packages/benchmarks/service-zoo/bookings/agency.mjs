@@ -1,0 +1,19 @@
+// Sells a seat: holds it, has the payment authorized, and confirms it. An unused authorization lapses by itself.
+import { call, retry } from '../lib/call.mjs';
+import * as rows from '../lib/rows.mjs';
+import { serve } from '../lib/serve.mjs';
+
+serve({
+  'PUT /bookings/:seat': async ({ seat }) => {
+    const key = `seats/${seat}`;
+    await retry(() => rows.putIf(key, null, 'held'));
+    try {
+      await call('PUT', `http://bank/authorizations/${seat}`);
+    } catch {
+      const state = await rows.putIf(key, 'held', 'released').catch((error) => console.error(error.message));
+      return [state === 'sold' ? 200 : 402];
+    }
+    const state = await retry(() => rows.putIf(key, 'held', 'sold'));
+    return [state === 'sold' ? 200 : 402];
+  },
+});

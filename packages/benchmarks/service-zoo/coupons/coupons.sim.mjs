@@ -1,0 +1,17 @@
+import { nodeProcess } from 'barksim';
+import { withTwin } from '../lib/scenarios.mjs';
+
+export const [bug, twin] = withTwin('coupons', 'coupons/shop.mjs', (shop) => ({
+  nodes: {
+    database: nodeProcess('lib/database.mjs'),
+    shop: nodeProcess(shop),
+    customer: [2, nodeProcess('coupons/customer.mjs')],
+  },
+  atTheEnd: {
+    'a coupon buys one gift': ({ database }) => {
+      const codes = Object.values(database.state.exposed.tables.gifts ?? {});
+      const code = codes.find((each, position) => codes.indexOf(each) !== position);
+      return code && `coupon ${code} has bought two gifts`;
+    },
+  },
+}));

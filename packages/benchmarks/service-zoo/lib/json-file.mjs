@@ -1,0 +1,23 @@
+// JSON files in the working directory that survive a power loss.
+import fs from 'node:fs';
+
+/** Returns the content of a file, or `initial` if it does not exist. */
+export function load(file, initial) {
+  if (!fs.existsSync(file)) return initial;
+  // A process that was killed may have left a rename that is not durable yet.
+  syncDirectory();
+  return JSON.parse(fs.readFileSync(file, 'utf8'));
+}
+
+/** Replaces the content of a file, atomically and durably. */
+export function save(file, value) {
+  fs.writeFileSync(`${file}.tmp`, JSON.stringify(value), { flush: true });
+  fs.renameSync(`${file}.tmp`, file);
+  syncDirectory();
+}
+
+function syncDirectory() {
+  const descriptor = fs.openSync('.', 'r');
+  fs.fsyncSync(descriptor);
+  fs.closeSync(descriptor);
+}

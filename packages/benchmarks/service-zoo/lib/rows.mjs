@@ -1,0 +1,22 @@
+// The client of database.mjs. A key is `table/id`.
+import { call } from './call.mjs';
+
+/** Returns the value of a row, or null. */
+export async function get(key) {
+  return (await call('GET', `http://database/${key}`)).body;
+}
+
+export async function put(key, value) {
+  await call('PUT', `http://database/${key}`, { body: { value } });
+}
+
+/** Writes a row if it has the expected value; null stands for no row. Returns the value that the row has afterward. */
+export async function putIf(key, expected, value) {
+  const { status, body } = await call('PUT', `http://database/${key}`, { body: { expected, value } });
+  return status === 409 ? body : value;
+}
+
+/** Applies all writes or none, and tells which. A write has `table`, `id`, `value`, and may have `expected`. */
+export async function transact(writes) {
+  return (await call('POST', 'http://database/transactions', { body: writes })).status !== 409;
+}

@@ -1,0 +1,18 @@
+// Defines the scenarios of the zoo. None of them names faults or timeouts.
+import { defineScenario } from 'barksim';
+
+// The runner sets this variable for a version of barksim that has no default faults.
+const faults = (process.env.SERVICE_ZOO_FAULTS ?? 'crash,pause,partition,connection-reset,slow-link').split(',');
+
+/** Returns a scenario with the default faults. */
+export function scenario(name, options) {
+  return defineScenario({ name, ...options, ...(faults && { faults }) });
+}
+
+/**
+ * Returns the scenarios `NAME` and `NAME-fixed`. `optionsFor` gets the program with the bug, or its twin: the file with
+ * the extension `.fixed.mjs`.
+ */
+export function withTwin(name, file, optionsFor) {
+  return [scenario(name, optionsFor(file)), scenario(`${name}-fixed`, optionsFor(file.replace(/mjs$/, 'fixed.mjs')))];
+}

@@ -1,0 +1,15 @@
+// What the users of all services do.
+import { randomInt } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { call, retry } from './call.mjs';
+
+/** Returns an id that no other process, and no other life of this one, has used. */
+export const newId = () => String(randomInt(2 ** 40));
+
+/** Waits for a random time, as a person does between two actions. */
+export const think = (mostMillis = 2000) => sleep(Math.random() * mostMillis);
+
+/** Repeats a request until the service has handled it. */
+export function ask(method, url, options) {
+  return retry(() => call(method, url, { timeoutMillis: 3000, ...options }), Infinity);
+}

@@ -1,0 +1,13 @@
+// Stores an order, and an event from which the warehouse learns of it.
+import { retry } from '../lib/call.mjs';
+import * as rows from '../lib/rows.mjs';
+import { serve } from '../lib/serve.mjs';
+
+serve({
+  'PUT /orders/:id': async ({ id, body: { item } }) => {
+    if (await retry(() => rows.get(`orders/${id}`))) return [200];
+    await retry(() => rows.put(`orders/${id}`, item));
+    await retry(() => rows.put(`events/${id}`, 'ordered'));
+    return [201];
+  },
+});

@@ -1,0 +1,22 @@
+// Three versions of the queue have one bug each. They share their twin.
+import { nodeProcess } from 'barksim';
+import { scenario } from '../lib/scenarios.mjs';
+
+const withQueue = (name, queue) =>
+  scenario(name, {
+    nodes: {
+      queue: nodeProcess(queue),
+      worker: [2, nodeProcess('queue/worker.mjs')],
+      producer: nodeProcess('queue/producer.mjs'),
+    },
+    duration: '30s',
+    atTheEnd: {
+      'every accepted job is done': ({ producer }) => {
+        const [id] = producer.state.exposed.open;
+        return id && `job ${id} is not done`;
+      },
+    },
+  });
+
+export const [first, second, third] = [1, 2, 3].map((n) => withQueue(`queue-${n}`, `queue/queue-${n}.mjs`));
+export const twin = withQueue('queue-fixed', 'queue/queue.fixed.mjs');

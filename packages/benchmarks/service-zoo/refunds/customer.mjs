@@ -1,0 +1,7 @@
+// Returns two orders.
+import { ask, newId, think } from '../lib/user.mjs';
+
+for (const order of [newId(), newId()]) {
+  await think();
+  await ask('POST', `http://shop/orders/${order}/refund`);
+}

@@ -1,0 +1,112 @@
+/** Runs the scenarios of the zoo with the command line, as a user does, so that any version of barksim can be measured. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
+
+/** The search for one bug. */
+export interface Search {
+  /** Number of seeds run, including the one that found the bug. */
+  readonly seeds: number;
+  /** The seed that found the bug, or null. */
+  readonly seed: string | null;
+  readonly processorSeconds: number;
+  /** Violations of other properties on the way. */
+  readonly others: readonly Alarm[];
+}
+
+/** The campaign of one twin. */
+export interface TwinCampaign {
+  readonly seeds: number;
+  readonly processorSeconds: number;
+  readonly alarms: readonly Alarm[];
+}
+
+export interface Alarm {
+  readonly seed: string;
+  readonly property: string;
+}
+
+export interface CampaignsOptions {
+  /** The root of a built checkout of barksim. */
+  readonly checkout: string;
+  /** Kinds of faults instead of the default, separated by commas. */
+  readonly faults: string | undefined;
+  readonly workers: number;
+}
+
+/** The fields of `fuzz --json` that are read here. */
+interface Report {
+  readonly seedsRun: number;
+  readonly failures: readonly Alarm[];
+  readonly verdict?: string;
+  readonly error: unknown;
+  readonly gaps?: readonly unknown[];
+}
+
+const PRINT_PROCESSOR_TIME = new URL('print-processor-time.js', import.meta.url).href;
+
+/** Campaigns in a copy of the zoo, in which the chosen barksim is installed. */
+export class Campaigns {
+  readonly #directory = fs.mkdtempSync(path.join(os.tmpdir(), 'service-zoo-'));
+  readonly #barksim: string;
+  readonly #options: CampaignsOptions;
+
+  constructor(options: CampaignsOptions) {
+    this.#options = options;
+    this.#barksim = path.resolve(options.checkout, 'packages', 'barksim');
+    fs.cpSync(ZOO_DIRECTORY, this.#directory, { recursive: true, filter: (file) => !/barksim-failures/.test(file) });
+    fs.mkdirSync(path.join(this.#directory, 'node_modules'), { recursive: true });
+    fs.symlinkSync(this.#barksim, path.join(this.#directory, 'node_modules', 'barksim'), 'junction');
+  }
+
+  /** Runs seeds from `first` on, until one violates an expected property. */
+  search({ name, properties }: ServiceBug, first: number, limit: number): Search {
+    const others: Alarm[] = [];
+    let [seeds, processorSeconds] = [0, 0];
+    while (seeds < limit) {
+      const campaign = this.#fuzz(name, [`--seeds=${first + seeds}..${first + limit - 1}`, '--bail']);
+      seeds += campaign.seeds;
+      processorSeconds += campaign.processorSeconds;
+      const [alarm] = campaign.alarms;
+      if (alarm === undefined) break;
+      if (properties.includes(alarm.property)) return { seeds, seed: alarm.seed, processorSeconds, others };
+      others.push(alarm);
+    }
+    return { seeds, seed: null, processorSeconds, others };
+  }
+
+  runTwin(name: string, seeds: number): TwinCampaign {
+    return this.#fuzz(name, [`--seeds=${seeds}`]);
+  }
+
+  close(): void {
+    fs.rmSync(this.#directory, { recursive: true });
+  }
+
+  /** Throws if the campaign neither passes nor finds a violation under faults. */
+  #fuzz(name: string, args: readonly string[]): TwinCampaign {
+    const { faults, workers } = this.#options;
+    const command = [path.join(this.#barksim, 'bundle', 'main.js'), 'fuzz', name, ...args, `--workers=${workers}`];
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      ['--import', PRINT_PROCESSOR_TIME, ...command, '--no-shrink', '--json'],
+      {
+        cwd: this.#directory,
+        env: { ...process.env, SERVICE_ZOO_FAULTS: faults },
+        encoding: 'utf8',
+        maxBuffer: 2 ** 28,
+      },
+    );
+    if (stdout === '') throw new Error(`${name} does not run: ${stderr}`);
+    const { seedsRun, failures, verdict, error, gaps }: Report = JSON.parse(stdout);
+    if (status !== 0 && status !== 1) throw new Error(`${name}: ${JSON.stringify({ verdict, error, gaps })}`);
+    if (failures[0]?.seed === 'no-faults') throw new Error(`${name} violates "${failures[0].property}" without faults`);
+    return {
+      seeds: seedsRun,
+      processorSeconds: Math.round(Number(stderr.split('\n').at(-1)) / 1e5) / 10,
+      alarms: failures.map(({ seed, property }) => ({ seed, property })),
+    };
+  }
+}

@@ -1,0 +1,25 @@
+/** The list of the bugs in `service-zoo/`. */
+import fs from 'node:fs';
+
+export const ZOO_DIRECTORY = new URL('../../service-zoo/', import.meta.url);
+
+export interface ServiceBug {
+  /** The name of its scenario. */
+  readonly name: string;
+  /** The scenario with the fix. Default in the file: the name with `-fixed`. */
+  readonly twin: string;
+  readonly mistake: string;
+  /** A violation of one of these properties finds the bug. */
+  readonly properties: readonly string[];
+  /** The public report on which the bug is modeled, or the kind of such reports. Markdown. */
+  readonly source: string;
+  /** Whether the bug was written after the search was finished. */
+  readonly isLater?: boolean;
+}
+
+export function readBugs(): ServiceBug[] {
+  const listed: (Omit<ServiceBug, 'twin'> & Partial<ServiceBug>)[] = JSON.parse(
+    fs.readFileSync(new URL('bugs.json', ZOO_DIRECTORY), 'utf8'),
+  );
+  return listed.map((bug) => ({ twin: `${bug.name}-fixed`, ...bug }));
+}

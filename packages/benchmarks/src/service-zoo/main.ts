@@ -1,0 +1,86 @@
+/** `npm run zoo:services`: measures how many seeds it takes to find each bug of a service, and runs the fixed twins. */
+import os from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { didYouMean } from '@barksim/sim-core';
+import { parseCount, refuse } from '../script.ts';
+import { Campaigns } from './campaigns.ts';
+import { readBugs, type ServiceBug } from './catalog.ts';
+import { describeSearches, describeShares, describeTwin, record, type Results } from './results.ts';
+
+const USAGE = `usage: npm run zoo:services -- [NAME...] [options]
+  --seeds N     maximum number of seeds per search; 0 runs only the twins (default: 1000)
+  --repeats N   search N times for each bug: from seed 0, from the value of --seeds, and so on (default: 1)
+  --twins N     run N seeds of each twin (default: 0)
+  --workers N   number of threads (default: one per core)
+  --before DIR  measure the built checkout in DIR, which has no default faults, for the columns "before"
+  --write       update docs/internals/service-zoo.md`;
+
+const OPTIONS = {
+  seeds: { type: 'string', default: '1000' },
+  repeats: { type: 'string', default: '1' },
+  twins: { type: 'string', default: '0' },
+  workers: { type: 'string', default: String(os.availableParallelism()) },
+  before: { type: 'string' },
+  write: { type: 'boolean', default: false },
+} as const;
+
+const THIS_CHECKOUT = fileURLToPath(new URL('../../../..', import.meta.url));
+/** The kinds that `barksim fuzz` drew for program files before scenarios had default faults. */
+const FAULTS_BEFORE = 'crash,pause,partition,connection-reset,slow-link';
+
+const { values: options, positionals: names } = readArguments();
+const limit = parseCount('seeds', options.seeds, 0);
+const repeats = parseCount('repeats', options.repeats);
+const twinSeeds = parseCount('twins', options.twins, 0);
+const workers = parseCount('workers', options.workers);
+const allBugs = readBugs();
+const bugs = names.length === 0 ? allBugs : names.map(findBug);
+
+const results: Results = { searches: {}, twins: {} };
+const faults = options.before === undefined ? undefined : FAULTS_BEFORE;
+const campaigns = new Campaigns({ checkout: options.before ?? THIS_CHECKOUT, faults, workers });
+const broken = bugs.filter((bug) => !measure(bug));
+campaigns.close();
+
+const searches = Object.values(results.searches);
+if (searches.length > 0) console.log(`\n${describeShares(searches)}`);
+if (options.write) record(allBugs, options.before === undefined ? 'after' : 'before', results);
+const hasMiss = searches.flat().some(({ seed }) => seed === null);
+const hasFalseAlarm = Object.values(results.twins).some(({ alarms }) => alarms.length > 0);
+// The exit statuses are those of barksim.
+if (broken.length > 0) process.exitCode = 3;
+else if (hasMiss || hasFalseAlarm) process.exitCode = 1;
+
+/** Searches for the bug, and runs its twin. Returns false if a campaign cannot run. */
+function measure(bug: ServiceBug): boolean {
+  const { name, twin } = bug;
+  try {
+    if (limit > 0) {
+      results.searches[name] = Array.from({ length: repeats }, (_, n) => campaigns.search(bug, n * limit, limit));
+      console.log(`${name.padEnd(20)}${describeSearches(results.searches[name])}`);
+    }
+    if (twinSeeds > 0 && !(twin in results.twins)) {
+      results.twins[twin] = campaigns.runTwin(twin, twinSeeds);
+      console.log(`${twin.padEnd(20)}${describeTwin(results.twins[twin])}`);
+    }
+    return true;
+  } catch (error) {
+    console.error((error as Error).message);
+    return false;
+  }
+}
+
+function readArguments(): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {
+  try {
+    return parseArgs({ options: OPTIONS, allowPositionals: true });
+  } catch (error) {
+    return refuse(`${(error as Error).message}\n${USAGE}`);
+  }
+}
+
+function findBug(name: string): ServiceBug {
+  const known = allBugs.map((bug) => bug.name);
+  const hint = didYouMean(name, known) || `: expected one of ${known.join(', ')}`;
+  return allBugs.find((bug) => bug.name === name) ?? refuse(`unknown bug "${name}"${hint}`);
+}

@@ -1,0 +1,89 @@
+/** The recorded results of the service zoo, and their tables in the docs. */
+import fs from 'node:fs';
+import { writeSection } from '../script.ts';
+import type { Alarm, Search, TwinCampaign } from './campaigns.ts';
+import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
+
+const FILE = new URL('results.json', ZOO_DIRECTORY);
+const PAGE = new URL('../../../../docs/internals/service-zoo.md', import.meta.url);
+
+/** The results of one version of barksim, by the name of the scenario. */
+export interface Results {
+  readonly searches: Record<string, readonly Search[]>;
+  readonly twins: Record<string, TwinCampaign>;
+}
+
+type Column = 'before' | 'after';
+type Recorded = Record<Column, Results>;
+
+/** Adds the results to the recorded ones, and writes the tables again. */
+export function record(bugs: readonly ServiceBug[], column: Column, { searches, twins }: Results): void {
+  const recorded: Recorded = JSON.parse(fs.readFileSync(FILE, 'utf8'));
+  Object.assign(recorded[column].searches, searches);
+  Object.assign(recorded[column].twins, twins);
+  fs.writeFileSync(FILE, `${JSON.stringify(recorded, null, 2)}\n`);
+  const [first, later] = [bugs.filter(({ isLater }) => !isLater), bugs.filter(({ isLater }) => isLater)];
+  writeSection(PAGE, 'first', resultTable(first, recorded));
+  writeSection(PAGE, 'later', later.length === 0 ? 'None is written yet.' : resultTable(later, recorded));
+  const mistakes = bugs.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source]);
+  writeSection(PAGE, 'mistakes', table(['bug', 'mistake', 'modeled on'], mistakes));
+}
+
+/** Such as `12 seeds in 3.1 s, over 1000 seeds in 40.0 s`. */
+export function describeSearches(searches: readonly Search[]): string {
+  const others = searches.flatMap((search) => search.others);
+  const figures = searches.map((search) => `${seedsOf(search)} seeds in ${timeOf(search)}`).join(', ');
+  return others.length === 0 ? figures : `${figures}; other violations: ${describeAlarms(others)}`;
+}
+
+export function describeTwin(campaign: TwinCampaign): string {
+  const { alarms, seeds } = campaign;
+  const figures = `${alarms.length} false alarms in ${seeds} seeds, ${timeOf(campaign)}`;
+  return alarms.length === 0 ? figures : `${figures}: ${describeAlarms(alarms)}`;
+}
+
+/** Counts the bugs that their median search has found. */
+export function describeShares(searchesByBug: readonly (readonly Search[])[]): string {
+  const medians = searchesByBug.map(median);
+  const found = (limit: number): number => medians.filter(({ seed, seeds }) => seed !== null && seeds <= limit).length;
+  return `${found(100)} of ${medians.length} bugs found within 100 seeds, and ${found(Infinity)} in all`;
+}
+
+function resultTable(bugs: readonly ServiceBug[], recorded: Recorded): string {
+  const cells = (searches: readonly Search[] | undefined): string[] =>
+    searches === undefined ? ['', ''] : [seedsOf(median(searches)), timeOf(median(searches))];
+  const rows = bugs.map(({ name, twin }) => {
+    const campaign = recorded.after.twins[twin];
+    const alarms = campaign === undefined ? '' : `${campaign.alarms.length} of ${campaign.seeds}`;
+    return [`\`${name}\``, ...cells(recorded.before.searches[name]), ...cells(recorded.after.searches[name]), alarms];
+  });
+  const shares = (['before', 'after'] as const).flatMap((column) => {
+    const measured = bugs.map(({ name }) => recorded[column].searches[name]).filter((each) => each !== undefined);
+    return measured.length === 0 ? [] : [`- ${column}: ${describeShares(measured)}`];
+  });
+  const heads = ['bug', 'seeds before', 'time before', 'seeds after', 'time after', 'false alarms of the twin'];
+  return `${table(heads, rows)}\n\n${shares.join('\n')}`;
+}
+
+/** Of two searches in the middle, returns the longer one. */
+function median(searches: readonly Search[]): Search {
+  const length = ({ seed, seeds }: Search): number => (seed === null ? seeds + 1 : seeds);
+  return searches.toSorted((left, right) => length(left) - length(right))[searches.length >> 1]!;
+}
+
+function seedsOf({ seed, seeds }: Search): string {
+  return seed === null ? `over ${seeds}` : String(seeds);
+}
+
+function timeOf({ processorSeconds }: Search | TwinCampaign): string {
+  return `${processorSeconds.toFixed(1)} s`;
+}
+
+function describeAlarms(alarms: readonly Alarm[]): string {
+  return alarms.map(({ seed, property }) => `seed ${seed} (${property})`).join(', ');
+}
+
+function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
+  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+  return [line(heads), `|${'---|'.repeat(heads.length)}`, ...rows.map(line)].join('\n');
+}
