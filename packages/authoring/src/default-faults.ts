@@ -7,7 +7,14 @@
 import type { FaultKind, NodeActivity, RunReport } from '@barksim/sim-core';
 
 /** Common faults in production. A swarm leaves out those that the nodes cannot have. */
-export const DEFAULT_FAULTS: readonly FaultKind[] = ['crash', 'pause', 'partition', 'connection-reset', 'slow-link'];
+export const DEFAULT_FAULTS: readonly FaultKind[] = [
+  'crash',
+  'pause',
+  'partition',
+  'connection-reset',
+  'slow-link',
+  'deploy',
+];
 
 /** A worker does the same as a client: it makes requests, and listens on no port. Only its name tells them apart. */
 const WORKER_NAME = /worker|consumer|subscriber|processor|scheduler|cron|relay|agent|daemon/i;
@@ -23,7 +30,7 @@ interface GroupActivity {
 }
 
 /** Returns the groups of processes that are clients or stubs. `report` is from a run without faults. */
-export function findSparedGroups(report: RunReport): string[] {
+export function findSparedGroups(report: RunReport, readyMade: readonly string[]): string[] {
   const groups = Object.entries(report.tested.nodes).map(([name, nodes]) => describeGroup(name, nodes, report));
   const inMemory = groups.filter(({ writesFiles }) => !writesFiles);
   const callersOf = ({ name }: GroupActivity): GroupActivity[] =>
@@ -32,9 +39,10 @@ export function findSparedGroups(report: RunReport): string[] {
     (group) =>
       group.targets.length > 0 && !group.listens && callersOf(group).length === 0 && !WORKER_NAME.test(group.name),
   );
+  // A load balancer calls services, and not their stubs.
+  const isService = (group: GroupActivity): boolean => !clients.includes(group) && !readyMade.includes(group.name);
   const stubs = inMemory.filter(
-    (group) =>
-      group.size === 1 && group.targets.length === 0 && callersOf(group).some((caller) => !clients.includes(caller)),
+    (group) => group.size === 1 && group.targets.length === 0 && callersOf(group).some(isService),
   );
   return [...clients, ...stubs].map(({ name }) => name);
 }

@@ -35,7 +35,7 @@ import {
 import { findSparedGroups } from './default-faults.ts';
 import { toMicros } from './duration.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
-import { FaultPlan } from './faults.ts';
+import { FaultPlan, type FaultTargets } from './faults.ts';
 import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
 import { BugList } from './known-bugs.ts';
 import { learnTimeouts } from './learn-timeouts.ts';
@@ -188,18 +188,25 @@ class Definition {
       ...this.scenario,
       draw: (own) => ({ settings: this.#drawRun(own).settings, faults: [] }),
     });
-    const targets = this.#clusterFor(plan).faultTargets(this.#affectedGroups(plan));
+    const targets = this.#targetsOf(plan);
     const roles = Object.keys(this.#options.roles ?? {});
     const endMicros = this.#faultsEndOf(plan) ?? this.#durationMicros;
     return faults.draw(streams, { ...targets, roles, endMicros }, this.#timeouts);
   }
 
-  /** Returns the groups that crash and pause, or undefined for all. */
-  #affectedGroups(plan: Plan): readonly string[] | undefined {
-    const { on, isDefault } = this.#faults;
-    if (on !== undefined || !isDefault) return on;
-    this.#spared ??= findSparedGroups(runSeed(this.scenario, NO_FAULTS));
-    return this.#clusterFor(plan).serverGroupsExcept(this.#spared);
+  #targetsOf(plan: Plan): ReturnType<Cluster['faultTargets']> & Pick<FaultTargets, 'deployed'> {
+    const faults = this.#faults;
+    const cluster = this.#clusterFor(plan);
+    const { on, isDefault } = faults;
+    if (on !== undefined) return { ...cluster.faultTargets(on), deployed: cluster.deployedGroups(on) };
+    const hasDeploys =
+      faults.allows('deploy') && cluster.nodeKinds.some(({ features }) => features.includes('signals'));
+    if (!isDefault && !hasDeploys) return cluster.faultTargets(undefined);
+    const readyMade = cluster.readyMadeGroups;
+    this.#spared ??= findSparedGroups(runSeed(this.scenario, NO_FAULTS), readyMade);
+    const services = cluster.serverGroupsExcept(this.#spared);
+    const deployed = cluster.deployedGroups(services?.filter((name) => !readyMade.includes(name)) ?? []);
+    return { ...cluster.faultTargets(isDefault ? services : undefined), deployed };
   }
 
   #drawWithoutFaults(streams: RandomStreams): Plan {

@@ -34,6 +34,8 @@ export interface PlacedProgram {
   /** Properties of built-in rules that a scenario with such a program has. */
   readonly properties?: readonly Property[];
   readonly narrator?: Narrator;
+  /** Whether it stands for a server that the user does not deploy, such as Redis. */
+  readonly isReadyMade?: boolean;
 }
 
 /** A table of handlers (`program`), a program on the node contract of the engine, or one that depends on the cluster. */
@@ -261,6 +263,19 @@ export class Cluster {
   serversByGroup(on: readonly string[] | undefined): (readonly NodeId[])[] {
     const groups = this.#serverGroups(on);
     return (groups.length > 0 ? groups : this.#groups).map(({ ids }) => ids);
+  }
+
+  /** The names of the groups that stand for servers such as Redis. */
+  get readyMadeGroups(): string[] {
+    return this.#groups.filter(({ program }) => isPlaced(program) && program.isReadyMade).map(({ name }) => name);
+  }
+
+  /** Returns those of the named groups that a deploy can replace. */
+  deployedGroups(names: readonly string[]): NonNullable<FaultTargets['deployed']> {
+    return this.#groups
+      .filter(({ name, ids }) => names.includes(name) && ids.length > 0)
+      .filter(({ program }) => nodeKindOf(program as AnyProgram).features.includes('signals'))
+      .map(({ ids, details }) => ({ nodes: ids, versions: Object.keys(details.versions ?? {}) }));
   }
 
   /** Returns the names of the groups that are neither clients nor spared, or undefined if there are none. */

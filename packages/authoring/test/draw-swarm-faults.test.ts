@@ -23,7 +23,10 @@ const options: SwarmOptions = {
   decisiveMicros: [SECOND / 4],
   trustsMonotonicClocks: false,
   versions: ['v2'],
-  nodeKinds: Array(7).fill({ ...STATE_MACHINE, features: ['dns', 'connections', 'partial-writes', 'long-timeouts'] }),
+  nodeKinds: Array(7).fill({
+    ...STATE_MACHINE,
+    features: ['dns', 'connections', 'signals', 'partial-writes', 'long-timeouts'],
+  }),
   exceptions: Object.fromEntries(FAULT_KINDS.map((kind) => [kind, { frequency: 'often' }])) as SwarmExceptions,
 };
 

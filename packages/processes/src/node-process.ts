@@ -116,6 +116,8 @@ export interface NodeProcess {
   /** Returns the program of a group. Scenarios call this. */
   createProgram(group: string, cluster: ProcessCluster, rules: RunRules): NodeProgram<ProcessState, any, any, unknown>;
   readonly narrator: Narrator;
+  /** Set for the servers of `barksim/servers`, which get no deploys by default. */
+  readonly isReadyMade?: boolean;
   /** The properties that every scenario with processes has. */
   readonly properties: readonly Property[];
 }

@@ -28,7 +28,7 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   canCheckpoint: false,
   runsOn: [],
   eventCost: 50,
-  features: ['dns', 'connections', 'partial-writes', 'long-timeouts'],
+  features: ['dns', 'connections', 'signals', 'partial-writes', 'long-timeouts'],
   protocolAdvice:
     'expected TCP or UDP. Write the sender as a nodeProcess() too; a client records its operations with `history` from barksim/inside',
   countsActions: true,
@@ -49,6 +49,7 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
     if (reply !== undefined) host.send(from, reply);
   },
   breakConnection: (state, how) => machines.get(state)?.lives.forEach(({ tcp }) => tcp.breakNextTransfer(how)),
+  askToStop: (state) => machines.get(state)?.askToStop(),
   dispose: (state) => machines.get(state)?.dispose(),
 };
 

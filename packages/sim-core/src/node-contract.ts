@@ -239,6 +239,8 @@ export interface RuntimeProbe extends Probe {
   countAction(): void;
   /** Says that the current event keeps the node busy for this long on its clock. Its other events wait, as in a pause. */
   stall(delay: Micros): void;
+  /** Returns what the name service knows about a node. Deploys change it. */
+  lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
   /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
   maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
 }

@@ -42,6 +42,8 @@ export interface NodeKind<State = any> {
   onMessageDuringPause?(state: State, message: Typed, from: NodeId, host: Host): void;
   /** Cuts off the next data that the node sends, and closes or resets the connection. For the feature `connections`. */
   breakConnection?(state: State, how: 'close' | 'reset'): void;
+  /** Sends SIGTERM. The program ends by itself, in a later event. For the feature `signals`. */
+  askToStop?(state: State): void;
   /** Frees the memory outside of the state. Runs when the program stops for any reason, and may run again after that. */
   dispose?(state: State): void;
 }
@@ -51,10 +53,11 @@ export interface NodeKind<State = any> {
  *
  * - `dns`: looks up host names.
  * - `connections`: has connections that can break.
+ * - `signals`: can be asked to stop.
  * - `partial-writes`: a write to a nearly full disk stores a part of its bytes.
  * - `long-timeouts`: has timeouts and caches of minutes, as ordinary programs do.
  */
-export type NodeFeature = 'dns' | 'connections' | 'partial-writes' | 'long-timeouts';
+export type NodeFeature = 'dns' | 'connections' | 'signals' | 'partial-writes' | 'long-timeouts';
 
 /** The kind of a program that names none: its handlers and its state are all there is. */
 export const STATE_MACHINE: NodeKind = {

@@ -55,6 +55,8 @@ const SHOWN_ELSEWHERE: readonly string[] = [
   // In `processes`: network.test.ts
   'connection-reset',
   'dns-failure',
+  // In `processes`: deploy.test.ts
+  'deploy',
   // capacity.test.ts
   'slow-service',
   'lost-workers',

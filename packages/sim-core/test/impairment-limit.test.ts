@@ -39,7 +39,9 @@ function drawFaults(seed: number): Fault[] {
   const random = new SeededStreams(`${seed}`).stream('faults');
   const servers = [0, 1, 2, 3, 4];
   const cluster = { nodeCount: 5, servers, roles: [], endMicros: END_MICROS, trustsMonotonicClocks: false };
-  const kinds = FAULT_DEFINITIONS.filter(({ kind, family }) => family !== 'load' && kind !== 'restart-as');
+  const kinds = FAULT_DEFINITIONS.filter(
+    ({ kind, family }) => family !== 'load' && !['restart-as', 'deploy'].includes(kind),
+  );
   return Array.from({ length: 12 }, () => {
     const at = random.int(0, 2 * SECOND);
     const until = at + random.int(MILLISECOND, SECOND / 2);

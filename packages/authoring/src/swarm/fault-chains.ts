@@ -22,8 +22,10 @@ export interface ChainOptions {
 const CHAINS_PPM = 600_000;
 /** Probability that another fault follows one, in such a run. */
 const FOLLOWS_PPM = 400_000;
-/** Faults of these families can interrupt a recovery. */
-const FOLLOWERS = FAULT_DEFINITIONS.filter(({ family }) => ['processes', 'disks', 'partitions'].includes(family));
+/** Faults of these families can interrupt the recovery of any kind of node. */
+const FOLLOWERS = FAULT_DEFINITIONS.filter(
+  ({ family, needs }) => needs === undefined && ['processes', 'disks', 'partitions'].includes(family),
+);
 
 /** Returns the faults that follow these, and those that follow them in turn. */
 export function drawChains(streams: RandomStreams, faults: readonly Fault[], options: ChainOptions): Fault[] {

@@ -41,7 +41,7 @@ export const PROGRAM_OPTIONS = {
     group,
     coerce: asFaultKinds,
     describe: 'Kinds from `barksim list --faults`, such as crash,partition, or none',
-    defaultDescription: 'crashes, pauses, bad networks',
+    defaultDescription: 'common faults in production',
   },
   duration: { group, coerce: asMicros, describe: 'Virtual time of each run', defaultDescription: '10s' },
   disable: {

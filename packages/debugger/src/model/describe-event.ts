@@ -1,5 +1,5 @@
 /** Turns the trace lines of an event into a `RunEvent`. Needs no states, and is therefore fast. */
-import type { Fault, TimelineEvent, TraceLine } from '@barksim/sim-core';
+import { findFaultDefinition, type Fault, type Target, type TimelineEvent, type TraceLine } from '@barksim/sim-core';
 import { describeFault } from '../rendering/fault-text.ts';
 import type { MessageFates } from './message-fates.ts';
 import type { EventSentence, RunEvent, RunMessage } from './run-event.ts';
@@ -77,5 +77,8 @@ function describeSystemEvent({ names }: RunNodes, { kind, type, data }: TraceLin
 
 /** Such as `Fault crash: nodes n1, until 1.500000s`. */
 export function faultInWords(fault: Fault, nodeNames: readonly string[]): string {
-  return `Fault ${fault.kind}: ${describeFault(fault, nodeNames, describeValue)}`;
+  const namesOf = (targets: readonly Target[]): string =>
+    targets.map((target) => (typeof target === 'number' ? nodeNames[target] : target)).join(', ');
+  const words = findFaultDefinition(fault.kind)?.inWords?.(fault, namesOf);
+  return `Fault ${fault.kind}: ${words ?? describeFault(fault, nodeNames, describeValue)}`;
 }

@@ -11,8 +11,7 @@
  *   as for little.
  * - Blocking, because the thread runs all other nodes too. Synchronous calls on files take no time, and `guest-syncs.ts`
  *   holds back the effects of the code after `fsyncSync`.
- * - Signals from outside, limits of memory, and callbacks of the garbage collector. No fault sends a signal, and the real
- *   heap is not deterministic.
+ * - Limits of memory, and callbacks of the garbage collector. The real heap is not deterministic.
  */
 import { inspect } from 'node:util';
 import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';

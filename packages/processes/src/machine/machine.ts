@@ -16,6 +16,7 @@ import { SharedFileState } from '../modules/fs/volume.ts';
 import type { Port, Segment } from '../tcp/segment.ts';
 import { TcpStack } from '../tcp/tcp-stack.ts';
 import { UdpStack, type Datagram } from '../udp/udp-stack.ts';
+import { findSignal, sendSignal } from './signals.ts';
 import { Tasks, type TaskTimer } from './tasks.ts';
 
 /** The main processes of the nodes have the ids from 100. Their children count on from far above. */
@@ -35,6 +36,8 @@ export class Machine {
   readonly files = new SharedFileState();
   /** Whether a fault of the disk has made a system call fail. */
   hasDiskFault = false;
+  /** Whether the main process has got SIGTERM from a deploy. */
+  isStopping = false;
   /** A crash or a disk error that the host has thrown. The engine must get it, even if the program catches everything. */
   #hostError: unknown = undefined;
   #childCount = 0;
@@ -144,6 +147,17 @@ export class Machine {
 
   onSyncFailed(error: DiskError): void {
     for (const { guest } of this.lives.slice()) guest.handleEvent(() => guest.syncs.onSyncFailed(error));
+  }
+
+  /** Sends SIGTERM to the main process, as to a container. Its children and the sidecars get no signal. */
+  askToStop(): void {
+    const { guest } = this.main;
+    this.tasks.wake(guest, () => {
+      this.isStopping = true;
+      const isHandled = guest.process.listenerCount('SIGTERM') > 0;
+      guest.note(() => (isHandled ? 'gets SIGTERM' : 'gets SIGTERM, and ends at once because it has no handler'));
+      sendSignal(guest, [guest], findSignal('SIGTERM'));
+    });
   }
 
   /** Ends all connections, as an operating system does after the end of the processes. */

@@ -21,7 +21,8 @@ export function checkEnd(guest: Guest): void {
   const { uncaught, exitCode } = guest;
   // As for other programs, a process may stop because of a failing disk. It starts again later.
   const isFromDiskFault = uncaught === undefined ? guest.machine.hasDiskFault : isDiskFault(uncaught.error);
-  const hasFailed = (uncaught !== undefined || exitCode !== 0) && !isFromDiskFault;
+  // A process that was asked to stop may end with any code, such as 143.
+  const hasFailed = (uncaught !== undefined || (exitCode !== 0 && !guest.machine.isStopping)) && !isFromDiskFault;
   const rule = hasFailed ? guest.options.judgeEnd?.(uncaught !== undefined) : undefined;
   if (rule !== undefined) {
     guest.probe.always(false, rule, EXPECTED[rule], uncaught?.description ?? describeExit(guest));

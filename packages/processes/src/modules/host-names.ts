@@ -15,19 +15,29 @@ export class HostNames {
   }
 
   get ownAddress(): string {
-    return addressOf(this.#guest.nodeId);
+    return this.addressOf(this.#guest.nodeId);
   }
 
-  /** Returns the addresses of a name. Like many DNS servers, starts those of a group at a random one. */
+  /** The second number counts how often a deploy has given the node a new address. */
+  addressOf(id: NodeId): string {
+    return `10.${this.#guest.probe.lookUp(id).addressChanges & 255}.${(id + 1) >> 8}.${(id + 1) & 255}`;
+  }
+
+  /**
+   * Returns the addresses of a name. Like many DNS servers, starts those of a group at a random one. Like Kubernetes, leaves
+   * out an instance that a deploy is replacing, unless it is the only one.
+   */
   find(name: string): string[] {
     if (name.toLowerCase() === 'localhost') return ['127.0.0.1'];
     if (isIP(name) !== 0) return [name];
     const { hostNames, groups = {} } = this.#guest.options;
     const isWanted = (each: string): boolean => each.toLowerCase() === name.toLowerCase().replace(/\.$/, '');
     const id = hostNames.findIndex(isWanted);
-    const ids = id >= 0 ? [id] : (Object.entries(groups).find(([group]) => isWanted(group))?.[1] ?? []);
+    const all = id >= 0 ? [id] : (Object.entries(groups).find(([group]) => isWanted(group))?.[1] ?? []);
+    const inRotation = all.filter((each) => this.#guest.probe.lookUp(each).isInRotation);
+    const ids = inRotation.length > 0 ? inRotation : all;
     const first = ids.length > 1 ? this.#guest.randomUint32() % ids.length : 0;
-    return [...ids.slice(first), ...ids.slice(0, first)].map(addressOf);
+    return [...ids.slice(first), ...ids.slice(0, first)].map((each) => this.addressOf(each));
   }
 
   /** Returns the host name of an address, or undefined if there is no such host. */
@@ -42,12 +52,8 @@ export class HostNames {
   /** Returns the node with this address, or undefined if there is none. */
   nodeAt(address: string): NodeId | undefined {
     if (LOOPBACK.test(address) || UNSPECIFIED.test(address)) return this.#guest.nodeId;
-    const [, network, host] = /^(?:::ffff:)?10\.0\.(\d+)\.(\d+)$/.exec(address) ?? [];
+    const [, plain, network, host] = /^(?:::ffff:)?(10\.\d+\.(\d+)\.(\d+))$/.exec(address) ?? [];
     const id = Number(network) * 256 + Number(host) - 1;
-    return id in this.#guest.options.hostNames ? id : undefined;
+    return id in this.#guest.options.hostNames && this.addressOf(id) === plain ? id : undefined;
   }
-}
-
-export function addressOf(id: NodeId): string {
-  return `10.0.${(id + 1) >> 8}.${(id + 1) & 255}`;
 }

@@ -27,7 +27,8 @@ export const nameBinding = binding<{ ChannelWrap: { prototype: object } }>(
 
 /** As in glibc. */
 const RESOLVER_TIMEOUT_MILLIS = 5_000;
-const TTL_SECONDS = 60;
+/** Short, so that a cache that respects it follows a deploy within a run. */
+const TTL_SECONDS = 1;
 const DEFAULT_SERVER: Server = ['10.0.0.0', 53];
 /** The error number of `setServers` during a query. */
 const PENDING_QUERIES = -1_000;

@@ -246,6 +246,11 @@ class HostProbe implements RuntimeProbe {
     increase(this.#world.tally.actions, this.#node.id);
   }
 
+  lookUp(node: NodeId): ReturnType<RuntimeProbe['lookUp']> {
+    const { addressChanges, replacement } = this.#world.nodes[node]!;
+    return { addressChanges, isInRotation: replacement === undefined };
+  }
+
   stall(delay: Micros): void {
     const { nowMicros } = this.#world;
     this.#node.stalledUntilMicros = nowMicros + this.#node.clock.toVirtual(delay, nowMicros);

@@ -100,6 +100,8 @@ export interface FaultDefinition<F = any> {
   cuts?(fault: F, link: LinkEnds): boolean;
   /** Checks the fault against the world. Returns a clause that starts with the name of the invalid field. */
   problem?(fault: F, world: World): string | undefined;
+  /** Tells what happens, for stories. Default: the fields and their values. */
+  inWords?(fault: F, namesOf: (targets: readonly Target[]) => string): string;
   applyToLink?(fault: F, link: Link, world: World): void;
   /**
    * The times at which a link fault heals in steps, in ascending order. The fault ends at the last one. An empty list

@@ -32,6 +32,8 @@ export interface SwarmCluster {
   readonly nodeKinds?: readonly NodeKind[];
   /** Program versions for `restart-as`. Required if that kind is drawn. */
   readonly versions?: readonly string[];
+  /** The groups that `deploy` replaces, with their other versions. Default: the servers, as one group. */
+  readonly deployed?: readonly { readonly nodes: readonly NodeId[]; readonly versions: readonly string[] }[];
 }
 
 const ROLE_PPM = 480_000;

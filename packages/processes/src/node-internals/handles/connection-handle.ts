@@ -1,7 +1,6 @@
 /** The handle of a TCP connection, or of a connection to a Unix socket. */
 import { realModule } from '../../confinement/modules.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
-import { addressOf } from '../../modules/host-names.ts';
 import { errnoOf } from '../../modules/system-error.ts';
 import { keepAliveSettings } from '../../tcp/keep-alive.ts';
 import type { Port } from '../../tcp/segment.ts';
@@ -273,7 +272,11 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     // Unix sockets have no address.
     if (typeof port === 'string' || typeof this.#connection?.endpoints.localPort === 'string') return 0;
     const isLoopback = this.#connection?.endpoints.peer === this.#context.guest.nodeId;
-    Object.assign(output, { address: isLoopback ? '127.0.0.1' : addressOf(node), port, family: 'IPv4' });
+    Object.assign(output, {
+      address: isLoopback ? '127.0.0.1' : this.#context.hostNames.addressOf(node),
+      port,
+      family: 'IPv4',
+    });
     return 0;
   }
 }

@@ -3,7 +3,6 @@ import { isIP } from 'node:net';
 import type { NodeId } from '@barksim/sim-core';
 import type { GuestHandle } from '../../guest/guest.ts';
 import { notSimulated } from '../../guest/not-simulated.ts';
-import { addressOf } from '../../modules/host-names.ts';
 import { errnoOf } from '../../modules/system-error.ts';
 import type { Datagram, UdpSocket } from '../../udp/udp-stack.ts';
 import { binding } from '../private-parts.ts';
@@ -76,7 +75,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   }
 
   receive(from: NodeId, { fromPort, bytes }: Datagram): void {
-    const address = from === this.#context.guest.nodeId ? '127.0.0.1' : addressOf(from);
+    const address = from === this.#context.guest.nodeId ? '127.0.0.1' : this.#context.hostNames.addressOf(from);
     if (address !== '127.0.0.1' && this.#context.hostNames.isLoopback(this.#address)) return;
     if (this.#peer !== undefined && (this.#peer.address !== address || this.#peer.port !== fromPort)) return;
     const data = Buffer.from(bytes, 'latin1');

@@ -18,6 +18,7 @@ export { crash } from './crash.ts';
 export { crashAndWipe } from './crash-and-wipe.ts';
 export { crashAt } from './crash-at.ts';
 export { delayShape } from './delay-shape.ts';
+export { deploy } from './deploy.ts';
 export { diskFull } from './disk-full.ts';
 export { diskLatency } from './disk-latency.ts';
 export { dnsFailure } from './dns-failure.ts';
