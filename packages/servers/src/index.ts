@@ -2,12 +2,20 @@
  * Servers to test against: groups for `nodes` in a scenario. They speak the protocols of the original servers, and are
  * small enough to start in every run.
  */
-import { checkArguments, checkName, checkOptionNames, rememberCaller, type OptionNames } from '@barksim/sim-core';
+import {
+  checkArguments,
+  checkName,
+  checkOptionNames,
+  ContractError,
+  rememberCaller,
+  type OptionNames,
+} from '@barksim/sim-core';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
 import type { ServerFailures } from './failures.ts';
 import { PERSISTENCES, type Persistence } from './journal.ts';
 import type { KafkaSettings } from './kafka/server.ts';
 import type { ListenOptions } from './listen.ts';
+import type { LoadBalancerSettings } from './load-balancer/server.ts';
 import type { RedisSettings } from './redis/server.ts';
 import { SETTINGS_VARIABLE } from './settings.ts';
 
@@ -17,6 +25,11 @@ export type { Persistence, ServerFailures };
 export type ServerOptions = Partial<ListenOptions>;
 export type RedisOptions = Partial<RedisSettings>;
 export type KafkaOptions = Partial<KafkaSettings>;
+
+export interface LoadBalancerOptions {
+  /** The port on which the load balancer listens. Default: 80. */
+  readonly port?: number;
+}
 
 const SERVER: OptionNames<ServerOptions> = { port: true, failures: true };
 const REDIS: OptionNames<RedisOptions> = { ...SERVER, persistence: true };
@@ -33,7 +46,8 @@ function checkOptions(server: Function, options: RedisOptions, names: object): v
 
 // The programs are compiled, also for the tests of this package.
 function serverProcess(program: URL, settings: object): NodeProcess {
-  return nodeProcess(program, { env: { [SETTINGS_VARIABLE]: JSON.stringify(settings) } });
+  const server = nodeProcess(program, { env: { [SETTINGS_VARIABLE]: JSON.stringify(settings) } });
+  return Object.assign(server, { isReadyMade: true });
 }
 
 /**
@@ -92,4 +106,28 @@ export function kafkaServer(options: KafkaOptions = {}): NodeProcess {
   checkOptions(kafkaServer, options, KAFKA);
   const program = new URL('../dist/kafka/main.js', import.meta.url);
   return serverProcess(program, { port: 9092, persistence: 'always', ...options } satisfies KafkaSettings);
+}
+
+/**
+ * A load balancer for HTTP/1.1 and WebSockets, like nginx in front of a service of Kubernetes. `target` is a group and its
+ * port. The instances take turns, except those that a deploy is replacing or that refuse connections. Port 80.
+ *
+ * @example
+ * import { nodeProcess } from 'barksim';
+ * import { loadBalancer } from 'barksim/servers';
+ *
+ * const nodes = { front: loadBalancer('shop:3000'), shop: [2, nodeProcess('src/shop.ts')] };
+ */
+export function loadBalancer(target: string, options: LoadBalancerOptions = {}): NodeProcess {
+  const [, group, groupPort] = /^([^:/]+):(\d+)$/.exec(target) ?? [];
+  checkArguments(rememberCaller(loadBalancer), () => {
+    checkOptionNames(options, { port: true }, 'loadBalancer()');
+    if (group === undefined)
+      throw new ContractError(
+        `invalid target ${JSON.stringify(target)}: expected a group and a port, such as 'shop:3000'`,
+      );
+  });
+  const program = new URL('../dist/load-balancer/main.js', import.meta.url);
+  const settings: LoadBalancerSettings = { group: group!, groupPort: Number(groupPort), port: 80, ...options };
+  return serverProcess(program, settings);
 }

@@ -1,0 +1,51 @@
+/** Chooses the instance for each request. */
+import { lookup } from 'node:dns/promises';
+import net from 'node:net';
+
+const CONNECT_TIMEOUT_MILLIS = 1_000;
+/** An instance that has not accepted a connection comes last for this long. */
+const PENALTY_MILLIS = 1_000;
+
+export class Rotation {
+  readonly #group: string;
+  readonly #port: number;
+  /** When each address last failed. */
+  readonly #failedMillis = new Map<string, number>();
+  #turn = 0;
+
+  constructor(group: string, port: number) {
+    this.#group = group;
+    this.#port = port;
+  }
+
+  /** Connects to the next instance that accepts. Rejects if none does. */
+  async connect(): Promise<net.Socket> {
+    // The name of a group leaves out the instances that a deploy is replacing.
+    const found = await lookup(this.#group, { all: true });
+    const addresses = found.map(({ address }) => address).toSorted();
+    const first = this.#turn++ % addresses.length;
+    const inTurn = [...addresses.slice(first), ...addresses.slice(0, first)];
+    for (const address of inTurn.toSorted((left, right) => this.#penaltyOf(left) - this.#penaltyOf(right))) {
+      const socket = await tryToConnect(address, this.#port);
+      if (socket !== undefined) return socket;
+      this.#failedMillis.set(address, performance.now());
+    }
+    throw new Error(`no instance of ${this.#group} accepts connections at port ${this.#port}`);
+  }
+
+  #penaltyOf(address: string): number {
+    return Number(performance.now() - (this.#failedMillis.get(address) ?? -Infinity) < PENALTY_MILLIS);
+  }
+}
+
+function tryToConnect(host: string, port: number): Promise<net.Socket | undefined> {
+  return new Promise((resolve) => {
+    const socket = net.connect({ host, port, noDelay: true });
+    const timer = setTimeout(() => socket.destroy(new Error('timeout')), CONNECT_TIMEOUT_MILLIS);
+    const settle = (result: net.Socket | undefined): void => {
+      clearTimeout(timer);
+      resolve(result);
+    };
+    socket.on('connect', () => settle(socket)).on('error', () => settle(undefined));
+  });
+}

@@ -1,0 +1,18 @@
+/** Sends requests through the load balancer, and never repeats one. */
+import { once } from 'node:events';
+import http from 'node:http';
+import { always, sometimes } from 'barksim/inside';
+
+const [, socket] = await once(
+  http.get('http://front/', { headers: { connection: 'upgrade', upgrade: 'greeting' } }),
+  'upgrade',
+);
+socket.destroy();
+sometimes('upgraded');
+
+for (;;) {
+  const [response] = await once(http.request('http://front/', { method: 'POST' }).end('order'), 'response');
+  const body = (await response.toArray()).join('');
+  always(response.statusCode === 200 && body === 'order', 'no request is lost', body);
+  sometimes(`answered by ${response.headers.instance}`);
+}
