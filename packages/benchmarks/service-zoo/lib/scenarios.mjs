@@ -2,7 +2,7 @@
 import { defineScenario } from 'barksim';
 
 // The runner sets this variable for a version of barksim that has no default faults.
-const faults = (process.env.SERVICE_ZOO_FAULTS ?? 'crash,pause,partition,connection-reset,slow-link').split(',');
+const faults = process.env.SERVICE_ZOO_FAULTS?.split(',');
 
 /** Returns a scenario with the default faults. */
 export function scenario(name, options) {

@@ -1,0 +1,18 @@
+// Shows products with the prices of a supplier, which it caches.
+import { serve } from '../lib/serve.mjs';
+
+const prices = new Map();
+
+async function fetchPrice(id) {
+  const response = await fetch(`http://supplier/prices/${id}`, { signal: AbortSignal.timeout(1000) });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`the supplier replies with status ${response.status}`);
+  return Number(text);
+}
+
+serve({
+  'GET /products/:id': async ({ id }) => {
+    if (!prices.has(id)) prices.set(id, await fetchPrice(id));
+    return [200, { id, price: prices.get(id) }];
+  },
+});

@@ -1,0 +1,15 @@
+// Streams the responses of an internal service to the outside.
+import { listen } from '../lib/serve.mjs';
+
+listen(async (request, response) => {
+  try {
+    const upstream = await fetch(`http://reports${request.url}`, { signal: AbortSignal.timeout(2000) });
+    response.statusCode = upstream.status;
+    for await (const chunk of upstream.body) response.write(chunk);
+  } catch (error) {
+    console.error(error.message);
+    if (response.headersSent) return void response.destroy();
+    response.statusCode = 502;
+  }
+  response.end();
+});

@@ -1,0 +1,15 @@
+import { nodeProcess } from 'barksim';
+import { redisServer } from 'barksim/servers';
+import { withTwin } from '../lib/scenarios.mjs';
+
+export const [bug, twin] = withTwin('invoices', 'invoices/biller.mjs', (biller) => ({
+  nodes: { redis: redisServer(), database: nodeProcess('lib/database.mjs'), biller: [2, nodeProcess(biller)] },
+  duration: '30s',
+  atTheEnd: {
+    'an invoice number is used once': ({ database }) => {
+      const numbers = Object.values(database.state.exposed.tables.invoices ?? {});
+      const number = numbers.find((each, position) => numbers.indexOf(each) !== position);
+      return number && `two invoices have the number ${number}`;
+    },
+  },
+}));

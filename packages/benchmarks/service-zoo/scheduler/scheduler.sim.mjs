@@ -1,0 +1,13 @@
+import { nodeProcess } from 'barksim';
+import { withTwin } from '../lib/scenarios.mjs';
+
+export const [bug, twin] = withTwin('scheduler', 'scheduler/scheduler.mjs', (scheduler) => ({
+  nodes: {
+    archive: nodeProcess('scheduler/archive.mjs'),
+    scheduler: nodeProcess(scheduler, { env: { TZ: 'America/New_York' } }),
+  },
+  duration: '300s',
+  atTheEnd: {
+    'the cleanup runs': ({ archive }) => (archive.state.exposed.isSilent ? 'no cleanup for 90 seconds' : undefined),
+  },
+}));

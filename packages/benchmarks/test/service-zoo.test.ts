@@ -1,0 +1,31 @@
+import fs from 'node:fs';
+import type { Scenario } from 'barksim';
+import { runSeed } from 'barksim/runner';
+import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../test-kit.ts';
+import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';
+
+const bugs = readBugs();
+const names = [...new Set(bugs.flatMap(({ name, twin }) => [name, twin]))];
+const files = fs
+  .readdirSync(ZOO_DIRECTORY, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.sim.mjs'))
+  .map((file) => new URL(file, ZOO_DIRECTORY));
+const modules: Record<string, Scenario>[] = await Promise.all(files.map(({ href }) => import(href)));
+const scenarios = modules.flatMap((exported) => Object.values(exported));
+
+describe('the service zoo', () => {
+  it('has a scenario for each listed bug and twin, and no others', () => {
+    expect(scenarios.map(({ name }) => name).toSorted()).toEqual(names.toSorted());
+  });
+
+  it('names no faults and no timeouts', () => {
+    expect(files.filter((file) => /\b(faults|faultsEnd|timeouts)\b/.test(fs.readFileSync(file, 'utf8')))).toEqual([]);
+  });
+
+  it.each(sampled(names, 6))('passes %s without faults', async (wanted) => {
+    const scenario = scenarios.find(({ name }) => name === wanted)!;
+    const { verdict, violations } = await runSeed(scenario, 'no-faults');
+    expect({ verdict, violations }).toEqual({ verdict: 'pass', violations: [] });
+  });
+});
