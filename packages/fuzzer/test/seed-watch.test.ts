@@ -7,7 +7,7 @@ const seed = vi.hoisted(() => ({ end: (_result: string): void => undefined }));
 vi.mock('../src/seeds/innermost-calls.ts', () => ({
   innermostCalls: async () => {
     seed.end('result');
-    return [];
+    return { calls: [] };
   },
 }));
 

@@ -14,22 +14,32 @@ interface DebuggerMessage {
   readonly method?: string;
   readonly params?: unknown;
   /** Of a call of `Runtime.evaluate`. */
-  readonly result?: { readonly result?: { readonly value?: (string | null)[] } };
+  readonly result?: { readonly result?: { readonly value?: ThreadReply } };
 }
 
-/**
- * Returns the innermost calls first, each as `function (file:line)`. Uses the source map if there is one. Empty if the
- * thread does not reply.
- */
-export async function innermostCalls(threadId: number, count: number): Promise<string[]> {
+interface ThreadReply {
+  /** Where the calls are in the original files, if the thread has compiled these itself. */
+  readonly originals?: readonly (string | null)[];
+  /** Such as `in onTimer of n2 (raft), on 'tick', event 14 at 0.000212s`. Undefined outside of handlers. */
+  readonly handler?: string | undefined;
+}
+
+interface CallStack extends Pick<ThreadReply, 'handler'> {
+  /** The innermost calls first, each as `function (file:line)`. Empty if the thread does not reply. */
+  readonly calls: readonly string[];
+}
+
+/** Returns what the thread is executing. Uses the source map if there is one. */
+export async function innermostCalls(threadId: number, count: number): Promise<CallStack> {
   const session = new Session();
   session.connect();
   try {
-    const { frames, scripts, originals } = await pausedFrames(session, threadId);
-    return frames.slice(0, count).map(({ functionName, location }, at) => {
+    const { frames, scripts, originals = [], handler } = await pausedFrames(session, threadId);
+    const calls = frames.slice(0, count).map(({ functionName, location }, at) => {
       const place = originals[at] ?? placeOf(scripts.get(location.scriptId), location);
       return `${functionName === '' ? 'an anonymous function' : functionName} (${place})`;
     });
+    return { calls, handler };
   } finally {
     session.disconnect();
   }
@@ -37,12 +47,10 @@ export async function innermostCalls(threadId: number, count: number): Promise<s
 
 type Script = Pick<Debugger.ScriptParsedEventDataType, 'url' | 'sourceMapURL'>;
 
-interface PausedFrames {
+interface PausedFrames extends ThreadReply {
   readonly frames: readonly Debugger.CallFrame[];
   /** By script id. */
   readonly scripts: ReadonlyMap<string, Script>;
-  /** Where the calls are in the original files, if the thread has compiled these itself. */
-  readonly originals: readonly (string | null)[];
 }
 
 /** Pauses the thread briefly to read its stack. */
@@ -50,7 +58,7 @@ function pausedFrames(session: Session, threadId: number): Promise<PausedFrames>
   const scripts = new Map<string, Script>();
   let frames: readonly Debugger.CallFrame[] = [];
   return new Promise((resolve) => {
-    const timeout = setTimeout(() => resolve({ frames, scripts, originals: [] }), TIMEOUT_MILLIS);
+    const timeout = setTimeout(() => resolve({ frames, scripts }), TIMEOUT_MILLIS);
     session.on('NodeWorker.attachedToWorker', ({ params: { sessionId, workerInfo } }) => {
       // The id of the protocol is a different one. Only the title contains the thread id.
       if (!workerInfo.title.startsWith(`[worker ${threadId}]`)) return;
@@ -64,12 +72,15 @@ function pausedFrames(session: Session, threadId: number): Promise<PausedFrames>
       } else if (method === 'Debugger.paused') {
         frames = (params as Debugger.PausedEventDataType).callFrames;
         const places = frames.map(({ location }) => [scripts.get(location.scriptId)?.url, location]);
-        const expression = `globalThis[Symbol.for('barksim.placesOf')]?.(${JSON.stringify(places)}) ?? []`;
+        const expression = `({
+          originals: globalThis[Symbol.for('barksim.placesOf')]?.(${JSON.stringify(places)}),
+          handler: globalThis[Symbol.for('barksim.runningHandler')]?.(),
+        })`;
         sendToThread(session, sessionId, 'Runtime.evaluate', { expression, returnByValue: true });
       } else if (result?.result !== undefined) {
         clearTimeout(timeout);
         sendToThread(session, sessionId, 'Debugger.resume');
-        resolve({ frames, scripts, originals: result.result.value ?? [] });
+        resolve({ frames, scripts, ...result.result.value });
       }
     });
     session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });

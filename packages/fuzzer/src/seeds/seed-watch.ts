@@ -76,9 +76,10 @@ export async function runWatched<Result>(
 async function describeTimeout(begun: SeedsBegun, limitMillis: number): Promise<string> {
   // Imported here, so that workers do not load the inspector.
   const { innermostCalls } = await import('./innermost-calls.ts');
-  const calls = await innermostCalls(Atomics.load(begun, 1), SHOWN_CALLS);
+  const { calls, handler } = await innermostCalls(Atomics.load(begun, 1), SHOWN_CALLS);
   const where = calls.length === 0 ? '' : `. It is in ${calls.join(', called by ')}`;
-  return `no result after ${limitMillis / 1_000} s of wall-clock time; a handler may be in an infinite loop${where}`;
+  const when = handler === undefined ? '' : `. The run is ${handler}`;
+  return `no result after ${limitMillis / 1_000} s of wall-clock time; a handler may be in an infinite loop${where}${when}`;
 }
 
 interface Watch {

@@ -15,6 +15,7 @@ export interface Execution {
   readonly queue: EventQueue;
   readonly eventCount: number;
   readonly nowMicros: Micros;
+  readonly isInHandler: boolean;
   /** The node that is booting, or -1. */
   readonly bootingNode: NodeId;
   /** The message or timer that the event handles, if any. */
@@ -41,6 +42,26 @@ function describeMoment(world: Execution): string | undefined {
   if (queue.kind === MESSAGE)
     return `in onMessage ${whose}, on '${type}' from ${(world.nodes[queue.source] as SimNode).name}, ${at}`;
   return `in onTimer ${whose}${queue.kind === TIMER ? `, on '${type}'` : ''}, ${at}`;
+}
+
+let watched: Execution | undefined;
+
+// The fuzzer calls this through the inspector if a run does not end.
+// oxlint-disable-next-line eslint/no-restricted-globals -- defines a global, and reads none
+Object.defineProperty(globalThis, Symbol.for('barksim.runningHandler'), {
+  value: () => (watched?.isInHandler === true ? describeMoment(watched) : undefined),
+  configurable: true,
+});
+
+/** Runs `body`, which executes events of the world. Meanwhile, another thread can ask which handler is running. */
+export function watchHandlers<Result>(world: Execution, body: () => Result): Result {
+  const outer = watched;
+  watched = world;
+  try {
+    return body();
+  } finally {
+    watched = outer;
+  }
 }
 
 /** Throws ContractError if a handler of a strict run has created a promise. */
