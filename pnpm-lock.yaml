@@ -178,6 +178,9 @@ importers:
       vitest:
         specifier: '>=3.0.0'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.28.2))
+      wabt:
+        specifier: 1.0.39
+        version: 1.0.39
       yargs:
         specifier: 18.2.0
         version: 18.2.0
@@ -530,6 +533,9 @@ importers:
       socket.io-client:
         specifier: 4.8.4
         version: 4.8.4
+      wabt:
+        specifier: 1.0.39
+        version: 1.0.39
       write-file-atomic:
         specifier: 7.0.1
         version: 7.0.1
@@ -4494,6 +4500,10 @@ packages:
   vuvuzela@1.0.3:
     resolution: {integrity: sha512-Tm7jR1xTzBbPW+6y1tknKiEhz04Wf/1iZkcTJjSFcpNko43+dFW6+OOeQe9taJIug3NdfUAjFKgUSyQrIKaDvQ==}
 
+  wabt@1.0.39:
+    resolution: {integrity: sha512-ba+dRL/75VQQY7RkU/CgriGbkoWAfS8TDyUlJfJhJ8KhtXgMl5dhNvoPNUcQ9IWRhW8u41glMSuZeTvsYq2rRg==}
+    hasBin: true
+
   webidl-conversions@3.0.1:
     resolution: {integrity: sha512-2JAn3z8AR6rjK8Sm8orRC0h/bcl/DqL7tRPdGZ4I1CjdF+EaMLmYxBHyXuKL849eucPFhvBoxMsflfOb8kxaeQ==}
 
@@ -8372,6 +8382,8 @@ snapshots:
       - msw
 
   vuvuzela@1.0.3: {}
+
+  wabt@1.0.39: {}
 
   webidl-conversions@3.0.1: {}
 

@@ -1,7 +1,6 @@
 /** Ordinary Node.js programs as nodes of a scenario. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Property } from '@barksim/authoring';
 import type { RunRules } from '@barksim/authoring/internal';
 import {
@@ -30,6 +29,7 @@ import type { AddonUse } from './native/known-addons.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
 import { checkOptionTypes } from './option-types.ts';
 import { createProcessProgram, MESSAGE_TYPES, NODE_PROCESS, type ProcessState } from './process-program.ts';
+import { baseDirectoryOf, findFile, packageDirectoryOf } from './program-files.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
 export interface ProcessCluster {
@@ -159,8 +159,8 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
   withoutGuards(() => checkNodeVersion());
   checkPrivateParts();
   const locate = rememberCaller(nodeProcess);
-  const caller = findCaller();
-  const createOptions = checkArguments(locate, () => describeProcess(file, options, caller));
+  const base = baseDirectoryOf(nodeProcess);
+  const createOptions = checkArguments(locate, () => describeProcess(file, options, base));
   const described: NodeProcess = {
     nodeKind: NODE_PROCESS,
     messageTypes: MESSAGE_TYPES,
@@ -175,13 +175,11 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
   return described;
 }
 
-function describeProcess(file: string | URL, options: ProcessOptions, caller: string | undefined): CreateOptions {
+function describeProcess(file: string | URL, options: ProcessOptions, base: string): CreateOptions {
   checkOptionNames(options, OPTION_NAMES, 'nodeProcess()');
   checkOptionTypes(options);
   const { env = {}, args = [], waitFor = [], onError = 'report-exits', replace = {}, patch = {} } = options;
   checkName(onError, ERROR_POLICIES, `value '${onError}' of onError`);
-  // A scenario may call this while it builds a run, when real files are forbidden.
-  const base = withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());
   const absolute = findFile('program file', file, base);
   const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
   for (const [name, use] of Object.entries(addons)) checkName(use, ADDON_USES, `value '${use}' for the addon ${name}`);
@@ -233,13 +231,6 @@ function findSidecars(sidecars: readonly NodeProcess[]): CreateOptions[] {
   throw new ContractError("invalid sidecars: expected a list such as [nodeProcess('proxy.js')]");
 }
 
-/** Returns the absolute path. Throws ContractError if the file does not exist. */
-function findFile(what: string, file: string | URL, base: string): string {
-  const absolute = file instanceof URL ? fileURLToPath(file) : path.resolve(base, file);
-  if (withoutGuards(() => fs.existsSync(absolute))) return absolute;
-  throw new ContractError(`unknown ${what} ${String(file)}: expected a path relative to ${base}`);
-}
-
 function checkServers(servers: readonly string[], names: readonly string[]): readonly string[] {
   if (!Array.isArray(servers) || !servers.every((server) => /^[^:]+:\d+$/.test(server)))
     throw new ContractError(`invalid waitFor ${JSON.stringify(servers)}: expected a list such as ['server:80']`);
@@ -256,31 +247,8 @@ function judgeEnds(group: string, onError: ErrorPolicy, { isOn, hasDrawnFaults }
   };
 }
 
-/** Returns the file that calls `nodeProcess`, or undefined if the call does not come from a file. */
-function findCaller(): string | undefined {
-  const { prepareStackTrace } = Error;
-  Error.prepareStackTrace = (_error, calls) => calls.map((call) => call.getFileName());
-  const trace = {} as { readonly stack: (string | null | undefined)[] };
-  Error.captureStackTrace(trace, nodeProcess);
-  const files = trace.stack.map((name) => (name?.startsWith('file:') === true ? fileURLToPath(name) : (name ?? '')));
-  Error.prepareStackTrace = prepareStackTrace;
-  return files.find((file) => path.isAbsolute(file));
-}
-
-/** Returns the nearest directory with a `package.json`, or undefined if there is none. */
-function findPackage(file: string): string | undefined {
-  for (let directory = path.dirname(file); directory !== path.dirname(directory); directory = path.dirname(directory))
-    if (fs.existsSync(path.join(directory, 'package.json'))) return directory;
-  return undefined;
-}
-
 /** Returns the package that a program sees as its working directory. An installed command runs in the user's, as with `npx`. */
 function workingPackageOf(file: string, base: string): string {
   const isUsers = (directory: string): boolean => !directory.split(path.sep).includes('node_modules');
   return [packageDirectoryOf(file), base].find(isUsers) ?? process.cwd();
-}
-
-/** Returns the nearest directory with a `package.json`, or the directory of the file. */
-export function packageDirectoryOf(file: string): string {
-  return findPackage(file) ?? path.dirname(file);
 }

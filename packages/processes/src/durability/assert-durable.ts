@@ -1,7 +1,7 @@
 /** Durability tests of a store in a module, for any test runner. */
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { packageDirectoryOf } from '../node-process.ts';
+import { packageDirectoryOf } from '../program-files.ts';
 import { checkDurability, findFailures } from './check-durability.ts';
 import { describeDurability } from './describe-durability.ts';
 import type { DurabilitySubject, Store } from './durability-run.ts';

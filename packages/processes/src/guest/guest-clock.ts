@@ -5,7 +5,7 @@
 import type { NodeClock } from '@barksim/sim-core';
 
 /** The wall clock of a node starts at 0. Programs expect a date of the present. */
-const DEFAULT_START_MILLIS = 1_700_000_000_000;
+export const DEFAULT_START_MILLIS = 1_700_000_000_000;
 
 export class GuestClock {
   /** The date at which the run starts, without the skew of this clock. */

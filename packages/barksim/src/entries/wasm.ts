@@ -1,0 +1,2 @@
+/** WebAssembly modules as nodes. Experimental. */
+export * from '@barksim/processes/wasm';

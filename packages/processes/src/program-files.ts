@@ -1,0 +1,41 @@
+/** Finds the files that a scenario names. A scenario may name them while it builds a run, when guards forbid real files. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { ContractError, withoutGuards } from '@barksim/sim-core/internal';
+
+/** Returns the directory that the paths in the current call of `callee` are relative to: the package of its caller. */
+export function baseDirectoryOf(callee: Function): string {
+  const caller = findCaller(callee);
+  return withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());
+}
+
+/** Returns the absolute path. Throws ContractError if the file does not exist. */
+export function findFile(what: string, file: string | URL, base: string): string {
+  const absolute = file instanceof URL ? fileURLToPath(file) : path.resolve(base, file);
+  if (withoutGuards(() => fs.existsSync(absolute))) return absolute;
+  throw new ContractError(`unknown ${what} ${String(file)}: expected a path relative to ${base}`);
+}
+
+/** Returns the nearest directory with a `package.json`, or the directory of the file. */
+export function packageDirectoryOf(file: string): string {
+  return findPackage(file) ?? path.dirname(file);
+}
+
+/** Returns the file that calls `callee`, or undefined if the call does not come from a file. */
+function findCaller(callee: Function): string | undefined {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (_error, calls) => calls.map((call) => call.getFileName());
+  const trace = {} as { readonly stack: (string | null | undefined)[] };
+  Error.captureStackTrace(trace, callee);
+  const files = trace.stack.map((name) => (name?.startsWith('file:') === true ? fileURLToPath(name) : (name ?? '')));
+  Error.prepareStackTrace = prepareStackTrace;
+  return files.find((file) => path.isAbsolute(file));
+}
+
+/** Returns the nearest directory with a `package.json`, or undefined if there is none. */
+function findPackage(file: string): string | undefined {
+  for (let directory = path.dirname(file); directory !== path.dirname(directory); directory = path.dirname(directory))
+    if (fs.existsSync(path.join(directory, 'package.json'))) return directory;
+  return undefined;
+}

@@ -1,0 +1,58 @@
+/** Compiles the file of a guest, and checks that it fits the host. */
+import fs from 'node:fs';
+import { ContractError } from '@barksim/sim-core/internal';
+import { WASI } from './wasi.ts';
+
+const EXPORTS = [
+  ['memory', 'memory'],
+  ['inbox', 'function'],
+  ['step', 'function'],
+] as const;
+
+/** By file. A scenario may name its module again for each run. */
+const modules = new Map<string, { readonly changedMillis: number; readonly module: WebAssembly.Module }>();
+
+/** `file` is an absolute path. Throws ContractError if the file is no guest. */
+export function loadModule(file: string): WebAssembly.Module {
+  const changedMillis = fs.statSync(file).mtimeMs;
+  if (modules.get(file)?.changedMillis !== changedMillis) {
+    const module = compile(file);
+    checkExports(module, file);
+    checkImports(module, file);
+    modules.set(file, { changedMillis, module });
+  }
+  return modules.get(file)!.module;
+}
+
+function compile(file: string): WebAssembly.Module {
+  try {
+    return new WebAssembly.Module(fs.readFileSync(file));
+  } catch (error) {
+    throw new ContractError(
+      `cannot compile ${file}: expected a binary WebAssembly module; ${(error as Error).message}`,
+    );
+  }
+}
+
+function checkExports(module: WebAssembly.Module, file: string): void {
+  const exported = WebAssembly.Module.exports(module);
+  if (exported.some(({ name }) => name === '_start')) {
+    throw new ContractError(
+      `${file} is a command, because it exports _start: expected a library. Build it with -buildmode=c-shared in Go, or as a cdylib in Rust`,
+    );
+  }
+  for (const [name, kind] of EXPORTS) {
+    if (!exported.some((each) => each.name === name && each.kind === kind))
+      throw new ContractError(`${file} exports no ${kind} '${name}': expected memory, inbox(size) and step()`);
+  }
+}
+
+/** Accepts all functions of WASI, because runtimes import many that they never call. */
+function checkImports(module: WebAssembly.Module, file: string): void {
+  for (const { module: from, name, kind } of WebAssembly.Module.imports(module)) {
+    if (kind === 'function' && (from === WASI || (from === 'barksim' && name === 'emit'))) continue;
+    throw new ContractError(
+      `${file} imports the unknown ${kind} ${from}.${name}: expected only barksim.emit, and functions of ${WASI}`,
+    );
+  }
+}

@@ -1,0 +1,75 @@
+/** What a WebAssembly guest and its host tell each other, as JSON. `docs/guides/webassembly.md` describes it for users. */
+import type { Micros, Typed } from '@barksim/sim-core';
+
+/** The input of one step of the guest. */
+export type GuestEvent =
+  | {
+      readonly event: 'start';
+      readonly node: string;
+      /** The names of the nodes in its group, including itself. */
+      readonly peers: readonly string[];
+      readonly options: unknown;
+      readonly records: readonly unknown[];
+    }
+  | { readonly event: 'message'; readonly from: string; readonly message: Typed }
+  | { readonly event: 'timer'; readonly name: string }
+  | { readonly event: 'synced' };
+
+/** One output of a step. */
+export type Effect =
+  | { readonly effect: 'send'; readonly to: string; readonly message: Typed }
+  | { readonly effect: 'timer'; readonly name: string; readonly afterMicros: Micros }
+  | { readonly effect: 'append'; readonly record: unknown }
+  | { readonly effect: 'sync' }
+  | { readonly effect: 'expose'; readonly name: string; readonly value: unknown }
+  | { readonly effect: 'splice'; readonly name: string; readonly keep: number; readonly items: readonly unknown[] };
+
+/** The guest has trapped, or has broken the protocol. Like any exception of a handler, this is a violation. */
+export class GuestError extends Error {
+  override readonly name = 'GuestError';
+}
+
+type FieldType = readonly [test: (value: any) => boolean, expected: string];
+
+const TEXT: FieldType = [(value) => typeof value === 'string', 'a string'];
+const COUNT: FieldType = [(value) => Number.isSafeInteger(value) && value >= 0, 'an integer >= 0'];
+const VALUE: FieldType = [(value) => value !== undefined, 'any value'];
+const LIST: FieldType = [Array.isArray, 'a list'];
+const MESSAGE: FieldType = [(value) => typeof value?.type === 'string', 'an object with a string as its `type`'];
+
+const FIELDS = new Map<Effect['effect'], Readonly<Record<string, FieldType>>>([
+  ['send', { to: TEXT, message: MESSAGE }],
+  ['timer', { name: TEXT, afterMicros: COUNT }],
+  ['append', { record: VALUE }],
+  ['sync', {}],
+  ['expose', { name: TEXT, value: VALUE }],
+  ['splice', { name: TEXT, keep: COUNT, items: LIST }],
+]);
+
+/** Number of characters of an effect that an error quotes. */
+const QUOTED_LENGTH = 120;
+
+/** Parses an effect. Throws GuestError if it is malformed. */
+export function readEffect(text: string, node: string): Effect {
+  const effect = parseJson(text);
+  if (effect === undefined) throw malformed(text, node, 'JSON');
+  const fields = FIELDS.get(effect?.effect);
+  if (fields === undefined) throw malformed(text, node, `\`effect\` to be one of ${[...FIELDS.keys()].join(', ')}`);
+  for (const [name, [test, expected]] of Object.entries(fields))
+    if (!test(effect[name])) throw malformed(text, node, `${expected} in \`${name}\``);
+  return effect;
+}
+
+/** Returns undefined for invalid JSON. The message of the parser differs between versions of Node.js. */
+function parseJson(text: string): any {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function malformed(text: string, node: string, expected: string): GuestError {
+  const quoted = text.length > QUOTED_LENGTH ? `${text.slice(0, QUOTED_LENGTH)}…` : text;
+  return new GuestError(`${node} emits the malformed effect '${quoted}': expected ${expected}`);
+}

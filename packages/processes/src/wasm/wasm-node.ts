@@ -1,0 +1,72 @@
+/** WebAssembly modules as nodes of a scenario. */
+import type { PlacedProgram } from '@barksim/authoring/nodes';
+import {
+  checkArguments,
+  checkOptionNames,
+  ContractError,
+  rememberCaller,
+  withoutGuards,
+  type NodeProgram,
+  type OptionNames,
+} from '@barksim/sim-core/internal';
+import { DEFAULT_START_MILLIS } from '../guest/guest-clock.ts';
+import { baseDirectoryOf, findFile } from '../program-files.ts';
+import { loadModule } from './load-module.ts';
+import { createWasmProgram, WASM_NODE, type WasmState } from './wasm-program.ts';
+
+export type { WasmState };
+
+/** The options of `wasmNode`. */
+export interface WasmOptions {
+  /** The types of all messages that the guest sends or receives. */
+  readonly messageTypes: readonly string[];
+  /** JSON that the guest gets at each start. Default: null. */
+  readonly options?: unknown;
+}
+
+/** A WebAssembly module as a group of a scenario. `Exposed` has the values that the guest exposes. */
+export interface WasmNode<Exposed = any> extends PlacedProgram {
+  createProgram(
+    ...args: Parameters<PlacedProgram['createProgram']>
+  ): NodeProgram<WasmState<Exposed>, any, any, unknown>;
+}
+
+const OPTION_NAMES: OptionNames<WasmOptions> = { messageTypes: true, options: true };
+
+/**
+ * Experimental: the interface of the guest may change. Runs a WebAssembly module that handles one event at a time, and
+ * emits its effects as JSON. `file` is relative to the nearest directory with a `package.json` above the file that calls
+ * this. Throws ScenarioError if it does not exist, lacks an export or has an unknown import.
+ *
+ * @example
+ * import { wasmNode } from 'barksim/wasm';
+ *
+ * const server = wasmNode('build/server.wasm', { messageTypes: ['get', 'put', 'answer'] });
+ */
+export function wasmNode<Exposed = any>(file: string | URL, wasmOptions: WasmOptions): WasmNode<Exposed> {
+  const base = baseDirectoryOf(wasmNode);
+  const module = checkArguments(rememberCaller(wasmNode), () => {
+    checkOptions(wasmOptions);
+    const absolute = findFile('WebAssembly module', file, base);
+    return withoutGuards(() => loadModule(absolute));
+  });
+  const { messageTypes, options = null } = wasmOptions;
+  return {
+    nodeKind: WASM_NODE,
+    messageTypes,
+    createProgram(group, { names, groups }, { startDateMillis = DEFAULT_START_MILLIS }) {
+      const peers = groups[group]!.map((id) => names[id]!);
+      const epochMicros = startDateMillis * 1_000;
+      return createWasmProgram({ group, module, messageTypes, options, names, peers, epochMicros });
+    },
+  };
+}
+
+function checkOptions(options: WasmOptions | undefined): void {
+  checkOptionNames(options ?? {}, OPTION_NAMES, 'wasmNode()');
+  const types = options?.messageTypes;
+  if (Array.isArray(types) && types.every((type) => typeof type === 'string')) return;
+  throw new ContractError(
+    "invalid messageTypes of wasmNode(): expected the types that the guest sends or receives, such as ['ping', 'pong']",
+  );
+}

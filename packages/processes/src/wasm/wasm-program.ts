@@ -1,0 +1,112 @@
+/** The node program of WebAssembly nodes. It passes events to the guest, and applies the effects of the guest. */
+import { DiskError, type Host, type Micros, type NodeKind, type NodeProgram, type Typed } from '@barksim/sim-core';
+import { GuestError, type Effect, type GuestEvent } from './protocol.ts';
+import { WasmGuest } from './wasm-guest.ts';
+
+/** What properties see of a WebAssembly node. Its memory is opaque. */
+export interface WasmState<Exposed = any> {
+  /** The values of the effects `expose` and `splice`, by name. */
+  readonly exposed: Exposed;
+}
+
+/** What the nodes of one group share. */
+export interface WasmGroup {
+  readonly group: string;
+  readonly module: WebAssembly.Module;
+  readonly messageTypes: readonly string[];
+  readonly options: unknown;
+  /** The names of all nodes, by id. */
+  readonly names: readonly string[];
+  readonly peers: readonly string[];
+  readonly epochMicros: Micros;
+}
+
+type WasmTimer = { readonly type: 'timer'; readonly name: string } | { readonly type: 'synced' };
+
+/** The log on the disk that has the records of the guest. */
+const RECORDS = 'records';
+
+const guests = new WeakMap<WasmState, WasmGuest>();
+
+export const WASM_NODE: NodeKind<WasmState> = {
+  name: 'WebAssembly node',
+  canCheckpoint: false,
+  runsOn: [],
+  eventCost: 50,
+  features: [],
+  protocolAdvice: 'expected one of the `messageTypes` of its wasmNode(). It has neither TCP nor UDP',
+  inspector: {},
+  dispose: (state) => void guests.delete(state),
+};
+
+export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Typed, WasmTimer, unknown> {
+  const { module, messageTypes, options, names, peers, epochMicros } = group;
+
+  /** Applies the effects after the step: a crash or a disk error is an exception, which the guest could not handle. */
+  function handle(state: WasmState, event: GuestEvent, host: Host): void {
+    for (const effect of guests.get(state)!.step(event, host)) apply(effect, state, host, group);
+  }
+
+  return {
+    kind: group.group,
+    messageTypes,
+    timerTypes: ['timer', 'synced'],
+    start(host) {
+      const node = names[host.id]!;
+      const records = recoverRecords(host);
+      const state = { exposed: {} };
+      guests.set(state, new WasmGuest(module, node, host, epochMicros));
+      handle(state, { event: 'start', node, peers, options, records }, host);
+      return state;
+    },
+    onMessage: (state, message, from, host) => handle(state, { event: 'message', from: names[from]!, message }, host),
+    onTimer: (state, timer, host) =>
+      handle(state, timer.type === 'timer' ? { event: 'timer', name: timer.name } : { event: 'synced' }, host),
+  };
+}
+
+/** Returns the records before the first torn one. Writes them again, so that the next sync covers them. */
+function recoverRecords({ disk }: Host): unknown[] {
+  const log = disk.log(RECORDS);
+  const records: unknown[] = [];
+  try {
+    while (records.length < log.lastIndex) records.push(log.get(records.length + 1));
+  } catch (error) {
+    if (!(error instanceof DiskError) || error.code !== 'ETORN') throw error;
+    log.truncateFrom(records.length + 1);
+  }
+  for (let index = 1; index <= records.length; index += 1) log.rewrite(index);
+  return records;
+}
+
+function apply(effect: Effect, { exposed }: WasmState, host: Host, { names, messageTypes }: WasmGroup): void {
+  const refuse = (problem: string): never => {
+    throw new GuestError(`${names[host.id]} ${problem}`);
+  };
+  switch (effect.effect) {
+    case 'send': {
+      const { to, message } = effect;
+      if (!names.includes(to)) refuse(`sends to the unknown node '${to}': expected one of ${names.join(', ')}`);
+      if (!messageTypes.includes(message.type))
+        refuse(`sends the unknown type '${message.type}': expected one of the \`messageTypes\` of its wasmNode()`);
+      return host.send(names.indexOf(to), message);
+    }
+    case 'timer':
+      return void host.after(effect.afterMicros, { type: 'timer', name: effect.name } as WasmTimer);
+    case 'append':
+      return void host.disk.log(RECORDS).append(effect.record);
+    case 'sync':
+      return host.whenDurable({ type: 'synced' });
+    case 'expose':
+      exposed[effect.name] = effect.value;
+      return;
+    case 'splice': {
+      const { name, keep, items } = effect;
+      const list = (exposed[name] ??= []);
+      if (!Array.isArray(list) || list.length < keep)
+        refuse(`keeps ${keep} items of the exposed value '${name}': expected a list that has as many`);
+      list.length = keep;
+      for (const item of items) list.push(item);
+    }
+  }
+}
