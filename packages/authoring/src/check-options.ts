@@ -21,6 +21,7 @@ import { toMicros } from './duration.ts';
 import type { ExploreOptions } from './explore-scope.ts';
 import type { FaultPlan } from './faults.ts';
 import { type Cluster, type Groups, type Programs } from './groups.ts';
+import { checkKit, serversOf } from './kit.ts';
 import { checkBuggyPrograms } from './known-bugs.ts';
 import type { LivenessOptions } from './liveness.ts';
 import type { Check, Property } from './properties/property.ts';
@@ -46,6 +47,7 @@ const SCENARIO: OptionNames<Options> = {
   always: true,
   atTheEnd: true,
   properties: true,
+  kit: true,
   observers: true,
   deadlines: true,
   liveness: true,
@@ -115,6 +117,7 @@ export function checkOptions(options: Options): void {
   if (nodes === undefined || Array.isArray(nodes))
     throw new ContractError('invalid `nodes`: expected programs by group, such as { server, client: [2, client] }');
   checkOptionNames(explore, EXPLORE, '`explore`');
+  checkKit(options.kit);
   if (options.settings !== undefined && options.draw !== undefined)
     throw new ContractError(
       'the scenario has `settings` and `draw`: expected one of them; `draw` returns the settings',
@@ -208,8 +211,13 @@ export function exposedValuesIn({ always = {}, atTheEnd = {} }: Pick<Options, 'a
 }
 
 /** Throws ContractError if an option names a group that the scenario does not have. */
-export function checkGroupNames({ bugs = {} }: Options, faultsOn: readonly string[] = [], { roster }: Cluster): void {
+export function checkGroupNames(
+  { bugs = {}, kit }: Options,
+  faultsOn: readonly string[] = [],
+  { roster }: Cluster,
+): void {
   const groups = Object.keys(roster.groups);
+  if (kit !== undefined) serversOf(kit, roster);
   for (const group of faultsOn) checkName(group, groups, `group '${group}' in \`faults.on\``);
   // The programs of a listed bug are created when it is planted.
   for (const [bug, programs] of Object.entries(Array.isArray(bugs) ? {} : bugs))

@@ -37,6 +37,7 @@ import { toMicros } from './duration.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
 import { FaultPlan, type FaultTargets } from './faults.ts';
 import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
+import { serversOf } from './kit.ts';
 import { BugList } from './known-bugs.ts';
 import { learnTimeouts } from './learn-timeouts.ts';
 import { demandOf, drawsPhase, withPhase } from './liveness.ts';
@@ -103,7 +104,8 @@ class Definition {
     this.#faults = new FaultPlan(options.faults ?? (options.draw === undefined ? {} : []));
     this.#properties = readProperties(options, locate);
     this.#bugs = new BugList(options.bugs ?? {});
-    this.#fixedCluster = typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes);
+    this.#fixedCluster =
+      typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes, { kit: options.kit });
     this.#timeouts = this.#faults.timeouts;
     if (this.#fixedCluster !== undefined) checkGroupNames(options, this.#faults.on, this.#fixedCluster);
     // Drawing faults takes time, and a file may define many scenarios. These are checked at their first use.
@@ -144,7 +146,7 @@ class Definition {
       // Faults that every run has say exactly what is lost.
       losesMessages: mayLose || (faults.isDrawn && faults.losesMessages),
       durationMicros: this.#durationMicros,
-      bugs: this.#bugs.describe(this.#properties.map((property) => property.name)),
+      bugs: this.#bugs.describe([...this.#properties.map(({ name }) => name), ...(options.kit?.propertyNames ?? [])]),
       expectedCoverage: [...faults.expectedCoverage, ...exposedValuesIn(options), ...(options.expectedCoverage ?? [])],
       draw: (streams) => callOptions(this.#locate, () => this.#draw(streams)),
       drawWithoutFaults: (streams) => callOptions(this.#locate, () => this.#drawWithoutFaults(streams)),
@@ -189,9 +191,23 @@ class Definition {
       draw: (own) => ({ settings: this.#drawRun(own).settings, faults: [] }),
     });
     const targets = this.#targetsOf(plan);
-    const roles = Object.keys(this.#options.roles ?? {});
+    const roles = Object.keys(this.#roles);
     const endMicros = this.#faultsEndOf(plan) ?? this.#durationMicros;
-    return faults.draw(streams, { ...targets, roles, endMicros }, this.#timeouts);
+    const drawn = faults.draw(streams, { ...targets, roles, endMicros }, this.#timeouts);
+    return [...drawn, ...this.#drawSituations(plan, streams, endMicros, this.#timeouts)];
+  }
+
+  /** Draws the faults of the kit. */
+  #drawSituations(plan: Plan, streams: RandomStreams, endMicros: Micros, timeouts: readonly Micros[]): Plan['faults'] {
+    const { kit } = this.#options;
+    if (kit === undefined) return [];
+    const { roster, clients } = this.#clusterFor(plan);
+    const situations = kit.drawSituations(streams, { servers: serversOf(kit, roster), clients, endMicros, timeouts });
+    return situations.filter((faults) => faults.every(({ kind }) => this.#faults.allowsInKit(kind))).flat();
+  }
+
+  get #roles(): NonNullable<Options['roles']> {
+    return { ...this.#options.kit?.roles, ...this.#options.roles };
   }
 
   #targetsOf(plan: Plan): ReturnType<Cluster['faultTargets']> & Pick<FaultTargets, 'deployed'> {
@@ -222,8 +238,8 @@ class Definition {
 
   readonly #clusterFor: ClusterFor = ({ settings, nodeCounts }) => {
     if (nodeCounts === undefined && this.#fixedCluster !== undefined) return this.#fixedCluster;
-    const { nodes } = this.#options;
-    return new Cluster(forRun(nodes, settings), { counts: nodeCounts, isDrawn: typeof nodes === 'function' });
+    const { nodes, kit } = this.#options;
+    return new Cluster(forRun(nodes, settings), { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit });
   };
 
   #networkFor({ settings }: Plan): NetworkOptions {
@@ -252,7 +268,7 @@ class Definition {
   }
 
   #build(plan: Plan, bug?: string): WorldSpec {
-    const { name, disable = [], disk = DEFAULT_DISK, roles = {}, observers = [], deadlines = [] } = this.#options;
+    const { name, disable = [], disk = DEFAULT_DISK, observers = [], deadlines = [] } = this.#options;
     const { settings } = plan;
     const cluster = this.#clusterFor(plan);
     const replaced = bug === undefined ? {} : this.#bugs.programsOf(bug, name, Object.keys(cluster.programs));
@@ -268,7 +284,11 @@ class Definition {
       faultsEndMicros: quietFromMicros ?? this.#durationMicros,
       durationMicros: this.#durationOf(plan),
     };
-    const allObservers = [...observeProperties(cluster, properties, run), ...observers];
+    const allObservers = [
+      ...this.#observeKit(plan, cluster),
+      ...observeProperties(cluster, properties, run),
+      ...observers,
+    ];
     const servers = cluster.serversByGroup(this.#faults.on);
     const liveness = forRun(this.#options.liveness, settings);
     return {
@@ -276,7 +296,7 @@ class Definition {
       network: this.#networkFor(plan),
       disk: forRun(disk, settings),
       budget: forRun(this.#options.budget, settings) ?? this.#faults.budget(servers.flat()),
-      roles: cluster.roles(roles, settings),
+      roles: cluster.roles(this.#roles, settings),
       ...(allObservers.length > 0 && {
         observer: (view, report) => this.#observe(allObservers, view, report, plan),
       }),
@@ -287,6 +307,19 @@ class Definition {
       ...(liveness && { liveness: demandOf(liveness, servers, this.#locate) }),
       quietFromMicros,
     };
+  }
+
+  #observeKit(plan: Plan, { roster }: Cluster): CreateObserver[] {
+    const { kit } = this.#options;
+    if (kit === undefined) return [];
+    const run = {
+      servers: serversOf(kit, roster),
+      // Some faults stay during a liveness phase.
+      faultsEndMicros: plan.liveness === undefined ? this.#faultsEndOf(plan) : null,
+      durationMicros: this.#durationOf(plan),
+      isExplored: plan.isExplored === true,
+    };
+    return [(view, report) => kit.observe(view, report, run)];
   }
 
   #observe(observers: readonly CreateObserver[], view: WorldView, report: Reporter, plan: Plan): Observer {

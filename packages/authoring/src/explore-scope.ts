@@ -48,7 +48,7 @@ export function exploreScope(
   const cluster = clusterFor({ settings, nodeCounts });
   const { servers } = cluster.faultTargets(faults.on);
   return {
-    plan: { settings, nodeCounts, faults: [] },
+    plan: { settings, nodeCounts, faults: [], isExplored: true },
     bounds: { crashes: faults.allows('crash') ? 1 : 0, ...bounds },
     servers,
     symmetric: [...new Set(symmetric)].map((group) => {

@@ -126,6 +126,11 @@ export class FaultPlan {
     return this.#named === undefined || this.#named.includes(kind) || this.fixed.some((fault) => fault.kind === kind);
   }
 
+  /** Whether a kit may draw faults of this kind. It knows better than the defaults which kinds its protocol survives. */
+  allowsInKit(kind: FaultKind): boolean {
+    return !this.#except.includes(kind) && (this.isDefault || (this.#named?.includes(kind) ?? true));
+  }
+
   /** Whether faults can lose messages. */
   get losesMessages(): boolean {
     return FAULT_KINDS.some(

@@ -20,6 +20,7 @@ import {
 } from '@barksim/sim-core';
 import type { FaultTargets } from './faults.ts';
 import { refuseForeignMessages } from './foreign-messages.ts';
+import type { Kit } from './kit.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
 import type { Property, RunRules } from './properties/property.ts';
 import type { Role } from './scenario-options.ts';
@@ -144,6 +145,8 @@ interface ClusterChanges {
   readonly counts?: NodeCounts | undefined;
   /** Whether the groups follow from the settings of a run. Some may then be empty. */
   readonly isDrawn?: boolean;
+  /** Gives its group an epoch and a narrator. */
+  readonly kit?: Kit | undefined;
 }
 
 /** Failure files contain counts, and anybody can edit them. */
@@ -161,7 +164,7 @@ export class Cluster {
   readonly #groups: readonly PlacedGroup[];
 
   /** Throws ContractError if a group is invalid. */
-  constructor(groups: Groups, { counts = {}, isDrawn = false }: ClusterChanges = {}) {
+  constructor(groups: Groups, { counts = {}, isDrawn = false, kit }: ClusterChanges = {}) {
     const names: string[] = [];
     this.#groups = Object.entries(groups).map(([name, given]) => {
       const { program, details } = detailed(given);
@@ -181,7 +184,9 @@ export class Cluster {
       const nameAt = (position: number): string =>
         details.names?.[position] ?? (isSingle ? name : name + (position + 1));
       const ids = Array.from({ length: count }, (_, position) => names.push(nameAt(position)) - 1);
-      return { name, program, details, ids, isSingle };
+      const own = isPlaced(program) ? program.narrator : undefined;
+      const ofKit = kit?.group === name && { epoch: kit.epoch, narrator: kit.narrate(own) };
+      return { name, program, details: { ...ofKit, ...details }, ids, isSingle };
     });
     if (names.length === 0)
       throw new ContractError('the scenario has no nodes: expected at least one group in `nodes`');
@@ -252,6 +257,11 @@ export class Cluster {
 
   get builtInProperties(): Property[] {
     return [...new Set(this.#groups.flatMap(({ program }) => (isPlaced(program) ? (program.properties ?? []) : [])))];
+  }
+
+  /** The nodes whose programs record operations. */
+  get clients(): NodeId[] {
+    return this.#groups.filter(({ program }) => isClient(program)).flatMap(({ ids }) => ids);
   }
 
   /** Whether clients record operations. */

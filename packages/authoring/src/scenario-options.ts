@@ -18,6 +18,7 @@ import type { Duration } from './duration.ts';
 import type { ExploreOptions } from './explore-scope.ts';
 import type { FaultChoice } from './faults.ts';
 import type { Groups, NodeView, ViewsOf } from './groups.ts';
+import type { Kit } from './kit.ts';
 import type { KnownBugs } from './known-bugs.ts';
 import type { LivenessOptions } from './liveness.ts';
 import type { Deadline } from './properties/observers.ts';
@@ -77,6 +78,8 @@ export interface ScenarioOptions<G extends Groups, Settings> {
   readonly atTheEnd?: Readonly<Record<string, Check<ViewsOf<G>>>>;
   /** Ready-made properties, such as `linearizable()`. */
   readonly properties?: readonly Property[];
+  /** The properties, faults and stories of a protocol, such as `raftKit({ … })` from `barksim/raft`. */
+  readonly kit?: Kit;
   /** Each function creates an observer for a run. Observers see sent messages, and report any number of properties. */
   readonly observers?: readonly CreateObserver<NoInfer<Settings>>[];
   /** Conditions that must hold at a given time. */

@@ -4,3 +4,5 @@ export { makeRaftBench } from './raft/index.ts';
 export { makeLargeCluster } from './barkfs/index.ts';
 export { makeBarkfsPrograms } from './barkfs/programs.ts';
 export { barkfsZoo } from './barkfs/zoo/index.ts';
+export { makeKitOnly } from './raft/kit-only.ts';
+export { raftViews } from './raft/views.ts';

@@ -31,6 +31,8 @@ export interface Plan<Settings = any> {
   readonly faultsEndMicros?: Micros;
   /** Set for the seed `no-faults`. */
   readonly drawsNoFaults?: boolean;
+  /** Set for `barksim explore`, whose checks see states in no order. */
+  readonly isExplored?: boolean;
   /** Liveness phase at the end of the run. Most runs have none. */
   readonly liveness?: LivenessPhase;
   /** Outcomes that are decided instead of random. Added by the shrinker, or by hand. */

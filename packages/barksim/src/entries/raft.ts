@@ -1,2 +1,3 @@
-/** Raft, and a key-value store on top of it, as node programs. */
+/** The kit that checks any implementation of Raft, and our own Raft with its key-value store, as node programs. */
+export * from '@barksim/authoring/raft';
 export * from '@barksim/barkfs-nodes/raft';

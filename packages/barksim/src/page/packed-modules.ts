@@ -3,6 +3,7 @@ import * as authoring from '@barksim/authoring';
 import * as faults from '@barksim/authoring/faults';
 import * as nodes from '@barksim/authoring/nodes';
 import * as observers from '@barksim/authoring/observers';
+import * as raftKit from '@barksim/authoring/raft';
 import * as rpc from '@barksim/authoring/rpc';
 import * as checkers from '@barksim/checkers';
 import type { Scenario } from '@barksim/sim-core';
@@ -22,6 +23,7 @@ const API: Readonly<Record<string, Exports>> = {
   'barksim/faults': faults,
   'barksim/nodes': nodes,
   'barksim/observers': observers,
+  'barksim/raft': raftKit,
   'barksim/rpc': rpc,
   'barksim/checkers': checkers,
 };

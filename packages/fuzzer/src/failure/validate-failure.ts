@@ -42,6 +42,7 @@ const failure = fields(
         nodeCounts: anything,
         faultsEndMicros: count,
         drawsNoFaults: trueOrFalse,
+        isExplored: trueOrFalse,
         liveness,
         interventions: listOf(interventionProblem),
         reseed: fields({ atMicros: count, seed: text }),

@@ -1,0 +1,66 @@
+/** A kit gives a group of nodes what its protocol needs for testing: properties, faults and words for stories. */
+import {
+  checkName,
+  ContractError,
+  type Fault,
+  type Micros,
+  type Narrator,
+  type NodeId,
+  type Observer,
+  type RandomStreams,
+  type Reporter,
+  type WorldView,
+} from '@barksim/sim-core';
+import type { Roster } from './program.ts';
+import type { Role } from './scenario-options.ts';
+
+/** The result of a function such as `raftKit`, for the option `kit` of `defineScenario`. */
+export interface Kit {
+  /** The group whose nodes run the protocol. */
+  readonly group: string;
+  /** The names of all properties that it may report. */
+  readonly propertyNames: readonly string[];
+  /** The roles of the scenario take precedence. */
+  readonly roles: Readonly<Record<string, Role>>;
+  /** The `epoch` of the group takes precedence. */
+  readonly epoch: (state: unknown) => number | string;
+  /** The `narrator` of the group takes precedence. `own` is the narrator of the program, if it has one. */
+  narrate(own: Narrator | undefined): Narrator;
+  /** Returns situations, each of which is a list of faults. A run gets those whose kinds the scenario allows. */
+  drawSituations(streams: RandomStreams, cluster: KitCluster): readonly (readonly Fault[])[];
+  observe(view: WorldView, report: Reporter, run: KitRun): Observer;
+}
+
+/** The cluster, as far as the faults of a kit depend on it. */
+export interface KitCluster {
+  /** The nodes of the group. */
+  readonly servers: readonly NodeId[];
+  readonly clients: readonly NodeId[];
+  /** All faults end by this time. */
+  readonly endMicros: Micros;
+  /** The timeouts of the nodes. */
+  readonly timeouts: readonly Micros[];
+}
+
+/** The run, as far as the properties of a kit depend on it. */
+export interface KitRun {
+  /** The nodes of the group. Their ids are consecutive. */
+  readonly servers: readonly NodeId[];
+  /** The time by which all faults have ended. Null if they never end. */
+  readonly faultsEndMicros: Micros | null;
+  readonly durationMicros: Micros;
+  /** Whether the observer gets the states of an exhaustive search, in no order. It must then remember nothing. */
+  readonly isExplored: boolean;
+}
+
+/** Throws ContractError unless this is a kit or undefined. */
+export function checkKit(kit: Kit | undefined): void {
+  if (kit !== undefined && typeof kit?.observe !== 'function')
+    throw new ContractError("invalid `kit`: expected the result of raftKit({ group, view }) from 'barksim/raft'");
+}
+
+/** Returns the nodes of the kit's group. Throws ContractError if the scenario has no such group. */
+export function serversOf({ group }: Kit, { groups }: Roster): readonly NodeId[] {
+  checkName(group, Object.keys(groups), `group '${group}' in \`kit\``);
+  return groups[group]!;
+}

@@ -1,0 +1,149 @@
+/** Checks the commit index (§5.3, §5.4.2). The log of the node is already known. */
+import { committedAt, findEntry, moveToHead, removeRowsBelow, rowAt } from './entry-table.ts';
+import { holds, termAt } from './known-node.ts';
+import { hasSameContent } from './log-checks.ts';
+import { countIn, isQuorum, type Members } from './quorums.ts';
+import { NO_TERM, show } from './view-reader.ts';
+import type { RaftView } from './views.ts';
+import type { WatchedRun } from './watched-run.ts';
+
+/** Number of commits after which the table drops the rows that no node needs. */
+const COMMITS_PER_CLEANUP = 256;
+/** The table keeps no rows for a node whose log ends this many entries before the start of another log. */
+const FAR_BEHIND = 1_000;
+
+export function checkIndexOrder(run: WatchedRun, node: number, view: RaftView): void {
+  const known = run.memory.nodes[node]!;
+  const { commitIndex = 0, lastApplied = commitIndex, snapshotIndex } = view;
+  if (known.isKnown && (commitIndex < known.commitIndex! || lastApplied < known.lastApplied!)) {
+    const [what, from, to] =
+      commitIndex < known.commitIndex!
+        ? ['commit', known.commitIndex, commitIndex]
+        : ['applied', known.lastApplied, lastApplied];
+    run.violation('raft/monotone-commit', `the ${what} index of ${run.name(node)} goes from ${from} to ${to}`, [node]);
+  }
+  // A snapshot index of 0 may stand for no snapshot.
+  const fitsSnapshot =
+    snapshotIndex === undefined ||
+    (known.firstIndex - 1 <= Math.max(snapshotIndex, 0) && (snapshotIndex <= lastApplied || snapshotIndex === 0));
+  if (fitsSnapshot && lastApplied <= commitIndex && commitIndex <= known.lastIndex) return;
+  const snapshot = snapshotIndex === undefined ? '' : `compacted ${known.firstIndex - 1}, snapshot ${snapshotIndex}, `;
+  const applied = view.lastApplied === undefined ? '' : `applied ${lastApplied}, `;
+  const seen = `${run.name(node)} has ${snapshot}${applied}committed ${commitIndex}, last index ${known.lastIndex}`;
+  run.violation('raft/index-order', seen, [node]);
+}
+
+/** Compares the entries that the node has committed since its last view with those of other nodes. */
+export function followCommit(run: WatchedRun, node: number, log: readonly unknown[], commitIndex: number): void {
+  const { memory } = run;
+  const { entries } = memory;
+  const known = memory.nodes[node]!;
+  const { firstIndex } = known;
+  const last = Math.min(commitIndex, known.lastIndex);
+  const from = Math.max(known.isKnown ? known.commitIndex! + 1 : 0, firstIndex, entries.first);
+  for (let index = from; index <= last; index += 1) {
+    const entry = log[index - firstIndex];
+    const term = termAt(known, index);
+    const head = rowAt(entries, index);
+    if (head !== undefined && head.committedBy >= 0) {
+      if (head.entry !== entry) compareCommitted(run, node, index, entry);
+      continue;
+    }
+    const same = findEntry(entries, index, term);
+    if (same === undefined) continue;
+    moveToHead(entries, index, same);
+    same.entry = entry;
+    same.committedBy = node;
+    same.committedInTerm = known.term;
+    same.committedInEvent = run.world.eventCount;
+    memory.commitCount += 1;
+    if (memory.commitCount % COMMITS_PER_CLEANUP === 0) cleanUp(run);
+  }
+  if (last <= entries.lastCommitted) return;
+  entries.lastCommitted = last;
+  memory.committers = undefined;
+}
+
+function compareCommitted(run: WatchedRun, node: number, index: number, entry: unknown): void {
+  const { reader } = run;
+  const committed = committedAt(run.memory.entries, index)!;
+  const term = reader.termOf(node, entry);
+  if (term === committed.term && hasSameContent(run, entry, committed.entry)) return;
+  const own = term === NO_TERM ? 'nothing' : `${show(reader.contentOf(entry))} of term ${term}`;
+  const other = `${show(reader.contentOf(committed.entry))} of term ${committed.term}`;
+  const seen = `${run.name(node)} commits ${own} as entry ${index}, where ${run.name(committed.committedBy)} has committed ${other}`;
+  run.violation('raft/state-machine-safety', seen, [node, committed.committedBy], committed.committedInEvent);
+}
+
+/** Runs before `followCommit`, for a node that has not been leader during the event. */
+export function checkFollowerCommit(run: WatchedRun, node: number, commitIndex: number): void {
+  const { entries, ledTerm, unseenTerm, nodes } = run.memory;
+  if (commitIndex <= entries.lastCommitted || ledTerm < 0 || nodes[node]!.term <= unseenTerm) return;
+  const seen = `${run.name(node)} commits entry ${commitIndex}, but no leader has committed more than ${entries.lastCommitted}`;
+  run.violation('raft/commit-follows-leader', seen, [node]);
+}
+
+/** Runs for a node that has been the leader of its term during the whole event. */
+export function checkOwnTerm(run: WatchedRun, node: number, commitIndex: number): void {
+  const known = run.memory.nodes[node]!;
+  const term = termAt(known, commitIndex);
+  if (term === known.term || term === NO_TERM) return;
+  const seen = `${run.name(node)}, leader of term ${known.term}, commits up to entry ${commitIndex} of term ${term}`;
+  run.violation('raft/commits-own-term', seen, [node]);
+}
+
+/**
+ * Checks the last committed entry, which the leader has just committed. `before` is its configuration before the event.
+ * The view does not say whether the commit or the change of the configuration came first, so either may be the quorum.
+ */
+export function checkNewCommit(run: WatchedRun, leader: number, before: Members): void {
+  const { memory } = run;
+  const { nodes } = memory;
+  const { term, members } = nodes[leader]!;
+  const index = memory.entries.lastCommitted;
+  // Acks were compared with the disk when they were sent.
+  let holders = 0;
+  for (let node = 0; node < nodes.length; node += 1)
+    if (nodes[node]!.ackedTerm === term && nodes[node]!.ackedIndex >= index) holders |= 1 << node;
+  if (!isQuorum(holders, before) && mayHold(run, leader, index, termAt(nodes[leader]!, index))) holders |= 1 << leader;
+  memory.committers = before;
+  if (isQuorum(holders, before)) return;
+  if (members !== before && !isQuorum(findHolders(run), before)) memory.committers = members;
+  checkCommitKept(run);
+}
+
+/** Checks that a quorum holds the last committed entry: on the disk, if the kit can read it. */
+export function checkCommitKept(run: WatchedRun): void {
+  const { entries, committers } = run.memory;
+  const committed = committedAt(entries, entries.lastCommitted);
+  if (committed === undefined || committers === undefined) return;
+  const holders = findHolders(run);
+  if (isQuorum(holders, committers)) return;
+  const seen =
+    `${run.name(committed.committedBy)} has committed entry ${entries.lastCommitted} of term ${committed.term}, which ` +
+    `is ${run.reader.hasDisk ? 'on the disks' : 'in the logs'} of ${countIn(holders, committers)}`;
+  run.violation('raft/committed-on-quorum', seen, [committed.committedBy], committed.committedInEvent);
+}
+
+/** Returns the nodes that hold the last committed entry, or may have held it until a fault of their disk. */
+function findHolders(run: WatchedRun): number {
+  const { entries } = run.memory;
+  const index = entries.lastCommitted;
+  const term = committedAt(entries, index)?.term ?? NO_TERM;
+  return run.nodesWhere(
+    (known, node) =>
+      mayHold(run, node, index, term) || known.hasEverLostData || (run.reader.hasDisk && run.hadDiskFault(node)),
+  );
+}
+
+function mayHold({ reader, memory }: WatchedRun, node: number, index: number, term: number): boolean {
+  if (reader.hasDisk) return reader.storedTermAt(node, index) === term || reader.isInStoredSnapshot(node, index);
+  const known = memory.nodes[node]!;
+  return !known.isKnown || holds(known, index, term);
+}
+
+function cleanUp({ memory: { nodes, entries } }: WatchedRun): void {
+  const farBehind = Math.max(...nodes.map(({ firstIndex }) => firstIndex)) - FAR_BEHIND;
+  const needed = nodes.filter(({ lastIndex }) => lastIndex >= farBehind).map(({ firstIndex }) => firstIndex - 1);
+  removeRowsBelow(entries, Math.min(entries.lastCommitted, ...needed));
+}

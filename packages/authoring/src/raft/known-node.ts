@@ -1,0 +1,84 @@
+/** What the kit remembers about a node: its last view, and what its messages have promised. */
+import { NOBODY, type Members } from './quorums.ts';
+import { NO_TERM } from './view-reader.ts';
+import type { RaftView } from './views.ts';
+
+export interface KnownNode {
+  /** False from a boot until its first view, and after a handler was interrupted. The view is then out of date. */
+  isKnown: boolean;
+  term: number;
+  role: RaftView['role'];
+  /** These two are as in the view. */
+  votedFor: RaftView['votedFor'];
+  leader: RaftView['leader'];
+  /** The position of `votedFor`. */
+  vote: number;
+  firstIndex: number;
+  lastIndex: number;
+  lastEntry: unknown;
+  /** The terms of the entries from `firstIndex` on. */
+  terms: number[];
+  commitIndex: number | undefined;
+  lastApplied: number | undefined;
+  members: Members;
+  /** Of a leader: the match indexes that were checked. */
+  matchIndex: number[];
+  hasLostData: boolean;
+  hasEverLostData: boolean;
+
+  /** The latest term in its messages, and the vote that it has sent in that term. */
+  sentTerm: number;
+  sentVote: number;
+  /** The latest term in which it has acknowledged entries, and the highest index. */
+  ackedTerm: number;
+  ackedIndex: number;
+  /** Like `ackedIndex`, but a loss of data resets it. */
+  promisedIndex: number;
+}
+
+export function newKnownNode(members: Members): KnownNode {
+  return {
+    isKnown: false,
+    term: 0,
+    role: 'follower',
+    votedFor: undefined,
+    leader: undefined,
+    vote: NOBODY,
+    firstIndex: 1,
+    lastIndex: 0,
+    lastEntry: undefined,
+    terms: [],
+    commitIndex: undefined,
+    lastApplied: undefined,
+    members,
+    matchIndex: [],
+    hasLostData: false,
+    hasEverLostData: false,
+    sentTerm: 0,
+    sentVote: NOBODY,
+    ackedTerm: 0,
+    ackedIndex: -1,
+    promisedIndex: -1,
+  };
+}
+
+/** Returns `NO_TERM` outside of the entries in the view. */
+export function termAt({ terms, firstIndex, lastIndex }: KnownNode, index: number): number {
+  return index >= firstIndex && index <= lastIndex ? terms[index - firstIndex]! : NO_TERM;
+}
+
+/** Entries before those in the view count as held. */
+export function holds(node: KnownNode, index: number, term: number): boolean {
+  return index < node.firstIndex || termAt(node, index) === term;
+}
+
+export function leads(node: KnownNode, term: number): boolean {
+  return node.isKnown && node.role === 'leader' && node.term === term;
+}
+
+/** Returns text such as `its log ends at entry 4`. */
+export function describeEntryAt(node: KnownNode, index: number): string {
+  return index > node.lastIndex
+    ? `its log ends at entry ${node.lastIndex}`
+    : `its entry ${index} has term ${termAt(node, index)}`;
+}

@@ -1,0 +1,42 @@
+/** Checks the match indexes of a leader (§5.3). */
+import { describeEntryAt, holds, termAt } from './known-node.ts';
+import { NO_TERM } from './view-reader.ts';
+import type { RaftView } from './views.ts';
+import type { WatchedRun } from './watched-run.ts';
+
+export function checkMatchIndexes(run: WatchedRun, leader: number, view: RaftView): void {
+  for (let peer = 0; peer < run.reader.count; peer += 1) checkMatchIndex(run, leader, peer, view);
+}
+
+export function checkMatchIndex(run: WatchedRun, leader: number, peer: number, view: RaftView): void {
+  const { reader, memory } = run;
+  const known = memory.nodes[leader]!;
+  const before = known.matchIndex[peer]!;
+  // 0 stands for no entry, also in most logs that count from 0.
+  const match = Math.max(reader.progress(leader, 'matchIndex', view.matchIndex, peer) ?? 0, 0);
+  if (match === before || peer === leader) return;
+  known.matchIndex[peer] = match;
+  const problem = findProblem(run, leader, peer, before, reader.progress(leader, 'nextIndex', view.nextIndex, peer));
+  if (problem === undefined) return;
+  const seen = `${run.name(leader)} has match index ${match} for ${run.name(peer)} in term ${known.term}, but ${problem}`;
+  run.violation('raft/match-index', seen, [leader, peer]);
+}
+
+function findProblem(run: WatchedRun, leader: number, peer: number, before: number, next = Infinity) {
+  const { nodes, seesAcks } = run.memory;
+  const known = nodes[leader]!;
+  const follower = nodes[peer]!;
+  const match = known.matchIndex[peer]!;
+  if (match < before) return follower.hasEverLostData ? undefined : `it was ${before} before`;
+  if (next <= match) return `next index ${next}`;
+  if (match > known.lastIndex) return `its own log ends at entry ${known.lastIndex}`;
+  if (seesAcks) {
+    const acked = follower.ackedTerm === known.term ? follower.ackedIndex : 0;
+    if (match <= acked || follower.ackedTerm > known.term) return undefined;
+    return `${run.name(peer)} has acknowledged ${acked > 0 ? `only entry ${acked}` : 'no entry'} in that term`;
+  }
+  const term = termAt(known, match);
+  const mayHaveLost = !follower.isKnown || follower.term > known.term || follower.hasEverLostData;
+  if (term === NO_TERM || mayHaveLost || holds(follower, match, term)) return undefined;
+  return `${run.name(peer)} does not hold that entry: ${describeEntryAt(follower, match)}`;
+}

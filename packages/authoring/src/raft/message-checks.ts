@@ -1,0 +1,153 @@
+/**
+ * Checks the messages that a node sends and receives (figure 2).
+ *
+ * The handler of a sender is still running, so its last view may be out of date. A claim that this view does not
+ * confirm is checked after the event.
+ */
+import { describeEnd, endOfLog, isUpToDate } from './election-checks.ts';
+import { committedAt } from './entry-table.ts';
+import { describeEntryAt, holds, leads, termAt } from './known-node.ts';
+import type { RaftProperty } from './properties.ts';
+import { allOf, has, NOBODY } from './quorums.ts';
+import { NO_TERM } from './view-reader.ts';
+import type { RaftMessageView } from './views.ts';
+import type { WatchedRun } from './watched-run.ts';
+
+/** A message says that its sender holds an entry. */
+export interface Claim {
+  readonly property: RaftProperty;
+  readonly from: number;
+  readonly to: number;
+  /** The term of the message. */
+  readonly term: number;
+  readonly index: number;
+  readonly entryTerm: number;
+}
+
+/** Returns the claim that is left to check. */
+export function checkSent(run: WatchedRun, from: number, to: number, message: RaftMessageView): Claim | undefined {
+  const known = run.memory.nodes[from]!;
+  const { term } = message;
+  if (term > known.sentTerm) checkSentTerm(run, from, term);
+  if (message.type === 'append-entries') {
+    const { prevLogIndex: index, prevLogTerm: entryTerm } = message;
+    if (index <= 0 || (entryTerm !== NO_TERM && termAt(known, index) === entryTerm)) return undefined;
+    return { property: 'raft/previous-entry', from, to, term, index, entryTerm };
+  }
+  if (message.type === 'append-reply' && message.success) return checkAck(run, from, to, term, message.matchIndex);
+  if (message.type === 'vote') checkVote(run, from, to, term, message.granted);
+  return undefined;
+}
+
+function checkSentTerm(run: WatchedRun, from: number, term: number): void {
+  const { memory, reader } = run;
+  const known = memory.nodes[from]!;
+  known.sentTerm = term;
+  known.sentVote = NOBODY;
+  memory.sentTerm = Math.max(memory.sentTerm, term);
+  const stored = reader.hasDisk ? reader.storedState(from).term : term;
+  if (stored >= term || run.hadDiskFault(from)) return;
+  run.violation('raft/durable-term', `${run.name(from)} sends term ${term}, but its disk has term ${stored}`, [from]);
+}
+
+function checkVote(run: WatchedRun, voter: number, candidate: number, term: number, isGranted: boolean): void {
+  const { memory, reader } = run;
+  const known = memory.nodes[voter]!;
+  const { sentVotes } = run.knownTerm(term);
+  memory.seesVotes = true;
+  if (!isGranted) return has(sentVotes[candidate]!, voter) ? checkRepeatedVote(run, voter, candidate, term) : undefined;
+  const voting = `${run.name(voter)} sends ${run.name(candidate)} its vote of term ${term}`;
+  const other = sentVotes.findIndex((voters, each) => each !== candidate && has(voters, voter));
+  if (other >= 0)
+    run.violation('raft/vote-once', `${voting}, which it has sent ${run.name(other)} before`, [
+      voter,
+      candidate,
+      other,
+    ]);
+  sentVotes[candidate]! |= 1 << voter;
+  if (term === known.sentTerm) known.sentVote = candidate;
+  if (!reader.hasDisk) return;
+  const stored = reader.storedState(voter);
+  if (stored.term > term || (stored.term === term && stored.vote === candidate) || run.hadDiskFault(voter)) return;
+  const seen = `${voting}, but its disk has a vote for ${run.name(stored.vote)} in term ${stored.term}`;
+  run.violation('raft/durable-vote', seen, [voter, candidate]);
+}
+
+/** Runs when a voter refuses the candidate that has its vote. It may be replying to a request of an earlier term. */
+function checkRepeatedVote(run: WatchedRun, voter: number, candidate: number, term: number): void {
+  const request = senderOfEvent(run) === candidate ? run.reader.message(run.world.handled) : undefined;
+  const hasLeader = run.knownTerm(term).leader !== NOBODY || term <= run.memory.unseenTerm;
+  if (request?.type !== 'request-vote' || request.term !== term || hasLeader) return;
+  if (run.memory.nodes[voter]!.hasLostData) return;
+  const seen = `${run.name(voter)} has voted for ${run.name(candidate)} in term ${term}, and refuses when it asks again`;
+  run.violation('raft/grants-vote', seen, [voter, candidate]);
+}
+
+function checkAck(run: WatchedRun, from: number, to: number, term: number, index: number): Claim | undefined {
+  const { memory, reader } = run;
+  const known = memory.nodes[from]!;
+  memory.seesAcks = true;
+  if (term < known.ackedTerm || index <= 0 || (term === known.ackedTerm && index <= known.promisedIndex))
+    return undefined;
+  known.ackedIndex = term === known.ackedTerm ? Math.max(known.ackedIndex, index) : index;
+  known.ackedTerm = term;
+  known.promisedIndex = index;
+  const leader = memory.nodes[to]!;
+  const entryTerm = leads(leader, term) ? termAt(leader, index) : NO_TERM;
+  if (!reader.hasDisk) return { property: 'raft/durable-ack', from, to, term, index, entryTerm };
+  const stored = reader.storedTermAt(from, index);
+  if (stored !== NO_TERM && (stored === entryTerm || entryTerm === NO_TERM)) return undefined;
+  // In a later term, the follower may have replaced the entry since.
+  if (reader.isInStoredSnapshot(from, index) || reader.storedState(from).term > term) return undefined;
+  if (stored === NO_TERM && run.hadDiskFault(from)) return undefined;
+  const problem =
+    stored === NO_TERM ? 'no such entry' : `one of term ${stored}, and the leader one of term ${entryTerm}`;
+  const seen = `${run.name(from)} acknowledges entry ${index} to ${run.name(to)} in term ${term}, but its disk has ${problem}`;
+  run.violation('raft/durable-ack', seen, [from, to]);
+  return undefined;
+}
+
+/** Runs after the event in which the message was sent. */
+export function checkClaim(run: WatchedRun, { property, from, to, term, index, entryTerm }: Claim): void {
+  const known = run.memory.nodes[from]!;
+  if (!known.isKnown || known.term !== term || known.commitIndex === undefined) return;
+  if (property === 'raft/durable-ack') {
+    if (index <= known.lastIndex && (entryTerm === NO_TERM || holds(known, index, entryTerm))) return;
+    const seen = `${run.name(from)} acknowledges entry ${index} to ${run.name(to)} in term ${term}`;
+    return run.violation(property, `${seen}, but ${describeEntryAt(known, index)}`, [from, to]);
+  }
+  const held = index < known.firstIndex ? committedAt(run.memory.entries, index)?.term : termAt(known, index);
+  if (known.role !== 'leader' || held === undefined || (held === entryTerm && held !== NO_TERM)) return;
+  const problem = index < known.firstIndex ? `that entry has term ${held}` : describeEntryAt(known, index);
+  const seen = `${run.name(from)} tells ${run.name(to)} that entry ${index} has term ${entryTerm}, but ${problem}`;
+  run.violation(property, seen, [from, to]);
+}
+
+/** Returns the Raft node whose message the event delivers, or `NOBODY`. */
+export function senderOfEvent({ world, reader }: WatchedRun): number {
+  const from = world.handledFrom - reader.firstId;
+  return from >= 0 && from < reader.count ? from : NOBODY;
+}
+
+/** Checks how a node has reacted to a message. `termBefore` is its term before the event. */
+export function checkReceived(run: WatchedRun, node: number, termBefore: number): void {
+  const from = senderOfEvent(run);
+  const known = run.memory.nodes[node]!;
+  const message = from === NOBODY || known.hasLostData ? undefined : run.reader.message(run.world.handled);
+  if (message === undefined || message.term < known.term || !has(allOf(known.members), from)) return;
+  const receipt = (what: string): string =>
+    `${run.name(node)} receives ${what} of term ${message.term} from ${run.name(from)}`;
+  if (message.type === 'request-vote') {
+    // A node may ignore candidates (dissertation 4.2.3). If it adopts the term, it has not done so.
+    if (message.term !== known.term || known.term === termBefore || known.votedFor === undefined) return;
+    const own = endOfLog(run, known);
+    const isEligible = own === undefined ? known.lastIndex <= 0 : isUpToDate(message, own);
+    if (known.vote !== NOBODY || !isEligible || !has(known.members.voters | known.members.outgoing, from)) return;
+    const seen = `${receipt('a vote request')}, whose log ends with ${describeEnd(message)}, and does not vote`;
+    run.violation('raft/grants-vote', seen, [node, from]);
+  } else if (message.term > known.term) {
+    run.violation('raft/later-term-adopted', `${receipt('a message')}, and stays in term ${known.term}`, [node, from]);
+  } else if (message.type === 'append-entries' && known.role === 'candidate') {
+    run.violation('raft/role-transitions', `${receipt('AppendEntries')}, and stays a candidate`, [node, from]);
+  }
+}

@@ -1,0 +1,126 @@
+/** Tells the events of a Raft node in the words of the paper, from its views before and after. */
+import type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
+import type { RaftKitOptions, RaftMembers, RaftMessageView, RaftNode, RaftView } from './views.ts';
+
+/** `own` is the narrator of the program, such as that of processes. Its sentences stay. */
+export function raftNarrator(kit: RaftKitOptions, own: Narrator = {}): Narrator {
+  const viewOf = (state: unknown): RaftView | undefined => (state === undefined ? undefined : kit.view(state));
+  return {
+    ...own,
+    event(event) {
+      const [before, after] = [viewOf(event.before), viewOf(event.after)];
+      const sentences = after ? tell(kit, event, before ?? undefined, after) : [];
+      return [...(own.event?.(event) ?? []), ...sentences];
+    },
+    ...(kit.message && {
+      message(message) {
+        const view = kit.message!(message);
+        return view ? describeMessage(view, message.type) : (own.message?.(message) ?? message.type);
+      },
+    }),
+    node(state, names) {
+      const view = viewOf(state);
+      return view ? describeNode(kit, view) : (own.node?.(state, names) ?? 'starting');
+    },
+    role(state) {
+      const role = viewOf(state)?.role;
+      return role === 'leader' || role === 'candidate' ? role : undefined;
+    },
+  };
+}
+
+function tell(kit: RaftKitOptions, event: NarratedEvent, before: RaftView | undefined, after: RaftView): Sentence[] {
+  const { node, nodeNames, hasBooted, header } = event;
+  const sentences: Sentence[] = [];
+  const say = (importance: Sentence['importance'], text: string) =>
+    sentences.push({ text: `${node} ${text}`, importance });
+  if (before === undefined || hasBooted) {
+    if (before !== undefined) say(3, `restarts as ${describeNode(kit, after)}; it was ${describeNode(kit, before)}`);
+    else if (after.term > 0) say(2, `starts as ${describeNode(kit, after)}`);
+    return sentences;
+  }
+  const { term, role } = after;
+  const isNewTerm = term !== before.term;
+  if (role === 'leader' && (isNewTerm || before.role !== role)) say(3, `becomes ${describeNode(kit, after)}`);
+  else if (role === 'candidate' && (isNewTerm || before.role !== role)) say(2, `starts an election in term ${term}`);
+  else if (before.role === 'leader' && role !== 'leader') say(3, `steps down, and is ${role} of term ${term}`);
+  else if (isNewTerm || role !== before.role) say(1, `becomes ${role} of term ${term}`);
+  const vote = nameOf(after.votedFor, nodeNames);
+  if (vote !== undefined && vote !== node && (isNewTerm || after.votedFor !== before.votedFor))
+    say(2, `votes for ${vote} in term ${term}`);
+
+  const source = header.kind === 'message' && role !== 'leader' ? ` from ${header.from}` : '';
+  let changed = Math.min(lastIndexOf(before), lastIndexOf(after)) + 1;
+  const floor = Math.max(firstIndexOf(before), firstIndexOf(after));
+  while (changed > floor && termAt(kit, before, changed - 1) !== termAt(kit, after, changed - 1)) changed -= 1;
+  if (changed <= lastIndexOf(before)) say(3, `removes ${describeEntries(kit, before, changed, lastIndexOf(before))}`);
+  if (firstIndexOf(after) > changed && (after.snapshotIndex ?? 0) > (before.snapshotIndex ?? 0))
+    say(2, `installs a snapshot up to entry ${after.snapshotIndex}`);
+  const appended = Math.max(changed, firstIndexOf(after));
+  if (appended <= lastIndexOf(after))
+    say(1, `appends ${describeEntries(kit, after, appended, lastIndexOf(after))}${source}`);
+  if (after.commitIndex! > before.commitIndex!)
+    say(1, `commits ${describeEntries(kit, after, before.commitIndex! + 1, after.commitIndex!)}`);
+
+  const members = describeMembers(after.members, nodeNames);
+  if (members !== describeMembers(before.members, nodeNames)) say(role === 'leader' ? 3 : 1, `now uses ${members}`);
+  return sentences;
+}
+
+function nameOf(node: RaftNode | null | undefined, names: readonly string[]): string | undefined {
+  return typeof node === 'number' ? names[node] : (node ?? undefined);
+}
+
+function firstIndexOf({ firstIndex = 1 }: RaftView): number {
+  return firstIndex;
+}
+
+export function lastIndexOf({ firstIndex = 1, log = [] }: RaftView): number {
+  return firstIndex + log.length - 1;
+}
+
+function termAt({ termOf = (entry) => entry.term }: RaftKitOptions, view: RaftView, index: number): number | undefined {
+  const entry = view.log?.[index - firstIndexOf(view)];
+  return entry === undefined || entry === null ? undefined : termOf(entry);
+}
+
+/** Returns text such as `entry 7 of term 2`, or `entries 5 to 7, the last of term 2`. */
+function describeEntries(kit: RaftKitOptions, view: RaftView, from: number, to: number): string {
+  const term = termAt(kit, view, to);
+  if (term === undefined) return from === to ? `entry ${to}` : `entries ${from} to ${to}`;
+  if (from === to) return `entry ${to} of term ${term}`;
+  return `entries ${from} to ${to}${termAt(kit, view, from) === term ? '' : ', the last'} of term ${term}`;
+}
+
+function describeNode(kit: RaftKitOptions, view: RaftView): string {
+  const role = `${view.role} of term ${view.term}`;
+  if (view.log === undefined) return role;
+  const last = lastIndexOf(view);
+  const log =
+    last <= 0 && view.log.length === 0 ? 'an empty log' : `a log up to ${describeEntries(kit, view, last, last)}`;
+  return `${role}, with ${log} and commit index ${view.commitIndex}`;
+}
+
+function describeMembers(members: RaftMembers | undefined, names: readonly string[]): string {
+  const list = (label: string, nodes: readonly RaftNode[] = []): string[] =>
+    nodes.length === 0 ? [] : [`${label} ${nodes.map((node) => nameOf(node, names)).join(' ')}`];
+  const { voters, outgoing, learners } = members ?? {};
+  const parts = [...list('voters', voters), ...list('outgoing voters', outgoing), ...list('learners', learners)];
+  return parts.join(', ') || 'no members';
+}
+
+function describeMessage(view: RaftMessageView, type: string): string {
+  const ofTerm = `of term ${view.term}`;
+  switch (view.type) {
+    case 'request-vote':
+      return `vote request ${ofTerm}`;
+    case 'vote':
+      return `${view.granted ? 'vote' : 'refused vote'} ${ofTerm}`;
+    case 'append-entries':
+      return `AppendEntries ${ofTerm} after entry ${view.prevLogIndex}`;
+    case 'append-reply':
+      return view.success ? `ack ${ofTerm} up to entry ${view.matchIndex}` : `rejection ${ofTerm}`;
+    default:
+      return `${type} ${ofTerm}`;
+  }
+}

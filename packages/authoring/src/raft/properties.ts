@@ -1,0 +1,114 @@
+/** The properties of the kit. Paragraphs (§) and figures are those of the extended Raft paper. */
+import type { RaftKitOptions, RaftView } from './views.ts';
+
+/** A field of the view, or an option of the kit. */
+export type Source = keyof RaftView | keyof RaftKitOptions;
+
+export interface PropertyDefinition {
+  readonly expected: string;
+  /** It is checked if the kit has all of these. */
+  readonly needs: readonly Source[];
+}
+
+const DEFINITIONS = {
+  'raft/election-safety': { expected: 'a term has at most one leader (figure 3)', needs: [] },
+  'raft/leader-append-only': { expected: 'a leader never removes or replaces its entries (figure 3)', needs: ['log'] },
+  'raft/log-matching': {
+    expected: 'entries with the same index and term are equal, and so are all entries before them (figure 3)',
+    needs: ['log'],
+  },
+  'raft/leader-completeness': {
+    expected: 'a leader holds every entry that was committed in an earlier term (figure 3)',
+    needs: ['log'],
+  },
+  'raft/state-machine-safety': { expected: 'all nodes commit the same entry at an index (figure 3)', needs: ['log'] },
+
+  'raft/monotone-term': { expected: 'the term of a running node never decreases (§5.1)', needs: [] },
+  'raft/later-term-adopted': {
+    expected: 'a node that receives a later term from a member moves to it, unless a candidate asks (§5.1)',
+    needs: ['message'],
+  },
+  'raft/role-transitions': {
+    expected: 'only a candidate becomes leader, and a candidate follows the leader of its term (figure 4)',
+    needs: [],
+  },
+  'raft/follows-leader': { expected: 'a node follows only the leader of its term (§5.1)', needs: ['leader'] },
+  'raft/elected-by-quorum': {
+    expected: 'a quorum has voted for each leader, and does not forget it (§5.2)',
+    needs: [],
+  },
+  'raft/vote-once': { expected: 'a node keeps its vote until its term ends (§5.2)', needs: ['votedFor'] },
+  'raft/votes-for-candidate': { expected: 'a node votes only for a candidate of its term (§5.2)', needs: ['votedFor'] },
+  'raft/election-restriction': {
+    expected: 'a node votes only for a candidate whose log is at least as up-to-date as its own (§5.4.1)',
+    needs: ['votedFor', 'log'],
+  },
+  'raft/grants-vote': {
+    expected: 'a node with a free vote grants it to an up-to-date candidate, and grants it again if asked (figure 2)',
+    needs: ['votedFor', 'message'],
+  },
+
+  'raft/log-terms-ordered': {
+    expected: 'terms never decrease along a log, and no new entry has a later term than its node (figure 2)',
+    needs: ['log'],
+  },
+  'raft/entries-from-leader': {
+    expected: 'the leader of its term is the first to hold an entry (§5.3)',
+    needs: ['log'],
+  },
+  'raft/previous-entry': {
+    expected: 'AppendEntries names a previous entry that its leader has (§5.3)',
+    needs: ['log', 'message'],
+  },
+  'raft/match-index': {
+    expected: 'a follower holds the entries up to its match index, which never decreases in a term (§5.3)',
+    needs: ['log', 'matchIndex'],
+  },
+  'raft/index-order': {
+    expected: 'compacted <= snapshot <= applied <= committed <= last index (figure 2, §7)',
+    needs: ['log'],
+  },
+  'raft/monotone-commit': {
+    expected: 'the commit index and the applied index of a running node never decrease (figure 2)',
+    needs: ['log'],
+  },
+  'raft/commits-own-term': {
+    expected: 'a leader advances its commit index only to an entry of its own term (§5.4.2, figure 8)',
+    needs: ['log'],
+  },
+  'raft/commit-follows-leader': {
+    expected: 'a follower commits only entries that a leader has committed (§5.3)',
+    needs: ['log'],
+  },
+
+  'raft/committed-on-quorum': {
+    expected: 'a quorum holds each committed entry, and does not lose it (§5.3)',
+    needs: ['log'],
+  },
+  'raft/committed-entries-stay': { expected: 'a node never removes a committed entry (§5.4)', needs: ['log'] },
+  'raft/durable-term': {
+    expected: 'a node stores its term before it sends a message of that term (figure 2)',
+    needs: ['message'],
+  },
+  'raft/durable-vote': { expected: 'a node stores its vote before it sends it (figure 2)', needs: ['message'] },
+  'raft/durable-ack': {
+    expected: "a follower stores the leader's entries before it acknowledges them, and keeps them (figure 2)",
+    needs: ['log', 'message'],
+  },
+  'raft/restores-disk': { expected: 'a node restarts with the term and vote on its disk (figure 2)', needs: ['disk'] },
+  'raft/losses-have-cause': {
+    expected: 'a node claims to have lost data only after a fault of its disk',
+    needs: ['hasLostData'],
+  },
+
+  'raft/recovery': {
+    expected: 'after the faults, all members follow one leader, and commit what was committed before',
+    needs: [],
+  },
+} as const satisfies Record<string, PropertyDefinition>;
+
+/** The name of a property of `raftKit`. docs/reference/raft-kit.md defines them. */
+export type RaftProperty = keyof typeof DEFINITIONS;
+
+export const PROPERTIES: Readonly<Record<RaftProperty, PropertyDefinition>> = DEFINITIONS;
+export const PROPERTY_NAMES = Object.keys(PROPERTIES) as RaftProperty[];

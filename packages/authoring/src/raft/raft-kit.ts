@@ -1,0 +1,118 @@
+/** Builds the kit for an implementation of Raft. */
+import {
+  checkArguments,
+  checkName,
+  checkOptionNames,
+  ContractError,
+  rememberCaller,
+  type OptionNames,
+} from '@barksim/sim-core';
+import { toMicros } from '../duration.ts';
+import type { NodeView } from '../groups.ts';
+import type { Kit } from '../kit.ts';
+import type { Role } from '../scenario-options.ts';
+import { lastIndexOf, raftNarrator } from './narrator.ts';
+import { PROPERTY_NAMES } from './properties.ts';
+import { observeStates, RaftObserver } from './raft-observer.ts';
+import { drawSituations } from './situations.ts';
+import type { RaftDiskView, RaftKitOptions, RaftView } from './views.ts';
+
+const OPTIONS: OptionNames<RaftKitOptions> = {
+  group: true,
+  view: true,
+  termOf: true,
+  contentOf: true,
+  disk: true,
+  message: true,
+  electionTimeout: true,
+  except: true,
+};
+
+const DISK_OPTIONS: OptionNames<RaftDiskView> = { hardState: true, termAt: true, snapshotIndex: true };
+
+/**
+ * Returns the option `kit` of `defineScenario` for any implementation of Raft. The scenario then checks the safety
+ * properties of the Raft paper, durability and recovery. Its faults aim at leaders, and its stories speak of terms, votes
+ * and entries. Faults can name the roles `leader`, `best-follower` and `worst-follower`.
+ *
+ * @example
+ * import { defineScenario, nodeProcess } from 'barksim';
+ * import { raftKit } from 'barksim/raft';
+ *
+ * // In server.js: expose('raft', () => ({ term, role, votedFor, log, commitIndex }));
+ * export default defineScenario({
+ *   name: 'my-raft',
+ *   nodes: { n: [3, nodeProcess('./server.js')] },
+ *   kit: raftKit({ group: 'n', view: (state) => state.exposed.raft }),
+ * });
+ */
+export function raftKit<State = any, Entry = any, Message = any>(options: RaftKitOptions<State, Entry, Message>): Kit {
+  const locate = rememberCaller(raftKit);
+  checkArguments(locate, () => checkOptions(options));
+  const kit = { ...(options as RaftKitOptions), locate };
+  const { group, view, disk, electionTimeout } = kit;
+  const electionMicros = electionTimeout === undefined ? undefined : toMicros(electionTimeout, '`electionTimeout`');
+  return {
+    group,
+    propertyNames: PROPERTY_NAMES,
+    roles: {
+      leader: findBest(kit, isLeader, ({ term }) => term),
+      // The most likely next leader.
+      'best-follower': findBest(kit, isVotingFollower, lastIndexOf),
+      // It must not become the next leader if it lacks committed entries.
+      'worst-follower': findBest(kit, isVotingFollower, (each) => -lastIndexOf(each)),
+    },
+    epoch(state) {
+      const { role, term } = (state === undefined ? undefined : view(state)) ?? {};
+      return `${role} ${term}`;
+    },
+    narrate: (own) => raftNarrator(kit, own),
+    drawSituations: (streams, cluster) => drawSituations(streams, cluster, electionMicros, disk !== 'none'),
+    observe: (world, report, run) =>
+      run.isExplored ? observeStates(kit, world, report, run) : new RaftObserver(kit, world, report, run),
+  };
+}
+
+function checkOptions(options: RaftKitOptions): void {
+  checkOptionNames(options, OPTIONS, 'raftKit()');
+  const { group, view, termOf = view, contentOf = view, message = view, disk = 'none', except = [] } = options;
+  if (typeof group !== 'string') throw new ContractError("raftKit() has no `group`: expected a name such as 'server'");
+  if (disk !== 'none') checkOptionNames(disk, DISK_OPTIONS, '`disk` in raftKit()');
+  const functions = {
+    view,
+    termOf,
+    contentOf,
+    message,
+    ...(disk !== 'none' && { ...disk, hardState: disk.hardState }),
+  };
+  for (const [name, each] of Object.entries(functions))
+    if (typeof each !== 'function') throw new ContractError(`invalid \`${name}\` in raftKit(): expected a function`);
+  if (options.electionTimeout !== undefined) toMicros(options.electionTimeout, '`electionTimeout`');
+  if (!Array.isArray(except)) throw new ContractError('invalid `except` in raftKit(): expected a list of properties');
+  for (const name of except) checkName(name, PROPERTY_NAMES, `property '${name}' in \`except\``);
+}
+
+function isLeader({ role }: RaftView): boolean {
+  return role === 'leader';
+}
+
+function isVotingFollower({ role, members }: RaftView, { id, name }: NodeView): boolean {
+  const voters = members === undefined ? [id] : [...members.voters, ...(members.outgoing ?? [])];
+  return role !== 'leader' && (voters.includes(id) || voters.includes(name));
+}
+
+/** Returns the role of the running node with the highest score. Of equal nodes, it is the first. */
+function findBest(
+  kit: RaftKitOptions,
+  applies: (view: RaftView, node: NodeView) => boolean,
+  scoreOf: (view: RaftView) => number,
+): Role {
+  return (groups) => {
+    const nodes: readonly NodeView[] = [groups[kit.group]].flat();
+    const scored = nodes.flatMap((node) => {
+      const view = node.isUp && node.state !== undefined ? kit.view(node.state) : undefined;
+      return view && applies(view, node) ? [{ node, score: scoreOf(view) }] : [];
+    });
+    return scored.toSorted((one, other) => other.score - one.score)[0]?.node;
+  };
+}

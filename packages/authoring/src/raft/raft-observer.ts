@@ -1,0 +1,257 @@
+/** After each event, compares the view of the node with its previous one, and runs the checks of what has changed. */
+import type { Micros, NodeId, Observer, Reporter, WorldView } from '@barksim/sim-core';
+import type { KitRun } from '../kit.ts';
+import {
+  checkCommitKept,
+  checkFollowerCommit,
+  checkIndexOrder,
+  checkNewCommit,
+  checkOwnTerm,
+  followCommit,
+} from './commit-checks.ts';
+import { checkCompleteness, checkElection, followRole } from './election-checks.ts';
+import type { KnownNode } from './known-node.ts';
+import { followLog } from './log-checks.ts';
+import { checkMatchIndex, checkMatchIndexes } from './match-checks.ts';
+import { checkClaim, checkReceived, checkSent, senderOfEvent, type Claim } from './message-checks.ts';
+import { PROPERTIES, PROPERTY_NAMES, type Source } from './properties.ts';
+import { NOBODY } from './quorums.ts';
+import { canRecover, followRecovery, reportNoRecovery } from './recovery-check.ts';
+import { checkLoss, checkRestart } from './restart-checks.ts';
+import type { KitDefinition } from './view-reader.ts';
+import type { RaftView } from './views.ts';
+import { WatchedRun, type Memory } from './watched-run.ts';
+
+export class RaftObserver implements Observer {
+  readonly #run: WatchedRun;
+  readonly #firstId: NodeId;
+  readonly #count: number;
+  readonly #seesMessages: boolean;
+  /** Infinity if faults never end. */
+  readonly #faultsEndMicros: Micros;
+  readonly #durationMicros: Micros;
+  /** Of the messages of the current event. */
+  #claims: Claim[] = [];
+
+  constructor(kit: KitDefinition, world: WorldView, report: Reporter, run: KitRun) {
+    this.#run = new WatchedRun(kit, world, report, run);
+    this.#firstId = this.#run.reader.firstId;
+    this.#count = run.servers.length;
+    this.#seesMessages = kit.message !== undefined;
+    this.#faultsEndMicros = run.faultsEndMicros ?? Infinity;
+    this.#durationMicros = run.durationMicros;
+  }
+
+  afterEvent(id: NodeId): void {
+    const node = id - this.#firstId;
+    // A sync may end on the disk of a node that is down.
+    if (node < 0 || node >= this.#count || !this.#run.world.isUp(id)) return;
+    this.#follow(node);
+    if (this.#claims.length === 0) return;
+    for (const claim of this.#claims) checkClaim(this.#run, claim);
+    this.#claims = [];
+  }
+
+  onSend(fromId: NodeId, toId: NodeId, sent: unknown): void {
+    const from = fromId - this.#firstId;
+    const to = toId - this.#firstId;
+    if (from < 0 || from >= this.#count || to < 0 || to >= this.#count || !this.#seesMessages) return;
+    const message = this.#run.reader.message(sent);
+    const claim = message === undefined ? undefined : checkSent(this.#run, from, to, message);
+    if (claim !== undefined) this.#claims.push(claim);
+  }
+
+  /** The state may be inconsistent, so it has no view. */
+  afterAbort(id: NodeId): void {
+    const node = id - this.#firstId;
+    if (node >= 0 && node < this.#count) this.#loseSight(node);
+  }
+
+  onBoot(id: NodeId): void {
+    const node = id - this.#firstId;
+    if (node < 0 || node >= this.#count) return;
+    this.#claims = [];
+    this.#run.memory.nodes[node]!.isKnown = false;
+    const view = this.#run.reader.view(node);
+    if (view !== undefined) this.#followBoot(node, view);
+  }
+
+  #loseSight(node: number): void {
+    const { memory } = this.#run;
+    const known = memory.nodes[node]!;
+    this.#claims = [];
+    known.isKnown = false;
+    // It may have started an election.
+    memory.unseenTerm = Math.max(memory.unseenTerm, known.term + 1);
+  }
+
+  #follow(node: number): void {
+    const run = this.#run;
+    const known = run.memory.nodes[node]!;
+    const view = run.reader.view(node);
+    if (view === undefined) return known.isKnown ? this.#loseSight(node) : undefined;
+    if (!known.isKnown) return this.#followBoot(node, view);
+    const { term } = known;
+    const hasNewRole =
+      view.term !== term ||
+      view.role !== known.role ||
+      view.votedFor !== known.votedFor ||
+      view.leader !== known.leader;
+    const hasNewIndex = view.commitIndex !== known.commitIndex || view.lastApplied !== known.lastApplied;
+    const hasNewLog = !hasKnownLog(known, view);
+    if ((view.hasLostData === true) !== known.hasLostData) this.#followLoss(node, view);
+    if (hasNewRole || hasNewIndex || hasNewLog) this.#followChange(node, view, hasNewRole, hasNewLog);
+    if (known.role === 'leader' && view.matchIndex !== undefined) {
+      const peer = senderOfEvent(run);
+      if (peer !== NOBODY && view.matchIndex[peer] !== known.matchIndex[peer]) this.#followMatch(node, peer, view);
+    }
+    if (term < run.memory.sentTerm || (known.role === 'candidate' && this.#seesMessages))
+      checkReceived(run, node, term);
+  }
+
+  #followLoss(node: number, view: RaftView): void {
+    this.#run.memory.nodes[node]!.hasLostData = view.hasLostData === true;
+    if (view.hasLostData === true) checkLoss(this.#run, node);
+  }
+
+  #followMatch(leader: number, peer: number, view: RaftView): void {
+    const known = this.#run.memory.nodes[leader]!;
+    if (view.matchIndex![peer]! < known.matchIndex[peer]!) this.#followMembers(leader, view);
+    checkMatchIndex(this.#run, leader, peer, view);
+  }
+
+  #followMembers(node: number, view: RaftView): void {
+    const known = this.#run.memory.nodes[node]!;
+    const members = this.#run.reader.members(node, view, known.members);
+    if (members === known.members) return;
+    known.members = members;
+    // A node that is added again starts without a match index.
+    known.matchIndex.fill(0);
+  }
+
+  #followChange(node: number, view: RaftView, hasNewRole: boolean, hasNewLog: boolean): void {
+    const run = this.#run;
+    const { memory } = run;
+    const known = memory.nodes[node]!;
+    const { members, term } = known;
+    const wasLeader = known.role === 'leader';
+    const isElected = hasNewRole && followRole(run, node, view);
+    const keepsLead = wasLeader && known.role === 'leader' && !isElected;
+    const { log, commitIndex = 0 } = view;
+    run.reader.checkIndexes(node, view);
+    this.#followMembers(node, view);
+    if (hasNewLog && followLog(run, node, log ?? [], view.firstIndex ?? 1, keepsLead)) checkCommitKept(run);
+    if (isElected) {
+      known.matchIndex = memory.nodes.map(() => 0);
+      checkElection(run, node, known.term === term ? members : known.members);
+      checkMatchIndexes(run, node, view);
+    }
+    if (log !== undefined) checkIndexOrder(run, node, view);
+    if (log !== undefined && commitIndex > known.commitIndex!) {
+      const { lastCommitted } = memory.entries;
+      if (!wasLeader && !isElected) checkFollowerCommit(run, node, commitIndex);
+      else if (known.term === term && wasLeader) checkOwnTerm(run, node, commitIndex);
+      followCommit(run, node, log, commitIndex);
+      if ((wasLeader || isElected) && memory.entries.lastCommitted > lastCommitted) checkNewCommit(run, node, members);
+    }
+    known.commitIndex = view.commitIndex;
+    known.lastApplied = view.lastApplied;
+    if (!memory.hasRecovered && run.world.nowMicros >= this.#faultsEndMicros) followRecovery(run);
+  }
+
+  #followBoot(node: number, view: RaftView): void {
+    const isElected = learnNode(this.#run, node, view);
+    if (isElected) checkElection(this.#run, node, this.#run.memory.nodes[node]!.members);
+    this.#followLoss(node, view);
+    checkRestart(this.#run, node);
+  }
+
+  /** Whether the run has lasted long enough after its faults, and these have left a cluster that can work. */
+  #mustRecover(): boolean {
+    const { nowMicros } = this.#run.world;
+    return nowMicros >= this.#durationMicros && nowMicros > this.#faultsEndMicros && canRecover(this.#run);
+  }
+
+  atTheEnd(): void {
+    const run = this.#run;
+    checkCommitKept(run);
+    if (run.memory.hasRecovered || !this.#mustRecover()) return;
+    followRecovery(run);
+    if (!run.memory.hasRecovered) reportNoRecovery(run, this.#faultsEndMicros);
+  }
+
+  /** A property of logs counts for each commit, and any other for each election. */
+  countChecks(): Readonly<Record<string, number>> {
+    const { kit, memory, reader } = this.#run;
+    const isGiven = (source: Source): boolean =>
+      memory.shown.has(source) || (source === 'message' && this.#seesMessages) || (source === 'disk' && reader.hasDisk);
+    const counts: Record<string, number> = {};
+    for (const name of PROPERTY_NAMES) {
+      const { needs } = PROPERTIES[name];
+      if (!needs.every(isGiven) || kit.except?.includes(name) === true) continue;
+      const count = needs.includes('log') ? memory.commitCount : memory.electionCount;
+      if (name !== 'raft/recovery') counts[name] = needs.includes('message') && memory.sentTerm === 0 ? 0 : count;
+      else if (memory.hasRecovered) counts[name] = 1;
+    }
+    return counts;
+  }
+
+  save(): Memory {
+    return this.#run.memory;
+  }
+
+  load(saved: Memory): void {
+    this.#run.memory = saved;
+    this.#claims = [];
+  }
+}
+
+/** For an exhaustive search, which has states and no past. Checks each state as if all nodes had just booted. */
+export function observeStates(kit: KitDefinition, world: WorldView, report: Reporter, options: KitRun): Observer {
+  const run = new WatchedRun(kit, world, report, options);
+  const nodes = [...options.servers.keys()];
+  return {
+    afterEvent() {
+      run.memory = run.newMemory();
+      run.memory.unseenTerm = Infinity;
+      const views = nodes.map((node) => (run.isUp(node) ? run.reader.view(node) : undefined));
+      // The earliest term that knows of a commit says which leaders must hold the entry.
+      const shown = nodes.filter((node) => views[node] !== undefined).sort((a, b) => views[a]!.term - views[b]!.term);
+      const leaders = shown.filter((node) => learnNode(run, node, views[node]!));
+      for (const leader of leaders) checkCompleteness(run, leader);
+      if (kit.disk !== 'none' && !run.memory.shown.has('members')) run.memory.committers = run.reader.everybody;
+      checkCommitKept(run);
+    },
+    save: () => null,
+    load() {},
+  };
+}
+
+/** Checks a view without an earlier one. Returns whether the node is leader. */
+function learnNode(run: WatchedRun, node: number, view: RaftView): boolean {
+  const { reader, memory } = run;
+  const known = memory.nodes[node]!;
+  reader.checkShape(node, view);
+  reader.checkIndexes(node, view);
+  for (const [field, value] of Object.entries(view)) if (value !== undefined) memory.shown.add(field as Source);
+  const isLeader = followRole(run, node, view);
+  known.members = reader.members(node, view, known.members);
+  known.matchIndex = memory.nodes.map(() => 0);
+  followLog(run, node, view.log ?? [], view.firstIndex ?? 1, false);
+  if (view.log !== undefined) {
+    checkIndexOrder(run, node, view);
+    followCommit(run, node, view.log, view.commitIndex!);
+  }
+  known.commitIndex = view.commitIndex;
+  known.lastApplied = view.lastApplied;
+  known.isKnown = true;
+  return isLeader;
+}
+
+/** A truncated log may have got as many new entries, so the last entry is compared too. */
+function hasKnownLog(known: KnownNode, { log, firstIndex = 1 }: RaftView): boolean {
+  if (log === undefined) return true;
+  const length = log?.length;
+  const hasSameRange = firstIndex === known.firstIndex && firstIndex + length - 1 === known.lastIndex;
+  return hasSameRange && (length === 0 || log[length - 1] === known.lastEntry);
+}

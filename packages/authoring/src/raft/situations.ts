@@ -1,0 +1,128 @@
+/** Faults that together cause a situation in which Raft is known to go wrong. None of them names a message. */
+import { CRASH_POINTS, type Fault, type Micros, type RandomStream, type RandomStreams } from '@barksim/sim-core';
+import type { KitCluster } from '../kit.ts';
+
+interface Drawing extends KitCluster {
+  readonly random: RandomStream;
+  /** About one election timeout. */
+  readonly timeoutMicros: Micros;
+}
+
+interface Situation {
+  /** Part of the name of the random stream. */
+  readonly name: string;
+  /** Probability that a run has the situation, in parts per million. */
+  readonly ppm: number;
+  /** Maximum number of times that it occurs in a run. */
+  readonly most: number;
+  readonly restarts: boolean;
+  readonly draw: (drawing: Drawing) => Fault[];
+}
+
+const SITUATIONS: readonly Situation[] = [
+  { name: 'isolated-leader', ppm: 800_000, most: 4, restarts: false, draw: drawIsolatedLeader },
+  { name: 'deaf-leader', ppm: 400_000, most: 2, restarts: false, draw: drawDeafLeader },
+  { name: 'old-messages', ppm: 300_000, most: 1, restarts: false, draw: drawOldMessages },
+  { name: 'idle-and-lossy', ppm: 200_000, most: 1, restarts: false, draw: drawIdleAndLossy },
+  { name: 'slow-elections', ppm: 300_000, most: 1, restarts: false, draw: drawSlowElections },
+  { name: 'quick-restarts', ppm: 500_000, most: 3, restarts: true, draw: drawQuickRestarts },
+  { name: 'crash-in-catch-up', ppm: 200_000, most: 1, restarts: true, draw: drawCrashInCatchUp },
+];
+
+/** `electionMicros` is undefined if the user has not given it. */
+export function drawSituations(
+  streams: RandomStreams,
+  cluster: KitCluster,
+  electionMicros: Micros | undefined,
+  mayRestart: boolean,
+): Fault[][] {
+  if (cluster.servers.length < 2) return [];
+  const timeoutMicros = Math.min(electionMicros ?? guessTimeout(cluster), Math.floor(cluster.endMicros / 4));
+  return SITUATIONS.flatMap(({ name, ppm, most, restarts, draw }) => {
+    const random = streams.stream(`faults/raft/${name}`);
+    if ((restarts && !mayRestart) || !random.chance(ppm)) return [];
+    return Array.from({ length: random.int(1, most) }, () => draw({ ...cluster, random, timeoutMicros }));
+  });
+}
+
+/** Takes the longest timeout that leaves time for several elections. */
+function guessTimeout({ timeouts, endMicros }: KitCluster): Micros {
+  const short = timeouts.filter((timeout) => timeout <= endMicros / 6);
+  return Math.max(...short, Math.floor(endMicros / 40));
+}
+
+/** Returns a window of `least` to `most` election timeouts, after the first election. */
+function drawWindow({ random, timeoutMicros, endMicros }: Drawing, least: number, most: number) {
+  const at = random.int(timeoutMicros, endMicros - timeoutMicros);
+  return { at, until: Math.min(at + random.int(least * timeoutMicros, most * timeoutMicros), endMicros) };
+}
+
+/** Clients still reach the leader, so it accepts operations that it cannot commit, and may return stale reads. */
+function drawIsolatedLeader(drawing: Drawing): Fault[] {
+  return [{ kind: 'partition', groups: [['leader'], drawing.servers], ...drawWindow(drawing, 1, 6) }];
+}
+
+/** The followers hear the leader, but it does not hear them. */
+function drawDeafLeader(drawing: Drawing): Fault[] {
+  return [{ kind: 'one-way-partition', from: drawing.servers, to: ['leader'], ...drawWindow(drawing, 1, 6) }];
+}
+
+/** The others elect a new leader. The old one does not learn it: it receives only copies of earlier messages. */
+function drawOldMessages(drawing: Drawing): Fault[] {
+  const { random, servers, timeoutMicros } = drawing;
+  const { at, until } = drawWindow(drawing, 4, 8);
+  const copies = { afterMicros: random.int(1, 2) * timeoutMicros, spreadMicros: 4 * timeoutMicros };
+  const before = { at: Math.max(at - 6 * timeoutMicros, 0), until: at };
+  return [
+    { kind: 'replay', ppm: random.pick([300_000, 700_000]), ...copies, from: servers, to: servers, ...before },
+    // Messages in flight would not pass a partition.
+    { kind: 'slow-link', extraMicros: until - at, from: servers, to: ['leader'], at, until },
+    { kind: 'one-way-partition', from: ['leader'], to: servers, at, until },
+  ];
+}
+
+/** Elections fail again and again, and no new entry makes the logs differ or helps to commit earlier ones. */
+function drawIdleAndLossy(drawing: Drawing): Fault[] {
+  const { random, servers, clients, timeoutMicros } = drawing;
+  const { at, until } = drawWindow(drawing, 6, 16);
+  const loss: Fault = { kind: 'loss', ppm: random.pick([500_000, 700_000]), from: servers, to: servers, at, until };
+  return clients.length === 0 ? [loss] : [{ kind: 'pause', nodes: clients, at: at - timeoutMicros, until }, loss];
+}
+
+/** Votes and acks arrive in a later term than the one in which they were sent. */
+function drawSlowElections(drawing: Drawing): Fault[] {
+  const { random, servers, timeoutMicros } = drawing;
+  const window = drawWindow(drawing, 6, 12);
+  return servers.map((server) => ({
+    kind: 'slow-link',
+    extraMicros: random.int(timeoutMicros >> 1, 2 * timeoutMicros),
+    from: [server],
+    to: servers,
+    ...window,
+  }));
+}
+
+/** The leader crashes. During the election, nodes crash and are back before the others notice. */
+function drawQuickRestarts(drawing: Drawing): Fault[] {
+  const { random, servers, timeoutMicros } = drawing;
+  const { at, until } = drawWindow(drawing, 2, 4);
+  const faults: Fault[] = [];
+  for (let next = at; next + 1 < until; next += random.int(timeoutMicros >> 3, timeoutMicros) + 1) {
+    const node = next === at ? 'leader' : random.pick(['leader', 'best-follower', ...servers]);
+    faults.push({ kind: 'crash', nodes: [node], at: next, until: next + 1 });
+  }
+  return faults;
+}
+
+/** A follower falls behind, and crashes while it handles the entries or the snapshot that it has missed. */
+function drawCrashInCatchUp(drawing: Drawing): Fault[] {
+  const { random, servers, timeoutMicros, endMicros } = drawing;
+  const nodes = [random.pick(servers)];
+  const { at, until: healsAt } = drawWindow({ ...drawing, endMicros: endMicros - timeoutMicros }, 2, 10);
+  const loss = random.pick<'process' | 'power'>(['process', 'power']);
+  const crash = { point: random.pick(CRASH_POINTS), occurrence: random.int(1, 3), loss };
+  return [
+    { kind: 'partition', groups: [nodes, servers], at, until: healsAt },
+    { kind: 'crash-at', nodes, ...crash, at: healsAt, until: Math.min(healsAt + 2 * timeoutMicros, endMicros) },
+  ];
+}

@@ -1,0 +1,250 @@
+/** Calls the functions of the user. Throws ScenarioError, with the name of the field, if a result is invalid. */
+import { checkArguments, checkName, ScenarioError, type OptionNames, type WorldView } from '@barksim/sim-core';
+import { MAX_SERVERS, NOBODY, type Members } from './quorums.ts';
+import type { RaftDiskView, RaftKitOptions, RaftMessageView, RaftNode, RaftView } from './views.ts';
+
+/** The options of a kit, and where they are written. */
+export interface KitDefinition extends RaftKitOptions {
+  readonly locate: () => string | undefined;
+}
+
+/** The term of an entry that is missing or unknown. */
+export const NO_TERM = -1;
+
+const FIELDS: OptionNames<RaftView> = {
+  term: true,
+  role: true,
+  votedFor: true,
+  leader: true,
+  log: true,
+  firstIndex: true,
+  commitIndex: true,
+  lastApplied: true,
+  snapshotIndex: true,
+  matchIndex: true,
+  nextIndex: true,
+  members: true,
+  hasLostData: true,
+};
+
+const ROLES: readonly RaftView['role'][] = ['follower', 'pre-candidate', 'candidate', 'leader'];
+
+/** Nodes are positions in the group. */
+export class ViewReader {
+  readonly count: number;
+  readonly firstId: number;
+  readonly hasDisk: boolean;
+  /** The configuration of a view without `members`. */
+  readonly everybody: Members;
+  readonly #kit: KitDefinition;
+  readonly #disk: RaftDiskView | undefined;
+  readonly #world: WorldView;
+  readonly #names: readonly string[];
+
+  constructor(kit: KitDefinition, world: WorldView, servers: readonly number[]) {
+    this.#kit = kit;
+    this.#world = world;
+    this.#disk = kit.disk === 'none' ? undefined : kit.disk;
+    this.#names = servers.map((id) => world.nameOf(id));
+    this.count = servers.length;
+    this.firstId = servers[0] ?? 0;
+    this.hasDisk = this.#disk !== undefined;
+    this.everybody = { voters: (1 << this.count) - 1, outgoing: 0, learners: 0 };
+    if (this.count > MAX_SERVERS) this.#refuse(`the group has ${this.count} nodes: expected at most ${MAX_SERVERS}`);
+  }
+
+  nameOf(node: number): string {
+    return this.#names[node] ?? 'nobody';
+  }
+
+  /** The result is not validated, because most events change nothing. */
+  view(node: number): RaftView | undefined {
+    const state = this.#world.stateOf(this.firstId + node);
+    try {
+      return this.#kit.view(state) ?? undefined;
+    } catch (error) {
+      return this.#refuseThrown(`\`view\` of ${this.nameOf(node)}`, error);
+    }
+  }
+
+  /** Validates which fields a view has. */
+  checkShape(node: number, view: RaftView): void {
+    const owner = `the view of ${this.nameOf(node)}`;
+    if (typeof view !== 'object') this.#refuse(`${owner} is ${show(view)}: expected an object such as { term, role }`);
+    checkArguments(this.#kit.locate, () => {
+      for (const field of Object.keys(view)) checkName(field, Object.keys(FIELDS), `field '${field}' in ${owner}`);
+    });
+    if (view.log === undefined && view.commitIndex !== undefined) this.#refuseField(node, 'log', view.log, 'an array');
+    if (view.log !== undefined && this.#disk !== undefined && this.#disk.termAt === undefined)
+      this.#refuse('the view has a `log`, but `disk` has no `termAt`: expected termAt(disk, index)');
+    if (typeof (view.hasLostData ?? false) !== 'boolean')
+      this.#refuseField(node, 'hasLostData', view.hasLostData, 'true or false');
+  }
+
+  checkRole(node: number, { term, role }: RaftView): void {
+    if (!isAtLeast(term, 0)) this.#refuseField(node, 'term', term, 'an integer from 0');
+    if (!ROLES.includes(role)) this.#refuseField(node, 'role', role, `one of '${ROLES.join("', '")}'`);
+  }
+
+  checkIndexes(node: number, { log, firstIndex = 1, commitIndex, lastApplied = 0, snapshotIndex = 0 }: RaftView): void {
+    if (log === undefined) return;
+    if (!Array.isArray(log)) this.#refuseField(node, 'log', log, 'an array');
+    if (!isAtLeast(firstIndex, 0)) this.#refuseField(node, 'firstIndex', firstIndex, 'an integer from 0');
+    if (!isAtLeast(commitIndex, firstIndex === 1 ? 0 : -1))
+      this.#refuseField(node, 'commitIndex', commitIndex, 'an integer from 0, or from -1 with `firstIndex: 0`');
+    if (!isAtLeast(lastApplied, -1)) this.#refuseField(node, 'lastApplied', lastApplied, 'an integer');
+    if (!isAtLeast(snapshotIndex, -1)) this.#refuseField(node, 'snapshotIndex', snapshotIndex, 'an integer');
+  }
+
+  /** Returns the match index or next index that the leader has for the peer. */
+  progress(leader: number, field: 'matchIndex' | 'nextIndex', list: RaftView['matchIndex'], peer: number) {
+    if (list === undefined) return undefined;
+    if (!Array.isArray(list)) this.#refuseField(leader, field, list, 'a list in the order of the group');
+    const index: number | undefined = list[peer] ?? undefined;
+    if (index !== undefined && !isAtLeast(index, -1))
+      this.#refuseField(leader, `${field}[${peer}]`, index, 'an integer');
+    return index;
+  }
+
+  /** Returns the position of the node that a field names, or `NOBODY`. */
+  position(node: number, field: string, named: RaftNode | null | undefined): number {
+    if (named === null || named === undefined || named === -1) return NOBODY;
+    const position = typeof named === 'number' ? named - this.firstId : this.#names.indexOf(named);
+    if (position >= 0 && position < this.count) return position;
+    const ids = `an id from ${this.firstId} to ${this.firstId + this.count - 1}`;
+    return this.#refuseField(node, field, named, `one of the names ${this.#names.join(', ')}, ${ids}, or null`);
+  }
+
+  /** Returns `previous` if the configuration is the same. */
+  members(node: number, { members }: RaftView, previous: Members): Members {
+    if (members === undefined) return this.everybody;
+    if (members?.voters === undefined) this.#refuseField(node, 'members', members, '{ voters, outgoing, learners }');
+    const voters = this.#setOf(node, 'members.voters', members.voters);
+    const outgoing = this.#setOf(node, 'members.outgoing', members.outgoing);
+    const learners = this.#setOf(node, 'members.learners', members.learners);
+    const isSame = voters === previous.voters && outgoing === previous.outgoing && learners === previous.learners;
+    return isSame ? previous : { voters, outgoing, learners };
+  }
+
+  #setOf(node: number, field: string, list: readonly RaftNode[] | undefined): number {
+    if (list === undefined) return 0;
+    if (!Array.isArray(list)) this.#refuseField(node, field, list, 'a list of nodes');
+    let set = 0;
+    for (let at = 0; at < list.length; at += 1) set |= 1 << this.position(node, field, list[at]);
+    return set;
+  }
+
+  /** Returns `NO_TERM` for a hole in the log. */
+  termOf(node: number, entry: any): number {
+    if (entry === undefined || entry === null) return NO_TERM;
+    const { termOf } = this.#kit;
+    const term = termOf === undefined ? entry.term : this.#call('`termOf`', termOf, entry);
+    if (isAtLeast(term, 0)) return term;
+    return this.#refuse(
+      `the \`log\` of ${this.nameOf(node)} has an entry whose term is ${show(term)}: expected an integer in ` +
+        `\`entry.term\`, or from the option \`termOf\`; the entry is ${show(entry)}`,
+    );
+  }
+
+  contentOf(entry: unknown): unknown {
+    const { contentOf } = this.#kit;
+    return contentOf === undefined ? entry : this.#call('`contentOf`', contentOf, entry);
+  }
+
+  message(message: unknown): RaftMessageView | undefined {
+    let view: RaftMessageView | undefined;
+    try {
+      view = this.#kit.message?.(message) ?? undefined;
+    } catch (error) {
+      this.#refuseThrown('`message`', error);
+    }
+    const field = view === undefined ? undefined : findInvalidField(view);
+    if (field === undefined) return view;
+    return this.#refuse(
+      `invalid \`${field}\` in the result of \`message\`, ${show(view)}: expected a RaftMessageView, or undefined`,
+    );
+  }
+
+  /** Requires `hasDisk`. */
+  storedState(node: number): { readonly term: number; readonly vote: number } {
+    const disk = this.#world.durableDiskOf(this.firstId + node);
+    const stored = this.#call('`disk.hardState`', (each) => this.#disk!.hardState(each), disk);
+    if (stored === undefined || stored === null) return { term: 0, vote: NOBODY };
+    if (!isAtLeast(stored.term, 0)) this.#refuseField(node, 'disk.hardState().term', stored.term, 'an integer from 0');
+    if (stored.votedFor === undefined)
+      this.#refuseField(node, 'disk.hardState().votedFor', undefined, 'a node or null');
+    return { term: stored.term, vote: this.position(node, 'disk.hardState().votedFor', stored.votedFor) };
+  }
+
+  /** Requires `hasDisk`. Returns `NO_TERM` if the disk has no such entry. */
+  storedTermAt(node: number, index: number): number {
+    let term: number;
+    try {
+      term = this.#disk!.termAt?.(this.#world.durableDiskOf(this.firstId + node), index) ?? NO_TERM;
+    } catch (error) {
+      return this.#refuseThrown('`disk.termAt`', error);
+    }
+    return isAtLeast(term, NO_TERM) ? term : this.#refuseField(node, 'disk.termAt()', term, 'a term or undefined');
+  }
+
+  /** Requires `hasDisk`. Whether the stored snapshot covers the index. */
+  isInStoredSnapshot(node: number, index: number): boolean {
+    const disk = this.#world.durableDiskOf(this.firstId + node);
+    const last = this.#call('`disk.snapshotIndex`', (each) => this.#disk!.snapshotIndex?.(each), disk) ?? -1;
+    if (!isAtLeast(last, -1)) this.#refuseField(node, 'disk.snapshotIndex()', last, 'an index or undefined');
+    return index <= last;
+  }
+
+  #call<Input, Result>(name: string, read: (input: Input) => Result, input: Input): Result {
+    try {
+      return read(input);
+    } catch (error) {
+      return this.#refuseThrown(name, error);
+    }
+  }
+
+  #refuseThrown(name: string, error: unknown): never {
+    return this.#refuse(`${name} has thrown ${String(error)}`);
+  }
+
+  #refuseField(node: number, field: string, value: unknown, expected: string): never {
+    return this.#refuse(`\`${field}\` of ${this.nameOf(node)} is ${show(value)}: expected ${expected}`);
+  }
+
+  #refuse(problem: string): never {
+    throw new ScenarioError(`raftKit(): ${problem}`, this.#kit.locate());
+  }
+}
+
+function isAtLeast(value: unknown, least: number): value is number {
+  return Number.isInteger(value) && (value as number) >= least;
+}
+
+function findInvalidField(view: RaftMessageView): string | undefined {
+  if (!isAtLeast(view.term, 0)) return 'term';
+  switch (view.type) {
+    case 'append-entries':
+      if (!isAtLeast(view.prevLogIndex, -1)) return 'prevLogIndex';
+      return isAtLeast(view.prevLogTerm, -1) ? undefined : 'prevLogTerm';
+    case 'append-reply':
+      if (view.success === false) return undefined;
+      if (view.success !== true) return 'success';
+      return isAtLeast(view.matchIndex, -1) ? undefined : 'matchIndex';
+    case 'request-vote':
+      if (!isAtLeast(view.lastLogIndex, -1)) return 'lastLogIndex';
+      return isAtLeast(view.lastLogTerm, -1) ? undefined : 'lastLogTerm';
+    case 'vote':
+      return typeof view.granted === 'boolean' ? undefined : 'granted';
+    default:
+      return view.type === 'other' ? undefined : 'type';
+  }
+}
+
+const MAX_SHOWN = 120;
+
+/** Returns a value as short text. */
+export function show(value: unknown): string {
+  const text = JSON.stringify(value, (_key, part) => (typeof part === 'bigint' ? `${part}n` : part)) ?? 'undefined';
+  if (typeof value === 'number') return String(value);
+  return text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN)}…` : text;
+}

@@ -1,0 +1,123 @@
+/** What all checks of a run share. A node is its position in the group. */
+import { findFaultDefinition, targetsOf, type FaultKind, type Reporter, type WorldView } from '@barksim/sim-core';
+import type { KitRun } from '../kit.ts';
+import type { EntryTable } from './entry-table.ts';
+import { newKnownNode, type KnownNode } from './known-node.ts';
+import { PROPERTIES, type RaftProperty, type Source } from './properties.ts';
+import { NOBODY, type Members } from './quorums.ts';
+import { ViewReader, type KitDefinition } from './view-reader.ts';
+
+export interface KnownTerm {
+  leader: number;
+  electedInEvent: number;
+  /** The set of its candidates. */
+  candidates: number;
+  /** By candidate: the set of nodes that have sent it their vote. */
+  sentVotes: number[];
+}
+
+/** Plain data, which checkpoints save. */
+export interface Memory {
+  readonly nodes: KnownNode[];
+  readonly terms: Map<number, KnownTerm>;
+  readonly entries: EntryTable;
+  /** The fields that views have shown. */
+  readonly shown: Set<Source>;
+  /** The latest term with a leader, or -1, and the configuration that elected it. */
+  ledTerm: number;
+  electors: Members;
+  /** The configuration that committed the last committed entry, if the kit has seen it. */
+  committers: Members | undefined;
+  /** The latest term of any message. */
+  sentTerm: number;
+  /** Whether `message` has described a vote, or an ack. Only then does a missing one mean anything. */
+  seesVotes: boolean;
+  seesAcks: boolean;
+  /** Up to this term, an interrupted handler may have done what no view has shown. */
+  unseenTerm: number;
+  /** The last committed index when the faults ended. Undefined before. */
+  recoveryIndex: number | undefined;
+  hasRecovered: boolean;
+  electionCount: number;
+  commitCount: number;
+}
+
+/** These lose no durable data, but a node cannot tell their effect from damage. */
+const LIKE_DAMAGE: readonly FaultKind[] = ['torn-write', 'reordered-writes', 'misdirected-read'];
+
+export class WatchedRun {
+  readonly kit: KitDefinition;
+  readonly world: WorldView;
+  readonly reader: ViewReader;
+  memory: Memory;
+  readonly #report: Reporter;
+
+  constructor(kit: KitDefinition, world: WorldView, report: Reporter, { servers }: KitRun) {
+    this.kit = kit;
+    this.world = world;
+    this.reader = new ViewReader(kit, world, servers);
+    this.#report = report;
+    this.memory = this.newMemory();
+  }
+
+  newMemory(): Memory {
+    const { count, everybody } = this.reader;
+    return {
+      nodes: Array.from({ length: count }, () => newKnownNode(everybody)),
+      terms: new Map(),
+      entries: { first: 0, rows: [], lastCommitted: -1 },
+      shown: new Set(),
+      ledTerm: -1,
+      electors: everybody,
+      committers: undefined,
+      sentTerm: 0,
+      seesVotes: false,
+      seesAcks: false,
+      unseenTerm: -1,
+      recoveryIndex: undefined,
+      hasRecovered: false,
+      electionCount: 0,
+      commitCount: 0,
+    };
+  }
+
+  name(node: number): string {
+    return this.reader.nameOf(node);
+  }
+
+  isUp(node: number): boolean {
+    return this.world.isUp(this.reader.firstId + node);
+  }
+
+  knownTerm(term: number): KnownTerm {
+    const { terms, nodes } = this.memory;
+    if (!terms.has(term))
+      terms.set(term, { leader: NOBODY, electedInEvent: 0, candidates: 0, sentVotes: nodes.map(() => 0) });
+    return terms.get(term)!;
+  }
+
+  /** Returns the set of nodes for which the condition holds. */
+  nodesWhere(condition: (known: KnownNode, node: number) => boolean): number {
+    return this.memory.nodes.reduce((set, known, node) => (condition(known, node) ? set | (1 << node) : set), 0);
+  }
+
+  /** Whether a fault may have taken data from the disk. What the disk lacks then proves nothing. Slow. */
+  hadDiskFault(node: number): boolean {
+    return this.world.startedFaults.some(
+      (fault) =>
+        (LIKE_DAMAGE.includes(fault.kind) || findFaultDefinition(fault.kind)!.damagesDurable?.(fault) === true) &&
+        targetsOf(fault).includes(this.reader.firstId + node),
+    );
+  }
+
+  /** `evidence` is the other event of a conflict. */
+  violation(property: RaftProperty, seen: string, nodes: readonly number[], evidence = 0): void {
+    if (this.kit.except?.includes(property) === true) return;
+    const ids = [...new Set(nodes)].filter((node) => node !== NOBODY).map((node) => this.reader.firstId + node);
+    this.#report.violation(property, PROPERTIES[property].expected, seen, ids, evidence > 0 ? { evidence } : {});
+  }
+
+  sometimes(name: string): void {
+    this.#report.sometimes(name);
+  }
+}
