@@ -8,6 +8,7 @@ import {
   type Plan,
   EXPOSED,
   formatMicros,
+  LATEST_START_MILLIS,
   MILLISECOND,
   QUIET_LINK,
   RULES,
@@ -276,8 +277,6 @@ function isProperty(property: Partial<Property> | undefined): boolean {
 
 /** A time without a zone would depend on the machine. */
 const DATE_WITH_ZONE = /^\d{4}-\d\d-\d\d(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/;
-/** The year 2200. Later dates have no exact number of microseconds. */
-const LATEST_START_MILLIS = 7_258_118_400_000;
 
 /** Returns milliseconds since 1970. Throws ContractError if the date is invalid. */
 export function readStartDate(given: string | Date | undefined): number | undefined {

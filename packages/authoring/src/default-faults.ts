@@ -14,6 +14,9 @@ export const DEFAULT_FAULTS: readonly FaultKind[] = [
   'connection-reset',
   'slow-link',
   'deploy',
+  'idle-drop',
+  'clock-correction',
+  'start-date',
 ];
 
 /** A worker does the same as a client: it makes requests, and listens on no port. Only its name tells them apart. */

@@ -18,6 +18,8 @@ import {
   type RandomStreams,
   type Reporter,
   type Rule,
+  type RunOptions,
+  type RunReport,
   type Scenario,
   type WorldSpec,
   type WorldView,
@@ -32,10 +34,10 @@ import {
   readProperties,
   readStartDate,
 } from './check-options.ts';
-import { findSparedGroups } from './default-faults.ts';
 import { toMicros } from './duration.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
-import { FaultPlan, type FaultTargets } from './faults.ts';
+import { needsQuietRun, TargetFinder } from './fault-targets.ts';
+import { FaultPlan } from './faults.ts';
 import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
 import { serversOf } from './kit.ts';
 import { BugList } from './known-bugs.ts';
@@ -92,7 +94,7 @@ class Definition {
   /** The compiled nodes of the fixed cluster, by bug. */
   readonly #compiled = new Map<string | undefined, readonly NodeSpec[]>();
   #timeouts: readonly Micros[] | undefined;
-  #spared: readonly string[] | undefined;
+  #targetFinder: TargetFinder | undefined;
   #checkedSample: Sample | undefined;
 
   constructor(options: Options, locate: () => string | undefined) {
@@ -210,19 +212,13 @@ class Definition {
     return { ...this.#options.kit?.roles, ...this.#options.roles };
   }
 
-  #targetsOf(plan: Plan): ReturnType<Cluster['faultTargets']> & Pick<FaultTargets, 'deployed'> {
-    const faults = this.#faults;
+  #targetsOf(plan: Plan): ReturnType<TargetFinder['find']> {
     const cluster = this.#clusterFor(plan);
-    const { on, isDefault } = faults;
-    if (on !== undefined) return { ...cluster.faultTargets(on), deployed: cluster.deployedGroups(on) };
-    const hasDeploys =
-      faults.allows('deploy') && cluster.nodeKinds.some(({ features }) => features.includes('signals'));
-    if (!isDefault && !hasDeploys) return cluster.faultTargets(undefined);
-    const readyMade = cluster.readyMadeGroups;
-    this.#spared ??= findSparedGroups(runSeed(this.scenario, NO_FAULTS), readyMade);
-    const services = cluster.serverGroupsExcept(this.#spared);
-    const deployed = cluster.deployedGroups(services?.filter((name) => !readyMade.includes(name)) ?? []);
-    return { ...cluster.faultTargets(isDefault ? services : undefined), deployed };
+    if (!needsQuietRun(this.#faults, cluster)) return cluster.faultTargets(this.#faults.on);
+    const runAgain = (options?: RunOptions): RunReport => runSeed(this.scenario, NO_FAULTS, options);
+    const hasStartDate = this.#startDateMillis !== undefined;
+    this.#targetFinder ??= new TargetFinder(this.#faults, { report: runAgain(), runAgain }, hasStartDate);
+    return this.#targetFinder.find(cluster);
   }
 
   #drawWithoutFaults(streams: RandomStreams): Plan {
@@ -275,7 +271,8 @@ class Definition {
     const isOn: RunRules['isOn'] = (rule, subject) => isRuleOn(disable, rule, subject);
     // Faults that every run has may end a process too.
     const hasDrawnFaults = plan.drawsNoFaults !== true || plan.faults.length > 0;
-    const rules = { isOn, hasDrawnFaults, startDateMillis: this.#startDateMillis };
+    const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');
+    const rules = { isOn, hasDrawnFaults, startDateMillis: drawnDate?.dateMillis ?? this.#startDateMillis };
     const properties = [...this.#properties, ...cluster.builtInProperties.filter((each) => isOn(each.name as Rule))];
     const quietFromMicros = this.#faultsEndOf(plan);
     const run = {
@@ -328,9 +325,10 @@ class Definition {
     return combineObservers(callOptions(this.#locate, () => observers.map(create)));
   }
 
-  /** Runs with drawn faults share the compiled programs of a fixed cluster. */
+  /** Runs with drawn faults and the usual date share the compiled programs of a fixed cluster. */
   #nodesOf(cluster: Cluster, bug: string | undefined, replaced: Programs, rules: RunRules): readonly NodeSpec[] {
-    if (cluster !== this.#fixedCluster || !rules.hasDrawnFaults) return cluster.specify(replaced, rules);
+    const isUsual = rules.hasDrawnFaults && rules.startDateMillis === this.#startDateMillis;
+    if (cluster !== this.#fixedCluster || !isUsual) return cluster.specify(replaced, rules);
     if (!this.#compiled.has(bug)) this.#compiled.set(bug, cluster.specify(replaced, rules));
     return this.#compiled.get(bug)!;
   }

@@ -23,9 +23,10 @@ const options: SwarmOptions = {
   decisiveMicros: [SECOND / 4],
   trustsMonotonicClocks: false,
   versions: ['v2'],
+  dateChanges: [{ millis: 86_400_000, name: 'midnight' }],
   nodeKinds: Array(7).fill({
     ...STATE_MACHINE,
-    features: ['dns', 'connections', 'signals', 'partial-writes', 'long-timeouts'],
+    features: ['dns', 'connections', 'signals', 'dates', 'partial-writes', 'long-timeouts'],
   }),
   exceptions: Object.fromEntries(FAULT_KINDS.map((kind) => [kind, { frequency: 'often' }])) as SwarmExceptions,
 };

@@ -1,6 +1,12 @@
 /** Describes processes for the debugger. */
 import path from 'node:path';
-import { maskVariable, type DiskSave, type NamedFile, type NodeInspector } from '@barksim/sim-core/internal';
+import {
+  maskVariable,
+  type DiskSave,
+  type NamedFile,
+  type NodeInspector,
+  type ProcessStatus,
+} from '@barksim/sim-core/internal';
 import type { GuestTimers } from './guest/guest-timers.ts';
 import type { Guest } from './guest/guest.ts';
 import type { Life, ProcessTimer } from './guest/life.ts';
@@ -33,16 +39,39 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
         : undefined,
     filesOf,
     statusOf(state) {
-      const { main, lives } = machineOf(state)!;
+      const machine = machineOf(state)!;
+      const { main, lives } = machine;
       const {
         waitsFor,
         isLoading,
         process: { exitCode = 0 },
       } = main.guest;
       const ports = new Set(lives.flatMap(({ tcp }) => tcp.listeningAddresses));
-      return { waitsFor, isLoading, exitCode: Number(exitCode), ports: [...ports] };
+      return {
+        waitsFor,
+        isLoading,
+        exitCode: Number(exitCode),
+        ports: [...ports],
+        idleMicros: idleMicrosOf(machine),
+        timeZones: timeZonesOf(machine),
+      };
     },
   };
+}
+
+function idleMicrosOf({ main, lives }: Machine): ProcessStatus['idleMicros'] {
+  const longestFirst = lives.flatMap(({ tcp }) => tcp.idleTimes).toSorted(([, left], [, right]) => right - left);
+  // The last entry of a host counts.
+  return Object.fromEntries(longestFirst.map(([peer, micros]) => [main.guest.options.hostNames[peer]!, micros]));
+}
+
+/** A program that lists all zones does not depend on each of them. */
+const MAX_NAMED_ZONES = 4;
+
+function timeZonesOf({ lives, dates }: Machine): string[] {
+  if (!dates.areRead) return [];
+  const own = lives.map(({ guest }) => String(guest.mainThread.process.env['TZ'] ?? 'UTC').replace(/^:/, ''));
+  return [...new Set([...own, ...[...dates.namedZones].slice(0, MAX_NAMED_ZONES)])];
 }
 
 function describeLife({ guest, tcp }: Life): object {

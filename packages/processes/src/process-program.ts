@@ -8,6 +8,7 @@ import { checkEnd } from './machine/process-end.ts';
 import { startPrograms } from './machine/programs.ts';
 import type { TaskTimer } from './machine/tasks.ts';
 import type { UnansweredRequest } from './modules/unanswered-requests.ts';
+import { findDateChanges } from './realm/date-changes.ts';
 import { findShownChanges } from './realm/own-changes.ts';
 import { processRealm } from './realm/realm.ts';
 import { replyWithoutConnection, SEGMENT_TYPES, type Segment } from './tcp/segment.ts';
@@ -28,7 +29,7 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   canCheckpoint: false,
   runsOn: [],
   eventCost: 50,
-  features: ['dns', 'connections', 'signals', 'partial-writes', 'long-timeouts'],
+  features: ['dns', 'connections', 'signals', 'dates', 'partial-writes', 'long-timeouts'],
   protocolAdvice:
     'expected TCP or UDP. Write the sender as a nodeProcess() too; a client records its operations with `history` from barksim/inside',
   countsActions: true,
@@ -49,6 +50,9 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
     if (reply !== undefined) host.send(from, reply);
   },
   breakConnection: (state, how) => machines.get(state)?.lives.forEach(({ tcp }) => tcp.breakNextTransfer(how)),
+  dropIdleConnections: (state, idle) =>
+    (machines.get(state)?.lives ?? []).map(({ tcp }) => tcp.dropIdleConnections(idle)).includes(true),
+  findDateChanges,
   askToStop: (state) => machines.get(state)?.askToStop(),
   dispose: (state) => machines.get(state)?.dispose(),
 };

@@ -1,6 +1,8 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
+import { findDateChanges } from '../src/realm/date-changes.ts';
+import { runsWith, violatedIn } from './support/campaign.ts';
 import { processOf, runPrograms } from './support/run-programs.ts';
 
 it('gives each process its own time zone', async () => {
@@ -43,4 +45,57 @@ it('starts at the date of the scenario', async () => {
 it('rejects a start date that depends on the time zone of the machine', () => {
   const options = { name: 'local', nodes: { main: processOf('main', '') }, startDate: '2026-03-29T00:59' };
   expect(() => defineScenario(options)).toThrow(/invalid `startDate` 2026-03-29T00:59: expected .* with a time zone/);
+});
+
+describe('default faults', () => {
+  /** The program checks a condition twice a second. */
+  const checking = (setup: string, condition: string, options: object = {}) =>
+    defineScenario({
+      name: 'dates',
+      nodes: {
+        main: processOf(
+          'main',
+          `import { always } from 'barksim/inside'; ${setup}; setInterval(() => always(${condition}, 'right'), 500);`,
+          { env: { TZ: 'Europe/Paris' } },
+        ),
+      },
+      ...options,
+    });
+
+  it('find a duration that is measured with the wall clock, and pass one with the monotonic clock', async () => {
+    const measuring = (now: string) => checking(`new Date(); let last = ${now}`, `last <= (last = ${now})`);
+    expect(violatedIn(await runsWith('clock-correction', measuring('Date.now()'), 8))).toEqual(['right']);
+    expect(violatedIn(await runsWith('clock-correction', measuring('performance.now()'), 8))).toEqual([]);
+  });
+
+  it('find a program that keeps the offset of its zone, and pass one that asks each time', async () => {
+    const offset = 'new Date().getTimezoneOffset()';
+    const condition = `new Date(Date.now() - offset() * 60_000).getUTCHours() === new Date().getHours()`;
+    const keeping = checking(`const first = ${offset}; const offset = () => first`, condition);
+    expect(violatedIn(await runsWith('start-date', keeping, 16))).toEqual(['right']);
+    expect(violatedIn(await runsWith('start-date', checking(`const offset = () => ${offset}`, condition), 16))).toEqual(
+      [],
+    );
+  });
+
+  it('keep the start date of the scenario, and that of a program that reads no date', async () => {
+    expect(await runsWith('start-date', checking('new Date()', 'true', { startDate: '2026-01-01' }), 1)).toEqual([]);
+    expect(await runsWith('start-date', checking('', 'true'), 1)).toEqual([]);
+  });
+});
+
+it('knows the midnights and the changes of summer time of a zone', () => {
+  const changes = findDateChanges('America/New_York');
+  expect(changes.map(({ millis, name }) => `${new Date(millis).toISOString().slice(0, 16)} ${name}`)).toEqual(
+    [
+      '2023-11-16T05:00 midnight',
+      '2023-12-01T05:00 the end of a month',
+      '2024-01-01T05:00 the end of a year',
+      '2024-02-29T05:00 February 29',
+      '2023-11-05T06:00 summer time ends',
+      '2023-11-06T05:00 the end of the day on which summer time ends',
+      '2024-03-10T07:00 summer time begins',
+      '2024-03-11T04:00 the end of the day on which summer time begins',
+    ].map((change) => `${change} in America/New_York`),
+  );
 });

@@ -2,6 +2,8 @@
 export * from './time.ts';
 export type * from './node-contract.ts';
 export * from './node-kind.ts';
+export { IDLE_LIMITS } from './faults/kinds/idle-drop.ts';
+export { LATEST_START_MILLIS } from './faults/kinds/start-date.ts';
 export * from './wrap-host.ts';
 export * from './payload.ts';
 export type * from './scenario.ts';

@@ -42,10 +42,30 @@ export interface NodeKind<State = any> {
   onMessageDuringPause?(state: State, message: Typed, from: NodeId, host: Host): void;
   /** Cuts off the next data that the node sends, and closes or resets the connection. For the feature `connections`. */
   breakConnection?(state: State, how: 'close' | 'reset'): void;
+  /** Makes idle connections that the node has opened useless. Returns whether there were any. For `connections`. */
+  dropIdleConnections?(state: State, idle: IdleConnections): boolean;
+  /** Returns midnights and changes of summer time in a zone such as `Europe/Paris`. For the feature `dates`. */
+  findDateChanges?(timeZone: string): readonly DateChange[];
   /** Sends SIGTERM. The program ends by itself, in a later event. For the feature `signals`. */
   askToStop?(state: State): void;
   /** Frees the memory outside of the state. Runs when the program stops for any reason, and may run again after that. */
   dispose?(state: State): void;
+}
+
+/** The connections to these peers that have had no segment for at least this long. */
+export interface IdleConnections {
+  readonly peers: readonly NodeId[];
+  readonly idleMicros: Micros;
+  /** Whether the sender of a later segment gets a reset. */
+  readonly resets: boolean;
+}
+
+/** A moment at which code that computes with dates often fails. */
+export interface DateChange {
+  /** Since 1970. */
+  readonly millis: number;
+  /** Such as `midnight in UTC`. */
+  readonly name: string;
 }
 
 /**
@@ -54,10 +74,11 @@ export interface NodeKind<State = any> {
  * - `dns`: looks up host names.
  * - `connections`: has connections that can break.
  * - `signals`: can be asked to stop.
+ * - `dates`: its wall clock shows a date of the calendar.
  * - `partial-writes`: a write to a nearly full disk stores a part of its bytes.
  * - `long-timeouts`: has timeouts and caches of minutes, as ordinary programs do.
  */
-export type NodeFeature = 'dns' | 'connections' | 'signals' | 'partial-writes' | 'long-timeouts';
+export type NodeFeature = 'dns' | 'connections' | 'signals' | 'dates' | 'partial-writes' | 'long-timeouts';
 
 /** The kind of a program that names none: its handlers and its state are all there is. */
 export const STATE_MACHINE: NodeKind = {
@@ -109,6 +130,13 @@ export interface ProcessStatus {
   readonly exitCode: number;
   /** Such as `80`, or `localhost:80` if other hosts cannot connect. */
   readonly ports: readonly string[];
+  /**
+   * How long all connections that it has opened to a host have been idle, by the name of the host. 0 if an idle one has
+   * been closed, as a pool does.
+   */
+  readonly idleMicros: Readonly<Record<string, Micros>>;
+  /** Its own time zone, and those that it has named to `Intl`. Empty if it has never read the date. */
+  readonly timeZones: readonly string[];
 }
 
 export interface NamedFile {

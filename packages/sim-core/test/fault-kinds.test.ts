@@ -57,6 +57,11 @@ const SHOWN_ELSEWHERE: readonly string[] = [
   'dns-failure',
   // In `processes`: deploy.test.ts
   'deploy',
+  // In `processes`: idle-connections.test.ts
+  'idle-drop',
+  // In `processes`: dates.test.ts
+  'clock-correction',
+  'start-date',
   // capacity.test.ts
   'slow-service',
   'lost-workers',

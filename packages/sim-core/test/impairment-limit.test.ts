@@ -40,7 +40,7 @@ function drawFaults(seed: number): Fault[] {
   const servers = [0, 1, 2, 3, 4];
   const cluster = { nodeCount: 5, servers, roles: [], endMicros: END_MICROS, trustsMonotonicClocks: false };
   const kinds = FAULT_DEFINITIONS.filter(
-    ({ kind, family }) => family !== 'load' && !['restart-as', 'deploy'].includes(kind),
+    ({ kind, family, needs }) => family !== 'load' && kind !== 'restart-as' && needs === undefined,
   );
   return Array.from({ length: 12 }, () => {
     const at = random.int(0, 2 * SECOND);

@@ -88,7 +88,8 @@ export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): 
     const frequency = exception?.frequency ?? definition.frequency ?? 'rarely';
     if (!random.chance(KIND_PPM[frequency])) continue;
     kinds.add(definition);
-    for (let left = random.int(1, MAX_FAULTS_OF_A_KIND[frequency]); left > 0; left -= 1)
+    const count = definition.isDrawnOnce === true ? 1 : random.int(1, MAX_FAULTS_OF_A_KIND[frequency]);
+    for (let left = count; left > 0; left -= 1)
       faults.push(...drawFault(random, definition, drawInstant(random, calendar, MIN_LENGTH_MICROS), options));
   }
   const withoutRoles = { ...options, roles: [] };
@@ -119,7 +120,8 @@ function drawFault(
 
 /** Returns the fault without the nodes that lack the feature, or nothing if no node is left. */
 function onNodesWith(feature: NodeFeature, fault: Fault, cluster: SwarmCluster): Fault[] {
-  const nodes = (fault as { nodes: readonly Target[] }).nodes.filter((node) => hasFeature(cluster, feature, node));
+  if (!('nodes' in fault)) return [fault];
+  const nodes = (fault.nodes as readonly Target[]).filter((node) => hasFeature(cluster, feature, node));
   return nodes.length === 0 ? [] : [{ ...fault, nodes } as Fault];
 }
 

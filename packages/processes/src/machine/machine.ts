@@ -38,6 +38,8 @@ export class Machine {
   hasDiskFault = false;
   /** Whether the main process has got SIGTERM from a deploy. */
   isStopping = false;
+  /** Whether a program has asked `Date` for the time, and the zones that programs have named to `Intl`. */
+  readonly dates = { areRead: false, namedZones: new Set<string>() };
   /** A crash or a disk error that the host has thrown. The engine must get it, even if the program catches everything. */
   #hostError: unknown = undefined;
   #childCount = 0;

@@ -40,8 +40,11 @@ function dateFormatProperties({ prototype }: typeof Intl.DateTimeFormat): Proper
 }
 
 function temporalProperties({ Now, Instant }: any): Property[] {
-  const instant = (): any =>
-    Instant.fromEpochNanoseconds(BigInt(Math.floor(currentGuest().clock.wallMicros())) * 1_000n);
+  const instant = (): any => {
+    const { clock, machine } = currentGuest();
+    machine.dates.areRead = true;
+    return Instant.fromEpochNanoseconds(BigInt(Math.floor(clock.wallMicros())) * 1_000n);
+  };
   const timeZoneId = (): string => findTimeZone()?.id ?? 'UTC';
   const zonedDateTimeISO = (zone = timeZoneId()): any => instant().toZonedDateTimeISO(zone);
   return valueProperties(Now, {

@@ -1,4 +1,5 @@
 /** The parts of `Date` and `Intl` that use local time, in the time zone and the language of the running process. */
+import { findCurrentGuest } from '../guest/current-guest.ts';
 import { LANGUAGE } from './locale.ts';
 import { findTimeZone, type TimeZone } from './time-zone.ts';
 
@@ -27,6 +28,7 @@ function describeZone(date: Date, zone: TimeZone | undefined): string {
 
 /** Returns the arguments of a formatting function, with the defaults of the process. */
 function withDefaults([language = LANGUAGE, options]: readonly any[]): unknown[] {
+  if (typeof options?.timeZone === 'string') findCurrentGuest()?.machine.dates.namedZones.add(options.timeZone);
   const zone = options?.timeZone === undefined && options !== null ? findTimeZone() : undefined;
   return [language, zone === undefined ? options : Object.create(Object(options), { timeZone: { value: zone.id } })];
 }

@@ -2,7 +2,11 @@
 import { currentGuest } from '../guest/current-guest.ts';
 import { fromLocal, parseLocal } from './local-dates.ts';
 
-export const wallMillis = (): number => Math.floor(currentGuest().clock.wallMicros() / 1_000);
+export function wallMillis(): number {
+  const { clock, machine } = currentGuest();
+  machine.dates.areRead = true;
+  return Math.floor(clock.wallMicros() / 1_000);
+}
 
 /** The result shares its prototype with `RealDate`, so that `instanceof` accepts the dates of both. */
 export function createVirtualDate(RealDate: DateConstructor): object {

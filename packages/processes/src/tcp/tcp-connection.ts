@@ -22,6 +22,7 @@ import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type Time
 import { USUAL_SEGMENT_BYTES } from '../guest/jitter.ts';
 import { KeepAlive, type KeepAliveSettings } from './keep-alive.ts';
 import type { RequestCounter } from './request-counter.ts';
+import { Middlebox } from './middlebox.ts';
 import { otherSide, type Data, type Port, type Segment, type Side } from './segment.ts';
 import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
 
@@ -80,6 +81,8 @@ export class TcpConnection {
   events: ConnectionEvents | undefined = undefined;
   /** Only at the client. */
   requests: RequestCounter | undefined = undefined;
+  /** Only at the client, and only between machines. */
+  readonly middlebox: Middlebox | undefined;
   isOpen = false;
   isClosed = false;
   /** The last data in each direction, for the debugger. */
@@ -125,6 +128,7 @@ export class TcpConnection {
     this.#stack = stack;
     this.#segmentBytes = isLocal ? LOCAL_SEGMENT_BYTES : stack.drawSegmentBytes();
     this.endpoints = endpoints;
+    this.middlebox = isLocal || endpoints.side === 'server' ? undefined : new Middlebox();
     this.key = `${endpoints.peer} ${endpoints.id} ${endpoints.side}`;
   }
 
@@ -254,6 +258,7 @@ export class TcpConnection {
   // Receiving.
 
   receive(segment: Segment): void {
+    if (!this.#passesMiddlebox(segment, false)) return;
     this.#keepAlive.onSegment(this.#stack.nowMicros);
     switch (segment.type) {
       case 'syn':
@@ -477,6 +482,7 @@ export class TcpConnection {
   /** Closes the connection after the end of the process. Returns the last segments to send, which are never repeated. */
   abandon(): Segment[] {
     this.isClosed = true;
+    if (this.middlebox?.passes(this.#stack.nowMicros) === false) return [];
     if (this.#hasUnreadData || !this.isOpen) return [{ type: 'rst', ...this.#address, isRefused: false }];
     if (this.#hasSentEnd) return [];
     const segments: Segment[] = [];
@@ -518,6 +524,20 @@ export class TcpConnection {
   }
 
   #send(segment: Segment): void {
-    this.#stack.send(this.endpoints.peer, segment);
+    if (this.#passesMiddlebox(segment, true)) this.#stack.send(this.endpoints.peer, segment);
+  }
+
+  /** If the device has forgotten the connection, it may answer with a reset. The other end learns nothing. */
+  #passesMiddlebox({ type }: Segment, isOutgoing: boolean): boolean {
+    const { middlebox, endpoints } = this;
+    if (middlebox === undefined || middlebox.passes(this.#stack.nowMicros)) return true;
+    if (type === 'data' && !middlebox.hasLostData) {
+      middlebox.hasLostData = true;
+      this.#stack.noteLoss(endpoints.peer, isOutgoing);
+    }
+    if (middlebox.action !== 'reset' || type === 'rst') return false;
+    if (!isOutgoing) this.#stack.send(endpoints.peer, { type: 'rst', ...this.#address, isRefused: false });
+    else if (!this.#timers.has('break')) this.#startTimer('break', BREAK_DELAY);
+    return false;
   }
 }

@@ -1,5 +1,13 @@
 /** The TCP of one life of a process: its connections and the ports that it listens on. */
-import type { Host, Micros, NodeId, TimerId, Typed } from '@barksim/sim-core';
+import {
+  IDLE_LIMITS,
+  type Host,
+  type IdleConnections,
+  type Micros,
+  type NodeId,
+  type TimerId,
+  type Typed,
+} from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
 import { RequestCounter } from './request-counter.ts';
 import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
@@ -29,6 +37,8 @@ export class TcpStack {
   readonly #guest: Guest;
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
+  /** The peers to which a connection has ended that had been idle. */
+  readonly #peersOfClosed = new Set<NodeId>();
   #lastPort: number;
   /** Set if a fault breaks the next connection that sends data. */
   #nextBreak: 'close' | 'reset' | undefined = undefined;
@@ -147,7 +157,33 @@ export class TcpStack {
     this.#nextBreak = how;
   }
 
+  /** For each connection to another machine that this end has opened: the peer, and the time since the last segment. */
+  get idleTimes(): (readonly [NodeId, Micros])[] {
+    const open = this.connections.flatMap(({ endpoints, middlebox }) =>
+      middlebox === undefined ? [] : [[endpoints.peer, middlebox.idleMicros(this.nowMicros)] as const],
+    );
+    return [...open, ...[...this.#peersOfClosed].map((peer) => [peer, 0] as const)];
+  }
+
+  /** Returns whether there were such connections. */
+  dropIdleConnections({ peers, idleMicros, resets }: IdleConnections): boolean {
+    const idle = this.connections.filter(
+      ({ endpoints, middlebox, isOpen }) =>
+        isOpen && peers.includes(endpoints.peer) && (middlebox?.idleMicros(this.nowMicros) ?? -1) >= idleMicros,
+    );
+    for (const { middlebox } of idle) middlebox!.action = resets ? 'reset' : 'drop';
+    return idle.length > 0;
+  }
+
   // Used by connections.
+
+  noteLoss(peer: NodeId, isOutgoing: boolean): void {
+    const { hostNames } = this.#guest.options;
+    const what = isOutgoing
+      ? `its data does not reach ${hostNames[peer]}`
+      : `data from ${hostNames[peer]} does not arrive`;
+    this.#guest.note(() => `${what}, because the NAT has forgotten the connection`);
+  }
 
   get nowMicros(): Micros {
     return this.#guest.clock.eventMicros;
@@ -169,6 +205,8 @@ export class TcpStack {
 
   forget(connection: TcpConnection): void {
     this.#connections.delete(connection.key);
+    if ((connection.middlebox?.longestIdleMicros ?? 0) >= IDLE_LIMITS.short)
+      this.#peersOfClosed.add(connection.endpoints.peer);
   }
 
   send(to: NodeId, segment: Segment): void {

@@ -86,6 +86,8 @@ export interface FaultDefinition<F = any> {
   readonly needs?: NodeFeature;
   /** How often swarms draw this kind. Default: rarely. */
   readonly frequency?: FaultFrequency;
+  /** Whether swarms draw at most one such fault for a run. */
+  readonly isDrawnOnce?: boolean;
   /** Draws a random fault of this kind, with the crashes that it needs to have an effect. */
   draw(drawing: FaultDrawing): readonly (F | CrashFault)[];
   /** Whether the fault may lose or corrupt durable data. A `FaultBudget` limits such faults. */

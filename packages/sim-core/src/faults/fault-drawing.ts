@@ -1,6 +1,6 @@
 /** Draws random targets and times for faults. The kinds in `kinds/` use these functions in their `draw`. */
 import type { NodeId, RandomStream } from '../node-contract.ts';
-import type { NodeFeature, NodeKind } from '../node-kind.ts';
+import type { DateChange, NodeFeature, NodeKind } from '../node-kind.ts';
 import { MILLISECOND, SECOND, type Micros } from '../time.ts';
 import type { Target } from './fault-definition.ts';
 import type { CrashFault } from './kinds/crash.ts';
@@ -34,6 +34,15 @@ export interface SwarmCluster {
   readonly versions?: readonly string[];
   /** The groups that `deploy` replaces, with their other versions. Default: the servers, as one group. */
   readonly deployed?: readonly { readonly nodes: readonly NodeId[]; readonly versions: readonly string[] }[];
+  /**
+   * The nodes that open connections, for `idle-drop`. `staysIdle`: whether all those to these peers stay idle for minutes
+   * without faults. Default: those of the first server do.
+   */
+  readonly paths?: readonly { readonly node: NodeId; readonly peers: readonly NodeId[]; readonly staysIdle: boolean }[];
+  /** The nodes that get a `clock-correction`. Default: the servers. */
+  readonly dateReaders?: readonly NodeId[];
+  /** The moments shortly before which `start-date` lets a run start. Default: none. */
+  readonly dateChanges?: readonly DateChange[];
 }
 
 const ROLE_PPM = 480_000;

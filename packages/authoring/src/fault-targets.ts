@@ -1,0 +1,93 @@
+/** Decides which nodes the drawn faults affect, from the options of a scenario and from a run without faults. */
+import type { FaultKind, NodeFeature, RunOptions, RunReport, SwarmCluster } from '@barksim/sim-core';
+import { findSparedGroups } from './default-faults.ts';
+import type { FaultPlan } from './faults.ts';
+import type { Cluster } from './groups.ts';
+import { findIdlePaths, type GroupPath } from './idle-paths.ts';
+
+type Targets = ReturnType<Cluster['faultTargets']> &
+  Pick<SwarmCluster, 'deployed' | 'paths' | 'dateReaders' | 'dateChanges'>;
+
+/** A run without faults, and a way to repeat it with other options. */
+interface QuietRun {
+  readonly report: RunReport;
+  readonly runAgain: (options: RunOptions) => RunReport;
+}
+
+const OBSERVED_KINDS: readonly FaultKind[] = ['deploy', 'idle-drop', 'clock-correction', 'start-date'];
+
+/** Whether the targets of the faults depend on what the nodes do. */
+export function needsQuietRun(faults: FaultPlan, cluster: Cluster): boolean {
+  const hasProcesses = groupsWith('signals', cluster).length > 0;
+  return faults.isDefault || (hasProcesses && OBSERVED_KINDS.some((kind) => faults.allows(kind)));
+}
+
+/** Remembers groups and not nodes, because the settings of a run may change their sizes. */
+export class TargetFinder {
+  readonly #faults: FaultPlan;
+  readonly #run: QuietRun;
+  readonly #hasStartDate: boolean;
+  #idlePaths: readonly GroupPath[] | undefined;
+  #dateChanges: Targets['dateChanges'];
+
+  constructor(faults: FaultPlan, run: QuietRun, hasStartDate: boolean) {
+    this.#faults = faults;
+    this.#run = run;
+    this.#hasStartDate = hasStartDate;
+  }
+
+  find(cluster: Cluster): Targets {
+    const { on, isDefault } = this.#faults;
+    const readyMade = cluster.readyMadeGroups;
+    const services = on ?? cluster.serverGroupsExcept(findSparedGroups(this.#run.report, readyMade));
+    // The user does not deploy a server such as Redis, and relies on its clock.
+    const own = on ?? services?.filter((name) => !readyMade.includes(name)) ?? [];
+    const readers = own.filter((group) => this.#timeZonesOf(group).length > 0);
+    return {
+      ...cluster.faultTargets(isDefault ? services : on),
+      deployed: cluster.deployedGroups(own),
+      paths: this.#faults.allows('idle-drop') ? this.#findPaths(cluster) : [],
+      dateReaders: readers.flatMap((group) => cluster.roster.groups[group] ?? []),
+      dateChanges: (this.#dateChanges ??= this.#findDateChanges(cluster)),
+    };
+  }
+
+  /** Leaves out servers such as Redis. Their originals send probes or pings, or close idle connections. */
+  #findPaths(cluster: Cluster): NonNullable<Targets['paths']> {
+    const { report, runAgain } = this.#run;
+    const { roster, readyMadeGroups } = cluster;
+    const groups = groupsWith('connections', cluster).filter((name) => !readyMadeGroups.includes(name));
+    const candidates = groups.flatMap((from) => groups.map((to): GroupPath => [from, to]));
+    const idle = (this.#idlePaths ??= findIdlePaths(candidates, report, runAgain));
+    return candidates.flatMap(([from, to]) => {
+      const staysIdle = idle.some((path) => path[0] === from && path[1] === to);
+      const isUsed = Object.values(report.tested.nodes[from] ?? {}).some(({ requests }) => to in requests);
+      const isOpen = this.#statusesOf(from).some(({ idleMicros }) =>
+        roster.groups[to]!.some((peer) => roster.names[peer]! in idleMicros),
+      );
+      return isUsed || isOpen
+        ? roster.groups[from]!.map((node) => ({ node, peers: roster.groups[to]!, staysIdle }))
+        : [];
+    });
+  }
+
+  #findDateChanges({ nodeKinds }: Cluster): NonNullable<Targets['dateChanges']> {
+    if (this.#hasStartDate || !this.#faults.allows('start-date')) return [];
+    const zones = new Set(Object.values(this.#run.report.processes).flatMap(({ timeZones }) => timeZones));
+    return [...new Set(nodeKinds)].flatMap((kind) => [...zones].flatMap((zone) => kind.findDateChanges?.(zone) ?? []));
+  }
+
+  #timeZonesOf(group: string): string[] {
+    return this.#statusesOf(group).flatMap(({ timeZones }) => timeZones);
+  }
+
+  #statusesOf(group: string): RunReport['processes'][string][] {
+    const { tested, processes } = this.#run.report;
+    return Object.keys(tested.nodes[group] ?? {}).flatMap((name) => processes[name] ?? []);
+  }
+}
+
+function groupsWith(feature: NodeFeature, { roster, nodeKinds }: Cluster): string[] {
+  const groups = Object.entries(roster.groups);
+  return groups.filter(([, ids]) => ids.some((id) => nodeKinds[id]!.features.includes(feature))).map(([name]) => name);
+}

@@ -1,0 +1,55 @@
+/**
+ * The moments at which code that computes with dates often fails. They are within half a year of the usual start of a
+ * run, so that fixtures with dates stay valid as far as possible.
+ */
+import type { DateChange } from '@barksim/sim-core';
+import { DEFAULT_START_MILLIS } from '../guest/guest-clock.ts';
+import { TimeZone } from './time-zone.ts';
+
+const DAY_MILLIS = 86_400_000;
+const DAYS_AROUND_START = 182;
+
+/** The local times are given as if they were in UTC. */
+const MIDNIGHTS: readonly DateChange[] = [
+  { millis: Date.UTC(2023, 10, 16), name: 'midnight' },
+  { millis: Date.UTC(2023, 11, 1), name: 'the end of a month' },
+  { millis: Date.UTC(2024, 0, 1), name: 'the end of a year' },
+  { millis: Date.UTC(2024, 1, 29), name: 'February 29' },
+];
+
+/** Returns nothing for an unknown zone. */
+export function findDateChanges(zoneName: string): DateChange[] {
+  let zone: TimeZone;
+  try {
+    zone = new TimeZone(zoneName);
+  } catch {
+    return [];
+  }
+  const midnights = MIDNIGHTS.map(({ millis, name }) => ({ millis: zone.fromLocal(millis), name }));
+  return [...midnights, ...findOffsetChanges(zone)].map(({ millis, name }) => ({
+    millis,
+    name: `${name} in ${zoneName}`,
+  }));
+}
+
+/** Returns each change of summer time, and the end of its day, which does not have 24 hours. */
+function findOffsetChanges(zone: TimeZone): DateChange[] {
+  const changes: DateChange[] = [];
+  for (let day = -DAYS_AROUND_START; day < DAYS_AROUND_START; day += 1) {
+    const fromMillis = DEFAULT_START_MILLIS + day * DAY_MILLIS;
+    const [before, after] = [zone.offsetMillisAt(fromMillis), zone.offsetMillisAt(fromMillis + DAY_MILLIS)];
+    if (before === after) continue;
+    const millis = findFirst(fromMillis, fromMillis + DAY_MILLIS, (each) => zone.offsetMillisAt(each) === after);
+    const name = `summer time ${after > before ? 'begins' : 'ends'}`;
+    const midnight = zone.fromLocal((Math.floor((millis + after) / DAY_MILLIS) + 1) * DAY_MILLIS);
+    changes.push({ millis, name }, { millis: midnight, name: `the end of the day on which ${name}` });
+  }
+  return changes;
+}
+
+/** Returns the first time after `low` for which the condition holds. It holds from then until `high`. */
+function findFirst(low: number, high: number, holds: (millis: number) => boolean): number {
+  if (high - low <= 1) return high;
+  const middle = Math.floor((low + high) / 2);
+  return holds(middle) ? findFirst(low, middle, holds) : findFirst(middle, high, holds);
+}

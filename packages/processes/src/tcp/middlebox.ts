@@ -1,0 +1,23 @@
+/** What a NAT gateway or a firewall knows about one connection. The end that has opened the connection keeps this. */
+import type { Micros } from '@barksim/sim-core';
+
+export class Middlebox {
+  /** What happens to segments. The fault `idle-drop` changes this permanently. */
+  action: 'pass' | 'drop' | 'reset' = 'pass';
+  hasLostData = false;
+  /** The longest time between two segments so far. */
+  longestIdleMicros: Micros = 0;
+  #lastSegmentMicros: Micros | undefined = undefined;
+
+  /** Returns the time since the last segment. */
+  idleMicros(nowMicros: Micros): Micros {
+    return nowMicros - (this.#lastSegmentMicros ?? nowMicros);
+  }
+
+  /** Returns whether a segment gets through, in either direction. */
+  passes(nowMicros: Micros): boolean {
+    this.longestIdleMicros = Math.max(this.longestIdleMicros, this.idleMicros(nowMicros));
+    this.#lastSegmentMicros = nowMicros;
+    return this.action === 'pass';
+  }
+}
