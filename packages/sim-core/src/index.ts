@@ -25,7 +25,14 @@ export { checkLinkOptions } from './network/check-link-options.ts';
 export type * from './properties/observer.ts';
 export { readAlways, runCheck, type CheckResult } from './properties/check-result.ts';
 export * from './properties/rules.ts';
-export { addCounts, NOTHING_TESTED, type Counts, type NodeActivity, type Tested } from './properties/tested.ts';
+export {
+  addCounts,
+  NOTHING_TESTED,
+  type CodeCoverage,
+  type Counts,
+  type NodeActivity,
+  type Tested,
+} from './properties/tested.ts';
 export type { History, OperationRecord, Outcome } from './history/history.ts';
 export type { LivenessCore, LivenessDemand, LivenessPhase } from './liveness/liveness.ts';
 export type { NodeCycle, Starvation, UndeliveredMessages, UnfiredTimer } from './liveness/starvation.ts';

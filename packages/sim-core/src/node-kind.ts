@@ -6,6 +6,7 @@
  */
 import type { DiskSave } from './disk/disk-save.ts';
 import type { Host, NodeId, Typed } from './node-contract.ts';
+import type { CodeCoverage } from './properties/tested.ts';
 import type { Micros } from './time.ts';
 
 /** The abilities and needs that all nodes of one kind share. */
@@ -162,4 +163,7 @@ export interface Realm {
   startDiagnosis?(): void;
   /** Returns this behavior: a sentence for each place in the code. */
   endDiagnosis?(): readonly string[];
+  /** Starts to count the code that programs execute. Runs before `install`, and does not change the run. */
+  startCodeCoverage?(): void;
+  endCodeCoverage?(): CodeCoverage;
 }

@@ -2,7 +2,7 @@
 import type { Fault } from './faults/fault.ts';
 import type { Starvation } from './liveness/starvation.ts';
 import type { ProcessStatus } from './node-kind.ts';
-import type { Tested } from './properties/tested.ts';
+import type { CodeCoverage, Tested } from './properties/tested.ts';
 import type { Plan } from './scenario.ts';
 import type { Micros } from './time.ts';
 
@@ -33,6 +33,8 @@ export interface RunOptions {
   readonly traceBatch?: number;
   /** Number of events whose trace lines the report contains: those up to the violation or the end. Default: 0. */
   readonly lastEvents?: number;
+  /** Counts the lines and error handlers that processes reach. The run stays the same. */
+  readonly codeCoverage?: boolean;
 }
 
 /**
@@ -107,6 +109,8 @@ export interface RunReport {
    * - names that observers and programs passed to `sometimes`
    */
   readonly coverage: Readonly<Record<string, number>>;
+  /** Only with the option of this name. */
+  readonly codeCoverage?: CodeCoverage;
   /** The plan, with roles replaced by the nodes that had them. A replay then affects the same nodes. */
   readonly plan: Plan;
   readonly faultsFired: readonly Fault[];

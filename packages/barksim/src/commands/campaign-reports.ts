@@ -18,6 +18,7 @@ import { jsonReporter } from '../output/campaign-json.ts';
 import { junitReporter } from '../output/campaign-junit.ts';
 import type { CampaignReport, CampaignReporter } from '../output/campaign-report.ts';
 import { textReporter } from '../output/campaign-text.ts';
+import { saveCodeCoverage } from '../output/code-coverage.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { checkWritable, describeFileError } from '../output/out-directory.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
@@ -75,12 +76,16 @@ export class CampaignReports {
   }
 
   /** Returns the exit status of the campaign. */
-  report(scenario: Scenario, campaign: Omit<CampaignReport, 'bug' | 'uncovered' | 'showsDetails'>): ExitStatus {
+  report(
+    scenario: Scenario,
+    campaign: Omit<CampaignReport, 'bug' | 'uncovered' | 'codeCoverage' | 'showsDetails'>,
+  ): ExitStatus {
     const { result, options } = campaign;
     const report: CampaignReport = {
       ...campaign,
       bug: bugOf(scenario, options.bug),
       uncovered: uncoveredNames(scenario, options, result),
+      codeCoverage: result.codeCoverage && saveCodeCoverage(scenario.name, result.codeCoverage),
       showsDetails: this.#showsDetails,
     };
     // Before the violations, which it may have caused. The diagnosis of --verify is part of the report instead.

@@ -23,6 +23,7 @@ import { Interruption } from '../harness-error.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../input/option-values.ts';
 import { replayRecordedFile } from '../input/recorded-file.ts';
 import { failuresByProperty, type CampaignReport, type RecordedFailure } from '../output/campaign-report.ts';
+import { checkCodeCoverage } from '../output/code-coverage.ts';
 import { checkOutDirectory, describeFileError, saveFailure } from '../output/out-directory.ts';
 import { SHOWN_PER_PROPERTY } from '../output/campaign-text.ts';
 import { pageFileOf, renderFailurePage } from '../output/failure-page.ts';
@@ -35,7 +36,7 @@ import { defineCommand } from './command.ts';
 import { untilInterrupted } from './interruption.ts';
 import { runLimited } from './limited-run.ts';
 import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT, type OpenScenario } from './named-scenario.ts';
-import { OUT_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from './shared-options.ts';
+import { COVERAGE_OPTION, OUT_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from './shared-options.ts';
 import { saveShrunk, shrinkWithProgress } from './shrink.ts';
 
 const DEFAULT_SEEDS = 1_000;
@@ -71,6 +72,7 @@ const OPTIONS = {
   'seed-time': SEED_TIME_OPTION,
   workers: { coerce: asInteger(1, MAX_WORKERS), describe: 'Number of threads', defaultDescription: 'one per core' },
   out: OUT_OPTION,
+  coverage: COVERAGE_OPTION,
   ...REPORT_OPTIONS,
   ...PROGRAM_OPTIONS,
 } as const;
@@ -124,6 +126,7 @@ async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
   const { terminal, scenario, args, options, workers } = plan;
   const reports = new CampaignReports(terminal, args);
   checkOutDirectory(plan.out);
+  if (args.coverage === true) checkCodeCoverage('--coverage', scenario);
   const files = new Map<string, string>();
   let recorded: RecordedFailure[];
   let result: CampaignResult;
@@ -185,6 +188,7 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignRe
         run: plan.options,
         returnsBroken: true,
         bail: args.bail === true,
+        codeCoverage: args.coverage === true,
         workers: { count: workers, catalogUrl, seedLimitMillis: args['seed-time'] ?? SEED_LIMIT_MILLIS },
         signal,
         onProgress,

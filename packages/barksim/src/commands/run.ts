@@ -26,6 +26,7 @@ import { bugOf } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asHarnessError } from '../harness-error.ts';
 import { asSeed } from '../input/option-values.ts';
+import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
 import { replayLine, runLine } from '../output/command-lines.ts';
 import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
@@ -37,6 +38,7 @@ import { defineCommand } from './command.ts';
 import { runLimited, type LimitedRun } from './limited-run.ts';
 import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT } from './named-scenario.ts';
 import {
+  COVERAGE_OPTION,
   DETAILS_OPTION,
   EVENTS_OPTION,
   JSON_OPTION,
@@ -61,6 +63,7 @@ export const runCommand = defineCommand({
     },
     events: EVENTS_OPTION,
     details: DETAILS_OPTION,
+    coverage: COVERAGE_OPTION,
     out: OUT_OPTION,
     json: JSON_OPTION,
     ...PROGRAM_OPTIONS,
@@ -76,6 +79,7 @@ export const runCommand = defineCommand({
     const isJson = args.json === true;
     // The default directory may be read-only: the run then reports a violation without a failure file.
     if (args.out !== undefined) checkOutDirectory(args.out);
+    if (args.coverage === true) checkCodeCoverage('--coverage', scenario);
     return run(terminal, {
       scenario,
       catalogUrl,
@@ -86,6 +90,7 @@ export const runCommand = defineCommand({
       shownEvents: args.events,
       isNarrated: (args.notes ?? (isPrograms || scenario.narrated === true)) && !isJson,
       showsDetails: args.details === true,
+      codeCoverage: args.coverage === true,
       out: args.out ?? failures,
       trace: args.trace === undefined ? undefined : new TraceFile(args.trace),
     });
@@ -97,6 +102,7 @@ interface RunPlan extends LimitedRun {
   readonly isJson: boolean;
   readonly isNarrated: boolean;
   readonly showsDetails: boolean;
+  readonly codeCoverage: boolean;
   readonly shownEvents: number | undefined;
   readonly out: string;
 }
@@ -114,10 +120,11 @@ interface RunOutcome {
 }
 
 async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
-  const { scenario, seed, options, isJson } = plan;
+  const { scenario, seed, options, isJson, codeCoverage } = plan;
   const startedAt = performance.now();
   const narration: string[] = [];
-  const work = (): RunReport => runSeed(scenario, seed, { ...options, ...traceOptions(terminal, plan, narration) });
+  const work = (): RunReport =>
+    runSeed(scenario, seed, { ...options, codeCoverage, ...traceOptions(terminal, plan, narration) });
   const report = await runLimited(plan, work)
     .catch(
       asHarnessError(`cannot run ${scenario.name}, seed ${seed}`, {
@@ -130,8 +137,10 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
     .finally(() => narration.forEach((text) => print(terminal, text)));
   const wallMillis = Math.round(performance.now() - startedAt);
   const outcome = await callFromEventLoop(() => examine(terminal, plan, report, wallMillis));
-  if (isJson) printJson(terminal, asJson(plan, outcome));
+  const saved = report.codeCoverage && saveCodeCoverage(scenario.name, report.codeCoverage);
+  if (isJson) printJson(terminal, { ...asJson(plan, outcome), codeCoverage: saved });
   else printOutcome(terminal, plan, outcome);
+  if (!isJson && saved !== undefined) print(terminal, `\n${describeCodeCoverage(terminal, saved, plan.showsDetails)}`);
   if (outcome.divergence !== undefined) {
     printError(terminal, describeDivergence(terminal, outcome.divergence));
     if (options.strict !== true) {

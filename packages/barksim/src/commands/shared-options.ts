@@ -19,6 +19,11 @@ export const OUT_OPTION = {
 
 export const DETAILS_OPTION = { type: 'boolean', describe: 'Also print the tables of faults and coverage' } as const;
 
+export const COVERAGE_OPTION = {
+  type: 'boolean',
+  describe: 'Write the code coverage of processes to coverage/barksim, and list the error handlers that did not run',
+} as const;
+
 export const TRACE_OPTION = { coerce: asPath, describe: 'Write every event to this file, as JSON lines' } as const;
 
 export const EVENTS_OPTION = {

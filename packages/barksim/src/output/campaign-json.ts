@@ -7,7 +7,7 @@ import { unexpectedProperties } from './unexpected-text.ts';
 
 export const jsonReporter: CampaignReporter = {
   isDocument: true,
-  report({ result, recorded, files, smallFiles, options, bug, workers, uncovered }, terminal) {
+  report({ result, recorded, files, smallFiles, options, bug, workers, uncovered, codeCoverage }, terminal) {
     const { failures, events, wallMillis } = result;
     return JSON.stringify({
       scenario: result.scenario,
@@ -33,6 +33,7 @@ export const jsonReporter: CampaignReporter = {
       tested: result.tested,
       gaps: result.gaps,
       coverage: result.coverage,
+      codeCoverage,
       faults: result.faults,
       uncovered,
       unexpectedProperties: unexpectedProperties(bug, failures),

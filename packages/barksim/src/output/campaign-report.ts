@@ -1,6 +1,7 @@
 /** The result of a campaign, and the interface of the formats that report it. */
 import type { CampaignFailure, CampaignResult, SeedOptions } from '@barksim/fuzzer';
 import { NO_FAULTS, type Failure, type PlantedBug } from '@barksim/sim-core';
+import type { CodeCoverageReport } from './code-coverage.ts';
 import { replayLine, runLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -24,6 +25,8 @@ export interface CampaignReport {
   readonly workers: number;
   /** Coverage that the scenario expects and the campaign did not reach. */
   readonly uncovered: readonly string[];
+  /** Undefined without `--coverage`. */
+  readonly codeCoverage: CodeCoverageReport | undefined;
   /** Whether the text has the tables of faults and coverage. */
   readonly showsDetails: boolean;
 }

@@ -8,6 +8,7 @@ import {
   type CampaignReport,
   type CampaignReporter,
 } from './campaign-report.ts';
+import { describeCodeCoverage } from './code-coverage.ts';
 import { brokenSeedLine, replayLine } from './command-lines.ts';
 import { describeDivergence } from './divergence-text.ts';
 import { faultTable, withoutFaults } from './fault-table.ts';
@@ -22,7 +23,7 @@ export const SHOWN_PER_PROPERTY = 3;
 export const textReporter: CampaignReporter = {
   isDocument: false,
   report(report, terminal) {
-    const { bug, result } = report;
+    const { bug, result, codeCoverage, showsDetails } = report;
     const sections = [
       brokenSeed(terminal, report),
       firstFailure(terminal, report),
@@ -30,6 +31,7 @@ export const textReporter: CampaignReporter = {
       recordedFailures(terminal, report),
       describeTotals(terminal, report),
       ...whatWasTested(terminal, report),
+      codeCoverage === undefined ? '' : describeCodeCoverage(terminal, codeCoverage, showsDetails),
       ...failureGroups(terminal, report),
       describeUnexpected(terminal, bug, result.failures),
       inconclusiveSeeds(terminal, report),

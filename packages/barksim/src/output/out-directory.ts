@@ -11,7 +11,7 @@ import { printError, type Terminal } from './terminal.ts';
 export const DEFAULT_OUT_DIRECTORY = 'barksim-failures';
 
 /** Throws UsageError if files cannot be created in `directory`. Leaves nothing behind. */
-export function checkOutDirectory(directory: string): void {
+export function checkOutDirectory(directory: string, option = '--out'): void {
   const trial = path.join(directory, `.${randomUUID()}.trial`);
   let made: readonly string[] = [];
   try {
@@ -19,7 +19,7 @@ export function checkOutDirectory(directory: string): void {
     fs.writeFileSync(trial, '');
     fs.rmSync(trial);
   } catch (error) {
-    throw new UsageError(`--out: cannot write to the directory ${directory}: ${describeFileError(error)}`);
+    throw new UsageError(`${option}: cannot write to the directory ${directory}: ${describeFileError(error)}`);
   } finally {
     removeEmpty(made);
   }

@@ -10,6 +10,7 @@ import {
   type Failure,
   type RunOptions,
 } from '@barksim/sim-core';
+import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
 import { describeFirstRun, describeGaps } from '../output/tested-text.ts';
@@ -32,6 +33,8 @@ export async function checkSeeds(test: SimulationTest): Promise<void> {
   const { scenario, options } = test;
   const choice = explainUsage(() => chooseSeeds(options));
   const run = explainUsage(() => runOptions(scenario, options));
+  const { codeCoverage = false } = options;
+  if (codeCoverage) explainUsage(() => checkCodeCoverage('codeCoverage', scenario));
   const result = await runCampaign({
     scenario,
     seeds: choice.seeds,
@@ -39,8 +42,11 @@ export async function checkSeeds(test: SimulationTest): Promise<void> {
     timeBudgetMillis: choice.timeMillis,
     seedLimitMillis: options.seedLimitMillis ?? SEED_LIMIT_MILLIS,
     bail: true,
+    codeCoverage,
     returnsBroken: true,
   });
+  const saved = explainUsage(() => result.codeCoverage && saveCodeCoverage(scenario.name, result.codeCoverage));
+  if (saved !== undefined) process.stderr.write(`${describeCodeCoverage({ style: PLAIN }, saved, true)}\n`);
   await CONCLUSIONS[verdictOf(result)]({ ...test, choice, run, result });
 }
 

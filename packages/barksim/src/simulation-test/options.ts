@@ -13,6 +13,8 @@ export interface SimulationOptions {
   readonly seeds?: number;
   /** Coverage that the seeds must reach: fault kinds such as `fault/crash`, and `sometimes` names. */
   readonly mustCover?: readonly string[];
+  /** Writes the code coverage of processes to `coverage/barksim`, and prints the error handlers that no seed reached. */
+  readonly codeCoverage?: boolean;
   /** Expects that a seed violates this property. For tests that show that a planted bug is found. */
   readonly violates?: string;
   /** Accepts checks that gave up without a result. By default, they fail the test. */
@@ -57,6 +59,7 @@ const OPTIONS: Fields<SimulationOptions> = {
     expected: "a list of names, such as ['fault/crash']",
     isValid: (value) => Array.isArray(value) && value.every(isName),
   },
+  codeCoverage: { expected: 'true or false', isValid: isFlag },
   violates: { expected: 'the name of a property', isValid: isName },
   allowsUndecided: { expected: 'true or false', isValid: isFlag },
   shrink: {

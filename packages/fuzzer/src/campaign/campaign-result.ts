@@ -1,5 +1,5 @@
 /** Adds up the results of the batches of a campaign. */
-import { addCounts, NOTHING_TESTED, type Failure, type Tested } from '@barksim/sim-core';
+import { addCounts, NOTHING_TESTED, type CodeCoverage, type Failure, type Tested } from '@barksim/sim-core';
 import type { Gap } from '../rules/gap.ts';
 import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
 import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
@@ -44,6 +44,8 @@ export interface CampaignResult {
   readonly events: number;
   readonly simulatedMicros: number;
   readonly coverage: Readonly<Record<string, number>>;
+  /** Undefined without the option of this name. */
+  readonly codeCoverage: CodeCoverage | undefined;
   readonly faults: FaultTallies;
   readonly tested: Tested;
   /** The reasons why too little was tested. Empty if a seed has failed, because that explains more. */
@@ -91,6 +93,7 @@ type BatchTotals = Pick<
   | 'undecided'
   | 'broken'
   | 'coverage'
+  | 'codeCoverage'
   | 'faults'
   | 'tested'
   | 'gaps'
@@ -109,6 +112,7 @@ export class CampaignTotals {
   readonly undecided: UndecidedSeed[] = [];
   readonly nondeterministic: NondeterministicSeed[] = [];
   readonly #coverage = new Map<string, number>();
+  #codeCoverage: CodeCoverage | undefined = undefined;
   readonly #faults = new FaultCounter();
   readonly #fingerprint = new FingerprintSum();
 
@@ -123,6 +127,7 @@ export class CampaignTotals {
     for (const [name, count] of Object.entries(batch.coverage)) {
       this.#coverage.set(name, (this.#coverage.get(name) ?? 0) + count);
     }
+    if (batch.codeCoverage !== undefined) this.#codeCoverage = addCounts(this.#codeCoverage ?? {}, batch.codeCoverage);
     this.#faults.addAll(batch.faults);
     this.#fingerprint.addAll(batch.fingerprint);
   }
@@ -141,6 +146,7 @@ export class CampaignTotals {
       simulatedMicros: this.simulatedMicros,
       // Sorted, so that the result does not depend on the order of the seeds.
       coverage: Object.fromEntries([...this.#coverage].sort(([left], [right]) => (left < right ? -1 : 1))),
+      codeCoverage: this.#codeCoverage,
       faults: this.#faults.result(),
       tested: this.tested,
       gaps: this.gaps,

@@ -24,7 +24,7 @@ export function mergeShards(shards: ReadonlyMap<string, ShardResult>): Omit<Shar
 
 function checkSameCampaign(shards: ReadonlyMap<string, ShardResult>): void {
   const [[firstFile, first], ...others] = [...shards] as [[string, ShardResult], ...[string, ShardResult][]];
-  for (const [file, { campaign, shard }] of others) {
+  for (const [file, { campaign, shard, result }] of others) {
     const check = (what: string, one: unknown, other: unknown): void => {
       if (isDeepStrictEqual(one, other)) return;
       const values = `${JSON.stringify(one)} and ${JSON.stringify(other)}`;
@@ -33,6 +33,7 @@ function checkSameCampaign(shards: ReadonlyMap<string, ShardResult>): void {
     check('their scenarios are', first.campaign.scenario, campaign.scenario);
     check('their seeds are', first.campaign.seeds, campaign.seeds);
     check('their options are', first.campaign.options, campaign.options);
+    check('their values of --coverage are', first.result.codeCoverage !== undefined, result.codeCoverage !== undefined);
     check('their numbers of shards are', first.shard.count, shard.count);
     const [one, other] = [first.campaign.firstFingerprint, campaign.firstFingerprint];
     if (one !== null && other !== null)

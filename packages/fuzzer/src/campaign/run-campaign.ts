@@ -33,6 +33,8 @@ export interface CampaignOptions {
   readonly timeBudgetMillis?: number;
   /** Stop at the first seed that fails, or whose runs differ. */
   readonly bail?: boolean;
+  /** Counts the lines and error handlers that processes reach. */
+  readonly codeCoverage?: boolean;
   /** Without workers, seeds run in this thread. */
   readonly workers?: WorkerOptions;
   /** Runs the batches instead of `workers`, so that several campaigns can share their threads. */
@@ -157,12 +159,12 @@ class Campaign {
 
   /** Returns undefined if the campaign has ended in the meantime. */
   async #runBatch(seeds: readonly string[], throughImmer?: readonly string[]): Promise<BatchResult | undefined> {
-    const { scenario, run = {}, bail = false, checksSample = true } = this.#options;
+    const { scenario, run = {}, bail = false, checksSample = true, codeCoverage = false } = this.#options;
     const sample = checksSample
       ? { sample: seeds.filter((seed) => seed === NO_FAULTS || isSampled(this.#options.seeds, seed)) }
       : {};
     try {
-      const task = { scenario: scenario.name, seeds, options: run, bail, ...sample };
+      const task = { scenario: scenario.name, seeds, options: run, bail, codeCoverage, ...sample };
       return await this.#runner.run({ ...task, ...(throughImmer && { throughImmer }) });
     } catch (error) {
       if (this.#endedBy !== undefined) return undefined;

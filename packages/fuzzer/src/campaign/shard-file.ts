@@ -110,6 +110,7 @@ const shardFile = fields({
       wallMillis: count,
     },
     {
+      codeCoverage: recordOf(fields({ lines: counts, handlers: counts })),
       broken: fields(
         { seed: text, message: text },
         { isEndless: trueOrFalse, isUsageError: trueOrFalse, needsStrict: trueOrFalse },

@@ -10,6 +10,7 @@ import {
   runSeed,
   ScenarioError,
   trapModules,
+  type CodeCoverage,
   type RunOptions,
   type RunReport,
   type Scenario,
@@ -33,6 +34,7 @@ export interface BatchTask {
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
   /** Stop at the first failing seed. */
   readonly bail: boolean;
+  readonly codeCoverage?: boolean;
   /** The seeds that also run twice in strict mode. These runs do not count in the totals. */
   readonly sample?: readonly string[];
   /** Verifies the batch (`verify-batch.ts`), and runs these seeds through Immer. The options must be strict. */
@@ -78,6 +80,8 @@ export interface BatchResult {
   readonly events: number;
   readonly simulatedMicros: number;
   readonly coverage: Readonly<Record<string, number>>;
+  /** Undefined unless the task asks for it. */
+  readonly codeCoverage: CodeCoverage | undefined;
   readonly faults: FaultTallies;
   readonly tested: Tested;
   /** Those of the seed `no-faults`. */
@@ -117,6 +121,7 @@ export function runBatch(
   const fingerprints = new Map<string, string>();
   let broken: BrokenSeed | undefined;
   let tested = NOTHING_TESTED;
+  let codeCoverage: CodeCoverage | undefined = task.codeCoverage === true ? {} : undefined;
   let gaps: readonly Gap[] = [];
   let seedsRun = 0;
   let events = 0;
@@ -125,7 +130,11 @@ export function runBatch(
     let runs: RunsOfSeed;
     try {
       const runWith = (chosen: RunOptions): RunReport => run(scenario, seed, chosen, position);
-      runs = runChecked(runWith, options, strictEventsOf(seed, task));
+      runs = runChecked(
+        runWith,
+        codeCoverage ? { ...options, codeCoverage: true } : options,
+        strictEventsOf(seed, task),
+      );
       if (seed === NO_FAULTS && runs.judged.verdict !== 'violation' && !runs.isMismatch)
         gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
     } catch (error) {
@@ -142,6 +151,7 @@ export function runBatch(
     for (const [name, count] of Object.entries(report.coverage)) coverage.set(name, (coverage.get(name) ?? 0) + count);
     faults.addRun(report);
     tested = addCounts(tested, report.tested);
+    codeCoverage &&= addCounts(codeCoverage, report.codeCoverage ?? {});
     const [violation] = judged.violations;
     if (violation !== undefined) {
       failing.push({
@@ -164,6 +174,7 @@ export function runBatch(
     events,
     simulatedMicros,
     coverage: Object.fromEntries(coverage),
+    codeCoverage,
     faults: faults.result(),
     tested,
     gaps,

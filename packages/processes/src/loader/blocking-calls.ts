@@ -5,6 +5,7 @@
  */
 import { parse, type AnyNode, type CallExpression } from 'acorn';
 import { ancestor } from 'acorn-walk';
+import { applyWraps, type Wrap } from './wraps.ts';
 
 /** Compiled modules get `PAUSES` under this name. */
 export const PAUSES_NAME = '__barksim_pauses__';
@@ -18,14 +19,6 @@ interface Scope {
   readonly node: AnyNode;
   readonly parent: AnyNode | undefined;
   readonly calls: CallExpression[];
-}
-
-/** Texts that surround a range of the code. */
-interface Wrap {
-  readonly start: number;
-  readonly end: number;
-  readonly before: string;
-  readonly after: string;
 }
 
 /** `topLevel`: whether it may await, is that of a CommonJS module, or is neither. */
@@ -115,18 +108,4 @@ function wrapBody(node: AnyNode, codeLength: number, isListener: boolean): Wrap 
   const after = `}.${node.type === 'ArrowFunctionExpression' ? 'call(this)' : 'apply(this, arguments)'}, ${isListener})`;
   if (type === 'BlockStatement') return { start: start + 1, end: end - 1, before: `return ${run}`, after };
   return { start, end, before: `${run} return `, after };
-}
-
-/** Of two wraps with the same range, the later one is outside. */
-function applyWraps(code: string, wraps: readonly Wrap[]): string {
-  const before = new Map<number, string>();
-  const after = new Map<number, string>();
-  for (const wrap of wraps.toSorted((one, other) => one.end - one.start - (other.end - other.start))) {
-    before.set(wrap.start, wrap.before + (before.get(wrap.start) ?? ''));
-    after.set(wrap.end, (after.get(wrap.end) ?? '') + wrap.after);
-  }
-  let result = code;
-  for (const at of [...new Set([...before.keys(), ...after.keys()])].sort((one, other) => other - one))
-    result = result.slice(0, at) + (after.get(at) ?? '') + (before.get(at) ?? '') + result.slice(at);
-  return result;
 }

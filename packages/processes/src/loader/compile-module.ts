@@ -6,6 +6,9 @@ import inspector from 'node:inspector';
 import type { SourceMapPayload } from 'node:module';
 import vm from 'node:vm';
 import { moduleRunnerTransformSync, type OxcError, type SourceMap } from 'oxc-transform';
+import { addCounters, COUNTERS_PARAMETER } from '../code-coverage/add-counters.ts';
+import { countersOf, isCounting } from '../code-coverage/counting.ts';
+import { locatorOf } from '../code-coverage/own-sources.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { findNamedObjects } from '../realm/own-changes.ts';
 import type { SharedObject } from '../realm/shared-object.ts';
@@ -30,6 +33,7 @@ const DEFAULT_AND_NAMESPACE = /\bimport\s+([\w$]+)\s*,(\s*\*\s*as\s+[\w$]+\s+fro
 const AWAITED_IMPORT = /^(?:const \w+ = )?await __vite_ssr_import__\(/gm;
 /** The body of the getter that the compiler writes for an export. */
 const EXPORT_GETTER = /(?<=\(__vite_ssr_exports__, .*\n.*\n.*\n\tget\(\) \{\n\t\t)return .*;/g;
+const LINE_END = /\r\n?|[\n\u2028\u2029]/;
 
 export type ModuleFunction = (...parameters: readonly unknown[]) => unknown;
 
@@ -65,16 +69,17 @@ export function compileModule(
 ): CompiledModule {
   // Only debuggers need source maps in the code.
   const isDebugged = inspector.url() !== undefined;
-  const key = `${file} ${format} ${isRequired} ${JSON.stringify(replace)} ${isDebugged}`;
+  const isCounted = isCounting() && !file.includes('/node_modules/');
+  const key = `${file} ${format} ${isRequired} ${JSON.stringify(replace)} ${isDebugged} ${isCounted}`;
   return compiled.get(key, source, () => {
     let text = source.replace(/^#!.*/, '');
     for (const [old, replacement] of Object.entries(replace ?? {})) text = text.replace(old, () => replacement);
     try {
-      return compile(file, text, { format, isRequired, isDebugged });
+      return compile(file, text, { format, isRequired, isDebugged, isCounted });
     } catch (error) {
       if (!isRequired) throw error;
       // Throws again, unless only `await` was wrong.
-      compile(file, text, { format, isRequired: false, isDebugged });
+      compile(file, text, { format, isRequired: false, isDebugged, isCounted });
       const message = `require() cannot be used on an ESM graph with top-level await. Use import() instead: ${file}`;
       throw Object.assign(new Error(message), { code: 'ERR_REQUIRE_ASYNC_MODULE' });
     }
@@ -85,9 +90,11 @@ interface Variant {
   readonly format: ModuleFormat;
   readonly isRequired: boolean;
   readonly isDebugged: boolean;
+  /** Whether the user's own code gets counters for code coverage. */
+  readonly isCounted: boolean;
 }
 
-function compile(file: string, text: string, { format, isRequired, isDebugged }: Variant): CompiledModule {
+function compile(file: string, text: string, { format, isRequired, isDebugged, isCounted }: Variant): CompiledModule {
   const maps: SourceMapPayload[] = [];
   const apply = ({ code, map, errors }: { code: string; map?: SourceMap; errors: OxcError[] }): string => {
     if (errors.length > 0)
@@ -117,14 +124,21 @@ function compile(file: string, text: string, { format, isRequired, isDebugged }:
     // In a cycle of CommonJS modules, an export is undefined until it has its value.
     source = source.replace(EXPORT_GETTER, 'try { $& } catch {}');
   }
-  source = compileBlockingCalls(source, isEsModule ? (isRequired ? 'required' : 'async') : 'commonjs');
+  const locate = isCounted ? outsideOfGuests(() => locatorOf(file, text, maps)) : undefined;
+  const counted = locate && addCounters(source, format, locate);
+  const code = compileBlockingCalls(
+    counted?.code ?? source,
+    isEsModule ? (isRequired ? 'required' : 'async') : 'commonjs',
+  );
   registerSource(file, maps);
-  const start = `(function (${PAUSES_NAME}, ${DYNAMIC_IMPORT}, ${FUNCTION}) { return ${head}`;
+  const start = `(function (${PAUSES_NAME}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counted ? COUNTERS_PARAMETER : ''}) { return ${head}`;
   const map =
-    isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, source, start.length)) : '';
-  const script = new vm.Script(`${start}${source}\n}; })\n${map}`, { filename: file });
+    isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, code, start.length)) : '';
+  const create = new vm.Script(`${start}${code}\n}; })\n${map}`, { filename: file }).runInThisContext() as Function;
+  const module = counted && { file, lines: (start + code).split(LINE_END), places: counted.places };
   return {
-    instantiate: (script.runInThisContext() as Function).bind(undefined, PAUSES) as CompiledModule['instantiate'],
+    instantiate: (importDynamically, functionConstructor) =>
+      create(PAUSES, importDynamically, functionConstructor, module && countersOf(module)) as ModuleFunction,
     named: findNamedObjects(source, file),
     checks,
     importCount: source.match(AWAITED_IMPORT)?.length ?? 0,

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { columnWithoutCounters, isCounting } from '../code-coverage/counting.ts';
 import { isOfPromiseHooks } from '../node-internals/ticks.ts';
 
 /** The source maps of each loaded file. The first one belongs to the code that runs. Empty for unchanged files. */
@@ -57,6 +58,16 @@ export function mapFiles(text: string, map: (file: string) => string): string {
   return text.replace(PLACE, (place, file: string) => place.replace(file, () => map(file)));
 }
 
+/** Moves the positions in a new stack trace to where they are without the counters of code coverage. */
+export function hideCounters(stack: string): string {
+  if (!isCounting()) return stack;
+  return stack.replace(
+    PLACE,
+    (place, file: string, line: string, column: string) =>
+      place.slice(0, -column.length) + columnWithoutCounters(file, Number(line), Number(column)),
+  );
+}
+
 const MAX_FRAMES = 50;
 
 /** Returns the stack trace of the call of `callee`, even if the program has changed how Node.js writes them. */
@@ -67,7 +78,7 @@ export function currentStack(callee: Function = currentStack): string {
   Error.captureStackTrace(trace, callee);
   const { stack } = trace;
   Object.assign(Error, { stackTraceLimit, prepareStackTrace });
-  return stack ?? '';
+  return hideCounters(stack ?? '');
 }
 
 /** Shortens a text that a program has printed. Omits the frames of Node.js and barksim in the stack traces of errors. */

@@ -9,6 +9,7 @@ import { SourceMap } from 'node:module';
 import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import type { Realm } from '@barksim/sim-core';
+import { endCounting, isCounting, startCounting, textWithoutCounters } from '../code-coverage/counting.ts';
 import { denyGlobals } from '../confinement/globals.ts';
 import { currentGuest, endTerminatedCode, findCurrentGlobals, findCurrentGuest } from '../guest/current-guest.ts';
 import { OWN_GLOBALS } from '../guest/guest-globals.ts';
@@ -223,6 +224,9 @@ export const processRealm: Realm = {
   startDiagnosis: () => startDiagnosis(listSimulatedObjects()),
   endDiagnosis,
 
+  startCodeCoverage: startCounting,
+  endCodeCoverage: endCounting,
+
   install() {
     allReplacements ??= collectReplacements();
     sharedObjects ??= new SharedObjects(listSimulatedObjects());
@@ -232,6 +236,7 @@ export const processRealm: Realm = {
     replaced = [
       ...allReplacements.map(([owner, key, property]) => replace(owner, key, property)),
       ...OWN_GLOBALS.map(replaceOwnGlobal),
+      ...(isCounting() ? [replace(Function.prototype, 'toString', { value: textWithoutCounters })] : []),
     ];
     // Test runners have listeners of their own, which would report the errors of processes as failures of the test.
     otherListeners = ['unhandledRejection', 'uncaughtException'].map((event) => [
@@ -250,6 +255,7 @@ export const processRealm: Realm = {
   endTerminatedRun() {
     abandonIsolation();
     endTerminatedCode();
+    endCounting();
   },
 
   remove() {

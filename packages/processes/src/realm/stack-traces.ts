@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { findCurrentGuest } from '../guest/current-guest.ts';
-import { isProgramFile, mapFiles } from '../loader/source-positions.ts';
+import { hideCounters, isProgramFile, mapFiles } from '../loader/source-positions.ts';
 
 /** The frames of barksim come before those of asynchronous callers, which would be cut off. */
 const STACK_TRACE_LIMIT = 100;
@@ -26,7 +26,7 @@ function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {
   const shown = calls.filter(
     (call, at) => isOfProgram(call) || (isOfNode(call) && (entry < 0 || at < entry || call.isAsync())),
   );
-  return mapFiles(String(formatLikeNode(error, shown)), (file) => guest.project.toInside(file));
+  return mapFiles(hideCounters(String(formatLikeNode(error, shown))), (file) => guest.project.toInside(file));
 }
 
 /** Replaces these members of `Error` during a run. */

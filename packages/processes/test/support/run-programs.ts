@@ -55,6 +55,16 @@ export function processOf(
   return nodeProcess(file, options);
 }
 
+/** Writes files into a new folder, and returns it. */
+export function writeFiles(files: Readonly<Record<string, string | Uint8Array>>): string {
+  const folder = fs.mkdtempSync(path.join(directory, 'programs-'));
+  for (const [name, text] of Object.entries(files)) {
+    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    fs.writeFileSync(path.join(folder, name), text);
+  }
+  return folder;
+}
+
 export function scenarioOf(programs: Programs, options: Options = {}): Scenario {
   const {
     faults = [],
@@ -66,11 +76,7 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
     handlers: _handlers,
     ...ofProcess
   } = options;
-  const folder = fs.mkdtempSync(path.join(directory, 'programs-'));
-  for (const [name, text] of Object.entries(files)) {
-    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-    fs.writeFileSync(path.join(folder, name), text);
-  }
+  const folder = writeFiles(files);
   const names = Object.keys(programs);
   const groups = { ...Object.fromEntries(names.map((name, id) => [name, [id]])), ...otherGroups };
   const nodes = Object.entries(programs).map(([name, program]) => {

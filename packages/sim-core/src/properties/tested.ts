@@ -27,6 +27,16 @@ export interface NodeActivity {
   readonly diskWrites?: number;
 }
 
+/** How often the user's code ran in processes, by the path of its file from the working directory. */
+export type CodeCoverage = Readonly<Record<string, FileCoverage>>;
+
+interface FileCoverage {
+  /** By the number of each line that has a statement. */
+  readonly lines: Counts;
+  /** The error handlers, by line, column and kind, such as `12:5 catch`. */
+  readonly handlers: Counts;
+}
+
 export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skipped: {} };
 
 /** The outcome of a request until it has another one. */

@@ -1,0 +1,102 @@
+/** Reports which of the user's code has run in processes: as a file in the format of lcov, and as text. */
+import path from 'node:path';
+import { printable } from '@barksim/debugger';
+import { makeDirectory, writeAtomically } from '@barksim/fuzzer';
+import { nodeKindsOf, safeFileName, type CodeCoverage, type Scenario } from '@barksim/sim-core';
+import { UsageError } from '../usage-error.ts';
+import { counted, grouped } from './numbers.ts';
+import { checkOutDirectory, describeFileError } from './out-directory.ts';
+import { alignedRows } from './tables.ts';
+import type { Terminal } from './terminal.ts';
+
+const DIRECTORY = 'coverage/barksim';
+const SHOWN_HANDLERS = 20;
+
+interface ErrorHandler {
+  readonly file: string;
+  readonly line: number;
+  /** Such as `catch`. */
+  readonly kind: string;
+}
+
+export interface CodeCoverageReport {
+  /** The lcov file. */
+  readonly file: string;
+  readonly sourceFiles: number;
+  readonly lines: number;
+  readonly reachedLines: number;
+  readonly handlers: number;
+  readonly unreachedHandlers: readonly ErrorHandler[];
+}
+
+/** Throws UsageError if the scenario has no processes, or if the file could not be written. */
+export function checkCodeCoverage(option: string, scenario: Scenario): void {
+  if (!nodeKindsOf(scenario).some(({ realm }) => realm?.startCodeCoverage !== undefined))
+    throw new UsageError(
+      `${option} counts the code of Node.js processes, but ${scenario.name} has none: for state machines, use the coverage tool of your test runner`,
+    );
+  checkOutDirectory(DIRECTORY, option);
+}
+
+/** Writes the lcov file of a scenario. Throws UsageError if this fails. */
+export function saveCodeCoverage(scenario: string, coverage: CodeCoverage): CodeCoverageReport {
+  const file = path.join(DIRECTORY, `${safeFileName(scenario.replaceAll('/', '-'))}.lcov`);
+  const files = Object.entries(coverage).sort(([left], [right]) => (left < right ? -1 : 1));
+  try {
+    makeDirectory(DIRECTORY);
+    writeAtomically(file, files.map(([source, { lines }]) => lcovRecord(source, lines)).join(''));
+  } catch (error) {
+    throw new UsageError(`cannot write the code coverage to ${file}: ${describeFileError(error)}`);
+  }
+  const counts = files.flatMap(([, { lines }]) => Object.values(lines));
+  return {
+    file,
+    sourceFiles: files.length,
+    lines: counts.length,
+    reachedLines: counts.filter((count) => count > 0).length,
+    handlers: files.flatMap(([, { handlers }]) => Object.keys(handlers)).length,
+    unreachedHandlers: files.flatMap(([source, { handlers }]) => unreachedIn(source, handlers)),
+  };
+}
+
+/** Keys that are integers come in ascending order. */
+function lcovRecord(file: string, lines: CodeCoverage[string]['lines']): string {
+  const counts = Object.entries(lines);
+  return [
+    'TN:',
+    `SF:${file}`,
+    ...counts.map(([line, count]) => `DA:${line},${count}`),
+    `LF:${counts.length}`,
+    `LH:${counts.filter(([, count]) => count > 0).length}`,
+    'end_of_record\n',
+  ].join('\n');
+}
+
+function unreachedIn(file: string, handlers: CodeCoverage[string]['handlers']): ErrorHandler[] {
+  return Object.keys(handlers)
+    .filter((key) => handlers[key] === 0)
+    .sort((left, right) => left.localeCompare(right, 'en', { numeric: true }))
+    .map((key) => ({ file, line: Number.parseInt(key, 10), kind: key.slice(key.indexOf(' ') + 1) }));
+}
+
+/** Lists only the first handlers, unless it `showsAll`. */
+export function describeCodeCoverage(
+  { style }: Pick<Terminal, 'style'>,
+  report: CodeCoverageReport,
+  showsAll: boolean,
+): string {
+  const { file, sourceFiles, lines, reachedLines, handlers, unreachedHandlers: unreached } = report;
+  const title = style.strong('Code coverage');
+  if (lines === 0) return `${title}: no code of this project ran in a process. Packages and test files do not count.`;
+  const shown = showsAll ? unreached : unreached.slice(0, SHOWN_HANDLERS);
+  const rows = shown.map((handler) => [printable(`${handler.file}:${handler.line}`), printable(handler.kind)]);
+  const reached = `${grouped(handlers - unreached.length)} of ${counted(handlers, 'error handler')}`;
+  return [
+    `${title}: ${grouped(reachedLines)} of ${counted(lines, 'line')} and ${reached}, in ${counted(sourceFiles, 'file')}`,
+    `  written to ${file}`,
+    ...(rows.length === 0 ? [] : ['', style.strong('Error handlers that no seed reached'), alignedRows(rows)]),
+    ...(shown.length < unreached.length
+      ? [`  and ${grouped(unreached.length - shown.length)} more, which --details lists`]
+      : []),
+  ].join('\n');
+}

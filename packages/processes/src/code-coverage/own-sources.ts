@@ -1,0 +1,102 @@
+/** Decides which modules are the user's own code, and maps their compiled code to the files that the user has written. */
+import fs from 'node:fs';
+import { SourceMap, type SourceMapPayload, type SourceMapping } from 'node:module';
+import path from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+/** Processes see another working directory. */
+const PROJECT_DIRECTORY = process.cwd();
+/** Has the programs of simulated servers. It is not in `node_modules` if the package is linked. */
+const BARKSIM_DIRECTORY = path.dirname(fileURLToPath(import.meta.url)) + path.sep;
+
+const PACKAGE_OR_TEST = /[\\/]node_modules[\\/]|\.(?:sim|test|spec)\.\w+$/;
+const MAP_COMMENT = /^\/\/[#@] sourceMappingURL=(\S+)\s*$/gm;
+const INLINE_MAP = /^data:[^,]*;base64,/;
+
+/** Counted from 0. */
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+/** Returns the place in a file of the user, whose path is relative. Returns undefined for other code. */
+export type Locate = (line: number, column: number) => Place | undefined;
+
+/**
+ * `text` is the module before barksim compiles it, and `maps` lead back to it. Returns undefined unless the module is
+ * the user's, and its lines are known.
+ */
+export function locatorOf(file: string, text: string, maps: readonly SourceMapPayload[]): Locate | undefined {
+  if (!isOwnFile(file)) return undefined;
+  const sources = readSourceMap(file, text);
+  // A hook, a planted bug or the process itself may have changed the text.
+  if (sources === undefined && countLines(text) !== countLines(fs.readFileSync(file, 'utf8'))) return undefined;
+  const steps = maps.map((map) => new SourceMap(map));
+  const name = nameOf(file);
+  return (line, column) => {
+    let place: Place | undefined = { file, line, column };
+    for (const step of steps) place &&= follow(step, place);
+    if (sources === undefined) return place && { ...place, file: name };
+    place &&= follow(sources.map, place);
+    const source = place && sources.names.get(place.file);
+    return source === undefined ? undefined : { ...place!, file: source };
+  };
+}
+
+/** Maps skip some tokens, such as imported names, or the `if` of `else if`. The next token then has the right line. */
+const LOOKAHEAD_COLUMNS = 120;
+
+/** Returns undefined for code that a compiler has added. */
+function follow(map: SourceMap, { line, column }: Place): Place | undefined {
+  const entryAt = (at: number): SourceMapping | undefined => {
+    const entry = map.findEntry(line, at);
+    return 'originalSource' in entry && entry.generatedLine === line ? entry : undefined;
+  };
+  let next: SourceMapping | undefined;
+  for (let at = column; next === undefined && at <= column + LOOKAHEAD_COLUMNS; at += 1)
+    if (entryAt(at)?.generatedColumn === at) next = entryAt(at);
+  const entry = next ?? entryAt(column);
+  return entry?.originalSource === undefined
+    ? undefined
+    : { file: entry.originalSource, line: entry.originalLine, column: entry.originalColumn };
+}
+
+interface Sources {
+  readonly map: SourceMap;
+  /** The relative paths of the user's files, by their name in the map. */
+  readonly names: ReadonlyMap<string, string>;
+}
+
+/** Returns undefined unless the module names a valid source map that leads to a file of the user. */
+function readSourceMap(file: string, text: string): Sources | undefined {
+  const [, url] = [...text.matchAll(MAP_COMMENT)].at(-1) ?? [];
+  if (url === undefined) return undefined;
+  try {
+    const isInline = INLINE_MAP.test(url);
+    const base = isInline ? pathToFileURL(file) : new URL(url, pathToFileURL(file));
+    const json = isInline ? Buffer.from(url.replace(INLINE_MAP, ''), 'base64') : fs.readFileSync(base);
+    const payload = JSON.parse(json.toString()) as SourceMapPayload;
+    const names = new Map<string, string>();
+    for (const source of payload.sources) {
+      const found = new URL(payload.sourceRoot ? `${payload.sourceRoot}/${source}` : source, base);
+      const original = found.protocol === 'file:' ? fileURLToPath(found) : '';
+      if (isOwnFile(original)) names.set(source, nameOf(original));
+    }
+    return names.size === 0 ? undefined : { map: new SourceMap(payload), names };
+  } catch {
+    return undefined;
+  }
+}
+
+function isOwnFile(file: string): boolean {
+  return !PACKAGE_OR_TEST.test(file) && !file.startsWith(BARKSIM_DIRECTORY) && fs.existsSync(file);
+}
+
+function nameOf(file: string): string {
+  return path.relative(PROJECT_DIRECTORY, file).replaceAll(path.sep, '/');
+}
+
+function countLines(text: string): number {
+  return text.split('\n').length;
+}
