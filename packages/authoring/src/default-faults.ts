@@ -17,6 +17,7 @@ export const DEFAULT_FAULTS: readonly FaultKind[] = [
   'idle-drop',
   'clock-correction',
   'start-date',
+  'call-fault',
 ];
 
 /** A worker does the same as a client: it makes requests, and listens on no port. Only its name tells them apart. */

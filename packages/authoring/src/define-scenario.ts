@@ -3,7 +3,7 @@ import {
   callOptions,
   checkArguments,
   isRuleOn,
-  NO_FAULTS,
+  nodeKindsOf,
   QUIET_LINK,
   rememberCaller,
   runSeed,
@@ -41,11 +41,11 @@ import { FaultPlan } from './faults.ts';
 import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
 import { serversOf } from './kit.ts';
 import { BugList } from './known-bugs.ts';
-import { learnTimeouts } from './learn-timeouts.ts';
 import { demandOf, drawsPhase, withPhase } from './liveness.ts';
 import { deadlinesOf, observeProperties } from './properties/observe-properties.ts';
 import { checkingReporter, checkObserver, combineObservers, readDeadline } from './properties/observers.ts';
 import type { Property, RunRules } from './properties/property.ts';
+import { rehearse, type Rehearsal } from './rehearsal.ts';
 import { forRun, type CreateObserver, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';
 
@@ -57,6 +57,7 @@ interface Sample {
 }
 
 const DEFAULT_DURATION: Micros = 10 * SECOND;
+const SHORT_REHEARSAL: Micros = 2 * SECOND;
 const DEFAULT_DISK: DiskOptions = { syncMinMicros: 100, syncMaxMicros: 500 };
 
 /**
@@ -93,7 +94,7 @@ class Definition {
   readonly #fixedCluster: Cluster | undefined;
   /** The compiled nodes of the fixed cluster, by bug. */
   readonly #compiled = new Map<string | undefined, readonly NodeSpec[]>();
-  #timeouts: readonly Micros[] | undefined;
+  #rehearsal: Rehearsal | undefined;
   #targetFinder: TargetFinder | undefined;
   #checkedSample: Sample | undefined;
 
@@ -108,7 +109,6 @@ class Definition {
     this.#bugs = new BugList(options.bugs ?? {});
     this.#fixedCluster =
       typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes, { kit: options.kit });
-    this.#timeouts = this.#faults.timeouts;
     if (this.#fixedCluster !== undefined) checkGroupNames(options, this.#faults.on, this.#fixedCluster);
     // Drawing faults takes time, and a file may define many scenarios. These are checked at their first use.
     if (options.draw === undefined) this.#sample();
@@ -188,15 +188,33 @@ class Definition {
   #drawKinds(plan: Plan, streams: RandomStreams): Plan['faults'] {
     const faults = this.#faults;
     if (!faults.isDrawn) return [];
-    this.#timeouts ??= learnTimeouts({
-      ...this.scenario,
-      draw: (own) => ({ settings: this.#drawRun(own).settings, faults: [] }),
-    });
-    const targets = this.#targetsOf(plan);
-    const roles = Object.keys(this.#roles);
-    const endMicros = this.#faultsEndOf(plan) ?? this.#durationMicros;
-    const drawn = faults.draw(streams, { ...targets, roles, endMicros }, this.#timeouts);
-    return [...drawn, ...this.#drawSituations(plan, streams, endMicros, this.#timeouts)];
+    const targets = {
+      ...this.#targetsOf(plan),
+      groups: this.#clusterFor(plan).roster.groups,
+      roles: Object.keys(this.#roles),
+      endMicros: this.#faultsEndOf(plan) ?? this.#durationMicros,
+      durationMicros: this.#durationMicros,
+    };
+    const rehearsal = this.#rehearse();
+    const situations = this.#drawSituations(
+      plan,
+      streams,
+      targets.endMicros,
+      faults.decisiveMicros(targets, rehearsal),
+    );
+    return [...faults.draw(streams, targets, rehearsal), ...situations];
+  }
+
+  /** State machines set their timers early. Programs take their time, and so do calls that faults aim at. */
+  #rehearse(): Rehearsal {
+    if (this.#rehearsal !== undefined) return this.#rehearsal;
+    const { scenario } = this;
+    const isLong = this.#faults.allows('call-fault') || nodeKindsOf(scenario).some(({ reportsCalls }) => reportsCalls);
+    return (this.#rehearsal = rehearse(
+      { ...scenario, draw: (streams) => ({ settings: this.#drawRun(streams).settings, faults: [] }) },
+      isLong ? this.#durationMicros : Math.min(SHORT_REHEARSAL, this.#durationMicros),
+      (plan, node) => this.#clusterFor(plan).groupOf(node),
+    ));
   }
 
   /** Draws the faults of the kit. */
@@ -215,9 +233,11 @@ class Definition {
   #targetsOf(plan: Plan): ReturnType<TargetFinder['find']> {
     const cluster = this.#clusterFor(plan);
     if (!needsQuietRun(this.#faults, cluster)) return cluster.faultTargets(this.#faults.on);
-    const runAgain = (options?: RunOptions): RunReport => runSeed(this.scenario, NO_FAULTS, options);
+    const { report } = this.#rehearse();
+    const runAgain = (options: RunOptions): RunReport =>
+      runSeed(this.scenario, report.seed, { plan: report.plan, ...options });
     const hasStartDate = this.#startDateMillis !== undefined;
-    this.#targetFinder ??= new TargetFinder(this.#faults, { report: runAgain(), runAgain }, hasStartDate);
+    this.#targetFinder ??= new TargetFinder(this.#faults, { report, runAgain }, hasStartDate);
     return this.#targetFinder.find(cluster);
   }
 

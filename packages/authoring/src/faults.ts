@@ -3,11 +3,13 @@ import {
   checkName,
   checkOptionNames,
   ContractError,
+  FAULT_DEFINITIONS,
   FAULT_KINDS,
   findFaultDefinition,
   SECOND,
   type Fault,
   type FaultBudget,
+  type FaultDefinition,
   type FaultKind,
   type Micros,
   type NodeId,
@@ -17,7 +19,10 @@ import {
 } from '@barksim/sim-core';
 import { DEFAULT_FAULTS } from './default-faults.ts';
 import { toMicros, type Duration } from './duration.ts';
+import type { Rehearsal } from './rehearsal.ts';
+import { CallAimer } from './swarm/aim-at-calls.ts';
 import { drawSwarmFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
+import { isFutile } from './swarm/futile-kinds.ts';
 
 /** Kinds of faults to draw, faults that every run has, or `all` for the whole swarm. */
 export type FaultChoice<Name extends string = string> = 'all' | readonly (FaultKind | Fault)[] | FaultOptions<Name>;
@@ -59,17 +64,20 @@ const LIMIT_NAMES: OptionNames<FaultLimits> = { damaged: true, impaired: true };
 const RECOVERY_MICROS: Micros = SECOND;
 
 /** Partitions lose messages too. */
-const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'kill', 'correlated-crash'];
+const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'kill', 'correlated-crash', 'call-fault'];
 
 /** The cluster, as far as faults depend on it. */
 export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'> {
   readonly versions: readonly string[];
   /** Whether nodes limit how many messages they process. */
   readonly hasCapacity: boolean;
+  /** The nodes of each group. */
+  readonly groups: Readonly<Record<string, readonly NodeId[]>>;
+  /** The duration of a run. No timeout counts as longer. */
+  readonly durationMicros: Micros;
 }
 
 export class FaultPlan {
-  readonly timeouts: readonly Micros[] | undefined;
   readonly on: readonly string[] | undefined;
   /** The faults that every run has. */
   readonly fixed: readonly Fault[];
@@ -79,6 +87,7 @@ export class FaultPlan {
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
   readonly #limits: FaultLimits;
+  readonly #timeouts: readonly Micros[] | undefined;
 
   /** Throws ContractError if a kind or an option is unknown. */
   constructor(choice: FaultChoice) {
@@ -101,7 +110,7 @@ export class FaultPlan {
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     this.on = on;
-    this.timeouts = timeouts?.map((timeout) => toMicros(timeout, 'timeout of `faults`'));
+    this.#timeouts = timeouts?.map((timeout) => toMicros(timeout, 'timeout of `faults`'));
   }
 
   /** The smallest number of servers for which the limits make sense: a majority is never affected. */
@@ -139,13 +148,39 @@ export class FaultPlan {
     );
   }
 
-  draw(streams: RandomStreams, targets: FaultTargets, timeouts: readonly Micros[]): Fault[] {
-    return drawSwarmFaults(streams, {
-      ...targets,
-      decisiveMicros: timeouts,
-      trustsMonotonicClocks: false,
-      exceptions: Object.fromEntries(FAULT_KINDS.map((kind) => [kind, this.#exceptionFor(kind, targets)])),
-    });
+  draw(streams: RandomStreams, targets: FaultTargets, rehearsal: Rehearsal): Fault[] {
+    const timeouts = this.#timeouts ?? rehearsal.timeouts;
+    const aimer = this.#isDrawn('call-fault') ? this.#aimAt(targets, { ...rehearsal, timeouts }) : undefined;
+    const exceptionFor = (definition: FaultDefinition): SwarmException | false => {
+      const exception = this.#exceptionFor(definition, targets, rehearsal);
+      if (exception === false || definition.kind !== 'call-fault') return exception;
+      return { ...exception, draw: ({ random, at }) => aimer!.drawOne(random, at) };
+    };
+    const drawSwarm = (): Fault[] =>
+      drawSwarmFaults(streams, {
+        ...targets,
+        decisiveMicros: this.decisiveMicros(targets, rehearsal),
+        trustsMonotonicClocks: false,
+        exceptions: Object.fromEntries(FAULT_DEFINITIONS.map((each) => [each.kind, exceptionFor(each)])),
+      });
+    return aimer?.drawRun(streams, drawSwarm) ?? drawSwarm();
+  }
+
+  /** The timeouts, about as long as which many faults last. */
+  decisiveMicros({ durationMicros }: FaultTargets, rehearsal: Rehearsal): readonly Micros[] {
+    return this.#timeouts ?? rehearsal.timeouts.map((timeout) => Math.min(timeout, durationMicros));
+  }
+
+  #isDrawn(kind: FaultKind): boolean {
+    return !this.#except.includes(kind) && (this.#named?.includes(kind) ?? true);
+  }
+
+  #aimAt(targets: FaultTargets, rehearsal: Rehearsal): CallAimer {
+    // A program that survives a crash survives a kill too.
+    const allows = (stop: 'pause' | 'kill' | 'crash'): boolean =>
+      this.#isDrawn(stop) || (stop === 'kill' && this.#isDrawn('crash') && !this.#except.includes('kill'));
+    const stops = (['pause', 'kill', 'crash'] as const).filter(allows);
+    return new CallAimer({ ...targets, rehearsal, stops, stopsKnownNodes: this.#limits.impaired !== undefined });
   }
 
   budget(servers: readonly NodeId[]): FaultBudget {
@@ -166,12 +201,19 @@ export class FaultPlan {
     return this.#limits.damaged ?? (isNamed ? (servers.length - 1) >> 1 : 0);
   }
 
-  #exceptionFor(kind: FaultKind, { servers, versions, hasCapacity }: FaultTargets): SwarmException | false {
-    if (this.#except.includes(kind)) return false;
-    if (this.#named !== undefined) return this.#named.includes(kind) ? { frequency: 'often' } : false;
+  #exceptionFor(definition: FaultDefinition, targets: FaultTargets, rehearsal: Rehearsal): SwarmException | false {
+    const { servers, groups, versions, hasCapacity } = targets;
+    const kind = definition.kind as FaultKind;
+    if (!this.#isDrawn(kind)) return false;
+    const isChosen = this.#named !== undefined && !this.isDefault;
+    const writers = rehearsal.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => servers.includes(id));
+    if (!isChosen && isFutile(definition, rehearsal, writers)) return false;
+    if (this.#named !== undefined) return { frequency: 'often' };
     if (kind === 'restart-as') return versions.length > 0 && {};
     if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && {};
-    return damagesDisks(kind) && this.#mostDamaged(servers) === 0 ? false : {};
+    if (damagesDisks(kind) && this.#mostDamaged(servers) === 0) return false;
+    if (definition.family !== 'disks') return {};
+    return { draw: (drawing, draw) => draw({ ...drawing, cluster: { ...drawing.cluster, servers: writers } }) };
   }
 }
 

@@ -10,7 +10,6 @@ import {
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { defineScenario, program, type Node } from '../src/index.ts';
-import { learnTimeouts } from '../src/learn-timeouts.ts';
 
 type Message = { readonly type: 'tick'; readonly count: number };
 
@@ -76,7 +75,9 @@ describe('a run of 30 days', () => {
 });
 
 describe('a timer that is longer than the run', () => {
-  it('is learned as a timeout of the length of the run', () => {
-    expect(learnTimeouts(defineScenario({ name: 'short', nodes, faults: [], duration: '10s' }))).toEqual([10 * SECOND]);
+  it('does not make all faults last until the end', () => {
+    const scenario = defineScenario({ name: 'short', nodes, faults: ['pause'], duration: '10s' });
+    const faults = ['1', '2', '3', '4'].flatMap((seed) => scenario.draw(new SeededStreams(seed)).faults);
+    expect(faults.some((fault) => 'until' in fault && fault.until! < 6 * SECOND)).toBe(true);
   });
 });

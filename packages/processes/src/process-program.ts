@@ -33,6 +33,7 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   protocolAdvice:
     'expected TCP or UDP. Write the sender as a nodeProcess() too; a client records its operations with `history` from barksim/inside',
   countsActions: true,
+  reportsCalls: true,
   realm: processRealm,
   inspector: createInspector((state) => machines.get(state)),
   onProcessEnd: (state, host) => machines.get(state)?.closeAll(host),

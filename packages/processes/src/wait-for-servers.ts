@@ -31,6 +31,4 @@ export function waitForServers(guest: Guest, tcp: TcpStack, servers: readonly st
     onData() {},
     onEnd() {},
   });
-  // The program has not made this request.
-  connection.requests = undefined;
 }

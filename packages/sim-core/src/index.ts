@@ -48,6 +48,15 @@ export type {
   Target,
 } from './faults/fault-definition.ts';
 export { hasFeature, shuffled, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
+export {
+  ACTIONS_BY_MEDIUM,
+  stopsCaller,
+  type Call,
+  type CallAction,
+  type CallMedium,
+  type Interference,
+} from './faults/calls.ts';
+export type { CallFault } from './faults/kinds/call-fault.ts';
 export { targetsOf } from './faults/check-fault.ts';
 export type { DamageLimit, FaultBudget } from './faults/fault-budget.ts';
 export type { ImpairmentLimit } from './faults/impairment-limit.ts';

@@ -10,6 +10,7 @@
  * 3. Time, randomness and I/O come from the host only.
  */
 import type { DiskError } from './disk/disk-error.ts';
+import type { Call, Interference } from './faults/calls.ts';
 import type { NodeKind } from './node-kind.ts';
 import type { Payload } from './payload.ts';
 import type { Micros } from './time.ts';
@@ -235,6 +236,13 @@ export interface RuntimeProbe extends Probe {
   declareCheck(name: string): void;
   /** Counts a request to a node, or to a host that does not exist. Call the result with its outcome. */
   countRequest(target: NodeId | string): (outcome: string) => void;
+  /** Reports a call that the program is about to make. Returns what a fault does to it, if anything. */
+  beginCall(call: Call): Interference | undefined;
+  /**
+   * Only set while barksim learns the timeouts of the program. Reports a timer, and the place in the code that sets it. Call
+   * the result if the timer turns out to be a timeout.
+   */
+  watchTimer?(site: string, delay: Micros): () => void;
   /** Counts that the process has done something that others can see. */
   countAction(): void;
   /** Says that the current event keeps the node busy for this long on its clock. Its other events wait, as in a pause. */

@@ -31,6 +31,8 @@ export interface NodeKind<State = any> {
   readonly protocolAdvice?: string;
   /** Whether the program calls `countAction` of its probe. A node without actions has then tested nothing. */
   readonly countsActions?: boolean;
+  /** Whether the program calls `beginCall` of its probe. Otherwise each message that it sends is a call. */
+  readonly reportsCalls?: boolean;
   readonly inspector: NodeInspector<State>;
   /** Set if the program uses the clocks and timers of the platform. Otherwise guards forbid them. */
   readonly realm?: Realm;

@@ -52,6 +52,8 @@ const SHOWN_ELSEWHERE: readonly string[] = [
   'restart-as',
   // crash-points.test.ts
   'crash-at',
+  // call-faults.test.ts
+  'call-fault',
   // In `processes`: network.test.ts
   'connection-reset',
   'dns-failure',

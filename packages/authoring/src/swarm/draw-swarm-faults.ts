@@ -82,6 +82,7 @@ export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): 
     const { kind, family, needs } = definition;
     if (!isOn.has(family)) isOn.set(family, streams.stream(`faults/family/${family}`).chance(FAMILY_PPM));
     const exception = options.exceptions[kind as FaultKind];
+    if (definition.isOptional === true && exception === undefined) continue;
     if (exception === false || isOn.get(family) !== true) continue;
     if (needs !== undefined && !hasFeature(options, needs)) continue;
     const random = streams.stream(`faults/${kind}`);
@@ -145,6 +146,7 @@ function drawLength(random: RandomStream, decisiveMicros: readonly Micros[]): Mi
  */
 export function drawnKinds(exceptions: SwarmExceptions): FaultKind[] {
   return FAULT_DEFINITIONS.filter(({ needs }) => needs === undefined)
+    .filter(({ kind, isOptional }) => isOptional !== true || kind in exceptions)
     .map(({ kind }) => kind as FaultKind)
     .filter((kind) => exceptions[kind] !== false);
 }

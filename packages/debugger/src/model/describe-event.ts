@@ -82,3 +82,8 @@ export function faultInWords(fault: Fault, nodeNames: readonly string[]): string
   const words = findFaultDefinition(fault.kind)?.inWords?.(fault, namesOf);
   return `Fault ${fault.kind}: ${words ?? describeFault(fault, nodeNames, describeValue)}`;
 }
+
+/** Such as `Fault: shop is killed right after write orders.json`. `note` is the data of a note of the type `fault`. */
+export function callFaultInWords(node: string, note: unknown): string {
+  return `Fault: ${node} ${String(note)}`;
+}

@@ -1,4 +1,5 @@
 /** Describes a node without knowing its protocol: notes, operations, repeated requests, and changes of the state. */
+import { callFaultInWords } from './describe-event.ts';
 import {
   formatMicros,
   type Micros,
@@ -47,7 +48,8 @@ export class PlainNarrator implements Narrator {
     const sentences: PlainSentence[] = [];
     // Several nodes can boot in one event.
     for (const { kind, type, data } of lines.filter((line) => (line.node ?? node) === node)) {
-      if (kind === 'note' && type !== 'detail')
+      if (kind === 'note' && type === 'fault') sentences.push({ text: callFaultInWords(node, data), importance: 3 });
+      else if (kind === 'note' && type !== 'detail')
         sentences.push({ text: `${node}: ${String(data).split('\n', 1)[0]}`, importance: 2 });
       if (kind === 'return') sentences.push(...this.#end(node, type as string, data as EndedOperation));
       if (kind === 'invoke') sentences.push(this.#start(node, data as StartedOperation, header.atMicros));

@@ -10,9 +10,10 @@ import {
   type TimelineEvent,
 } from '@barksim/sim-core';
 import { faultStatuses, type World } from '@barksim/sim-core/internal';
-import { faultInWords } from '../model/describe-event.ts';
+import { callFaultInWords, faultInWords } from '../model/describe-event.ts';
 
 const MAX_FAULTS = 3;
+const MAX_CALL_FAULTS = 4;
 const MAX_INTERVENTIONS = 4;
 
 /** Families of faults that stop nodes, lose data or cut links. The others slow the cluster down. */
@@ -35,6 +36,7 @@ export function describeFaults(
   const active = faultStatuses(world)
     .filter(({ fault, status }) => (status === 'active' || status === 'over') && isRelevant(fault, relevant))
     .map(({ fault }) => fault)
+    .filter(({ kind }) => kind !== 'call-fault')
     .sort((a, b) => Number(isHarmful(a)) - Number(isHarmful(b)) || a.at - b.at);
   const nodeNames = world.nodes.map(({ name }) => name);
   return active.slice(-MAX_FAULTS).flatMap((fault) => {
@@ -42,6 +44,16 @@ export function describeFaults(
     if (event === undefined) return [];
     return [{ eventIndex: event.index, atMicros: fault.at, text: faultInWords(fault, nodeNames) }];
   });
+}
+
+/** Returns a line for each of the last calls that a `call-fault` has affected. Of several alike, the first one counts. */
+export function describeCallFaults(events: readonly TimelineEvent[]): StoryLine[] {
+  const told = events.flatMap(({ index, atMicros, lines }) =>
+    lines
+      .filter(({ kind, type }) => kind === 'note' && type === 'fault')
+      .map(({ node, data }) => ({ eventIndex: index, atMicros, text: callFaultInWords(node!, data) })),
+  );
+  return told.filter(({ text }, at) => told.findIndex((line) => line.text === text) === at).slice(-MAX_CALL_FAULTS);
 }
 
 /**

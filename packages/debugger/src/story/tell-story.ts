@@ -5,7 +5,7 @@ import { Narration } from '../model/narration.ts';
 import type { PlacedSentence, TracedEvent } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
 import { chooseSentences } from './choose-sentences.ts';
-import { describeFaults, describeInterventions } from './describe-faults.ts';
+import { describeCallFaults, describeFaults, describeInterventions } from './describe-faults.ts';
 import { describeSilence } from './describe-silence.ts';
 import { mergeSentences, type MergedSentence } from './merge-sentences.ts';
 
@@ -82,6 +82,7 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
   const tellsAll = foundIn !== undefined || plan.faults.length === 1;
   const faults = [
     ...describeFaults(world, events, tellsAll ? undefined : { nodes: involved, sinceMicros }),
+    ...describeCallFaults(events).filter((line) => !chosen.some(({ text }) => text.startsWith(line.text))),
     ...describeInterventions(plan.interventions ?? [], events),
   ];
   const running = involved.filter((id) => world.view.isUp(id)).map((id) => nodeNames[id] as string);

@@ -7,6 +7,7 @@
  */
 import type { Micros, TimerId } from '@barksim/sim-core';
 import TinyQueue from 'tinyqueue';
+import { currentStack, locateCall } from '../loader/source-positions.ts';
 import { keepAsyncScope } from './async-scope.ts';
 import type { Guest } from './guest.ts';
 import { MAX_HICCUP_MICROS, TURN_MICROS } from './jitter.ts';
@@ -42,6 +43,8 @@ export class Timeout {
   run: (() => void) | null;
   /** Undefined while the timer is not armed. */
   deadline: Deadline | undefined = undefined;
+  /** Set while barksim learns timeouts. A timer is one if the program clears or moves it, or does not wait for it. */
+  markTimeout: (() => void) | undefined = undefined;
   readonly #timers: GuestTimers;
   #isReferenced = true;
 
@@ -73,10 +76,12 @@ export class Timeout {
   #setReferenced(isReferenced: boolean): void {
     if (isReferenced === this.#isReferenced) return;
     this.#isReferenced = isReferenced;
+    this.markTimeout?.();
     if (this.deadline !== undefined) this.#timers.count(isReferenced ? 1 : -1);
   }
 
   refresh(): this {
+    this.markTimeout?.();
     if (this.run !== null) this.#timers.arm(this);
     return this;
   }
@@ -167,8 +172,19 @@ export class GuestTimers {
     const inScope = keepAsyncScope(this.#guest, 'Timeout');
     const run = (): void => inScope(callback, timer, args);
     const timer: Timeout = new Timeout(this, run, Number(delayMillis), isInterval);
+    if (this.#guest.probe.watchTimer !== undefined) this.#watch(timer);
     this.arm(timer);
     return timer;
+  }
+
+  /** Node.js sets the timeouts of sockets outside of the program's calls. Its own intervals do not matter. */
+  #watch(timer: Timeout): void {
+    const site = locateCall(currentStack());
+    if (site !== undefined || !timer.isInterval)
+      timer.markTimeout = this.#guest.probe.watchTimer!(
+        site ?? `${timer.delayMicros} us in Node.js`,
+        timer.delayMicros,
+      );
   }
 
   setImmediate(callback: unknown, args: readonly unknown[]): Immediate {
@@ -237,6 +253,7 @@ export class GuestTimers {
     }
     const timeout = timer instanceof Timeout ? timer : this.#byId.get(Number(timer));
     if (timeout === undefined) return;
+    timeout.markTimeout?.();
     timeout.run = null;
     this.#disarm(timeout);
   }

@@ -15,6 +15,7 @@
  */
 import { inspect } from 'node:util';
 import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
+import { FileCalls } from '../calls/file-calls.ts';
 import { currentStack, inOneLine, locateCaller, mapFiles, withPlace } from '../loader/source-positions.ts';
 import type { Machine } from '../machine/machine.ts';
 import { Project, WORKING_DIRECTORY } from '../modules/fs/project.ts';
@@ -68,6 +69,7 @@ export class Guest {
   readonly stalls = new GuestStalls(this);
   readonly blocking = new GuestBlocking(this);
   readonly threadPool = new ThreadPool(this);
+  readonly fileCalls = new FileCalls(this);
   readonly syncs = new GuestSyncs(this);
   readonly process: GuestProcess;
   /** Masks credentials in data that a report shows. */
@@ -168,6 +170,7 @@ export class Guest {
     try {
       if (!this.isDead) this.stalls.release();
       if (!this.isDead) body();
+      if (!this.isDead) this.fileCalls.stopIfDue();
       if (!this.isDead) this.stalls.endEvent();
       if (!this.isDead && !this.#hasWork()) this.#endIdle();
     } catch (error) {
@@ -314,6 +317,7 @@ export class Guest {
   }
 
   send(to: NodeId, message: Typed): void {
+    this.fileCalls.stopIfDue();
     this.countTransfer(message);
     // The message may follow from one that a blocked process has sent to this one.
     const isBlocked = this.machine.lives.some(({ guest }) => guest.syncs.isBlocked);

@@ -19,9 +19,9 @@
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
 import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
+import type { ClientConnection } from '../calls/client-connection.ts';
 import { USUAL_SEGMENT_BYTES } from '../guest/jitter.ts';
 import { KeepAlive, type KeepAliveSettings } from './keep-alive.ts';
-import type { RequestCounter } from './request-counter.ts';
 import { Middlebox } from './middlebox.ts';
 import { otherSide, type Data, type Port, type Segment, type Side } from './segment.ts';
 import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
@@ -79,8 +79,8 @@ export class TcpConnection {
   readonly key: string;
   /** Undefined once the process has closed the connection. */
   events: ConnectionEvents | undefined = undefined;
-  /** Only at the client. */
-  requests: RequestCounter | undefined = undefined;
+  /** Set if the program has opened the connection. */
+  client: ClientConnection | undefined = undefined;
   /** Only at the client, and only between machines. */
   readonly middlebox: Middlebox | undefined;
   isOpen = false;
@@ -111,6 +111,8 @@ export class TcpConnection {
   #hasSentEnd = false;
   /** Whether a fault has cut off the last segment. A reset follows. */
   #isBreaking = false;
+  /** Whether a fault keeps the written bytes from leaving. */
+  #isHeld = false;
   #retries = 0;
   #timeoutMicros = FIRST_TIMEOUT;
   #repeatedAcks = 0;
@@ -166,7 +168,7 @@ export class TcpConnection {
 
   /** Calls `onAccepted` once all bytes fit in the send buffer, which may be at once. */
   write(bytes: string, onAccepted: () => void): void {
-    this.requests?.onSent(bytes);
+    this.client?.onWrite(bytes);
     this.#unsent += bytes;
     this.#writtenBytes += bytes.length;
     this.#pendingWrites.push({ end: this.#writtenBytes, onAccepted });
@@ -195,8 +197,14 @@ export class TcpConnection {
     this.write('', onAccepted);
   }
 
+  holdSending(isHeld: boolean): void {
+    this.#isHeld = isHeld;
+    this.#sendQueued();
+  }
+
   /** Sends what the window allows. Segments do not depend on the writes that their bytes come from. */
   #sendQueued(): void {
+    if (this.#isHeld) return;
     while (this.isOpen && !this.isClosed && !this.#isBreaking && this.#inFlight.length < WINDOW) {
       const isFull = this.#unsent.length >= this.#segmentBytes;
       if (!isFull && this.#joinsWrites && !this.#hasEnded && this.#inFlight.length > 0) return;
@@ -341,10 +349,7 @@ export class TcpConnection {
   #deliver(): void {
     let bytes = '';
     for (let next = this.#takeNext('data'); next !== undefined; next = this.#takeNext('data')) bytes += next.bytes;
-    if (bytes !== '') {
-      this.requests?.onReceived(bytes);
-      this.#stack.enter(() => this.events?.onData(bytes));
-    }
+    if (bytes !== '') this.#stack.enter(() => this.events?.onData(bytes));
     if (this.isClosed) return;
     if (this.#takeNext('fin') !== undefined) {
       this.#hasPeerEnded = true;
@@ -394,7 +399,14 @@ export class TcpConnection {
     else if (purpose === 'retransmit') this.#onRetransmitTimeout();
     else if (purpose === 'break') this.#break();
     else if (purpose === 'keepalive') this.#onKeepAliveDue();
+    else if (purpose === 'call') this.client?.onTimer();
     else this.#onAckDue();
+  }
+
+  /** Sets or moves the timer of `client`. */
+  setCallTimer(delay: Micros): void {
+    this.#stopTimer('call');
+    this.#startTimer('call', delay);
   }
 
   /** Undefined turns the probes off. */
@@ -422,7 +434,7 @@ export class TcpConnection {
   }
 
   #onConnectTimeout(): void {
-    this.requests?.onConnectUnanswered();
+    this.client?.calls.onConnectUnanswered();
     this.#connectRetries += 1;
     if (this.#connectRetries > MAX_CONNECT_RETRIES) this.#fail('ETIMEDOUT');
     else this.startConnecting();
@@ -503,7 +515,7 @@ export class TcpConnection {
   }
 
   #fail(code: ConnectionError): void {
-    if (code === 'ECONNREFUSED') this.requests?.onConnectFailed(`refused at port ${this.endpoints.remotePort}`);
+    if (code === 'ECONNREFUSED') this.client?.calls.onConnectFailed(`refused at port ${this.endpoints.remotePort}`);
     this.#forget();
     this.#stack.enter(() => this.events?.onError(code));
   }

@@ -9,14 +9,13 @@ import {
   type Typed,
 } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
-import { RequestCounter } from './request-counter.ts';
 import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
 import { TcpConnection, type ConnectionEvents } from './tcp-connection.ts';
 
 const FIRST_EPHEMERAL_PORT = 32_768;
 const LAST_EPHEMERAL_PORT = 60_999;
 
-export type ConnectionTimer = 'connect' | 'retransmit' | 'ack' | 'break' | 'keepalive';
+export type ConnectionTimer = 'connect' | 'retransmit' | 'ack' | 'break' | 'keepalive' | 'call';
 
 /** A timer of the TCP, as the engine and traces see it. */
 export interface TcpTimer extends Typed {
@@ -92,7 +91,6 @@ export class TcpStack {
     const id = this.#guest.randomUint32();
     const connection = this.#open(peer, id, 'client', localPort, port);
     connection.events = events;
-    connection.requests = new RequestCounter(() => this.#guest.probe.countRequest(peer));
     connection.startConnecting();
     return connection;
   }

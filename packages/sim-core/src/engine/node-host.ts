@@ -13,6 +13,8 @@ import type {
   Typed,
 } from '../node-contract.ts';
 import type { SimClock } from '../clock/sim-clock.ts';
+import type { Call, Interference } from '../faults/calls.ts';
+import type { FaultController } from '../faults/fault-controller.ts';
 import type { Fingerprint } from '../fingerprint/fingerprint.ts';
 import type { SimHistory } from '../history/history.ts';
 import type { InterventionController } from '../interventions/intervention-controller.ts';
@@ -46,6 +48,7 @@ interface Surroundings {
   readonly tracer: Tracer | null;
   readonly secrets: Secrets;
   readonly interventions: InterventionController | null;
+  readonly faults: Pick<FaultController, 'calls'>;
   transmit(from: NodeId, to: NodeId, code: number, message: Typed): void;
   /** Throws ContractError if the node does not exist. */
   checkReceiver(to: NodeId): NodeId;
@@ -240,6 +243,11 @@ class HostProbe implements RuntimeProbe {
   countRequest(target: NodeId | string): (outcome: string) => void {
     const { tally, nodes } = this.#world;
     return tally.countRequest(this.#node.id, typeof target === 'string' ? target : nodes[target]!.program.kind);
+  }
+
+  beginCall(call: Call): Interference | undefined {
+    const { calls } = this.#world.faults;
+    return calls.isActive ? calls.interceptCall(this.#node, call) : undefined;
   }
 
   countAction(): void {

@@ -84,6 +84,8 @@ export interface FaultDefinition<F = any> {
   readonly takesEffectImmediately?: boolean;
   /** The fault affects only those of its `nodes` whose kind has this feature. Swarms draw it for no others. */
   readonly needs?: NodeFeature;
+  /** Whether a swarm draws this kind only if its exceptions name it. */
+  readonly isOptional?: boolean;
   /** How often swarms draw this kind. Default: rarely. */
   readonly frequency?: FaultFrequency;
   /** Whether swarms draw at most one such fault for a run. */

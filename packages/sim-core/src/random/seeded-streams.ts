@@ -7,6 +7,8 @@ import type { RandomStream } from '../node-contract.ts';
 import { Stream, type StreamState } from './stream.ts';
 
 export interface RandomStreams {
+  /** The seed of the run. The seeds of a campaign are consecutive integers. */
+  readonly seed: string;
   /** Returns the stream of that name. Later calls return the same stream, which continues where it was. */
   stream(name: string): RandomStream;
 }
@@ -59,11 +61,13 @@ export interface StreamsSave {
 }
 
 export class SeededStreams implements RandomStreams {
+  readonly seed: string;
   readonly #firstRoot: StreamState;
   #root: StreamState;
   readonly #streams = new Map<string, Stream>();
 
   constructor(seed: string) {
+    this.seed = seed;
     this.#firstRoot = rootState(seed);
     this.#root = this.#firstRoot;
   }

@@ -29,6 +29,8 @@ export interface FileCall {
   readonly dest?: string;
   /** Number of bytes to write. */
   readonly bytes?: number;
+  /** Whether `open` opens the file for writing. */
+  readonly isWriting?: boolean;
 }
 
 export interface FileCallFault {
@@ -111,13 +113,13 @@ export class SystemCalls {
   }
 
   /** Starts a system call. Throws its error if a fault affects it. Returns the number of bytes that a write may write. */
-  #begin(syscall: string, name: Path, details: Pick<FileCall, 'dest' | 'bytes'> = {}): number {
+  #begin(syscall: string, name: Path, details: Pick<FileCall, 'dest' | 'bytes' | 'isWriting'> = {}): number {
     if (this.#guest.isDead) throw new ProcessEnded();
     const call = { syscall, path: textOf(name), ...details };
-    const fault = this.#guest.options.fileCallHook?.(call);
+    const fault = this.#guest.options.fileCallHook?.(call) ?? this.#guest.fileCalls.begin(call);
     if (fault === undefined) return call.bytes ?? 0;
     if (fault.fittingBytes !== undefined && fault.fittingBytes > 0) return fault.fittingBytes;
-    const { bytes: _bytes, syscall: _syscall, ...paths } = call;
+    const { bytes: _bytes, syscall: _syscall, isWriting: _isWriting, ...paths } = call;
     throw fileError(fault.code, syscall, paths, new DiskError(fault.code, 'write', call.path));
   }
 
@@ -133,10 +135,10 @@ export class SystemCalls {
 
   open(name: Path, flags: number, mode = 0o666): number {
     const text = textOf(name);
-    this.#begin('open', text);
+    const isWriting = (flags & ACCESS_MODES) !== O_RDONLY;
+    this.#begin('open', text, { isWriting });
     const fail = (code: string): Error => fileError(code, 'open', { path: text });
     if (this.#guest.descriptors.areUsedUp) throw fail('EMFILE');
-    const isWriting = (flags & ACCESS_MODES) !== O_RDONLY;
     const followsLinks = (flags & O_NOFOLLOW) === 0 && (flags & O_EXCL) === 0;
     let number = this.#volume.find('open', text, followsLinks);
     if (number === undefined) {

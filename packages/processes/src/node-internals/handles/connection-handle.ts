@@ -1,4 +1,5 @@
 /** The handle of a TCP connection, or of a connection to a Unix socket. */
+import { ClientConnection } from '../../calls/client-connection.ts';
 import { realModule } from '../../confinement/modules.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
 import { errnoOf } from '../../modules/system-error.ts';
@@ -135,10 +136,14 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
       return 0;
     }
     const peer = isPath ? guest.nodeId : hostNames.nodeAt(address);
-    if (peer === undefined) guest.probe.countRequest(address)('unknown host');
-    const giveUp = (): unknown => this.#connectRequest === request && this.#completeConnect(errnoOf('EHOSTUNREACH'));
-    if (peer === undefined) guest.timers.setTimer(giveUp, 3_000, []);
-    else this.#connection = tcp.connect(peer, port, this.#events, this.#localPort);
+    if (peer === undefined) {
+      guest.probe.countRequest(address)('unknown host');
+      const giveUp = (): unknown => this.#connectRequest === request && this.#completeConnect(errnoOf('EHOSTUNREACH'));
+      guest.timers.setTimer(giveUp, 3_000, []);
+      return 0;
+    }
+    this.#connection = tcp.connect(peer, port, this.#events, this.#localPort);
+    this.#connection.client = new ClientConnection(guest, this.#connection);
     return 0;
   }
 

@@ -4,6 +4,7 @@ export { bitRot } from './bit-rot.ts';
 export { bootLoop } from './boot-loop.ts';
 export { bridgePartition } from './bridge-partition.ts';
 export { burstLoss } from './burst-loss.ts';
+export { callFault } from './call-fault.ts';
 export { chainPartition } from './chain-partition.ts';
 export { clockCorrection } from './clock-correction.ts';
 export { clockDrift } from './clock-drift.ts';

@@ -1,0 +1,213 @@
+/**
+ * A rehearsal is a run without faults that shows what the nodes do: their timeouts, their calls, and what they use. Faults
+ * aim at these. It depends only on the code, so all workers and shards get the same result.
+ */
+import {
+  MILLISECOND,
+  nodeKindOf,
+  runSeed,
+  withWrappedHost,
+  type Call,
+  type Host,
+  type Micros,
+  type NodeId,
+  type NodeSpec,
+  type Plan,
+  type RunReport,
+  type RuntimeProbe,
+  type Scenario,
+  type TimerId,
+} from '@barksim/sim-core';
+
+const SEED = 'timeouts';
+const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
+/** A timeout belongs to a call if the caller sets it at most this long before or after the call. */
+const NEAR_MICROS: Micros = 10 * MILLISECOND;
+
+export interface Rehearsal {
+  readonly report: RunReport;
+  /** One duration for each place in the code that sets a timeout, or any timer if there are no timeouts. Not empty. */
+  readonly timeouts: readonly Micros[];
+  /** In the order of their first occurrence. */
+  readonly calls: readonly RehearsedCall[];
+  /** The groups of processes that change files, and of state machines that touch their disks. */
+  readonly diskUsers: readonly string[];
+  readonly readsWallClock: boolean;
+  /** Whether any node has sent a message to another one. */
+  readonly usesNetwork: boolean;
+}
+
+/** The calls of one kind that the nodes of one group make. */
+export interface RehearsedCall extends Call {
+  readonly group: string;
+  /** When they were made. */
+  readonly times: readonly Micros[];
+  /** The timeouts that the callers set for them. May be empty. */
+  readonly timeouts: readonly Micros[];
+}
+
+/** The timers that one place in the code sets, or those of one type. */
+interface TimerUse {
+  readonly delays: Micros[];
+  /** Whether the program has moved or cancelled such a timer. A timeout rarely fires, but a periodic timer always does. */
+  isTimeout: boolean;
+}
+
+/** A call or a timer. */
+interface Moment {
+  readonly atMicros: Micros;
+  readonly callKey?: string;
+  readonly timer?: TimerUse;
+}
+
+/** `groupOf` returns the group of a node. The plans of the scenario must not have faults. */
+export function rehearse(
+  scenario: Scenario,
+  untilMicros: Micros,
+  groupOf: (plan: Plan, node: NodeId) => string,
+): Rehearsal {
+  const notes = new Notes();
+  const observed: Scenario = {
+    ...scenario,
+    build(plan, bug) {
+      const { nodes, network, disk } = scenario.build(plan, bug);
+      return { nodes: nodes.map((node, id) => notes.observe(node, groupOf(plan, id))), network, disk };
+    },
+  };
+  const report = runSeed(observed, SEED, { untilMicros });
+  const { diskUsers, readsWallClock, usesNetwork } = notes;
+  return {
+    report,
+    timeouts: notes.timeouts(),
+    calls: notes.calls(),
+    diskUsers: [...diskUsers],
+    readsWallClock,
+    usesNetwork,
+  };
+}
+
+/** What the nodes have done so far. */
+class Notes {
+  readonly diskUsers = new Set<string>();
+  readsWallClock = false;
+  usesNetwork = false;
+  readonly #timers = new Map<string, TimerUse>();
+  readonly #calls = new Map<string, Call & { readonly group: string; readonly times: Micros[] }>();
+  /** For each node, in order. */
+  readonly #moments: Moment[][] = [];
+
+  /** Returns the node with a program that reports what it does. */
+  observe(node: NodeSpec, group: string): NodeSpec {
+    const moments: Moment[] = [];
+    this.#moments.push(moments);
+    const program = withWrappedHost(node.program, (host) => {
+      const noteCall = ({ kind, medium }: Call): undefined => {
+        const [callKey, atMicros] = [`${group} ${kind}`, host.clock.monotonic()];
+        if (!this.#calls.has(callKey)) this.#calls.set(callKey, { kind, medium, group, times: [] });
+        this.#calls.get(callKey)!.times.push(atMicros);
+        moments.push({ atMicros, callKey });
+        if (medium === 'file') this.diskUsers.add(group);
+      };
+      const watchTimer = (site: string, delay: Micros): (() => void) => {
+        const name = `${node.program.kind} ${site}`;
+        const timer = this.#timers.get(name) ?? { delays: [], isTimeout: false };
+        this.#timers.set(name, timer);
+        timer.delays.push(delay);
+        moments.push({ atMicros: host.clock.monotonic(), timer });
+        return () => void (timer.isTimeout = true);
+      };
+      const ofProbe: Partial<RuntimeProbe> = { beginCall: noteCall, watchTimer };
+      const { reportsCalls = false } = nodeKindOf(node.program);
+      return {
+        ...(reportsCalls
+          ? { probe: forward(host.probe as RuntimeProbe, (name) => ofProbe[name]) }
+          : { ...observeTimers(host, watchTimer), disk: forward(host.disk, () => void this.diskUsers.add(group)) }),
+        ...this.#observeUse(host, reportsCalls ? undefined : noteCall),
+      };
+    });
+    return { ...node, program };
+  }
+
+  #observeUse(host: Host, noteCall: ((call: Call) => void) | undefined): Partial<Host> {
+    const observed =
+      (send: 'send' | 'sendWhenDurable'): Host['send'] =>
+      (to, message) => {
+        this.usesNetwork ||= to !== host.id;
+        if (to !== host.id) noteCall?.({ kind: message.type, medium: 'message' });
+        host[send](to, message);
+      };
+    const wall = (): Micros => {
+      this.readsWallClock = true;
+      return host.clock.wall();
+    };
+    return {
+      send: observed('send'),
+      sendWhenDurable: observed('sendWhenDurable'),
+      clock: { wall, monotonic: () => host.clock.monotonic() },
+    };
+  }
+
+  timeouts(): Micros[] {
+    const all = [...this.#timers.values()];
+    const timeouts = all.filter(({ isTimeout }) => isTimeout);
+    const lengths = lengthsOf(timeouts.length > 0 ? timeouts : all);
+    return lengths.length > 0 ? lengths : [DEFAULT_TIMEOUT];
+  }
+
+  calls(): RehearsedCall[] {
+    const timeouts = new Map([...this.#calls.keys()].map((key) => [key, new Set<TimerUse>()]));
+    for (const moments of this.#moments) {
+      for (const [at, { callKey }] of moments.entries()) {
+        if (callKey === undefined) continue;
+        for (const { timer } of neighborsOf(moments, at)) if (timer?.isTimeout) timeouts.get(callKey)!.add(timer);
+      }
+    }
+    return [...this.#calls].map(([key, call]) => ({ ...call, timeouts: lengthsOf([...timeouts.get(key)!]) }));
+  }
+}
+
+/** A burst of calls has many moments that are near each other. */
+const MAX_NEIGHBORS = 8;
+
+function neighborsOf(moments: readonly Moment[], at: number): Moment[] {
+  const around = moments.slice(Math.max(0, at - MAX_NEIGHBORS), at + MAX_NEIGHBORS);
+  return around.filter(({ atMicros }) => Math.abs(atMicros - moments[at]!.atMicros) <= NEAR_MICROS);
+}
+
+/** Returns the members of a host that report its timers by type. */
+function observeTimers(host: Host, watchTimer: NonNullable<RuntimeProbe['watchTimer']>): Partial<Host> {
+  const markTimeout = new Map<TimerId, () => void>();
+  return {
+    after(delay, timer) {
+      const timerId = host.after(delay, timer);
+      markTimeout.set(timerId, watchTimer(timer.type, delay));
+      return timerId;
+    },
+    resetTimer(timer, delay) {
+      const isPending = host.resetTimer(timer, delay);
+      if (isPending) markTimeout.get(timer)?.();
+      return isPending;
+    },
+    cancelTimer(timer) {
+      // Ids are not reused. A timer that has fired is cancelled too, which does nothing.
+      markTimeout.get(timer)?.();
+      host.cancelTimer(timer);
+    },
+  };
+}
+
+/** Returns an object with the methods of `target`, except for those that `replace` returns. It sees each use. */
+function forward<Target extends object>(target: Target, replace: (name: keyof Target) => unknown): Target {
+  return new Proxy(target, {
+    get(_, name) {
+      const member = replace(name as keyof Target) ?? target[name as keyof Target];
+      return typeof member === 'function' ? member.bind(target) : member;
+    },
+  });
+}
+
+/** Returns the median delay of each. */
+function lengthsOf(timers: readonly TimerUse[]): Micros[] {
+  const medians = timers.map(({ delays }) => delays.toSorted((left, right) => left - right)[delays.length >> 1]!);
+  return medians.filter((median) => median > 1);
+}

@@ -1,0 +1,202 @@
+/**
+ * Aims faults at the calls that a rehearsal has shown (Filibuster: Meiklejohn et al., SoCC 2021). The bugs of services have
+ * windows of one round trip, which faults at random times seldom hit.
+ *
+ * An aim is a kind of call with one thing that can happen to it. Consecutive seeds work through all aims in rounds, a few
+ * in each run. Every other round adds pairs: a second fault, on a call that follows the first. Only the seed decides which
+ * aims a run has, so campaigns share nothing between runs.
+ */
+import {
+  ACTIONS_BY_MEDIUM,
+  MILLISECOND,
+  SECOND,
+  SeededStreams,
+  shuffled,
+  stopsCaller,
+  type CallAction,
+  type CallFault,
+  type Fault,
+  type Micros,
+  type NodeId,
+  type RandomStream,
+  type RandomStreams,
+} from '@barksim/sim-core';
+import type { Rehearsal, RehearsedCall } from '../rehearsal.ts';
+
+/** Consecutive seeds take these in turn. */
+const MIXES = ['swarm', 'aims', 'both'] as const;
+/** A round takes about this many runs, unless that needs more aims in each run than the maximum. */
+const RUNS_OF_ROUND = 16;
+const MAX_AIMS_OF_RUN = 4;
+
+/** Each line is one aim at a call. A run picks one of its actions. */
+const VARIANTS: readonly { readonly actions: readonly CallAction[]; readonly awaitsOther?: true }[] = [
+  { actions: ['fail'] },
+  { actions: ['lose-reply'] },
+  { actions: ['cut-reply'] },
+  { actions: ['answer-503', 'answer-429'] },
+  { actions: ['delay'] },
+  { actions: ['delay-reply'] },
+  { actions: ['hold'] },
+  { actions: ['hold'], awaitsOther: true },
+  { actions: ['pause'] },
+  { actions: ['kill', 'crash'] },
+];
+
+/** What the second fault of a pair does. */
+const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
+
+export interface AimOptions {
+  readonly rehearsal: Pick<Rehearsal, 'calls' | 'timeouts'>;
+  /** The nodes of each group. */
+  readonly groups: Readonly<Record<string, readonly NodeId[]>>;
+  /** The nodes that may be stopped, or get an answer that their server never gives. The others belong to the test. */
+  readonly servers: readonly NodeId[];
+  /** The ways in which the scenario lets faults stop a node. */
+  readonly stops: readonly CallAction[];
+  /** Whether a limit on impaired nodes needs to know in advance which node a fault stops. */
+  readonly stopsKnownNodes: boolean;
+  /** All faults end by this time. */
+  readonly endMicros: Micros;
+}
+
+interface Aim {
+  readonly call: RehearsedCall;
+  readonly actions: readonly CallAction[];
+  readonly awaitsOther: boolean;
+}
+
+/** When a fault counts calls. */
+interface Window {
+  readonly at: Micros;
+  readonly until: Micros;
+}
+
+export class CallAimer {
+  readonly #options: AimOptions;
+  readonly #aims: readonly Aim[];
+
+  constructor(options: AimOptions) {
+    this.#options = options;
+    const whole = { at: 0, until: options.endMicros };
+    const calls = options.rehearsal.calls.filter(
+      (call) => countIn(whole, call) > 0 && this.#callersOf(call).length > 0,
+    );
+    this.#aims = calls.flatMap((call) =>
+      VARIANTS.flatMap(({ actions, awaitsOther = false }) => {
+        const possible = actions.filter((action) => this.#isPossible(call, action));
+        return possible.length === 0 ? [] : [{ call, actions: possible, awaitsOther }];
+      }),
+    );
+  }
+
+  /** Returns the faults of a run: aimed ones, those of the random swarm, or both. */
+  drawRun(streams: RandomStreams, drawSwarm: () => Fault[]): Fault[] {
+    const random = streams.stream('faults/aims');
+    const number = /^\d+$/.test(streams.seed) ? BigInt(streams.seed) : BigInt(random.next() >>> 0);
+    const mix = MIXES[Number(number % 3n)];
+    if (this.#aims.length === 0 || mix === 'swarm') return drawSwarm();
+    const aimed = this.#drawAimed(random, number - number / 3n - 1n);
+    return mix === 'aims' ? aimed : [...aimed, ...drawSwarm()];
+  }
+
+  /** `aimedRun` counts the runs with aims, from 0. */
+  #drawAimed(random: RandomStream, aimedRun: bigint): CallFault[] {
+    const runs = Math.ceil(this.#aims.length / Math.min(Math.ceil(this.#aims.length / RUNS_OF_ROUND), MAX_AIMS_OF_RUN));
+    const [round, place] = [aimedRun / BigInt(runs), Number(aimedRun % BigInt(runs))];
+    const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#aims);
+    const whole = { at: 0, until: this.#options.endMicros };
+    return order
+      .filter((_, position) => position % runs === place)
+      .flatMap((aim) => {
+        const first = this.#draw(random, aim, whole);
+        return round % 2n === 0n ? [first] : [first, ...this.#drawSecond(random, aim.call, first)];
+      });
+  }
+
+  /** Returns one fault for the random swarm, or none if there are no calls. */
+  drawOne(random: RandomStream, at: Micros): CallFault[] {
+    if (this.#aims.length === 0) return [];
+    const aim = random.pick(this.#aims);
+    return [{ ...this.#draw(random, aim, { at, until: this.#options.endMicros }), occurrence: 1 }];
+  }
+
+  #callersOf({ group }: RehearsedCall): readonly NodeId[] {
+    return this.#options.groups[group] ?? [];
+  }
+
+  #isPossible(call: RehearsedCall, action: CallAction): boolean {
+    const { servers, stops } = this.#options;
+    const isServer = servers.includes(this.#callersOf(call)[0]!);
+    if (!ACTIONS_BY_MEDIUM[call.medium].includes(action)) return false;
+    if (stopsCaller(action)) return isServer && stops.includes(action);
+    return isServer || !(call.medium === 'file' || action.startsWith('answer'));
+  }
+
+  #draw(random: RandomStream, { call, actions, awaitsOther }: Aim, window: Window): CallFault {
+    const action = random.pick(actions);
+    const others = this.#options.rehearsal.calls.filter((other) => other !== call && other.medium === call.medium);
+    const nodes = this.#drawCallers(random, call, action);
+    const callCount = Math.ceil((countIn(window, call) * nodes.length) / this.#callersOf(call).length);
+    // An effect needs time before the faults end, and the run may have fewer calls than the rehearsal.
+    const occurrence = Math.min(random.int(1, callCount || 1), random.int(1, callCount || 1));
+    // Retries give up only if the fault lasts.
+    const count = stopsCaller(action) ? 1 : random.pick([1, 1, 1, 2, 5, 50]);
+    return {
+      kind: 'call-fault',
+      nodes,
+      call: call.kind,
+      action,
+      ...(awaitsOther && others.length > 0 && { awaits: random.pick(others).kind }),
+      occurrence,
+      ...(count > 1 && { count }),
+      ...this.#drawDuration(random, call, action),
+      ...window,
+    };
+  }
+
+  /** Retries, compensations and recoveries do not occur in the rehearsal. The engine finds them during the run. */
+  #drawSecond(random: RandomStream, call: RehearsedCall, { at, until }: CallFault): CallFault[] {
+    const action = random.pick(SECOND_ACTIONS);
+    if (!this.#isPossible(call, action)) return [];
+    const nodes = this.#drawCallers(random, call, action);
+    const follows = random.pick(['any-call', 'new-call'] as const);
+    const second = { nodes, action, follows, occurrence: random.pick([1, 1, 1, 2, 3]) };
+    return [{ kind: 'call-fault', ...second, ...this.#drawDuration(random, call, action), at, until: until! }];
+  }
+
+  #drawCallers(random: RandomStream, call: RehearsedCall, action: CallAction): readonly NodeId[] {
+    const callers = this.#callersOf(call);
+    return stopsCaller(action) && this.#options.stopsKnownNodes ? [random.pick(callers)] : callers;
+  }
+
+  #drawDuration(random: RandomStream, call: RehearsedCall, action: CallAction): Pick<CallFault, 'durationMicros'> {
+    const { rehearsal, endMicros } = this.#options;
+    // A lease or a lock may expire without a timer.
+    const anyTimeout = random.chance(750_000) ? random.pick(rehearsal.timeouts) : random.int(SECOND, 4 * SECOND);
+    const ownTimeout = call.timeouts.length > 0 ? random.pick(call.timeouts) : anyTimeout;
+    const lasting = (timeout: Micros, leastPercent: number, mostPercent: number) => ({
+      durationMicros: Math.min(Math.ceil((timeout * random.int(leastPercent, mostPercent)) / 100), endMicros),
+    });
+    switch (action) {
+      case 'delay':
+      case 'delay-reply':
+        if (random.chance(200_000)) return lasting(ownTimeout, 30, 99);
+        return lasting(random.chance(600_000) ? ownTimeout : anyTimeout, 105, 180);
+      case 'hold':
+        return lasting(Math.max(ownTimeout, ...call.timeouts), 90, 95);
+      case 'pause':
+        return lasting(anyTimeout, 105, 180);
+      case 'kill':
+      case 'crash':
+        return lasting(random.chance(700_000) ? 200 * MILLISECOND : anyTimeout, 5, 150);
+      default:
+        return {};
+    }
+  }
+}
+
+/** Faults start after the boot. */
+function countIn({ at, until }: Window, { times }: RehearsedCall): number {
+  return times.filter((time) => time > at && time < until).length;
+}

@@ -1,0 +1,17 @@
+/** Finds the kinds of faults that cannot affect a scenario, because its rehearsal does not use what they break. */
+import type { FaultDefinition, FaultKind, NodeId } from '@barksim/sim-core';
+import type { Rehearsal } from '../rehearsal.ts';
+
+/** The other faults of clocks also change when timers fire. */
+const OF_WALL_CLOCKS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-second'];
+
+/** `writers` are the servers that use their disks. */
+export function isFutile(
+  { kind, family, needs }: FaultDefinition,
+  { usesNetwork, readsWallClock }: Rehearsal,
+  writers: readonly NodeId[],
+): boolean {
+  if (family === 'disks') return writers.length === 0;
+  if (family === 'links' || family === 'partitions' || needs === 'connections') return !usesNetwork;
+  return OF_WALL_CLOCKS.includes(kind as FaultKind) && !readsWallClock;
+}

@@ -1,0 +1,176 @@
+/**
+ * Stands between a process and a connection that it has opened. Reports each call to the engine, and carries out what a
+ * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
+ */
+import { MILLISECOND, type Interference, type Micros } from '@barksim/sim-core';
+import type { Guest } from '../guest/guest.ts';
+import type { ConnectionError, ConnectionEvents, TcpConnection } from '../tcp/tcp-connection.ts';
+import { OutgoingCalls } from './outgoing-calls.ts';
+
+/** The time until the proxy refuses a request. */
+const REFUSAL_MICROS: Micros = MILLISECOND;
+/** A reply is cut somewhere in the bytes that arrive within this time. */
+const GATHERING_MICROS: Micros = 5 * MILLISECOND;
+
+const refusal = (status: string, body: string): string =>
+  `HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\nContent-Length: ${body.length}\r\nRetry-After: 1\r\nConnection: close\r\n\r\n${body}`;
+
+const REFUSALS = {
+  fail: '',
+  'answer-503': refusal('503 Service Unavailable', 'no healthy upstream'),
+  'answer-429': refusal('429 Too Many Requests', 'rate limit exceeded'),
+};
+
+export class ClientConnection implements ConnectionEvents {
+  readonly calls: OutgoingCalls;
+  readonly #guest: Guest;
+  readonly #connection: TcpConnection;
+  readonly #process: ConnectionEvents;
+  /** The fault that waits for a reply. */
+  #awaitsReply: Interference | undefined = undefined;
+  /** What has arrived while a fault keeps it from the process. */
+  #withheld: { bytes: string; hasEnded: boolean } | undefined = undefined;
+  /** The next step of a fault. */
+  #step: (() => void) | undefined = undefined;
+
+  /** Takes the place of the connection's `events`. */
+  constructor(guest: Guest, connection: TcpConnection) {
+    const { peer } = connection.endpoints;
+    const { groups = {}, hostNames } = guest.options;
+    this.calls = new OutgoingCalls({
+      server: Object.keys(groups).find((group) => groups[group]!.includes(peer)) ?? hostNames[peer]!,
+      now: () => guest.clock.eventMicros,
+      countRequest: () => guest.probe.countRequest(peer),
+    });
+    this.#guest = guest;
+    this.#connection = connection;
+    this.#process = connection.events!;
+    connection.events = this;
+  }
+
+  /** Call this before the bytes are sent. */
+  onWrite(bytes: string): void {
+    const calls = this.calls.onSent(bytes);
+    if (this.#connection.endpoints.peer === this.#guest.nodeId) return;
+    for (const call of calls) {
+      const interference = this.#guest.probe.beginCall(call);
+      if (interference !== undefined) this.#interfere(interference);
+    }
+  }
+
+  #interfere(interference: Interference): void {
+    const { action, durationMicros } = interference;
+    const connection = this.#connection;
+    switch (action) {
+      case 'fail':
+      case 'answer-503':
+      case 'answer-429':
+        connection.holdSending(true);
+        return this.#after(REFUSAL_MICROS, () => this.#break(REFUSALS[action], action === 'fail' ? 'reset' : 'close'));
+      case 'delay':
+      case 'hold': {
+        const release = (): void => connection.holdSending(false);
+        connection.holdSending(true);
+        this.#after(durationMicros, release);
+        if (action === 'hold')
+          interference.onCompetitor((delay) => this.#step === release && this.#after(delay, release));
+        return;
+      }
+      case 'delay-reply':
+        this.#withheld ??= { bytes: '', hasEnded: false };
+        return this.#after(durationMicros, () => this.#passOnWithheld());
+      default:
+        this.#awaitsReply = interference;
+    }
+  }
+
+  /** Sets the next step. If an earlier fault on this connection has one, that runs at the same time. */
+  #after(delay: Micros, step: () => void): void {
+    if (this.#guest.isDead || this.#connection.isClosed) return;
+    const earlier = this.#step;
+    const both = (): void => {
+      step();
+      earlier!();
+    };
+    this.#step = earlier === undefined || earlier === step ? step : both;
+    this.#connection.setCallTimer(delay);
+  }
+
+  onTimer(): void {
+    const step = this.#step;
+    this.#step = undefined;
+    this.#guest.enter(() => step?.());
+  }
+
+  onOpen(): void {
+    this.#process.onOpen();
+  }
+
+  onData(bytes: string): void {
+    const interference = this.#awaitsReply;
+    this.#awaitsReply = undefined;
+    if (interference?.action === 'lose-reply') return this.#break('', 'reset');
+    if (interference?.action === 'cut-reply') {
+      this.#withheld ??= { bytes: '', hasEnded: false };
+      this.#after(GATHERING_MICROS, () => this.#cutWithheld());
+    } else if (interference !== undefined) {
+      this.#guest.use(() => interference.stopCaller());
+    }
+    if (this.#withheld === undefined) this.#passOn(bytes);
+    else this.#withheld.bytes += bytes;
+  }
+
+  onEnd(): void {
+    if (this.#withheld === undefined) return this.#passOnEnd();
+    this.#withheld.hasEnded = true;
+    // A connection that both ends have closed has no timers.
+    if (!this.#connection.canWrite) this.#passOnWithheld();
+  }
+
+  onError(code: ConnectionError): void {
+    this.#passOnWithheld();
+    this.#openProcess?.onError(code);
+  }
+
+  /** Undefined once the process has closed the connection. */
+  get #openProcess(): ConnectionEvents | undefined {
+    return this.#connection.events === undefined ? undefined : this.#process;
+  }
+
+  #passOn(bytes: string): void {
+    if (bytes === '' || this.#openProcess === undefined) return;
+    this.calls.onReceived(bytes);
+    this.#process.onData(bytes);
+  }
+
+  #passOnEnd(): void {
+    this.calls.onEnd();
+    this.#openProcess?.onEnd();
+  }
+
+  #passOnWithheld(): void {
+    const { bytes = '', hasEnded = false } = this.#withheld ?? {};
+    this.#withheld = undefined;
+    this.#passOn(bytes);
+    if (hasEnded) this.#passOnEnd();
+  }
+
+  /** Cuts the body of an HTTP/1 response, or else the whole reply. */
+  #cutWithheld(): void {
+    const { bytes = '' } = this.#withheld ?? {};
+    const [head = ''] = /^HTTP\/1.*?\r\n\r\n(?=.)/s.exec(bytes) ?? [];
+    const length = head.length + (this.#guest.randomUint32() % Math.max(1, bytes.length - head.length));
+    // No client can tell that a body is cut if only the close marks its end.
+    const mayClose = head === '' || /\r\n(?:content-length|transfer-encoding):/i.test(head);
+    this.#break(bytes.slice(0, length), mayClose && this.#guest.randomUint32() % 2 === 0 ? 'close' : 'reset');
+  }
+
+  /** Resets the connection at the server. The process gets these last bytes, and then a close or a reset. */
+  #break(lastBytes: string, end: 'close' | 'reset'): void {
+    this.#withheld = undefined;
+    this.#connection.reset();
+    this.#passOn(lastBytes);
+    if (end === 'close') this.#passOnEnd();
+    else this.#openProcess?.onError('ECONNRESET');
+  }
+}

@@ -1,0 +1,38 @@
+/** Reports the system calls that change files to the engine, and carries out what a `call-fault` does to them. */
+import type { Interference } from '@barksim/sim-core';
+import type { Guest } from '../guest/guest.ts';
+import type { FileCall, FileCallFault } from '../node-internals/fs/system-calls.ts';
+import { fileKind } from './call-kinds.ts';
+
+/** `open` counts only if it opens the file for writing. */
+const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'rename', 'link', 'unlink']);
+
+export class FileCalls {
+  readonly #guest: Guest;
+  /** The fault that stops the process after its last system call. */
+  #stopping: Interference | undefined = undefined;
+
+  constructor(guest: Guest) {
+    this.#guest = guest;
+  }
+
+  /** Call this before each system call. Returns its fault, or undefined if it works. */
+  begin({ syscall, path, isWriting = false }: FileCall): FileCallFault | undefined {
+    this.stopIfDue();
+    if (!(isWriting || CHANGING.has(syscall)) || path.startsWith('/dev/')) return undefined;
+    const interference = this.#guest.probe.beginCall({ kind: fileKind(syscall, path), medium: 'file' });
+    if (interference?.action !== 'fail') {
+      this.#stopping = interference;
+      return undefined;
+    }
+    this.#guest.machine.hasDiskFault = true;
+    return { code: 'EIO' };
+  }
+
+  /** Call this before the process has any other effect, and at the end of each event. */
+  stopIfDue(): void {
+    const stopping = this.#stopping;
+    this.#stopping = undefined;
+    if (stopping !== undefined) this.#guest.use(() => stopping.stopCaller());
+  }
+}

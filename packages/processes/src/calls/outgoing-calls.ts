@@ -1,0 +1,157 @@
+/**
+ * Follows the calls that a process makes on one connection, and counts them by outcome. It reads the bytes, so it works for
+ * every client library.
+ *
+ * In other protocols than HTTP/1 and HTTP/2, each write is a call, and any bytes from the server reply to all of them.
+ * Such a connection counts as one request, which is one-way until the server sends any bytes.
+ */
+import type { Call, Micros } from '@barksim/sim-core';
+import { findHttp2Messages, readStartLine } from '../http-text.ts';
+import { PREFACE } from '../http2/frames.ts';
+import { HELLO_START } from '../modules/tls-handshake.ts';
+import { httpKind, streamKind } from './call-kinds.ts';
+import { ResponseReader } from './response-reader.ts';
+
+/** The first frame of an HTTP/2 server, after its length. It can arrive before the client has sent anything. */
+const SETTINGS_HEADER = '\x04\0\0\0\0\0';
+/** Enough for the header of a frame and the field `:status`. */
+const RESPONSE_START_BYTES = 32;
+
+type Settle = (outcome: string) => void;
+
+/** A call whose reply is not complete. A call of HTTP/2 ends with the head of its response. */
+export interface OpenCall extends Call {
+  /** On the monotonic clock of the caller. */
+  readonly startedAtMicros: Micros;
+  /** Set once the head of an HTTP/1 response has arrived. */
+  status?: number;
+}
+
+interface CountedCall extends OpenCall {
+  readonly settle: Settle;
+  /** Only for HTTP/2. */
+  readonly stream?: number;
+}
+
+/** What the calls of a connection need from their process. */
+export interface Caller {
+  /** The group of the node at the other end. */
+  readonly server: string;
+  now(): Micros;
+  countRequest(): Settle;
+}
+
+export class OutgoingCalls {
+  /** Undefined until one side sends data. An upgrade changes `http` to `other`. */
+  protocol: 'http' | 'http2' | 'other' | undefined = undefined;
+  readonly #caller: Caller;
+  /** Oldest first. */
+  #open: CountedCall[] = [];
+  /** The first request, if it was counted before its bytes were written. */
+  #awaitsConnection: Settle | undefined = undefined;
+  /** Counts the outcome of a connection with another protocol. */
+  #settleOther: Settle | undefined = undefined;
+  /** Whether the reply to a TLS handshake is still to come. */
+  #awaitsHello = false;
+  /** The last bytes from an HTTP/2 server. */
+  #tail = '';
+  readonly #responses = new ResponseReader({
+    onHead: (status) => this.#onHead(status),
+    onComplete: () => this.#open.shift(),
+  });
+
+  constructor(caller: Caller) {
+    this.#caller = caller;
+  }
+
+  /** Oldest first. Of other protocols, only the first call since the last reply. */
+  get open(): readonly OpenCall[] {
+    return this.#open;
+  }
+
+  #startRequest(): Settle {
+    const settle = this.#awaitsConnection ?? this.#caller.countRequest();
+    this.#awaitsConnection = undefined;
+    return settle;
+  }
+
+  /** Counts the request of a client that writes only to an open connection, such as `fetch`. It may never open. */
+  onConnectUnanswered(): void {
+    if (this.protocol === undefined) this.#awaitsConnection ??= this.#caller.countRequest();
+  }
+
+  onConnectFailed(outcome: string): void {
+    (this.#open.shift()?.settle ?? this.#startRequest())(outcome);
+  }
+
+  /** Returns the calls that start in these bytes. */
+  onSent(bytes: string): readonly Call[] {
+    if (bytes === '') return [];
+    if (this.protocol !== 'other' && bytes.startsWith(HELLO_START)) {
+      this.#awaitsHello = true;
+      return [];
+    }
+    if (this.protocol !== 'other' && bytes.startsWith(PREFACE)) this.protocol = 'http2';
+    const { server } = this.#caller;
+    if (this.protocol === 'http2') {
+      return findHttp2Messages(bytes).map(({ start, stream }) =>
+        this.#begin({ kind: httpKind(server, start), medium: 'stream', settle: this.#startRequest(), stream }),
+      );
+    }
+    const start = this.protocol === 'other' ? undefined : readStartLine(bytes);
+    if (start !== undefined) {
+      this.protocol = 'http';
+      return [this.#begin({ kind: httpKind(server, start), medium: 'http', settle: this.#startRequest() })];
+    }
+    if (this.protocol === 'http') return [];
+    if (this.protocol === undefined) this.#beginOther()('one-way');
+    const call = { kind: streamKind(server, bytes), medium: 'stream', settle: () => {} } as const;
+    return [this.#open.length > 0 ? call : this.#begin(call)];
+  }
+
+  #begin(call: Omit<CountedCall, 'startedAtMicros'>): Call {
+    this.#open.push({ ...call, startedAtMicros: this.#caller.now() });
+    return call;
+  }
+
+  #beginOther(): Settle {
+    this.protocol = 'other';
+    return (this.#settleOther = this.#startRequest());
+  }
+
+  onReceived(received: string): void {
+    const start = this.#awaitsHello ? received.indexOf('\n') + 1 : 0;
+    if (start > 0) this.#awaitsHello = false;
+    const bytes = received.slice(start);
+    if (this.#awaitsHello || bytes === '') return;
+    if (this.protocol === undefined && bytes.startsWith(SETTINGS_HEADER, 3)) this.protocol = 'http2';
+    if (this.protocol === 'http2') return this.#onFrames(bytes);
+    if (this.protocol === 'http') return this.#responses.read(bytes);
+    if (this.protocol === undefined) this.#beginOther();
+    this.#settleOther?.('answered');
+    this.#settleOther = undefined;
+    this.#open = [];
+  }
+
+  /** The server sends no more data. */
+  onEnd(): void {
+    this.#responses.end();
+  }
+
+  #onHead(status: number): boolean {
+    const [call] = this.#open;
+    if (call === undefined) return true;
+    call.status = status;
+    call.settle(status === 101 ? 'answered' : `${Math.floor(status / 100)}xx`);
+    if (status === 101) this.protocol = 'other';
+    return !/^(?:HEAD|CONNECT) /.test(call.kind);
+  }
+
+  #onFrames(bytes: string): void {
+    for (const { stream, start: status } of findHttp2Messages(this.#tail + bytes)) {
+      const at = /^[2-5]/.test(status) ? this.#open.findIndex((call) => call.stream === stream) : -1;
+      if (at >= 0) this.#open.splice(at, 1)[0]!.settle(`${status[0]}xx`);
+    }
+    this.#tail = (this.#tail + bytes).slice(-RESPONSE_START_BYTES);
+  }
+}

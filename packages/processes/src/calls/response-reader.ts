@@ -1,0 +1,75 @@
+/** Finds where the HTTP/1 responses on a connection start and end (RFC 9112, section 6.3). */
+
+export interface ResponseEvents {
+  /** Gets the status of a final response, or 101. Returns false if the response has no body, as for HEAD. */
+  onHead(status: number): boolean;
+  onComplete(): void;
+}
+
+export class ResponseReader {
+  readonly #events: ResponseEvents;
+  /** What comes next. `rest` lasts until the connection closes. */
+  #part: 'head' | 'body' | 'chunk-size' | 'chunk' | 'trailers' | 'rest' = 'head';
+  /** The start of a head or a line whose end has not arrived. */
+  #text = '';
+  /** Of a body or a chunk. */
+  #bytesLeft = 0;
+
+  constructor(events: ResponseEvents) {
+    this.#events = events;
+  }
+
+  read(bytes: string): void {
+    let rest: string | undefined = this.#text + bytes;
+    this.#text = '';
+    while (rest !== undefined && rest !== '' && this.#part !== 'rest') rest = this.#readPart(rest);
+  }
+
+  /** The server has closed the connection, which ends a body without a length. */
+  end(): void {
+    if (this.#part === 'rest') this.#complete();
+  }
+
+  /** Returns the text after the part, or undefined if the part needs more. */
+  #readPart(text: string): string | undefined {
+    if (this.#part === 'body' || this.#part === 'chunk') {
+      const length = Math.min(text.length, this.#bytesLeft);
+      this.#bytesLeft -= length;
+      if (this.#bytesLeft === 0 && this.#part === 'body') this.#complete();
+      else if (this.#bytesLeft === 0) this.#part = 'chunk-size';
+      return text.slice(length);
+    }
+    const delimiter = this.#part === 'head' ? '\r\n\r\n' : '\r\n';
+    const end = text.indexOf(delimiter);
+    if (end < 0) {
+      this.#text = text;
+      return undefined;
+    }
+    if (this.#part === 'head') this.#readHead(text.slice(0, end));
+    else this.#readLine(text.slice(0, end));
+    return text.slice(end + delimiter.length);
+  }
+
+  #readHead(head: string): void {
+    const status = Number(/^HTTP\/1\.[01] (\d{3})\b/.exec(head)?.[1] ?? 0);
+    if (status < 200 && status !== 101) return;
+    const hasBody = this.#events.onHead(status) && ![101, 204, 304].includes(status);
+    const length = /\r\ncontent-length: *(\d+)/i.exec(head)?.[1];
+    this.#bytesLeft = Number(length);
+    if (hasBody && /\r\ntransfer-encoding:.*chunked/i.test(head)) this.#part = 'chunk-size';
+    else if (!hasBody || this.#bytesLeft === 0) this.#complete();
+    else this.#part = length === undefined ? 'rest' : 'body';
+  }
+
+  #readLine(line: string): void {
+    if (this.#part === 'trailers') return line === '' ? this.#complete() : undefined;
+    const size = Number.parseInt(line, 16);
+    this.#bytesLeft = size + '\r\n'.length;
+    this.#part = size > 0 ? 'chunk' : 'trailers';
+  }
+
+  #complete(): void {
+    this.#part = 'head';
+    this.#events.onComplete();
+  }
+}

@@ -1,0 +1,237 @@
+/** Counts the calls of the nodes for the active `call-fault`s, and carries out what the engine can: see `calls.ts`. */
+import { StopSignal } from '../engine/exit-signal.ts';
+import { endOutage, pauseNode, resumeNode } from '../engine/node-life.ts';
+import type { SimNode } from '../engine/sim-node.ts';
+import type { World } from '../engine/world.ts';
+import type { NodeId, Typed } from '../node-contract.ts';
+import { formatMicros, MILLISECOND, type Micros } from '../time.ts';
+import { ACTIONS_BY_MEDIUM, stopsCaller, type Call, type CallAction, type Interference } from './calls.ts';
+import type { CallFault } from './kinds/call-fault.ts';
+
+/** A held call waits this long after the start of another kind of call, so that the other one arrives first. */
+const OVERTAKING_MICROS: Micros = 20 * MILLISECOND;
+
+/** An active fault. */
+interface Aim {
+  /** Its position in the plan. */
+  readonly position: number;
+  /** The number of calls that its nodes have made since it started, by kind. */
+  readonly made: Map<string, number>;
+  /** The number of calls that have matched it, and that it has affected. */
+  matched: number;
+  affected: number;
+}
+
+/** An effect that ends later: a pause, an outage, or a call that waits. */
+interface Effect {
+  readonly id: number;
+  readonly position: number;
+  readonly node: NodeId;
+  /** The kind of call that ends a hold. */
+  readonly awaits?: string;
+  readonly message?: { readonly to: NodeId; readonly code: number; readonly payload: Typed };
+  /** For a call of a process. Runs with processes have no checkpoints. */
+  readonly release?: (delay: Micros) => void;
+}
+
+export interface InterceptorSave {
+  readonly aims: readonly Aim[];
+  readonly effects: readonly Effect[];
+  readonly lastId: number;
+}
+
+export class CallInterceptor {
+  /** Whether calls matter now. `World.transmit` reads this for every message. */
+  isActive = false;
+  readonly #world: World;
+  #aims: Aim[] = [];
+  #effects: Effect[] = [];
+  #lastId = 0;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  begin(position: number): void {
+    this.#aims.push({ position, made: new Map(), matched: 0, affected: 0 });
+    this.isActive = true;
+  }
+
+  /** Ends the fault, and its effects on these nodes. */
+  end(position: number, nodes: readonly SimNode[]): void {
+    this.#aims = this.#aims.filter((aim) => aim.position !== position);
+    this.isActive = this.#aims.length > 0;
+    for (const effect of this.#effects)
+      if (effect.position === position && nodes.some(({ id }) => id === effect.node)) this.endEffect(effect.id);
+  }
+
+  /** Counts a call of a process. Returns what a fault does to it, if anything. */
+  interceptCall(node: SimNode, call: Call): Interference | undefined {
+    const position = this.#count(node, call);
+    if (position === undefined) return undefined;
+    const { action, awaits = call.kind } = this.#faultAt(position);
+    if (!stopsCaller(action)) this.#tell(position, node, call);
+    return {
+      action,
+      durationMicros: this.#durationOf(position),
+      onCompetitor: (release) => this.#addEffect({ position, node: node.id, awaits, release }),
+      stopCaller: () => this.#stopCaller(position, node, call),
+    };
+  }
+
+  /** Counts a message of a state machine as a call. Passes it to the network, unless a fault drops or delays it. */
+  interceptMessage(node: SimNode, to: NodeId, code: number, payload: Typed): void {
+    const { network, nowMicros } = this.#world;
+    const call: Call = { kind: payload.type, medium: 'message' };
+    const position = this.#count(node, call);
+    if (position === undefined) return network.transmit(nowMicros, node.id, to, code, payload);
+    const { action, awaits = call.kind } = this.#faultAt(position);
+    if (stopsCaller(action)) {
+      network.transmit(nowMicros, node.id, to, code, payload);
+      return this.#stopCaller(position, node, call);
+    }
+    this.#tell(position, node, call);
+    if (action === 'fail') return network.trace?.onDrop(node.id, to, payload, 'lost');
+    this.#addEffect({ position, node: node.id, message: { to, code, payload }, ...(action === 'hold' && { awaits }) });
+  }
+
+  /** Returns the position of the fault that affects the call. If several match, the others wait for the next call. */
+  #count(node: SimNode, call: Call): number | undefined {
+    // No fault starts in the liveness phase.
+    if (this.#world.faults.core !== null) return undefined;
+    const isCompetitor = this.#releaseCompeting(node, call);
+    let chosen: Aim | undefined;
+    for (const aim of this.#aims) {
+      const { nodes, action, occurrence = 1, count = 1 } = this.#faultAt(aim.position);
+      if (!nodes.includes(node.id) || !ACTIONS_BY_MEDIUM[call.medium].includes(action)) continue;
+      aim.made.set(call.kind, (aim.made.get(call.kind) ?? 0) + 1);
+      if (!this.#matches(aim, call)) continue;
+      aim.matched += 1;
+      if (aim.matched >= occurrence && aim.affected < count && !isCompetitor) chosen ??= aim;
+    }
+    if (chosen === undefined) return undefined;
+    chosen.affected += 1;
+    this.#resolve(chosen, call);
+    return chosen.position;
+  }
+
+  #matches({ position, made }: Aim, call: Call): boolean {
+    const { call: kind = call.kind, follows } = this.#faultAt(position);
+    if (kind !== call.kind) return false;
+    if (follows === undefined) return true;
+    const isAfter = this.#aims.some((aim) => aim.position === position - 1 && aim.affected > 0);
+    return isAfter && (follows === 'any-call' || made.get(call.kind) === 1);
+  }
+
+  /** Writes the affected call into the fault. It then repeats without the fault that it followed. */
+  #resolve(aim: Aim, { kind }: Call): void {
+    const { follows, ...fault } = this.#faultAt(aim.position);
+    if (fault.call !== undefined && follows === undefined) return;
+    aim.matched = aim.made.get(kind)!;
+    this.#world.faults.faults[aim.position] = { ...fault, call: kind, occurrence: aim.matched };
+  }
+
+  /** Ends the holds that wait for this call. Returns whether there were any. */
+  #releaseCompeting(caller: SimNode, call: Call): boolean {
+    const waiting = this.#effects.filter(
+      // A state machine that sends the same message to its next peer does not compete with itself.
+      ({ awaits, message, node }) => awaits === call.kind && (message?.payload.type !== awaits || node !== caller.id),
+    );
+    for (const { id, position, awaits: _awaits, ...effect } of waiting) {
+      const fault = this.#faultAt(position);
+      const delay = fault.call === call.kind ? 0 : OVERTAKING_MICROS;
+      this.#effects = this.#effects.map((each) => (each.id === id ? { id, position, ...effect } : each));
+      if (effect.release === undefined) this.#world.faults.scheduleStep(fault, this.#world.nowMicros + delay, id);
+      else effect.release(delay);
+    }
+    return waiting.length > 0;
+  }
+
+  #stopCaller(position: number, node: SimNode, call: Call): void {
+    // The reply may arrive after the end of the fault.
+    if (this.#world.faults.core !== null || !this.#aims.some((aim) => aim.position === position)) return;
+    const { action } = this.#faultAt(position);
+    this.#tell(position, node, call);
+    this.#addEffect({ position, node: node.id });
+    if (action === 'pause') pauseNode(node);
+    else throw new StopSignal(action === 'kill' ? 'process' : 'power');
+  }
+
+  #addEffect(effect: Omit<Effect, 'id'>): void {
+    const { faults, nowMicros } = this.#world;
+    const { position } = effect;
+    this.#lastId += 1;
+    this.#effects.push({ ...effect, id: this.#lastId });
+    faults.scheduleStep(this.#faultAt(position), nowMicros + this.#durationOf(position), this.#lastId);
+  }
+
+  /** Does nothing if the effect has ended. */
+  endEffect(id: number): void {
+    const effect = this.#effects.find((each) => each.id === id);
+    if (effect === undefined) return;
+    this.#effects = this.#effects.filter((each) => each !== effect);
+    const world = this.#world;
+    const { node, message } = effect;
+    const { action } = this.#faultAt(effect.position);
+    if (message !== undefined) world.network.transmit(world.nowMicros, node, message.to, message.code, message.payload);
+    else if (action === 'pause') resumeNode(world.nodes[node]!, world);
+    else if (stopsCaller(action)) endOutage(world.nodes[node]!, world);
+  }
+
+  #faultAt(position: number): CallFault {
+    return this.#world.faults.faults[position] as CallFault;
+  }
+
+  /** No effect lasts longer than its fault. */
+  #durationOf(position: number): Micros {
+    const { durationMicros, until = Infinity } = this.#faultAt(position);
+    return Math.min(durationMicros ?? 0, until - this.#world.nowMicros);
+  }
+
+  #tell(position: number, { name }: SimNode, call: Call): void {
+    this.#world.countEffect('call-fault');
+    const { action, awaits = call.kind } = this.#faultAt(position);
+    const data = describeAction(action, call, formatMicros(this.#durationOf(position)), awaits);
+    this.#world.tracer?.within('note', { node: name, type: 'fault', data });
+  }
+
+  save(): InterceptorSave {
+    return { aims: structuredClone(this.#aims), effects: [...this.#effects], lastId: this.#lastId };
+  }
+
+  load({ aims, effects, lastId }: InterceptorSave): void {
+    this.#aims = structuredClone([...aims]);
+    this.#effects = [...effects];
+    this.#lastId = lastId;
+    this.isActive = aims.length > 0;
+  }
+}
+
+/** Continues a sentence that starts with the name of the caller. */
+function describeAction(action: CallAction, { kind, medium }: Call, duration: string, awaits: string): string {
+  const after = `right after ${medium === 'http' || medium === 'stream' ? 'the reply to ' : ''}${kind}`;
+  switch (action) {
+    case 'fail':
+      if (medium === 'file') return `gets EIO from ${kind}`;
+      return medium === 'message' ? `sends ${kind}, which is lost` : `gets a reset before ${kind} is sent`;
+    case 'lose-reply':
+      return `sends ${kind}, and gets a reset in place of the reply`;
+    case 'cut-reply':
+      return `sends ${kind}, and gets only a part of the reply`;
+    case 'answer-503':
+    case 'answer-429':
+      return `gets ${action.slice('answer-'.length)} for ${kind}, which does not reach the server`;
+    case 'delay':
+      return `sends ${kind}, which arrives ${duration} late`;
+    case 'delay-reply':
+      return `sends ${kind}, and gets the reply ${duration} late`;
+    case 'hold':
+      return `sends ${kind}, which waits up to ${duration} for ${awaits === kind ? 'another one' : awaits}`;
+    case 'pause':
+      return `pauses for ${duration} ${after}`;
+    case 'kill':
+      return `is killed ${after}`;
+    case 'crash':
+      return `loses power ${after}`;
+  }
+}

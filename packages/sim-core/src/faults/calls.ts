@@ -1,0 +1,55 @@
+/**
+ * Calls: what a node asks of the world outside it. A process makes requests and file operations, and a state machine sends
+ * messages. A `call-fault` affects the calls of one kind.
+ */
+import type { Micros } from '../time.ts';
+
+export const CALL_ACTIONS = [
+  'fail',
+  'lose-reply',
+  'cut-reply',
+  'answer-503',
+  'answer-429',
+  'delay',
+  'delay-reply',
+  'hold',
+  'pause',
+  'kill',
+  'crash',
+] as const;
+
+/** What a `call-fault` does to a call. `pause`, `kill` and `crash` affect the caller, right after the call. */
+export type CallAction = (typeof CALL_ACTIONS)[number];
+
+/** `http` is HTTP/1. `stream` is any other request on a connection. */
+export type CallMedium = 'http' | 'stream' | 'file' | 'message';
+
+export interface Call {
+  /** The same for all calls that differ only in their data, such as `POST shop/orders/*` or `append-entries`. */
+  readonly kind: string;
+  readonly medium: CallMedium;
+}
+
+/** The actions that can affect a call. */
+export const ACTIONS_BY_MEDIUM: Readonly<Record<CallMedium, readonly CallAction[]>> = {
+  http: CALL_ACTIONS,
+  stream: CALL_ACTIONS.filter((action) => !action.startsWith('answer')),
+  file: ['fail', 'kill', 'crash'],
+  message: ['fail', 'delay', 'hold', 'pause', 'kill', 'crash'],
+};
+
+/** Whether the action affects the caller instead of the call. */
+export function stopsCaller(action: CallAction): action is 'pause' | 'kill' | 'crash' {
+  return action === 'pause' || action === 'kill' || action === 'crash';
+}
+
+/** What a fault does to one call. The program that runs the caller carries it out. */
+export interface Interference {
+  readonly action: CallAction;
+  /** The length of a delay, or the maximum length of a hold. */
+  readonly durationMicros: Micros;
+  /** For `hold`: `release` runs when the competing call starts, and gets the time that the call should still wait. */
+  onCompetitor(release: (delay: Micros) => void): void;
+  /** For `pause`, `kill` and `crash`: call this right after the call. The last two throw a signal that ends the handler. */
+  stopCaller(): void;
+}
