@@ -1,0 +1,92 @@
+import {
+  FAULT_DEFINITIONS,
+  runSeed,
+  SECOND,
+  SeededStreams,
+  type CallFault,
+  type Fault,
+  type Scenario,
+} from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { defineScenario, program, type FaultChoice, type Node } from '../src/index.ts';
+
+type Message = { readonly type: 'ask' } | { readonly type: 'answer' };
+
+/** Asks its peers every second, and waits 300 ms for an answer. */
+const asker = program({
+  start(node: Node<Message>) {
+    node.after('1s', 'tick');
+    return { timeout: 0 };
+  },
+  on: {
+    ask: (_state, _message, from, node) => node.send(from, { type: 'answer' }),
+    answer: (state, _message, _from, node) => node.cancelTimer(state.timeout),
+  },
+  timers: {
+    tick(state, node) {
+      node.send(node.peers, { type: 'ask' });
+      state.timeout = node.after('300ms', 'timeout');
+      node.after('1s', 'tick');
+    },
+    timeout() {},
+  },
+});
+
+const scenarioWith = (faults: FaultChoice<'asker'>): Scenario =>
+  defineScenario({ name: 'askers', nodes: { asker: [3, asker] }, faults });
+
+function faultsOf(scenario: Scenario, first: number, count: number): Fault[] {
+  return Array.from({ length: count }, (_, n) => scenario.draw(new SeededStreams(String(first + n))).faults).flat();
+}
+
+const aimedOf = (faults: readonly Fault[]): CallFault[] => faults.filter((fault) => fault.kind === 'call-fault');
+
+describe('faults that aim at calls', () => {
+  const scenario = scenarioWith(['call-fault', 'pause', 'crash']);
+
+  it.each([0, 1e15])('try each action on each kind of call soon after seed %i', (first) => {
+    const tried = aimedOf(faultsOf(scenario, first, 36)).map(({ call, action }) => `${call} ${action}`);
+    for (const call of ['ask', 'answer']) {
+      expect(tried).toEqual(
+        expect.arrayContaining(['fail', 'delay', 'hold', 'pause'].map((each) => `${call} ${each}`)),
+      );
+      expect(tried.some((each) => each === `${call} kill` || each === `${call} crash`)).toBe(true);
+    }
+  });
+
+  it('try pairs after the single ones', () => {
+    const hasPairs = (count: number): boolean =>
+      aimedOf(faultsOf(scenario, 0, count)).some(({ follows }) => follows !== undefined);
+    expect([hasPairs(18), hasPairs(36)]).toEqual([false, true]);
+  });
+
+  it('delay a call beyond its timeout', () => {
+    const delays = aimedOf(faultsOf(scenario, 0, 100)).filter(({ action }) => action === 'delay');
+    expect(
+      delays.some(({ durationMicros = 0 }) => durationMicros > 0.3 * SECOND && durationMicros < 0.6 * SECOND),
+    ).toBe(true);
+  });
+
+  it('stop no caller in a way that the scenario does not allow', () => {
+    const actions = aimedOf(faultsOf(scenarioWith(['call-fault', 'pause']), 0, 100)).map(({ action }) => action);
+    expect(new Set(actions)).toEqual(new Set(['fail', 'delay', 'hold', 'pause']));
+  });
+
+  it('do not depend on the seeds that ran before', () => {
+    expect(faultsOf(scenarioWith(['call-fault', 'pause', 'crash']), 29, 1)).toEqual(faultsOf(scenario, 29, 1));
+  });
+
+  it('repeat from the plan of the report', () => {
+    for (let seed = 18; seed < 40; seed += 1) {
+      const { plan, fingerprint } = runSeed(scenario, String(seed));
+      expect(runSeed(scenario, String(seed), { plan }).fingerprint).toBe(fingerprint);
+    }
+  });
+});
+
+it('draws no faults of disks and wall clocks for nodes that use neither, unless the scenario names them', () => {
+  const ofDisks = FAULT_DEFINITIONS.filter(({ family }) => family === 'disks').map(({ kind }) => kind);
+  const isFutile = ({ kind }: Fault): boolean => ofDisks.includes(kind) || kind === 'clock-step';
+  expect(faultsOf(scenarioWith('all'), 0, 100).filter(isFutile)).toEqual([]);
+  expect(faultsOf(scenarioWith(['slow-disk']), 0, 10).filter(isFutile)).not.toEqual([]);
+});
