@@ -88,7 +88,7 @@ describe('an impairment limit', () => {
   it('skips few faults, and no kind entirely', () => {
     const drawn: string[] = [];
     const started: string[] = [];
-    for (let seed = 0; seed < 40; seed += 1) {
+    for (let seed = 0; seed < 120; seed += 1) {
       const faults = drawFaults(seed);
       const world = worldWith(faults, [limit]);
       world.runUntil(END_MICROS);
