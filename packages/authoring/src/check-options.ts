@@ -39,7 +39,12 @@ const SCENARIO: OptionNames<Options> = {
   nodes: true,
   network: true,
   disk: true,
+  setup: true,
+  workload: true,
+  finalCheck: true,
+  load: true,
   duration: true,
+  recoversWithin: true,
   startDate: true,
   faults: true,
   faultsEnd: true,
@@ -123,7 +128,7 @@ export function checkOptions(options: Options): void {
     throw new ContractError(
       'the scenario has `settings` and `draw`: expected one of them; `draw` returns the settings',
     );
-  for (const option of ['settings', 'draw'] as const) {
+  for (const option of ['settings', 'draw', 'setup', 'finalCheck'] as const) {
     if (options[option] !== undefined && !isFunction(options[option]))
       throw new ContractError(`invalid \`${option}\`: expected a function`);
   }
@@ -159,7 +164,7 @@ export function checkRunOptions(options: Options, plan: Plan): void {
   checkLinkOptions({ ...QUIET_LINK, ...link }, '`network`');
   checkOptionNames(forRun(options.disk ?? {}, settings), DISK, '`disk`');
   const budget = forRun(options.budget ?? { limits: [] }, settings);
-  checkOptionNames(budget, { limits: true, losesLastCopy: true }, '`budget`');
+  checkOptionNames(budget, { limits: true, losesLastCopy: true, allows: true }, '`budget`');
   if (!Array.isArray(budget.limits)) throw new ContractError('invalid `budget`: expected { limits: [ … ] }');
   for (const simplify of options.simplifications ?? []) checkSimplified(simplify(plan, 0), plan);
   if (options.liveness === undefined) return;
@@ -239,11 +244,7 @@ export function readProperties(options: Options, locate: () => string | undefine
   const { properties = [] } = options;
   if (!Array.isArray(properties) || !properties.every(isProperty))
     throw new ContractError('invalid `properties`: expected a list such as [linearizable()]; put checks into `always`');
-  return [
-    ...fromChecks('always', 'always'),
-    ...fromChecks('atTheEnd', ({ durationMicros }) => durationMicros),
-    ...properties,
-  ];
+  return [...fromChecks('always', 'always'), ...fromChecks('atTheEnd', 'eventually'), ...properties];
 }
 
 function readChecks(option: string, checks: Readonly<Record<string, Check>>): [name: string, check: Check][] {
@@ -271,7 +272,7 @@ function isFunction(value: unknown): boolean {
 
 function isProperty(property: Partial<Property> | undefined): boolean {
   const { name, isChecked, check } = property ?? {};
-  const hasTime = isChecked === 'always' || isChecked === 'at the end' || isFunction(isChecked);
+  const hasTime = ['always', 'at the end', 'eventually'].includes(isChecked as string) || isFunction(isChecked);
   return typeof name === 'string' && hasTime && isFunction(check);
 }
 

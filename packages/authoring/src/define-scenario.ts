@@ -6,6 +6,7 @@ import {
   nodeKindsOf,
   QUIET_LINK,
   rememberCaller,
+  rememberStack,
   runSeed,
   SECOND,
   SeededStreams,
@@ -45,9 +46,11 @@ import { demandOf, drawsPhase, withPhase } from './liveness.ts';
 import { deadlinesOf, observeProperties } from './properties/observe-properties.ts';
 import { checkingReporter, checkObserver, combineObservers, readDeadline } from './properties/observers.ts';
 import type { Property, RunRules } from './properties/property.ts';
-import { rehearse, type Rehearsal } from './rehearsal.ts';
+import { Recovery } from './recovery.ts';
+import { rehearse, REHEARSAL_SEED, withStartAt, type Rehearsal } from './rehearsal.ts';
 import { forRun, type CreateObserver, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
-import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';
+import { endFaultsEarlier, fewerNodes, moveFaults, startPhaseEarlier } from './simplifications.ts';
+import { ScenarioTest } from './workload/scenario-test.ts';
 
 type Options = ScenarioOptions<Groups, any>;
 
@@ -76,7 +79,8 @@ export function defineScenario<const G extends Groups, Settings = any>(
   options: ScenarioOptions<G, Settings>,
 ): Scenario {
   const locate = rememberCaller(defineScenario);
-  return checkArguments(locate, () => new Definition(options as unknown as Options, locate).scenario);
+  const readStack = rememberStack(defineScenario);
+  return checkArguments(locate, () => new Definition(options as unknown as Options, locate, readStack).scenario);
 }
 
 /** The checked options of a scenario, and what its runs share. */
@@ -90,6 +94,10 @@ class Definition {
   readonly #faults: FaultPlan;
   readonly #properties: readonly Property[];
   readonly #bugs: BugList;
+  /** Undefined without `setup`, `workload` and `finalCheck`. */
+  readonly #test: ScenarioTest | undefined;
+  /** Undefined if runs have a fixed duration. */
+  readonly #recovery: Recovery | undefined;
   /** Undefined if the nodes depend on the settings. */
   readonly #fixedCluster: Cluster | undefined;
   /** The compiled nodes of the fixed cluster, by bug. */
@@ -98,7 +106,7 @@ class Definition {
   #targetFinder: TargetFinder | undefined;
   #checkedSample: Sample | undefined;
 
-  constructor(options: Options, locate: () => string | undefined) {
+  constructor(options: Options, locate: () => string | undefined, readStack: () => string) {
     checkOptions(options);
     this.#options = options;
     this.#locate = locate;
@@ -107,8 +115,10 @@ class Definition {
     this.#faults = new FaultPlan(options.faults ?? (options.draw === undefined ? {} : []));
     this.#properties = readProperties(options, locate);
     this.#bugs = new BugList(options.bugs ?? {});
-    this.#fixedCluster =
-      typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes, { kit: options.kit });
+    this.#test = ScenarioTest.of(options, locate, readStack);
+    this.#recovery = Recovery.of(options, this.#test !== undefined);
+    const additions = { kit: options.kit, test: this.#test?.definition };
+    this.#fixedCluster = typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes, additions);
     if (this.#fixedCluster !== undefined) checkGroupNames(options, this.#faults.on, this.#fixedCluster);
     // Drawing faults takes time, and a file may define many scenarios. These are checked at their first use.
     if (options.draw === undefined) this.#sample();
@@ -120,7 +130,7 @@ class Definition {
     return (this.#checkedSample ??= callOptions(this.#locate, () => {
       const plan = this.#drawRun(new SeededStreams(''));
       checkRunOptions(this.#options, plan);
-      checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
+      if (this.#test === undefined) checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
       return { plan, cluster: this.#clusterFor(plan) };
     }));
   }
@@ -166,6 +176,7 @@ class Definition {
           return { ...scope, losesMessages: mayLose || faults.losesMessages };
         }),
       earliestEndMicros: (plan) => this.#earliestEndOf(plan),
+      ...(this.#recovery && { plannedEndMicros: (plan) => this.#durationOf(plan) }),
       build: (plan, bug) => callOptions(this.#locate, () => this.#build(plan, bug)),
     };
   }
@@ -178,8 +189,11 @@ class Definition {
 
   #draw(streams: RandomStreams): Plan {
     this.#sample();
-    const { requiresFaults: _requiresFaults, ...run } = this.#drawRun(streams);
-    const plan = { ...run, faults: [...this.#faults.fixed, ...run.faults, ...this.#drawKinds(run, streams)] };
+    const { requiresFaults: _requiresFaults, ...drawn } = this.#drawRun(streams);
+    const timeouts = this.#faults.isDrawn ? this.#faults.timeoutsOf(this.#rehearse()) : [];
+    const run = this.#withWorkload({ ...drawn, faults: [...this.#faults.fixed, ...drawn.faults] }, streams, timeouts);
+    const faults = [...run.faults, ...this.#drawKinds(run, streams)];
+    const plan = { ...run, faults, ...this.#recovery?.planFor(timeouts) };
     const liveness = forRun(this.#options.liveness, plan.settings);
     return liveness !== undefined && drawsPhase(liveness, streams) ? this.#withPhase(plan, streams) : plan;
   }
@@ -188,21 +202,30 @@ class Definition {
   #drawKinds(plan: Plan, streams: RandomStreams): Plan['faults'] {
     const faults = this.#faults;
     if (!faults.isDrawn) return [];
+    // Faults are drawn as if the run started with its workload.
+    const startMicros = this.#test?.startMicros ?? 0;
     const targets = {
       ...this.#targetsOf(plan),
       groups: this.#clusterFor(plan).roster.groups,
       roles: Object.keys(this.#roles),
-      endMicros: this.#faultsEndOf(plan) ?? this.#durationMicros,
-      durationMicros: this.#durationMicros,
+      endMicros: (this.#faultsEndOf(plan) ?? this.#durationMicros) - startMicros,
+      durationMicros: this.#durationOf(plan) - startMicros,
     };
-    const rehearsal = this.#rehearse();
+    const rehearsal = withStartAt(startMicros, this.#rehearse());
     const situations = this.#drawSituations(
       plan,
       streams,
       targets.endMicros,
       faults.decisiveMicros(targets, rehearsal),
     );
-    return [...faults.draw(streams, targets, rehearsal), ...situations];
+    return moveFaults([...faults.draw(streams, targets, rehearsal), ...situations], startMicros);
+  }
+
+  /** Without timeouts, the workload is that of a run without faults. */
+  #withWorkload(plan: Plan, streams: RandomStreams, timeouts?: readonly Micros[]): Plan {
+    if (this.#test === undefined) return plan;
+    this.#test.learn(this.scenario, this.#sample().plan.settings);
+    return this.#test.addWorkload(plan, streams, timeouts);
   }
 
   /** State machines set their timers early. Programs take their time, and so do calls that faults aim at. */
@@ -210,10 +233,12 @@ class Definition {
     if (this.#rehearsal !== undefined) return this.#rehearsal;
     const { scenario } = this;
     const isLong = this.#faults.allows('call-fault') || nodeKindsOf(scenario).some(({ reportsCalls }) => reportsCalls);
+    const streams = new SeededStreams(REHEARSAL_SEED);
+    const plan = this.#withWorkload({ settings: this.#drawRun(streams).settings, faults: [] }, streams);
     return (this.#rehearsal = rehearse(
-      { ...scenario, draw: (streams) => ({ settings: this.#drawRun(streams).settings, faults: [] }) },
-      isLong ? this.#durationMicros : Math.min(SHORT_REHEARSAL, this.#durationMicros),
-      (plan, node) => this.#clusterFor(plan).groupOf(node),
+      { ...scenario, draw: () => plan },
+      Math.min(isLong ? Infinity : SHORT_REHEARSAL, this.#durationOf(plan)),
+      (_plan, node) => this.#clusterFor(plan).groupOf(node),
     ));
   }
 
@@ -244,7 +269,8 @@ class Definition {
   #drawWithoutFaults(streams: RandomStreams): Plan {
     this.#sample();
     const { requiresFaults = false, faults, ...run } = this.#drawRun(streams);
-    return { ...run, faults: [...this.#faults.fixed, ...(requiresFaults ? faults : [])], drawsNoFaults: true };
+    const plan = { ...run, faults: [...this.#faults.fixed, ...(requiresFaults ? faults : [])], drawsNoFaults: true };
+    return this.#withWorkload(plan, streams);
   }
 
   #withPhase(plan: Plan, streams: RandomStreams): Plan {
@@ -255,7 +281,8 @@ class Definition {
   readonly #clusterFor: ClusterFor = ({ settings, nodeCounts }) => {
     if (nodeCounts === undefined && this.#fixedCluster !== undefined) return this.#fixedCluster;
     const { nodes, kit } = this.#options;
-    return new Cluster(forRun(nodes, settings), { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit });
+    const changes = { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit, test: this.#test?.definition };
+    return new Cluster(forRun(nodes, settings), changes);
   };
 
   #networkFor({ settings }: Plan): NetworkOptions {
@@ -271,7 +298,9 @@ class Definition {
   }
 
   /** If the shrinker ends the faults earlier, the run gets shorter by as much. */
-  #durationOf({ settings, faultsEndMicros }: Plan): Micros {
+  #durationOf(plan: Plan): Micros {
+    if (this.#test !== undefined) return this.#test.plannedEndOf(plan);
+    const { settings, faultsEndMicros } = plan;
     if (faultsEndMicros === undefined) return this.#durationMicros;
     return this.#durationMicros + faultsEndMicros - (this.#faultsEndOf({ settings }) ?? faultsEndMicros);
   }
@@ -288,18 +317,21 @@ class Definition {
     const { settings } = plan;
     const cluster = this.#clusterFor(plan);
     const replaced = bug === undefined ? {} : this.#bugs.programsOf(bug, name, Object.keys(cluster.programs));
-    const isOn: RunRules['isOn'] = (rule, subject) => isRuleOn(disable, rule, subject);
+    const isOn: RunRules['isOn'] = (rule, subject) =>
+      isRuleOn(disable, rule, subject) && this.#test?.isExempt(rule, subject) !== true;
     // Faults that every run has may end a process too.
     const hasDrawnFaults = plan.drawsNoFaults !== true || plan.faults.length > 0;
     const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');
     const rules = { isOn, hasDrawnFaults, startDateMillis: drawnDate?.dateMillis ?? this.#startDateMillis };
     const properties = [...this.#properties, ...cluster.builtInProperties.filter((each) => isOn(each.name as Rule))];
     const quietFromMicros = this.#faultsEndOf(plan);
+    const patience = this.#recovery?.patienceOf(plan, quietFromMicros!, cluster.nodeKinds);
     const run = {
       ...rules,
       programs: { ...cluster.programs, ...replaced },
       faultsEndMicros: quietFromMicros ?? this.#durationMicros,
       durationMicros: this.#durationOf(plan),
+      patience,
     };
     const allObservers = [
       ...this.#observeKit(plan, cluster),
@@ -308,7 +340,7 @@ class Definition {
     ];
     const servers = cluster.serversByGroup(this.#faults.on);
     const liveness = forRun(this.#options.liveness, settings);
-    return {
+    const spec: WorldSpec = {
       nodes: this.#nodesOf(cluster, bug, replaced, rules),
       network: this.#networkFor(plan),
       disk: forRun(disk, settings),
@@ -324,6 +356,7 @@ class Definition {
       ...(liveness && { liveness: demandOf(liveness, servers, this.#locate) }),
       quietFromMicros,
     };
+    return this.#test?.addTo(spec, plan, cluster.roster, patience!) ?? spec;
   }
 
   #observeKit(plan: Plan, { roster }: Cluster): CreateObserver[] {

@@ -149,7 +149,7 @@ export class FaultPlan {
   }
 
   draw(streams: RandomStreams, targets: FaultTargets, rehearsal: Rehearsal): Fault[] {
-    const timeouts = this.#timeouts ?? rehearsal.timeouts;
+    const timeouts = this.timeoutsOf(rehearsal);
     const aimer = this.#isDrawn('call-fault') ? this.#aimAt(targets, { ...rehearsal, timeouts }) : undefined;
     const exceptionFor = (definition: FaultDefinition): SwarmException | false => {
       const exception = this.#exceptionFor(definition, targets, rehearsal);
@@ -164,6 +164,11 @@ export class FaultPlan {
         exceptions: Object.fromEntries(FAULT_DEFINITIONS.map((each) => [each.kind, exceptionFor(each)])),
       });
     return aimer?.drawRun(streams, drawSwarm) ?? drawSwarm();
+  }
+
+  /** The timeouts that the scenario names, or else the learned ones. */
+  timeoutsOf(rehearsal: Rehearsal): readonly Micros[] {
+    return this.#timeouts ?? rehearsal.timeouts;
   }
 
   /** The timeouts, about as long as which many faults last. */

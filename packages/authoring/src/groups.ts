@@ -15,6 +15,7 @@ import {
   type OptionNames,
   type Plan,
   type ProgramVersion,
+  TEST_NODE,
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
@@ -24,6 +25,7 @@ import type { Kit } from './kit.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
 import type { Property, RunRules } from './properties/property.ts';
 import type { Role } from './scenario-options.ts';
+import type { TestDefinition } from './workload/test-contract.ts';
 
 /** A program that depends on the names of the nodes, such as a Node.js process. */
 export interface PlacedProgram {
@@ -37,6 +39,8 @@ export interface PlacedProgram {
   readonly narrator?: Narrator;
   /** Whether it stands for a server that the user does not deploy, such as Redis. */
   readonly isReadyMade?: boolean;
+  /** Returns the program that runs `setup`, `workload` and `finalCheck` against such nodes. */
+  createTester?(definition: TestDefinition): PlacedProgram;
 }
 
 /** A table of handlers (`program`), a program on the node contract of the engine, or one that depends on the cluster. */
@@ -147,6 +151,8 @@ interface ClusterChanges {
   readonly isDrawn?: boolean;
   /** Gives its group an epoch and a narrator. */
   readonly kit?: Kit | undefined;
+  /** Adds the test process as the last node. */
+  readonly test?: TestDefinition | undefined;
 }
 
 /** Failure files contain counts, and anybody can edit them. */
@@ -162,11 +168,13 @@ interface PlacedGroup extends DetailedGroup {
 export class Cluster {
   readonly roster: Roster;
   readonly #groups: readonly PlacedGroup[];
+  readonly #hasTest: boolean;
 
   /** Throws ContractError if a group is invalid. */
-  constructor(groups: Groups, { counts = {}, isDrawn = false, kit }: ClusterChanges = {}) {
+  constructor(groups: Groups, { counts = {}, isDrawn = false, kit, test }: ClusterChanges = {}) {
     const names: string[] = [];
-    this.#groups = Object.entries(groups).map(([name, given]) => {
+    this.#hasTest = test !== undefined;
+    this.#groups = Object.entries(test === undefined ? groups : withTester(groups, test)).map(([name, given]) => {
       const { program, details } = detailed(given);
       checkProgram(program, name);
       checkOptionNames(details, DETAIL_NAMES, `group() of ${name}`);
@@ -295,7 +303,8 @@ export class Cluster {
   }
 
   #serverGroups(on: readonly string[] | undefined): PlacedGroup[] {
-    return this.#groups.filter(({ name, program }) => on?.includes(name) ?? !isClient(program));
+    const groups = this.#hasTest ? this.#groups.slice(0, -1) : this.#groups;
+    return groups.filter(({ name, program }) => on?.includes(name) ?? !isClient(program));
   }
 
   faultTargets(
@@ -306,7 +315,7 @@ export class Cluster {
     return {
       nodeCount: this.roster.names.length,
       servers: this.serversByGroup(on).flat(),
-      sparesClients: on !== undefined,
+      sparesClients: on !== undefined || this.#hasTest,
       versions: (first ?? []).filter((version) => others.every((versions) => versions.includes(version))),
       nodeKinds: this.nodeKinds,
       hasCapacity: groups.some(({ details }) => details.capacity !== undefined),
@@ -362,6 +371,20 @@ class LiveNodeView implements NodeView {
   get clockMicros(): Micros {
     return this.#view.monotonicClockOf(this.id);
   }
+}
+
+/** Throws ContractError if the groups cannot have a test process. */
+function withTester(groups: Groups, test: TestDefinition): Groups {
+  if (Object.hasOwn(groups, TEST_NODE))
+    throw new ContractError(
+      `a group is named ${TEST_NODE}, like the process that runs the workload: expected another name`,
+    );
+  const programs = Object.values(groups).map((each) => detailed(each).program as Partial<PlacedProgram> | undefined);
+  const tester = programs.find((program) => program?.createTester !== undefined)?.createTester!(test);
+  if (tester !== undefined) return { ...groups, [TEST_NODE]: tester };
+  throw new ContractError(
+    '`setup`, `workload` and `finalCheck` need a nodeProcess() to talk to: for state machines, expected clients and `atTheEnd`',
+  );
 }
 
 function forNode<Value>(option: PerNode<Value>, position: number, id: NodeId): Value {

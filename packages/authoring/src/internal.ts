@@ -1,2 +1,4 @@
 /** For the packages that add kinds of nodes. Not public. */
 export type { RunRules } from './properties/property.ts';
+export type { PlacedProgram } from './groups.ts';
+export type { TestDefinition, TesterOptions, TestProgress } from './workload/test-contract.ts';

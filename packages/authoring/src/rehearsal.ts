@@ -19,7 +19,7 @@ import {
   type TimerId,
 } from '@barksim/sim-core';
 
-const SEED = 'timeouts';
+export const REHEARSAL_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout belongs to a call if the caller sets it at most this long before or after the call. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
@@ -74,7 +74,7 @@ export function rehearse(
       return { nodes: nodes.map((node, id) => notes.observe(node, groupOf(plan, id))), network, disk };
     },
   };
-  const report = runSeed(observed, SEED, { untilMicros });
+  const report = runSeed(observed, REHEARSAL_SEED, { untilMicros });
   const { diskUsers, readsWallClock, usesNetwork } = notes;
   return {
     report,
@@ -84,6 +84,13 @@ export function rehearse(
     readsWallClock,
     usesNetwork,
   };
+}
+
+/** Returns the rehearsal with the times of its calls counted from `startMicros`. */
+export function withStartAt(startMicros: Micros, rehearsal: Rehearsal): Rehearsal {
+  if (startMicros === 0) return rehearsal;
+  const calls = rehearsal.calls.map((call) => ({ ...call, times: call.times.map((time) => time - startMicros) }));
+  return { ...rehearsal, calls };
 }
 
 /** What the nodes have done so far. */

@@ -23,6 +23,8 @@ import type { KnownBugs } from './known-bugs.ts';
 import type { LivenessOptions } from './liveness.ts';
 import type { Deadline } from './properties/observers.ts';
 import type { Check, Property } from './properties/property.ts';
+import type { Load } from './workload/draw-workload.ts';
+import type { TestFunctions } from './workload/test-contract.ts';
 
 /** A value for all runs, or a function that gets the settings of a run. */
 export type PerRun<Value, Settings> = Value | ((settings: Settings) => Value);
@@ -33,7 +35,7 @@ export function forRun<Value>(option: PerRun<Value, any>, settings: unknown): Va
 }
 
 /** The description of a cluster, for `defineScenario`. */
-export interface ScenarioOptions<G extends Groups, Settings> {
+export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctions<NoInfer<Settings>> {
   /** The name on the command line and in failure files. */
   readonly name: string;
   /** One line, for lists. Default: the groups and their sizes. */
@@ -55,8 +57,15 @@ export interface ScenarioOptions<G extends Groups, Settings> {
   readonly network?: PerRun<Partial<LinkOptions> | NetworkOptions, NoInfer<Settings>>;
   /** Default: a sync takes 0.1 to 0.5 ms. */
   readonly disk?: PerRun<DiskOptions, NoInfer<Settings>>;
-  /** Duration of a run. Default: 10 s. */
+  /** The size of the `workload`. */
+  readonly load?: Load;
+  /** Duration of a run. Default: as long as the workload needs, or else 10 s; and longer if the checks at the end need it. */
   readonly duration?: Duration;
+  /**
+   * The time within which `finalCheck` and `atTheEnd` must hold, once faults and workload are over. Default: so long that
+   * only a system which is stuck fails.
+   */
+  readonly recoversWithin?: Duration;
   /**
    * The date that processes see at the start of a run, such as `'2026-03-29T00:59:55Z'`. Default: November 14, 2023. The
    * wall clocks of other nodes always start at 0.
@@ -74,7 +83,7 @@ export interface ScenarioOptions<G extends Groups, Settings> {
 
   /** Conditions that must hold after every event. A check gets the nodes by group. */
   readonly always?: Readonly<Record<string, Check<ViewsOf<G>>>>;
-  /** Conditions that must hold at the end of a run, when all faults have been over for some time. */
+  /** Conditions that must hold at the end of a run, when all faults are over. Without `duration`, the run waits for them. */
   readonly atTheEnd?: Readonly<Record<string, Check<ViewsOf<G>>>>;
   /** Ready-made properties, such as `linearizable()`. */
   readonly properties?: readonly Property[];

@@ -39,12 +39,16 @@ export function simplifySettings<Settings = any>(
 export function startFaultsEarlier(share: number): Simplification {
   return ({ faults, ...plan }) => {
     const byMicros = Math.floor(share * Math.min(...faults.map(({ at }) => at)));
-    const earlier = faults.map((fault) => {
-      const { at, until } = fault as { at: Micros; until?: Micros };
-      return { ...fault, at: at - byMicros, ...(until !== undefined && { until: until - byMicros }) } as Fault;
-    });
-    return { ...plan, faults: earlier };
+    return { ...plan, faults: moveFaults(faults, -byMicros) };
   };
+}
+
+/** Returns the same faults at a later time. */
+export function moveFaults(faults: readonly Fault[], byMicros: Micros): Fault[] {
+  return faults.map((fault) => {
+    const { at, until } = fault as { at: Micros; until?: Micros };
+    return { ...fault, at: at + byMicros, ...(until !== undefined && { until: until + byMicros }) } as Fault;
+  });
 }
 
 /** Servers are simplified only to `leastServers`, so that faults never affect a majority of them. */

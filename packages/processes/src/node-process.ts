@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Property } from '@barksim/authoring';
-import type { RunRules } from '@barksim/authoring/internal';
+import type { PlacedProgram, RunRules, TestDefinition } from '@barksim/authoring/internal';
 import {
   checkArguments,
   checkName,
@@ -30,6 +30,7 @@ import { checkPrivateParts } from './node-internals/private-parts.ts';
 import { checkOptionTypes } from './option-types.ts';
 import { createProcessProgram, MESSAGE_TYPES, NODE_PROCESS, type ProcessState } from './process-program.ts';
 import { baseDirectoryOf, findFile, packageDirectoryOf } from './program-files.ts';
+import { createTester } from './tester/tester.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
 export interface ProcessCluster {
@@ -120,6 +121,8 @@ export interface NodeProcess {
   readonly isReadyMade?: boolean;
   /** The properties that every scenario with processes has. */
   readonly properties: readonly Property[];
+  /** Returns the process that runs `setup`, `workload` and `finalCheck`. Scenarios call this. */
+  createTester(definition: TestDefinition): PlacedProgram;
 }
 
 const OPTION_NAMES: OptionNames<ProcessOptions> = {
@@ -166,6 +169,8 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
     messageTypes: MESSAGE_TYPES,
     narrator: processNarrator,
     properties: [ANSWERS],
+    createTester: (definition) =>
+      createTester(definition, (main, env) => describeProcess(main, { env }, packageDirectoryOf(main))),
     createProgram(group, cluster, rules) {
       const guestOptions = checkArguments(locate, () => createOptions(group, cluster, rules));
       return createProcessProgram(group, guestOptions);

@@ -11,7 +11,7 @@ export type Verdict = 'pass' | 'violation' | 'inconclusive';
 
 /** Options of a run. */
 export interface RunOptions {
-  /** Ends the run at this virtual time. Default: the duration of the scenario. */
+  /** Ends the run at this virtual time. Default: the duration of the scenario, and any overtime that its checks need. */
   readonly untilMicros?: Micros;
   /** Ends the run after this many events, if it has not ended before. Default: no limit. */
   readonly maxEvents?: number;

@@ -27,8 +27,12 @@ export interface Plan<Settings = any> {
   readonly faults: readonly Fault[];
   /** The number of nodes of groups that are smaller than in the scenario. Set by the shrinker. */
   readonly nodeCounts?: Readonly<Record<string, number>>;
-  /** The time by which all faults have ended, if it is earlier than in the scenario. Set by the shrinker. */
+  /** The time by which all faults have ended, if it is not that of the scenario. Set for a workload, and by the shrinker. */
   readonly faultsEndMicros?: Micros;
+  /** Only for a scenario with `setup`, `workload` or `finalCheck`. */
+  readonly workload?: Workload;
+  /** The time that the system gets to recover, if its timeouts need more than the default. */
+  readonly patienceMicros?: Micros;
   /** Set for the seed `no-faults`. */
   readonly drawsNoFaults?: boolean;
   /** Set for `barksim explore`, whose checks see states in no order. */
@@ -43,6 +47,32 @@ export interface Plan<Settings = any> {
   readonly inputs?: readonly NodeInput[];
   /** The events of a real cluster. The run repeats them exactly, and its seed has no effect. */
   readonly schedule?: Schedule;
+}
+
+/** The node that runs the setup, the workload and the final check of a scenario. */
+export const TEST_NODE = 'test';
+
+/** The work of the test process in a run. */
+export interface Workload {
+  /** The ports that must accept connections before the setup, by group. */
+  readonly ports: Readonly<Record<string, readonly number[]>>;
+  /** A client waits this long for a step. It then goes on, and the step stays in progress. */
+  readonly stepLimitMicros: Micros;
+  /** In the order of their times. */
+  readonly steps: readonly PlannedStep[];
+}
+
+/** A call of a step. It does not depend on the other calls, so the shrinker can remove them. */
+export interface PlannedStep {
+  readonly name: string;
+  /** Unique in the run. */
+  readonly number: number;
+  /** Counted from 1. A client runs one step at a time. */
+  readonly client: number;
+  /** The step starts later if its client is still busy. */
+  readonly atMicros: Micros;
+  /** Gives the random numbers of the step. */
+  readonly seed: number;
 }
 
 /** Starts all random streams of a run again. */
@@ -240,6 +270,10 @@ export interface Scenario {
    * shrinker does not end a run earlier if such a check fails.
    */
   earliestEndMicros?(plan: Plan): Micros;
+  /**
+   * Set if runs have no fixed duration. Returns the time at which a run ends, unless a patient deadline needs overtime.
+   */
+  plannedEndMicros?(plan: Plan): Micros;
   /** Absent if the scenario does not support `barksim explore`. */
   exploreScope?(): ExploreScope;
   /** Throws on a bug id that is not in `bugs`. */

@@ -14,8 +14,10 @@ import type { Finding, Moment, Property, RunFacts } from './property.ts';
 export function deadlinesOf(cluster: Cluster, properties: readonly Property[], run: RunFacts): Deadline[] {
   return properties.flatMap((property): Deadline | [] => {
     const { name, expected = name, isChecked } = property;
-    if (typeof isChecked === 'string') return [];
-    const atMicros = isChecked(run);
+    if (isChecked === 'always' || isChecked === 'at the end') return [];
+    const patience = isChecked === 'eventually' ? run.patience : undefined;
+    const latestMicros = run.faultsEndMicros + (patience?.limitMicros ?? Infinity);
+    const atMicros = isChecked === 'eventually' ? Math.min(run.durationMicros, latestMicros) : isChecked(run);
     if (atMicros > run.durationMicros) {
       throw new ContractError(
         `'${name}' is checked at ${formatMicros(atMicros)}, after the end of the run at ${formatMicros(run.durationMicros)}: ` +
@@ -27,6 +29,7 @@ export function deadlinesOf(cluster: Cluster, properties: readonly Property[], r
       property: name,
       atMicros,
       expected,
+      ...(patience && { patience }),
       applies: (view) => property.applies?.(momentOf(view), run) ?? true,
       check: (view) => property.check(cluster.view(view), momentOf(view), run)?.seen,
     };

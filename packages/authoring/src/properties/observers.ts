@@ -15,7 +15,7 @@ import {
 } from '@barksim/sim-core';
 
 /** A condition that must hold at a given time, such as progress after all faults have ended. */
-export interface Deadline extends Omit<EngineDeadline, 'check'> {
+export interface Deadline extends Omit<EngineDeadline, 'check' | 'patience'> {
   /** Its result means the same as that of a check in `always`. */
   readonly check: (view: WorldView) => CheckResult;
 }

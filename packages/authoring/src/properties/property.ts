@@ -1,5 +1,5 @@
 /** Properties as functions that look at the nodes and the history. */
-import type { CheckResult, EventPosition, History, Micros, NodeId, Rule, WorldView } from '@barksim/sim-core';
+import type { CheckResult, EventPosition, History, Micros, NodeId, Patience, Rule, WorldView } from '@barksim/sim-core';
 import type { NodeView, Programs } from '../groups.ts';
 
 /**
@@ -26,9 +26,9 @@ export interface Property {
   readonly expected?: string;
   /**
    * When to check: after every event, at the end of the run, or at a virtual time, which a run that is cut short may not
-   * reach.
+   * reach. `eventually`: at the end too, but a run without a fixed duration goes on until the property holds.
    */
-  readonly isChecked: 'always' | 'at the end' | ((run: RunFacts) => Micros);
+  readonly isChecked: 'always' | 'at the end' | 'eventually' | ((run: RunFacts) => Micros);
   /**
    * Whether there is anything to check, such as a completed operation. Default: true. A campaign in which a property
    * never applies is not a pass.
@@ -52,7 +52,10 @@ export interface RunFacts extends RunRules {
   /** By group. */
   readonly programs: Programs;
   readonly faultsEndMicros: Micros;
+  /** The planned end. A run with `patience` may go on beyond it. */
   readonly durationMicros: Micros;
+  /** Undefined if the run has a fixed duration. */
+  readonly patience?: Patience | undefined;
 }
 
 /** A violation that a property has found. */

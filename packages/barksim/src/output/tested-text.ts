@@ -1,7 +1,14 @@
 /** Says what runs have tested, and what they have not. */
 import { printable, wrapped } from '@barksim/debugger';
-import { describeOutcomes, outcomesOfOperations, totalActivity, type CampaignResult, type Gap } from '@barksim/fuzzer';
-import { FAULT_KINDS, REFUSED, type Counts, type NodeActivity, type Tested } from '@barksim/sim-core';
+import {
+  describeOutcomes,
+  outcomesOfOperations,
+  outcomesOfSteps,
+  totalActivity,
+  type CampaignResult,
+  type Gap,
+} from '@barksim/fuzzer';
+import { FAULT_KINDS, RECOVERED, REFUSED, type Counts, type NodeActivity, type Tested } from '@barksim/sim-core';
 import { counted, grouped } from './numbers.ts';
 import { alignedRows } from './tables.ts';
 import type { Terminal } from './terminal.ts';
@@ -25,13 +32,18 @@ export function describeTested({ style, width }: Terminal, { tested: { nodes, ch
   const checkRows = Object.entries(checks)
     .sort(byName)
     .map(([name, count]) => [printable(name), grouped(count)]);
+  const stepRows = [...outcomesOfSteps(coverage)]
+    .sort(byName)
+    .map(([step, outcomes]) => [printable(step), describeOutcomes(outcomes)]);
+  const notes = [describeFaults(coverage), ...describeRecoveries(coverage), ...describeRefusals(coverage)];
   return [
     style.strong('Tested'),
     alignedRows([['node', 'boots', 'requests'], ...nodeRows], [1]),
     '',
+    ...(stepRows.length === 0 ? [] : [alignedRows([['step', 'outcomes'], ...stepRows]), '']),
     checkRows.length === 0 ? '  no checks' : alignedRows([['check', 'runs'], ...checkRows], [1]),
     '',
-    ...[describeFaults(coverage), ...describeRefusals(coverage)].map((line) => wrapped(line, width, '  ', '    ')),
+    ...notes.map((line) => wrapped(line, width, '  ', '    ')),
   ].join('\n');
 }
 
@@ -40,6 +52,23 @@ function describeFaults(coverage: Counts): string {
   const started = kinds.reduce((sum, kind) => sum + coverage[`fault/${kind}`]!, 0);
   const idle = kinds.filter((kind) => coverage[`effect/${kind}`] === undefined);
   return counted(started, 'fault') + (idle.length === 0 ? '' : `; without any effect: ${idle.join(', ')}`);
+}
+
+/** Returns a line for each check that has held only in overtime. */
+function describeRecoveries(coverage: Counts): string[] {
+  const checks = new Map<string, { runs: number; seconds: number }>();
+  for (const [name, count] of Object.entries(coverage)) {
+    const [, seconds, check] = (name.startsWith(RECOVERED) && /^\w+\/(\d+)s\/(.*)/s.exec(name)) || [];
+    if (check === undefined) continue;
+    const before = checks.get(check) ?? { runs: 0, seconds: 0 };
+    checks.set(check, { runs: before.runs + count, seconds: Math.max(before.seconds, Number(seconds)) });
+  }
+  return [...checks]
+    .sort(byName)
+    .map(
+      ([check, { runs, seconds }]) =>
+        `slow, but not stuck: '${printable(check)}' held late in ${counted(runs, 'run')}, at the latest ${seconds} s after the faults`,
+    );
 }
 
 /** A program that catches a refusal runs without the feature that needs the call. */

@@ -28,6 +28,9 @@ const liveness = fields({
   core: (value, where) => (value === null ? undefined : core(value, where)),
 });
 
+const step = fields({ name: text, number: count, client: count, atMicros: count, seed: count });
+const workload = fields({ ports: anything, stepLimitMicros: count, steps: listOf(step) });
+
 const failure = fields(
   {
     format: text,
@@ -41,6 +44,8 @@ const failure = fields(
       {
         nodeCounts: anything,
         faultsEndMicros: count,
+        workload,
+        patienceMicros: count,
         drawsNoFaults: trueOrFalse,
         isExplored: trueOrFalse,
         liveness,

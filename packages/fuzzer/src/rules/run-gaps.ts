@@ -3,6 +3,7 @@ import {
   formatMicros,
   MINUTE,
   RULES,
+  TEST_NODE,
   type Counts,
   type NodeActivity,
   type RunOptions,
@@ -15,6 +16,7 @@ import {
   describeOutcomes,
   findFailedOperations,
   isIdleProcess,
+  outcomesOfSteps,
   totalActivity,
   withoutDisabled,
   type Gap,
@@ -45,6 +47,7 @@ export function findRunGaps(scenario: Scenario, report: RunReport, runAgain: Run
     () => findUnfinished(report, runAgain),
     () => findUnstarted(report),
     () => findFailedRequests(report),
+    () => findFailedSteps(report),
     () => findStoppedServers(report),
     () => findFailedOperations(report.tested),
     () => findEmptyRun(report),
@@ -148,6 +151,13 @@ function findFailedRequests(report: RunReport): NodeGap[] {
       });
     }),
   );
+}
+
+function findFailedSteps({ coverage }: RunReport): NodeGap[] {
+  return [...outcomesOfSteps(coverage)].flatMap(([step, outcomes]): NodeGap[] => {
+    const text = `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).`;
+    return outcomes['ok'] === undefined ? [{ rule: 'steps/succeed', subject: step, text, nodes: [TEST_NODE] }] : [];
+  });
 }
 
 /** Gives each port that refuses connections its own address, so that disabling the rule for it hides nothing else. */

@@ -1,5 +1,6 @@
 /** Runs the candidates of the shrinker, and decides which of them count. */
 import {
+  allowsOvertime,
   failureOf,
   LAST_EVENTS_KEPT,
   originOf,
@@ -33,7 +34,7 @@ export class CandidateRunner {
   constructor(scenario: Scenario, failure: Failure) {
     this.#scenario = scenario;
     this.#failure = failure;
-    const { plan, ...options } = replayOptions(failure);
+    const { plan, untilMicros: _until, ...options } = replayOptions(failure);
     this.#options = { ...options, strict: false, liveness: plan?.liveness !== undefined };
   }
 
@@ -51,7 +52,8 @@ export class CandidateRunner {
   run({ seed, plan, maxEvents }: Candidate): FailingRun | undefined {
     const report = this.#runSafely(seed, { ...this.#options, maxEvents, ...this.#optionsFor(plan) });
     this.runs += 1;
-    this.events += (report?.events ?? 0) + EVENTS_PER_RUN;
+    // Only a run that is likely to count has more events than this: it is in overtime.
+    this.events += Math.min(report?.events ?? 0, maxEvents) + EVENTS_PER_RUN;
     const violation = report?.violations[0];
     // A run that was stopped early may violate properties that must only hold at its end.
     if (violation?.property !== this.#failure.violation.property || violation.eventIndex >= maxEvents) return undefined;
@@ -68,7 +70,8 @@ export class CandidateRunner {
   };
 
   failureOf({ seed, plan }: FailingRun): Failure {
-    const options = { ...replayOptions(this.#failure), ...this.#optionsFor(plan), lastEvents: LAST_EVENTS_KEPT };
+    const { untilMicros: _until, ...recorded } = replayOptions(this.#failure);
+    const options = { ...recorded, ...this.#optionsFor(plan), lastEvents: LAST_EVENTS_KEPT };
     const report = runSeed(this.#scenario, seed, options);
     const [{ eventIndex, atMicros }] = report.violations as [ReportedViolation];
     // A check at the end of the run may have found the violation long after it occurred.
@@ -80,8 +83,10 @@ export class CandidateRunner {
   }
 
   #optionsFor(plan: Plan | undefined): Pick<RunOptions, 'plan' | 'untilMicros'> {
-    if (plan === undefined) return {};
     const { untilMicros } = this.#failure.options;
+    // Each plan then has an end of its own.
+    if (allowsOvertime(this.#scenario, this.#failure.plan, untilMicros)) return plan === undefined ? {} : { plan };
+    if (plan === undefined) return { untilMicros };
     // The failure may need the time that `--until` has added.
     const addedMicros = Math.max(0, untilMicros - usualEndMicros(this.#scenario, this.#failure.plan));
     const endMicros = (this.#scenario.earliestEndMicros?.(plan) ?? Infinity) + addedMicros;

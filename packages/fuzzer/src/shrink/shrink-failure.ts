@@ -7,6 +7,7 @@ import { CandidateRunner } from './candidate-runner.ts';
 import type { FailingRun, Stage } from './failing-run.ts';
 import { removeFaults, simplifyFaults } from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks, type Trace } from './fewer-messages.ts';
+import { removeSteps } from './fewer-steps.ts';
 import { tryOtherSeeds, trySamePlan } from './other-seeds.ts';
 import { leaveSchedule, removeInputs, shortenPauses } from './recorded-runs.ts';
 import { simplifySettings } from './simpler-settings.ts';
@@ -39,6 +40,7 @@ const REPEATED_STAGES: readonly StartStage[] = [
   removeInputs,
   shortenPauses,
   removeFaults,
+  removeSteps,
   simplifySettings,
   removeFaults,
   trySamePlan,

@@ -1,6 +1,7 @@
 /** Durability tests of a store in a module, for any test runner. */
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { GuestOptions } from '../guest/guest-options.ts';
 import { packageDirectoryOf } from '../program-files.ts';
 import { checkDurability, findFailures } from './check-durability.ts';
 import { describeDurability } from './describe-durability.ts';
@@ -18,8 +19,7 @@ export interface DurabilityOptions {
 
 export interface DurabilityTest extends DurabilityOptions {
   readonly file: string;
-  /** Modules that the file gets instead of the installed ones. */
-  readonly substitutes?: Readonly<Record<string, unknown>>;
+  readonly substitute?: GuestOptions['substitute'];
   readonly findStore: DurabilitySubject['findStore'];
 }
 
@@ -40,7 +40,7 @@ export async function assertDurable(file: string | URL, options: DurabilityOptio
 
 /** Returns the text of the report, or undefined if the store passes. */
 export async function findDurabilityFailure(test: DurabilityTest): Promise<string | undefined> {
-  const { file, env = {}, substitutes = {}, findStore, allowsLostWrites } = test;
+  const { file, env = {}, substitute, findStore, allowsLostWrites } = test;
   const process = {
     file,
     packageDirectory: packageDirectoryOf(file),
@@ -48,7 +48,7 @@ export async function findDurabilityFailure(test: DurabilityTest): Promise<strin
     args: [],
     waitFor: [],
     hostNames: ['machine'],
-    substitutes,
+    substitute,
   };
   const report = await checkDurability({ process, findStore });
   const failures = findFailures(report, allowsLostWrites);

@@ -30,8 +30,10 @@ export interface GuestOptions extends ProjectOptions {
   readonly child?: ChildOptions;
   /** Can make system calls on files fail. */
   readonly fileCallHook?: FileCallHook;
-  /** Modules that the program gets instead of the installed ones, by specifier. */
-  readonly substitutes?: Readonly<Record<string, unknown>>;
+  /** Returns the module that the program gets instead of the installed one, if any. */
+  readonly substitute?: ((specifier: string) => object | undefined) | undefined;
+  /** Its values for global variables that the real process has besides those of Node.js. */
+  readonly globals?: Readonly<Record<string, unknown>>;
   /** Real files that the program gets instead of modules, by specifier without `node:`. */
   readonly substituteFiles?: ReadonlyMap<string, string>;
   /** Additions to the table of native addons, by the name of their package or file. */

@@ -9,7 +9,7 @@ import { UNSETTLED_AWAIT, type Guest } from '../guest/guest.ts';
 export type ErrorPolicy = 'report-exits' | 'report' | 'restart';
 
 /** Returns the rule that this end of a process violates, if any. `isUncaught`: whether an error ended it. */
-export type JudgeEnd = (isUncaught: boolean) => keyof typeof EXPECTED | undefined;
+export type JudgeEnd = (isUncaught: boolean, guest: Guest) => keyof typeof EXPECTED | undefined;
 
 const EXPECTED = {
   'process/no-crash': 'no error ends the process',
@@ -23,7 +23,7 @@ export function checkEnd(guest: Guest): void {
   const isFromDiskFault = uncaught === undefined ? guest.machine.hasDiskFault : isDiskFault(uncaught.error);
   // A process that was asked to stop may end with any code, such as 143.
   const hasFailed = (uncaught !== undefined || (exitCode !== 0 && !guest.machine.isStopping)) && !isFromDiskFault;
-  const rule = hasFailed ? guest.options.judgeEnd?.(uncaught !== undefined) : undefined;
+  const rule = hasFailed ? guest.options.judgeEnd?.(uncaught !== undefined, guest) : undefined;
   if (rule !== undefined) {
     guest.probe.always(false, rule, EXPECTED[rule], uncaught?.description ?? describeExit(guest));
     // Test runners show its stack.

@@ -10,6 +10,7 @@ import { createCluster } from '../children/cluster.ts';
 import { copyModule, denyMembers, MODULE_ALIASES, MODULES, passModule, realModule } from '../confinement/modules.ts';
 import type { GuestGlobals } from '../guest/guest-globals.ts';
 import type { Guest } from '../guest/guest.ts';
+import type { GuestOptions } from '../guest/guest-options.ts';
 import type { Life } from '../guest/life.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import { INSIDE, type Inside } from '../inside.ts';
@@ -42,7 +43,7 @@ const INSIDE_MODULE = 'barksim/inside';
 export class BuiltinModules {
   readonly #loaded = new Map<string, unknown>();
   readonly #create: Readonly<Record<string, () => object>>;
-  readonly #substitutes: Readonly<Record<string, unknown>>;
+  readonly #substitute: GuestOptions['substitute'];
 
   constructor(life: Life, globals: GuestGlobals, getModuleClass: () => object) {
     const { guest, tcp, udp } = life;
@@ -51,7 +52,7 @@ export class BuiltinModules {
     const get = (name: string): any => this.get(name);
     let simulatedNet: ReturnType<typeof createNet> | undefined;
     const net = (): ReturnType<typeof createNet> => (simulatedNet ??= createNet(handles));
-    this.#substitutes = guest.options.substitutes ?? {};
+    this.#substitute = guest.options.substitute;
     const getBuiltinModule = (specifier: string): unknown => {
       checkType('id', specifier, 'string');
       return isBuiltin(specifier) ? get(builtinName(specifier)!) : undefined;
@@ -106,14 +107,14 @@ export class BuiltinModules {
 
   /** Returns the name for `get`, or undefined if the specifier leads to a file. */
   nameOf(specifier: string): string | undefined {
-    const isOwn = specifier === INSIDE_MODULE || Object.hasOwn(this.#substitutes, specifier);
+    const isOwn = specifier === INSIDE_MODULE || this.#substitute?.(specifier) !== undefined;
     return isOwn ? specifier : builtinName(specifier);
   }
 
   /** Whether Node's own module has this export. True for substitutes. */
   mayHave(specifier: string, name: string): boolean {
     const builtin = builtinName(specifier);
-    return builtin === undefined || Object.hasOwn(this.#substitutes, builtin) || name in realModule(builtin);
+    return builtin === undefined || this.#substitute?.(builtin) !== undefined || name in realModule(builtin);
   }
 
   /** `name` is without `node:`. */
@@ -123,7 +124,8 @@ export class BuiltinModules {
   }
 
   #load(name: string): unknown {
-    if (Object.hasOwn(this.#substitutes, name)) return this.#substitutes[name];
+    const substitute = this.#substitute?.(name);
+    if (substitute !== undefined) return substitute;
     if (name === INSIDE_MODULE || name === 'process') return this.#create[name]!();
     if (!isBuiltin(`node:${name}`))
       throw Object.assign(new Error(`No such built-in module: node:${name}`), { code: 'ERR_UNKNOWN_BUILTIN_MODULE' });

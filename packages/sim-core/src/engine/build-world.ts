@@ -54,6 +54,7 @@ export class WorldSource {
       ...(liveness && { liveness, isPhaseForced: this.#isPhaseForced }),
       ...(interventions && { interventions }),
       ...(reseed && { reseed }),
+      allowsOvertime: allowsOvertime(this.scenario, this.plan, this.untilMicros),
     };
     const all = { ...options, ...fromPlan };
     return withGuards(() => new World(this.#spec, faults, this.seed, all));
@@ -75,6 +76,13 @@ function drawPlan(scenario: Scenario, seed: string, withLiveness: boolean): Plan
 }
 
 /** Returns when a run ends by default: after the duration of the scenario, or with the liveness phase. */
-export function usualEndMicros({ durationMicros }: Scenario, { liveness }: Plan): Micros {
-  return liveness === undefined ? durationMicros : Math.max(durationMicros, liveness.atMicros + liveness.boundMicros);
+export function usualEndMicros(scenario: Scenario, plan: Plan): Micros {
+  const { liveness } = plan;
+  const endMicros = scenario.plannedEndMicros?.(plan) ?? scenario.durationMicros;
+  return liveness === undefined ? endMicros : Math.max(endMicros, liveness.atMicros + liveness.boundMicros);
+}
+
+/** Whether a run may go on beyond `untilMicros`. One that is told to end at another time than usual ends exactly then. */
+export function allowsOvertime(scenario: Scenario, plan: Plan, untilMicros: Micros): boolean {
+  return scenario.plannedEndMicros !== undefined && untilMicros === usualEndMicros(scenario, plan);
 }

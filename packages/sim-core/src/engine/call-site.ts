@@ -18,9 +18,15 @@ export function callSite(stack: string | undefined): string | undefined {
 
 /** Remembers who calls `callee` now. The result returns that file and line, which takes longer to find. */
 export function rememberCaller(callee: Function): () => string | undefined {
+  const readStack = rememberStack(callee);
+  return () => withoutGuards(() => callSite(readStack()));
+}
+
+/** Like `rememberCaller`, but the result returns the whole stack trace. */
+export function rememberStack(callee: Function): () => string {
   const trace: { stack?: string } = {};
   withoutGuards(() => Error.captureStackTrace?.(trace, callee));
-  return () => withoutGuards(() => callSite(trace.stack));
+  return () => withoutGuards(() => trace.stack ?? '');
 }
 
 /** Runs functions of a scenario, such as `draw`. Turns what they throw into a ScenarioError that names the line. */

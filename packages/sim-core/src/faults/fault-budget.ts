@@ -23,6 +23,8 @@ export interface FaultBudget {
   readonly limits: readonly (DamageLimit | ImpairmentLimit)[];
   /** Whether damaging these nodes now would destroy the last intact copy of some data. Default: never. */
   losesLastCopy?(view: WorldView, damaged: readonly NodeId[]): boolean;
+  /** Whether this fault may start now. Its roles are resolved. Default: yes. */
+  allows?(view: WorldView, fault: Fault): boolean;
 }
 
 /** The nodes whose durable data a resolved fault may damage. */
@@ -37,6 +39,7 @@ export function isWithinBudget(
   fault: Fault,
   view: WorldView,
 ): boolean {
+  if (budget.allows?.(view, fault) === false) return false;
   const added = damagedBy(fault);
   const damaged = [...new Set([...started.flatMap((each) => damagedBy(each.fault)), ...added])];
   const isWithinLimits = budget.limits.every((limit) =>

@@ -154,4 +154,15 @@ export interface Deadline {
   readonly applies?: (view: WorldView) => boolean;
   /** Returns undefined if the property holds, otherwise what was observed instead. */
   readonly check: (view: WorldView) => string | undefined;
+  /** Gives the property more time if it does not hold yet. The run then goes on (`engine/overtime.ts`). */
+  readonly patience?: Patience;
+}
+
+/** The time that a system gets to recover. */
+export interface Patience {
+  /** Returns when the recovery has started, or undefined if it has not. */
+  readonly sinceMicros: (view: WorldView) => Micros | undefined;
+  readonly limitMicros: Micros;
+  /** Whether the scenario has set the limit. Otherwise it is so long that a system which exceeds it is stuck. */
+  readonly isBound: boolean;
 }

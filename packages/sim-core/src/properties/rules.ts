@@ -11,6 +11,7 @@ export const RULES = [
   'process/takes-part',
   'requests/succeed',
   'operations/succeed',
+  'steps/succeed',
   'checks/run',
   'checks/read-exposed',
   'faults/take-effect',
@@ -32,3 +33,7 @@ export function isRuleOn(disabled: readonly DisabledRule[] | undefined, rule: Ru
 export const EXPOSED = 'exposed/';
 /** Starts the coverage name that counts the calls which a process was refused, such as `refused/WebSocket`. */
 export const REFUSED = 'refused/';
+/** Starts the coverage name that counts a check which held only in overtime, such as `recovered/12s/all are done`. */
+export const RECOVERED = 'recovered/';
+/** Starts the coverage name that counts an outcome of a step of the workload, such as `step/ok/order`. */
+export const STEP_OUTCOME = 'step/';

@@ -7,6 +7,7 @@ import type { HistorySave } from '../history/history.ts';
 import type { InterventionSave } from '../interventions/intervention-controller.ts';
 import type { LivenessSave } from '../liveness/liveness.ts';
 import type { QueueEntry } from '../engine/event-queue.ts';
+import type { OvertimeState } from '../engine/overtime.ts';
 import type { NodeSave, SimNode } from '../engine/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import type { NetworkSave } from '../network/network.ts';
@@ -29,6 +30,7 @@ export interface Checkpoint {
   readonly inconclusive: readonly string[];
   readonly firstViolation: Violation | null;
   readonly observer: unknown;
+  readonly overtime: OvertimeState;
   readonly liveness: LivenessSave | undefined;
   readonly interventions: InterventionSave | undefined;
 }
@@ -50,6 +52,7 @@ export function saveWorld(world: World): Checkpoint {
     inconclusive: world.inconclusive,
     firstViolation: world.firstViolation,
     observer: world.saveObserver(),
+    overtime: world.overtime.state,
     liveness: world.liveness?.save(),
     interventions: world.interventions?.save(),
   });
@@ -74,6 +77,7 @@ export function loadWorld(world: World, checkpoint: Checkpoint): void {
   world.inconclusive.splice(0, world.inconclusive.length, ...saved.inconclusive);
   world.firstViolation = saved.firstViolation;
   world.loadObserver(saved.observer);
+  world.overtime.load(saved.overtime);
   if (saved.liveness !== undefined) world.liveness?.load(saved.liveness);
   if (saved.interventions !== undefined) world.interventions?.load(saved.interventions);
 }

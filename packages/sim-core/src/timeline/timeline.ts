@@ -102,7 +102,7 @@ export class Timeline {
       }
       ending = world.firstViolation;
       if (ending === null) {
-        world.nowMicros = this.untilMicros;
+        world.runUntil(this.untilMicros);
         world.finish();
       }
     });
@@ -215,13 +215,14 @@ export class Timeline {
   indexAt(instant: Micros): number {
     const checkpoint = this.#checkpoints?.findLast(({ nowMicros }) => nowMicros <= instant);
     const world = this.worldAt(checkpoint?.eventCount ?? 0);
+    let index = world.eventCount;
     execute(world, () => {
-      while (world.eventCount < this.totalEvents && world.step(Math.min(instant, this.untilMicros))) {
-        // One event per iteration.
-      }
+      // In overtime, a step may go beyond the instant.
+      while (index < this.totalEvents && world.step(Math.min(instant, this.untilMicros)) && world.nowMicros <= instant)
+        index = world.eventCount;
     });
     world.dispose();
-    return world.eventCount;
+    return index;
   }
 
   /** Executes events in a world from `worldAt`, up to event `index` or the end of the run. */

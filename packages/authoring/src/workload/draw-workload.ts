@@ -1,0 +1,71 @@
+/** Draws which steps of a workload run, when, and for which client. */
+import { MILLISECOND, SECOND, type Micros, type PlannedStep, type RandomStream } from '@barksim/sim-core';
+import type { Duration } from '../duration.ts';
+
+/** The size of a workload. */
+export interface Load {
+  /** The maximum number of concurrent clients. With 1, steps never overlap, unless one hangs. Default: 3. */
+  readonly clients?: number;
+  /** The maximum number of steps in a run. A run has at least half as many. Default: 30. */
+  readonly steps?: number;
+  /** The longest pause between two steps. Default: 1 s; in some runs longer, to outlast the timeouts of the system. */
+  readonly pause?: Duration;
+}
+
+export interface WorkloadShape {
+  readonly names: readonly string[];
+  readonly maxClients: number;
+  readonly maxSteps: number;
+  /** Undefined for the default. */
+  readonly maxPauseMicros: Micros | undefined;
+  readonly startMicros: Micros;
+  /** The time that each step takes without faults, if it is known. */
+  readonly stepMicros: Readonly<Record<string, Micros>>;
+}
+
+const DEFAULT_PAUSE_MICROS: Micros = SECOND;
+const MAX_PAUSE_MICROS: Micros = 15 * SECOND;
+/** Probability that the pauses of a run follow a timeout, in parts per million. */
+const STRETCHED_PPM = 250_000;
+/** Probability that a step starts while the one before is in progress. */
+const OVERLAP_PPM = 400_000;
+/** Probability that such a step is the same as the one before. Most races are between two calls of the same code. */
+const SAME_STEP_PPM = 500_000;
+/** Each run prefers some steps. */
+const WEIGHTS = [1, 1, 2, 4];
+
+/** `timeouts` is undefined for the run without faults. That run starts and ends with each step once, in their order. */
+export function drawSteps(random: RandomStream, shape: WorkloadShape, timeouts?: readonly Micros[]): PlannedStep[] {
+  const { names, maxClients, maxSteps, stepMicros } = shape;
+  if (names.length === 0) return [];
+  const clientCount = Math.max(random.int(1, maxClients), random.int(1, maxClients));
+  const maxPauseMicros = shape.maxPauseMicros ?? drawMaxPause(random, timeouts ?? []);
+  const weighted = names.flatMap((name) => Array.from({ length: random.pick(WEIGHTS) }, () => name));
+  const steps: PlannedStep[] = [];
+  const add = (name: string, client: number, afterMicros: Micros): void => {
+    const atMicros = steps.length === 0 ? shape.startMicros + MILLISECOND : steps.at(-1)!.atMicros + afterMicros;
+    steps.push({ name, number: steps.length + 1, client, atMicros, seed: random.int(0, 999_999) });
+  };
+  const lengthOfLast = (): Micros => stepMicros[steps.at(-1)?.name ?? ''] ?? 0;
+  const addAlone = (name: string): void =>
+    add(name, random.int(1, clientCount), lengthOfLast() + random.int(0, random.int(0, maxPauseMicros)));
+  const required = timeouts === undefined ? names : [];
+
+  required.forEach(addAlone);
+  for (let left = random.int(Math.ceil(maxSteps / 2), maxSteps) - 2 * required.length; left > 0; left -= 1) {
+    const [before, name] = [steps.at(-1), random.pick(weighted)];
+    if (before === undefined || clientCount === 1 || !random.chance(OVERLAP_PPM)) addAlone(name);
+    else {
+      const afterMicros = random.pick([0, random.int(0, 2 * MILLISECOND), random.int(0, lengthOfLast())]);
+      add(random.chance(SAME_STEP_PPM) ? before.name : name, (before.client % clientCount) + 1, afterMicros);
+    }
+  }
+  required.forEach(addAlone);
+  return steps;
+}
+
+/** The faults of a run end with its workload. A fault can outlast a long timeout only if the workload does. */
+function drawMaxPause(random: RandomStream, timeouts: readonly Micros[]): Micros {
+  if (timeouts.length === 0 || !random.chance(STRETCHED_PPM)) return DEFAULT_PAUSE_MICROS;
+  return Math.min(Math.max(random.pick(timeouts), DEFAULT_PAUSE_MICROS), MAX_PAUSE_MICROS);
+}

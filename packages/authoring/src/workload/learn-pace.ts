@@ -1,0 +1,53 @@
+/** Learns from runs without faults where the servers of a test listen, and how long its functions take. */
+import {
+  MINUTE,
+  NO_FAULTS,
+  runSeed,
+  SECOND,
+  type Micros,
+  type Plan,
+  type Scenario,
+  type Workload,
+  type WorldView,
+} from '@barksim/sim-core';
+import type { TestProgress } from './test-contract.ts';
+
+/** Servers get the first of these times to start. They get the second one if none has. */
+const START_TIMES: readonly Micros[] = [10 * SECOND, 2 * MINUTE];
+/** The operating system chooses ports from here on, and they differ between runs. */
+const FIRST_EPHEMERAL_PORT = 32_768;
+
+/** Returns the ports on which all nodes of a group listen, by group. The test process does not run. */
+export function learnPorts(scenario: Scenario, plan: Plan): Workload['ports'] {
+  const { nodes, network, disk } = scenario.build(plan);
+  const alone: Scenario = { ...scenario, build: () => ({ nodes: nodes.slice(0, -1), network, disk }) };
+  for (const untilMicros of START_TIMES) {
+    const { tested, processes, verdict } = runSeed(alone, NO_FAULTS, { plan, untilMicros });
+    const groups = Object.entries(tested.nodes).flatMap(([group, members]) => {
+      const [first = [], ...others] = Object.keys(members).map((name) => processes[name]?.ports ?? []);
+      const shared = first.filter((port) => others.every((ports) => ports.includes(port)));
+      const ports = shared.map(Number).filter((port) => port < FIRST_EPHEMERAL_PORT);
+      return ports.length === 0 ? [] : [[group, ports] as const];
+    });
+    if (groups.length > 0 || verdict === 'violation') return Object.fromEntries(groups);
+  }
+  return {};
+}
+
+/** Runs a plan, and returns how far the test process has come. */
+export function learnProgress(scenario: Scenario, plan: Plan): TestProgress | undefined {
+  const spec = scenario.build(plan);
+  let progress: TestProgress | undefined;
+  const observer = (view: WorldView) => ({
+    afterEvent: () => void (progress = progressOf(view)),
+    save() {},
+    load() {},
+  });
+  runSeed({ ...scenario, build: () => ({ ...spec, observer }) }, NO_FAULTS, { plan });
+  return progress;
+}
+
+/** Returns undefined until the test process has started. It is the last node. */
+export function progressOf(view: WorldView): TestProgress | undefined {
+  return view.stateOf(view.nodeCount - 1)?.exposed.progress;
+}

@@ -1,0 +1,70 @@
+/** The functions that run inside the simulation, and what a scenario and its test process tell each other. */
+import type { CheckResult, Micros, Plan, RandomStream, Workload } from '@barksim/sim-core';
+
+/**
+ * The functions of a test. They run in the simulated process `test`, which evaluates the file of the scenario again in
+ * each run. They share the variables of that file with each other, but not with the code outside of the simulation.
+ */
+export interface TestFunctions<Settings = any> {
+  /** Runs once the servers listen, before any fault. It must succeed. */
+  readonly setup?: (context: TestContext<Settings>) => unknown;
+  /**
+   * What clients do, by name. The seed decides which steps run, when, and for which client. A step may fail because of a
+   * fault. A failed assertion is a violation.
+   */
+  readonly workload?: Readonly<Record<string, Step<Settings>>>;
+  /** Runs when faults and workload are over. If it fails or hangs, it is tried again until the system counts as stuck. */
+  readonly finalCheck?: (context: TestContext<Settings>) => CheckResult | Promise<unknown>;
+}
+
+/** A step of a workload. Its result is awaited, and then ignored. */
+export type Step<Settings = any> = (context: StepContext<Settings>) => unknown;
+
+/** The argument of `setup` and `finalCheck`. */
+export interface TestContext<Settings = any> {
+  /** The result of the option `settings`. */
+  readonly settings: Settings;
+}
+
+/** The argument of a step. It stays the same when the shrinker removes other steps. */
+export interface StepContext<Settings = any> extends TestContext<Settings> {
+  /** Unique in the run, such as `id7`. Stories follow it through requests and output. */
+  readonly id: string;
+  /** The random numbers of this call. `pick` of an empty list skips the step. */
+  readonly random: RandomStream;
+  /** The client that runs the step, counted from 1. A client runs one step at a time. */
+  readonly client: number;
+}
+
+/** Lets the test process find the functions again. */
+export interface TestDefinition {
+  readonly scenario: string;
+  readonly functions: TestFunctions;
+  /** Returns the stack trace of the call of `defineScenario`. */
+  readonly readStack: () => string;
+  /** Returns the file and line of that call. */
+  readonly locate: () => string | undefined;
+}
+
+/** What the test process gets at its start. Plain data. */
+export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'ports'> {
+  /** Such as `queue:3000`. */
+  readonly servers: readonly string[];
+  /** The start of the first fault, or null if the run has none. */
+  readonly faultsStartMicros: Micros | null;
+  readonly faultsEndMicros: Micros;
+  /** The time within which the final check must pass. */
+  readonly patienceMicros: Micros;
+}
+
+/** How far the test process has come. It exposes this as `progress`. */
+export interface TestProgress {
+  /** When the setup ended. */
+  readonly readyMicros?: Micros;
+  /** When the final check started. */
+  readonly checkingSinceMicros?: Micros;
+  /** The longest time that each step has taken to succeed. */
+  readonly stepMicros: Readonly<Record<string, Micros>>;
+  /** Says why the test has not passed yet. Null once it has. */
+  readonly problem: string | null;
+}

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { runSeed, SECOND, Timeline, type Scenario } from '@barksim/sim-core';
+import { defineScenario, program, type ScenarioOptions } from '../src/index.ts';
+
+const clock = program<{ seconds: number }, { tick: {} }>({
+  start(node) {
+    node.after(SECOND, 'tick');
+    return { seconds: 0 };
+  },
+  timers: {
+    tick(state, node) {
+      state.seconds += 1;
+      node.after(SECOND, 'tick');
+    },
+  },
+});
+
+function holdsAfter(seconds: number, options: Partial<ScenarioOptions<any, any>> = {}): Scenario {
+  const atTheEnd = { late: (nodes: any) => nodes.clock.state.seconds >= seconds, ...options.atTheEnd };
+  return defineScenario({ name: 'clock', nodes: { clock }, faults: [], ...options, atTheEnd });
+}
+
+it('ends a run at the usual time if its checks hold then', () => {
+  expect(runSeed(holdsAfter(5), '1')).toMatchObject({ verdict: 'pass', simulatedMicros: 10 * SECOND });
+});
+
+it('goes on until a check holds, and counts how long that took', () => {
+  const { verdict, simulatedMicros, coverage, tested } = runSeed(holdsAfter(12), '1');
+  expect([verdict, tested.checks, coverage]).toEqual(['pass', { late: 1 }, { 'recovered/7s/late': 1 }]);
+  expect(simulatedMicros).toBeLessThan(13 * SECOND);
+});
+
+it('reports a check that never holds as stuck, at its first miss', () => {
+  expect(runSeed(holdsAfter(1_000), '1').violations).toMatchObject([
+    { seen: 'the check returned false (stuck: still so after 1m without faults)', atMicros: 10 * SECOND },
+  ]);
+});
+
+it('needs all checks to hold at the same time', () => {
+  const atTheEnd = { early: (nodes: any) => nodes.clock.state.seconds < 15 };
+  expect(runSeed(holdsAfter(20, { atTheEnd }), '1').violations).toMatchObject([{ property: 'early' }]);
+});
+
+it('does not wait beyond `duration` or `recoversWithin`', () => {
+  expect(runSeed(holdsAfter(12, { duration: '10s' }), '1').verdict).toBe('violation');
+  expect(runSeed(holdsAfter(12, { recoversWithin: '5s' }), '1').verdict).toBe('violation');
+  expect(runSeed(holdsAfter(9, { recoversWithin: '2s' }), '1').verdict).toBe('violation');
+  expect(runSeed(holdsAfter(12, { recoversWithin: '7s' }), '1').verdict).toBe('pass');
+});
+
+it('lets a timeline go through the overtime, from checkpoints', () => {
+  const timeline = new Timeline(holdsAfter(30), '1', { checkpointEvery: 5 });
+  expect(timeline.worldAt(timeline.totalEvents).fingerprint.toString()).toBe(timeline.fingerprint);
+  expect(timeline.worldAt(timeline.indexAt(20.1 * SECOND)).view.stateOf(0)).toEqual({ seconds: 20 });
+});

@@ -1,0 +1,144 @@
+/** The options `setup`, `workload` and `finalCheck`, and runs that end by themselves. */
+import { describe, expect, it } from 'vitest';
+import { defineScenario, program } from '@barksim/authoring';
+import { findRunGaps, replayFailure, shrinkFailure } from '@barksim/fuzzer';
+import { nodeProcess } from '@barksim/processes';
+import {
+  callFromEventLoop,
+  failureOf,
+  MINUTE,
+  NO_FAULTS,
+  runSeed,
+  SECOND,
+  Timeline,
+  type RunOptions,
+  type RunReport,
+  type Scenario,
+} from '@barksim/sim-core';
+import * as scenarios from './workload/scenarios.ts';
+
+const run = (scenario: Scenario, seed = '1', options: RunOptions = {}): Promise<RunReport> =>
+  callFromEventLoop(() => runSeed(scenario, seed, options));
+
+const violationOf = async (scenario: Scenario, seed?: string) => (await run(scenario, seed)).violations[0];
+
+const nodes = { store: nodeProcess('test/workload/store.mjs') };
+
+describe('a workload', () => {
+  it('starts after the setup, which waits for the servers and meets no fault', async () => {
+    for (const seed of ['1', '2', '3', '4']) {
+      const { verdict, tested, plan } = await run(scenarios.healthy, seed);
+      expect([verdict, tested.checks['setup'], tested.checks['finalCheck']]).toEqual(['pass', 1, 1]);
+      expect(plan.faults.filter(({ at }) => at < 1.5 * SECOND)).toEqual([]);
+    }
+  });
+
+  it('runs in a process that no fault stops', async () => {
+    const { plan } = await run(scenarios.healthy, NO_FAULTS);
+    const faults = [{ kind: 'crash', nodes: [1], at: 4 * SECOND, until: 5 * SECOND }] as const;
+    expect(await run(scenarios.healthy, '1', { plan: { ...plan, faults } })).toMatchObject({
+      verdict: 'pass',
+      faultsFired: [],
+    });
+  });
+
+  it('finds a race, and shrinks it to two steps', async () => {
+    let report = await run(scenarios.racy, '0');
+    for (let seed = 1; report.verdict === 'pass' && seed < 20; seed += 1) report = await run(scenarios.racy, `${seed}`);
+    expect(report.violations[0]!.seen).toMatch(/^AssertionError: \d+ is given twice \(.*scenarios\.ts:\d+\)$/);
+    const shrunk = await shrinkFailure(scenarios.racy, failureOf(scenarios.racy, report)!, { maxEvents: 60_000 });
+    expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['count', 'count']);
+  });
+
+  it('goes on without a step that hangs', async () => {
+    const { verdict, coverage } = await run(scenarios.hanging);
+    expect([verdict, coverage['step/no result/maybeHang']]).toEqual(['pass', 1]);
+  });
+
+  it('is no pass if a step never succeeds without faults', async () => {
+    const report = await run(scenarios.unavailable, NO_FAULTS);
+    const runAgain = (options: RunOptions) => runSeed(scenarios.unavailable, NO_FAULTS, options);
+    const gaps = await callFromEventLoop(() => findRunGaps(scenarios.unavailable, report, runAgain));
+    expect(gaps.map(({ text }) => text)).toEqual([
+      "The step 'wrongPort' never succeeds (failed: 2).",
+      "The step 'nothing' never succeeds (skipped: 2).",
+    ]);
+  });
+
+  it('excuses a failed assertion after status 503 only if a fault has started', async () => {
+    const report = await run(scenarios.errorPage, NO_FAULTS);
+    expect([report.verdict, report.coverage['step/failed/read']]).toEqual(['pass', 2]);
+    const calm = await run(scenarios.errorPage, NO_FAULTS, { plan: { ...report.plan, faults: [] } });
+    expect(calm.violations[0]!.property).toBe('step read');
+  });
+
+  it.each([
+    ['misspelled', 'step read', /^TypeError: Cannot read properties of undefined .*scenarios\.ts:\d+\)$/],
+    ['byHand', 'step read', /^Error: it is empty/],
+    ['badSetup', 'setup', /^TypeError: fetch failed: .*ECONNREFUSED/],
+  ] as const)('reports the error of %s', async (name, property, seen) => {
+    expect(await violationOf(scenarios[name])).toMatchObject({ property, seen: expect.stringMatching(seen) });
+  });
+});
+
+describe('a final check', () => {
+  it('passes if the system is only slow, and the run says how slow', async () => {
+    const { verdict, coverage, simulatedMicros, fingerprint } = await run(scenarios.slow);
+    expect(verdict).toBe('pass');
+    expect(Object.keys(coverage)).toContainEqual(expect.stringMatching(/^recovered\/[345]\ds\/finalCheck$/));
+    const timeline = await callFromEventLoop(() => new Timeline(scenarios.slow, '1'));
+    expect([timeline.endMicros, timeline.fingerprint]).toEqual([simulatedMicros, fingerprint]);
+  });
+
+  it('fails if the system is slower than `recoversWithin`', async () => {
+    expect((await violationOf(scenarios.tooSlow))!.seen).toMatch(
+      /is not ready .*too slow or stuck: still so after 20s/,
+    );
+  });
+
+  it('fails if the system is stuck, at its first miss, and again in a replay', async () => {
+    const report = await run(scenarios.stuck);
+    expect(report.violations[0]!.seen).toMatch(/id1 is not ready \(.*scenarios\.ts:\d+\) \(stuck: still so after 6m/);
+    expect(report.simulatedMicros - report.violations[0]!.atMicros).toBeGreaterThan(5 * MINUTE);
+    const replay = await callFromEventLoop(() => replayFailure(scenarios.stuck, failureOf(scenarios.stuck, report)!));
+    expect([replay.outcome, replay.isSameRun]).toEqual(['reproduced', true]);
+  });
+
+  it('must return', async () => {
+    expect((await violationOf(scenarios.endless))!.seen).toMatch(/^it has not returned \(stuck/);
+  });
+
+  it('is skipped by a run that is told to end before it passes', async () => {
+    const { verdict, simulatedMicros, tested } = await run(scenarios.slow, '1', { untilMicros: 20 * SECOND });
+    expect([verdict, simulatedMicros, tested.skipped]).toEqual(['inconclusive', 20 * SECOND, { finalCheck: 1 }]);
+  });
+});
+
+describe('the file of a test', () => {
+  it('may be the test file, with its `expect`', async () => {
+    const workload = { read: () => expect([1]).toEqual([2]) };
+    const seen = (await violationOf(defineScenario({ name: 'inline', nodes, faults: [], workload })))?.seen;
+    expect(seen).toMatch(/^AssertionError: expected \[ 1 \] to deeply equal \[ 2 \]/);
+  });
+
+  it('must define the same scenario again', async () => {
+    await expect(run(scenarios.renamed)).rejects.toThrow(/runs again inside the simulation.*does not define 'renamed/);
+  });
+});
+
+describe('defineScenario', () => {
+  const seen: string[] = [];
+  const workload = { add: () => seen.push('x') };
+
+  it.each([
+    [{ workload: async () => {} }, 'invalid `workload`: expected steps by name'],
+    [{ workload, duration: '5s' }, 'ends by itself, and has no `duration`'],
+    [{ workload, load: { clients: 0 } }, 'invalid `load.clients` 0'],
+    [{ recoversWithin: '5s' }, '`recoversWithin` has no effect'],
+    [{ workload, atTheEnd: { few: () => seen.length < 5 } }, "the check 'few' reads `seen`"],
+    [{ workload, nodes: { test: nodes.store } }, 'a group is named test'],
+    [{ workload, nodes: { idle: program({ start: () => ({}) }) } }, 'need a nodeProcess()'],
+  ])('refuses mistake %#', (options, message) => {
+    expect(() => defineScenario({ name: 'mistake', nodes, ...options } as never)).toThrow(message);
+  });
+});

@@ -1,0 +1,71 @@
+/** Scenarios with a workload. This file runs again inside each of their runs. */
+import assert from 'node:assert/strict';
+import http from 'node:http';
+import { json } from 'node:stream/consumers';
+import { defineScenario, type ScenarioOptions, type StepContext } from '@barksim/authoring';
+import { nodeProcess } from '@barksim/processes';
+
+const request = (route: string, body = ''): Promise<http.IncomingMessage> =>
+  new Promise((resolve, reject) =>
+    http.request(`http://store${route}`, { method: 'POST' }, resolve).on('error', reject).end(body),
+  );
+const call = async (route: string, body?: string): Promise<any> => json(await request(route, body));
+
+const added: string[] = [];
+const counts = new Set<number>();
+let turn = 0;
+
+async function add({ id }: StepContext): Promise<void> {
+  await call('/add', id);
+  added.push(id);
+}
+
+async function allAreReady(): Promise<void> {
+  const ready = await call('/ready');
+  for (const id of added) assert(ready.includes(id), `${id} is not ready`);
+}
+
+function store(name: string, options: Partial<ScenarioOptions<any, any>>, env: Record<string, string> = {}) {
+  const nodes = { store: nodeProcess('test/workload/store.mjs', { env }) };
+  return defineScenario({ name, nodes, faults: [], load: { steps: 4 }, workload: { add }, ...options });
+}
+
+export const healthy = store('healthy', {
+  faults: ['pause', 'partition', 'connection-reset'],
+  setup: () => call('/add', 'first'),
+  finalCheck: async () => assert((await call('/ready')).includes('first')),
+});
+
+export const slow = store('slow', { finalCheck: allAreReady }, { DELAY_MILLIS: '40000' });
+export const tooSlow = store('too-slow', { finalCheck: allAreReady, recoversWithin: '20s' }, { DELAY_MILLIS: '40000' });
+export const stuck = store('stuck', { finalCheck: allAreReady }, { DELAY_MILLIS: 'Infinity' });
+export const endless = store('endless', { finalCheck: () => new Promise(() => {}) });
+
+async function count(): Promise<void> {
+  const value = await call('/count');
+  assert(!counts.has(value), `${value} is given twice`);
+  counts.add(value);
+}
+export const racy = store('racy', { workload: { add, count }, load: { steps: 12 } }, { RACE: '1' });
+
+export const hanging = store('hanging', {
+  workload: { maybeHang: () => ((turn += 1) === 1 ? new Promise(() => {}) : call('/ready')) },
+});
+export const unavailable = store('unavailable', {
+  workload: { add, wrongPort: () => fetch('http://store:81'), nothing: ({ random }) => random.pick([]) },
+  disable: ['requests/succeed'],
+});
+export const misspelled = store('misspelled', { workload: { read: async () => (await call('/ready')).items.length } });
+export const byHand = store('by-hand', {
+  workload: {
+    async read() {
+      if ((await call('/ready')).length === 0) throw new Error('it is empty');
+    },
+  },
+});
+export const errorPage = store('error-page', {
+  faults: [{ kind: 'pause', nodes: ['store'], at: 2_000_000, until: 2_100_000 }],
+  workload: { add, read: async () => assert.equal((await request('/unknown')).statusCode, 200) },
+});
+export const badSetup = store('bad-setup', { setup: () => fetch('http://store:81') });
+export const renamed = store(`renamed-${process.argv.length}-${process.pid}`, {});

@@ -1,0 +1,27 @@
+// A list of items. An item is ready DELAY_MILLIS after it was added. With RACE, the counter loses concurrent updates.
+import http from 'node:http';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const readyAt = new Map();
+let count = 0;
+
+const routes = {
+  '/add': (id) => void readyAt.set(id, Date.now() + Number(process.env.DELAY_MILLIS ?? 0)),
+  '/ready': () => [...readyAt.keys()].filter((id) => readyAt.get(id) <= Date.now()),
+  '/hang': () => new Promise(() => {}),
+  async '/count'() {
+    const before = count;
+    await sleep(5);
+    return (count = (process.env.RACE ? before : count) + 1);
+  },
+};
+
+await sleep(1_500);
+http
+  .createServer(async (request, response) => {
+    const body = await text(request).catch(() => '');
+    if (request.url in routes) response.end(JSON.stringify((await routes[request.url](body)) ?? null));
+    else response.writeHead(503).end();
+  })
+  .listen(80);

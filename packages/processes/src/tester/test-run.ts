@@ -1,0 +1,213 @@
+/** Runs the setup, the steps and the final check of one run, as code of the test process. */
+import type { StepContext, TestFunctions } from '@barksim/authoring';
+import type { TesterOptions, TestProgress } from '@barksim/authoring/internal';
+import {
+  copyData,
+  MILLISECOND,
+  MINUTE,
+  SeededStreams,
+  STEP_OUTCOME,
+  type Micros,
+  type PlannedStep,
+  type RandomStream,
+} from '@barksim/sim-core';
+import { Timeout } from '../guest/guest-timers.ts';
+import type { Guest } from '../guest/guest.ts';
+import { withPlace } from '../loader/source-positions.ts';
+import { isBug, isThrownBy } from './step-errors.ts';
+
+/** The pause before the final check is tried again: at least this, and a share of the time so far. */
+const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
+const RETRY_DIVISOR = 3;
+/** A short time limit gets at least this many tries. */
+const MIN_TRIES = 20;
+/** A try that takes longer stays in progress beside the next one. */
+const TRY_LIMIT_MICROS: Micros = MINUTE;
+const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
+
+/** Thrown by `random.pick` in a step that has nothing to work on yet. */
+const NOTHING_TO_PICK = new Error('there is nothing to pick');
+
+export class TestRun {
+  /** Number of responses that a fault may have caused, such as those with status 503. */
+  errorResponses = 0;
+  readonly #guest: Guest;
+  readonly #options: TesterOptions;
+  #progress: TestProgress = { stepMicros: {}, problem: 'the setup has not finished' };
+
+  constructor(guest: Guest, options: TesterOptions) {
+    this.#guest = guest;
+    this.#options = options;
+  }
+
+  async run({ setup, workload = {}, finalCheck }: TestFunctions): Promise<void> {
+    const guest = this.#guest;
+    const { steps, faultsEndMicros } = this.#options;
+    const settings = copyData(this.#options.settings, 'settings');
+    guest.handles.add({ keepsRunning: true });
+    guest.exposed.set('progress', { read: () => this.#progress, locate: () => undefined });
+    guest.process.on('uncaughtException', (error: unknown) => this.#onUncaught(error));
+    guest.process.on('exit', () =>
+      this.#check('workload', 'the test does not end its process', 'process.exit() is called'),
+    );
+
+    if (setup !== undefined) await this.#setUp(() => setup({ settings }));
+    this.#update({ readyMicros: this.#nowMicros, problem: 'the workload has not finished' });
+    const clients = [...new Set(steps.map(({ client }) => client))];
+    await Promise.all(clients.map((client) => this.#runClient(client, workload, settings)));
+    await this.sleep(faultsEndMicros - this.#nowMicros);
+    this.#update({ checkingSinceMicros: this.#nowMicros, problem: finalCheck ? 'it has not returned' : null });
+    if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck({ settings }));
+  }
+
+  async #setUp(setup: () => unknown): Promise<void> {
+    let problem: string | undefined = 'it has not returned';
+    const done = (async () => setup())().then(
+      () => (problem = undefined),
+      (error: unknown) => (problem = this.#describe(error)),
+    );
+    await this.#waitAtMost(done, SETUP_LIMIT_MICROS);
+    this.#check('setup', 'the setup succeeds', problem);
+    if (problem !== undefined) await new Promise(() => {});
+  }
+
+  async #runClient(client: number, workload: NonNullable<TestFunctions['workload']>, settings: unknown): Promise<void> {
+    const { steps, stepLimitMicros } = this.#options;
+    for (const planned of steps.filter((each) => each.client === client)) {
+      await this.sleep(planned.atMicros - this.#nowMicros);
+      const context = { settings, client, id: `id${planned.number}`, random: randomOf(planned) };
+      let isGivenUp = false;
+      const ended = this.#runStep(planned.name, workload, context).then((outcome) => {
+        if (!isGivenUp) this.#count(planned.name, outcome);
+      });
+      isGivenUp = !(await this.#waitAtMost(ended, stepLimitMicros));
+      if (!isGivenUp) continue;
+      this.#count(planned.name, 'no result');
+      this.#guest.note(() => `client ${client} does not wait for ${planned.name} any longer (${context.id})`);
+    }
+  }
+
+  /** Returns the outcome. */
+  async #runStep(
+    name: string,
+    workload: NonNullable<TestFunctions['workload']>,
+    context: StepContext,
+  ): Promise<string> {
+    const [startMicros, errorsBefore] = [this.#nowMicros, this.errorResponses];
+    const check = (problem?: string): void => this.#check(`step ${name}`, 'the assertions of the step hold', problem);
+    this.#guest.note(() => `client ${context.client} starts ${name} (${context.id})`, true);
+    try {
+      await workload[name]!(context);
+      this.#noteDuration(name, startMicros);
+      check();
+      return 'ok';
+    } catch (error) {
+      if (error === NOTHING_TO_PICK) return 'skipped';
+      // The step has then mistaken an error page for a result.
+      const hasMetFault =
+        this.errorResponses > errorsBefore && this.#nowMicros >= (this.#options.faultsStartMicros ?? Infinity);
+      const isViolation = !hasMetFault && (isBug(error) || isThrownBy(workload[name]!, error));
+      if (isViolation) check(this.#describe(error));
+      else this.#guest.note(() => `${name} fails (${context.id}): ${this.#describe(error)}`);
+      return 'failed';
+    }
+  }
+
+  async #checkUntilPassed(finalCheck: () => unknown): Promise<void> {
+    const { patienceMicros } = this.#options;
+    const sinceMicros = this.#nowMicros;
+    const isOpen = (): boolean => this.#progress.problem !== null && this.#nowMicros <= sinceMicros + patienceMicros;
+    while (isOpen()) {
+      const tried = this.#try(finalCheck).then((problem) => {
+        if (!isOpen()) return;
+        if (problem !== null && problem !== this.#progress.problem)
+          this.#guest.note(() => `the final check fails: ${problem}`);
+        this.#update({ problem });
+      });
+      if (!(await this.#waitAtMost(tried, TRY_LIMIT_MICROS)) && isOpen())
+        this.#update({ problem: 'it has not returned' });
+      const pauseMicros = Math.max(MIN_RETRY_MICROS, (this.#nowMicros - sinceMicros) / RETRY_DIVISOR);
+      if (isOpen()) await this.sleep(Math.min(pauseMicros, patienceMicros / MIN_TRIES));
+    }
+  }
+
+  /** Returns what is wrong, or null. */
+  async #try(finalCheck: () => unknown): Promise<string | null> {
+    try {
+      const result = await finalCheck();
+      if (result === false) return 'it returns false';
+      return typeof result === 'string' ? result : null;
+    } catch (error) {
+      // No time heals a misspelled name.
+      if (error instanceof ReferenceError) this.#check('finalCheck', 'the final check passes', this.#describe(error));
+      return this.#describe(error);
+    }
+  }
+
+  /** A client may emit an error when its connection breaks, or a step may not await a request. */
+  #onUncaught(error: unknown): void {
+    if (isBug(error)) this.#check('workload', 'no assertion fails outside of a step', this.#describe(error));
+    else this.#guest.note(() => `ignores the uncaught ${this.#describe(error)}`);
+  }
+
+  #check(property: string, expected: string, problem: string | undefined): void {
+    this.#guest.use(({ probe }) => probe.always(problem === undefined, property, expected, problem ?? ''));
+  }
+
+  #count(step: string, outcome: string): void {
+    this.#guest.probe.sometimes(`${STEP_OUTCOME}${outcome}/${step}`);
+  }
+
+  #describe(error: unknown): string {
+    if (!(error instanceof Error)) return String(error);
+    const { name, message } = withPlace(error, (file) => this.#guest.project.toHost(file));
+    return `${name}: ${message.replaceAll(/\s*\n\s*/g, ' ')}`;
+  }
+
+  #noteDuration(step: string, startMicros: Micros): void {
+    const { stepMicros } = this.#progress;
+    this.#update({
+      stepMicros: { ...stepMicros, [step]: Math.max(stepMicros[step] ?? 0, this.#nowMicros - startMicros) },
+    });
+  }
+
+  #update(change: Partial<TestProgress>): void {
+    this.#progress = { ...this.#progress, ...change };
+  }
+
+  get #nowMicros(): Micros {
+    return this.#guest.clock.eventMicros;
+  }
+
+  async sleep(micros: Micros): Promise<void> {
+    if (micros > 0) await this.#waitAtMost(new Promise(() => {}), micros);
+  }
+
+  /** Returns whether the work has ended in time. */
+  #waitAtMost(work: Promise<unknown>, micros: Micros): Promise<boolean> {
+    const { timers } = this.#guest;
+    return new Promise((resolve) => {
+      // `setTimer` would let a rehearsal take it for a timeout of the system.
+      const timer = new Timeout(timers, () => resolve(false), Math.ceil(micros / MILLISECOND), false);
+      timers.arm(timer);
+      void work.then(() => {
+        timers.clear(timer);
+        resolve(true);
+      });
+    });
+  }
+}
+
+function randomOf({ seed }: PlannedStep): RandomStream {
+  let stream: RandomStream | undefined;
+  const random = (): RandomStream => (stream ??= new SeededStreams(String(seed)).stream('step'));
+  return {
+    next: () => random().next(),
+    int: (low, high) => random().int(low, high),
+    chance: (ppm) => random().chance(ppm),
+    pick(items) {
+      if (items.length === 0) throw NOTHING_TO_PICK;
+      return random().pick(items);
+    },
+  };
+}

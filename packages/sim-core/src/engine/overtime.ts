@@ -1,0 +1,101 @@
+/**
+ * Overtime tells a system that is slow to recover from one that is stuck. If a patient deadline is missed, the run goes on.
+ * All patient deadlines are then checked again and again, until they hold together, or one has used up its patience.
+ */
+import type { Deadline, EventPosition } from '../properties/observer.ts';
+import { RECOVERED } from '../properties/rules.ts';
+import { formatDuration, MILLISECOND, SECOND, type Micros } from '../time.ts';
+import { DEADLINE } from './event-kind.ts';
+import { LAST_TIE } from './event-queue.ts';
+import type { World } from './world.ts';
+
+const MIN_PAUSE_MICROS: Micros = 500 * MILLISECOND;
+/** The pause between two checks grows: it is the time of waiting so far, divided by this. */
+const PAUSE_DIVISOR = 8;
+
+/** Plain data. */
+export interface OvertimeState {
+  /** The time of the next check, or 0 if there is none. */
+  nextCheckMicros: Micros;
+  /** For each deadline that does not hold, by position: the event since which it has failed. */
+  readonly failingSince: Map<number, EventPosition>;
+}
+
+export class Overtime {
+  state: OvertimeState = { nextCheckMicros: 0, failingSince: new Map() };
+  /** The run goes on until this time, even if it was planned to end before. */
+  untilMicros: Micros = 0;
+  readonly #world: World;
+  readonly #deadlines: readonly Deadline[];
+  readonly #extendsRun: boolean;
+
+  /** `extendsRun`: false if the run must end at its given time. */
+  constructor(world: World, deadlines: readonly Deadline[], extendsRun: boolean) {
+    this.#world = world;
+    this.#deadlines = deadlines;
+    this.#extendsRun = extendsRun;
+  }
+
+  /** Whether a patient deadline has been missed, and is not decided yet. */
+  get isPending(): boolean {
+    return this.state.nextCheckMicros > 0;
+  }
+
+  /** Whether the run goes on for such a deadline. */
+  get isRunning(): boolean {
+    return this.#extendsRun && this.isPending;
+  }
+
+  load(state: OvertimeState): void {
+    this.state = state;
+    if (this.#extendsRun) this.untilMicros = state.nextCheckMicros;
+  }
+
+  /** Checks a patient deadline at its own time. */
+  checkFirst(position: number): void {
+    const againMicros = this.#check(position);
+    if (againMicros === undefined) this.#world.tally.countCheck(this.#deadlines[position]!.property);
+    else if (!this.isPending) this.#schedule(againMicros);
+  }
+
+  /** Checks all patient deadlines whose time has come. One that has held before may have stopped holding. */
+  checkAgain(): void {
+    const { nowMicros, tally } = this.#world;
+    const due = [...this.#deadlines.entries()].filter(([, each]) => each.patience && each.atMicros <= nowMicros);
+    const times = due.flatMap(([position]) => this.#check(position) ?? []);
+    this.state.nextCheckMicros = 0;
+    if (times.length > 0) return this.#schedule(Math.min(...times));
+    for (const [, { property }] of due) if (tally.checks.get(property) === 0) tally.countCheck(property);
+  }
+
+  /** Returns the time for the next check, or undefined if the deadline holds or is violated. */
+  #check(position: number): Micros | undefined {
+    const world = this.#world;
+    const { view, nowMicros, eventCount } = world;
+    const { failingSince } = this.state;
+    const { property, expected, patience, ...deadline } = this.#deadlines[position]!;
+    const seen = deadline.applies?.(view) === false ? undefined : deadline.check(view);
+    const sinceMicros = patience!.sinceMicros(view);
+    const waitedMicros = nowMicros - (sinceMicros ?? nowMicros);
+    if (seen === undefined) {
+      if (failingSince.delete(position))
+        world.sometimes(`${RECOVERED}${Math.ceil(waitedMicros / SECOND)}s/${property}`);
+      return undefined;
+    }
+    if (sinceMicros === undefined) return nowMicros + MIN_PAUSE_MICROS;
+    if (!failingSince.has(position)) failingSince.set(position, { eventIndex: eventCount, atMicros: nowMicros });
+    const leftMicros = patience!.limitMicros - waitedMicros;
+    const pauseMicros = Math.max(MIN_PAUSE_MICROS, Math.floor(waitedMicros / PAUSE_DIVISOR));
+    if (leftMicros > 0) return nowMicros + Math.min(pauseMicros, leftMicros);
+    const verdict = `${patience!.isBound ? 'too slow or stuck' : 'stuck'}: still so after ${formatDuration(patience!.limitMicros)}`;
+    // The cause is before the first miss, and the events since then only repeat themselves.
+    world.violation(property, expected, `${seen} (${verdict} without faults)`, [], { at: failingSince.get(position) });
+    return undefined;
+  }
+
+  #schedule(atMicros: Micros): void {
+    this.state.nextCheckMicros = atMicros;
+    if (this.#extendsRun) this.untilMicros = atMicros;
+    this.#world.queue.push(atMicros, LAST_TIE, DEADLINE, -1, this.#deadlines.length, 0, 0, undefined);
+  }
+}
