@@ -29,17 +29,28 @@ const MIXES = ['swarm', 'aims', 'both'] as const;
 const RUNS_OF_ROUND = 16;
 const MAX_AIMS_OF_RUN = 4;
 
-/** Each line is one aim at a call. A run picks one of its actions. */
-const VARIANTS: readonly { readonly actions: readonly CallAction[]; readonly awaitsOther?: true }[] = [
+/** One thing that can happen to a call. */
+interface Variant {
+  /** A run picks one. */
+  readonly actions: readonly CallAction[];
+  /** Whether a hold waits for another kind of call. */
+  readonly awaitsOther?: true;
+  /** Whether it lasts until others have noticed a timeout, taken over and finished. */
+  readonly isLong?: true;
+}
+
+const VARIANTS: readonly Variant[] = [
   { actions: ['fail'] },
   { actions: ['lose-reply'] },
   { actions: ['cut-reply'] },
   { actions: ['answer-503', 'answer-429'] },
   { actions: ['delay'] },
+  { actions: ['delay'], isLong: true },
   { actions: ['delay-reply'] },
   { actions: ['hold'] },
   { actions: ['hold'], awaitsOther: true },
   { actions: ['pause'] },
+  { actions: ['pause'], isLong: true },
   { actions: ['kill', 'crash'] },
 ];
 
@@ -60,10 +71,8 @@ export interface AimOptions {
   readonly endMicros: Micros;
 }
 
-interface Aim {
+interface Aim extends Variant {
   readonly call: RehearsedCall;
-  readonly actions: readonly CallAction[];
-  readonly awaitsOther: boolean;
 }
 
 /** When a fault counts calls. */
@@ -83,9 +92,9 @@ export class CallAimer {
       (call) => countIn(whole, call) > 0 && this.#callersOf(call).length > 0,
     );
     this.#aims = calls.flatMap((call) =>
-      VARIANTS.flatMap(({ actions, awaitsOther = false }) => {
+      VARIANTS.flatMap(({ actions, ...variant }) => {
         const possible = actions.filter((action) => this.#isPossible(call, action));
-        return possible.length === 0 ? [] : [{ call, actions: possible, awaitsOther }];
+        return possible.length === 0 ? [] : [{ ...variant, call, actions: possible }];
       }),
     );
   }
@@ -133,7 +142,7 @@ export class CallAimer {
     return isServer || !(call.medium === 'file' || action.startsWith('answer'));
   }
 
-  #draw(random: RandomStream, { call, actions, awaitsOther }: Aim, window: Window): CallFault {
+  #draw(random: RandomStream, { call, actions, awaitsOther, isLong }: Aim, window: Window): CallFault {
     const action = random.pick(actions);
     const others = this.#options.rehearsal.calls.filter((other) => other !== call && other.medium === call.medium);
     const nodes = this.#drawCallers(random, call, action);
@@ -141,7 +150,7 @@ export class CallAimer {
     // An effect needs time before the faults end, and the run may have fewer calls than the rehearsal.
     const occurrence = Math.min(random.int(1, callCount || 1), random.int(1, callCount || 1));
     // Retries give up only if the fault lasts.
-    const count = stopsCaller(action) ? 1 : random.pick([1, 1, 1, 2, 5, 50]);
+    const count = stopsCaller(action) || isLong ? 1 : random.pick([1, 1, 1, 2, 5, 50]);
     return {
       kind: 'call-fault',
       nodes,
@@ -150,7 +159,7 @@ export class CallAimer {
       ...(awaitsOther && others.length > 0 && { awaits: random.pick(others).kind }),
       occurrence,
       ...(count > 1 && { count }),
-      ...this.#drawDuration(random, call, action),
+      ...(isLong ? this.#drawLongDuration(random) : this.#drawDuration(random, call, action)),
       ...window,
     };
   }
@@ -170,6 +179,11 @@ export class CallAimer {
     return stopsCaller(action) && this.#options.stopsKnownNodes ? [random.pick(callers)] : callers;
   }
 
+  #drawLongDuration(random: RandomStream): Pick<CallFault, 'durationMicros'> {
+    const { endMicros } = this.#options;
+    return { durationMicros: random.int(Math.floor(endMicros / 3), endMicros) };
+  }
+
   #drawDuration(random: RandomStream, call: RehearsedCall, action: CallAction): Pick<CallFault, 'durationMicros'> {
     const { rehearsal, endMicros } = this.#options;
     // A lease or a lock may expire without a timer.
@@ -182,11 +196,11 @@ export class CallAimer {
       case 'delay':
       case 'delay-reply':
         if (random.chance(200_000)) return lasting(ownTimeout, 30, 99);
-        return lasting(random.chance(600_000) ? ownTimeout : anyTimeout, 105, 180);
+        return lasting(random.chance(600_000) ? ownTimeout : anyTimeout, 105, 200);
       case 'hold':
         return lasting(Math.max(ownTimeout, ...call.timeouts), 90, 95);
       case 'pause':
-        return lasting(anyTimeout, 105, 180);
+        return lasting(anyTimeout, 105, 200);
       case 'kill':
       case 'crash':
         return lasting(random.chance(700_000) ? 200 * MILLISECOND : anyTimeout, 5, 150);

@@ -33,13 +33,15 @@ export function* simplifyFaults(start: FailingRun): Stage {
   return smallest;
 }
 
-/** Returns the fault with half its duration, and with one node less. */
+/** Returns the fault with half its duration, with one node less, and on fewer calls. */
 function simplerFaults(fault: Fault): Fault[] {
   const fields = fault as unknown as Readonly<Record<string, unknown>>;
   const simpler: object[] = [];
   const { at, until } = fields as { at: number; until?: number };
   if (until !== undefined && until - at > SHORTEST_FAULT_MICROS)
     simpler.push({ ...fault, until: at + Math.floor((until - at) / 2) });
+  if (fault.kind === 'call-fault' && (fault.count ?? 1) > 1)
+    simpler.push({ ...fault, count: 1 }, { ...fault, count: fault.count! >> 1 });
   for (const { name, type } of findFaultDefinition(fault.kind)?.fields ?? []) {
     const value = fields[name];
     if (!Array.isArray(value)) continue;

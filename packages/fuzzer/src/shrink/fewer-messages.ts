@@ -1,5 +1,5 @@
 /** Loses messages that the failure does not need, and skips such operations. */
-import type { Intervention, Plan, Scenario, TraceLine } from '@barksim/sim-core';
+import { nodeKindsOf, type Intervention, type Plan, type Scenario, type TraceLine } from '@barksim/sim-core';
 import { changePlan, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
 
 /** Reasons of drops that depend on random numbers. */
@@ -8,9 +8,15 @@ const RANDOM_LOSSES = ['lost', 'burst', 'corrupted'];
 /** Returns the lines of the trace of a run. */
 export type Trace = (run: FailingRun) => readonly TraceLine[];
 
+/** On connections, a lost packet saves no work: it is sent again, or becomes one more fault that the story has to tell. */
+function mayAddLosses(scenario: Scenario): boolean {
+  const { losesMessages = true } = scenario;
+  return losesMessages && !nodeKindsOf(scenario).some(({ features }) => features.includes('connections'));
+}
+
 /** Silences whole nodes, then links, then one type of message on a link. */
-export function* silenceLinks(start: FailingRun, { losesMessages }: Scenario, trace: Trace): Stage {
-  if (losesMessages === false) return start;
+export function* silenceLinks(start: FailingRun, scenario: Scenario, trace: Trace): Stage {
+  if (!mayAddLosses(scenario)) return start;
   let smallest = start;
   const groupings: ((sent: SentMessage) => string[])[] = [
     ({ from, to }) => [`${from} *`, `${to} *`],
@@ -25,7 +31,8 @@ export function* silenceLinks(start: FailingRun, { losesMessages }: Scenario, tr
 }
 
 /** Loses single messages and skips single operations: halves, quarters, …, each from the end of the run to its start. */
-export function* dropMessages(start: FailingRun, { losesMessages = true }: Scenario, trace: Trace): Stage {
+export function* dropMessages(start: FailingRun, scenario: Scenario, trace: Trace): Stage {
+  const losesMessages = mayAddLosses(scenario);
   let smallest = start;
   let all = interventionsOn(trace(smallest), losesMessages);
   for (let size = Math.ceil(all.length / 2); size >= 1; size >>= 1) {
