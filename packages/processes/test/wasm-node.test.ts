@@ -43,6 +43,7 @@ function guestOf(...steps: readonly (readonly Action[])[]): WasmNode {
     (import "wasi_snapshot_preview1" "fd_write" (func $write (param i32 i32 i32 i32) (result i32)))
     (import "wasi_snapshot_preview1" "clock_time_get" (func $clock (param i32 i64 i32) (result i32)))
     (import "wasi_snapshot_preview1" "random_get" (func $random (param i32 i32) (result i32)))
+    (import "wasi_snapshot_preview1" "poll_oneoff" (func $poll (param i32 i32 i32 i32) (result i32)))
     (import "wasi_snapshot_preview1" "fd_close" (func $close (param i32) (result i32)))
     (import "wasi_snapshot_preview1" "proc_exit" (func $exit (param i32)))
     (memory (export "memory") 1)
@@ -62,6 +63,9 @@ function guestOf(...steps: readonly (readonly Action[])[]): WasmNode {
 
 const ECHO = '(call $echo)';
 const send = (to: string, message: object): Action => ({ effect: 'send', to, message });
+const sleep = (nanos: number): Action =>
+  `(i64.store (i32.const 224) (i64.const ${nanos}))
+   (drop (call $poll (i32.const 200) (i32.const 300) (i32.const 1) (i32.const 400)))`;
 const WAKE = { effect: 'timer', name: 'wake', afterMicros: 1_000 };
 
 /** Returns the report, and what the nodes have printed. */
@@ -123,6 +127,10 @@ describe('a guest', () => {
     expect(other).not.toEqual(first);
   });
 
+  it('may poll without waiting', async () => {
+    expect((await run({ n: guestOf([sleep(0)]) })).violations).toEqual([]);
+  });
+
   it.each<[string, Action[], string]>([
     ['traps', ['unreachable'], 'traps: unreachable'],
     [
@@ -130,6 +138,7 @@ describe('a guest', () => {
       ['(call $print (i32.const 100) (i32.const 14)) (call $exit (i32.const 2))'],
       'traps: exit with code 2, after it printed "panic: no luck"',
     ],
+    ['sleeps', [sleep(1)], 'traps: it sleeps or waits in poll_oneoff'],
     ['uses files', ['(drop (call $close (i32.const 3)))'], 'traps: fd_close of WASI is not simulated'],
     [
       'waits for the clock',

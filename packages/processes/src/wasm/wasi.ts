@@ -25,6 +25,10 @@ const OUTPUT_DESCRIPTORS = [1, 2];
 const CHARACTER_DEVICE = 2;
 const FDSTAT_BYTES = 24;
 const IOVEC_BYTES = 8;
+const EVENT_BYTES = 32;
+const CLOCK_EVENT = 0;
+/** Fields of a subscription. */
+const [TYPE_OFFSET, TIMEOUT_OFFSET] = [8, 24];
 
 /** Go does not start if the monotonic clock reads 0. */
 const UPTIME_MICROS: Micros = SECOND;
@@ -69,6 +73,17 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
   },
   random_get({ host, memory }, start, length) {
     for (let at = start; at < start + length; at += 1) memory.writeUInt8(host.random.int(0, 255), at);
+    return SUCCESS;
+  },
+  // The garbage collector of Go polls for timers, without waiting.
+  poll_oneoff({ memory }, subscriptionAt, eventAt, count, readyAt) {
+    const isClock = count === 1 && memory.readUInt8(subscriptionAt + TYPE_OFFSET) === CLOCK_EVENT;
+    if (!isClock || memory.readBigUInt64LE(subscriptionAt + TIMEOUT_OFFSET) > 0n)
+      throw new Error('it sleeps or waits in poll_oneoff: expected it to emit a timer, and to return');
+    // Both start with an id. All other fields of a clock's event are 0.
+    const id = memory.readBigUInt64LE(subscriptionAt);
+    memory.fill(0, eventAt, eventAt + EVENT_BYTES).writeBigUInt64LE(id, eventAt);
+    memory.writeUInt32LE(1, readyAt);
     return SUCCESS;
   },
   proc_exit(_caller, code) {

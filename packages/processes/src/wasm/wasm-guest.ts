@@ -93,7 +93,7 @@ export class WasmGuest implements Caller {
     this.#countCall(name);
     const call = SYSTEM_CALLS[name];
     if (call !== undefined) return call(this, ...args);
-    throw new Error(`${name} of WASI is not simulated: expected effects in place of sleeping, files and sockets`);
+    throw new Error(`${name} of WASI is not simulated: expected effects in place of files and sockets`);
   }
 
   #countCall(name: string): void {
