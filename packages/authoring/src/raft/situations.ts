@@ -16,13 +16,15 @@ interface Situation {
   /** Maximum number of times that it occurs in a run. */
   readonly most: number;
   readonly restarts: boolean;
+  /** Whether it needs a cluster that works. Its runs have no other situation. */
+  readonly isAlone?: boolean;
   readonly draw: (drawing: Drawing) => Fault[];
 }
 
 const SITUATIONS: readonly Situation[] = [
   { name: 'isolated-leader', ppm: 800_000, most: 4, restarts: false, draw: drawIsolatedLeader },
   { name: 'deaf-leader', ppm: 400_000, most: 2, restarts: false, draw: drawDeafLeader },
-  { name: 'old-messages', ppm: 300_000, most: 1, restarts: false, draw: drawOldMessages },
+  { name: 'old-messages', ppm: 120_000, most: 1, restarts: false, isAlone: true, draw: drawOldMessages },
   { name: 'idle-and-lossy', ppm: 200_000, most: 1, restarts: false, draw: drawIdleAndLossy },
   { name: 'slow-elections', ppm: 300_000, most: 1, restarts: false, draw: drawSlowElections },
   { name: 'quick-restarts', ppm: 500_000, most: 3, restarts: true, draw: drawQuickRestarts },
@@ -38,11 +40,14 @@ export function drawSituations(
 ): Fault[][] {
   if (cluster.servers.length < 2) return [];
   const timeoutMicros = Math.min(electionMicros ?? guessTimeout(cluster), Math.floor(cluster.endMicros / 4));
-  return SITUATIONS.flatMap(({ name, ppm, most, restarts, draw }) => {
+  const drawn = SITUATIONS.flatMap(({ name, ppm, most, restarts, isAlone = false, draw }) => {
     const random = streams.stream(`faults/raft/${name}`);
     if ((restarts && !mayRestart) || !random.chance(ppm)) return [];
-    return Array.from({ length: random.int(1, most) }, () => draw({ ...cluster, random, timeoutMicros }));
+    const drawing = { ...cluster, random, timeoutMicros };
+    return Array.from({ length: random.int(1, most) }, () => ({ isAlone, faults: draw(drawing) }));
   });
+  const alone = drawn.find(({ isAlone }) => isAlone);
+  return (alone === undefined ? drawn : [alone]).map(({ faults }) => faults);
 }
 
 /** Takes the longest timeout that leaves time for several elections. */
@@ -69,14 +74,16 @@ function drawDeafLeader(drawing: Drawing): Fault[] {
 
 /** The others elect a new leader. The old one does not learn it: it receives only copies of earlier messages. */
 function drawOldMessages(drawing: Drawing): Fault[] {
-  const { random, servers, timeoutMicros } = drawing;
-  const { at, until } = drawWindow(drawing, 4, 8);
-  const copies = { afterMicros: random.int(1, 2) * timeoutMicros, spreadMicros: 4 * timeoutMicros };
-  const before = { at: Math.max(at - 6 * timeoutMicros, 0), until: at };
+  const { random, servers, timeoutMicros, endMicros } = drawing;
+  const length = Math.min(random.int(4, 8) * timeoutMicros, Math.floor(endMicros / 2));
+  const at = random.int(length, endMicros - length);
+  const until = at + length;
+  const inOrder = { ppm: 1_000_000, afterMicros: length };
+  const shuffled = { ppm: 700_000, afterMicros: Math.floor(length / 2), spreadMicros: length };
   return [
-    { kind: 'replay', ppm: random.pick([300_000, 700_000]), ...copies, from: servers, to: servers, ...before },
+    { kind: 'replay', ...random.pick([inOrder, shuffled]), from: servers, to: servers, at: at - length, until: at },
     // Messages in flight would not pass a partition.
-    { kind: 'slow-link', extraMicros: until - at, from: servers, to: ['leader'], at, until },
+    { kind: 'slow-link', extraMicros: length, from: servers, to: ['leader'], at, until },
     { kind: 'one-way-partition', from: ['leader'], to: servers, at, until },
   ];
 }
