@@ -1,12 +1,12 @@
 /** Decides which nodes the drawn faults affect, from the options of a scenario and from a run without faults. */
-import type { FaultKind, NodeFeature, RunOptions, RunReport, SwarmCluster } from '@barksim/sim-core';
+import type { FaultKind, NodeFeature, RunOptions, RunReport } from '@barksim/sim-core';
 import { findSparedGroups } from './default-faults.ts';
-import type { FaultPlan } from './faults.ts';
+import type { FaultPlan, FaultTargets } from './faults.ts';
 import type { Cluster } from './groups.ts';
 import { findIdlePaths, type GroupPath } from './idle-paths.ts';
 
 type Targets = ReturnType<Cluster['faultTargets']> &
-  Pick<SwarmCluster, 'deployed' | 'paths' | 'dateReaders' | 'dateChanges'>;
+  Pick<FaultTargets, 'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'usesLocalTime'>;
 
 /** A run without faults, and a way to repeat it with other options. */
 interface QuietRun {
@@ -26,14 +26,16 @@ export function needsQuietRun(faults: FaultPlan, cluster: Cluster): boolean {
 export class TargetFinder {
   readonly #faults: FaultPlan;
   readonly #run: QuietRun;
-  readonly #hasStartDate: boolean;
+  /** The time zones whose calendar the start of a run may follow. */
+  readonly #zones: readonly string[];
   #idlePaths: readonly GroupPath[] | undefined;
   #dateChanges: Targets['dateChanges'];
 
   constructor(faults: FaultPlan, run: QuietRun, hasStartDate: boolean) {
     this.#faults = faults;
     this.#run = run;
-    this.#hasStartDate = hasStartDate;
+    const zones = Object.values(run.report.processes).flatMap(({ timeZones }) => timeZones);
+    this.#zones = hasStartDate || !faults.allows('start-date') ? [] : [...new Set(zones)];
   }
 
   find(cluster: Cluster): Targets {
@@ -49,6 +51,7 @@ export class TargetFinder {
       paths: this.#faults.allows('idle-drop') ? this.#findPaths(cluster) : [],
       dateReaders: readers.flatMap((group) => cluster.roster.groups[group] ?? []),
       dateChanges: (this.#dateChanges ??= this.#findDateChanges(cluster)),
+      usesLocalTime: this.#zones.some((zone) => zone !== 'UTC'),
     };
   }
 
@@ -72,9 +75,7 @@ export class TargetFinder {
   }
 
   #findDateChanges({ nodeKinds }: Cluster): NonNullable<Targets['dateChanges']> {
-    if (this.#hasStartDate || !this.#faults.allows('start-date')) return [];
-    const zones = new Set(Object.values(this.#run.report.processes).flatMap(({ timeZones }) => timeZones));
-    return [...new Set(nodeKinds)].flatMap((kind) => [...zones].flatMap((zone) => kind.findDateChanges?.(zone) ?? []));
+    return [...new Set(nodeKinds)].flatMap((kind) => this.#zones.flatMap((zone) => kind.findDateChanges?.(zone) ?? []));
   }
 
   #timeZonesOf(group: string): string[] {

@@ -62,6 +62,7 @@ const OPTION_NAMES: OptionNames<FaultOptions> = { kinds: true, except: true, on:
 const LIMIT_NAMES: OptionNames<FaultLimits> = { damaged: true, impaired: true };
 
 const RECOVERY_MICROS: Micros = SECOND;
+const ONLY_DATE_PPM = 330_000;
 
 /** Partitions lose messages too. */
 const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'kill', 'correlated-crash', 'call-fault'];
@@ -71,6 +72,8 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly versions: readonly string[];
   /** Whether nodes limit how many messages they process. */
   readonly hasCapacity: boolean;
+  /** Whether `dateChanges` has those of another time zone than UTC. */
+  readonly usesLocalTime?: boolean;
   /** The nodes of each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
   /** The duration of a run. No timeout counts as longer. */
@@ -157,6 +160,7 @@ export class FaultPlan {
       return { ...exception, draw: ({ random, at }) => aimer!.drawOne(random, at) };
     };
     const drawSwarm = (): Fault[] =>
+      this.#drawOnlyDate(streams, targets) ??
       drawSwarmFaults(streams, {
         ...targets,
         decisiveMicros: this.decisiveMicros(targets, rehearsal),
@@ -169,6 +173,15 @@ export class FaultPlan {
   /** The timeouts that the scenario names, or else the learned ones. */
   timeoutsOf(rehearsal: Rehearsal): readonly Micros[] {
     return this.#timeouts ?? rehearsal.timeouts;
+  }
+
+  /** A restart hides most bugs with dates, so some runs of programs with local times get no other fault than their date. */
+  #drawOnlyDate(streams: RandomStreams, targets: FaultTargets): Fault[] | undefined {
+    if (targets.usesLocalTime !== true || !this.#isDrawn('start-date')) return undefined;
+    const random = streams.stream('faults/only-date');
+    if (!random.chance(ONLY_DATE_PPM)) return undefined;
+    const cluster = { ...targets, trustsMonotonicClocks: false };
+    return [...findFaultDefinition('start-date')!.draw({ random, cluster, at: 0, until: targets.endMicros })];
   }
 
   /** The timeouts, about as long as which many faults last. */

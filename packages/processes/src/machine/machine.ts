@@ -158,7 +158,9 @@ export class Machine {
       this.isStopping = true;
       const isHandled = guest.process.listenerCount('SIGTERM') > 0;
       guest.note(() => (isHandled ? 'gets SIGTERM' : 'gets SIGTERM, and ends at once because it has no handler'));
-      sendSignal(guest, [guest], findSignal('SIGTERM'));
+      const number = findSignal('SIGTERM');
+      if (isHandled) guest.enter(() => guest.process.emit('SIGTERM', 'SIGTERM', number));
+      else sendSignal(guest, [guest], number);
     });
   }
 

@@ -52,8 +52,13 @@ export class HostNames {
   /** Returns the node with this address, or undefined if there is none. */
   nodeAt(address: string): NodeId | undefined {
     if (LOOPBACK.test(address) || UNSPECIFIED.test(address)) return this.#guest.nodeId;
-    const [, plain, network, host] = /^(?:::ffff:)?(10\.\d+\.(\d+)\.(\d+))$/.exec(address) ?? [];
+    const [, plain, changes, network, host] = /^(?:::ffff:)?(10\.(\d+)\.(\d+)\.(\d+))$/.exec(address) ?? [];
     const id = Number(network) * 256 + Number(host) - 1;
-    return id in this.#guest.options.hostNames && this.addressOf(id) === plain ? id : undefined;
+    const name = this.#guest.options.hostNames[id];
+    if (name === undefined) return undefined;
+    if (this.addressOf(id) === plain) return id;
+    const isOld = Number(changes) < this.#guest.probe.lookUp(id).addressChanges;
+    if (isOld) this.#guest.note(() => `uses the address ${plain}, which ${name} had before a deploy`);
+    return undefined;
   }
 }
