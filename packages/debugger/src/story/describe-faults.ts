@@ -36,14 +36,19 @@ export function describeFaults(
   const active = faultStatuses(world)
     .filter(({ fault, status }) => (status === 'active' || status === 'over') && isRelevant(fault, relevant))
     .map(({ fault }) => fault)
-    .filter(({ kind }) => kind !== 'call-fault')
+    .filter(({ kind }) => kind !== 'call-fault' && kind !== 'start-date')
     .sort((a, b) => Number(isHarmful(a)) - Number(isHarmful(b)) || a.at - b.at);
   const nodeNames = world.nodes.map(({ name }) => name);
-  return active.slice(-MAX_FAULTS).flatMap((fault) => {
+  // The date explains events long after the start, so every story tells it.
+  const dates = world.faults.faults
+    .filter(({ kind }) => kind === 'start-date')
+    .map((fault) => ({ eventIndex: 0, atMicros: 0, text: faultInWords(fault, nodeNames) }));
+  const last = active.slice(-MAX_FAULTS).flatMap((fault) => {
     const event = events.find(({ atMicros, header }) => atMicros === fault.at && header.type === fault.kind);
     if (event === undefined) return [];
     return [{ eventIndex: event.index, atMicros: fault.at, text: faultInWords(fault, nodeNames) }];
   });
+  return [...dates, ...last];
 }
 
 /** Returns a line for each of the last calls that a `call-fault` has affected. Of several alike, the first one counts. */
