@@ -112,7 +112,7 @@ class Definition {
     this.#locate = locate;
     this.#startDateMillis = readStartDate(options.startDate);
     this.#durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
-    this.#faults = new FaultPlan(options.faults ?? (options.draw === undefined ? {} : []));
+    this.#faults = new FaultPlan(options.faults ?? (options.draw === undefined ? {} : []), options.kit?.defaultFaults);
     this.#properties = readProperties(options, locate);
     this.#bugs = new BugList(options.bugs ?? {});
     this.#test = ScenarioTest.of(options, locate, readStack);

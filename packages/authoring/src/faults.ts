@@ -93,12 +93,12 @@ export class FaultPlan {
   readonly #timeouts: readonly Micros[] | undefined;
 
   /** Throws ContractError if a kind or an option is unknown. */
-  constructor(choice: FaultChoice) {
+  constructor(choice: FaultChoice, defaults: readonly FaultKind[] = DEFAULT_FAULTS) {
     if (typeof choice !== 'object' && choice !== 'all')
       throw new ContractError(`invalid faults ${JSON.stringify(choice)}: expected 'all', or a list such as ['crash']`);
     const options: FaultOptions = choice === 'all' || 'length' in choice ? { kinds: choice } : choice;
     checkOptionNames(options, OPTION_NAMES, '`faults`');
-    const { kinds = DEFAULT_FAULTS, except = [], on, atMost = {}, timeouts } = options;
+    const { kinds = defaults, except = [], on, atMost = {}, timeouts } = options;
     checkOptionNames(atMost, LIMIT_NAMES, '`faults.atMost`');
     if (on?.length === 0)
       throw new ContractError('`faults.on` is empty: expected at least one group, or no such option');

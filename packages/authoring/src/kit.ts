@@ -3,6 +3,7 @@ import {
   checkName,
   ContractError,
   type Fault,
+  type FaultKind,
   type Micros,
   type Narrator,
   type NodeId,
@@ -26,6 +27,8 @@ export interface Kit {
   readonly epoch: (state: unknown) => number | string;
   /** The `narrator` of the group takes precedence. `own` is the narrator of the program, if it has one. */
   narrate(own: Narrator | undefined): Narrator;
+  /** Replaces the kinds of faults of a scenario that names none. */
+  readonly defaultFaults?: readonly FaultKind[];
   /** Returns situations, each of which is a list of faults. A run gets those whose kinds the scenario allows. */
   drawSituations(streams: RandomStreams, cluster: KitCluster): readonly (readonly Fault[])[];
   observe(view: WorldView, report: Reporter, run: KitRun): Observer;

@@ -2,6 +2,7 @@
 import { formatMicros, type Micros, type Narrator, type Sentence, type TraceLine } from '@barksim/sim-core';
 import { findMessages, type MessageStart } from './http-text.ts';
 import type { Data, Segment } from './tcp/segment.ts';
+import type { Datagram } from './udp/udp-stack.ts';
 
 /** A request, and whether the client has received its response. */
 interface Exchange {
@@ -25,7 +26,9 @@ interface Exchange {
 /** The requests of all processes, in their order. */
 type Memory = Map<'exchanges', Exchange[]>;
 
-export const processNarrator: Narrator<unknown, Segment> = {
+const MAX_SHOWN_BYTES = 140;
+
+export const processNarrator: Narrator<unknown, Segment | Datagram> = {
   event({ node, hasBooted, header, lines, memory }) {
     if (hasBooted) return [{ text: `${node} restarts`, importance: 3 }];
     const exchanges = (memory as Memory).get('exchanges') ?? [];
@@ -36,9 +39,19 @@ export const processNarrator: Narrator<unknown, Segment> = {
     ];
     return facts.map((fact): Sentence => ({ text: `${node} ${fact}`, importance: 2 }));
   },
-  message: (segment) => startsIn(segment)[0]?.start ?? (segment.type === 'syn' ? 'connection request' : segment.type),
-  isRoutine: (segment) => segment.type !== 'syn' && startsIn(segment).length === 0,
+  message(sent) {
+    if (sent.type === 'udp') return describeDatagram(sent);
+    return startsIn(sent)[0]?.start ?? (sent.type === 'syn' ? 'connection request' : sent.type);
+  },
+  isRoutine: (sent) => sent.type === 'udp' || (sent.type !== 'syn' && startsIn(sent).length === 0),
 };
+
+/** Shows a datagram that is text, without the middle of a long one. */
+function describeDatagram({ type, bytes }: Datagram): string {
+  if (!/^[ -~]+$/.test(bytes)) return type;
+  const half = MAX_SHOWN_BYTES / 2;
+  return bytes.length <= MAX_SHOWN_BYTES ? bytes : `${bytes.slice(0, half)}…${bytes.slice(-half)}`;
+}
 
 /** Returns the HTTP messages that start in the segment. */
 function startsIn(segment: Segment): MessageStart[] {

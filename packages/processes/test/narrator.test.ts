@@ -25,6 +25,12 @@ function narrate(events: readonly { readonly sends?: object; readonly receives?:
 }
 
 describe('the narrator of processes', () => {
+  it('shows a datagram if it is text', () => {
+    const name = (bytes: string) => processNarrator.message!({ type: 'udp', port: 1, fromPort: 1, bytes });
+    expect([name('{"term":2}'), name('\u0000\u00ff')]).toEqual(['{"term":2}', 'udp']);
+    expect(name(`start${'.'.repeat(500)}end`)).toMatch(/^start\.{1,70}…\.{1,70}end$/);
+  });
+
   it('tells which request is a retry, and why', () => {
     const end = { type: 'fin', connection: 1, to: 'server', sequence: 1, ack: 0, bytes: '' };
     expect(

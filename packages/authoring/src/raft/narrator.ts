@@ -5,10 +5,11 @@ import type { RaftKitOptions, RaftMembers, RaftMessageView, RaftNode, RaftView }
 /** `own` is the narrator of the program, such as that of processes. Its sentences stay. */
 export function raftNarrator(kit: RaftKitOptions, own: Narrator = {}): Narrator {
   const viewOf = (state: unknown): RaftView | undefined => (state === undefined ? undefined : kit.view(state));
-  return {
+  const narrator: Narrator = {
     ...own,
     event(event) {
       const [before, after] = [viewOf(event.before), viewOf(event.after)];
+      if (after) remember(event, after, narrator);
       const sentences = after ? tell(kit, event, before ?? undefined, after) : [];
       return [...(own.event?.(event) ?? []), ...sentences];
     },
@@ -27,6 +28,36 @@ export function raftNarrator(kit: RaftKitOptions, own: Narrator = {}): Narrator 
       return role === 'leader' || role === 'candidate' ? role : undefined;
     },
   };
+  return narrator;
+}
+
+/** Notes the leader of each term, and the last message on each link that the narrator can describe. */
+function remember({ node, header, memory }: NarratedEvent, view: RaftView, narrator: Narrator): void {
+  if (view.role === 'leader') memory.set(`leader of term ${view.term}`, node);
+  const text = header.kind === 'message' ? narrator.message?.(header.data) : undefined;
+  if (text !== undefined && text !== header.type) memory.set(`message from ${header.from} to ${node}`, text);
+}
+
+/** Returns a clause about the first of the entries in which the node contradicts its leader, or an empty string. */
+function compareWithLeader(
+  kit: RaftKitOptions,
+  event: NarratedEvent,
+  view: RaftView,
+  from: number,
+  to: number,
+): string {
+  const { node, memory, stateOf } = event;
+  const leader: string = memory.get(`leader of term ${view.term}`) ?? node;
+  const its = leader === node ? undefined : kit.view(stateOf(leader));
+  if (its?.term !== view.term) return '';
+  for (let index = from; index <= to; index += 1) {
+    const [own, other] = [termAt(kit, view, index), termAt(kit, its, index)];
+    if (own === undefined || other === undefined || own === other) continue;
+    const message = memory.get(`message from ${leader} to ${node}`);
+    const cause = message === undefined ? '' : `; the last message from ${leader} was ${message}`;
+    return `, although entry ${index} has term ${own} in its log, and term ${other} in that of leader ${leader}${cause}`;
+  }
+  return '';
 }
 
 function tell(kit: RaftKitOptions, event: NarratedEvent, before: RaftView | undefined, after: RaftView): Sentence[] {
@@ -57,10 +88,18 @@ function tell(kit: RaftKitOptions, event: NarratedEvent, before: RaftView | unde
   if (firstIndexOf(after) > changed && (after.snapshotIndex ?? 0) > (before.snapshotIndex ?? 0))
     say(2, `installs a snapshot up to entry ${after.snapshotIndex}`);
   const appended = Math.max(changed, firstIndexOf(after));
-  if (appended <= lastIndexOf(after))
-    say(1, `appends ${describeEntries(kit, after, appended, lastIndexOf(after))}${source}`);
-  if (after.commitIndex! > before.commitIndex!)
-    say(1, `commits ${describeEntries(kit, after, before.commitIndex! + 1, after.commitIndex!)}`);
+  if (appended <= lastIndexOf(after)) {
+    const conflict = compareWithLeader(kit, event, after, appended - 1, appended - 1);
+    say(
+      conflict === '' ? 1 : 3,
+      `appends ${describeEntries(kit, after, appended, lastIndexOf(after))}${source}${conflict}`,
+    );
+  }
+  if (after.commitIndex! > before.commitIndex!) {
+    const committed = [before.commitIndex! + 1, after.commitIndex!] as const;
+    const conflict = compareWithLeader(kit, event, after, ...committed);
+    say(conflict === '' ? 1 : 3, `commits ${describeEntries(kit, after, ...committed)}${conflict}`);
+  }
 
   const members = describeMembers(after.members, nodeNames);
   if (members !== describeMembers(before.members, nodeNames)) say(role === 'leader' ? 3 : 1, `now uses ${members}`);

@@ -67,6 +67,8 @@ export function raftKit<State = any, Entry = any, Message = any>(options: RaftKi
       return `${role} ${term}`;
     },
     narrate: (own) => raftNarrator(kit, own),
+    // A node without a disk cannot be safe after a restart.
+    ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),
     drawSituations: (streams, cluster) => drawSituations(streams, cluster, electionMicros, disk !== 'none'),
     observe: (world, report, run) =>
       run.isExplored ? observeStates(kit, world, report, run) : new RaftObserver(kit, world, report, run),
