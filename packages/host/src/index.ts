@@ -6,6 +6,7 @@ export type { Metrics } from './metrics.ts';
 export * from './network/certificates.ts';
 export type { Credentials } from './network/transport.ts';
 export * from './node-options.ts';
+export * from './real-client.ts';
 export { formatNode, startNode, type NodeEnd, type RealNode } from './real-node.ts';
 export * from './scenario-node.ts';
 export * from './setup-error.ts';
