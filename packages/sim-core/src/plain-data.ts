@@ -30,7 +30,14 @@ function classOf(value: object): string {
   return (Object.getPrototypeOf(value) as { constructor?: { name?: string } }).constructor?.name || 'class instance';
 }
 
-/** Returns a deep copy. Throws ContractError if the value is not plain data. `name` starts the path in the message. */
+/**
+ * Returns a deep copy. Throws ContractError if the value is not plain data. `name` starts the path in the message.
+ *
+ * @example
+ * import { copyData } from 'barksim/nodes';
+ *
+ * const snapshot = copyData({ values: new Map([['x', 1]]) }, 'state');
+ */
 export function copyData<T>(value: T, name = 'value'): T {
   try {
     return copyOf(value) as T;

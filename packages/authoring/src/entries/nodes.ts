@@ -1,7 +1,7 @@
 /** Programs on the node contract, which is the fastest way to write a node, and their disks, clocks and bytes. */
 export type { AnyProgram, Host, NodeClock, NodeProgram, OperationRecorder, Probe, Typed } from '@barksim/sim-core';
 export { withWrappedHost, wrapHost } from '@barksim/sim-core';
-export { ContractError } from '@barksim/sim-core';
+export { ContractError, copyData, STATE_MACHINE } from '@barksim/sim-core';
 export type { Group, GroupProgram, Groups } from '../groups.ts';
 
 // Kinds of nodes

@@ -95,8 +95,13 @@ export function noLostWrites(model?: Specification): Property {
   });
   return {
     ...property,
-    applies: ({ history }, run) =>
-      operationsOf(history).some((each) => !isPending(each) && (model ?? recordedModel(name, run)).isObserver(each)),
+    applies(moment, run) {
+      if (!hasCompleted()(moment)) return false;
+      const specification = model ?? recordedModel(name, run);
+      return operationsOf(moment.history, specification).some(
+        (each) => !isPending(each) && specification.isObserver(each),
+      );
+    },
   };
 }
 
@@ -256,7 +261,7 @@ function historyProperty(
     applies: hasCompleted(),
     check(_nodes, { history, view }, run): Finding | undefined {
       const specification = model ?? recordedModel(name, run);
-      const operations = operationsOf(history);
+      const operations = operationsOf(history, specification);
       let verdict = decide(operations, specification);
       if (verdict.verdict === 'violation') verdict = decide(withNames(operations, history, view), specification);
       if (verdict.verdict === 'ok') return undefined;
@@ -275,10 +280,11 @@ function recordedModel(property: string, { programs }: RunFacts): Specification 
   );
 }
 
-function operationsOf({ operations }: History): Operation[] {
+function operationsOf({ operations }: History, { hasNamedArguments }: Specification): Operation[] {
   return operations
     .filter(({ outcome }) => outcome !== 'failed')
-    .map(({ id, client, operation: { f, key, value, expected }, invokedOrder, outcome, result, returnedOrder }) => {
+    .map(({ id, client, operation: { f, ...fields }, invokedOrder, outcome, result, returnedOrder }) => {
+      const { key, value, expected } = hasNamedArguments === true ? { value: fields } : fields;
       const end = outcome === 'ok' ? returnedOrder : Infinity;
       return { id, client, f, key, value, expected, result, invokedOrder, returnedOrder: end };
     });

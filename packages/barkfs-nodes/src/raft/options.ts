@@ -1,9 +1,11 @@
 /** Options of a Raft node. All nodes of a cluster normally have the same. */
-import { MILLISECOND, type Micros } from '@barksim/authoring';
+import { MILLISECOND, type Micros, type NodeId } from '@barksim/authoring';
 
 export interface RaftOptions {
-  /** The Raft nodes are 0 to `clusterSize - 1`. Clients follow. */
+  /** The Raft nodes have the ids from `firstNode` to `clusterSize - 1`. All other nodes may be clients. */
   readonly clusterSize: number;
+  /** Default: 0. */
+  readonly firstNode?: NodeId;
   /**
    * Number of spare nodes: the last ones of the cluster. They start outside the configuration, with an empty log, until
    * a leader adds them (dissertation 4.2.1).

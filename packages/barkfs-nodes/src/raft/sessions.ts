@@ -19,9 +19,14 @@ import type { RaftHost } from './storage.ts';
 
 /** Returns the last operation of a client. Sessions count from 1, so a new client has session 0. */
 export function sessionOf(state: RaftState, client: NodeId): ClientSession {
-  const row = client - state.options.clusterSize;
+  const row = rowOf(state, client);
   while (state.sessions.length <= row) state.sessions.push({ session: 0, sequence: 0, result: null });
   return state.sessions[row]!;
+}
+
+/** The Raft nodes have no rows. */
+function rowOf({ options: { firstNode = 0, clusterSize } }: RaftState, client: NodeId): number {
+  return client < firstNode ? client : client - clusterSize + firstNode;
 }
 
 /** Sends the result of an operation, unless the client has started a later one. */
@@ -121,7 +126,7 @@ function openSession(state: RaftState, known: ClientSession, entry: LogEntry, ho
 /** Keeps the session number, so that the session cannot be opened again. */
 function closeSession(state: RaftState, at: number): void {
   const { client } = state.expiry.open[at]!;
-  const row = state.sessions[client - state.options.clusterSize]!;
+  const row = state.sessions[rowOf(state, client)]!;
   row.sequence = 0;
   row.result = null;
   state.expiry.open.splice(at, 1);

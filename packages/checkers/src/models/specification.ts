@@ -9,6 +9,11 @@ export interface Specification<State = any> {
   readonly name: string;
   /** Accepted values of `Operation.f`. */
   readonly functions: readonly string[];
+  /**
+   * Whether operations have arguments of any names, in place of `key`, `value` and `expected`. A scenario then passes all
+   * recorded fields except `f` as the `value`.
+   */
+  readonly hasNamedArguments?: boolean;
   /** The initial state. States are immutable plain data. */
   readonly initial: State;
   /**

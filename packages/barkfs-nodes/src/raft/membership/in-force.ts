@@ -10,9 +10,13 @@ import type { Configuration } from './configuration.ts';
 import { isJoint, isVoter, membersOf, votersOnly } from './configuration.ts';
 
 /** Returns the configuration with which all nodes start, spare ones included. */
-export function firstConfiguration(options: Pick<RaftOptions, 'clusterSize' | 'spareCount'>): LoggedConfiguration {
+export function firstConfiguration({
+  firstNode = 0,
+  clusterSize,
+  spareCount,
+}: Pick<RaftOptions, 'firstNode' | 'clusterSize' | 'spareCount'>): LoggedConfiguration {
   const voters: number[] = [];
-  for (let node = 0; node < options.clusterSize - options.spareCount; node += 1) voters.push(node);
+  for (let node = firstNode; node < clusterSize - spareCount; node += 1) voters.push(node);
   return { index: 0, configuration: votersOnly(voters) };
 }
 

@@ -1,0 +1,48 @@
+/** The Raft kit for the servers of a machine. Its stories also tell operations, and what they change. */
+import type { Micros } from '@barksim/authoring';
+import type { Typed } from '@barksim/authoring/nodes';
+import type { NarratedEvent, Narrator, Sentence } from '@barksim/authoring/observers';
+import { raftKit, type Kit, type RaftView } from '@barksim/authoring/raft';
+import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
+import { raftViews } from '../raft/views.ts';
+import { describeData, describeOperation, findDifference } from './difference.ts';
+
+export function machineKit(group: string, electionTimeout: Micros): Kit {
+  const kit = raftKit({ group, ...raftViews, view, electionTimeout });
+  return {
+    ...kit,
+    narrate() {
+      const narrator = kit.narrate(machineNarrator);
+      return {
+        ...narrator,
+        node: (state: RaftState, names) => `${narrator.node!(state, names)}; state ${describeData(state.machine)}`,
+      };
+    },
+  };
+}
+
+/** Raft's lists are indexed by node id, and those of the kit by position in the group. */
+function view(state: RaftState): RaftView {
+  const { firstNode = 0 } = state.options;
+  if (firstNode === 0) return raftViews.view(state);
+  const [matchIndex, nextIndex] = [state.matchIndex.slice(firstNode), state.nextIndex.slice(firstNode)];
+  return { ...raftViews.view(state), matchIndex, nextIndex };
+}
+
+const machineNarrator: Narrator<RaftState, RaftMessage> = {
+  event: (event) => (event.hasBooted ? [] : describeApplied(event)),
+  message: (message) => ('command' in message ? describeOperation(message.command as Typed) : message.type),
+};
+
+function describeApplied({ node, before, after, nodeNames }: NarratedEvent<RaftState>): Sentence[] {
+  const [from, to] = [before.lastApplied, after.lastApplied].map((index) => Math.max(index - after.baseIndex, 0));
+  const operations = after.log
+    .slice(from, to)
+    .filter(({ client }) => client >= 0)
+    .map(({ client, command }) => `${describeOperation(command as Typed)} of ${nodeNames[client]}`);
+  if (operations.length === 0) return [];
+  const what = operations.length <= 2 ? operations.join(' and ') : `${operations.length} operations`;
+  const change = findDifference(before.machine, after.machine, 'state');
+  const effect = change === undefined ? '' : `: ${change.path} changes from ${change.one} to ${change.other}`;
+  return [{ text: `${node} applies ${what}${effect}`, importance: after.role === 'leader' ? 2 : 0 }];
+}

@@ -1,0 +1,156 @@
+/** Puts a machine on the built-in Raft: servers and clients for scenarios, and for real hosts. */
+import type { NodeId, Property } from '@barksim/authoring';
+import {
+  ContractError,
+  STATE_MACHINE,
+  type AnyProgram,
+  type NodeProgram,
+  type PlacedProgram,
+  type Typed,
+} from '@barksim/authoring/nodes';
+import type { Kit } from '@barksim/authoring/raft';
+import {
+  DEFAULT_RAFT_OPTIONS,
+  makeRaftProgram,
+  RAFT_MESSAGE_TYPES,
+  type RaftOptions,
+  type RaftState,
+} from '@barksim/barkfs-nodes/raft';
+import type { Specification } from '@barksim/checkers';
+import { executeChecked } from './checked-execution.ts';
+import { makeMachineClient, type DrawOperation, type MachineClient } from './client.ts';
+import { checkMachine, execute, replicated, type Execute, type Machine } from './machine.ts';
+import { machineKit } from './machine-kit.ts';
+import { modelOf } from './model.ts';
+import { replicasAgree } from './replicas-agree.ts';
+
+/** The options of the built-in Raft that do not need other clients or an operator. */
+const RAFT_OPTION_NAMES = [
+  'electionTimeoutMinMicros',
+  'electionTimeoutMaxMicros',
+  'heartbeatMicros',
+  'maxEntriesPerMessage',
+  'snapshotAfterEntries',
+  'trailingEntries',
+  'snapshotChunkBytes',
+] as const;
+
+/** The options of `raftServers`. Those of Raft are the same in the simulator and on real hosts. */
+export interface RaftServersOptions extends Partial<Pick<RaftOptions, (typeof RAFT_OPTION_NAMES)[number]>> {
+  /** The name of the servers in `nodes` of the scenario. Default: `server`. */
+  readonly group?: string;
+}
+
+/** The program of a group of servers. `state.machine` of a server is the state of its machine. */
+export interface RaftServers<State, Operation extends Typed> extends PlacedProgram {
+  createProgram(...args: Parameters<PlacedProgram['createProgram']>): NodeProgram<RaftState<State>, any, any, unknown>;
+  /** The option `kit` of the scenario: the properties of Raft, faults that aim at leaders, and stories. */
+  readonly kit: Kit;
+  /** Returns the program of clients that draw operations. `linearizable()` compares their results with the machine. */
+  clients(draw: DrawOperation<Operation>): RaftClients;
+  /** Returns options of `formatNode` and `startNode`. The servers are the first `count` nodes of the cluster file. */
+  realServer(count: number): {
+    readonly program: NodeProgram<RaftState<State>, any, any, unknown>;
+    readonly options: null;
+  };
+  /** Returns options of `startClient`. */
+  realClient(count: number): { readonly program: MachineClient; readonly options: null };
+}
+
+/** The program of a group of clients. */
+export interface RaftClients extends PlacedProgram {
+  createProgram(...args: Parameters<PlacedProgram['createProgram']>): MachineClient;
+  /** The machine as a model. */
+  readonly records: Specification;
+}
+
+/** Partial partitions and disks that reorder writes need these. */
+const SAFE_DEFAULTS = { ...DEFAULT_RAFT_OPTIONS, preVote: true, checkQuorum: true, awaitsDurableSnapshots: true };
+
+/**
+ * Returns servers that replicate a machine with the built-in Raft. Each operation takes effect once, and snapshots need no
+ * code. In the simulator, a machine that is not deterministic, that throws, or whose read changes the state is a violation.
+ *
+ * @example
+ * import { defineScenario, linearizable, progress } from 'barksim';
+ * import { raftServers } from 'barksim/raft';
+ *
+ * const servers = raftServers({
+ *   initial: { count: 0 },
+ *   apply: { add: (state, { amount }) => (state.count += amount) },
+ *   read: { get: (state) => state.count },
+ * });
+ * const clients = servers.clients((random) => random.pick([{ type: 'add', amount: 2 }, { type: 'get' }]));
+ *
+ * export default defineScenario({
+ *   name: 'counter',
+ *   nodes: { server: [3, servers], client: [2, clients] },
+ *   kit: servers.kit,
+ *   properties: [linearizable(), progress()],
+ * });
+ */
+export function raftServers<State extends object, Operation extends Typed = any>(
+  machine: Machine<State, Operation>,
+  { group = 'server', ...given }: RaftServersOptions = {},
+): RaftServers<State, Operation> {
+  checkMachine(machine);
+  checkRaftOptions(given);
+  const options = { ...SAFE_DEFAULTS, ...given };
+  const serverProgram = (ids: readonly NodeId[], run: Execute): AnyProgram => {
+    const program = makeRaftProgram(undefined, { machine: replicated(machine, run) });
+    const placed = { ...options, firstNode: ids[0] ?? 0, clusterSize: (ids.at(-1) ?? -1) + 1 };
+    return { ...program, start: (host) => program.start(host, placed) };
+  };
+  const misplaced = (problem: string): ContractError =>
+    new ContractError(
+      `${problem}: expected the servers as the group '${group}', or another \`group\` in raftServers(machine, { group })`,
+    );
+  const placement = { nodeKind: STATE_MACHINE, messageTypes: RAFT_MESSAGE_TYPES };
+  const properties: readonly Property[] = [replicasAgree(group)];
+  return {
+    ...placement,
+    properties,
+    kit: machineKit(group, options.electionTimeoutMinMicros),
+    createProgram(name, { groups }) {
+      if (name !== group) throw misplaced(`the group '${name}' has Raft servers`);
+      return serverProgram(groups[group]!, executeChecked);
+    },
+    clients(draw) {
+      if (typeof draw !== 'function')
+        throw new ContractError(
+          "invalid argument of clients(): expected a function such as (random) => ({ type: 'add' })",
+        );
+      return {
+        ...placement,
+        records: modelOf(machine),
+        createProgram(name, { groups, names }) {
+          if (groups[group] === undefined) throw misplaced(`the clients '${name}' have no servers`);
+          return makeMachineClient({
+            machine,
+            servers: groups[group],
+            draw: ({ sequence, last }, { random, id }) => draw(random, sequence + 1, names[id]!, last as never),
+          });
+        },
+      };
+    },
+    realServer: (count) => ({ program: serverProgram(firstIds(count), execute), options: null }),
+    realClient: (count) => ({ program: makeMachineClient({ machine, servers: firstIds(count) }), options: null }),
+  };
+}
+
+function checkRaftOptions(options: object): void {
+  for (const [name, value] of Object.entries(options)) {
+    if (!(RAFT_OPTION_NAMES as readonly string[]).includes(name))
+      throw new ContractError(
+        `unknown option '${name}' of raftServers(): expected one of group, ${RAFT_OPTION_NAMES.join(', ')}`,
+      );
+    if (!Number.isInteger(value) || value < 0)
+      throw new ContractError(`\`${name}\` of raftServers() is ${String(value)}: expected an integer from 0`);
+  }
+}
+
+function firstIds(count: number): NodeId[] {
+  if (!Number.isInteger(count) || count < 1)
+    throw new ContractError(`the number of servers is ${count}: expected an integer from 1, such as 3`);
+  return Array.from({ length: count }, (_, id) => id);
+}

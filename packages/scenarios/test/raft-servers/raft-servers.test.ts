@@ -1,0 +1,153 @@
+import { defineScenario, linearizable, progress, type Property, type Scenario } from '@barksim/authoring';
+import { keyValue } from '@barksim/checkers';
+import { runSeed } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { sized } from '../../../../test-kit.ts';
+import { findDifference } from '../../src/raft-servers/difference.ts';
+import { raftServers, type DrawOperation, type Machine } from '../../src/raft-servers/index.ts';
+
+type Operation = { type: 'put'; key: string; value: string } | { type: 'get'; key: string } | { type: 'size' };
+type Store = Machine<{ values: Map<string, any> }, Operation>;
+
+const STORE: Store = {
+  initial: { values: new Map() },
+  apply: { put: ({ values }, { key, value }) => void values.set(key, value) },
+  read: { get: ({ values }, { key }) => values.get(key), size: ({ values }) => values.size },
+};
+
+const putOrGet: DrawOperation<Operation> = (random, id, name) => {
+  const key = random.pick(['x', 'y']);
+  return random.chance(600_000) ? { type: 'put', key, value: `${name}-${id}` } : { type: 'get', key };
+};
+
+function scenarioOf(changes: Partial<Store>, draw = putOrGet, property: Property = linearizable()): Scenario {
+  const servers = raftServers({ ...STORE, ...changes });
+  const nodes = { server: [3, servers], client: [2, servers.clients(draw)] } as const;
+  return defineScenario({ name: 'store', nodes, kit: servers.kit, duration: '1s', faults: [], properties: [property] });
+}
+
+const violationOf = (scenario: Scenario) => runSeed(scenario, 'no-faults').violations[0];
+const withPut = (put: NonNullable<Store['apply']['put']>): Scenario => scenarioOf({ apply: { put } });
+
+describe('a correct machine', () => {
+  it.each([
+    [1, sized(1, 20)],
+    [3, sized(4, 300)],
+    [5, sized(1, 100)],
+  ])('survives the default faults on %i servers between two groups of clients', (count, seeds) => {
+    const servers = raftServers(STORE, { group: 'n', snapshotAfterEntries: 10, trailingEntries: 2 });
+    const scenario = defineScenario({
+      name: 'store',
+      nodes: {
+        before: [2, servers.clients(putOrGet)],
+        n: [count, servers],
+        after: servers.clients(() => ({ type: 'size' })),
+      },
+      kit: servers.kit,
+      properties: [linearizable(), progress()],
+      atTheEnd: { 'takes snapshots': ({ n }) => n.some(({ state }) => state.snapshotIndex > 0) },
+    });
+    for (let seed = 0; seed < seeds; seed += 1)
+      expect(runSeed(scenario, `${seed}`)).toMatchObject({ verdict: 'pass', violations: [] });
+  });
+
+  it('may keep and change its operations, and return parts of its state', () => {
+    const scenario = withPut(({ values }, operation) => {
+      values.set(operation.key, operation);
+      operation.value += '!';
+      return values;
+    });
+    expect(runSeed(scenario, 'no-faults', { strict: true }).violations).toEqual([]);
+  });
+
+  it('is linearizable for a ready-made model', () => {
+    expect(violationOf(scenarioOf({}, putOrGet, linearizable(keyValue())))).toBeUndefined();
+  });
+});
+
+describe('a wrong machine', () => {
+  it('violates a ready-made model', () => {
+    const apply: Store['apply'] = {
+      put: ({ values }, { key, value }) => void (values.has(key) || values.set(key, value)),
+    };
+    expect(violationOf(scenarioOf({ apply }, putOrGet, linearizable(keyValue())))?.property).toBe('linearizable');
+  });
+
+  it('is told not to read a clock', () => {
+    expect(violationOf(withPut(() => Date.now()))?.seen).toMatch(/put key .* is not deterministic: it calls Date\.now/);
+  });
+
+  it('is found if it counts outside its state', () => {
+    let count = 0;
+    const { seen } = violationOf(withPut(({ values }) => void values.set('id', (count += 1))))!;
+    expect(seen).toContain('state.values.get("id") is 1, but 2 if it runs on a copy');
+  });
+
+  it('is found if it changes an object that a snapshot would separate', () => {
+    const scenario = withPut(({ values }) => {
+      if (values.size === 0) values.set('a', { count: 0 }).set('b', values.get('a'));
+      else values.get('a').count += 1;
+    });
+    expect(violationOf(scenario)?.seen).toContain('state.values.get("b").count is 1, but 0');
+  });
+
+  it('is found if its servers differ, although each agrees with its copy', () => {
+    let calls = 0;
+    expect(violationOf(withPut(({ values }) => void values.set('pair', calls++ >> 1)))).toMatchObject({
+      property: 'replicas agree',
+      seen: expect.stringMatching(
+        /^after entry \d+, state\.values\.get\("pair"\) is \d+ on server\d, and \d+ on server\d$/,
+      ),
+    });
+  });
+
+  it('is found if a read changes the state', () => {
+    const { seen } = violationOf(scenarioOf({ read: { get: ({ values }) => void values.set('reads', 1) } }))!;
+    expect(seen).toMatch(/the read get key "." changes state\.values\.get\("reads"\) from undefined to 1/);
+  });
+
+  it('is told which operation throws', () => {
+    const scenario = withPut(() => {
+      throw new RangeError('full');
+    });
+    expect(violationOf(scenario)?.seen).toMatch(/put key .* throws RangeError: full\. Each server stops/);
+  });
+
+  it('is told what is not plain data', () => {
+    expect(() => violationOf(withPut(async () => {}))).toThrow("the result of 'put' is a Promise");
+    expect(() => violationOf(withPut(({ values }) => void values.set('a', /a/)))).toThrow(
+      `after 'put', state.values.get("a") is a RegExp`,
+    );
+  });
+});
+
+describe('bad input', () => {
+  it.each([
+    [{ initial: 0 }, 'has no object as `initial`'],
+    [{ initial: { at: new Date(0) } }, 'initial.at is a Date'],
+    [{ apply: () => {} }, 'has no table of functions as `apply`'],
+    [{ reads: {} }, 'has `reads`'],
+    [{ read: STORE.apply }, "has 'put' in both"],
+  ])('%o is refused', (changes, message) => {
+    expect(() => raftServers({ ...STORE, ...changes } as never)).toThrow(message);
+  });
+
+  it('names the options, the operations and the group that are expected', () => {
+    expect(() => raftServers(STORE, { clusterSize: 3 } as never)).toThrow("unknown option 'clusterSize'");
+    expect(() => violationOf(scenarioOf({}, () => ({ type: 'toString' }) as never))).toThrow('put, get, size');
+    const misplaced = defineScenario({ name: 'store', nodes: { n: [3, raftServers(STORE)] } });
+    expect(() => violationOf(misplaced)).toThrow("expected the servers as the group 'server'");
+  });
+});
+
+it.each([
+  [{ a: [1, new Set([2])] }, { a: [1, new Set([2])] }, undefined],
+  [[1, 2], [1], { path: 'state[1]', one: '2', other: 'undefined' }],
+  [
+    { a: 1, b: 2 },
+    { b: 2, a: 1 },
+    { path: 'state', one: '{"a":1,"b":2}', other: '{"b":2,"a":1}' },
+  ],
+])('the difference of %o and %o is %o', (one, other, difference) => {
+  expect(findDifference(one, other, 'state')).toEqual(difference);
+});
