@@ -4,9 +4,9 @@
  *
  * | block | what happens |
  * |---|---|
- * | `ts FILE`, `yaml FILE`, `json FILE` | writes the file |
+ * | `ts FILE`, `js FILE`, `yaml FILE`, `json FILE` | writes the file |
  * | `diff FILE` | replaces the lines with `-` by those with `+` |
- * | `sh` | runs each line, which must succeed |
+ * | `sh` | runs each line, which must succeed; a line that ends with `&` runs until the end of the page |
  * | `console` | runs the line after `$`, which must print the rest of the block; types what follows a prompt `(42)` |
  * | `screen` | runs the line after `$` on a terminal, which must show the rest of the block |
  * | `stack` | must be the call stack that an editor shows with `.vscode/launch.json` |
@@ -17,11 +17,11 @@
  *
  * To update the output on the pages: BARKSIM_LONG_TESTS=1 npx vitest run guides -u
  */
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { installPackages } from './support/install-packages.ts';
 import { workingDirectory } from './support/spawn-barksim.ts';
 import { typeErrors } from './support/type-errors.ts';
@@ -46,10 +46,24 @@ interface Ended {
   readonly output: string;
 }
 
+/** Runs a line about real processes. */
+function runInShell(line: string): Ended {
+  const env = { PATH: [path.dirname(process.execPath), process.env['PATH']].join(path.delimiter) };
+  const options = { cwd: workingDirectory(), env };
+  if (line.endsWith(' &')) {
+    const child = spawn('sh', ['-c', `exec ${line.slice(0, -2)}`], { ...options, stdio: 'ignore' });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    return { status: 0, output: '' };
+  }
+  const ended = spawnSync('sh', ['-c', line], { ...options, encoding: 'utf8' });
+  return { status: ended.status, output: ended.stdout || ended.stderr };
+}
+
 function run(line: string, input = '', nodeOptions: readonly string[] = []): Ended {
-  if (line.startsWith('npm install ')) return { status: 0, output: '' };
+  if (/^npm (install|init) /.test(line)) return { status: 0, output: '' };
+  if (/^(node|kill) /.test(line)) return runInShell(line);
   const [runner, program, ...args] = line.replace(/ +#.*/, '').split(' ') as [string, string, ...string[]];
-  expect(runner, `${line}: only npx and npm install can run in a page`).toBe('npx');
+  expect(runner, `${line}: a page can run only npx, npm install, npm init, node and kill`).toBe('npx');
   const env = { PATH: process.env['PATH'], NO_COLOR: '1' };
   const ended = spawnSync(process.execPath, [...nodeOptions, path.join('node_modules/.bin', program), ...args], {
     cwd: workingDirectory(),
@@ -132,10 +146,10 @@ const SHOP_FILES: Readonly<Record<string, readonly string[]>> = {
   'docs/guides/debugging.md': ['src/shop.ts', 'sim/bank.ts', 'sim/customer.ts', 'sim/shop.sim.ts'],
 };
 
-function writeShop(files: readonly string[]): void {
-  const guide = fs.readFileSync(path.join(ROOT, 'docs/guides/node-services.md'), 'utf8');
+function writeFilesOf(page: string, files: readonly string[]): void {
+  const guide = fs.readFileSync(path.join(ROOT, page), 'utf8');
   for (const [block, language, file, content] of guide.matchAll(BLOCK))
-    if (language === 'ts' && file !== undefined && files.includes(file)) followBlock(block, language, file, content!);
+    if (language !== 'diff' && file !== undefined && files.includes(file)) followBlock(block, language, file, content!);
 }
 
 /** The reader of this page has copied the protocols. */
@@ -147,12 +161,21 @@ function copyProtocols(): void {
     followBlock('', 'ts', `sim/${file}`, fs.readFileSync(path.join(files, file), 'utf8'));
 }
 
+/** The reader of this page has copied a Raft, and the workflow of the CI guide. */
+const RAFT_PAGE = 'docs/guides/fuzz-your-raft.md';
+
+function copyRaft(): void {
+  followBlock('', 'js', 'src/raft.mjs', fs.readFileSync(path.join(ROOT, 'examples/raft/raft.mjs'), 'utf8'));
+  writeFilesOf('docs/guides/ci.md', ['.github/workflows/fuzz.yml']);
+}
+
 describe('each block works as written', () => {
   it.each(PAGES)('%s', async (name) => {
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
-    writeShop(SHOP_FILES[name] ?? []);
+    writeFilesOf('docs/guides/node-services.md', SHOP_FILES[name] ?? []);
     if (name === EXAMPLES_PAGE) copyProtocols();
+    if (name === RAFT_PAGE) copyRaft();
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
     await expect(text.replace(BLOCK, followBlock)).toMatchFileSnapshot(page);
