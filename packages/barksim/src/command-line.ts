@@ -15,7 +15,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
   'Find bugs': [
     {
       usage: 'init',
-      summary: 'Add a first scenario, its test and a CI workflow to this project',
+      summary: 'Add a scenario for the service of this project, its test and a CI workflow',
       load: async () => (await import('./commands/init.ts')).initCommand,
     },
     {

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { firstTestOf } from '../src/init/first-test.ts';
+import { findStartCommand } from '../src/init/start-command.ts';
 import type { UserProject } from '../src/init/user-project.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, filesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
@@ -83,6 +84,50 @@ describe('init', () => {
   });
 });
 
+const SERVICE = `
+require('node:http').createServer(({ method, url }, response) => {
+  if (method === 'POST' && url === '/items') response.writeHead(201).end();
+  else if (url === '/secret') response.writeHead(401).end();
+  else response.writeHead(url === '/items' ? 200 : 404).end();
+}).listen(process.env.PORT, HOST);`;
+
+describe('init in a project with a service', () => {
+  function writeProject(host: string): void {
+    const scripts = { start: 'node server.js', test: 'node --test' };
+    fs.writeFileSync(at('package.json'), JSON.stringify({ devDependencies: { barksim: '*' }, scripts }));
+    fs.writeFileSync(at('server.js'), SERVICE.replace('HOST', host));
+    installPackages();
+  }
+
+  it('writes a workload of the routes that work, which passes', async (context) => {
+    skipUnlessLongRun(context);
+    writeProject('undefined');
+    expect((await barksim(['init'])).stdout).toContain('port 3000. The workload calls POST /items, GET /items.');
+    expect(filesIn('sim')).toEqual(['service.sim.mjs', 'service.test.js']);
+    expect(read('sim/service.sim.mjs')).toContain('status 401 without the right data: GET /secret');
+    expect(read('.github/workflows/barksim.yml')).toContain('fuzz service');
+    expect(await barksim(['fuzz', 'service', '--seeds', '10', '--workers', '1'])).toMatchObject({ status: 0 });
+  });
+
+  it('says why it writes the example, if other hosts cannot reach the service', async () => {
+    writeProject("'localhost'");
+    expect((await barksim(['init'])).stdout).toMatch(/it listens on\s+localhost:3000/);
+    expect(filesIn('sim')).toContain('counter.sim.mjs');
+  });
+
+  it.each([
+    ['tsc && PORT=80 node dist/api.js --quiet', { file: './src/api.ts', env: { PORT: '80' }, args: ['--quiet'] }],
+    ['node --import tsx -r ./trace.js src/api.ts', { file: './src/api.ts', nodeOptions: ['--require', './trace.js'] }],
+    ['tsx watch src/api.ts', { file: './src/api.ts', args: [] }],
+    ['nest start', { file: './src/main.ts' }],
+  ])('reads the start script %s', (script, command) => {
+    fs.mkdirSync(at('src'));
+    for (const file of ['src/api.ts', 'src/main.ts']) fs.writeFileSync(at(file), '');
+    const project = { directory: workingDirectory(), startScripts: [script] } as Partial<UserProject>;
+    expect(findStartCommand(project as UserProject)).toMatchObject(command);
+  });
+});
+
 describe('the first test', () => {
   it.each([
     ['jest', { jest: '30' }, false, 'sim/counter.test.js', "require('barksim/jest')"],
@@ -93,7 +138,8 @@ describe('the first test', () => {
     ['mocha', {}, true, 'sim/counter.test.js', '.timeout(0)'],
     ['ava', { ava: '6' }, true, 'sim/check-counter.js', "from 'node:test'"],
   ])('fits the test script %s with %j', (testScript, packages, isModule, file, text) => {
-    const project = { testScript, packages, isModule, scenarioFile: 'sim/counter.sim.ts', agent: 'npm' };
-    expect(firstTestOf(project as UserProject)).toMatchObject({ file, text: expect.stringContaining(text) });
+    const project = { testScript, packages, isModule, agent: 'npm' };
+    const scenario = { name: 'counter', file: 'sim/counter.sim.ts', claim: 'it counts', seeds: 200 };
+    expect(firstTestOf(project as UserProject, scenario)).toMatchObject({ file, text: expect.stringContaining(text) });
   });
 });

@@ -3,9 +3,11 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { glob } from 'tinyglobby';
+import { printable, wrapped } from '@barksim/debugger';
 import { makeDirectory } from '@barksim/fuzzer';
 import { findProject, findUpwards } from '../config/project.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
+import { chooseFirstScenario } from '../init/first-scenario.ts';
 import { firstTestOf, type FirstTest } from '../init/first-test.ts';
 import { commandLine, examineProject, type UserProject } from '../init/user-project.ts';
 import { describeFileError } from '../output/out-directory.ts';
@@ -19,20 +21,22 @@ export const initCommand: Command = { options: {}, examples: [], execute: init }
 
 async function init({ terminal }: CommandContext): Promise<ExitStatus> {
   const project = await examineProject();
-  const { directory, packages, scenarioFile } = project;
-  const test = firstTestOf(project);
+  const { directory, packages } = project;
+  const scenario = await chooseFirstScenario(project);
+  const test = firstTestOf(project, scenario);
   const repository = path.dirname(findUpwards(directory, ['.git']) ?? path.join(directory, '.git'));
   const files = {
-    [path.join(directory, scenarioFile)]: readTemplate(`counter.sim.${project.isTypeScript ? 'ts' : 'js'}`),
+    [path.join(directory, scenario.file)]: scenario.text,
     [path.join(directory, test.file)]: test.text,
     // GitHub reads workflows only at the top of the repository.
-    [path.join(repository, '.github/workflows/barksim.yml')]: await workflow(project, repository),
+    [path.join(repository, '.github/workflows/barksim.yml')]: await workflow(project, repository, scenario.name),
   };
   const rows = Object.entries(files).map(([absolute, text]) => {
     const file = path.relative('', absolute);
     return [file, writeNewFile(file, text) ? 'written' : 'exists, not changed'];
   });
   print(terminal, alignedRows(rows));
+  if (scenario.note !== undefined) print(terminal, `\n${wrapped(printable(scenario.note), terminal.width)}`);
 
   const [, tarball] = /^file:(.*)/.exec(packages['barksim'] ?? '') ?? [];
   if (tarball !== undefined && !path.resolve(directory, tarball).startsWith(repository + path.sep))
@@ -56,19 +60,19 @@ async function init({ terminal }: CommandContext): Promise<ExitStatus> {
     }
   }
 
-  if (!(await isFound(path.join(directory, scenarioFile)))) {
-    printError(terminal, `\nbarksim: the config file does not match ${scenarioFile}: add it to \`scenarios\``);
+  if (!(await isFound(path.join(directory, scenario.file)))) {
+    printError(terminal, `\nbarksim: the config file does not match ${scenario.file}: add it to \`scenarios\``);
     return EXIT.usage;
   }
 
-  const fuzz = commandLine(project, 'execute-local', 'barksim', 'fuzz', 'counter');
+  const fuzz = commandLine(project, 'execute-local', 'barksim', 'fuzz', scenario.name);
   const runsTest = !isLeftOut(project, test);
   if (!runsTest)
     print(terminal, `\nThe configuration of your test runner does not match ${test.file}. Add the file to it.`);
   const next = [
     ...(directory === process.cwd() ? [] : [[`cd ${path.relative('', directory)}`, 'goes to the project']]),
-    runsTest ? [test.command, 'runs the test'] : [`${fuzz} --seeds 200`, 'runs the seeds of the test'],
-    [`${fuzz} --bug answers-before-saving`, 'plants a bug in the counter, and finds it'],
+    runsTest ? [test.command, 'runs the test'] : [`${fuzz} --seeds ${scenario.seeds}`, 'runs the seeds of the test'],
+    [`${fuzz} ${scenario.next[0]}`, scenario.next[1]],
   ];
   print(terminal, `\nNext:\n${alignedRows(next)}`);
   return EXIT.pass;
@@ -88,7 +92,7 @@ function isLeftOut({ directory }: UserProject, { file, listCommand, runnerToInst
   return status === 0 && !stdout.includes(path.basename(file));
 }
 
-async function workflow(project: UserProject, repository: string): Promise<string> {
+async function workflow(project: UserProject, repository: string, scenario: string): Promise<string> {
   const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
   const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
   const failures = hasManifest ? (await findProject(project.directory)).failures : path.resolve('sim/failures');
@@ -96,6 +100,7 @@ async function workflow(project: UserProject, repository: string): Promise<strin
     .replace('working-directory: .', `working-directory: ${inRepository(project.directory)}`)
     .replace('path: sim/failures', `path: ${inRepository(failures)}`)
     .replace('node-version: 24', `node-version: ${process.versions.node.split('.')[0]}`)
+    .replace('fuzz counter', `fuzz ${scenario}`)
     .replace('npm ci', setupOf(project) + commandLine(project, 'frozen'))
     .replace('npx barksim', commandLine(project, 'execute-local', 'barksim'));
 }

@@ -13,11 +13,14 @@ export interface UserProject {
   readonly packages: Readonly<Record<string, string>>;
   /** The command of `npm test`. Empty if the project has no tests. */
   readonly testScript: string;
+  /** The commands of `npm start` and `npm run dev`, if it has them. */
+  readonly startScripts: readonly string[];
+  readonly mainFile: string | undefined;
   /** Whether `.js` files are ES modules. */
   readonly isModule: boolean;
   readonly isTypeScript: boolean;
-  /** Path of the example scenario, relative to `directory`. */
-  readonly scenarioFile: string;
+  /** The extension of a scenario file, such as `mts`. */
+  readonly extension: string;
   readonly agent: Agent;
   /** The version of the package manager, if it is known. */
   readonly agentVersion: string | undefined;
@@ -25,6 +28,7 @@ export interface UserProject {
 
 interface Manifest {
   readonly type?: string;
+  readonly main?: string;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
   readonly scripts?: Readonly<Record<string, string>>;
@@ -34,7 +38,7 @@ interface Manifest {
 export async function examineProject(): Promise<UserProject> {
   const file = findUpwards('', ['package.json']);
   const directory = file === undefined ? process.cwd() : path.dirname(file);
-  const { type, dependencies, devDependencies, scripts } = file === undefined ? {} : readManifest(file);
+  const { type, main, dependencies, devDependencies, scripts } = file === undefined ? {} : readManifest(file);
   const packages = { ...dependencies, ...devDependencies };
   const script = scripts?.['test'] ?? '';
   const isModule = type === 'module';
@@ -50,9 +54,11 @@ export async function examineProject(): Promise<UserProject> {
     directory,
     packages,
     testScript: script.includes('no test specified') ? '' : script,
+    startScripts: ['start', 'dev'].flatMap((name) => scripts?.[name] ?? []),
+    mainFile: main,
     isModule,
     isTypeScript,
-    scenarioFile: `sim/counter.sim.${extension}`,
+    extension,
     agent,
     agentVersion: detected?.version ?? (running === agent ? version : undefined),
   };

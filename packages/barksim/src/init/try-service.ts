@@ -1,0 +1,97 @@
+/** Runs the program of a project in a simulation, to see on which port it listens and which routes work. */
+import path from 'node:path';
+import { defineScenario } from '@barksim/authoring';
+import { describeError, findRunGaps, runStoppable } from '@barksim/fuzzer';
+import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { redisServer } from '@barksim/servers';
+import { callFromEventLoop, NO_FAULTS, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
+import { PACKAGE } from '../templates.ts';
+import { guessRoutes } from './find-routes.ts';
+import type { StartCommand } from './start-command.ts';
+import type { UserProject } from './user-project.ts';
+
+export interface Service extends StartCommand {
+  readonly port: number;
+  /** Whether Redis runs beside it, on `localhost`. */
+  readonly hasRedis: boolean;
+  /** The status of each route that exists, such as `POST /orders`. */
+  readonly statuses: ReadonlyMap<string, number>;
+  /** The rules that fail because it calls servers which the scenario lacks. */
+  readonly unmetRules: readonly string[];
+}
+
+const REDIS_CLIENTS = ['redis', 'ioredis'];
+const REDIS_PORT = 6379;
+/** For a program that has no default port, or whose default is `localhost`. */
+const ADDRESS = { HOST: '0.0.0.0', PORT: '3000' };
+const FIRST_EPHEMERAL_PORT = 32_768;
+const RUN_LIMIT_MILLIS = 60_000;
+
+/** Returns a sentence that says why, if the program does not serve HTTP in a simulation. */
+export async function tryService({ directory, packages }: UserProject, start: StartCommand): Promise<Service | string> {
+  const file = path.join(directory, start.file);
+  const hasRedis = REDIS_CLIENTS.some((name) => name in packages);
+  const processOf = ({ env, args, nodeOptions }: StartCommand): NodeProcess =>
+    nodeProcess(file, { env, args, nodeOptions, sidecars: hasRedis ? [redisServer()] : [] });
+  let problem = '';
+  try {
+    for (const command of [start, { ...start, env: { ...ADDRESS, ...start.env } }]) {
+      const service = processOf(command);
+      const report = await run(defineScenario({ name: 'init', nodes: { service }, faults: [] }));
+      const ports = (report.processes['service']?.ports ?? []).filter((each) => Number(each) !== REDIS_PORT);
+      const port = ports.map(Number).find((each) => each < FIRST_EPHEMERAL_PORT);
+      problem = report.violations[0]?.seen ?? describePorts(ports);
+      if (port === undefined || report.verdict === 'violation') continue;
+      const tried = await tryRoutes(service, port, await guessRoutes(file));
+      return tried === undefined
+        ? `it does not answer HTTP requests on port ${port}`
+        : { ...command, port, hasRedis, ...tried };
+    }
+  } catch (error) {
+    return describeError(error);
+  }
+  return problem;
+}
+
+function describePorts(ports: readonly string[]): string {
+  const local = ports.find((port) => port.startsWith('localhost:'));
+  return local === undefined ? 'it listens on no port' : `it listens on ${local}, which other hosts cannot reach`;
+}
+
+/** Returns undefined if no request gets a response. */
+async function tryRoutes(
+  service: NodeProcess,
+  port: number,
+  routes: readonly string[],
+): Promise<Pick<Service, 'statuses' | 'unmetRules'> | undefined> {
+  const options = { args: [`http://service:${port}`, ...routes], waitFor: [`service:${port}`] };
+  const client = nodeProcess(new URL('templates/try-routes.mjs', PACKAGE), options);
+  const scenario = defineScenario({ name: 'init', nodes: { service, client }, faults: [], duration: '2m' });
+  const report = await run(scenario);
+  const statusOf = (route: string): number | undefined => {
+    const name = Object.keys(report.coverage).find((each) => each.replace(/\d+ /, '') === `route ${route}`);
+    return name === undefined ? undefined : Number(name.split(' ')[1]);
+  };
+  const answered = routes.flatMap((route) => (statusOf(route) ? [[route, statusOf(route)!] as const] : []));
+  // The test then finds the same crash.
+  const crashing = report.verdict === 'violation' ? routes.find((route) => statusOf(route) === undefined) : undefined;
+  if (answered.length === 0 && crashing === undefined) return undefined;
+  const gaps = await callFromEventLoop(() =>
+    findRunGaps(scenario, report, (more) => runSeed(scenario, NO_FAULTS, more)),
+  );
+  const existing = answered.filter(([, status]) => status !== 404 && status !== 405);
+  return {
+    statuses: new Map(crashing === undefined ? existing : [...existing, [crashing, 0]]),
+    unmetRules: gaps.flatMap(({ rule, subject }) =>
+      rule === 'requests/succeed' && subject?.startsWith('service ') === true ? [`${rule}:${subject}`] : [],
+    ),
+  };
+}
+
+async function run(scenario: Scenario): Promise<RunReport> {
+  const ended = await callFromEventLoop(() => runStoppable(() => runSeed(scenario, NO_FAULTS), RUN_LIMIT_MILLIS));
+  if (ended.end === 'done') return ended.result;
+  // Handlers of Ctrl-C are not called while a run can be stopped.
+  if (ended.end === 'interrupted') process.kill(process.pid, 'SIGINT');
+  throw new Error('its run does not end');
+}
