@@ -139,6 +139,9 @@ class Definition {
     const { name, draw, explore, network, liveness, faultsEnd, ...options } = this.#options;
     const faults = this.#faults;
     const sample = (): Sample => this.#sample();
+    const durationOf = (plan: Plan): Micros => this.#durationOf(plan);
+    const hasOvertime = (): boolean =>
+      this.#recovery !== undefined || sample().cluster.builtInProperties.some((each) => each.patienceMicros);
     const summary = options.summary ?? this.#fixedCluster?.description ?? '';
     const mayLose =
       draw !== undefined || typeof network === 'function' || this.#networkFor(sample().plan).defaults.lossPpm > 0;
@@ -176,7 +179,9 @@ class Definition {
           return { ...scope, losesMessages: mayLose || faults.losesMessages };
         }),
       earliestEndMicros: (plan) => this.#earliestEndOf(plan),
-      ...(this.#recovery && { plannedEndMicros: (plan) => this.#durationOf(plan) }),
+      get plannedEndMicros() {
+        return hasOvertime() ? durationOf : undefined;
+      },
       build: (plan, bug) => callOptions(this.#locate, () => this.#build(plan, bug)),
     };
   }
@@ -193,9 +198,17 @@ class Definition {
     const timeouts = this.#faults.isDrawn ? this.#faults.timeoutsOf(this.#rehearse()) : [];
     const run = this.#withWorkload({ ...drawn, faults: [...this.#faults.fixed, ...drawn.faults] }, streams, timeouts);
     const faults = [...run.faults, ...this.#drawKinds(run, streams)];
-    const plan = { ...run, faults, ...this.#recovery?.planFor(timeouts) };
+    const plan = { ...run, faults, ...this.#recovery?.planFor(timeouts), ...this.#usualCalls() };
     const liveness = forRun(this.#options.liveness, plan.settings);
     return liveness !== undefined && drawsPhase(liveness, streams) ? this.#withPhase(plan, streams) : plan;
+  }
+
+  /** The rehearsal stands for all runs only if they have the same settings. */
+  #usualCalls(): Pick<Plan, 'usualCalls'> {
+    const { settings, draw } = this.#options;
+    if (!this.#faults.isDrawn || (settings ?? draw) !== undefined) return {};
+    const { usualCalls } = this.#rehearse();
+    return Object.keys(usualCalls).length === 0 ? {} : { usualCalls };
   }
 
   /** Draws the kinds of faults that the option `faults` names. */
@@ -332,6 +345,7 @@ class Definition {
       faultsEndMicros: quietFromMicros ?? this.#durationMicros,
       durationMicros: this.#durationOf(plan),
       patience,
+      usualCalls: plan.usualCalls,
     };
     const allObservers = [
       ...this.#observeKit(plan, cluster),

@@ -3,6 +3,7 @@
  * aim at these. It depends only on the code, so all workers and shards get the same result.
  */
 import {
+  CALL_RATE_WINDOW,
   MILLISECOND,
   nodeKindOf,
   runSeed,
@@ -30,6 +31,8 @@ export interface Rehearsal {
   readonly timeouts: readonly Micros[];
   /** In the order of their first occurrence. */
   readonly calls: readonly RehearsedCall[];
+  /** By group of processes: its most calls on connections within `CALL_RATE_WINDOW`. */
+  readonly usualCalls: Readonly<Record<string, number>>;
   /** The groups of processes that change files, and of state machines that touch their disks. */
   readonly diskUsers: readonly string[];
   readonly readsWallClock: boolean;
@@ -76,10 +79,12 @@ export function rehearse(
   };
   const report = runSeed(observed, REHEARSAL_SEED, { untilMicros });
   const { diskUsers, readsWallClock, usesNetwork } = notes;
+  const calls = notes.calls();
   return {
     report,
     timeouts: notes.timeouts(),
-    calls: notes.calls(),
+    calls,
+    usualCalls: countUsualCalls(calls),
     diskUsers: [...diskUsers],
     readsWallClock,
     usesNetwork,
@@ -217,4 +222,22 @@ function forward<Target extends object>(target: Target, replace: (name: keyof Ta
 function lengthsOf(timers: readonly TimerUse[]): Micros[] {
   const medians = timers.map(({ delays }) => delays.toSorted((left, right) => left - right)[delays.length >> 1]!);
   return medians.filter((median) => median > 1);
+}
+
+function countUsualCalls(calls: readonly RehearsedCall[]): Record<string, number> {
+  const sent = calls.filter(({ medium }) => medium === 'http' || medium === 'stream');
+  const timesOf = (group: string): Micros[] => sent.flatMap((call) => (call.group === group ? call.times : []));
+  const groups = new Set(sent.map(({ group }) => group));
+  return Object.fromEntries([...groups].map((group) => [group, countBusiest(timesOf(group))]));
+}
+
+/** Returns the highest number of times within one window. */
+function countBusiest(times: readonly Micros[]): number {
+  const sorted = times.toSorted((left, right) => left - right);
+  let [first, most] = [0, 0];
+  for (const [last, time] of sorted.entries()) {
+    while (sorted[first]! <= time - CALL_RATE_WINDOW) first += 1;
+    most = Math.max(most, last - first + 1);
+  }
+  return most;
 }

@@ -16,7 +16,7 @@ import {
   type OptionNames,
   type Rule,
 } from '@barksim/sim-core/internal';
-import { ANSWERS } from './answers.ts';
+import { END_RULES } from './checks/end-rules.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
 import type { GuestOptions } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
@@ -142,6 +142,15 @@ const OPTION_NAMES: OptionNames<ProcessOptions> = {
 const ADDON_USES: readonly AddonUse[] = ['run', 'hide'];
 const DEFAULT_ENVIRONMENT: Environment = { NODE_ENV: 'production', HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
 const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'restart'];
+/** Users cannot change a ready-made server. */
+const RULES_FOR_OWN_CODE: readonly Rule[] = [
+  'process/answers',
+  'process/calls-end',
+  'process/no-leak',
+  'process/no-cut-response',
+  'process/retries-subside',
+  'process/stops-gracefully',
+];
 
 type CreateOptions = (...args: Parameters<NodeProcess['createProgram']>) => GuestOptions;
 
@@ -168,11 +177,13 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
     nodeKind: NODE_PROCESS,
     messageTypes: MESSAGE_TYPES,
     narrator: processNarrator,
-    properties: [ANSWERS],
+    properties: END_RULES,
     createTester: (definition) =>
       createTester(definition, (main, env) => describeProcess(main, { env }, packageDirectoryOf(main))),
     createProgram(group, cluster, rules) {
-      const guestOptions = checkArguments(locate, () => createOptions(group, cluster, rules));
+      const isOn: RunRules['isOn'] = (rule, subject) =>
+        rules.isOn(rule, subject) && !(described.isReadyMade === true && RULES_FOR_OWN_CODE.includes(rule));
+      const guestOptions = checkArguments(locate, () => createOptions(group, cluster, { ...rules, isOn }));
       return createProcessProgram(group, guestOptions);
     },
   };

@@ -1,5 +1,6 @@
 /** The node program of all simulated processes. It passes messages and timers on to the machine of the node. */
-import type { Host, Micros, NodeKind, NodeProgram } from '@barksim/sim-core';
+import type { Host, NodeKind, NodeProgram } from '@barksim/sim-core';
+import { checkStop } from './checks/graceful-stop.ts';
 import type { GuestOptions } from './guest/guest-options.ts';
 import type { Life, ProcessTimer } from './guest/life.ts';
 import { createInspector } from './inspector.ts';
@@ -7,7 +8,6 @@ import { Machine } from './machine/machine.ts';
 import { checkEnd } from './machine/process-end.ts';
 import { startPrograms } from './machine/programs.ts';
 import type { TaskTimer } from './machine/tasks.ts';
-import type { UnansweredRequest } from './modules/unanswered-requests.ts';
 import { findDateChanges } from './realm/date-changes.ts';
 import { findShownChanges } from './realm/own-changes.ts';
 import { processRealm } from './realm/realm.ts';
@@ -58,17 +58,9 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   dispose: (state) => machines.get(state)?.dispose(),
 };
 
-/** Returns an HTTP request that a running process does not answer. Requests count if they arrive between these times. */
-export function findUnansweredRequest(
-  state: ProcessState,
-  fromMicros: Micros,
-  untilMicros: Micros,
-): UnansweredRequest | undefined {
-  for (const { guest } of machines.get(state)?.lives ?? []) {
-    const request = guest.unansweredRequests.find(fromMicros, untilMicros, guest.clock.eventMicros);
-    if (request !== undefined) return request;
-  }
-  return undefined;
+/** Returns undefined for the state of another kind of node. */
+export function findMachine(state: ProcessState): Machine | undefined {
+  return machines.get(state);
 }
 
 /** Lets the machine handle an event. Then ends the program if the main process has ended. */
@@ -90,6 +82,7 @@ function handle(state: ProcessState, host: Host, body: (machine: Machine) => voi
   if (guest.exitCode === undefined) return;
   machine.closeAll(host);
   checkEnd(guest);
+  checkStop(machine);
   host.exit(guest.exitCode);
 }
 

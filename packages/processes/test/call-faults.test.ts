@@ -121,7 +121,11 @@ it.each([1, 3, 1_000])('finds the ends of responses that arrive in pieces of %i 
     'HTTP/1.0 404 Not Found\r\n\r\nuntil the close',
   ].join('');
   const seen: unknown[] = [];
-  const reader = new ResponseReader({ onHead: (status) => seen.push(status) > 0, onComplete: () => seen.push('end') });
+  const reader = new ResponseReader({
+    onHead: (status) => seen.push(status) > 0,
+    onBody() {},
+    onComplete: () => seen.push('end'),
+  });
   for (let at = 0; at < text.length; at += size) reader.read(text.slice(at, at + size));
   expect(seen).toEqual([200, 'end', 204, 'end', 201, 'end', 404]);
   reader.end();

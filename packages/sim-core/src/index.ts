@@ -55,6 +55,7 @@ export {
   type CallAction,
   type CallMedium,
   type Interference,
+  CALL_RATE_WINDOW,
 } from './faults/calls.ts';
 export type { CallFault } from './faults/kinds/call-fault.ts';
 export { targetsOf } from './faults/check-fault.ts';

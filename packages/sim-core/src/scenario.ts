@@ -33,6 +33,8 @@ export interface Plan<Settings = any> {
   readonly workload?: Workload;
   /** The time that the system gets to recover, if its timeouts need more than the default. */
   readonly patienceMicros?: Micros;
+  /** By group of processes: its most calls within two seconds of a run without faults. */
+  readonly usualCalls?: Readonly<Record<string, number>>;
   /** Set for the seed `no-faults`. */
   readonly drawsNoFaults?: boolean;
   /** Set for `barksim explore`, whose checks see states in no order. */
@@ -273,7 +275,7 @@ export interface Scenario {
   /**
    * Set if runs have no fixed duration. Returns the time at which a run ends, unless a patient deadline needs overtime.
    */
-  plannedEndMicros?(plan: Plan): Micros;
+  readonly plannedEndMicros?: ((plan: Plan) => Micros) | undefined;
   /** Absent if the scenario does not support `barksim explore`. */
   exploreScope?(): ExploreScope;
   /** Throws on a bug id that is not in `bugs`. */

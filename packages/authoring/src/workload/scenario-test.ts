@@ -150,12 +150,9 @@ export class ScenarioTest {
       faultsEndMicros,
       patienceMicros: patience.limitMicros,
     };
-    const afterWorkload: Patience = {
-      ...patience,
-      sinceMicros(view) {
-        const { readyMicros, checkingSinceMicros } = progressOf(view) ?? {};
-        return readyMicros === undefined ? faultsEndMicros : checkingSinceMicros;
-      },
+    const sinceMicros: Patience['sinceMicros'] = (view) => {
+      const { readyMicros, checkingSinceMicros } = progressOf(view) ?? {};
+      return readyMicros === undefined ? faultsEndMicros : checkingSinceMicros;
     };
     const deadlines = [this.#deadlineOf(plan, options, patience), ...(spec.deadlines ?? [])];
     return {
@@ -166,7 +163,9 @@ export class ScenarioTest {
         ...spec.budget,
         allows: (view, fault) => sparesTester(view, fault) && spec.budget?.allows?.(view, fault) !== false,
       },
-      deadlines: deadlines.map((each) => (each.patience === undefined ? each : { ...each, patience: afterWorkload })),
+      deadlines: deadlines.map((each) =>
+        each.patience === undefined ? each : { ...each, patience: { ...each.patience, sinceMicros } },
+      ),
     };
   }
 

@@ -8,7 +8,7 @@ import {
   type CampaignResult,
   type Gap,
 } from '@barksim/fuzzer';
-import { FAULT_KINDS, RECOVERED, REFUSED, type Counts, type NodeActivity, type Tested } from '@barksim/sim-core';
+import { FAULT_KINDS, RECOVERED, REFUSED, RULES, type Counts, type NodeActivity, type Tested } from '@barksim/sim-core';
 import { counted, grouped } from './numbers.ts';
 import { alignedRows } from './tables.ts';
 import type { Terminal } from './terminal.ts';
@@ -59,7 +59,8 @@ function describeRecoveries(coverage: Counts): string[] {
   const checks = new Map<string, { runs: number; seconds: number }>();
   for (const [name, count] of Object.entries(coverage)) {
     const [, seconds, check] = (name.startsWith(RECOVERED) && /^\w+\/(\d+)s\/(.*)/s.exec(name)) || [];
-    if (check === undefined) continue;
+    // A built-in rule waits for every long poll and every pool.
+    if (check === undefined || (RULES as readonly string[]).includes(check)) continue;
     const before = checks.get(check) ?? { runs: 0, seconds: 0 };
     checks.set(check, { runs: before.runs + count, seconds: Math.max(before.seconds, Number(seconds)) });
   }

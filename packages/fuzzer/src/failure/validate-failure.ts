@@ -3,7 +3,7 @@
  * run.
  */
 import { faultProblem, interventionProblem } from '@barksim/sim-core';
-import { anything, count, fields, fingerprint, listOf, text, textOrNull, trueOrFalse } from './checks.ts';
+import { anything, count, fields, fingerprint, listOf, recordOf, text, textOrNull, trueOrFalse } from './checks.ts';
 
 const violation = fields(
   { property: text, expected: text, seen: text, eventIndex: count, atMicros: count, nodes: listOf(text) },
@@ -46,6 +46,7 @@ const failure = fields(
         faultsEndMicros: count,
         workload,
         patienceMicros: count,
+        usualCalls: recordOf(count),
         drawsNoFaults: trueOrFalse,
         isExplored: trueOrFalse,
         liveness,

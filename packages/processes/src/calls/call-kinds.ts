@@ -27,6 +27,10 @@ export function streamKind(server: string, bytes: string): string {
   return `${redisKind(start) ?? type ?? 'data'} to ${server}`;
 }
 
+export function isRedisCommand(bytes: string): boolean {
+  return REDIS_COMMAND.test(bytes.slice(0, MAX_BYTES));
+}
+
 function redisKind(bytes: string): string | undefined {
   const [, name, argument] = REDIS_COMMAND.exec(bytes) ?? [];
   const command = name?.toUpperCase();

@@ -3,6 +3,7 @@
  * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
  */
 import { MILLISECOND, type Interference, type Micros } from '@barksim/sim-core';
+import type { Resource } from '../checks/resources.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { ConnectionError, ConnectionEvents, TcpConnection } from '../tcp/tcp-connection.ts';
 import { OutgoingCalls } from './outgoing-calls.ts';
@@ -25,6 +26,7 @@ export class ClientConnection implements ConnectionEvents {
   readonly calls: OutgoingCalls;
   readonly #guest: Guest;
   readonly #connection: TcpConnection;
+  readonly #record: Resource;
   readonly #process: ConnectionEvents;
   /** The fault that waits for a reply. */
   #awaitsReply: Interference | undefined = undefined;
@@ -34,14 +36,17 @@ export class ClientConnection implements ConnectionEvents {
   #step: (() => void) | undefined = undefined;
 
   /** Takes the place of the connection's `events`. */
-  constructor(guest: Guest, connection: TcpConnection) {
+  constructor(guest: Guest, connection: TcpConnection, record: Resource) {
     const { peer } = connection.endpoints;
     const { groups = {}, hostNames } = guest.options;
     this.calls = new OutgoingCalls({
       server: Object.keys(groups).find((group) => groups[group]!.includes(peer)) ?? hostNames[peer]!,
       now: () => guest.clock.eventMicros,
       countRequest: () => guest.probe.countRequest(peer),
+      onReply: (call) => guest.callHistory.noteReply(record, call),
     });
+    guest.callHistory.noteConnect(record);
+    this.#record = record;
     this.#guest = guest;
     this.#connection = connection;
     this.#process = connection.events!;
@@ -53,6 +58,7 @@ export class ClientConnection implements ConnectionEvents {
     const calls = this.calls.onSent(bytes);
     if (this.#connection.endpoints.peer === this.#guest.nodeId) return;
     for (const call of calls) {
+      this.#guest.callHistory.noteCall(this.#record, call.kind);
       const interference = this.#guest.probe.beginCall(call);
       if (interference !== undefined) this.#interfere(interference);
     }

@@ -9,11 +9,15 @@ import type { Call, Micros } from '@barksim/sim-core';
 import { findHttp2Messages, readStartLine } from '../http-text.ts';
 import { PREFACE } from '../http2/frames.ts';
 import { HELLO_START } from '../modules/tls-handshake.ts';
-import { httpKind, streamKind } from './call-kinds.ts';
+import { BodyOutline } from './body-outline.ts';
+import { httpKind, isRedisCommand, streamKind } from './call-kinds.ts';
 import { ResponseReader } from './response-reader.ts';
 
 /** The first frame of an HTTP/2 server, after its length. It can arrive before the client has sent anything. */
 const SETTINGS_HEADER = '\x04\0\0\0\0\0';
+/** A RST_STREAM frame. The group is its stream. */
+// oxlint-disable-next-line no-control-regex -- Frames are binary.
+const RESET_FRAME = /\0\0\x04\x03\0([^]{4})/g;
 /** Enough for the header of a frame and the field `:status`. */
 const RESPONSE_START_BYTES = 32;
 
@@ -25,6 +29,10 @@ export interface OpenCall extends Call {
   readonly startedAtMicros: Micros;
   /** Set once the head of an HTTP/1 response has arrived. */
   status?: number;
+  hasLength?: boolean;
+  /** What has arrived of its body. */
+  body?: BodyOutline;
+  readonly isRedis?: boolean;
 }
 
 interface CountedCall extends OpenCall {
@@ -39,6 +47,7 @@ export interface Caller {
   readonly server: string;
   now(): Micros;
   countRequest(): Settle;
+  onReply(call: OpenCall): void;
 }
 
 export class OutgoingCalls {
@@ -56,8 +65,9 @@ export class OutgoingCalls {
   /** The last bytes from an HTTP/2 server. */
   #tail = '';
   readonly #responses = new ResponseReader({
-    onHead: (status) => this.#onHead(status),
-    onComplete: () => this.#open.shift(),
+    onHead: (status, hasLength) => this.#onHead(status, hasLength),
+    onBody: (bytes) => this.#open[0] && (this.#open[0].body ??= new BodyOutline()).add(bytes, 'latin1'),
+    onComplete: () => this.#complete(0),
   });
 
   constructor(caller: Caller) {
@@ -94,9 +104,11 @@ export class OutgoingCalls {
     if (this.protocol !== 'other' && bytes.startsWith(PREFACE)) this.protocol = 'http2';
     const { server } = this.#caller;
     if (this.protocol === 'http2') {
-      return findHttp2Messages(bytes).map(({ start, stream }) =>
+      const calls = findHttp2Messages(bytes).map(({ start, stream }) =>
         this.#begin({ kind: httpKind(server, start), medium: 'stream', settle: this.#startRequest(), stream }),
       );
+      this.#forgetResetStreams(bytes);
+      return calls;
     }
     const start = this.protocol === 'other' ? undefined : readStartLine(bytes);
     if (start !== undefined) {
@@ -105,7 +117,12 @@ export class OutgoingCalls {
     }
     if (this.protocol === 'http') return [];
     if (this.protocol === undefined) this.#beginOther()('one-way');
-    const call = { kind: streamKind(server, bytes), medium: 'stream', settle: () => {} } as const;
+    const call = {
+      kind: streamKind(server, bytes),
+      medium: 'stream',
+      settle: () => {},
+      isRedis: isRedisCommand(bytes),
+    } as const;
     return [this.#open.length > 0 ? call : this.#begin(call)];
   }
 
@@ -130,7 +147,16 @@ export class OutgoingCalls {
     if (this.protocol === undefined) this.#beginOther();
     this.#settleOther?.('answered');
     this.#settleOther = undefined;
-    this.#open = [];
+    this.#complete(0);
+  }
+
+  #complete(position: number): void {
+    for (const call of this.#open.splice(position, 1)) this.#caller.onReply(call);
+  }
+
+  #forgetResetStreams(bytes: string): void {
+    for (const [, id] of bytes.matchAll(RESET_FRAME))
+      this.#open = this.#open.filter(({ stream }) => stream !== Buffer.from(id!, 'latin1').readUInt32BE());
   }
 
   /** The server sends no more data. */
@@ -138,10 +164,11 @@ export class OutgoingCalls {
     this.#responses.end();
   }
 
-  #onHead(status: number): boolean {
+  #onHead(status: number, hasLength: boolean): boolean {
     const [call] = this.#open;
     if (call === undefined) return true;
     call.status = status;
+    call.hasLength = hasLength;
     call.settle(status === 101 ? 'answered' : `${Math.floor(status / 100)}xx`);
     if (status === 101) this.protocol = 'other';
     return !/^(?:HEAD|CONNECT) /.test(call.kind);
@@ -150,8 +177,11 @@ export class OutgoingCalls {
   #onFrames(bytes: string): void {
     for (const { stream, start: status } of findHttp2Messages(this.#tail + bytes)) {
       const at = /^[2-5]/.test(status) ? this.#open.findIndex((call) => call.stream === stream) : -1;
-      if (at >= 0) this.#open.splice(at, 1)[0]!.settle(`${status[0]}xx`);
+      if (at < 0) continue;
+      this.#open[at]!.settle(`${status[0]}xx`);
+      this.#complete(at);
     }
+    this.#forgetResetStreams(this.#tail + bytes);
     this.#tail = (this.#tail + bytes).slice(-RESPONSE_START_BYTES);
   }
 }

@@ -2,7 +2,8 @@
 
 export interface ResponseEvents {
   /** Gets the status of a final response, or 101. Returns false if the response has no body, as for HEAD. */
-  onHead(status: number): boolean;
+  onHead(status: number, hasLength: boolean): boolean;
+  onBody(bytes: string): void;
   onComplete(): void;
 }
 
@@ -34,6 +35,8 @@ export class ResponseReader {
   #readPart(text: string): string | undefined {
     if (this.#part === 'body' || this.#part === 'chunk') {
       const length = Math.min(text.length, this.#bytesLeft);
+      const contentBytes = this.#part === 'body' ? length : Math.min(length, this.#bytesLeft - '\r\n'.length);
+      if (contentBytes > 0) this.#events.onBody(text.slice(0, contentBytes));
       this.#bytesLeft -= length;
       if (this.#bytesLeft === 0 && this.#part === 'body') this.#complete();
       else if (this.#bytesLeft === 0) this.#part = 'chunk-size';
@@ -53,8 +56,8 @@ export class ResponseReader {
   #readHead(head: string): void {
     const status = Number(/^HTTP\/1\.[01] (\d{3})\b/.exec(head)?.[1] ?? 0);
     if (status < 200 && status !== 101) return;
-    const hasBody = this.#events.onHead(status) && ![101, 204, 304].includes(status);
     const length = /\r\ncontent-length: *(\d+)/i.exec(head)?.[1];
+    const hasBody = this.#events.onHead(status, length !== undefined) && ![101, 204, 304].includes(status);
     this.#bytesLeft = Number(length);
     if (hasBody && /\r\ntransfer-encoding:.*chunked/i.test(head)) this.#part = 'chunk-size';
     else if (!hasBody || this.#bytesLeft === 0) this.#complete();

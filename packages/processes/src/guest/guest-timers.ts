@@ -8,6 +8,7 @@
 import type { Micros, TimerId } from '@barksim/sim-core';
 import TinyQueue from 'tinyqueue';
 import { currentStack, locateCall } from '../loader/source-positions.ts';
+import type { Resource } from '../checks/resources.ts';
 import { keepAsyncScope } from './async-scope.ts';
 import type { Guest } from './guest.ts';
 import { MAX_HICCUP_MICROS, TURN_MICROS } from './jitter.ts';
@@ -45,6 +46,8 @@ export class Timeout {
   deadline: Deadline | undefined = undefined;
   /** Set while barksim learns timeouts. A timer is one if the program clears or moves it, or does not wait for it. */
   markTimeout: (() => void) | undefined = undefined;
+  /** Only of an interval that the program has set. */
+  resource: Resource | undefined = undefined;
   readonly #timers: GuestTimers;
   #isReferenced = true;
 
@@ -174,6 +177,7 @@ export class GuestTimers {
     const timer: Timeout = new Timeout(this, run, Number(delayMillis), isInterval);
     if (this.#guest.probe.watchTimer !== undefined) this.#watch(timer);
     this.arm(timer);
+    this.#guest.requests.noteWork(timer.delayMicros);
     return timer;
   }
 
@@ -256,6 +260,7 @@ export class GuestTimers {
     timeout.markTimeout?.();
     timeout.run = null;
     this.#disarm(timeout);
+    this.#guest.resources.close(timeout.resource);
   }
 
   idOf(timer: Timeout): number {
@@ -343,6 +348,7 @@ export class GuestTimers {
     this.#disarm(timer);
     const { run } = timer;
     this.#running = timer;
+    this.#guest.callHistory.noteTimer(timer);
     if (run !== null) this.#guest.enter(run);
     this.#running = undefined;
     if (timer.isInterval && timer.run !== null && timer.deadline === undefined && !this.#guest.isDead) this.arm(timer);

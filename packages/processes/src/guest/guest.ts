@@ -16,10 +16,13 @@
 import { inspect } from 'node:util';
 import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
 import { FileCalls } from '../calls/file-calls.ts';
+import { CallHistory } from '../checks/call-history.ts';
+import { CutResponses } from '../checks/cut-responses.ts';
+import { IncomingRequests } from '../checks/incoming-requests.ts';
+import { Resources } from '../checks/resources.ts';
 import { currentStack, inOneLine, locateCaller, mapFiles, withPlace } from '../loader/source-positions.ts';
 import type { Machine } from '../machine/machine.ts';
 import { Project, WORKING_DIRECTORY } from '../modules/fs/project.ts';
-import { UnansweredRequests } from '../modules/unanswered-requests.ts';
 import { handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
 import { OwnChanges } from '../realm/own-changes.ts';
 import { BusyLoops } from './busy-loops.ts';
@@ -80,7 +83,10 @@ export class Guest {
   /** Everything that keeps the process running besides timers. */
   readonly handles = new Set<GuestHandle>();
   readonly descriptors: Descriptors;
-  readonly unansweredRequests = new UnansweredRequests();
+  readonly requests = new IncomingRequests(this);
+  readonly resources = new Resources(this);
+  readonly callHistory = new CallHistory(this);
+  readonly cutResponses = new CutResponses(this);
   readonly lastOutput = new LastOutput();
   readonly topLevelCalls: TopLevelCalls;
   readonly busyLoops = new BusyLoops(this);

@@ -113,6 +113,13 @@ export function locateCaller(stack: string): string | undefined {
   return describeFrame(frames.find(({ file }) => !isInPackage(file)) ?? frames[0]);
 }
 
+/** Returns a text that is the same for all stacks with the same lines of the program. */
+export function identifyCaller(stack: string): string {
+  return programFrames(stack)
+    .map(({ text }) => text.slice(text.lastIndexOf('/')))
+    .join();
+}
+
 /** Returns the innermost line of the program, also if it belongs to a package. */
 export function locateCall(stack: string): string | undefined {
   return describeFrame(programFrames(stack)[0]);

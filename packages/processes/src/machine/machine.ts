@@ -4,7 +4,7 @@
  *
  * Like a container, the machine ends with its main process.
  */
-import type { DiskError, Host, NodeId } from '@barksim/sim-core';
+import type { DiskError, Host, Micros, NodeId } from '@barksim/sim-core';
 import { createGlobals } from '../guest/guest-globals.ts';
 import type { GuestOptions } from '../guest/guest-options.ts';
 import { Guest } from '../guest/guest.ts';
@@ -36,10 +36,10 @@ export class Machine {
   readonly files = new SharedFileState();
   /** Whether a fault of the disk has made a system call fail. */
   hasDiskFault = false;
-  /** Whether the main process has got SIGTERM from a deploy. */
-  isStopping = false;
   /** Whether a program has asked `Date` for the time, and the zones that programs have named to `Intl`. */
   readonly dates = { areRead: false, namedZones: new Set<string>() };
+  /** When the main process has got SIGTERM from a deploy. */
+  stopMicros: Micros | undefined = undefined;
   /** A crash or a disk error that the host has thrown. The engine must get it, even if the program catches everything. */
   #hostError: unknown = undefined;
   #childCount = 0;
@@ -155,7 +155,7 @@ export class Machine {
   askToStop(): void {
     const { guest } = this.main;
     this.tasks.wake(guest, () => {
-      this.isStopping = true;
+      this.stopMicros = guest.clock.eventMicros;
       const isHandled = guest.process.listenerCount('SIGTERM') > 0;
       guest.note(() => (isHandled ? 'gets SIGTERM' : 'gets SIGTERM, and ends at once because it has no handler'));
       const number = findSignal('SIGTERM');

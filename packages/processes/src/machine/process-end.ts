@@ -22,7 +22,8 @@ export function checkEnd(guest: Guest): void {
   // As for other programs, a process may stop because of a failing disk. It starts again later.
   const isFromDiskFault = uncaught === undefined ? guest.machine.hasDiskFault : isDiskFault(uncaught.error);
   // A process that was asked to stop may end with any code, such as 143.
-  const hasFailed = (uncaught !== undefined || (exitCode !== 0 && !guest.machine.isStopping)) && !isFromDiskFault;
+  const isStopping = guest.machine.stopMicros !== undefined;
+  const hasFailed = (uncaught !== undefined || (exitCode !== 0 && !isStopping)) && !isFromDiskFault;
   const rule = hasFailed ? guest.options.judgeEnd?.(uncaught !== undefined, guest) : undefined;
   if (rule !== undefined) {
     guest.probe.always(false, rule, EXPECTED[rule], uncaught?.description ?? describeExit(guest));

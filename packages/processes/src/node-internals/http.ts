@@ -9,6 +9,7 @@
 import http from 'node:http';
 import type net from 'node:net';
 import type { Micros } from '@barksim/sim-core';
+import type { IncomingRequest, IncomingRequests } from '../checks/incoming-requests.ts';
 import { realModule } from '../confinement/modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -50,20 +51,56 @@ function hasDate(headers: unknown): boolean {
   return names.some((name) => String(name).toLowerCase() === 'date');
 }
 
+/** Returns the value of a header in the text of all headers. */
+function readHeader(head: string, name: string): string | undefined {
+  return new RegExp(`\\r\\n${name}: ([^\\r]*)`, 'i').exec(head)?.[1];
+}
+
+const isChunk = (chunk: unknown): chunk is string | Uint8Array =>
+  typeof chunk === 'string' || chunk instanceof Uint8Array;
+
+/** Not a member of the response, because programs may call the methods below on other objects. */
+const followed = new WeakMap<object, { readonly requests: IncomingRequests; readonly request: IncomingRequest }>();
+
 class ServerResponse extends http.ServerResponse {
   constructor(...args: ConstructorParameters<typeof http.ServerResponse>) {
     super(...args);
-    const guest = findCurrentGuest();
-    guest?.unansweredRequests.add(this, guest.clock.eventMicros);
+    const { requests } = findCurrentGuest() ?? {};
+    const [{ method, url, rawHeaders = [] }] = args;
+    const header = (name: string): string | undefined =>
+      rawHeaders.find((_value, at) => at % 2 === 1 && rawHeaders[at - 1]!.toLowerCase() === name);
+    if (requests !== undefined) followed.set(this, { requests, request: requests.add(`${method} ${url}`, header) });
+  }
+
+  override write(...args: [any, any?, any?]): boolean {
+    const { requests, request } = followed.get(this) ?? {};
+    if (isChunk(args[0])) requests?.noteWrite(request!, args[0]);
+    return super.write(...args);
+  }
+
+  override end(...args: [any?, any?, any?]): this {
+    const { requests, request } = followed.get(this) ?? {};
+    super.end(...args);
+    if (isChunk(args[0])) requests?.noteWrite(request!, args[0], true);
+    requests?.noteEnd(request!);
+    return this;
+  }
+
+  override emit(event: string | symbol, ...args: any[]): boolean {
+    if (event === 'close') {
+      const { requests, request } = followed.get(this) ?? {};
+      requests?.noteClose(request!, request!.connection?.hasPeerEnded === true);
+    }
+    return super.emit(event, ...args);
   }
 
   /** Node caches the `Date` header in real time. Replaces it in the text of the headers, so that their order remains. */
   _storeHeader(firstLine: string, headers: unknown): void {
     const internals = http.ServerResponse.prototype as unknown as { _storeHeader(first: string, all: unknown): void };
     internals._storeHeader.call(this, firstLine, headers);
-    const guest = findCurrentGuest();
-    guest?.unansweredRequests.noteAnswer(this, guest.clock.eventMicros);
     const message = this as unknown as { _header: string };
+    const { requests, request } = followed.get(this) ?? {};
+    requests?.noteAnswer(request!, this.statusCode, (name) => readHeader(message._header, name));
     const start = this.sendDate && !hasDate(headers) ? message._header.indexOf(DATE) + DATE.length : 0;
     if (start < DATE.length) return;
     const date = new Date().toUTCString();

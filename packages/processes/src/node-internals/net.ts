@@ -3,8 +3,10 @@
  * handle only if `_handle` is empty, and that `connect` resets a destroyed socket as `renewHandle` does.
  */
 import net from 'node:net';
+import { noteSocketWrite } from '../checks/write-queues.ts';
 import type { SharedAddress } from '../children/cluster-member.ts';
 import type { Timeout } from '../guest/guest-timers.ts';
+import { currentStack } from '../loader/source-positions.ts';
 import { callableClass } from '../modules/callable-class.ts';
 import { errnoOf } from '../modules/system-error.ts';
 import type { HandleContext } from './handles/base-handle.ts';
@@ -87,6 +89,7 @@ export function createNet(context: HandleContext): SimulatedNet {
     }
     if (internals._handle) return;
     internals._handle = new ConnectionHandle(context);
+    internals._handle.stack = currentStack();
     adoptHandle(socket);
   }
 
@@ -111,6 +114,12 @@ export function createNet(context: HandleContext): SimulatedNet {
         normalized[0] = { ...options, autoSelectFamily: false, lookup: chooseLookup(this, options, isAutomatic) };
       if (options.port !== undefined || options.path) renewHandle(this);
       return super.connect(normalized as any);
+    }
+
+    override write(...args: [any, any?, any?]): boolean {
+      const { record } = ((this as unknown as SocketInternals)._handle ?? {}) as Partial<ConnectionHandle>;
+      if (record !== undefined) noteSocketWrite(guest, record, this);
+      return super.write(...args);
     }
 
     /** Node's own implementation uses a real timer. */
@@ -140,6 +149,7 @@ export function createNet(context: HandleContext): SimulatedNet {
   const exclusiveServers = new WeakSet<net.Server>();
   /** Servers with `reusePort`, which share it with any process of the machine that has this option too. */
   const reusingServers = new WeakSet<net.Server>();
+  const listenStacks = new WeakMap<net.Server, string>();
 
   function createListener(server: net.Server, wanted: SharedAddress): ListeningHandle {
     const member = exclusiveServers.has(server) ? undefined : guest.options.child?.member;
@@ -148,6 +158,7 @@ export function createNet(context: HandleContext): SimulatedNet {
     const handle =
       port < 0 ? new ListeningHandle(context, '::', address!) : new ListeningHandle(context, address ?? '::', port);
     handle.sharedBy = reusingServers.has(server) ? guest.machine : member?.ports;
+    handle.stack = listenStacks.get(server) ?? '';
     return handle;
   }
 
@@ -158,6 +169,7 @@ export function createNet(context: HandleContext): SimulatedNet {
         else exclusiveServers.delete(this);
         if (args[0]?.reusePort && HAS_REUSE_PORT) reusingServers.add(this);
         else reusingServers.delete(this);
+        listenStacks.set(this, currentStack());
         return super.listen(...args);
       }
 

@@ -187,6 +187,20 @@ export class TcpConnection {
     return Math.max(0, this.#writtenBytes - this.#acknowledgedBytes - SEND_BUFFER_BYTES);
   }
 
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  /** Whether it is open, and has nothing to send, to repeat or to acknowledge. */
+  get isAtRest(): boolean {
+    return !this.isClosed && [...this.#timers.keys()].every((purpose) => purpose === 'keepalive');
+  }
+
+  /** The idle time before the first probe. Undefined if there are no probes. */
+  get keepAliveMicros(): Micros | undefined {
+    return this.#keepAlive.settings?.idleMicros;
+  }
+
   get canWrite(): boolean {
     return !this.isClosed && !this.#hasEnded;
   }

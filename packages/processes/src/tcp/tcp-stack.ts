@@ -106,6 +106,11 @@ export class TcpStack {
     return this.#connections.has(`${from} ${segment.connection} ${segment.to}`);
   }
 
+  /** Whether it has the other end of a connection of the node `peer`. */
+  hasOtherEnd(peer: NodeId, id: number, side: Side): boolean {
+    return this.#connections.has(`${peer} ${id} ${otherSide(side)}`);
+  }
+
   receive(from: NodeId, segment: Segment): void {
     const connection = this.#connections.get(`${from} ${segment.connection} ${segment.to}`);
     if (connection !== undefined) {

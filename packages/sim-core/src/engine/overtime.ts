@@ -62,10 +62,17 @@ export class Overtime {
   checkAgain(): void {
     const { nowMicros, tally } = this.#world;
     const due = [...this.#deadlines.entries()].filter(([, each]) => each.patience && each.atMicros <= nowMicros);
-    const times = due.flatMap(([position]) => this.#check(position) ?? []);
+    const times = due.flatMap(([position]) => (this.#hasHeldInTime(position) ? [] : (this.#check(position) ?? [])));
     this.state.nextCheckMicros = 0;
     if (times.length > 0) return this.#schedule(Math.min(...times));
     for (const [, { property }] of due) if (tally.checks.get(property) === 0) tally.countCheck(property);
+  }
+
+  /** Whether a deadline has held when its patience ended. Another one, with more patience, keeps the run going. */
+  #hasHeldInTime(position: number): boolean {
+    const { view, nowMicros } = this.#world;
+    const { sinceMicros, limitMicros } = this.#deadlines[position]!.patience!;
+    return !this.state.failingSince.has(position) && nowMicros - (sinceMicros(view) ?? nowMicros) > limitMicros;
   }
 
   /** Returns the time for the next check, or undefined if the deadline holds or is violated. */

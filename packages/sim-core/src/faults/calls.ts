@@ -2,7 +2,7 @@
  * Calls: what a node asks of the world outside it. A process makes requests and file operations, and a state machine sends
  * messages. A `call-fault` affects the calls of one kind.
  */
-import type { Micros } from '../time.ts';
+import { SECOND, type Micros } from '../time.ts';
 
 export const CALL_ACTIONS = [
   'fail',
@@ -29,6 +29,9 @@ export interface Call {
   readonly kind: string;
   readonly medium: CallMedium;
 }
+
+/** Rates of calls are counted over this time. */
+export const CALL_RATE_WINDOW: Micros = 2 * SECOND;
 
 /** The actions that can affect a call. */
 export const ACTIONS_BY_MEDIUM: Readonly<Record<CallMedium, readonly CallAction[]>> = {

@@ -6,9 +6,11 @@ import fs from 'node:fs';
 import { callbackify } from 'node:util';
 import { copyModule, denyMembers } from '../../confinement/modules.ts';
 import type { Guest } from '../../guest/guest.ts';
+import { currentStack } from '../../loader/source-positions.ts';
 import { runInThreadPool } from '../../node-internals/fs/file-binding.ts';
 import { functionsWithJobs } from '../../node-internals/fs/file-jobs.ts';
 import { openDirectory } from '../../node-internals/fs/open-directory.ts';
+import { systemCallsOf } from '../../node-internals/fs/system-calls.ts';
 import { copyTree, copyTreeLater } from './copy-tree.ts';
 import { isPath } from './paths.ts';
 import { createStatWatching } from './status-watching.ts';
@@ -23,8 +25,8 @@ export function createFs(guest: Guest): typeof fs {
   const promises = denyMembers('fs/promises', { ...fs.promises, cp, opendir: later(openDirectory) });
   const openLater = callbackify(promises.opendir) as (...args: unknown[]) => void;
   const module = copyModule(fs, functionsWithJobs());
-  const ReadStream = withFunctionsOf(module, fs.ReadStream as any);
-  const WriteStream = withFunctionsOf(module, fs.WriteStream as any);
+  const ReadStream = withFunctionsOf(guest, module, fs.ReadStream as any);
+  const WriteStream = withFunctionsOf(guest, module, fs.WriteStream as any);
   const replaced = {
     ...createStatWatching(guest),
     promises,
@@ -51,7 +53,11 @@ export function createFs(guest: Guest): typeof fs {
 }
 
 /** Returns a stream class that calls the functions of this module, which programs may replace. */
-function withFunctionsOf(module: typeof fs, Stream: new (name: any, options: any) => object): typeof Stream {
+function withFunctionsOf(
+  guest: Guest,
+  module: typeof fs,
+  Stream: new (name: any, options: any) => object,
+): typeof Stream {
   return new Proxy(Stream, {
     construct(target, [name, options], newTarget) {
       const given = typeof options === 'string' ? { encoding: options } : (options ?? {});
@@ -59,7 +65,13 @@ function withFunctionsOf(module: typeof fs, Stream: new (name: any, options: any
       const isPlain = typeof given === 'object' && typeof given.fd !== 'object' && given.fs === undefined;
       // Options can be inherited.
       const complete = isPlain ? Object.create(given, { fs: { value: module, enumerable: true } }) : options;
-      return Reflect.construct(target, [name, complete], newTarget) as object;
+      const stream = Reflect.construct(target, [name, complete], newTarget) as fs.ReadStream;
+      // A stream opens its file later, without the program on the stack.
+      const stack = currentStack();
+      return stream.once('open', (descriptor) => {
+        const record = systemCallsOf(guest).follow(descriptor, stack);
+        if (record !== undefined) record.stream = stream;
+      });
     },
   });
 }

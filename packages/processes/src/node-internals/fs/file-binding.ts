@@ -11,6 +11,7 @@ import { findCurrentGuest, isProgramRunning } from '../../guest/current-guest.ts
 import type { Guest } from '../../guest/guest.ts';
 import { notSimulated } from '../../guest/not-simulated.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
+import { currentStack } from '../../loader/source-positions.ts';
 import { isPath } from '../../modules/fs/paths.ts';
 import { binding } from '../private-parts.ts';
 import { SystemCalls, systemCallsOf } from './system-calls.ts';
@@ -116,7 +117,12 @@ function simulate(name: string): Call {
     if (!areValid(name, args))
       return original(MODE_POSITIONS.has(name) && isPath(args[0]) ? '' : args[0], ...args.slice(1));
     const calls = systemCallsOf(guest);
-    const call = (): unknown => (calls as unknown as Record<string, Call>)[name]!(...args);
+    const stack = name === 'open' || name === 'openFileHandle' ? currentStack() : undefined;
+    const call = (): unknown => {
+      const result = (calls as unknown as Record<string, Call>)[name]!(...args);
+      if (stack !== undefined) calls.follow((result as { fd?: number }).fd ?? (result as number), stack);
+      return result;
+    };
     const position = args.findIndex((arg) => arg === kUsePromises || arg instanceof FSReqCallback);
     if (position < 0) return call();
     const request = args[position];

@@ -5,6 +5,7 @@
 import { constants } from 'node:fs';
 import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
+import type { Resource } from '../../checks/resources.ts';
 import { RESERVED_DESCRIPTORS } from '../../guest/descriptors.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { USER_ID } from '../../guest/process-credentials.ts';
@@ -49,6 +50,8 @@ interface OpenFile {
   readonly inode: Inode;
   readonly flags: number;
   position: number;
+  /** What the built-in rules know of it. */
+  record?: Resource;
 }
 
 /** The numbers that programs see for real files start here, above those of simulated files. */
@@ -128,6 +131,7 @@ export class SystemCalls {
     const file = this.#files.get(descriptor);
     if (file === undefined) throw fileError('EBADF', syscall);
     this.#begin(syscall, file.path);
+    if (syscall !== 'close') this.#guest.resources.use(file.record);
     return file;
   }
 
@@ -164,6 +168,14 @@ export class SystemCalls {
     return this.#nextDescriptor;
   }
 
+  /** Says which call of the program has opened a file. Replaces an earlier record. */
+  follow(descriptor: number, stack: string): Resource | undefined {
+    const [file, { resources }] = [this.#files.get(descriptor), this.#guest];
+    if (file === undefined) return undefined;
+    file.record?.site.open.delete(file.record);
+    return (file.record = resources.open(resources.siteOf('file', stack), file.path));
+  }
+
   /** False for standard streams that are not files. */
   isOpen(descriptor: number): boolean {
     return this.#files.has(descriptor);
@@ -188,7 +200,7 @@ export class SystemCalls {
   }
 
   close(descriptor: number): void {
-    this.#beginOn('close', descriptor);
+    this.#guest.resources.close(this.#beginOn('close', descriptor).record);
     this.#files.delete(descriptor);
   }
 
@@ -214,6 +226,7 @@ export class SystemCalls {
     const file = this.#files.get(descriptor);
     if (file === undefined || (file.flags & ACCESS_MODES) === O_RDONLY) throw fileError('EBADF', 'write');
     const fitting = this.#begin('write', file.path, { bytes: bytes.length });
+    this.#guest.resources.use(file.record);
     const isAppending = (file.flags & O_APPEND) !== 0;
     const isPositioned = typeof position === 'number' && position >= 0 && !isAppending;
     if (isAppending) file.position = this.#volume.length(file.number);

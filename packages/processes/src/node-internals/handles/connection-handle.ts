@@ -1,5 +1,6 @@
 /** The handle of a TCP connection, or of a connection to a Unix socket. */
 import { ClientConnection } from '../../calls/client-connection.ts';
+import type { Resource, Site } from '../../checks/resources.ts';
 import { realModule } from '../../confinement/modules.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
 import { errnoOf } from '../../modules/system-error.ts';
@@ -15,6 +16,10 @@ const HTTPParser: new () => { close(): void } = realModule('_http_common').HTTPP
 export class ConnectionHandle extends StreamHandle implements GuestHandle {
   readonly resource = 'TCPSocketWrap';
   readonly hasDescriptor = true;
+  /** What the built-in rules know of it. Undefined before it connects. */
+  record: Resource | undefined = undefined;
+  /** The stack of the call of `connect`. */
+  stack = '';
   readonly #context: HandleContext;
   #connection: TcpConnection | undefined;
   #localPort: number | undefined = undefined;
@@ -30,13 +35,42 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   #typeOfService = 0;
   #isClosed = false;
 
-  constructor(context: HandleContext, accepted?: TcpConnection) {
+  constructor(context: HandleContext, accepted?: TcpConnection, site?: Site) {
     super();
     this.#context = context;
     this.#connection = accepted;
     if (accepted === undefined) return;
     accepted.events = this.#events;
     context.guest.handles.add(this);
+    this.#startRecord(accepted, site ?? context.guest.resources.siteOf('accepted socket', ''));
+    this.#noteInput();
+  }
+
+  #startRecord(connection: TcpConnection, site: Site): void {
+    const { resources, options } = this.#context.guest;
+    resources.close(this.record);
+    this.record = resources.open(site, options.hostNames[connection.endpoints.peer]!);
+    this.record.connection = connection;
+  }
+
+  #noteBreak(code: string): void {
+    const record = this.record!;
+    if (record.site.kind === 'socket' && record.hasPeerEnded !== true)
+      this.#context.guest.callHistory.noteBreak(record, code);
+    record.hasPeerEnded = true;
+  }
+
+  #endRecord(): void {
+    const [record, { resources, callHistory }] = [this.record, this.#context.guest];
+    // A process that closes a connection when data arrives has read all that it wants.
+    const isGivenUp =
+      record?.site.kind === 'socket' && !record.hasPeerEnded && resources.activeConnection === undefined;
+    if (isGivenUp) callHistory.noteBreak(record, 'no reply');
+    resources.close(record);
+  }
+
+  #noteInput(): void {
+    this.#context.guest.resources.noteInput(this.record!);
   }
 
   /** As in libuv, an idle connection that nobody reads does not count. */
@@ -47,13 +81,21 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
 
   get #events(): NonNullable<TcpConnection['events']> {
     return {
-      onOpen: () => this.#completeConnect(0),
+      onOpen: () => {
+        this.#noteInput();
+        this.#completeConnect(0);
+      },
       onData: (bytes) => {
+        this.#noteInput();
         this.#unread = Buffer.concat([this.#unread, Buffer.from(bytes, 'latin1')]);
         this.#passOn();
       },
-      onEnd: () => this.#endReading('EOF'),
+      onEnd: () => {
+        this.#noteBreak('EOF');
+        this.#endReading('EOF');
+      },
       onError: (code) => {
+        this.#noteBreak(code);
         if (this.#connectRequest !== undefined) {
           this.#completeConnect(errnoOf(code));
           return;
@@ -143,7 +185,8 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
       return 0;
     }
     this.#connection = tcp.connect(peer, port, this.#events, this.#localPort);
-    this.#connection.client = new ClientConnection(guest, this.#connection);
+    this.#startRecord(this.#connection, guest.resources.siteOf('socket', this.stack, `${peer}:${port}`));
+    this.#connection.client = new ClientConnection(guest, this.#connection, this.record!);
     return 0;
   }
 
@@ -194,7 +237,9 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     if (connection === undefined || !connection.canWrite) return errnoOf('EPIPE');
     this.bytesWritten += bytes.length;
     let isAccepted = false;
-    connection.write(bytes.toString('latin1'), () => {
+    const text = bytes.toString('latin1');
+    this.#context.guest.resources.noteOutput(this.record!, text);
+    connection.write(text, () => {
       isAccepted = true;
       if (this.#pendingRequests.delete(request)) request.oncomplete(0, this, undefined);
     });
@@ -241,6 +286,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     if (this.#isClosed) return 0;
     this.#isClosed = true;
     this.#context.guest.handles.delete(this);
+    this.#endRecord();
     this.#connection?.close();
     this.#later(() => {
       this.#completeRequests(errnoOf('ECANCELED'));

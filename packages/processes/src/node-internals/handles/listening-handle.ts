@@ -14,6 +14,8 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   readonly hasDescriptor = true;
   /** Set for a port that processes share. */
   sharedBy: object | undefined = undefined;
+  /** The stack of the call of `listen`. */
+  stack = '';
   readonly #context: HandleContext;
   readonly #address: string;
   #port: Port;
@@ -41,13 +43,14 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     if (isPath && typeof port === 'number') return port;
     this.#port = port;
     if (tcp.isListening(port, this.sharedBy)) return errnoOf('EADDRINUSE');
+    const site = guest.resources.siteOf('accepted socket', this.stack);
     tcp.listen(this.#port, {
       isLocal: isPath || hostNames.isLoopback(this.#address),
       sharedBy: this.sharedBy,
       accept: (connection) => {
         // Without a free descriptor, libuv closes the connection and tells nobody.
         if (guest.descriptors.areUsedUp) connection.close();
-        else this.onconnection?.(0, new ConnectionHandle(this.#context, connection));
+        else this.onconnection?.(0, new ConnectionHandle(this.#context, connection, site));
       },
     });
     guest.handles.add(this);

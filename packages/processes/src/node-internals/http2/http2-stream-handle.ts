@@ -1,12 +1,12 @@
 /** The handle of an HTTP/2 stream, in place of the native `Http2Stream`. */
 import { AsyncResource } from 'node:async_hooks';
+import type { IncomingRequest } from '../../checks/incoming-requests.ts';
 import type { AfterFields } from '../../http2/frame-sender.ts';
 import { encodeWords, ERROR, FRAME } from '../../http2/frames.ts';
 import type { Field } from '../../http2/hpack.ts';
 import { valueOf } from '../../http2/incoming-message.ts';
 import type { Stream } from '../../http2/stream.ts';
 import { errnoOf } from '../../modules/system-error.ts';
-import type { PendingResponse } from '../../modules/unanswered-requests.ts';
 import { StreamHandle, type PendingRequest, type WriteOutcome } from '../handles/stream-handle.ts';
 import type { SessionDriver } from './session-driver.ts';
 
@@ -43,8 +43,9 @@ export class Http2StreamHandle extends StreamHandle {
   #isReading = false;
   /** Received while the program did not read. They keep their part of the window. */
   #unreadBytes = 0;
-  /** Only at a server, until it answers. */
-  #response: (PendingResponse & { closed: boolean }) | undefined = undefined;
+  /** Only at a server, until the request ends or gets an answer. */
+  #requestFields: readonly Field[] | undefined = undefined;
+  #request: IncomingRequest | undefined = undefined;
 
   constructor(driver: SessionDriver, stream: Stream, handles: Map<Stream, Http2StreamHandle>) {
     super();
@@ -57,22 +58,32 @@ export class Http2StreamHandle extends StreamHandle {
     return this.#stream.id;
   }
 
-  // The rule `process/answers`.
+  // The built-in rules.
 
   noteRequest(fields: readonly Field[]): void {
-    this.#response = { closed: false, req: { method: valueOf(fields, ':method'), url: valueOf(fields, ':path') } };
+    this.#requestFields = fields;
   }
 
   /** A server may wait for the end of a request as long as its client streams. */
   noteRequestEnd(): void {
-    const { unansweredRequests, clock } = this.#driver.guest;
-    if (this.#response !== undefined) unansweredRequests.add(this.#response, clock.eventMicros);
+    const fields = this.#requestFields;
+    if (fields === undefined) return;
+    this.#requestFields = undefined;
+    const name = `${valueOf(fields, ':method')} ${valueOf(fields, ':path')}`;
+    this.#request = this.#driver.guest.requests.add(name, (header) => valueOf(fields, header));
+    this.#request.isBlocked = () => this.#pendingWrites.size > 0;
   }
 
-  #noteAnswer(): void {
-    const { unansweredRequests, clock } = this.#driver.guest;
-    if (this.#response !== undefined) unansweredRequests.noteAnswer(this.#response, clock.eventMicros);
-    this.#response = undefined;
+  #noteAnswer(fields: readonly Field[]): void {
+    this.#requestFields = undefined;
+    if (this.#request === undefined) return;
+    const status = Number(valueOf(fields, ':status'));
+    this.#driver.guest.requests.noteAnswer(this.#request, status, (header) => valueOf(fields, header));
+  }
+
+  #noteEnd(): void {
+    this.#requestFields = undefined;
+    if (this.#request !== undefined) this.#driver.guest.requests.noteEnd(this.#request);
   }
 
   // Reading.
@@ -118,8 +129,10 @@ export class Http2StreamHandle extends StreamHandle {
   }
 
   respond(fields: PackedFields, options: number): number {
-    this.#noteAnswer();
-    this.#driver.sender.queueFields(this.#stream, unpackFields(fields), this.applyOptions(options));
+    const unpacked = unpackFields(fields);
+    this.#driver.sender.queueFields(this.#stream, unpacked, this.applyOptions(options));
+    this.#noteAnswer(unpacked);
+    if (!this.#stream.isWritable) this.#noteEnd();
     return this.#scheduleFlush();
   }
 
@@ -157,6 +170,7 @@ export class Http2StreamHandle extends StreamHandle {
   transmit(bytes: Buffer, request: PendingRequest): WriteOutcome {
     if (!this.#stream.isWritable || !this.#handles.has(this.#stream)) return errnoOf('EOF');
     this.bytesWritten += bytes.length;
+    if (this.#request !== undefined) this.#driver.guest.requests.noteWrite(this.#request, bytes);
     this.#pendingWrites.add(request);
     this.#stream.writes.push({ bytes, onSent: () => this.#completeWrite(request, 0) });
     this.#scheduleFlush();
@@ -170,6 +184,7 @@ export class Http2StreamHandle extends StreamHandle {
   shutdown(): number {
     if (!this.#handles.has(this.#stream)) return errnoOf('EPIPE');
     this.#stream.isWritable = false;
+    if (this.#request?.status !== undefined) this.#noteEnd();
     this.#scheduleFlush();
     return IS_COMPLETE;
   }
@@ -178,14 +193,14 @@ export class Http2StreamHandle extends StreamHandle {
 
   rstStream(code: number): void {
     // Node.js also cancels all streams of a closed socket.
-    if (code !== ERROR.cancel) this.#noteAnswer();
+    if (code !== ERROR.cancel) this.#noteEnd();
     this.#driver.reset(this.#stream, code);
   }
 
   destroy(): void {
     const [driver, stream] = [this.#driver, this.#stream];
     if (!this.#handles.delete(stream)) return;
-    if (this.#response !== undefined) this.#response.closed = true;
+    if (this.#request !== undefined) driver.guest.requests.noteClose(this.#request, true);
     driver.queuePostponedReset(stream);
     if (this.#pendingWrites.size === 0) return;
     driver.callLater(() => {

@@ -1,0 +1,67 @@
+/** The rule `process/no-cut-response`: a process does not pass on an incomplete body as a complete, successful response. */
+import type { BodyOutline } from '../calls/body-outline.ts';
+import type { OpenCall } from '../calls/outgoing-calls.ts';
+import type { Guest } from '../guest/guest.ts';
+import { currentStack, locateCaller } from '../loader/source-positions.ts';
+import type { IncomingRequest } from './incoming-requests.ts';
+import { at } from './suspicion.ts';
+
+const RULE = 'process/no-cut-response';
+const EXPECTED = 'a body that has arrived incomplete is not sent on as a complete response';
+
+/** Shorter texts may well occur in a response by chance. */
+const SHORTEST_QUOTE_BYTES = 8;
+const QUOTE_BYTES = 32;
+/** Only the newest cuts are compared with each response. */
+const MAX_CUTS = 16;
+/** What follows the last value of a JSON text or an HTML page. */
+const CLOSING = /^(?:["\]}\s]|<\/\w+>)+$/;
+
+export class CutResponses {
+  readonly #guest: Guest;
+  #cuts: { readonly kind: string; readonly body: BodyOutline }[] = [];
+  /** The length of the last complete body, by kind of call. */
+  readonly #completeBytes = new Map<string, number>();
+
+  constructor(guest: Guest) {
+    this.#guest = guest;
+  }
+
+  noteComplete({ kind, body }: OpenCall): void {
+    if (body !== undefined) this.#completeBytes.set(kind, body.bytes);
+  }
+
+  /** Call this if a connection ends during a response. */
+  noteCut({ kind, status = 0, body, hasLength }: OpenCall): void {
+    if (body === undefined || status >= 300) return;
+    // Perhaps only the mark after the last chunk is missing. A program that parses JSON can tell.
+    const mayBeWhole = !hasLength && (/[\]}]\s*$/.test(body.tail) || this.#completeBytes.get(kind) === body.bytes);
+    if (!mayBeWhole) this.#cuts = [...this.#cuts.slice(1 - MAX_CUTS), { kind, body }];
+  }
+
+  /** Call this when the process ends a response. */
+  check({ name, status = 0, body, length = body.bytes, hasStreamType, place }: IncomingRequest): void {
+    // A client notices a body that is shorter than its `Content-Length`.
+    if (this.#cuts.length === 0 || status >= 300 || status === 206 || hasStreamType || length > body.bytes) return;
+    const cut = this.#cuts.find((each) => carries(body, each.body));
+    const { options, probe, hostName } = this.#guest;
+    if (cut === undefined || options.isOn?.(RULE) !== true) return;
+    const seen =
+      `${hostName} answers ${name} with status ${status}${at(locateCaller(currentStack()) ?? place)}, and with a body that was cut: ` +
+      `the response to its call ${cut.kind} broke off after ${cut.body.bytes} bytes. ` +
+      "Check `complete` of that response or handle its 'error', and then send an error status or call destroy()";
+    probe.always(false, RULE, EXPECTED, seen);
+  }
+}
+
+/** Whether a body is the cut one, or has it as its last value. The whole data, from a retry or a cache, goes on after it. */
+function carries(sent: BodyOutline, cut: BodyOutline): boolean {
+  if (sent.bytes === cut.bytes) return cut.bytes > 1 && sent.tail === cut.tail;
+  if (cut.bytes < SHORTEST_QUOTE_BYTES || sent.bytes < cut.bytes) return false;
+  const quote = cut.tail.slice(-QUOTE_BYTES);
+  return [quote, JSON.stringify(quote).slice(1, -1)].some((text) => {
+    const start = sent.tail.lastIndexOf(text);
+    const rest = sent.tail.slice(start + text.length);
+    return start >= 0 && !sent.head.startsWith(cut.head) && sent.bytes - rest.length > cut.bytes && CLOSING.test(rest);
+  });
+}

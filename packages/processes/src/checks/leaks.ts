@@ -1,0 +1,159 @@
+/**
+ * The rule `process/no-leak`. A number alone shows no leak, because pools and caches hold idle resources too. Each
+ * function here looks for evidence that the program has forgotten one.
+ */
+import { formatMicros, type Micros } from '@barksim/sim-core';
+import type { Guest } from '../guest/guest.ts';
+import { IDLE, type Resource, type Site } from './resources.ts';
+import { at, hasLongTimeout, hasSlowHeartbeat, type Surroundings, type Suspicion } from './suspicion.ts';
+import { findGrowingQueues } from './write-queues.ts';
+
+/** The number of steps that show growth. Intervals and different files need more, because each may belong to a key. */
+const GROWTH_STEPS = 5;
+const GROWTH_STEPS_WITH_KEYS = 8;
+/** Growth has leveled off if it has ended within this share of all traffic. */
+const LEVELED_SHARE = 0.7;
+
+const ADVICE = {
+  file: 'Close it in a `finally`, or connect its stream with pipeline(), which closes it after an error',
+  socket: 'Close it in a `finally`, or share one client between all requests',
+  'accepted socket': "Call socket.destroy() or socket.end() on 'end'",
+  interval: "Call clearInterval() in a `finally`, or on 'close' of the connection",
+} as const;
+
+export function findLeaks(guest: Guest, surroundings: Surroundings): Suspicion[] {
+  const sites = guest.resources.sites.filter(({ kind, open }) => kind !== 'accepted socket' && open.size > 0);
+  const sessions = findSessions(guest);
+  return [
+    ...sites.flatMap((site) => {
+      const spare = findSpare(guest, site, sessions);
+      if (spare.length === 0) return [];
+      return findLeftByFailure(guest, spare) ?? findOrphans(guest, spare) ?? findGrowth(guest, spare) ?? [];
+    }),
+    ...findLostWrites(guest),
+    ...findDeadSockets(guest, surroundings),
+    ...findGrowingQueues(guest),
+  ];
+}
+
+/** Returns the start of each request in progress, and of each connection of a client that is not plain HTTP. */
+function findSessions({ requests, resources }: Guest): Micros[] {
+  const { open } = requests;
+  const isSession = (socket: Resource): boolean =>
+    socket.isWebSocket === true ||
+    (socket.hasAnswered !== true && !open.some(({ connection }) => connection === socket));
+  const sockets = resources.list('accepted socket').filter(isSession);
+  return [...open.map(({ receivedMicros }) => receivedMicros), ...sockets.map(({ openedMicros }) => openedMicros)];
+}
+
+/** Returns the idle resources of a site that no session and no timeout accounts for, oldest first. */
+function findSpare(guest: Guest, { open }: Site, sessions: readonly Micros[]): Resource[] {
+  const idle = [...open].filter(
+    ({ usedMicros, openedMicros, awaitsReply }) =>
+      guest.clock.eventMicros - usedMicros >= IDLE &&
+      awaitsReply !== true &&
+      !sessions.some((start) => start <= openedMicros && openedMicros < start + IDLE),
+  );
+  // After a slow call, a session opens its resource later.
+  const olderSessions = sessions.filter((start) => start <= (idle.at(-1)?.openedMicros ?? -1));
+  const isExpiring = idle.length > 0 && hasLongTimeout(guest, idle[0]!.openedMicros, idle[0]!.usedMicros);
+  return isExpiring || idle.length <= olderSessions.length ? [] : idle;
+}
+
+function describe({ site, target }: Resource): string {
+  const names = { file: 'the file', socket: 'a connection to', 'accepted socket': 'a connection from' };
+  return `${site.kind === 'interval' ? 'an interval of' : names[site.kind]} ${target}${at(site.place)}`;
+}
+
+/** Finds one that nothing has used since a failed request, although its kind is usually closed. */
+function findLeftByFailure({ requests }: Guest, spare: readonly Resource[]): Suspicion | undefined {
+  for (const resource of spare) {
+    const { site, stream, openedMicros, usedMicros } = resource;
+    // A pool would have used this one, and a cache would have evicted it first.
+    const isOvertaken = site.closedCount > 1 && site.newestClosedMicros > usedMicros;
+    const isTransfer = stream !== undefined && !String((stream as { flags?: unknown }).flags).startsWith('a');
+    if (!isOvertaken && !isTransfer) continue;
+    const failure = requests.failed.findLast(
+      ({ request, atMicros }) =>
+        (isOvertaken || request.broken !== undefined) &&
+        request.receivedMicros <= openedMicros &&
+        usedMicros < atMicros + (request.broken === undefined ? 1 : IDLE),
+    );
+    if (failure === undefined) continue;
+    const { name, broken, status } = failure.request;
+    const how = broken === undefined ? `got status ${status}` : 'lost its connection';
+    const seen = `still holds ${describe(resource)} from the request ${name}, which ${how}. ${ADVICE[site.kind]}`;
+    return { seen, sinceMicros: usedMicros };
+  }
+  return undefined;
+}
+
+/** Finds intervals that outlive their connections, while later connections get new ones. */
+function findOrphans({ resources }: Guest, spare: readonly Resource[]): Suspicion | undefined {
+  const oldest = spare.find(({ owner }) => owner?.closedMicros !== undefined && owner.hasAnswered !== true);
+  if (oldest?.site.kind !== 'interval') return undefined;
+  const sinceMicros = oldest.owner!.closedMicros!;
+  const { open } = oldest.site;
+  const successors = [...open].filter(({ owner }) => owner !== undefined && owner.openedMicros >= sinceMicros);
+  const connections = resources.list(oldest.owner!.site.kind).length;
+  if (new Set(successors.map(({ owner }) => owner)).size < 2 || open.size <= connections) return undefined;
+  const seen = `starts ${describe(oldest)} for each connection, and ${open.size} of them still run. ${ADVICE.interval}`;
+  return { seen, sinceMicros };
+}
+
+/** Finds a site that opens more and more as traffic arrives, and never comes back to them. */
+function findGrowth({ resources, requests }: Guest, spare: readonly Resource[]): Suspicion | undefined {
+  const [oldest, { site }] = [spare[0]!, spare[0]!];
+  const newest = [...site.open].at(-1)!;
+  const isOneTarget = site.kind !== 'interval' && spare.every(({ target }) => target === oldest.target);
+  // A cache that evicts has a limit.
+  if (site.isReused || (site.kind === 'file' && site.closedCount > 0 && site.newestClosedMicros < oldest.openedMicros))
+    return undefined;
+  if (countSteps(spare) < (isOneTarget ? GROWTH_STEPS : GROWTH_STEPS_WITH_KEYS)) return undefined;
+  const isStartup = newest.openedMicros - oldest.openedMicros < IDLE && requests.lastReceivedMicros < 0;
+  const hasLeveledOff = newest.inputsBefore < LEVELED_SHARE * (resources.inputCount - site.inputCount);
+  if (isStartup || hasLeveledOff) return undefined;
+  const seen = `holds ${describe(oldest)} and ${site.open.size - 1} more like it, and their number grows with the traffic. ${ADVICE[site.kind]}`;
+  return { seen, sinceMicros: oldest.usedMicros };
+}
+
+/** Counts how often new traffic has opened one more while the one before lay idle. A pool would have used that one. */
+function countSteps(resources: readonly Resource[]): number {
+  let [steps, before] = [1, resources[0]!];
+  for (const each of resources) {
+    if (each.openedMicros <= before.usedMicros || each.inputsBefore === before.inputsBefore) continue;
+    steps += 1;
+    before = each;
+  }
+  return steps;
+}
+
+/** Finds streams whose timer or subscription outlives their client. */
+function findLostWrites({ requests, clock }: Guest): Suspicion[] {
+  return [...requests.unfinished].flatMap(({ name, place, broken, lostWrites, writtenMicros }) => {
+    if (broken === undefined || lostWrites < 2) return [];
+    const hasStopped = clock.eventMicros - writtenMicros > writtenMicros - broken.atMicros;
+    if (hasStopped) return [];
+    const seen =
+      `still writes to the response to ${name}${at(place)}, ${formatMicros(writtenMicros - broken.atMicros)} after its client has left. ` +
+      "Clear its timer or remove its listener in response.on('close')";
+    return { seen, sinceMicros: broken.atMicros };
+  });
+}
+
+/** Finds accepted connections whose client is gone. */
+function findDeadSockets(guest: Guest, { isHalfOpen }: Surroundings): Suspicion[] {
+  const { resources, clock } = guest;
+  return resources.list('accepted socket').flatMap((socket) => {
+    const { connection, hasPeerEnded, isWebSocket, usedMicros: sinceMicros } = socket;
+    const hasVanished =
+      isWebSocket === true && !resources.pushes && connection!.keepAliveMicros === undefined && isHalfOpen(connection!);
+    if ((hasPeerEnded !== true && !hasVanished) || clock.eventMicros - sinceMicros < IDLE) return [];
+    if (hasSlowHeartbeat(guest) || hasLongTimeout(guest, socket.openedMicros, sinceMicros)) return [];
+    const seen = hasVanished
+      ? `keeps ${describe(socket)} forever: the client has vanished without closing its WebSocket. ` +
+        'Send a ping every 30 s and terminate the clients that do not answer, or call socket.setKeepAlive(true, 30_000)'
+      : `still holds ${describe(socket)}, which the client has closed. ${ADVICE['accepted socket']}`;
+    return { seen, sinceMicros };
+  });
+}

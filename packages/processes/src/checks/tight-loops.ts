@@ -1,0 +1,76 @@
+/** The part of the rule `process/retries-subside` that finds retries without a delay. */
+import { formatMicros, MILLISECOND, type Micros } from '@barksim/sim-core';
+import type { Guest } from '../guest/guest.ts';
+import type { Resource } from './resources.ts';
+import { at } from './suspicion.ts';
+
+const RULE = 'process/retries-subside';
+const EXPECTED = 'a process waits before it repeats a call that keeps failing';
+
+/** A shorter wait does not relieve a server. */
+const SHORTEST_DELAY: Micros = 5 * MILLISECOND;
+/** More than a limit of retries would allow. */
+const MAX_ATTEMPTS = 200;
+
+/** The attempts on one server that have each followed the previous outcome at once. */
+interface Streak {
+  /** Set from an outcome until the next attempt. */
+  outcomeMicros: Micros | undefined;
+  hasFailed: boolean;
+  startMicros: Micros;
+  failures: number;
+  successes: number;
+}
+
+export class TightLoops {
+  readonly #guest: Guest;
+  readonly #streaks = new Map<string, Streak>();
+  #lastWakeUpMicros: Micros = -1;
+
+  constructor(guest: Guest) {
+    this.#guest = guest;
+  }
+
+  /** Call this when a timer fires. */
+  noteTimer(delayMicros: Micros): void {
+    if (delayMicros >= SHORTEST_DELAY) this.#lastWakeUpMicros = this.#guest.clock.eventMicros;
+  }
+
+  noteAttempt({ target }: Resource): void {
+    const streak = this.#streaks.get(target);
+    if (streak?.outcomeMicros === undefined) return;
+    const { requests, clock } = this.#guest;
+    // A timer or a new request may have caused the attempt.
+    const lastCauseMicros = Math.max(this.#lastWakeUpMicros, requests.lastReceivedMicros);
+    const isAtOnce =
+      clock.eventMicros - streak.outcomeMicros < SHORTEST_DELAY && lastCauseMicros < streak.outcomeMicros;
+    streak.outcomeMicros = undefined;
+    if (!streak.hasFailed) streak.successes += Number(isAtOnce);
+    // A heartbeat that fires within a loop does not end it.
+    else streak.failures = isAtOnce ? streak.failures + 1 : Math.floor(streak.failures / 2);
+  }
+
+  /** `failure` says what has gone wrong. */
+  noteOutcome({ target, site }: Resource, failure: string | undefined): void {
+    const { clock, options, probe, hostName } = this.#guest;
+    const now = clock.eventMicros;
+    const streak = this.#streaks.get(target) ?? {
+      outcomeMicros: now,
+      hasFailed: false,
+      startMicros: now,
+      failures: 0,
+      successes: 0,
+    };
+    this.#streaks.set(target, streak);
+    streak.outcomeMicros = now;
+    streak.hasFailed = failure !== undefined;
+    if (!streak.hasFailed) streak.failures = 0;
+    if (streak.failures === 0) streak.startMicros = now;
+    // A load generator calls without a pause whatever the outcome is.
+    if (streak.failures < MAX_ATTEMPTS || streak.successes >= MAX_ATTEMPTS || options.isOn?.(RULE) !== true) return;
+    const seen =
+      `${hostName} has tried ${target}${at(site.place)} ${MAX_ATTEMPTS} times in ${formatMicros(now - streak.startMicros)} without a pause, ` +
+      `and gets ${failure} again. Wait before each retry, and double the wait each time`;
+    probe.always(false, RULE, EXPECTED, seen);
+  }
+}

@@ -1,0 +1,46 @@
+/** Finds sockets to which a process keeps writing, although the peer does not take the data. */
+import type { Micros } from '@barksim/sim-core';
+import type { Guest } from '../guest/guest.ts';
+import { currentStack, locateCaller } from '../loader/source-positions.ts';
+import { IDLE, type Backlog, type Resource } from './resources.ts';
+import { at, type Suspicion } from './suspicion.ts';
+
+const RULE = 'process/no-leak';
+
+const MEBIBYTE = 2 ** 20;
+/** Programs that limit a queue usually allow this much, or a few times as much. */
+const USUAL_LIMIT_BYTES = MEBIBYTE;
+const HIGHEST_LIMIT_BYTES = 32 * MEBIBYTE;
+
+/** Call this before each write. Reports a huge queue at once, because it may soon fill the real memory. */
+export function noteSocketWrite(guest: Guest, record: Resource, socket: Backlog['socket']): void {
+  // Up to here, the writes of one event may fill the queue, whatever the peer does.
+  if (!socket.writableNeedDrain || record.connection!.pendingBytes === 0) {
+    record.backlog = undefined;
+    return;
+  }
+  const now = guest.clock.eventMicros;
+  record.backlog ??= { sinceMicros: now, lastMicros: now, place: locateCaller(currentStack()), socket };
+  record.backlog.lastMicros = now;
+  if (isGrowing(record.backlog, now, HIGHEST_LIMIT_BYTES) && guest.options.isOn?.(RULE) === true)
+    guest.probe.always(false, RULE, 'write queues do not pile up', `${guest.hostName} ${describeQueue(record)}`);
+}
+
+export function findGrowingQueues({ resources, clock }: Guest): Suspicion[] {
+  return resources
+    .list('socket', 'accepted socket')
+    .filter(({ backlog }) => backlog !== undefined && isGrowing(backlog, clock.eventMicros, USUAL_LIMIT_BYTES))
+    .map((record) => ({ seen: describeQueue(record), sinceMicros: record.backlog!.sinceMicros }));
+}
+
+function isGrowing({ sinceMicros, lastMicros, socket }: Backlog, nowMicros: Micros, limitBytes: number): boolean {
+  return lastMicros - sinceMicros >= IDLE && nowMicros - lastMicros < 2 * IDLE && socket.writableLength > limitBytes;
+}
+
+function describeQueue({ backlog, target, site }: Resource): string {
+  return (
+    `keeps writing to ${target}${at(backlog!.place ?? site.place)}, which reads too slowly: ` +
+    `${Math.floor(backlog!.socket.writableLength / MEBIBYTE)} MiB wait in memory. ` +
+    "When write() returns false, wait for 'drain' or close the connection"
+  );
+}

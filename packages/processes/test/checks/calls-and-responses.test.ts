@@ -1,0 +1,186 @@
+/** The rules about calls, responses and retries. */
+import { SECOND, type Fault } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { sampled, skipUnlessLongRun } from '../../../../test-kit.ts';
+import { verdictOf } from '../support/check-programs.ts';
+
+const crashOf = (node: number): Fault[] => [{ kind: 'crash', nodes: [node], at: SECOND, until: 2 * SECOND }];
+const SLOW = `serve((_, response) => setTimeout(() => response.end(), 1500));`;
+const redis = (command: string): string =>
+  `net.connect(6379, 'server').on('error', () => {}).resume().write('*2\\r\\n$${command.length}\\r\\n${command}\\r\\n$1\\r\\nk\\r\\n');`;
+
+describe('process/calls-end', () => {
+  const verdictWith = (client: string): Promise<string> => verdictOf({ server: SLOW, client }, { faults: crashOf(0) });
+
+  it('reports a call without a timeout to a server that has lost power', async () => {
+    expect(await verdictWith(`http.get('http://server/price', { agent: false });`)).toMatch(
+      /^process\/calls-end: client has waited .* for its call GET server\/price \(client.ts:2\)\. server has lost/,
+    );
+  });
+
+  it.each([
+    `await get('/price', { agent: new http.Agent({ keepAlive: true }) });`,
+    `await leave('/price', 30_000);`,
+    `await leave('/price', 600_000);`,
+    `await fetch('http://server/price').catch(() => {});`,
+  ])('takes %s for slow, because a timeout or a keepalive ends it', async (client) => {
+    expect(await verdictWith(client)).toBe('pass');
+  });
+
+  it('reports a command that Redis never answers, unless it is a blocking one', async () => {
+    const server = `net.createServer((socket) => socket.resume()).listen(6379);`;
+    expect(await verdictOf({ server, client: redis('GET') })).toContain('for its call GET k to server (client.ts:2)');
+    expect(await verdictOf({ server, client: redis('BLPOP') })).toBe('pass');
+  });
+
+  it('reports a lost call of HTTP/2', async () => {
+    const server = `let delay = 0; http2.createServer((_, response) => setTimeout(() => response.end(), (delay += 1) > 2 ? 1500 : 1)).listen(80);`;
+    const client = `const session = http2.connect('http://server').on('error', () => {}); await repeat(3, () => once(session.request().resume(), 'close'));`;
+    expect(await verdictOf({ server, client }, { faults: crashOf(0) })).toContain('for its call GET server/');
+  });
+
+  it('passes messages that need no reply', async () => {
+    const server = `net.createServer((socket) => socket.resume().write('hello')).listen(80);`;
+    const client = `const socket = net.connect(80, 'server').resume(); await repeat(3, () => socket.write('log'));`;
+    expect(await verdictOf({ server, client }, { faults: crashOf(0) })).toBe('pass');
+  });
+});
+
+/** The origin closes the connection in the middle of its first response. */
+const ORIGIN = `let count = 0; serve((_, response) => {
+  response.setHeader('content-length', 40).write('The first half. '.padEnd(20, '.'));
+  if ((count += 1) > 1) response.end('-'.repeat(20)); else setTimeout(() => response.destroy(), 200);
+});`;
+const viaProxy = (text: string): Promise<string> =>
+  verdictOf({
+    origin: ORIGIN,
+    server: `const ask = (use) => http.get('http://origin/text', use); const read = () => new Promise((done) => ask((source) => { let text = ''; source.on('data', (part) => (text += part)).on('close', () => done({ text, isWhole: source.complete })); })); serve(async (_, response) => { ${text} });`,
+    client: `await get('/page');`,
+  });
+
+describe('process/answers', () => {
+  it('reports a response that never ends after its source has failed', async () => {
+    const head = `response.setHeader('content-length', 40);`;
+    expect(await viaProxy(`${head} ask((source) => source.pipe(response));`)).toContain(
+      'process/answers: server has begun the response to GET /page (server.ts:1)',
+    );
+    expect(await viaProxy(`${head} ask((source) => pipeline(source, response, () => {}));`)).toBe('pass');
+  });
+
+  it('names the call that a request waits for, and the timeout of fetch', async () => {
+    const server = `serve(async (_, response) => response.end(await (await fetch('http://origin/price')).text()));`;
+    expect(
+      await verdictOf({
+        origin: 'net.createServer((socket) => socket.resume()).listen(80);',
+        server,
+        client: `await get('/');`,
+      }),
+    ).toMatch(/server has not answered GET \/ .* It waits for its call GET origin\/price.* only after 300 s/);
+  });
+});
+
+describe('process/no-cut-response', () => {
+  it.each([
+    `response.end((await read()).text);`,
+    `response.end(JSON.stringify({ page: (await read()).text }));`,
+    `ask((source) => source.on('close', () => response.end()).pipe(response));`,
+    `try { for await (const part of (await fetch('http://origin', { signal: AbortSignal.timeout(80) })).body) response.write(part); } catch {} response.end();`,
+  ])('reports %s', async (text) => {
+    expect(await viaProxy(text)).toContain(
+      'process/no-cut-response: server answers GET /page with status 200 (server.ts:2), and with a body that was cut',
+    );
+  });
+
+  it.each([
+    `const { text, isWhole } = await read(); response.writeHead(isWhole ? 200 : 502).end(text);`,
+    `await read(); response.end((await read()).text);`,
+    `await read(); response.end(JSON.stringify({ page: (await read()).text }));`,
+    `await read(); response.end('a default');`,
+  ])('passes %s', async (text) => {
+    expect(await viaProxy(text)).toBe('pass');
+  });
+});
+
+describe('process/retries-subside', () => {
+  it('reports retries without a pause', async () => {
+    const client = (pause: string): string => `while ((await get('/')) instanceof Error) { ${pause} }`;
+    const server = `await sleep(1000); serve((_, response) => response.end());`;
+    expect(await verdictOf({ server, client: client('') })).toContain(
+      'process/retries-subside: client has tried server (client.ts:1) 200 times',
+    );
+    expect(await verdictOf({ server, client: client('await sleep(50);') })).toBe('pass');
+  });
+
+  it('reports an interval of retries that the next failure replaces', async () => {
+    const client = (clear: string): string =>
+      `let timer; async function send() { if (!((await get('/')) instanceof Error)) return clearInterval(timer); ${clear} timer = setInterval(send, 4000); } void send();`;
+    const server = `await sleep(5000); serve((_, response) => response.end());`;
+    expect(await verdictOf({ server, client: client('') })).toContain(
+      'process/retries-subside: client still runs an interval of 4000 ms (client.ts:2)',
+    );
+    expect(await verdictOf({ server, client: client('clearInterval(timer);') })).toBe('pass');
+  });
+
+  it('reports loops that each error multiplies', async (context) => {
+    skipUnlessLongRun(context);
+    const client = (again: string): string =>
+      `async function poll() { for (;;) { if ((await get('/')) instanceof Error) ${again}; await sleep(500); } } await poll();`;
+    const server = `serve((_, response) => response.end());`;
+    const faults: Fault[] = [{ kind: 'kill', nodes: [0], at: SECOND, until: 2.6 * SECOND }];
+    expect(await verdictOf({ server, client: client('setTimeout(poll, 500)') }, { faults, isRehearsed: true })).toMatch(
+      /^process\/retries-subside: client makes \d+ calls in 2 ?s, such as GET server\/ \(client.ts:1\)/,
+    );
+    expect(await verdictOf({ server, client: client('await sleep(100)') }, { faults, isRehearsed: true })).toBe('pass');
+  });
+});
+
+const EVENTS = `response.writeHead(200, { 'content-type': 'text/event-stream' })`;
+const GRPC = `{ 'content-type': 'application/grpc' }`;
+const again = (text: string): string => `for (;;) { ${text} await sleep(500); }`;
+const grpcClient = again(
+  `const session = http2.connect('http://server').on('error', () => {}); await new Promise((done) => session.request({ ':method': 'POST', ...${GRPC} }).on('error', () => {}).on('close', done).resume().end('?')); session.destroy();`,
+);
+
+/** Each has a server and a client. */
+const LONG_LIVED: Readonly<Record<string, readonly [string, string]>> = {
+  'server-sent events': [
+    `serve((_, response) => { ${EVENTS}; const timer = setInterval(() => response.write(':\\n'), 500); response.on('close', () => clearInterval(timer)); });`,
+    again(`await get('/news');`),
+  ],
+  'events that never come': [`serve((_, response) => ${EVENTS}.flushHeaders());`, again(`await get('/news');`)],
+  'a chunked feed': [`serve((_, response) => response.write('{}\\n'));`, again(`await get('/changes');`)],
+  'long polling': [
+    `serve((_, response) => setTimeout(() => response.end(), 25_000));`,
+    again(`await leave('/news', 30_000);`),
+  ],
+  'long polling without a timeout': [`serve(() => {});`, again(`await fetch('http://server/poll').catch(() => {});`)],
+  polling: [`serve((_, response) => response.end());`, again(`await leave('/state', 1000);`)],
+  'a WebSocket with heartbeats': [
+    `import { WebSocketServer } from 'ws'; new WebSocketServer({ port: 80 }).on('connection', (socket) => { const timer = setInterval(() => socket.ping(), 30_000); socket.on('error', () => {}).on('close', () => clearInterval(timer)); });`,
+    `import WebSocket from 'ws'; ${again(`await new Promise((done) => new WebSocket('ws://server').on('error', () => {}).on('close', done));`)}`,
+  ],
+  'a stream of gRPC': [
+    `http2.createServer().on('stream', (stream) => { stream.on('error', () => {}).resume().respond(${GRPC}); stream.write('!'); }).listen(80);`,
+    grpcClient,
+  ],
+  'a stream of gRPC without a message': [
+    `http2.createServer().on('stream', (stream) => stream.on('error', () => {}).resume()).listen(80);`,
+    grpcClient,
+  ],
+  'a subscription of Redis': [
+    `net.createServer((socket) => socket.on('error', () => {}).on('data', () => socket.write('+OK\\r\\n'))).listen(6379);`,
+    redis('SUBSCRIBE'),
+  ],
+  'fetches of a binary protocol that the server holds, as in Kafka': [
+    `net.createServer((socket) => socket.on('error', () => {}).on('data', () => setTimeout(() => socket.write('\\0'), 5000))).listen(80);`,
+    `const socket = net.connect(80, 'server').on('error', () => {}).on('data', () => socket.write('\\0')); socket.write('\\0');`,
+  ],
+};
+
+it.each(sampled(Object.entries(LONG_LIVED), 4))('no rule reports %s', async (_what, [server, client]) => {
+  const faults: Fault[] = [
+    ...crashOf(1),
+    { kind: 'deploy', nodes: [0], at: 3 * SECOND, until: 6 * SECOND, graceMicros: SECOND },
+  ];
+  expect(await verdictOf({ server, client }, { faults })).toBe('pass');
+});

@@ -1,0 +1,41 @@
+/** The rule `process/stops-gracefully`. */
+import { SECOND, type Fault } from '@barksim/sim-core';
+import { expect, it } from 'vitest';
+import { verdictOf } from '../support/check-programs.ts';
+
+/** SIGTERM comes at 2.1 s, and the request is in progress from 2 s on. */
+const faults: Fault[] = [{ kind: 'deploy', nodes: [0], at: 2 * SECOND, until: 6 * SECOND, graceMicros: 3 * SECOND }];
+const asking = (path: string): string => `await sleep(2000); await get('${path}');`;
+const SLOW = `const server = serve(async (_, response) => { await sleep(400); response.end(); });`;
+const onStop = (text: string): string => `${SLOW} process.on('SIGTERM', () => { ${text} });`;
+
+it('tells a server without a handler what to add, and how to turn the rule off', async () => {
+  const programs = { server: SLOW, client: asking('/orders') };
+  const verdict = await verdictOf(programs, { faults });
+  expect(verdict).toContain('server has no handler for SIGTERM, and drops the request GET /orders (server.ts:1)');
+  const [fix] = /process\.on\(.*\)\)\)/.exec(verdict)!;
+  expect(await verdictOf({ ...programs, server: SLOW + fix }, { faults })).toBe('pass');
+  expect(verdict).toContain('disable the rule "process/stops-gracefully"');
+  expect(await verdictOf(programs, { faults, disable: ['process/stops-gracefully:server'] })).toBe('pass');
+});
+
+it.each([
+  'server.close(); process.exit();',
+  'setTimeout(() => process.exit(), 100);',
+  'server.close(() => process.exit()); server.closeAllConnections();',
+])('reports the handler %s', async (handler) => {
+  const verdict = await verdictOf({ server: onStop(handler), client: asking('/orders') }, { faults });
+  expect(verdict).toMatch(/^process\/stops-gracefully: server exits .* drops the request GET \/orders/);
+});
+
+it.each([
+  ['an idle connection', `serve((_, response) => response.end());`],
+  ['events', `serve((_, response) => response.writeHead(200, { 'content-type': 'text/event-stream' }).write(':'));`],
+  ['a long poll', `serve((_, response) => setTimeout(() => response.end(), 25_000));`],
+  [
+    'a request that misses the deadline of the handler',
+    onStop('setTimeout(process.exit, 2000);').replace('400', '4000'),
+  ],
+])('lets a process end with %s', async (_what, server) => {
+  expect(await verdictOf({ server, client: asking('/news') }, { faults })).toBe('pass');
+});

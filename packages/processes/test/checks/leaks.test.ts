@@ -1,0 +1,112 @@
+/** The rule `process/no-leak` tells leaks from pools, caches and log files. */
+import { SECOND, type Fault } from '@barksim/sim-core';
+import { expect, it } from 'vitest';
+import { sampled } from '../../../../test-kit.ts';
+import { verdictOf } from '../support/check-programs.ts';
+
+const ASKS = `await repeat(12, (at) => get('/' + at));`;
+const BACKEND = `net.createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(90);`;
+const EVENTS = `response.writeHead(200, { 'content-type': 'text/event-stream' });`;
+const CLIENT_CRASHES: Fault = { kind: 'crash', nodes: [1], at: 2 * SECOND, until: 3 * SECOND };
+
+interface Leak {
+  /** Has `FIX` where the fix belongs. */
+  readonly server: string;
+  readonly fix: string;
+  readonly client: string;
+  readonly faults?: readonly Fault[];
+  readonly seen: string;
+}
+
+const LEAKS: Readonly<Record<string, Leak>> = {
+  'the file of a download that breaks': {
+    server: `fs.writeFileSync('film', Buffer.alloc(600_000)); serve((_, response) => { const file = fs.createReadStream('film'); file.pipe(response); FIX });`,
+    fix: `response.on('close', () => file.destroy());`,
+    client: `http.get('http://server/film', (response) => response.destroy());`,
+    seen: 'still holds the file film (server.ts:2) from the request GET /film, which lost its connection',
+  },
+  'a file that only the path of an error leaves open': {
+    server: `serve(async ({ url }, response) => { const file = await fs.promises.open('.' + url, 'w'); if (url !== '/3') await file.close(); else { response.statusCode = 500; FIX } response.end(); });`,
+    fix: 'await file.close();',
+    client: ASKS,
+    seen: 'still holds the file ./3 (server.ts:2) from the request GET /3, which got status 500',
+  },
+  'a file for each request': {
+    server: `serve((_, response) => { const file = fs.openSync('log', 'a'); FIX response.end(); });`,
+    fix: 'fs.closeSync(file);',
+    client: ASKS,
+    seen: 'holds the file log (server.ts:2) and 11 more like it',
+  },
+  'a connection for each request': {
+    server: `serve(async (_, response) => { const socket = net.connect(90, 'client'); socket.write('?'); await once(socket, 'data'); FIX response.end(); });`,
+    fix: 'socket.end();',
+    client: BACKEND + ASKS,
+    seen: 'holds a connection to client (server.ts:2) and 11 more like it',
+  },
+  'an interval for each request': {
+    server: `serve((_, response) => { const timer = setInterval(() => {}, 5000); FIX response.end(); });`,
+    fix: 'setTimeout(() => clearInterval(timer), 20_000);',
+    client: ASKS,
+    seen: 'holds an interval of 5000 ms (server.ts:2) and 11 more like it',
+  },
+  'an interval for each connection': {
+    server: `net.createServer((socket) => { const timer = setInterval(() => {}, 5000); FIX socket.resume(); }).listen(80);`,
+    fix: `socket.on('close', () => clearInterval(timer));`,
+    client: `await repeat(3, () => net.connect(80, 'server').resume().end());`,
+    seen: 'starts an interval of 5000 ms (server.ts:2) for each connection, and 3 of them still run',
+  },
+  'the heartbeat of a stream whose client has left': {
+    server: `serve((_, response) => { ${EVENTS} const timer = setInterval(() => response.write(':\\n'), 1000); FIX });`,
+    fix: `response.on('close', () => clearInterval(timer));`,
+    client: `await leave('/events', 1500);`,
+    seen: 'still writes to the response to GET /events (server.ts:2)',
+  },
+  'a socket that the client has closed': {
+    server: `net.createServer({ allowHalfOpen: true }, (socket) => { socket.resume(); FIX }).listen(80);`,
+    fix: `socket.on('end', () => socket.end());`,
+    client: `net.connect(80, 'server').end();`,
+    seen: 'still holds a connection from client (server.ts:2), which the client has closed',
+  },
+  'the WebSocket of a client that has vanished': {
+    server: `serve().on('upgrade', (_, socket) => { socket.on('error', () => {}).resume().write('HTTP/1.1 101 OK\\r\\nconnection: upgrade\\r\\nupgrade: websocket\\r\\n\\r\\n'); FIX });`,
+    fix: 'socket.setKeepAlive(true, 30_000);',
+    client: `http.get('http://server', { headers: { connection: 'upgrade', upgrade: 'websocket' } }).on('upgrade', (_, socket) => socket.resume());`,
+    faults: [CLIENT_CRASHES],
+    seen: 'keeps a connection from client (server.ts:1) forever',
+  },
+  'the queue of a client that does not read': {
+    server: `net.createServer((socket) => { const chunk = Buffer.alloc(2 ** 21); setInterval(() => { FIX socket.write(chunk); }, 500); }).listen(80);`,
+    fix: 'if (!socket.writableNeedDrain)',
+    client: `net.connect(80, 'server').pause(); setInterval(() => {}, 60_000);`,
+    seen: 'keeps writing to client (server.ts:2), which reads too slowly',
+  },
+};
+
+it.each(sampled(Object.entries(LEAKS), 4))('reports %s, and passes its fix', async (_what, leak) => {
+  const { server, fix, client, seen, faults = [] } = leak;
+  const verdictWith = (text: string): Promise<string> =>
+    verdictOf({ server: server.replace('FIX', text), client }, { faults });
+  expect(await verdictWith('')).toContain(`process/no-leak: server ${seen}`);
+  expect(await verdictWith(fix)).toBe('pass');
+});
+
+const NO_LEAKS: Readonly<Record<string, string>> = {
+  'a cache of descriptors': `const files = new Map(); serve(({ url }, response) => { const name = 'f' + (url.slice(1) % 9); if (!files.has(name)) files.set(name, fs.openSync(name, 'w')); fs.writeSync(files.get(name), '.'); response.end(); });`,
+  'a cache that evicts': `const files = []; serve(({ url }, response) => { files.push(fs.openSync('.' + url, 'w')); if (files.length > 9) fs.closeSync(files.shift()); response.statusCode = 500; response.end(); });`,
+  'a log file that the first error opens': `let log; serve(({ url }, response) => { if (url !== '/3') return response.end(); (log ??= fs.createWriteStream('log', { flags: 'a' })).write('!'); response.destroy(); });`,
+  'a pool that fills with the first requests': `const pool = []; serve(async ({ url }, response) => { const socket = (pool[url.slice(1) % 5] ??= net.connect(90, 'client')); socket.write('?'); await once(socket, 'data'); response.end(); });`,
+  'timers of entries and of signals': `serve((_, response) => { setTimeout(() => {}, 3_600_000); AbortSignal.timeout(30_000); response.end(); });`,
+  'an interval that a long timeout ends': `serve((_, response) => { const timer = setInterval(() => {}, 5000); setTimeout(() => clearInterval(timer), 600_000); response.end(); });`,
+  'an interval for each of a few keys': `const timers = []; serve(({ url }, response) => { timers[url.slice(1) % 5] ??= setInterval(() => {}, 5000); response.end(); });`,
+};
+
+it.each(sampled(Object.entries(NO_LEAKS), 3))('passes %s', async (_what, server) => {
+  expect(await verdictOf({ server, client: BACKEND + ASKS })).toBe('pass');
+});
+
+it('can be turned off for one group', async () => {
+  const { server, client } = LEAKS['a file for each request']!;
+  const programs = { server: server.replace('FIX', ''), client };
+  expect(await verdictOf(programs, { disable: ['process/no-leak:server'] })).toBe('pass');
+  expect(await verdictOf(programs, { disable: ['process/no-leak:client'] })).toContain('process/no-leak');
+});

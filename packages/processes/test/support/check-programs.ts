@@ -1,0 +1,42 @@
+import { defineScenario } from '@barksim/authoring';
+import { callFromEventLoop, runSeed, SeededStreams, type DisabledRule, type Fault } from '@barksim/sim-core';
+import { processOf } from './run-programs.ts';
+
+const PRELUDE = `
+  import fs from 'node:fs'; import http from 'node:http'; import http2 from 'node:http2'; import net from 'node:net';
+  import { once } from 'node:events'; import { pipeline } from 'node:stream';
+  import { setTimeout as sleep } from 'node:timers/promises';
+  const serve = (handler) => http.createServer(handler).listen(80);
+  const get = (path, options = {}) => new Promise((done) => {
+    http.get('http://server' + path, options, (response) => response.resume().on('close', done)).on('error', done);
+  });
+  const leave = (path, millis) => get(path, { agent: false, signal: AbortSignal.timeout(millis) });
+  const repeat = async (count, step) => { for (let at = 0; at < count; at += 1) { await step(at); await sleep(300); } };
+`.replaceAll('\n', '');
+
+export interface CheckOptions {
+  readonly faults?: readonly Fault[];
+  /** Makes the rules compare the run with one without faults. */
+  readonly isRehearsed?: boolean;
+  readonly disable?: readonly DisabledRule[];
+}
+
+/**
+ * Runs each program on a node of its own, with the built-in rules. Line 1 of each file has the functions above.
+ * Returns `pass`, or the violation with file names instead of paths.
+ */
+export async function verdictOf(
+  programs: Readonly<Record<string, string>>,
+  { faults = [], disable = [], isRehearsed = false }: CheckOptions = {},
+): Promise<string> {
+  const nodes = Object.fromEntries(
+    Object.entries(programs).map(([name, text]) => [name, processOf(name, `${PRELUDE}\n${text}`)]),
+  );
+  const scenario = defineScenario({ name: 'checks', nodes, faults: isRehearsed ? ['kill'] : [], disable });
+  const {
+    violations: [violation],
+  } = await callFromEventLoop(() =>
+    runSeed(scenario, '1', { plan: { ...scenario.draw(new SeededStreams('1')), faults } }),
+  );
+  return violation === undefined ? 'pass' : `${violation.property}: ${violation.seen.replaceAll(/\([^\s()]*\//g, '(')}`;
+}
