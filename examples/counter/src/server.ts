@@ -85,4 +85,5 @@ async function handle({ url }: IncomingMessage, response: ServerResponse): Promi
   }
 }
 
-createServer((request, response) => void handle(request, response)).listen(80);
+const httpServer = createServer((request, response) => void handle(request, response)).listen(80);
+process.on('SIGTERM', () => httpServer.close(() => process.exit()));
