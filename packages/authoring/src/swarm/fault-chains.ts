@@ -24,7 +24,8 @@ const CHAINS_PPM = 600_000;
 const FOLLOWS_PPM = 400_000;
 /** Faults of these families can interrupt the recovery of any kind of node. */
 const FOLLOWERS = FAULT_DEFINITIONS.filter(
-  ({ family, needs }) => needs === undefined && ['processes', 'disks', 'partitions'].includes(family),
+  ({ family, needs, isOptional }) =>
+    needs === undefined && isOptional !== true && ['processes', 'disks', 'partitions'].includes(family),
 );
 
 /** Returns the faults that follow these, and those that follow them in turn. */
