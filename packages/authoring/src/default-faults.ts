@@ -23,7 +23,7 @@ export const DEFAULT_FAULTS: readonly FaultKind[] = [
 /** A worker does the same as a client: it makes requests, and listens on no port. Only its name tells them apart. */
 const WORKER_NAME = /worker|consumer|subscriber|processor|scheduler|cron|relay|agent|daemon/i;
 
-/** What the processes of a group did in a run without faults. */
+/** The activity of the processes of a group in a run without faults. */
 interface GroupActivity {
   readonly name: string;
   readonly size: number;

@@ -1,8 +1,8 @@
-/** What a NAT gateway or a firewall knows about one connection. The end that has opened the connection keeps this. */
+/** The state of one connection in a NAT gateway or a firewall. The end that has opened the connection keeps this. */
 import type { Micros } from '@barksim/sim-core';
 
 export class Middlebox {
-  /** What happens to segments. The fault `idle-drop` changes this permanently. */
+  /** The fate of segments. The fault `idle-drop` changes this permanently. */
   action: 'pass' | 'drop' | 'reset' = 'pass';
   hasLostData = false;
   /** The longest time between two segments so far. */

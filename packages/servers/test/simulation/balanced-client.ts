@@ -1,7 +1,7 @@
 /** Sends requests through the load balancer, and never repeats one. */
 import { once } from 'node:events';
 import http from 'node:http';
-import { always, sometimes } from 'barksim/inside';
+import { always, sometimes } from '@barksim/processes/inside';
 
 const [, socket] = await once(
   http.get('http://front/', { headers: { connection: 'upgrade', upgrade: 'greeting' } }),
