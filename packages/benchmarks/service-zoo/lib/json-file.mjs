@@ -9,11 +9,16 @@ export function load(file, initial) {
   return JSON.parse(fs.readFileSync(file, 'utf8'));
 }
 
-/** Replaces the content of a file, atomically and durably. */
+/** Replaces a file, atomically and durably. A failure ends the process, whose memory is then ahead of the disk. */
 export function save(file, value) {
-  fs.writeFileSync(`${file}.tmp`, JSON.stringify(value), { flush: true });
-  fs.renameSync(`${file}.tmp`, file);
-  syncDirectory();
+  try {
+    fs.writeFileSync(`${file}.tmp`, JSON.stringify(value), { flush: true });
+    fs.renameSync(`${file}.tmp`, file);
+    syncDirectory();
+  } catch (error) {
+    console.error(error);
+    process.exit(1);
+  }
 }
 
 function syncDirectory() {

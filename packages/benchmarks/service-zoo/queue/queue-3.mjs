@@ -25,8 +25,8 @@ serve({
     const job = Object.values(jobs).find(({ state }) => state === 'ready');
     if (job === undefined) return [204];
     Object.assign(job, { state: 'leased', token: randomUUID() });
-    store();
     expireLater(job);
+    store();
     return [200, job];
   },
   'PUT /jobs/:id/result': ({ id, body }) => {
