@@ -54,6 +54,7 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
         ports: [...ports],
         idleMicros: idleMicrosOf(machine),
         timeZones: timeZonesOf(machine),
+        isChecking: lives.some(({ guest }) => guest.inside !== undefined),
       };
     },
   };

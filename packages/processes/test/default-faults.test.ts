@@ -38,6 +38,16 @@ it('crashes a server that only clients call', async () => {
   expect(await crashed({ store: inMemory, buyer: caller('store') })).toEqual(['store']);
 });
 
+it('crashes a user that only stays connected, unless it takes part in the checks', async () => {
+  const chat = processOf(
+    'chat',
+    `import net from 'node:net'; net.createServer((socket) => socket.write('hi')).listen(80);`,
+  );
+  const connect = `import net from 'node:net'; ${call('chat')};`;
+  const reader = processOf('reader', `import { expose } from 'barksim/inside'; expose('read', () => 0); ${connect}`);
+  expect(await crashed({ chat, user: processOf('user', connect), reader })).toEqual(['chat', 'user']);
+});
+
 it('crashes the groups that the scenario names', async () => {
   expect(await crashed({ shop, store: inMemory, buyer: caller('shop') }, ['store'])).toEqual(['store']);
 });

@@ -140,6 +140,8 @@ export interface ProcessStatus {
   readonly idleMicros: Readonly<Record<string, Micros>>;
   /** Its own time zone, and those that it has named to `Intl`. Empty if it has never read the date. */
   readonly timeZones: readonly string[];
+  /** Whether it takes part in the checks: it has loaded `barksim/inside`. */
+  readonly isChecking: boolean;
 }
 
 export interface NamedFile {

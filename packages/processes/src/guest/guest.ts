@@ -20,6 +20,7 @@ import { CallHistory } from '../checks/call-history.ts';
 import { CutResponses } from '../checks/cut-responses.ts';
 import { IncomingRequests } from '../checks/incoming-requests.ts';
 import { Resources } from '../checks/resources.ts';
+import type { Inside } from '../inside.ts';
 import { currentStack, inOneLine, locateCaller, mapFiles, withPlace } from '../loader/source-positions.ts';
 import type { Machine } from '../machine/machine.ts';
 import { Project, WORKING_DIRECTORY } from '../modules/fs/project.ts';
@@ -93,6 +94,8 @@ export class Guest {
   readonly changes = new OwnChanges();
   /** Functions that return what the program shows to the scenario, by name. */
   readonly exposed = new Map<string, { read(): unknown; locate(): string | undefined }>();
+  /** Set once the program has loaded `barksim/inside`. */
+  inside: Inside | undefined = undefined;
   /** They run after its end, as code of no process. They do not run if the whole machine ends. */
   readonly onEnd: (() => void)[] = [];
   /** Undefined while the process runs. */

@@ -62,7 +62,6 @@ export function createProcess(guest: Guest): GuestProcess {
     release: { name: 'node', ...(release.lts !== undefined && { lts: release.lts }) },
     features: Object.create(Object.prototype, Object.getOwnPropertyDescriptors(features)) as object,
     config: { variables: {} },
-    [INSIDE]: createInside(guest),
     allowedNodeEnvironmentFlags,
     stdin: createInput(guest),
     stdout: createOutput(guest, 1),
@@ -98,6 +97,7 @@ export function createProcess(guest: Guest): GuestProcess {
   });
   return Object.defineProperties(guestProcess, {
     exitCode: createExitCode(),
+    [INSIDE]: { get: () => (guest.inside ??= createInside(guest)) },
     // Packages recognize Node.js by this tag.
     [Symbol.toStringTag]: { value: 'process', writable: true },
   }) as unknown as GuestProcess;
