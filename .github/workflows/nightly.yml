@@ -130,6 +130,9 @@ jobs:
         with:
           node-version: 24
       - run: npm run -s test:applications
+      - run: npm run -s pack
+      - run: npm install --ignore-scripts --no-package-lock && npm test
+        working-directory: applications/rafts
 
   zoo:
     runs-on: ubuntu-latest
