@@ -1,6 +1,7 @@
 /** The options `setup`, `workload` and `finalCheck`, and runs that end by themselves. */
 import { describe, expect, it } from 'vitest';
 import { defineScenario, program } from '@barksim/authoring';
+import { withStory } from '@barksim/debugger';
 import { findRunGaps, replayFailure, shrinkFailure } from '@barksim/fuzzer';
 import { nodeProcess } from '@barksim/processes';
 import {
@@ -61,6 +62,7 @@ describe('a workload', () => {
     const gaps = await callFromEventLoop(() => findRunGaps(scenarios.unavailable, report, runAgain));
     expect(gaps.map(({ text }) => text)).toEqual([
       "The step 'wrongPort' never succeeds (failed: 2).",
+      "The step 'wrongPath' never succeeds (failed: 2).",
       "The step 'nothing' never succeeds (skipped: 2).",
     ]);
   });
@@ -102,6 +104,12 @@ describe('a final check', () => {
     expect(report.simulatedMicros - report.violations[0]!.atMicros).toBeGreaterThan(5 * MINUTE);
     const replay = await callFromEventLoop(() => replayFailure(scenarios.stuck, failureOf(scenarios.stuck, report)!));
     expect([replay.outcome, replay.isSameRun]).toEqual(['reproduced', true]);
+  });
+
+  it('has a story that starts with the step which the assertion names', async () => {
+    const failure = failureOf(scenarios.tooSlow, await run(scenarios.tooSlow))!;
+    const { story } = await callFromEventLoop(() => withStory(scenarios.tooSlow, failure));
+    expect(story!.lines[0]!.text).toMatch(/client \d starts add \(id1\)/);
   });
 
   it('must return', async () => {

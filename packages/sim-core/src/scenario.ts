@@ -77,6 +77,11 @@ export interface PlannedStep {
   readonly seed: number;
 }
 
+/** Returns the argument `id` of a step. */
+export function idOfStep({ number }: PlannedStep): string {
+  return `id${number}`;
+}
+
 /** Starts all random streams of a run again. */
 export interface Reseed {
   /** After the events at this time. */

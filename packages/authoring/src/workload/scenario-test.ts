@@ -45,6 +45,8 @@ const TAIL_MICROS: Micros = 2 * SECOND;
 const WITHOUT_STEPS_MICROS: Micros = 6 * SECOND;
 /** The checks at the end of a run get this much time after the faults. */
 const QUIET_MICROS: Micros = 4 * SECOND;
+/** The run looks at the final check this soon, so that further tries do not fill the story of a failure. */
+const FIRST_TRY_MICROS: Micros = 200 * MILLISECOND;
 const MIN_STEP_LIMIT_MICROS: Micros = 10 * SECOND;
 /** Other seeds may need longer than the one from which times are learned. */
 const MARGIN = 2;
@@ -174,7 +176,7 @@ export class ScenarioTest {
     return {
       property: hasCheck ? 'finalCheck' : 'the workload ends',
       expected: hasCheck ? 'the final check passes once faults and workload are over' : 'the workload ends',
-      atMicros: this.plannedEndOf(plan),
+      atMicros: this.plannedEndOf(plan) - QUIET_MICROS + FIRST_TRY_MICROS,
       patience,
       check(view) {
         const progress = progressOf(view);

@@ -17,7 +17,7 @@ export interface TestFunctions<Settings = any> {
   readonly finalCheck?: (context: TestContext<Settings>) => CheckResult | Promise<unknown>;
 }
 
-/** A step of a workload. Its result is awaited, and then ignored. */
+/** A step of a workload. Its result is awaited. A `Response` with an error status counts as a failure. */
 export type Step<Settings = any> = (context: StepContext<Settings>) => unknown;
 
 /** The argument of `setup` and `finalCheck`. */
@@ -28,7 +28,7 @@ export interface TestContext<Settings = any> {
 
 /** The argument of a step. It stays the same when the shrinker removes other steps. */
 export interface StepContext<Settings = any> extends TestContext<Settings> {
-  /** Unique in the run, such as `id7`. Stories follow it through requests and output. */
+  /** Unique in the run, such as `id7`. If a violation names it, its story tells the step. */
   readonly id: string;
   /** The random numbers of this call. `pick` of an empty list skips the step. */
   readonly random: RandomStream;

@@ -52,7 +52,12 @@ export const hanging = store('hanging', {
   workload: { maybeHang: () => ((turn += 1) === 1 ? new Promise(() => {}) : call('/ready')) },
 });
 export const unavailable = store('unavailable', {
-  workload: { add, wrongPort: () => fetch('http://store:81'), nothing: ({ random }) => random.pick([]) },
+  workload: {
+    add,
+    wrongPort: () => fetch('http://store:81'),
+    wrongPath: () => request('/unknown'),
+    nothing: ({ random }) => random.pick([]),
+  },
   disable: ['requests/succeed'],
 });
 export const misspelled = store('misspelled', { workload: { read: async () => (await call('/ready')).items.length } });

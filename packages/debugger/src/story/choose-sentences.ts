@@ -20,6 +20,8 @@ const MAX_REPEATS = 2;
 /** Further sentences need this share of the best score. */
 const MIN_SHARE = 0.3;
 const ALWAYS_CHOSEN = 8;
+/** The start of a step, its request and the response. */
+const SENTENCES_OF_STEP = 3;
 /** Runs with more sentences leave out those that share no subject with the violation, except for turning points. */
 const SHORT_RUN = 60;
 
@@ -32,6 +34,8 @@ export interface Explained {
   readonly evidence: number | undefined;
   /** Whether something did not happen in time. Then everything until the end is relevant, above all what repeats. */
   readonly isDeadline: boolean;
+  /** The ids of the steps of a workload. If the violation names one, the first sentences about it are always told. */
+  readonly stepIds?: readonly string[];
 }
 
 /** Returns the chosen sentences in their order. */
@@ -95,7 +99,7 @@ interface Score {
 
 function scoreAll(
   events: readonly MergedSentence[],
-  { violation, nodeNames, evidence, isDeadline }: Explained,
+  { violation, nodeNames, evidence, isDeadline, stepIds = [] }: Explained,
 ): Map<MergedSentence, Score> {
   const subjects = events.map(({ text }) => subjectsOf(text, nodeNames));
   const mentions = new Map<string, number>();
@@ -104,10 +108,12 @@ function scoreAll(
   const isNode = (subject: string): boolean => nodeNames.includes(subject);
   // Most sentences are about one of the nodes, which makes them relevant only if the violation says nothing else.
   const namesOnlyNodes = [...wanted].every((subject) => isNode(subject) || !mentions.has(subject));
+  const stepId = [...wanted].find((subject) => stepIds.includes(subject)) ?? '';
+  const ofStep = events.filter((_, place) => subjects[place]!.has(stepId)).slice(0, SENTENCES_OF_STEP);
   const scores = new Map<MergedSentence, Score>();
   for (const [place, event] of events.entries()) {
     const shared = [...subjects[place]!].filter((subject) => wanted.has(subject));
-    const isEvidence = event.eventIndex === evidence;
+    const isEvidence = event.eventIndex === evidence || ofStep.includes(event);
     const isSpecific = isEvidence || shared.some((subject) => !isNode(subject));
     const isRelevant =
       event.importance === 3 ||

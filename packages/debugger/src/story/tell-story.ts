@@ -1,5 +1,5 @@
 /** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
-import type { Failure, ReportedViolation, Scenario, Story } from '@barksim/sim-core';
+import { idOfStep, type Failure, type ReportedViolation, type Scenario, type Story } from '@barksim/sim-core';
 import { describeInGeneral } from '../model/describe-event.ts';
 import { Narration } from '../model/narration.ts';
 import type { PlacedSentence, TracedEvent } from '../model/run-event.ts';
@@ -65,6 +65,7 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
     nodeNames,
     evidence,
     isDeadline,
+    stepIds: plan.workload?.steps.map(idOfStep) ?? [],
   });
   // A check at the end of the run is not related to the last event.
   if (last?.atMicros === atMicros && chosen.at(-1)?.eventIndex !== eventIndex) {

@@ -21,3 +21,18 @@ export function isThrownBy(step: Function, error: unknown): boolean {
   const isPlain = error.cause === undefined && !('code' in error);
   return isPlain && caller === step.name && /\bthrow new\b/.test(String(step));
 }
+
+/** Node.js answers a request that is cut off with 400, and one that arrives too slowly with 408. */
+export function mayComeFromFault(status: number): boolean {
+  return status >= 500 || [400, 408, 429].includes(status);
+}
+
+/**
+ * `fetch` does not throw for an error status. Returns that status, if a step has returned its response, or has received
+ * nothing but server errors.
+ */
+export function findIgnoredStatus(result: unknown, statuses: readonly number[]): number | undefined {
+  const { ok, status, headers } = Object(result) as Partial<Response>;
+  if (ok === false && headers !== undefined) return status;
+  return statuses.every((each) => each >= 500) ? statuses[0] : undefined;
+}

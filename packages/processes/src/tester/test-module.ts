@@ -86,7 +86,8 @@ export class TestModule {
 
   /** Returns `describe` or `test`, with variants such as `.only` and `.each`. */
   #createSuite(add: (body: () => unknown, source: string) => unknown): object {
-    const onCall = (args: unknown[], row: readonly unknown[] = [createInert()]): void => {
+    // The context of a test has members of the runner, such as `test` and `expect`.
+    const onCall = (args: unknown[], row: readonly unknown[] = [this.#runner]): void => {
       this.#checkTime();
       const body = args.findLast((each) => typeof each === 'function');
       if (body !== undefined) add(() => body(...row), Function.prototype.toString.call(body));

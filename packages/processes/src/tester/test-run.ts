@@ -3,6 +3,7 @@ import type { StepContext, TestFunctions } from '@barksim/authoring';
 import type { TesterOptions, TestProgress } from '@barksim/authoring/internal';
 import {
   copyData,
+  idOfStep,
   MILLISECOND,
   MINUTE,
   SeededStreams,
@@ -14,7 +15,7 @@ import {
 import { Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import { withPlace } from '../loader/source-positions.ts';
-import { isBug, isThrownBy } from './step-errors.ts';
+import { findIgnoredStatus, isBug, isThrownBy, mayComeFromFault } from './step-errors.ts';
 
 /** The pause before the final check is tried again: at least this, and a share of the time so far. */
 const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
@@ -29,8 +30,8 @@ const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
 const NOTHING_TO_PICK = new Error('there is nothing to pick');
 
 export class TestRun {
-  /** Number of responses that a fault may have caused, such as those with status 503. */
-  errorResponses = 0;
+  /** Of all HTTP responses that the process has received. */
+  readonly statuses: number[] = [];
   readonly #guest: Guest;
   readonly #options: TesterOptions;
   #progress: TestProgress = { stepMicros: {}, problem: 'the setup has not finished' };
@@ -75,7 +76,7 @@ export class TestRun {
     const { steps, stepLimitMicros } = this.#options;
     for (const planned of steps.filter((each) => each.client === client)) {
       await this.sleep(planned.atMicros - this.#nowMicros);
-      const context = { settings, client, id: `id${planned.number}`, random: randomOf(planned) };
+      const context = { settings, client, id: idOfStep(planned), random: randomOf(planned) };
       let isGivenUp = false;
       const ended = this.#runStep(planned.name, workload, context).then((outcome) => {
         if (!isGivenUp) this.#count(planned.name, outcome);
@@ -93,22 +94,27 @@ export class TestRun {
     workload: NonNullable<TestFunctions['workload']>,
     context: StepContext,
   ): Promise<string> {
-    const [startMicros, errorsBefore] = [this.#nowMicros, this.errorResponses];
+    const [startMicros, responsesBefore] = [this.#nowMicros, this.statuses.length];
     const check = (problem?: string): void => this.#check(`step ${name}`, 'the assertions of the step hold', problem);
-    this.#guest.note(() => `client ${context.client} starts ${name} (${context.id})`, true);
+    const fail = (reason: string): string => {
+      this.#guest.note(() => `${name} fails (${context.id}): ${reason}`);
+      return 'failed';
+    };
+    this.#guest.note(() => `client ${context.client} starts ${name} (${context.id})`);
     try {
-      await workload[name]!(context);
-      this.#noteDuration(name, startMicros);
+      const result = await workload[name]!(context);
       check();
+      const status = findIgnoredStatus(result, this.statuses.slice(responsesBefore));
+      if (status !== undefined) return fail(`status ${status}`);
+      this.#noteDuration(name, startMicros);
       return 'ok';
     } catch (error) {
       if (error === NOTHING_TO_PICK) return 'skipped';
+      const hasFaults = this.#nowMicros >= (this.#options.faultsStartMicros ?? Infinity);
       // The step has then mistaken an error page for a result.
-      const hasMetFault =
-        this.errorResponses > errorsBefore && this.#nowMicros >= (this.#options.faultsStartMicros ?? Infinity);
-      const isViolation = !hasMetFault && (isBug(error) || isThrownBy(workload[name]!, error));
-      if (isViolation) check(this.#describe(error));
-      else this.#guest.note(() => `${name} fails (${context.id}): ${this.#describe(error)}`);
+      const isExcused = hasFaults && this.statuses.slice(responsesBefore).some(mayComeFromFault);
+      if (isExcused || !(isBug(error) || isThrownBy(workload[name]!, error))) return fail(this.#describe(error));
+      check(this.#describe(error));
       return 'failed';
     }
   }

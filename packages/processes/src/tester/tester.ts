@@ -18,9 +18,6 @@ type DescribeProcess = (
   env: Readonly<Record<string, string>>,
 ) => (...args: Parameters<PlacedProgram['createProgram']>) => GuestOptions;
 
-/** The statuses that faults cause. Node.js answers a request that is cut off with 400, and a slow one with 408. */
-const FAULT_STATUS = /^(?:5\d\d|400|408|429)\b/;
-
 /** A scenario creates its cluster again for some runs. */
 const testers = new WeakMap<TestDefinition, PlacedProgram>();
 
@@ -54,15 +51,15 @@ function createProgram(group: string, options: GuestOptions, definition: TestDef
       return state;
     },
     onMessage(state: ProcessState, message: Segment, from, host) {
-      const { run } = lives.get(state)!;
-      if (run !== undefined && isErrorResponse(message)) run.errorResponses += 1;
+      lives.get(state)!.run?.statuses.push(...statusesIn(message));
       program.onMessage(state, message, from, host);
     },
   };
 }
 
-function isErrorResponse(segment: Segment): boolean {
-  return segment.type === 'data' && findMessages(segment.bytes).some(({ start }) => FAULT_STATUS.test(start));
+function statusesIn(segment: Segment): number[] {
+  if (segment.type !== 'data' || segment.to !== 'client') return [];
+  return findMessages(segment.bytes).map(({ start }) => Number.parseInt(start, 10));
 }
 
 /** Loads the file of the scenario, and then starts the test. */

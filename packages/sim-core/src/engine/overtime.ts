@@ -12,13 +12,17 @@ import type { World } from './world.ts';
 const MIN_PAUSE_MICROS: Micros = 500 * MILLISECOND;
 /** The pause between two checks grows: it is the time of waiting so far, divided by this. */
 const PAUSE_DIVISOR = 8;
+/** A shorter wait does not count as a slow recovery. */
+const SLOW_MICROS: Micros = SECOND;
+/** Until then, a check that fails with another text has a new cause. Later, its text may only show the passing time. */
+const SETTLING_MICROS: Micros = 10 * SECOND;
 
 /** Plain data. */
 export interface OvertimeState {
   /** The time of the next check, or 0 if there is none. */
   nextCheckMicros: Micros;
-  /** For each deadline that does not hold, by position: the event since which it has failed. */
-  readonly failingSince: Map<number, EventPosition>;
+  /** For each deadline that does not hold, by position: the event since which it has failed, and how. */
+  readonly failingSince: Map<number, { readonly at: EventPosition; readonly seen: string }>;
 }
 
 export class Overtime {
@@ -85,18 +89,22 @@ export class Overtime {
     const sinceMicros = patience!.sinceMicros(view);
     const waitedMicros = nowMicros - (sinceMicros ?? nowMicros);
     if (seen === undefined) {
-      if (failingSince.delete(position))
+      if (failingSince.delete(position) && waitedMicros > SLOW_MICROS)
         world.sometimes(`${RECOVERED}${Math.ceil(waitedMicros / SECOND)}s/${property}`);
       return undefined;
     }
     if (sinceMicros === undefined) return nowMicros + MIN_PAUSE_MICROS;
-    if (!failingSince.has(position)) failingSince.set(position, { eventIndex: eventCount, atMicros: nowMicros });
+    const before = failingSince.get(position);
+    if (before === undefined || (before.seen !== seen && waitedMicros < SETTLING_MICROS))
+      failingSince.set(position, { at: { eventIndex: eventCount, atMicros: nowMicros }, seen });
     const leftMicros = patience!.limitMicros - waitedMicros;
     const pauseMicros = Math.max(MIN_PAUSE_MICROS, Math.floor(waitedMicros / PAUSE_DIVISOR));
     if (leftMicros > 0) return nowMicros + Math.min(pauseMicros, leftMicros);
     const verdict = `${patience!.isBound ? 'too slow or stuck' : 'stuck'}: still so after ${formatDuration(patience!.limitMicros)}`;
     // The cause is before the first miss, and the events since then only repeat themselves.
-    world.violation(property, expected, `${seen} (${verdict} without faults)`, [], { at: failingSince.get(position) });
+    world.violation(property, expected, `${seen} (${verdict} without faults)`, [], {
+      at: failingSince.get(position)!.at,
+    });
     return undefined;
   }
 
