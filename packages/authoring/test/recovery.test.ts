@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { runSeed, SECOND, Timeline, type Scenario } from '@barksim/sim-core';
 import { defineScenario, program, type ScenarioOptions } from '../src/index.ts';
 
-const clock = program<{ seconds: number }, { tick: {} }>({
+const clock = program({
   start(node) {
     node.after(SECOND, 'tick');
     return { seconds: 0 };

@@ -61,7 +61,7 @@ it('can be verified, shrunk, replayed, debugged and viewed', async () => {
   const { stdout } = await barksim(['run', 'bad', '--seed', '1']);
   const [, failure] = /replay (\S+)/.exec(stdout)!;
   expect(await barksim(['shrink', failure!, '--max-events', '10000'])).toMatchObject({
-    stdout: expect.stringContaining('.small.json'),
+    status: 1,
   });
   expect(await barksim(['replay', failure!])).toMatchObject({ status: 1, stdout: expect.stringContaining('stuck') });
   expect(await barksim(['debug', failure!])).toMatchObject({

@@ -75,11 +75,16 @@ describe('a workload', () => {
   });
 
   it.each([
-    ['misspelled', 'step read', /^TypeError: Cannot read properties of undefined .*scenarios\.ts:\d+\)$/],
-    ['byHand', 'step read', /^Error: it is empty/],
-    ['badSetup', 'setup', /^TypeError: fetch failed: .*ECONNREFUSED/],
-  ] as const)('reports the error of %s', async (name, property, seen) => {
-    expect(await violationOf(scenarios[name])).toMatchObject({ property, seen: expect.stringMatching(seen) });
+    [
+      'a programming error',
+      scenarios.misspelled,
+      'step read',
+      /^TypeError: Cannot read properties of undefined .*scenarios\.ts:\d+\)$/,
+    ],
+    ['an error that a step throws', scenarios.byHand, 'step read', /^Error: it is empty/],
+    ['an error in the setup', scenarios.badSetup, 'setup', /^TypeError: fetch failed: .*ECONNREFUSED/],
+  ] as const)('reports %s', async (_what, scenario, property, seen) => {
+    expect(await violationOf(scenario)).toMatchObject({ property, seen: expect.stringMatching(seen) });
   });
 });
 

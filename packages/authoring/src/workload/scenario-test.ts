@@ -51,7 +51,7 @@ const MIN_STEP_LIMIT_MICROS: Micros = 10 * SECOND;
 /** Other seeds may need longer than the one from which times are learned. */
 const MARGIN = 2;
 
-/** What runs without faults have shown. */
+/** The ports and times that runs without faults have shown. */
 interface Pace extends Pick<Workload, 'ports' | 'stepLimitMicros'>, Pick<WorkloadShape, 'startMicros' | 'stepMicros'> {}
 
 const UNKNOWN_PACE: Pace = { ports: {}, stepLimitMicros: MINUTE, startMicros: 0, stepMicros: {} };

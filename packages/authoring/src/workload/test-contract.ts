@@ -9,7 +9,7 @@ export interface TestFunctions<Settings = any> {
   /** Runs once the servers listen, before any fault. It must succeed. */
   readonly setup?: (context: TestContext<Settings>) => unknown;
   /**
-   * What clients do, by name. The seed decides which steps run, when, and for which client. A step may fail because of a
+   * The steps of the clients, by name. The seed decides which steps run, when, and for which client. A step may fail because of a
    * fault. A failed assertion is a violation.
    */
   readonly workload?: Readonly<Record<string, Step<Settings>>>;
@@ -46,7 +46,7 @@ export interface TestDefinition {
   readonly locate: () => string | undefined;
 }
 
-/** What the test process gets at its start. Plain data. */
+/** The options that the test process gets at its start. Plain data. */
 export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'ports'> {
   /** Such as `queue:3000`. */
   readonly servers: readonly string[];

@@ -9,7 +9,6 @@ let count = 0;
 const routes = {
   '/add': (id) => void readyAt.set(id, Date.now() + Number(process.env.DELAY_MILLIS ?? 0)),
   '/ready': () => [...readyAt.keys()].filter((id) => readyAt.get(id) <= Date.now()),
-  '/hang': () => new Promise(() => {}),
   async '/count'() {
     const before = count;
     await sleep(5);
@@ -17,11 +16,11 @@ const routes = {
   },
 };
 
+async function answer(request, response) {
+  const body = await text(request).catch(() => '');
+  if (request.url in routes) response.end(JSON.stringify((await routes[request.url](body)) ?? null));
+  else response.writeHead(503).end();
+}
+
 await sleep(1_500);
-http
-  .createServer(async (request, response) => {
-    const body = await text(request).catch(() => '');
-    if (request.url in routes) response.end(JSON.stringify((await routes[request.url](body)) ?? null));
-    else response.writeHead(503).end();
-  })
-  .listen(80);
+http.createServer((request, response) => void answer(request, response)).listen(80);
