@@ -121,7 +121,7 @@ export function checkCommitKept(run: WatchedRun): void {
   if (isQuorum(holders, committers)) return;
   const seen =
     `${run.name(committed.committedBy)} has committed entry ${entries.lastCommitted} of term ${committed.term}, which ` +
-    `is ${run.reader.hasDisk ? 'on the disks' : 'in the logs'} of ${countIn(holders, committers)}`;
+    `is ${run.reader.hasDisk ? 'on the disks' : 'in the logs'} of only ${countIn(holders, committers)}`;
   run.violation('raft/committed-on-quorum', seen, [committed.committedBy], committed.committedInEvent);
 }
 

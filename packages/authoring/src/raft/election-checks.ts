@@ -1,5 +1,6 @@
 /** Checks terms, votes and leaders (§5.1, §5.2, §5.4.1). */
-import { findCommittedBy, committedAt } from './entry-table.ts';
+import { formatMicros } from '@barksim/sim-core';
+import { committedAt, findCommittedBy } from './entry-table.ts';
 import { describeEntryAt, holds, termAt, type KnownNode } from './known-node.ts';
 import { countIn, has, isQuorum, NOBODY, type Members } from './quorums.ts';
 import { NO_TERM } from './view-reader.ts';
@@ -15,6 +16,7 @@ export function followRole(run: WatchedRun, node: number, view: RaftView): boole
   const isSameTerm = known.isKnown && term === known.term;
   const isElected = role === 'leader' && !(isSameTerm && known.role === 'leader');
   if (role === 'candidate' || role === 'leader') run.knownTerm(term).candidates |= 1 << node;
+  if (!isSameTerm) known.receivedVotes = 0;
   if (known.isKnown) checkTransition(run, node, view, vote);
   if (known.isKnown && vote !== NOBODY && !(isSameTerm && vote === known.vote)) checkNewVote(run, node, vote, term);
   if (isElected) recordLeader(run, node, term);
@@ -33,6 +35,7 @@ function checkTransition(run: WatchedRun, node: number, { term, role }: RaftView
   if (role !== before.role) run.sometimes(`raft/${before.role}-to-${role}`);
   if (term < before.term)
     run.violation('raft/monotone-term', `${name} goes from term ${before.term} to ${term}`, [node]);
+  if (before.role === 'follower' && role !== 'follower') checkSilence(run, node);
   if (term !== before.term) return;
   if (before.vote !== NOBODY && vote !== before.vote) {
     const seen = `${name} changes its vote in term ${term} from ${run.name(before.vote)} to ${run.name(vote)}`;
@@ -40,6 +43,16 @@ function checkTransition(run: WatchedRun, node: number, { term, role }: RaftView
   }
   if (role === 'leader' && before.role !== 'candidate' && before.role !== 'leader')
     run.violation('raft/role-transitions', `${name} changes from ${before.role} to leader in term ${term}`, [node]);
+}
+
+/** Runs when a follower starts an election. A message may ask it to. A quarter of the timeout leaves room for ticks. */
+function checkSilence(run: WatchedRun, node: number): void {
+  const { heardAtMicros } = run.memory.nodes[node]!;
+  if (heardAtMicros === undefined || run.world.handledFrom >= 0) return;
+  const silenceMicros = run.clockOf(node) - heardAtMicros;
+  if (silenceMicros >= run.kit.electionMicros! / 4) return;
+  const seen = `${run.name(node)} starts an election ${formatMicros(silenceMicros)} after AppendEntries of its leader`;
+  run.violation('raft/waits-for-leader', seen, [node]);
 }
 
 function checkNewVote(run: WatchedRun, voter: number, candidate: number, term: number): void {
@@ -64,17 +77,24 @@ export interface LogEnd {
   readonly lastLogTerm: number;
 }
 
-/** Returns undefined if the log is empty, or if no view has shown its last entry. */
-export function endOfLog(run: WatchedRun, known: KnownNode): LogEnd | undefined {
+/** Returns undefined if no view has shown the last entry. */
+function endOfLog(run: WatchedRun, known: KnownNode): LogEnd | undefined {
   const { lastIndex, firstIndex } = known;
+  if (lastIndex < firstIndex && lastIndex <= 0) return { lastLogIndex: lastIndex, lastLogTerm: 0 };
   const term = lastIndex >= firstIndex ? termAt(known, lastIndex) : committedAt(run.memory.entries, lastIndex)?.term;
   return term === undefined || term === NO_TERM ? undefined : { lastLogIndex: lastIndex, lastLogTerm: term };
 }
 
 /** Whether `one` is at least as up-to-date as `other` (§5.4.1). */
-export function isUpToDate(one: LogEnd, other: LogEnd): boolean {
+function isUpToDate(one: LogEnd, other: LogEnd): boolean {
   if (one.lastLogTerm !== other.lastLogTerm) return one.lastLogTerm > other.lastLogTerm;
   return one.lastLogIndex >= other.lastLogIndex;
+}
+
+/** Whether a candidate with this end of its log is known to be at least as up-to-date as the voter. */
+export function isEligible(run: WatchedRun, candidate: LogEnd, voter: KnownNode): boolean {
+  const own = endOfLog(run, voter);
+  return own !== undefined && voter.commitIndex !== undefined && isUpToDate(candidate, own);
 }
 
 export function describeEnd({ lastLogIndex, lastLogTerm }: LogEnd): string {
@@ -135,7 +155,7 @@ export function checkVotesKept(run: WatchedRun, term: number, electors: Members)
   });
   if (isQuorum(keepers, electors)) return;
   const where = reader.hasDisk ? 'on the disks' : 'in the states';
-  const seen = `${run.name(leader)} was elected in term ${term}, but its votes are ${where} of ${countIn(keepers, electors)}`;
+  const seen = `${run.name(leader)} was elected in term ${term}, but its votes are ${where} of only ${countIn(keepers, electors)}`;
   run.violation('raft/elected-by-quorum', seen, [leader], electedInEvent);
 }
 

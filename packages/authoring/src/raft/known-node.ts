@@ -25,6 +25,10 @@ export interface KnownNode {
   matchIndex: number[];
   hasLostData: boolean;
   hasEverLostData: boolean;
+  /** Of a candidate: the nodes whose votes it has received. */
+  receivedVotes: number;
+  /** When it last received AppendEntries of its term, by its own clock. Undefined after a boot. */
+  heardAtMicros: number | undefined;
 
   /** The latest term in its messages, and the vote that it has sent in that term. */
   sentTerm: number;
@@ -54,6 +58,8 @@ export function newKnownNode(members: Members): KnownNode {
     matchIndex: [],
     hasLostData: false,
     hasEverLostData: false,
+    receivedVotes: 0,
+    heardAtMicros: undefined,
     sentTerm: 0,
     sentVote: NOBODY,
     ackedTerm: 0,
@@ -70,6 +76,10 @@ export function termAt({ terms, firstIndex, lastIndex }: KnownNode, index: numbe
 /** Entries before those in the view count as held. */
 export function holds(node: KnownNode, index: number, term: number): boolean {
   return index < node.firstIndex || termAt(node, index) === term;
+}
+
+export function isCampaigning({ role }: KnownNode): boolean {
+  return role === 'candidate' || role === 'pre-candidate';
 }
 
 export function leads(node: KnownNode, term: number): boolean {

@@ -14,15 +14,16 @@ export function checkMatchIndex(run: WatchedRun, leader: number, peer: number, v
   const before = known.matchIndex[peer]!;
   // 0 stands for no entry, also in most logs that count from 0.
   const match = Math.max(reader.progress(leader, 'matchIndex', view.matchIndex, peer) ?? 0, 0);
-  if (match === before || peer === leader) return;
+  const next = reader.progress(leader, 'nextIndex', view.nextIndex, peer) ?? Infinity;
+  if (peer === leader || (match === before && (next > match || match === 0))) return;
   known.matchIndex[peer] = match;
-  const problem = findProblem(run, leader, peer, before, reader.progress(leader, 'nextIndex', view.nextIndex, peer));
+  const problem = findProblem(run, leader, peer, before, next);
   if (problem === undefined) return;
   const seen = `${run.name(leader)} has match index ${match} for ${run.name(peer)} in term ${known.term}, but ${problem}`;
   run.violation('raft/match-index', seen, [leader, peer]);
 }
 
-function findProblem(run: WatchedRun, leader: number, peer: number, before: number, next = Infinity) {
+function findProblem(run: WatchedRun, leader: number, peer: number, before: number, next: number): string | undefined {
   const { nodes, seesAcks } = run.memory;
   const known = nodes[leader]!;
   const follower = nodes[peer]!;

@@ -1,14 +1,15 @@
 /**
- * Checks the messages that a node sends and receives (figure 2).
+ * Checks the messages that a node sends (figure 2).
  *
  * The handler of a sender is still running, so its last view may be out of date. A claim that this view does not
  * confirm is checked after the event.
  */
-import { describeEnd, endOfLog, isUpToDate } from './election-checks.ts';
+import { isEligible } from './election-checks.ts';
 import { committedAt } from './entry-table.ts';
 import { describeEntryAt, holds, leads, termAt } from './known-node.ts';
 import type { RaftProperty } from './properties.ts';
-import { allOf, has, NOBODY } from './quorums.ts';
+import { has, NOBODY } from './quorums.ts';
+import { senderOfEvent } from './receipt-checks.ts';
 import { NO_TERM } from './view-reader.ts';
 import type { RaftMessageView } from './views.ts';
 import type { WatchedRun } from './watched-run.ts';
@@ -46,7 +47,7 @@ function checkSentTerm(run: WatchedRun, from: number, term: number): void {
   known.sentVote = NOBODY;
   memory.sentTerm = Math.max(memory.sentTerm, term);
   const stored = reader.hasDisk ? reader.storedState(from).term : term;
-  if (stored >= term || run.hadDiskFault(from)) return;
+  if (stored >= term || run.hadSilentDiskFault(from)) return;
   run.violation('raft/durable-term', `${run.name(from)} sends term ${term}, but its disk has term ${stored}`, [from]);
 }
 
@@ -68,7 +69,8 @@ function checkVote(run: WatchedRun, voter: number, candidate: number, term: numb
   if (term === known.sentTerm) known.sentVote = candidate;
   if (!reader.hasDisk) return;
   const stored = reader.storedState(voter);
-  if (stored.term > term || (stored.term === term && stored.vote === candidate) || run.hadDiskFault(voter)) return;
+  if (stored.term > term || (stored.term === term && stored.vote === candidate) || run.hadSilentDiskFault(voter))
+    return;
   const seen = `${voting}, but its disk has a vote for ${run.name(stored.vote)} in term ${stored.term}`;
   run.violation('raft/durable-vote', seen, [voter, candidate]);
 }
@@ -76,9 +78,10 @@ function checkVote(run: WatchedRun, voter: number, candidate: number, term: numb
 /** Runs when a voter refuses the candidate that has its vote. It may be replying to a request of an earlier term. */
 function checkRepeatedVote(run: WatchedRun, voter: number, candidate: number, term: number): void {
   const request = senderOfEvent(run) === candidate ? run.reader.message(run.world.handled) : undefined;
-  const hasLeader = run.knownTerm(term).leader !== NOBODY || term <= run.memory.unseenTerm;
-  if (request?.type !== 'request-vote' || request.term !== term || hasLeader) return;
-  if (run.memory.nodes[voter]!.hasLostData) return;
+  if (request?.type !== 'request-vote' || request.term !== term || term <= run.memory.unseenTerm) return;
+  const known = run.memory.nodes[voter]!;
+  const { leader } = run.knownTerm(term);
+  if (!isEligible(run, request, known) || known.hasLostData || (leader !== NOBODY && leader !== candidate)) return;
   const seen = `${run.name(voter)} has voted for ${run.name(candidate)} in term ${term}, and refuses when it asks again`;
   run.violation('raft/grants-vote', seen, [voter, candidate]);
 }
@@ -99,7 +102,7 @@ function checkAck(run: WatchedRun, from: number, to: number, term: number, index
   if (stored !== NO_TERM && (stored === entryTerm || entryTerm === NO_TERM)) return undefined;
   // In a later term, the follower may have replaced the entry since.
   if (reader.isInStoredSnapshot(from, index) || reader.storedState(from).term > term) return undefined;
-  if (stored === NO_TERM && run.hadDiskFault(from)) return undefined;
+  if (stored === NO_TERM && run.hadSilentDiskFault(from)) return undefined;
   const problem =
     stored === NO_TERM ? 'no such entry' : `one of term ${stored}, and the leader one of term ${entryTerm}`;
   const seen = `${run.name(from)} acknowledges entry ${index} to ${run.name(to)} in term ${term}, but its disk has ${problem}`;
@@ -121,33 +124,4 @@ export function checkClaim(run: WatchedRun, { property, from, to, term, index, e
   const problem = index < known.firstIndex ? `that entry has term ${held}` : describeEntryAt(known, index);
   const seen = `${run.name(from)} tells ${run.name(to)} that entry ${index} has term ${entryTerm}, but ${problem}`;
   run.violation(property, seen, [from, to]);
-}
-
-/** Returns the Raft node whose message the event delivers, or `NOBODY`. */
-export function senderOfEvent({ world, reader }: WatchedRun): number {
-  const from = world.handledFrom - reader.firstId;
-  return from >= 0 && from < reader.count ? from : NOBODY;
-}
-
-/** Checks how a node has reacted to a message. `termBefore` is its term before the event. */
-export function checkReceived(run: WatchedRun, node: number, termBefore: number): void {
-  const from = senderOfEvent(run);
-  const known = run.memory.nodes[node]!;
-  const message = from === NOBODY || known.hasLostData ? undefined : run.reader.message(run.world.handled);
-  if (message === undefined || message.term < known.term || !has(allOf(known.members), from)) return;
-  const receipt = (what: string): string =>
-    `${run.name(node)} receives ${what} of term ${message.term} from ${run.name(from)}`;
-  if (message.type === 'request-vote') {
-    // A node may ignore candidates (dissertation 4.2.3). If it adopts the term, it has not done so.
-    if (message.term !== known.term || known.term === termBefore || known.votedFor === undefined) return;
-    const own = endOfLog(run, known);
-    const isEligible = own === undefined ? known.lastIndex <= 0 : isUpToDate(message, own);
-    if (known.vote !== NOBODY || !isEligible || !has(known.members.voters | known.members.outgoing, from)) return;
-    const seen = `${receipt('a vote request')}, whose log ends with ${describeEnd(message)}, and does not vote`;
-    run.violation('raft/grants-vote', seen, [node, from]);
-  } else if (message.term > known.term) {
-    run.violation('raft/later-term-adopted', `${receipt('a message')}, and stays in term ${known.term}`, [node, from]);
-  } else if (message.type === 'append-entries' && known.role === 'candidate') {
-    run.violation('raft/role-transitions', `${receipt('AppendEntries')}, and stays a candidate`, [node, from]);
-  }
 }

@@ -29,10 +29,14 @@ const DEFINITIONS = {
     needs: ['message'],
   },
   'raft/role-transitions': {
-    expected: 'only a candidate becomes leader, and a candidate follows the leader of its term (figure 4)',
+    expected: 'only a candidate becomes leader; it does so with a quorum, or follows the leader of its term (figure 4)',
     needs: [],
   },
   'raft/follows-leader': { expected: 'a node follows only the leader of its term (§5.1)', needs: ['leader'] },
+  'raft/waits-for-leader': {
+    expected: 'a follower that has just heard from its leader starts no election (§5.2)',
+    needs: ['message', 'electionTimeout'],
+  },
   'raft/elected-by-quorum': {
     expected: 'a quorum has voted for each leader, and does not forget it (§5.2)',
     needs: [],

@@ -49,9 +49,9 @@ const DISK_OPTIONS: OptionNames<RaftDiskView> = { hardState: true, termAt: true,
 export function raftKit<State = any, Entry = any, Message = any>(options: RaftKitOptions<State, Entry, Message>): Kit {
   const locate = rememberCaller(raftKit);
   checkArguments(locate, () => checkOptions(options));
-  const kit = { ...(options as RaftKitOptions), locate };
-  const { group, view, disk, electionTimeout } = kit;
+  const { group, view, disk, electionTimeout } = options as RaftKitOptions;
   const electionMicros = electionTimeout === undefined ? undefined : toMicros(electionTimeout, '`electionTimeout`');
+  const kit = { ...(options as RaftKitOptions), electionMicros, locate };
   return {
     group,
     propertyNames: PROPERTY_NAMES,

@@ -10,14 +10,15 @@ import {
   followCommit,
 } from './commit-checks.ts';
 import { checkCompleteness, checkElection, followRole } from './election-checks.ts';
-import type { KnownNode } from './known-node.ts';
+import { isCampaigning, type KnownNode } from './known-node.ts';
 import { followLog } from './log-checks.ts';
 import { checkMatchIndex, checkMatchIndexes } from './match-checks.ts';
-import { checkClaim, checkReceived, checkSent, senderOfEvent, type Claim } from './message-checks.ts';
+import { checkClaim, checkSent, type Claim } from './message-checks.ts';
 import { PROPERTIES, PROPERTY_NAMES, type Source } from './properties.ts';
 import { NOBODY } from './quorums.ts';
+import { checkReceived, senderOfEvent } from './receipt-checks.ts';
 import { canRecover, followRecovery, reportNoRecovery } from './recovery-check.ts';
-import { checkLoss, checkRestart } from './restart-checks.ts';
+import { checkLoss, checkRestart, hasUnreadableTerm } from './restart-checks.ts';
 import type { KitDefinition } from './view-reader.ts';
 import type { RaftView } from './views.ts';
 import { WatchedRun, type Memory } from './watched-run.ts';
@@ -71,7 +72,7 @@ export class RaftObserver implements Observer {
     const node = id - this.#firstId;
     if (node < 0 || node >= this.#count) return;
     this.#claims = [];
-    this.#run.memory.nodes[node]!.isKnown = false;
+    Object.assign(this.#run.memory.nodes[node]!, { isKnown: false, heardAtMicros: undefined });
     const view = this.#run.reader.view(node);
     if (view !== undefined) this.#followBoot(node, view);
   }
@@ -103,10 +104,11 @@ export class RaftObserver implements Observer {
     if (hasNewRole || hasNewIndex || hasNewLog) this.#followChange(node, view, hasNewRole, hasNewLog);
     if (known.role === 'leader' && view.matchIndex !== undefined) {
       const peer = senderOfEvent(run);
-      if (peer !== NOBODY && view.matchIndex[peer] !== known.matchIndex[peer]) this.#followMatch(node, peer, view);
+      if (peer !== NOBODY) this.#followMatch(node, peer, view);
     }
-    if (term < run.memory.sentTerm || (known.role === 'candidate' && this.#seesMessages))
-      checkReceived(run, node, term);
+    // Most events need no look at their message.
+    const mayReact = term < run.memory.sentTerm || isCampaigning(known) || run.kit.electionMicros !== undefined;
+    if (mayReact && this.#seesMessages) checkReceived(run, node, term);
   }
 
   #followLoss(node: number, view: RaftView): void {
@@ -160,6 +162,10 @@ export class RaftObserver implements Observer {
   }
 
   #followBoot(node: number, view: RaftView): void {
+    if (hasUnreadableTerm(this.#run, node, view)) return;
+    this.#run.reader.checkShape(node, view);
+    for (const [field, value] of Object.entries(view))
+      if (value !== undefined) this.#run.memory.shown.add(field as Source);
     const isElected = learnNode(this.#run, node, view);
     if (isElected) checkElection(this.#run, node, this.#run.memory.nodes[node]!.members);
     this.#followLoss(node, view);
@@ -184,7 +190,7 @@ export class RaftObserver implements Observer {
   countChecks(): Readonly<Record<string, number>> {
     const { kit, memory, reader } = this.#run;
     const isGiven = (source: Source): boolean =>
-      memory.shown.has(source) || (source === 'message' && this.#seesMessages) || (source === 'disk' && reader.hasDisk);
+      source === 'disk' ? reader.hasDisk : memory.shown.has(source) || kit[source as keyof typeof kit] !== undefined;
     const counts: Record<string, number> = {};
     for (const name of PROPERTY_NAMES) {
       const { needs } = PROPERTIES[name];
@@ -210,6 +216,7 @@ export class RaftObserver implements Observer {
 export function observeStates(kit: KitDefinition, world: WorldView, report: Reporter, options: KitRun): Observer {
   const run = new WatchedRun(kit, world, report, options);
   const nodes = [...options.servers.keys()];
+  let isFirstState = true;
   return {
     afterEvent() {
       run.memory = run.newMemory();
@@ -217,9 +224,14 @@ export function observeStates(kit: KitDefinition, world: WorldView, report: Repo
       const views = nodes.map((node) => (run.isUp(node) ? run.reader.view(node) : undefined));
       // The earliest term that knows of a commit says which leaders must hold the entry.
       const shown = nodes.filter((node) => views[node] !== undefined).sort((a, b) => views[a]!.term - views[b]!.term);
+      if (isFirstState) for (const node of shown) run.reader.checkShape(node, views[node]!);
+      isFirstState = false;
       const leaders = shown.filter((node) => learnNode(run, node, views[node]!));
       for (const leader of leaders) checkCompleteness(run, leader);
-      if (kit.disk !== 'none' && !run.memory.shown.has('members')) run.memory.committers = run.reader.everybody;
+      // A state does not say which configuration has committed an entry, unless there is only one.
+      const { everybody } = run.reader;
+      const isFixed = run.memory.nodes.every(({ members }) => members === everybody);
+      if (kit.disk !== 'none' && isFixed) run.memory.committers = everybody;
       checkCommitKept(run);
     },
     save: () => null,
@@ -231,9 +243,7 @@ export function observeStates(kit: KitDefinition, world: WorldView, report: Repo
 function learnNode(run: WatchedRun, node: number, view: RaftView): boolean {
   const { reader, memory } = run;
   const known = memory.nodes[node]!;
-  reader.checkShape(node, view);
   reader.checkIndexes(node, view);
-  for (const [field, value] of Object.entries(view)) if (value !== undefined) memory.shown.add(field as Source);
   const isLeader = followRole(run, node, view);
   known.members = reader.members(node, view, known.members);
   known.matchIndex = memory.nodes.map(() => 0);

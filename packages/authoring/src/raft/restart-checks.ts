@@ -4,6 +4,8 @@ import { checkVotesKept } from './election-checks.ts';
 import { committedAt, findCommittedBy } from './entry-table.ts';
 import { describeEntryAt, holds } from './known-node.ts';
 import { NOBODY } from './quorums.ts';
+import { show } from './view-reader.ts';
+import type { RaftView } from './views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
 export function checkRestart(run: WatchedRun, node: number): void {
@@ -18,6 +20,13 @@ export function checkRestart(run: WatchedRun, node: number): void {
     if (memory.ledTerm >= 0) checkVotesKept(run, memory.ledTerm, memory.electors);
     checkCommitKept(run);
   }
+}
+
+/** The view of this node was valid before, so the fault is the node's. Runs before the view is validated. */
+export function hasUnreadableTerm(run: WatchedRun, node: number, { term }: RaftView): boolean {
+  if (Number.isInteger(term) || run.memory.nodes[node]!.term === 0) return false;
+  run.violation('raft/monotone-term', `${run.name(node)} restarts in term ${show(term)}`, [node]);
+  return true;
 }
 
 /** Runs when a node starts to claim that it has lost data. Without this check, a node could excuse itself. */

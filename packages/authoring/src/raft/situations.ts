@@ -1,5 +1,12 @@
 /** Faults that together cause a situation in which Raft is known to go wrong. None of them names a message. */
-import { CRASH_POINTS, type Fault, type Micros, type RandomStream, type RandomStreams } from '@barksim/sim-core';
+import {
+  CRASH_POINTS,
+  MILLISECOND,
+  type Fault,
+  type Micros,
+  type RandomStream,
+  type RandomStreams,
+} from '@barksim/sim-core';
 import type { KitCluster } from '../kit.ts';
 
 interface Drawing extends KitCluster {
@@ -28,6 +35,10 @@ const SITUATIONS: readonly Situation[] = [
   { name: 'idle-and-lossy', ppm: 200_000, most: 1, restarts: false, draw: drawIdleAndLossy },
   { name: 'slow-elections', ppm: 300_000, most: 1, restarts: false, draw: drawSlowElections },
   { name: 'quick-restarts', ppm: 500_000, most: 3, restarts: true, draw: drawQuickRestarts },
+  { name: 'repeated-votes', ppm: 300_000, most: 2, restarts: false, draw: drawRepeatedVotes },
+  { name: 'late-requests', ppm: 300_000, most: 1, restarts: true, draw: drawLateRequests },
+  { name: 'unheard-follower', ppm: 300_000, most: 1, restarts: true, draw: drawUnheardFollower },
+  { name: 'slow-follower', ppm: 300_000, most: 2, restarts: true, draw: drawSlowFollower },
   { name: 'crash-in-catch-up', ppm: 200_000, most: 1, restarts: true, draw: drawCrashInCatchUp },
 ];
 
@@ -39,7 +50,9 @@ export function drawSituations(
   mayRestart: boolean,
 ): Fault[][] {
   if (cluster.servers.length < 2) return [];
-  const timeoutMicros = Math.min(electionMicros ?? guessTimeout(cluster), Math.floor(cluster.endMicros / 4));
+  const given = Math.min(electionMicros ?? guessTimeout(cluster), Math.floor(cluster.endMicros / 4));
+  // Some situations have a fault for each timeout.
+  const timeoutMicros = Math.max(given, MILLISECOND);
   const drawn = SITUATIONS.flatMap(({ name, ppm, most, restarts, isAlone = false, draw }) => {
     const random = streams.stream(`faults/raft/${name}`);
     if ((restarts && !mayRestart) || !random.chance(ppm)) return [];
@@ -60,6 +73,11 @@ function guessTimeout({ timeouts, endMicros }: KitCluster): Micros {
 function drawWindow({ random, timeoutMicros, endMicros }: Drawing, least: number, most: number) {
   const at = random.int(timeoutMicros, endMicros - timeoutMicros);
   return { at, until: Math.min(at + random.int(least * timeoutMicros, most * timeoutMicros), endMicros) };
+}
+
+/** Delayed messages block an ordered link. They must not do so long after the end of all faults. */
+function limitDelay({ endMicros }: Drawing, delayMicros: Micros, until: Micros): Micros {
+  return Math.min(delayMicros, endMicros - until + Math.floor(endMicros / 8));
 }
 
 /** Clients still reach the leader, so it accepts operations that it cannot commit, and may return stale reads. */
@@ -102,7 +120,7 @@ function drawSlowElections(drawing: Drawing): Fault[] {
   const window = drawWindow(drawing, 6, 12);
   return servers.map((server) => ({
     kind: 'slow-link',
-    extraMicros: random.int(timeoutMicros >> 1, 2 * timeoutMicros),
+    extraMicros: limitDelay(drawing, random.int(timeoutMicros >> 1, 2 * timeoutMicros), window.until),
     from: [server],
     to: servers,
     ...window,
@@ -119,6 +137,66 @@ function drawQuickRestarts(drawing: Drawing): Fault[] {
     faults.push({ kind: 'crash', nodes: [node], at: next, until: next + 1 });
   }
   return faults;
+}
+
+/** The leader is cut off. The election is slow enough for copies of its requests and votes to arrive before it ends. */
+function drawRepeatedVotes(drawing: Drawing): Fault[] {
+  const { random, servers, timeoutMicros } = drawing;
+  const window = drawWindow(drawing, 4, 8);
+  const delays = servers.map((server): Fault => {
+    return {
+      kind: 'slow-link',
+      extraMicros: random.int(1, timeoutMicros >> 2),
+      from: [server],
+      to: servers,
+      ...window,
+    };
+  });
+  return [
+    { kind: 'partition', groups: [['leader'], servers], ...window },
+    { kind: 'duplication', ppm: 800_000, spreadMicros: timeoutMicros >> 3, from: servers, to: servers, ...window },
+    ...delays,
+  ];
+}
+
+/** A client falls silent, and all servers restart. Then copies of its requests arrive, which must have no effect. */
+function drawLateRequests(drawing: Drawing): Fault[] {
+  const { random, servers, clients, timeoutMicros } = drawing;
+  if (clients.length === 0) return [];
+  const from = [random.pick(clients)];
+  const { at, until } = drawWindow(drawing, 12, 16);
+  const restartAt = (at + until) >> 1;
+  const copies = { afterMicros: until - at, spreadMicros: 0, at: Math.max(at - 4 * timeoutMicros, 0), until: at };
+  return [
+    { kind: 'replay', ppm: 1_000_000, from, ...copies },
+    { kind: 'pause', nodes: from, at, until },
+    { kind: 'crash', nodes: servers, at: restartAt, until: restartAt + 1 },
+  ];
+}
+
+/** The acks of a follower are lost, and it restarts. The leader sends it entries and snapshots that it already has. */
+function drawUnheardFollower(drawing: Drawing): Fault[] {
+  const { random, servers, timeoutMicros } = drawing;
+  const nodes = [random.pick(servers)];
+  const { at, until } = drawWindow(drawing, 6, 16);
+  const faults: Fault[] = [{ kind: 'one-way-partition', from: nodes, to: servers, at, until }];
+  for (let next = at + timeoutMicros; next + 1 < until; next += random.int(timeoutMicros, 3 * timeoutMicros))
+    faults.push({ kind: 'crash', nodes, at: next, until: next + 1 });
+  return faults;
+}
+
+/** A follower misses entries, and the leader restarts. The next leader gets the replies of that follower very late. */
+function drawSlowFollower(drawing: Drawing): Fault[] {
+  const { random, servers, timeoutMicros } = drawing;
+  const nodes = [random.pick(servers)];
+  const { at, until } = drawWindow(drawing, 6, 10);
+  const extraMicros = limitDelay(drawing, random.int(2, 4) * timeoutMicros, until);
+  const crashAt = at + (timeoutMicros >> 1);
+  return [
+    { kind: 'slow-link', extraMicros, from: nodes, to: servers, at, until },
+    { kind: 'one-way-partition', from: servers, to: nodes, at, until: crashAt },
+    { kind: 'crash', nodes: ['leader'], at: crashAt, until: crashAt + 1 },
+  ];
 }
 
 /** A follower falls behind, and crashes while it handles the entries or the snapshot that it has missed. */

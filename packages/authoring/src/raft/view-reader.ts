@@ -5,6 +5,8 @@ import type { RaftDiskView, RaftKitOptions, RaftMessageView, RaftNode, RaftView 
 
 /** The options of a kit, and where they are written. */
 export interface KitDefinition extends RaftKitOptions {
+  /** The option `electionTimeout`. */
+  readonly electionMicros: number | undefined;
   readonly locate: () => string | undefined;
 }
 

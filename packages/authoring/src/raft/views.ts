@@ -18,12 +18,12 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
   readonly contentOf?: (entry: Entry) => unknown;
   /**
    * Reads what a power loss would leave, so that a missing sync shows without a crash. `none`: the nodes store nothing.
-   * The kit then restarts no node, and does not check what a restarted node remembers.
+   * They then do not crash by default, and the kit does not check what a restarted node remembers.
    */
   readonly disk?: RaftDiskView | 'none';
   /** Describes a message between Raft nodes. Returns undefined for other messages, and for pre-votes. */
   readonly message?: (message: Message) => RaftMessageView | undefined;
-  /** The shortest election timeout. The kit's faults last about as long. Default: learned from a run without faults. */
+  /** The shortest election timeout. The kit's faults last a few times as long. Default: guessed from the timers. */
   readonly electionTimeout?: Duration;
   /** Properties that the implementation does not promise, such as `raft/commits-own-term`. */
   readonly except?: readonly RaftProperty[];

@@ -1,5 +1,12 @@
 /** What all checks of a run share. A node is its position in the group. */
-import { findFaultDefinition, targetsOf, type FaultKind, type Reporter, type WorldView } from '@barksim/sim-core';
+import {
+  findFaultDefinition,
+  targetsOf,
+  type Fault,
+  type FaultKind,
+  type Reporter,
+  type WorldView,
+} from '@barksim/sim-core';
 import type { KitRun } from '../kit.ts';
 import type { EntryTable } from './entry-table.ts';
 import { newKnownNode, type KnownNode } from './known-node.ts';
@@ -45,6 +52,10 @@ export interface Memory {
 /** These lose no durable data, but a node cannot tell their effect from damage. */
 const LIKE_DAMAGE: readonly FaultKind[] = ['torn-write', 'reordered-writes', 'misdirected-read'];
 
+function damagesDisk(fault: Fault): boolean {
+  return findFaultDefinition(fault.kind)!.damagesDurable?.(fault) === true;
+}
+
 export class WatchedRun {
   readonly kit: KitDefinition;
   readonly world: WorldView;
@@ -89,6 +100,10 @@ export class WatchedRun {
     return this.world.isUp(this.reader.firstId + node);
   }
 
+  clockOf(node: number): number {
+    return this.world.monotonicClockOf(this.reader.firstId + node);
+  }
+
   knownTerm(term: number): KnownTerm {
     const { terms, nodes } = this.memory;
     if (!terms.has(term))
@@ -103,11 +118,17 @@ export class WatchedRun {
 
   /** Whether a fault may have taken data from the disk. What the disk lacks then proves nothing. Slow. */
   hadDiskFault(node: number): boolean {
-    return this.world.startedFaults.some(
-      (fault) =>
-        (LIKE_DAMAGE.includes(fault.kind) || findFaultDefinition(fault.kind)!.damagesDurable?.(fault) === true) &&
-        targetsOf(fault).includes(this.reader.firstId + node),
-    );
+    return this.#hadFault(node, (fault) => LIKE_DAMAGE.includes(fault.kind) || damagesDisk(fault));
+  }
+
+  /** Whether a fault may have taken data that the node had reason to believe durable. Slow. */
+  hadSilentDiskFault(node: number): boolean {
+    return this.#hadFault(node, (fault) => fault.kind !== 'sync-fails' && damagesDisk(fault));
+  }
+
+  #hadFault(node: number, counts: (fault: Fault) => boolean): boolean {
+    const id = this.reader.firstId + node;
+    return this.world.startedFaults.some((fault) => counts(fault) && targetsOf(fault).includes(id));
   }
 
   /** `evidence` is the other event of a conflict. */

@@ -21,7 +21,7 @@ describe('npm run zoo', () => {
     const { status, stdout } = zoo('--bug e3,R1 --seeds 50');
     expect(status).toBe(0);
     expect(stdout).toContain('| bug | seeds | events | time | violated property |');
-    expect(stdout).toMatch(/^\| E3 \| \d+ \| [\d,]+ \| \S+ \| raft\/S18-durable-before-send \|$/m);
+    expect(stdout).toMatch(/^\| E3 \| \d+ \| [\d,]+ \| \S+ \| raft\/durable-term \|$/m);
     expect(stdout).toContain('2 bugs, 50 seeds: 2 found');
   });
 

@@ -1,5 +1,6 @@
 /** Five nodes elect a leader, while some of them crash, pause or cannot reach the others. */
 import { defineScenario, SECOND } from 'barksim';
+import { raftKit } from 'barksim/raft';
 import { server } from './election.ts';
 
 export default defineScenario({
@@ -7,14 +8,8 @@ export default defineScenario({
   duration: '4s',
   nodes: { node: [5, server] },
   faults: ['crash', 'partition', 'isolation', 'pause', 'loss'],
-  always: {
-    'a term has one leader': (_nodes, { node, memory }) => {
-      if (node?.state.role !== 'leader') return undefined;
-      const { term } = node.state;
-      if (!memory.has(term)) memory.set(term, node.name);
-      return memory.get(term) === node.name || `${memory.get(term)} and ${node.name} were both elected in term ${term}`;
-    },
-  },
+  // Checks that a term has one leader, and that a majority has elected it.
+  kit: raftKit({ group: 'node', view: ({ term, role }) => ({ term, role }) }),
   atTheEnd: {
     'there is a leader again': ({ node }) => {
       const hasLeader = node.some(

@@ -1,5 +1,6 @@
 /** Three nodes and a client. Each command reaches a leader that has just lost contact with the others. */
-import { defineScenario, MILLISECOND, program, type Duration, type Fault, type Node, type NodeView } from 'barksim';
+import { defineScenario, MILLISECOND, program, type Duration, type Fault, type Node } from 'barksim';
+import { raftKit } from 'barksim/raft';
 import type { Entry } from './log.ts';
 import { server, type Message } from './raft.ts';
 
@@ -24,33 +25,20 @@ const cutOffLeader = (from: number, to: number): Fault => ({
   until: to * MILLISECOND,
 });
 
-/** The leader of the latest term. An earlier one may not know that it has lost. */
-const roles = {
-  leader: ({ node }: { readonly node: readonly NodeView[] }) =>
-    node.filter(({ state }) => state.role === 'leader').toSorted((a, b) => b.state.term - a.state.term)[0],
-};
+/** Checks the safety properties of Raft, and finds the `leader` for faults. */
+const kit = raftKit({
+  group: 'node',
+  view: ({ term, role, log, committed }) => ({ term, role, log, commitIndex: committed }),
+  // This property would give the answer away. The others show the harm.
+  except: ['raft/commits-own-term'],
+});
 
 export default defineScenario({
   name: 'old-terms',
   duration: '3s',
   nodes: { node: [3, server], client: createClient('300ms') },
-  roles,
+  kit,
   faults: { kinds: ['crash', ...[300, 600, 900, 1200].map((at) => cutOffLeader(at, at + 300))], on: ['node'] },
-  always: {
-    'committed entries are the same everywhere, and stay': (_nodes, { node, memory }) => {
-      if (node?.state?.log === undefined) return undefined;
-      const { log, committed } = node.state;
-      const all: string[] = memory.get('committed') ?? [];
-      for (let at = 0; at < committed; at += 1) {
-        const command = log[at]?.command ?? 'nothing';
-        all[at] ??= command;
-        if (all[at] !== command)
-          return `log[${at}] was committed as '${all[at]}', and ${node.name} has '${command}' there`;
-      }
-      memory.set('committed', all);
-      return undefined;
-    },
-  },
   atTheEnd: {
     'all nodes commit new commands': ({ node, client }) => {
       const isNew = ({ command }: Entry): boolean =>
@@ -66,7 +54,7 @@ export const manyOldEntries = defineScenario({
   name: 'old-terms-many-entries',
   duration: '1500ms',
   nodes: { node: [3, server], client: createClient('5ms') },
-  roles,
+  kit,
   faults: [cutOffLeader(300, 700), cutOffLeader(700, 900)],
   always: {
     'three refusals are enough to find where two logs differ': (_nodes, { view, memory }) => {

@@ -1,5 +1,6 @@
 /** A client sends commands to five nodes, while some of them crash, pause or cannot reach the others. */
 import { defineScenario, MILLISECOND, program, type Node } from 'barksim';
+import { raftKit } from 'barksim/raft';
 import type { Entry } from './log.ts';
 import { server, type Message } from './raft.ts';
 
@@ -23,36 +24,19 @@ export default defineScenario({
   nodes,
   network: { duplicatePpm: 20_000, duplicateSpreadMicros: 60_000 },
   faults: { kinds: ['crash', 'partition', 'isolation', 'pause', 'loss'], on: ['node'] },
-  // Many faults affect the leader.
-  roles: { leader: ({ node }) => node.find(({ isUp, state }) => isUp && state.role === 'leader') },
-  always: {
-    'committed entries are the same everywhere, and stay': (_nodes, { node, memory }) => {
-      if (node?.state?.log === undefined) return undefined;
-      const { log, committed } = node.state;
-      const all: string[] = memory.get('committed') ?? [];
-      for (let at = 0; at < committed; at += 1) {
-        const command = log[at]?.command ?? 'nothing';
-        all[at] ??= command;
-        if (all[at] !== command)
-          return `log[${at}] was committed as '${all[at]}', and ${node.name} has ${command} there`;
-      }
-      memory.set('committed', all);
-      return undefined;
-    },
-    'a follower has what the leader knows for certain': (nodes, { node }) => {
-      if (node?.state?.role !== 'leader') return undefined;
-      const { log, term, followers } = node.state;
-      const wrong = nodes.node.find(({ id, isUp, state }) => {
-        if (!isUp || state.term !== term) return false;
-        const certain: Entry[] = log.slice(0, followers[id]?.known);
-        return certain.some(({ term: entryTerm }, at) => entryTerm !== state.log[at]?.term);
-      });
-      return (
-        wrong === undefined ||
-        `${node.name} counts ${followers[wrong.id]!.known} entries of ${wrong.name}, but not all are the same`
-      );
-    },
-  },
+  // Checks the safety properties of Raft, and lets many faults affect the leader.
+  kit: raftKit({
+    group: 'node',
+    view: ({ term, role, log, committed, followers }) => ({
+      term,
+      role,
+      log,
+      commitIndex: committed,
+      matchIndex: [0, 1, 2, 3, 4].map((node) => followers[node]?.known),
+    }),
+    // The next exercise is about this one.
+    except: ['raft/commits-own-term'],
+  }),
   atTheEnd: {
     'all nodes commit new commands': ({ node, client }) => {
       const isNew = ({ command }: Entry): boolean =>

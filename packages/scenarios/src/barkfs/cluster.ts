@@ -1,7 +1,8 @@
 /** The cluster of the BarkFS scenarios: masters `m1…`, chunk servers `cs1…`, clients `c1…`, and all properties. */
 import { group, type NodeId, type ScenarioOptions } from '@barksim/authoring';
 import type { Groups } from '@barksim/authoring/nodes';
-import { raftEpoch } from '../raft/roles.ts';
+import { raftKit } from '@barksim/authoring/raft';
+import { raftViews } from '../raft/views.ts';
 import { barkfsDeadlines } from './deadlines.ts';
 import { chunkServerNarrator } from './narrators/chunk-server-narrator.ts';
 import { masterNarrator } from './narrators/master-narrator.ts';
@@ -20,6 +21,7 @@ export const barkfsCluster: Omit<ScenarioOptions<Groups, BarkfsSettings>, 'name'
   network: (settings) => settings.network,
   disk: (settings) => settings.disk,
   faultsEnd: (settings) => settings.quietFromMicros,
+  kit: raftKit({ group: 'm', ...raftViews }),
   roles: barkfsRoles,
   observers: [
     (view, report, { settings, faults, liveness }) =>
@@ -41,7 +43,6 @@ export function barkfsNodes(settings: BarkfsSettings, programs: BarkfsPrograms =
       count: masterCount,
       options: masterOptions(settings, barkfs),
       clock,
-      epoch: raftEpoch,
       narrator: masterNarrator,
     }),
     cs: group(programs.chunkServer, {

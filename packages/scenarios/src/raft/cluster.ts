@@ -2,14 +2,15 @@
 import { group, type ScenarioOptions } from '@barksim/authoring';
 import type { Groups } from '@barksim/authoring/nodes';
 import type { CreateObserver } from '@barksim/authoring/observers';
+import { raftKit, type Kit } from '@barksim/authoring/raft';
 import { makeKeyValueClient, makeRaftProgram, raftOperator, type RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { checkCounts } from '../count-limit.ts';
 import { raftDeadlines, stableFromMicros } from './deadlines.ts';
 import { keyValueClientNarrator, raftNarrator } from './narrator/raft-narrator.ts';
-import { RaftObserver } from './properties/raft-observer.ts';
-import { raftEpoch, raftRoles } from './roles.ts';
+import { ExtensionObserver } from './properties/extension-observer.ts';
 import { RUN_MICROS, type RaftSettings } from './settings.ts';
 import { raftSimplifications } from './simplifications.ts';
+import { raftViews } from './views.ts';
 import { raftZoo } from './zoo/index.ts';
 
 /** The version that a node runs after a rolling upgrade. */
@@ -18,6 +19,8 @@ export const NEXT_VERSION = 'next';
 const server = makeRaftProgram();
 const client = makeKeyValueClient();
 
+export const serverKit: Kit = raftKit({ group: 'n', ...raftViews });
+
 /** Options of `defineScenario`. A scenario adds its name, and draws settings and faults. */
 export const raftCluster: Omit<ScenarioOptions<Groups, RaftSettings>, 'name'> = {
   nodes: raftNodes,
@@ -25,8 +28,8 @@ export const raftCluster: Omit<ScenarioOptions<Groups, RaftSettings>, 'name'> = 
   disk: (settings) => settings.disk,
   duration: RUN_MICROS,
   faultsEnd: (settings) => settings.quietFromMicros,
-  roles: raftRoles,
-  observers: [observeRaft()],
+  kit: serverKit,
+  observers: [observeExtensions()],
   deadlines: raftDeadlines,
   bugs: raftZoo,
   simplifications: raftSimplifications,
@@ -42,7 +45,6 @@ export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...s
       options: raft,
       clock,
       versions: { [NEXT_VERSION]: { withOptions: nextOptions(raft) } },
-      epoch: raftEpoch,
       narrator: raftNarrator,
       ...(capacity && { capacity }),
     }),
@@ -60,11 +62,11 @@ export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...s
 }
 
 /** `testerCount` is the number of additional clients with their own programs. They follow the other clients. */
-export function observeRaft(testerCount = 0): CreateObserver<RaftSettings> {
+export function observeExtensions(testerCount = 0): CreateObserver<RaftSettings> {
   return (view, report, { settings, liveness }) => {
     // In runs with a liveness phase, some faults never end.
     const hasQuietTime = liveness === undefined;
-    return new RaftObserver(view, report, {
+    return new ExtensionObserver(view, report, {
       clusterSize: settings.raft.clusterSize,
       spareCount: settings.raft.spareCount,
       clientCount: settings.clientCount + testerCount,

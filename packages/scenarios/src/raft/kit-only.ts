@@ -49,8 +49,8 @@ function drawSettings(random: RandomStream): Settings {
     clusterSize: random.pick([3, 3, 4, 5]),
     preVote: random.chance(500_000),
     checkQuorum: random.chance(500_000),
-    snapshotAfterEntries: random.pick([10, 100]),
-    trailingEntries: random.pick([2, 32]),
+    snapshotAfterEntries: random.pick([2, 10, 100]),
+    trailingEntries: random.pick([0, 2, 32]),
     maxEntriesPerMessage: random.pick([1, 4, 32]),
   };
   if (!random.chance(200_000)) return { raft, tasks: [] };

@@ -123,20 +123,6 @@ describe('a candidate', () => {
     handle(cluster, 0, 2, vote, { role: 'leader', leader: 0 });
     expect(cluster.properties).toEqual([]);
   });
-
-  it(`${names.CANDIDATE_GIVES_WAY}: it receives AppendEntries of its term, and stays candidate`, () => {
-    for (const [change, found] of [
-      [{}, [names.CANDIDATE_GIVES_WAY]],
-      [{ role: 'follower', leader: 1 }, []],
-    ] as const) {
-      const cluster = withOptions();
-      cluster.elect(1, 1);
-      cluster.touch(0, { currentTerm: 1, votedFor: 0, role: 'candidate', leader: NOBODY });
-      cluster.send(0, 1, { ...accepted(1), success: false });
-      handle(cluster, 0, 1, { type: 'append-entries', term: 1 }, change);
-      expect(cluster.properties).toEqual(found);
-    }
-  });
 });
 
 describe('a pre-candidate', () => {

@@ -6,10 +6,10 @@ import { FakeCluster, noOp, put } from './fake-view.ts';
 import { applied, committed, replicated } from './replicated-cluster.ts';
 
 describe('state machines', () => {
-  it(`${names.STATE_MACHINE_SAFETY}: a store differs from the others after an operation`, () => {
+  it(`${names.STORES_AGREE}: a store differs from the others after an operation`, () => {
     const cluster = committed(noOp(1), put(1, 1));
     cluster.touch(1, { commitIndex: 2, lastApplied: 2, ...applied([put(1, 1)]), machine: { values: [8] } });
-    expect(cluster.properties).toEqual([names.STATE_MACHINE_SAFETY]);
+    expect(cluster.properties).toEqual([names.STORES_AGREE]);
   });
 
   it(`${names.EXACTLY_ONCE}: an operation takes effect twice`, () => {
@@ -42,18 +42,6 @@ describe('state machines', () => {
     expect(cluster.violations).toEqual([]);
     cluster.touch(4, { ...installed, machine: { values: [1] } });
     expect(cluster.properties).toEqual([names.SNAPSHOT_SOUND]);
-  });
-
-  it(`${names.CATCH_UP}: a node has not applied an entry that was committed when faults stopped`, () => {
-    const cluster = replicated(noOp(1));
-    cluster.touch(0, { commitIndex: 1, lastApplied: 1 });
-    cluster.nowMicros = 1_500;
-    cluster.touch(1, { commitIndex: 1, lastApplied: 1 });
-    cluster.observer.atTheEnd!();
-    expect(cluster.properties).toEqual([]);
-    cluster.nowMicros = 2_000;
-    cluster.observer.atTheEnd!();
-    expect(new Set(cluster.properties)).toEqual(new Set([names.CATCH_UP]));
   });
 });
 
@@ -125,11 +113,11 @@ describe('raft/C1-linearizable', () => {
     expect(cluster.violations.at(-1)!.seen).toBe('c2 read 1');
   });
 
-  it(`${names.DURABILITY}: at the end, too few disks hold an acknowledged write`, () => {
+  it(`${names.DURABILITY}: at the end, a store lacks an acknowledged write`, () => {
     const cluster = written();
     cluster.observer.atTheEnd!();
     expect(cluster.violations).toEqual([]);
-    for (const node of [0, 1]) cluster.disks[node]!.entries = [];
+    cluster.states[0]!.machine = { values: [] };
     cluster.observer.atTheEnd!();
     expect(cluster.properties).toEqual([names.DURABILITY]);
   });

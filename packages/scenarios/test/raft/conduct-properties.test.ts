@@ -39,24 +39,11 @@ describe('later terms', () => {
   ): string[] {
     const cluster = withOptions(options);
     Object.assign(cluster.states[0]!, state);
-    cluster.send(1, 0, { type: 'pre-vote', term: 7, round: 1, granted: false });
+    cluster.send(1, 0, { type: 'request-vote', term: 7, lastLogIndex: 0, lastLogTerm: 0 });
     cluster.handled = message;
     cluster.observer.afterEvent(0);
     return cluster.properties;
   }
-
-  it.each([
-    'append-reply',
-    'vote',
-    'snapshot-reply',
-    'snapshot-chunk-reply',
-    'read-round',
-    'read-round-reply',
-    'append-entries',
-    'request-vote',
-  ])(`${names.LATER_TERM_ADOPTED}: a node ignores the later term of %s`, (type) =>
-    expect(receive({ type, term: 7 })).toEqual([names.LATER_TERM_ADOPTED]),
-  );
 
   it('may be ignored in granted pre-votes, and in vote requests while the node hears from a leader', () => {
     expect(receive({ type: 'pre-vote', term: 7, granted: true })).toEqual([]);
@@ -65,10 +52,10 @@ describe('later terms', () => {
   });
 
   it('are adopted from vote requests without a leader, and in a leadership transfer', () => {
-    expect(receive({ type: 'request-vote', term: 7 }, { checkQuorum: true })).toEqual([names.LATER_TERM_ADOPTED]);
+    expect(receive({ type: 'request-vote', term: 7 }, { checkQuorum: true })).toEqual([names.CANDIDATES_HEARD]);
     expect(
       receive({ type: 'request-vote', term: 7, transfer: true }, { checkQuorum: true }, { leaderHeardAtMicros: 0 }),
-    ).toEqual([names.LATER_TERM_ADOPTED]);
+    ).toEqual([names.CANDIDATES_HEARD]);
   });
 });
 

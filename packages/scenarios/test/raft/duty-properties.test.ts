@@ -378,26 +378,6 @@ describe(`${names.STALE_LEADER_TOLD}`, () => {
   });
 });
 
-it(`${names.MATCH_INDEX_TRUE}: a leader counts an ack of an earlier term`, () => {
-  for (const [counted, found] of [
-    [0, []],
-    [1, [names.MATCH_INDEX_TRUE]],
-  ] as const) {
-    const cluster = withOptions({ checkQuorum: true });
-    for (const voter of [0, 1, 2]) cluster.send(voter, 0, { type: 'vote', term: 2, granted: true, requestTerm: 2 });
-    cluster.touch(0, { currentTerm: 2, votedFor: 0, role: 'candidate', leader: NOBODY });
-    cluster.touch(0, { role: 'leader', leader: 0, quorumCheckAtMicros: 9_000 });
-    handle(
-      cluster,
-      0,
-      3,
-      { type: 'append-reply', term: 1, success: true, prevLogIndex: 0, matchIndex: 1 },
-      { matchIndex: [0, 0, 0, counted, 0] },
-    );
-    expect(cluster.properties).toEqual(found);
-  }
-});
-
 it(`${names.TRANSFER_FOLLOWS_ANSWERS}: a leader does not continue the snapshot at the requested offset`, () => {
   const reply = {
     type: 'snapshot-chunk-reply',

@@ -1,4 +1,4 @@
-/** Five Raft nodes whose states and disks are set by a test, under the observer of all Raft runs. */
+/** Five Raft nodes whose states and disks are set by a test, under the checks of our extensions. */
 import {
   DEFAULT_RAFT_OPTIONS,
   ENTRIES_LOG,
@@ -16,7 +16,7 @@ import {
   type Snapshot,
 } from '@barksim/barkfs-nodes/raft';
 import type { Disk, DurableView, NodeId, Observer, OperationRecord, Reporter, WorldView } from '@barksim/sim-core';
-import { RaftObserver } from '../../src/raft/properties/raft-observer.ts';
+import { ExtensionObserver } from '../../src/raft/properties/extension-observer.ts';
 
 const FIRST: LoggedConfiguration = {
   index: 0,
@@ -72,7 +72,7 @@ export class FakeCluster {
   }
 
   newObserver(): Observer {
-    return new RaftObserver(this.view, this.#reporter(), {
+    return new ExtensionObserver(this.view, this.#reporter(), {
       clusterSize: 5,
       spareCount: 0,
       clientCount: 2,

@@ -1,7 +1,6 @@
 import { IDENTITY_CELL } from '@barksim/barkfs-nodes/raft';
 import { runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { LOSSES_HAVE_CAUSE } from '../../src/raft/properties/property-names.ts';
 import { raftSteady } from '../../src/raft/steady.ts';
 
 /** The first server removes its own identity when it starts for the second time. */
@@ -27,5 +26,5 @@ function violationAfter(scenario: Scenario, fault: Fault): string | undefined {
 it('a node may only retire after a fault of its disk', () => {
   const window = { nodes: [0], at: SECOND, until: SECOND + 1_000 };
   expect(violationAfter(raftSteady, { kind: 'crash-and-wipe', ...window })).toBeUndefined();
-  expect(violationAfter(forgetful, { kind: 'crash', ...window })).toBe(LOSSES_HAVE_CAUSE);
+  expect(violationAfter(forgetful, { kind: 'crash', ...window })).toBe('raft/losses-have-cause');
 });

@@ -20,8 +20,8 @@ describe('a correct run', () => {
     cluster.observer.load(saved);
     cluster.touch(2, { commitIndex: 2, lastApplied: 2, ...applied([put(1, 1)]) });
     expect(cluster.violations).toEqual([]);
-    cluster.elect(3, 1);
-    expect(cluster.properties).toContain(names.ELECTION_SAFETY);
+    cluster.touch(1, { commitIndex: 2, lastApplied: 2, ...applied([put(1, 2)]) });
+    expect(cluster.properties).toContain(names.STORES_AGREE);
   });
 });
 

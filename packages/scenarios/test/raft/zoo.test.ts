@@ -2,6 +2,7 @@ import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../../test-kit.ts';
 import * as propertyNames from '../../src/raft/properties/property-names.ts';
+import { serverKit } from '../../src/raft/cluster.ts';
 import { raftScenarios } from '../../src/raft/index.ts';
 import { raftFigure8 } from '../../src/raft/figure-8.ts';
 import { raftZoo } from '../../src/raft/zoo/index.ts';
@@ -14,7 +15,7 @@ describe('the Raft zoo', () => {
   it('has unique ids and existing properties', () => {
     const ids = raftZoo.map(({ id }) => id);
     expect(ids).toEqual([...new Set(ids)]);
-    const known = new Set<string>([...Object.values(propertyNames), 'node/no-exception']);
+    const known = new Set<string>([...Object.values(propertyNames), ...serverKit.propertyNames, 'node/no-exception']);
     expect(
       raftZoo.filter(
         ({ expectedProperties }) =>

@@ -81,7 +81,7 @@ export interface EventPosition {
 
 /** A property that does not hold. */
 export interface Violation {
-  /** Name of the property, such as `raft/S1-election-safety`. */
+  /** Name of the property, such as `raft/election-safety`. */
   readonly property: string;
   /** Description of the condition that must hold. */
   readonly expected: string;

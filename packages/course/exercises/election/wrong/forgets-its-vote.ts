@@ -1,4 +1,4 @@
-// VIOLATES a term has one leader
+// VIOLATES raft/elected-by-quorum
 // HOLE 2
 state.term = 0;
 // END 2

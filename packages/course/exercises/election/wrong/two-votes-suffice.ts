@@ -1,4 +1,4 @@
-// VIOLATES a term has one leader
+// VIOLATES raft/elected-by-quorum
 // HOLE 4
 if (!state.votes.includes(voter)) state.votes.push(voter);
 if (state.votes.length < 2) return;

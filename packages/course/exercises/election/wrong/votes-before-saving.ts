@@ -1,4 +1,4 @@
-// VIOLATES a term has one leader
+// VIOLATES raft/elected-by-quorum
 // HOLE 3
 if (term < state.term || (state.votedFor !== null && state.votedFor !== candidate)) return;
 state.votedFor = candidate;

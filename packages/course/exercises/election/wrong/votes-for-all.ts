@@ -1,4 +1,4 @@
-// VIOLATES a term has one leader
+// VIOLATES raft/election-safety
 // HOLE 3
 if (term < state.term) return;
 node.send(candidate, { type: 'vote', term });

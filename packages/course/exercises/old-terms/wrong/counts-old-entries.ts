@@ -1,4 +1,4 @@
-// VIOLATES committed entries are the same everywhere, and stay
+// VIOLATES raft/leader-completeness
 // HOLE 1
 return length;
 // END 1

@@ -1,4 +1,4 @@
-// VIOLATES committed entries are the same everywhere, and stay
+// VIOLATES raft/match-index
 // HOLE 2
 if (before > log.length) return false;
 // END 2

@@ -1,4 +1,4 @@
-// VIOLATES a follower has what the leader knows for certain
+// VIOLATES raft/match-index
 // HOLE 4
 follower.known = length;
 follower.guess = length;

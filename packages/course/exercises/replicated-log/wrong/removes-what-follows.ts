@@ -1,4 +1,4 @@
-// VIOLATES a follower has what the leader knows for certain
+// VIOLATES raft/match-index
 // HOLE 3
 log.splice(before + at, Infinity, entry);
 // END 3

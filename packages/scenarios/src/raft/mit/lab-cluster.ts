@@ -1,10 +1,9 @@
 /** The cluster of a lab test: a Raft cluster with a tester as an additional client. */
-import { group, MILLISECOND, type NodeId, type ScenarioOptions } from '@barksim/authoring';
+import { group, MILLISECOND, type NodeId, type NodeView, type ScenarioOptions } from '@barksim/authoring';
 import type { Role } from '@barksim/authoring/faults';
 import type { Groups } from '@barksim/authoring/nodes';
-import { observeRaft, raftNodes } from '../cluster.ts';
+import { observeExtensions, raftNodes, serverKit } from '../cluster.ts';
 import { raftDeadlines } from '../deadlines.ts';
-import { findLeader, raftRoles } from '../roles.ts';
 import { deadlineOf } from './demands.ts';
 import { LabObserver } from './lab-observer.ts';
 import type { LabSettings } from './lab-settings.ts';
@@ -19,8 +18,9 @@ export function labCluster(serverCount: number): Omit<ScenarioOptions<Groups, La
     network: withOrderedCommands,
     disk: (settings) => settings.disk,
     faultsEnd: (settings) => settings.quietFromMicros,
-    roles: { ...raftRoles, ...labRoles(serverCount) },
-    observers: [observeRaft(1), (view, report, { settings }) => new LabObserver(view, report, settings)],
+    kit: serverKit,
+    roles: labRoles(serverCount),
+    observers: [observeExtensions(1), (view, report, { settings }) => new LabObserver(view, report, settings)],
     deadlines: (settings) => [
       ...raftDeadlines(settings),
       ...settings.demands.map((demand) => deadlineOf(demand, serverCount, testerIdOf(settings))),
@@ -55,15 +55,15 @@ function withOrderedCommands(settings: LabSettings): LabSettings['network'] {
  */
 function labRoles(serverCount: number): Record<string, Role> {
   const roles: Record<string, Role> = {};
-  function add(name: string, find: (nodes: any) => NodeId | undefined): void {
+  function add(name: string, find: (...moment: Parameters<Role>) => NodeId | undefined): void {
     for (let steps = 0; steps < serverCount; steps += 1) {
-      roles[steps === 0 ? name : `${name}+${steps}`] = (nodes) => {
-        const node = find(nodes);
+      roles[steps === 0 ? name : `${name}+${steps}`] = (nodes, run) => {
+        const node = find(nodes, run);
         return node === undefined ? undefined : (node + steps) % serverCount;
       };
     }
   }
-  add('leader', ({ n }) => findLeader(n)?.id);
+  add('leader', (nodes, run) => (serverKit.roles.leader!(nodes, run) as NodeView | undefined)?.id);
   for (let number = 1; number <= MAX_REMEMBERED; number += 1)
     add(`remembered-${number}`, (nodes) => (nodes.tester[0].state as TesterState).leaders[number - 1]);
   return roles;

@@ -1,36 +1,33 @@
-/** Checks the AppendEntries messages of leaders: the previous entry (§5.3), and flow control (etcd's Inflights). */
-import type { AppendEntries, RaftState } from '@barksim/barkfs-nodes/raft';
+/** Checks the probes and flow control of leaders, and that followers commit what AppendEntries allows (§5.3). */
+import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
-import type { LogTable } from './log-table.ts';
-import { hasConflicting, rowAt } from './log-table.ts';
-import { BOUNDED_WINDOW, PREVIOUS_ENTRY_TRUE } from './property-names.ts';
-import type { RaftEvent } from './raft-event.ts';
-import type { WatchedNode } from './watched-node.ts';
+import { BOUNDED_WINDOW, COMMITS_AS_TOLD, PROBES_END_OF_LOG } from './property-names.ts';
+import { messageOf, type RaftEvent } from './raft-event.ts';
+import { watchedLastIndex } from './watched-node.ts';
 
-/** Says nothing about entries that the table no longer has. */
-export function checkPreviousEntry(
-  from: NodeId,
-  { term, prevLogIndex, prevLogTerm }: AppendEntries,
-  watched: WatchedNode,
-  table: LogTable,
-  view: WorldView,
-  report: Reporter,
-): void {
-  // Usually, it is the last entry of the sender.
-  if (prevLogTerm === watched.lastTerm && prevLogIndex === watched.baseIndex + watched.length) return;
-  if (prevLogIndex === 0 && prevLogTerm === 0) return;
-  const row = rowAt(table, prevLogIndex);
-  const exists =
-    row === undefined
-      ? prevLogTerm > 0
-      : row.entry.term === prevLogTerm || hasConflicting(table, prevLogIndex, prevLogTerm);
-  if (exists) return;
+/** Runs when a follower has advanced its commit index. */
+export function checkCommitsAsTold({ node, state, view, report }: RaftEvent): void {
+  const message = messageOf(view);
+  if (message?.type !== 'append-entries') return;
+  const allowed = Math.min(message.leaderCommit, message.prevLogIndex + message.entries.length);
+  if (state.commitIndex >= allowed) return;
   report.violation(
-    PREVIOUS_ENTRY_TRUE,
-    `the previous entry in AppendEntries of ${view.nameOf(from)} in term ${term} exists or has existed`,
-    `no log has ever held an entry ${prevLogIndex} of term ${prevLogTerm}`,
-    [from],
+    COMMITS_AS_TOLD,
+    `${view.nameOf(node)} commits up to ${allowed}, as AppendEntries allows`,
+    `it has committed up to ${state.commitIndex}`,
+    [node],
+  );
+}
+
+/** Runs for the messages that a candidate sends in the event that elects it. No follower can have a later entry. */
+export function checkFirstProbe({ node, before, view, report }: RaftEvent, to: NodeId, prevLogIndex: number): void {
+  if (prevLogIndex <= watchedLastIndex(before)) return;
+  report.violation(
+    PROBES_END_OF_LOG,
+    `the new leader ${view.nameOf(node)} first asks ${view.nameOf(to)} for entry ${watchedLastIndex(before)}`,
+    `it asks for entry ${prevLogIndex}`,
+    [node, to],
   );
 }
 

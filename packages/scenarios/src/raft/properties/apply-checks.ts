@@ -4,9 +4,9 @@
 import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
-import type { LogRow, LogTable } from './log-table.ts';
-import { rowAt } from './log-table.ts';
-import { EXACTLY_ONCE, MONOTONE_APPLIED, SNAPSHOT_SOUND, STATE_MACHINE_SAFETY, STATE_ORDER } from './property-names.ts';
+import type { LogRow, CommittedLog } from './committed-log.ts';
+import { rowAt } from './committed-log.ts';
+import { DURABILITY, EXACTLY_ONCE, SNAPSHOT_SOUND, STORES_AGREE } from './property-names.ts';
 import type { ReferenceStore } from './reference-store.ts';
 import { ABSENT, applyToReference, digestOfExpiry, digestOfStore } from './reference-store.ts';
 import type { WatchedNode } from './watched-node.ts';
@@ -23,46 +23,28 @@ export class ApplyChecks {
   }
 
   /**
-   * Checks the new applied index of a running node, and updates `watched` and `store`. Runs after the checks of the log
-   * and the commit index, so that the applied entries are known to be the committed ones.
+   * Checks the new applied index of a running node, and updates `watched` and `store`. The table must have the entries
+   * that the node has committed.
    */
-  onChange(node: NodeId, watched: WatchedNode, state: RaftState, table: LogTable, store: ReferenceStore): void {
+  onChange(node: NodeId, watched: WatchedNode, state: RaftState, table: CommittedLog, store: ReferenceStore): void {
     const before = watched.lastApplied;
     const { lastApplied } = state;
     watched.lastApplied = lastApplied;
-    if (lastApplied < before) {
-      this.#report.violation(
-        MONOTONE_APPLIED,
-        `the applied index of ${this.#view.nameOf(node)} never decreases from ${before} while it runs`,
-        `it is ${lastApplied}`,
-        [node],
-      );
-    } else if (lastApplied > table.lastCommitted) {
-      this.#report.violation(
-        STATE_ORDER,
-        `${this.#view.nameOf(node)} applies only committed entries, up to ${table.lastCommitted}`,
-        `it has applied up to ${lastApplied}`,
-        [node],
-      );
-    } else if (before < state.baseIndex) {
-      this.checkSnapshot(node, state, table);
-    } else {
-      this.advanceReference(state, table, store);
-      this.#compareChanges(node, before, state, table);
-    }
+    // The Raft kit reports these.
+    if (lastApplied < before || lastApplied > table.lastCommitted) return;
+    this.advanceReference(state, table, store);
+    if (before < state.baseIndex) this.checkSnapshot(node, state, table);
+    else this.#compareChanges(node, before, state, table);
   }
 
-  /** Applies the entries that the node has applied to the reference store, unless it has them already. */
-  advanceReference(state: RaftState, table: LogTable, store: ReferenceStore): void {
+  /** Applies the committed entries up to the applied index of the node, unless the reference store has them already. */
+  advanceReference(state: RaftState, table: CommittedLog, store: ReferenceStore): void {
     const last = Math.min(state.lastApplied, table.lastCommitted);
-    while (store.lastApplied < last && store.lastApplied >= state.baseIndex) {
-      const entry = state.log[store.lastApplied - state.baseIndex]!;
-      applyToReference(store, table, entry, this.#clusterSize);
-    }
+    while (store.lastApplied < last) applyToReference(store, table, this.#clusterSize);
   }
 
   /** Compares the whole store of a node that has installed a snapshot, or booted from one. */
-  checkSnapshot(node: NodeId, state: RaftState, table: LogTable): void {
+  checkSnapshot(node: NodeId, state: RaftState, table: CommittedLog): void {
     const row = rowAt(table, state.lastApplied);
     if (row === undefined) return;
     const isSame = digestOfStore(state.machine, state.sessions) === row.digest;
@@ -75,8 +57,20 @@ export class ApplyChecks {
     );
   }
 
+  /** Compares the whole store at the end of a run. */
+  checkFinalStore(node: NodeId, state: RaftState, table: CommittedLog): void {
+    const row = rowAt(table, state.lastApplied);
+    if (row === undefined || row.digest === digestOfStore(state.machine, state.sessions)) return;
+    this.#report.violation(
+      DURABILITY,
+      `at the end, the store of ${this.#view.nameOf(node)} is the result of the log up to entry ${state.lastApplied}`,
+      describeStore(state),
+      [node],
+    );
+  }
+
   /** Compares the keys and sessions that the new entries have changed, from the last entry to the first. */
-  #compareChanges(node: NodeId, before: number, state: RaftState, table: LogTable): void {
+  #compareChanges(node: NodeId, before: number, state: RaftState, table: CommittedLog): void {
     const { values }: KeyValueState = state.machine;
     let comparedKeys = 0;
     let comparedClients = 0;
@@ -107,7 +101,7 @@ export class ApplyChecks {
       row.expiryDigest === digestOfExpiry(state.expiry) && row.digest === digestOfStore(state.machine, state.sessions);
     if (isSame) return;
     this.#report.violation(
-      STATE_MACHINE_SAFETY,
+      STORES_AGREE,
       `after entry ${row.index}, all nodes have the same values and client sessions`,
       `${this.#view.nameOf(node)} has ${describeStore(state)}`,
       [node],
@@ -120,7 +114,7 @@ export class ApplyChecks {
     const value = `key ${key} is ${row.valueAfter === ABSENT ? 'absent' : row.valueAfter}`;
     const operation = `operation ${sequence} of session ${session} of ${this.#view.nameOf(client)}`;
     this.#report.violation(
-      tookEffect ? STATE_MACHINE_SAFETY : EXACTLY_ONCE,
+      tookEffect ? STORES_AGREE : EXACTLY_ONCE,
       tookEffect
         ? `after entry ${index}, ${operation}, ${value}`
         : `entry ${index} has no effect, because ${operation} is a duplicate or its session has expired: ${value}`,

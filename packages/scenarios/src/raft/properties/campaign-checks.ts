@@ -8,18 +8,21 @@ import {
   type PreVoteRequest,
   type RaftState,
   type RequestVote,
+  type Vote,
 } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
-import { durableEntry, durableHardState, durableSnapshot, lastDurableIndex } from './disk-state.ts';
-import type { ElectionChecks } from './election-checks.ts';
+import { durableEntry, durableHardState, durableSnapshot, durableTerm, lastDurableIndex } from './disk-state.ts';
+import { hadDiskFault } from '../../disk-faults.ts';
 import { countIn, isQuorum, voterSetsOf } from './node-sets.ts';
 import {
   PRE_ELECTED,
   PRE_VOTE_POSSIBLE,
+  PRE_VOTE_TERM_DURABLE,
   PRE_VOTES_CHANGE_NOTHING,
   STANDS_WHEN_ASKED,
   VOTERS_STICK,
+  VOTES_IN_TERM_ASKED,
   VOTES_REFUSED_FOR_CAUSE,
 } from './property-names.ts';
 import { messageOf } from './raft-event.ts';
@@ -40,6 +43,8 @@ interface Campaign {
   transferTerms: number[];
   /** The first vote request of the latest election. A snapshot may extend the log of a candidate later. */
   request: Pick<RequestVote, 'term' | 'lastLogIndex' | 'lastLogTerm'>;
+  /** The latest term that the node has led. */
+  ledTerm: number;
 }
 
 export class CampaignChecks {
@@ -47,12 +52,10 @@ export class CampaignChecks {
   memory: Campaign[] = [];
   readonly #view: WorldView;
   readonly #report: Reporter;
-  readonly #elections: ElectionChecks;
 
-  constructor(view: WorldView, report: Reporter, clusterSize: number, elections: ElectionChecks) {
+  constructor(view: WorldView, report: Reporter, clusterSize: number) {
     this.#view = view;
     this.#report = report;
-    this.#elections = elections;
     for (let node = 0; node < clusterSize; node += 1) {
       this.memory.push({
         round: -1,
@@ -61,6 +64,7 @@ export class CampaignChecks {
         timeoutNowTerms: [],
         transferTerms: [],
         request: { term: 0, lastLogIndex: 0, lastLogTerm: 0 },
+        ledTerm: 0,
       });
     }
   }
@@ -93,7 +97,30 @@ export class CampaignChecks {
     );
   }
 
+  onVoteGranted(voter: NodeId, candidate: NodeId, { term, requestTerm }: Vote): void {
+    if (requestTerm === term) return;
+    this.#report.violation(
+      VOTES_IN_TERM_ASKED,
+      `${this.#view.nameOf(voter)} votes for ${this.#view.nameOf(candidate)} in term ${requestTerm}, the term of the request`,
+      `it votes in term ${term}`,
+      [voter, candidate],
+    );
+  }
+
+  /** The Raft kit checks this for all other messages. */
+  #checkTermIsDurable(node: NodeId, term: number): void {
+    const durable = durableTerm(this.#view, node);
+    if (durable >= term || hadDiskFault(this.#view, node)) return;
+    this.#report.violation(
+      PRE_VOTE_TERM_DURABLE,
+      `term ${term} is durable at ${this.#view.nameOf(node)} before it takes part in a pre-vote in that term`,
+      `its durable term is ${durable}`,
+      [node],
+    );
+  }
+
   onPreVoteRequest(candidate: NodeId, { round, term }: PreVoteRequest): void {
+    this.#checkTermIsDurable(candidate, term);
     const campaign = this.memory[candidate]!;
     if (campaign.round === round) return;
     campaign.round = round;
@@ -101,13 +128,14 @@ export class CampaignChecks {
     campaign.preVotes = 0;
   }
 
-  onPreVote(voter: NodeId, candidate: NodeId, preVote: PreVote, { sentTerm, sentVote }: WatchedNode): void {
+  onPreVote(voter: NodeId, candidate: NodeId, preVote: PreVote, { sentVoteTerm, sentVote }: WatchedNode): void {
+    this.#checkTermIsDurable(voter, preVote.term);
     const campaign = this.memory[candidate]!;
     if (!preVote.granted || preVote.round !== campaign.round) return;
     campaign.preVotes |= 1 << voter;
     const nextTerm = campaign.term + 1;
     // Messages leave in the order of the decisions, so the vote was granted before the pre-vote.
-    if (preVote.term === nextTerm && sentTerm === nextTerm && sentVote >= 0 && sentVote !== candidate) {
+    if (preVote.term === nextTerm && sentVoteTerm === nextTerm && sentVote >= 0 && sentVote !== candidate) {
       this.#report.violation(
         PRE_VOTE_POSSIBLE,
         `${this.#view.nameOf(voter)} grants ${this.#view.nameOf(candidate)} a pre-vote only if it has not voted for another candidate`,
@@ -125,12 +153,13 @@ export class CampaignChecks {
   }
 
   /**
-   * Checks a refusal in the term of the candidate. Says nothing if the term has a leader, because the log of the voter
-   * may have become shorter since.
+   * Checks a refusal in the term of the candidate. Says nothing if this term or a later one has a leader, because the
+   * log of the voter may have become shorter since.
    */
   onVoteRefused(voter: NodeId, candidate: NodeId, term: number): void {
     const hardState = durableHardState(this.#view, voter);
-    if (hardState === undefined || hardState.currentTerm !== term || this.#elections.leaderOf(term) >= 0) return;
+    if (hardState === undefined || hardState.currentTerm !== term) return;
+    if (this.memory.some(({ ledTerm }) => ledTerm >= term)) return;
     if (hardState.votedFor !== NOBODY && hardState.votedFor !== candidate) return;
     const state: RaftState = this.#view.stateOf(candidate);
     if (state.role !== 'candidate' || state.currentTerm !== term) return;
@@ -156,6 +185,7 @@ export class CampaignChecks {
   onRoleChange(node: NodeId, watched: WatchedNode, state: RaftState): void {
     if (messageOf(this.#view)?.type === 'pre-vote-request') this.#reportChange(node, watched, state);
     const { currentTerm, votedFor, role } = state;
+    if (role === 'leader') this.memory[node]!.ledTerm = currentTerm;
     if (currentTerm === watched.term && votedFor === watched.votedFor) return;
     if (role === 'candidate') this.#onCandidate(node, state);
     else if (state.options.checkQuorum && votedFor >= 0 && votedFor !== node) this.#onVote(node, watched, state);

@@ -2,30 +2,24 @@
  * The checks of rare events. To add a property: write a function that takes a `RaftEvent`, add its name to
  * `property-names.ts`, and add the function to one of these lists.
  *
- * `raft-observer.ts` runs the lists. It calls the checks of frequent events, and the checks with a memory, directly.
+ * `extension-observer.ts` runs the lists. It calls the checks of frequent events, and the checks with a memory, directly.
  */
 import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
 import { checkChangeRequest } from './change-request-checks.ts';
-import { checkCompactedOnDisk, checkIndexOrder, checkSnapshotBeforeCompaction } from './compaction-checks.ts';
+import { checkCompactedOnDisk, checkSnapshotBeforeCompaction } from './compaction-checks.ts';
 import { checkSilenceBeforeElection } from './election-timer-checks.ts';
 import { checkNoOtherLease } from './lease-checks.ts';
 import type { RaftEvent } from './raft-event.ts';
 import { checkEntriesAfterSnapshot, checkNextChunk } from './snapshot-transfer-checks.ts';
-import { checkTargetStartsElection, checkTransferStarts } from './transfer-checks.ts';
+import { checkLeaderStartsNoElection, checkTargetStartsElection, checkTransferStarts } from './transfer-checks.ts';
 
 type Check = (event: RaftEvent) => void;
 
-export const BOOT_CHECKS: readonly Check[] = [checkIndexOrder];
-
 /** Run after a node has compacted its log, or has installed a snapshot. */
-export const COMPACTION_CHECKS: readonly Check[] = [
-  checkIndexOrder,
-  checkCompactedOnDisk,
-  checkSnapshotBeforeCompaction,
-];
+export const COMPACTION_CHECKS: readonly Check[] = [checkCompactedOnDisk, checkSnapshotBeforeCompaction];
 
 /** Run after the term, vote, role or leader of a node has changed. */
-export const ROLE_CHANGE_CHECKS: readonly Check[] = [checkSilenceBeforeElection];
+export const ROLE_CHANGE_CHECKS: readonly Check[] = [checkSilenceBeforeElection, checkLeaderStartsNoElection];
 
 /** Run after a node has become leader. */
 export const NEW_LEADER_CHECKS: readonly Check[] = [checkNoOtherLease];
@@ -35,7 +29,7 @@ type MessageCheck<Type extends RaftMessage['type']> = (
   message: Extract<RaftMessage, { readonly type: Type }>,
 ) => void;
 
-/** Run after a node has handled a message of the type. Only on tracked nodes: see `RaftObserver.onSend`. */
+/** Run after a node has handled a message of the type. Only on tracked nodes: see `ExtensionObserver.onSend`. */
 const MESSAGE_CHECKS: { readonly [Type in RaftMessage['type']]?: readonly MessageCheck<Type>[] } = {
   'change-request': [checkChangeRequest],
   'snapshot-chunk-reply': [checkNextChunk],

@@ -1,19 +1,21 @@
-/** Checks the order of indices in a node, and its disk, after a compaction (§7). */
-import { lastLogIndex } from '@barksim/barkfs-nodes/raft';
+/** Checks the disk of a node after it has truncated or compacted its log (§5.3, §7). */
+import { lastLogIndex, termAt } from '@barksim/barkfs-nodes/raft';
 import { cachedLog, durableSnapshot } from './disk-state.ts';
-import { COMPACTED_ON_DISK, COMPACTS_WHAT_IS_COVERED, STATE_ORDER } from './property-names.ts';
+import { COMPACTED_ON_DISK, COMPACTS_WHAT_IS_COVERED, TRUNCATED_ON_DISK } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';
+import { watchedLastIndex } from './watched-node.ts';
 
-export function checkIndexOrder({ node, state, view, report }: RaftEvent): void {
-  const { baseIndex, snapshotIndex, lastApplied, commitIndex } = state;
-  const last = lastLogIndex(state);
-  const isOrdered =
-    baseIndex <= snapshotIndex && snapshotIndex <= lastApplied && lastApplied <= commitIndex && commitIndex <= last;
-  if (isOrdered) return;
+/** Runs after any change of a log other than an append. Entries that remain on the disk would return at a restart. */
+export function checkTruncatedOnDisk({ node, state, before, view, report }: RaftEvent): void {
+  const last = watchedLastIndex(before);
+  if (last <= state.baseIndex || before.lastEntry === undefined || termAt(state, last) === before.lastEntry.term)
+    return;
+  const { lastIndex } = cachedLog(view, node);
+  if (lastIndex === lastLogIndex(state)) return;
   report.violation(
-    STATE_ORDER,
-    `compacted <= snapshot <= applied <= committed <= last log index at ${view.nameOf(node)}`,
-    `compacted ${baseIndex}, snapshot ${snapshotIndex}, applied ${lastApplied}, committed ${commitIndex}, last log index ${last}`,
+    TRUNCATED_ON_DISK,
+    `${view.nameOf(node)} truncates the log on its disk too, to entry ${lastLogIndex(state)}`,
+    `the log on the disk ends at ${lastIndex}`,
     [node],
   );
 }

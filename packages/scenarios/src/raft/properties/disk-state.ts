@@ -1,8 +1,4 @@
-/**
- * Reads the disks of Raft nodes, also of nodes that are down.
- *
- * The checks read disks only through this file. To check another Raft, adapt it to that Raft's cells and logs.
- */
+/** Reads the disks of Raft nodes, also of nodes that are down. */
 import {
   ENTRIES_LOG,
   HARD_STATE_CELL,
@@ -47,15 +43,8 @@ export function lastDurableIndex(view: WorldView, node: NodeId): number {
   return Math.max(view.durableDiskOf(node).logLastIndex(ENTRIES_LOG), durableSnapshot(view, node)?.lastIndex ?? 0);
 }
 
-/** Whether the log holds the entry of that term, or the snapshot covers the index. */
-export function holdsDurably(view: WorldView, node: NodeId, index: number, term: number): boolean {
-  const entry = durableEntry(view, node, index);
-  return entry === undefined ? index <= (durableSnapshot(view, node)?.lastIndex ?? 0) : entry.term === term;
-}
-
 /**
- * Whether the node has lost its disk: the identity cell is missing. Raft treats such a node as permanently crashed. Its
- * earlier acks still count, so the checks use the log that it held before.
+ * Whether the node has lost its disk: the identity cell is missing. Raft treats such a node as permanently crashed.
  */
 export function hasLostDisk(view: WorldView, node: NodeId): boolean {
   return view.durableDiskOf(node).readCell(IDENTITY_CELL) === undefined;
@@ -85,12 +74,6 @@ export function isInRepair(view: WorldView, node: NodeId): boolean {
   return repairIndex !== 0 || view.durableDiskOf(node).readCell(REPAIR_CELL) !== undefined;
 }
 
-/** Whether disk damage has taken the entry: the node is in repair because of it, or enters repair at its next boot. */
-export function hasLostEntry(view: WorldView, node: NodeId, index: number): boolean {
-  const { repairIndex }: RaftState = view.stateOf(node);
-  return repairIndex >= index || isDamaged(view, node, index);
-}
-
 /** Whether any entry on the disk is damaged. */
 export function hasDamagedEntry(view: WorldView, node: NodeId): boolean {
   const disk = view.durableDiskOf(node);
@@ -102,7 +85,7 @@ export function hasDamagedEntry(view: WorldView, node: NodeId): boolean {
 }
 
 /** Whether the entry is corrupt. A torn entry at the end of the log is not damage, but an interrupted write. */
-export function isDamaged(view: WorldView, node: NodeId, index: number): boolean {
+function isDamaged(view: WorldView, node: NodeId, index: number): boolean {
   const disk = view.durableDiskOf(node);
   const error = disk.recordError(ENTRIES_LOG, index);
   return error === 'ECORRUPT' || (error === 'ETORN' && index < disk.logLastIndex(ENTRIES_LOG));

@@ -1,5 +1,5 @@
 /**
- * Checks when nodes start elections, and when candidates give up (§5.2).
+ * Checks when nodes start elections (§5.2).
  *
  * Observers do not see timers. The checks run when a timeout fires, when a role changes, and when a node replies to a
  * candidate.
@@ -8,9 +8,8 @@ import type { RaftTimer } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/observers';
 import type { MembershipChecks } from './membership-checks.ts';
-import { CANDIDATE_GIVES_WAY, STANDS_AFTER_SILENCE, STANDS_IN_TIME } from './property-names.ts';
+import { STANDS_AFTER_SILENCE, STANDS_IN_TIME } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';
-import { messageOf } from './raft-event.ts';
 import type { WatchedNode } from './watched-node.ts';
 
 /**
@@ -27,18 +26,6 @@ export function checkSilenceBeforeElection({ node, state, before, view, report }
     `${view.nameOf(node)} starts an election only if it has not heard from a leader for ${limit} us`,
     `it starts one in term ${state.currentTerm}, ${silence} us after it heard from a leader`,
     [node],
-  );
-}
-
-/** Runs after a candidate has replied to AppendEntries. */
-export function checkCandidateGivesUp({ node, state, view, report }: RaftEvent): void {
-  const message = messageOf(view);
-  if (message?.type !== 'append-entries' || message.term !== state.currentTerm || state.role === 'follower') return;
-  report.violation(
-    CANDIDATE_GIVES_WAY,
-    `${view.nameOf(node)} follows ${view.nameOf(view.handledFrom)}, which sends AppendEntries of its term ${state.currentTerm}`,
-    `it is ${state.role}`,
-    [node, view.handledFrom],
   );
 }
 

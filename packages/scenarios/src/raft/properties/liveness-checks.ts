@@ -6,7 +6,7 @@ import { isJoint, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { BOUNDED_GROWTH, JOINT_LEFT, NO_LIVELOCK, RECONFIGURATION_COMPLETES, STABLE_LEADER } from './property-names.ts';
-import type { RaftObserverOptions } from './raft-observer.ts';
+import type { ExtensionOptions } from './extension-observer.ts';
 
 /** Number of rejections or snapshots in a row that count as a livelock, if they last for half the bound. */
 const LIVELOCK_REPETITIONS = 20;
@@ -31,9 +31,9 @@ export class LivenessChecks {
   memory: LivenessMemory = { rejections: [], snapshots: [], leaderTerm: -1 };
   readonly #view: WorldView;
   readonly #report: Reporter;
-  readonly #options: RaftObserverOptions;
+  readonly #options: ExtensionOptions;
 
-  constructor(view: WorldView, report: Reporter, options: RaftObserverOptions) {
+  constructor(view: WorldView, report: Reporter, options: ExtensionOptions) {
     this.#view = view;
     this.#report = report;
     this.#options = options;

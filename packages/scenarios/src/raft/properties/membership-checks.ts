@@ -22,10 +22,11 @@ import {
 } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import { hadDiskFault } from '../../disk-faults.ts';
 import { describeConfiguration } from '../narrator/words.ts';
 import { durableSnapshot, durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from './disk-state.ts';
-import type { LogTable } from './log-table.ts';
-import { isQuorum, quorumsIntersect, voterSetsOf } from './node-sets.ts';
+import type { CommittedLog } from './committed-log.ts';
+import { countIn, isQuorum, quorumsIntersect, setOf, voterSetsOf } from './node-sets.ts';
 import { CONFIGURATION_SAFETY, NEW_VOTER_CAUGHT_UP } from './property-names.ts';
 import { messageOf } from './raft-event.ts';
 import { requestedConfiguration } from './requested-configuration.ts';
@@ -76,11 +77,6 @@ export class MembershipChecks {
     return entries.length > 0 ? entries[entries.length - 1]! : this.#committedAsOf(baseIndex);
   }
 
-  /** The latest committed configuration. */
-  get committed(): Configuration {
-    return this.memory.committed.at(-1)!.configuration;
-  }
-
   /** Returns the latest committed configuration up to an index. */
   #committedAsOf(index: number): LoggedConfiguration {
     const { committed } = this.memory;
@@ -89,19 +85,8 @@ export class MembershipChecks {
     return committed[at]!;
   }
 
-  /** Whether the node is a member in every configuration since the index was committed. */
-  isMemberSince(node: NodeId, index: number): boolean {
-    const { committed } = this.memory;
-    for (let at = committed.length - 1; at >= 0; at -= 1) {
-      const { configuration } = committed[at]!;
-      if (!isVoter(configuration, node) && !configuration.learners.includes(node)) return false;
-      if (committed[at]!.index <= index) break;
-    }
-    return true;
-  }
-
   /** Checks the configuration of a running node. Runs before `watched` is updated. */
-  onChange(node: NodeId, watched: WatchedNode, state: RaftState, table: LogTable): void {
+  onChange(node: NodeId, watched: WatchedNode, state: RaftState, table: CommittedLog): void {
     const known = this.memory.nodes[node]!;
     const isNew = this.#readLog(known, watched, state);
     const expected = this.#latest(node);
@@ -127,7 +112,7 @@ export class MembershipChecks {
     this.#readLog(this.memory.nodes[node]!, watched, state);
   }
 
-  onBoot(node: NodeId, watched: WatchedNode, state: RaftState, table: LogTable): void {
+  onBoot(node: NodeId, watched: WatchedNode, state: RaftState, table: CommittedLog): void {
     const known = this.memory.nodes[node]!;
     known.entries = [];
     known.readIndex = 0;
@@ -135,7 +120,7 @@ export class MembershipChecks {
     this.onChange(node, watched, state, table);
   }
 
-  /** Records the configurations that a leader has committed after `before`, up to `index`. */
+  /** Records the configurations that the node is the first to commit: after `before`, up to `index`. */
   onCommitted(state: RaftState, before: number, index: number): void {
     for (let at = Math.max(before, state.baseIndex) + 1; at <= index; at += 1) {
       const entry = state.log[at - state.baseIndex - 1]!;
@@ -176,7 +161,7 @@ export class MembershipChecks {
     return isNew;
   }
 
-  #onNewConfiguration(node: NodeId, watched: WatchedNode, state: RaftState, table: LogTable): void {
+  #onNewConfiguration(node: NodeId, watched: WatchedNode, state: RaftState, table: CommittedLog): void {
     const { entries } = this.memory.nodes[node]!;
     const added = entries[entries.length - 1]!;
     const before = entries.length > 1 ? entries[entries.length - 2]! : this.#committedAsOf(state.baseIndex);
@@ -203,7 +188,7 @@ export class MembershipChecks {
     added: LoggedConfiguration,
     before: LoggedConfiguration,
     state: RaftState,
-    table: LogTable,
+    table: CommittedLog,
   ): void {
     const leader = `leader ${this.#view.nameOf(node)}`;
     if (before.index > table.lastCommitted && before.index > state.commitIndex) {
@@ -222,6 +207,7 @@ export class MembershipChecks {
     }
     const isAutomatic = state.log[added.index - state.baseIndex - 1]!.session === NOBODY;
     this.#checkRequested(node, added, before, isAutomatic);
+    if (isJoint(before.configuration) && before.index > table.lastCommitted) this.#checkJointIsDurable(node, before);
     if (isAutomatic && isJoint(before.configuration) && !before.configuration.autoLeave) {
       this.#reportNode(
         node,
@@ -236,6 +222,21 @@ export class MembershipChecks {
         `it is ${state.role}, and entry ${added.index} is not committed`,
       );
     }
+  }
+
+  /** The leader has committed a joint configuration and left it in one event. The Raft kit accepts the quorum of either. */
+  #checkJointIsDurable(leader: NodeId, joint: LoggedConfiguration): void {
+    const view = this.#view;
+    const holders = [...joint.configuration.voters, ...joint.configuration.outgoing].filter(
+      (voter) => lastDurableIndex(view, voter) >= joint.index || hadDiskFault(view, voter) || isInRepair(view, voter),
+    );
+    const voters = voterSetsOf(joint.configuration);
+    if (isQuorum(setOf(holders), voters)) return;
+    this.#reportNode(
+      leader,
+      `${view.nameOf(leader)} leaves ${this.#describe(joint)} only once both majorities hold it (dissertation 4.3)`,
+      `it is durable on ${countIn(setOf(holders), voters)}`,
+    );
   }
 
   /** The new configuration is the result of the delivered request, or of leaving a joint configuration. */

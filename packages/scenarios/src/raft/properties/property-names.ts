@@ -1,89 +1,35 @@
 /**
- * The properties of Raft, by name. The doc comment of a name is the definition of its property.
+ * The properties of our Raft beyond those of the Raft kit, by name. The doc comment of a name is the definition of its property.
  *
  * docs/internals/raft-properties.md is generated from this file. Paragraphs (§) and figures are those of the extended
  * Raft paper. Chapters are those of Ongaro's dissertation.
  */
 
-/** A term has at most one leader (figure 3). */
-export const ELECTION_SAFETY = 'raft/S1-election-safety';
-/** A new leader has durable votes of its term from a quorum (§5.2, chapter 4.3). */
-export const ELECTED_BY_QUORUM = 'raft/S1q-elected-by-quorum';
 /** With PreVote, a candidate has pre-votes of its current attempt from a quorum (chapter 9.6). */
 export const PRE_ELECTED = 'raft/S1q-pre-elected-by-quorum';
-/** A follower commits only entries that a leader has committed (§5.3). */
-export const COMMIT_FOLLOWS_LEADER = 'raft/S1q-commit-follows-leader';
-/** A log holds an entry only if the leader of the entry's term has held it (Ongaro's TLA+ specification). */
-export const LEADER_LOG_LONGEST = 'raft/S1b-leader-log-longest';
-/** A leader only appends to its log (figure 3). */
-export const LEADER_APPEND_ONLY = 'raft/S2-leader-append-only';
-/** If two logs hold an entry with the same index and term, their entries up to that index are identical (figure 3). */
-export const LOG_MATCHING = 'raft/S3-log-matching';
-/** The previous entry that an AppendEntries message names exists or has existed in a log (§5.3). */
-export const PREVIOUS_ENTRY_TRUE = 'raft/S3-previous-entry-true';
-/** A new leader holds every entry that was committed in earlier terms (figure 3). */
-export const LEADER_COMPLETENESS = 'raft/S4-leader-completeness';
-/** All nodes commit the same entry at an index, and have the same store after applying it (figure 3). */
-export const STATE_MACHINE_SAFETY = 'raft/S5-state-machine-safety';
-/** A node never drops or replaces a committed entry, not even by a restart (§5.4). */
-export const COMMITTED_ENTRIES_STAY = 'raft/S6-committed-entries-stay';
-/**
- * The term of a node never decreases. After a restart, it is at least the latest term that the node has sent (§5.1).
- */
-export const MONOTONE_TERM = 'raft/S7-monotone-term';
-/** A node votes for at most one candidate per term, across restarts (§5.2). */
-export const VOTE_ONCE = 'raft/S8-vote-once';
+/** A node stores its term before it sends a pre-vote, or a request for one (chapter 9.6). */
+export const PRE_VOTE_TERM_DURABLE = 'raft/S18-pre-vote-term-durable';
+/** A node that truncates its log also truncates the log on its disk (§5.3). */
+export const TRUNCATED_ON_DISK = 'raft/S18-truncated-on-disk';
+/** After applying an entry, every node has the values and client sessions of the reference store (figure 3). */
+export const STORES_AGREE = 'raft/S5-stores-agree';
+/** A node moves to the later term of a candidate, unless it has just heard from a leader (§5.1, chapter 4.2.3). */
+export const CANDIDATES_HEARD = 'raft/S16-candidates-heard';
 /** A vote has the term of the request that it grants (§5.2). */
 export const VOTES_IN_TERM_ASKED = 'raft/S8-votes-in-term-asked';
-/** The commit index of a running node never decreases (figure 2). */
-export const MONOTONE_COMMIT = 'raft/S9-monotone-commit';
-/** The applied index of a running node never decreases (figure 2). */
-export const MONOTONE_APPLIED = 'raft/S10-monotone-applied';
-/**
- * A match index never decreases within a term, unless the follower reports lost entries or is added again (figure 2).
- */
-export const MONOTONE_MATCH_INDEX = 'raft/S11-monotone-match-index';
 /**
  * A leader ignores replies that a node sent before it was removed and added again (raft-rejoin-bug, R19 of the zoo).
  */
 export const ANSWERS_OF_THIS_SESSION = 'raft/S11-answers-of-this-session';
-/** The follower has acknowledged the entries up to its match index, or holds them on its durable disk (§5.3). */
-export const MATCH_INDEX_TRUE = 'raft/S12-match-index-true';
-/** Compacted <= snapshot <= applied <= committed <= last log index (§7, figure 2). */
-export const STATE_ORDER = 'raft/S13-state-order';
-/** When a leader commits an entry, the durable disks of a quorum hold it (§5.3, chapter 10.2.1). */
-export const COMMITTED_ON_DURABLE_QUORUM = 'raft/S14-committed-on-durable-quorum';
-/** A leader advances its commit index only to entries of its own term (§5.4.2, figure 8). */
-export const COMMITS_OWN_TERM = 'raft/S15-commits-own-term-only';
-/** The leader that a node follows is the leader of the node's term (§5.1). */
-export const MESSAGE_TERMS = 'raft/S16-message-terms';
-/**
- * A node that receives a later term moves to it. Exceptions: pre-votes, and candidates that the node may ignore (§5.1,
- * chapter 4.2.3).
- */
-export const LATER_TERM_ADOPTED = 'raft/S16-later-term-adopted';
 /**
  * Once faults have stopped, a node replies to AppendEntries of an earlier term, so that the sender learns the later one
  * (§5.1).
  */
 export const STALE_LEADER_TOLD = 'raft/S16-stale-leader-told';
-/** Terms never decrease along a log, and none is later than the term of the node (figure 2). */
-export const LOG_TERMS_ORDERED = 'raft/S17-log-terms-ordered';
-/** A log holds no entries of a term without a leader (Ongaro's TLA+ specification). */
-export const CANDIDATE_TERM_NOT_IN_LOG = 'raft/S17-candidate-term-not-in-log';
-/**
- * The term, vote, entries or snapshot that a message reports are durable when the sender sends it (figure 2, chapter
- * 3.8).
- */
-export const DURABLE_BEFORE_SEND = 'raft/S18-durable-before-send';
 /** On disks that reorder writes, a node compacts its log only after the snapshot is durable (§7). */
 export const COMPACTS_WHAT_IS_COVERED = 'raft/S18-compacts-what-is-covered';
 /** A node that has lost its disk sends nothing and changes nothing (etcd raft #197). */
 export const LOST_DISK_STAYS_OUT = 'raft/S18-lost-disk-stays-out';
-/** A node retires or repairs its log only after a fault of its disk. Only then do other properties excuse it. */
-export const LOSSES_HAVE_CAUSE = 'raft/S18-losses-have-cause';
-/** Within a term, a follower keeps the entries that it has acknowledged, across restarts (§5.3). */
-export const ACKNOWLEDGED_ENTRIES_STAY = 'raft/S18-acknowledged-entries-stay';
 /**
  * A node uses the latest configuration in its log. Configurations change one step at a time, and quorums of any two
  * that can elect a leader at the same time overlap (chapter 4).
@@ -95,10 +41,6 @@ export const CHANGES_FROM_BASIS = 'raft/S19-changes-from-basis';
  * A snapshot equals the result of applying the log up to its last index, client sessions included (§7, chapter 5.1).
  */
 export const SNAPSHOT_SOUND = 'raft/S20-snapshot-sound';
-/** Only candidates become leaders, and leaders become followers only (figure 4). */
-export const ROLE_TRANSITIONS = 'raft/S21-role-transitions';
-/** A candidate that receives AppendEntries of its own term becomes a follower (§5.2). */
-export const CANDIDATE_GIVES_WAY = 'raft/S21-candidate-gives-way';
 /** A leader grants no pre-votes (chapter 9.6). */
 export const LEADER_REFUSES_PRE_VOTES = 'raft/S22-leader-refuses-pre-votes';
 
@@ -126,7 +68,7 @@ export const LEASE_EXCLUSIVE = 'raft/C3-lease-exclusive';
  * 6.4.1, raft-rs #234).
  */
 export const READS_WITHIN_LEASE = 'raft/C3-reads-within-lease';
-/** At the end of the run, the durable disks of a quorum hold every acknowledged write (chapter 6.3). */
+/** At the end of the run, the store of every running node is the result of its applied entries (chapter 6.3). */
 export const DURABILITY = 'raft/C4-durability';
 
 /** Once faults have stopped, there is a leader within the bound (chapter 3.9). */
@@ -158,8 +100,6 @@ export const STANDS_IN_TIME = 'raft/L1-stands-in-time';
  * quorum for an election timeout (chapter 4.2.2, 6.2).
  */
 export const LEADS_WITH_QUORUM = 'raft/L1-leads-with-quorum';
-/** Once faults have stopped, every member applies the entries committed by then, within the bound. */
-export const CATCH_UP = 'raft/L2-catch-up';
 /** A follower commits every entry that AppendEntries reports as committed and shows to match (§5.3). */
 export const COMMITS_AS_TOLD = 'raft/L2-commits-as-told';
 /** Once faults have stopped, a leader commits an entry of its term as soon as a quorum has acknowledged it (§5.3). */
@@ -192,6 +132,8 @@ export const PROGRESS = 'raft/L3-progress';
 export const NO_LIVELOCK = 'raft/L4-no-livelock';
 /** A node that has just heard from its leader does not start an election (§5.2). */
 export const STANDS_AFTER_SILENCE = 'raft/L5-stands-after-silence';
+/** A new leader first asks for the last entry that it had as a candidate (figure 2). */
+export const PROBES_END_OF_LOG = 'raft/L2-probes-end-of-log';
 /** Once faults have stopped, a leader sends a message to every member in each heartbeat interval (§5.2). */
 export const LEADER_HEARD_BY_ALL = 'raft/L5-leader-heard-by-all';
 /** Once faults have stopped, a new leader immediately sends a message to every member (§5.2). */
@@ -203,8 +145,8 @@ export const PRE_VOTE_POSSIBLE = 'raft/L5-pre-vote-possible';
 /** A pre-vote request changes neither the term nor the vote nor the role of its receiver (chapter 9.6). */
 export const PRE_VOTES_CHANGE_NOTHING = 'raft/L5-pre-votes-change-nothing';
 /**
- * A candidate claims a leadership transfer only if the previous leader has sent it TimeoutNow (chapter 3.10, raft-rs
- * #234).
+ * A candidate claims a leadership transfer only if the previous leader has sent it TimeoutNow, and a leader starts no
+ * election (chapter 3.10, raft-rs #234).
  */
 export const STANDS_WHEN_ASKED = 'raft/L5-stands-when-asked';
 /** On a network without loss or long delays, the leader stays leader (chapter 4.2.3, 9.6). */

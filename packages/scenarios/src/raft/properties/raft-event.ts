@@ -5,29 +5,6 @@ import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import type { SentMessages } from './sent-messages.ts';
 import type { WatchedNode } from './watched-node.ts';
 
-/**
- * The state that the Raft paper defines (figure 2, §6, §7). The checks of elections, logs, commits and durability use
- * only this state, the messages and `disk-state.ts`, apart from the timestamps of entries. They also work for another
- * Raft that provides these.
- */
-export type PaperState = Pick<
-  RaftState,
-  | 'currentTerm'
-  | 'votedFor'
-  | 'role'
-  | 'leader'
-  | 'log'
-  | 'baseIndex'
-  | 'baseTerm'
-  | 'commitIndex'
-  | 'lastApplied'
-  | 'matchIndex'
-  | 'nextIndex'
-  | 'configuration'
-  | 'configurationIndex'
-  | 'repairIndex'
->;
-
 /** An event on a Raft node. The observer updates and reuses one object per run. */
 export interface RaftEvent {
   readonly view: WorldView;

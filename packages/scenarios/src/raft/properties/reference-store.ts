@@ -1,18 +1,12 @@
 /**
  * A reference implementation of the key-value store and its client sessions. Applies the committed log once, in order.
  *
- * Each entry's effect, and a digest of the whole store, go into the log table. Nodes and snapshots are compared with
+ * Each entry's effect, and a digest of the whole store, go into the committed log. Nodes and snapshots are compared with
  * the row of their own applied index.
  */
-import type {
-  ClientSession,
-  KeyValueCommand,
-  KeyValueState,
-  LogEntry,
-  SessionExpiry,
-} from '@barksim/barkfs-nodes/raft';
-import type { LogRow, LogTable } from './log-table.ts';
-import { rowAt } from './log-table.ts';
+import type { ClientSession, KeyValueCommand, KeyValueState, SessionExpiry } from '@barksim/barkfs-nodes/raft';
+import type { LogRow, CommittedLog } from './committed-log.ts';
+import { rowAt } from './committed-log.ts';
 import type { ReferenceSessions, SessionBounds } from './reference-sessions.ts';
 import { admitEntry, advanceLogTime, expectedExpiry, newReferenceSessions } from './reference-sessions.ts';
 import type { KeyWrites } from './write-history.ts';
@@ -42,7 +36,7 @@ export interface ReferenceStore {
   digest: number;
 }
 
-/** Stands for "no value" in the log table. Written values are positive. */
+/** Stands for "no value" in the committed log. Written values are positive. */
 export const ABSENT = -1;
 
 const ENDLESS_SESSIONS: SessionBounds = { sessionLimit: 0, sessionTimeoutMicros: 0 };
@@ -53,9 +47,10 @@ export function newReferenceStore(bounds: SessionBounds = ENDLESS_SESSIONS): Ref
 }
 
 /** Applies the next entry of the committed log. `firstClient` is the node id of the first client. */
-export function applyToReference(store: ReferenceStore, table: LogTable, entry: LogEntry, firstClient: number): void {
+export function applyToReference(store: ReferenceStore, table: CommittedLog, firstClient: number): void {
   store.lastApplied += 1;
   const row = rowAt(table, store.lastApplied)!;
+  const { entry } = row;
   const { client, session, sequence } = entry;
   if (store.sessions !== null && !isAdmitted(store, store.sessions, row, firstClient)) return;
   if (client >= 0) {

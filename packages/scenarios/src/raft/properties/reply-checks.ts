@@ -1,11 +1,13 @@
 /**
- * Checks that nodes reply to clients. Clients retry and ask other nodes, so no other property shows a missing reply.
+ * Checks that leaders stamp the entries of clients, and reply to them. Clients retry and ask other nodes, so no other
+ * property shows a missing reply.
  */
 import { CONFIGURATION, type KeyValueClientState, type LogEntry } from '@barksim/barkfs-nodes/raft';
 import type { WorldView } from '@barksim/authoring/observers';
 import { checkChangeConfirmed } from './change-request-checks.ts';
-import { ANSWERED_WHEN_APPLIED, SESSIONS_REFUSED_FOR_CAUSE } from './property-names.ts';
+import { ANSWERED_WHEN_APPLIED, SESSIONS_REFUSED_FOR_CAUSE, STAMPED_BY_LEADER } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';
+import { watchedLastIndex } from './watched-node.ts';
 import type { ReferenceStore } from './reference-store.ts';
 
 /** §8: runs after a leader has applied entries. Any leader replies, even if an earlier one has received the request. */
@@ -47,6 +49,21 @@ export function checkExpiredSessions(
       `${view.nameOf(node)} reports a session as expired only if it is`,
       `session ${session} of ${view.nameOf(client)} is open`,
       [node, client],
+    );
+  }
+}
+
+/** Runs when a leader whose sessions expire has appended entries. The clock has not moved since. */
+export function checkStamps({ node, state, before, view, report }: RaftEvent): void {
+  const now = view.wallClockOf(node);
+  for (let index = watchedLastIndex(before) + 1; index <= state.baseIndex + state.log.length; index += 1) {
+    const stampMicros = state.log[index - state.baseIndex - 1]?.stampMicros ?? now;
+    if (stampMicros === now) continue;
+    report.violation(
+      STAMPED_BY_LEADER,
+      `entry ${index} has the time at which ${view.nameOf(node)} appended it: ${now} us by its wall clock`,
+      `it has ${stampMicros} us`,
+      [node],
     );
   }
 }

@@ -36,18 +36,11 @@ export class SentMessages {
   hasRepliedToOperator = false;
   hasRefusedChange = false;
   hasConfirmedChange = false;
-  /** The node has replied to AppendEntries, and was a candidate before the event. */
-  hasRepliedAsCandidate = false;
 
   /** Adds an AppendEntries message. `count` is the number of entries. */
   addEntries(from: NodeId, to: NodeId, count: number): void {
     if (count > 0) this.entriesTo |= 1 << to;
     this.leaderMessagesTo |= 1 << to;
-    this.by = from;
-  }
-
-  addReplyOfCandidate(from: NodeId): void {
-    this.hasRepliedAsCandidate = true;
     this.by = from;
   }
 
@@ -104,6 +97,5 @@ export class SentMessages {
     this.hasRepliedToOperator = false;
     this.hasRefusedChange = false;
     this.hasConfirmedChange = false;
-    this.hasRepliedAsCandidate = false;
   }
 }

@@ -1,27 +1,24 @@
 /** Creates the checks that remember earlier events. Checkpoints save the `memory` of each. */
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { CampaignChecks } from './campaign-checks.ts';
-import { ElectionChecks } from './election-checks.ts';
 import { LeaderDutyChecks } from './leader-duty-checks.ts';
 import { LivenessChecks } from './liveness-checks.ts';
 import { MembershipChecks } from './membership-checks.ts';
 import { OperationChecks } from './operation-checks.ts';
 import { QuorumContactChecks } from './quorum-contact-checks.ts';
-import type { RaftObserverOptions } from './raft-observer.ts';
+import type { ExtensionOptions } from './extension-observer.ts';
 import { ReadChecks } from './read-checks.ts';
 import { ReadDutyChecks } from './read-duty-checks.ts';
 import { StaleLeaderChecks } from './term-checks.ts';
 
 export type StatefulChecks = ReturnType<typeof newStatefulChecks>;
 
-export function newStatefulChecks(view: WorldView, report: Reporter, options: RaftObserverOptions) {
+export function newStatefulChecks(view: WorldView, report: Reporter, options: ExtensionOptions) {
   const { clusterSize, spareCount, catchUpMicros } = options;
-  const elections = new ElectionChecks(view, report, clusterSize);
-  const campaigns = new CampaignChecks(view, report, clusterSize, elections);
+  const campaigns = new CampaignChecks(view, report, clusterSize);
   const operations = new OperationChecks(view, report, clusterSize);
   const reads = new ReadChecks(view, report, clusterSize, operations);
   return {
-    elections,
     campaigns,
     operations,
     reads,

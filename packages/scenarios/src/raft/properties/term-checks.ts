@@ -1,47 +1,22 @@
-/** Checks that later terms spread: to the receivers of messages, and back to leaders of earlier terms (§5.1). */
-import type { RaftMessage, RequestVote } from '@barksim/barkfs-nodes/raft';
+/** Checks that later terms spread: from candidates to voters, and back to leaders of earlier terms (§5.1). */
+import type { RequestVote } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
-import { LATER_TERM_ADOPTED, STALE_LEADER_TOLD } from './property-names.ts';
+import { CANDIDATES_HEARD, STALE_LEADER_TOLD } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';
 import { messageOf } from './raft-event.ts';
 
-/** Runs after every event on a node whose term is not the latest. */
-export function checkLaterTermAdopted(event: RaftEvent): void {
+/** Runs after every event on a node whose term is not that of the latest candidate. */
+export function checkCandidateHeard(event: RaftEvent): void {
   const { node, state, view, report } = event;
   const message = messageOf(view);
-  if (message === undefined) return;
-  const term = termToAdopt(message, event);
-  if (term <= state.currentTerm) return;
+  if (message?.type !== 'request-vote' || message.term <= state.currentTerm || mayIgnore(message, event)) return;
   report.violation(
-    LATER_TERM_ADOPTED,
-    `${view.nameOf(node)} moves to term ${term} when it receives ${message.type} of that term`,
+    CANDIDATES_HEARD,
+    `${view.nameOf(node)} moves to term ${message.term} when it receives a vote request of that term`,
     `it is ${state.role} of term ${state.currentTerm}`,
     [node],
   );
-}
-
-/** Returns 0 for messages that do not change the term of the receiver. */
-function termToAdopt(message: RaftMessage, event: RaftEvent): number {
-  switch (message.type) {
-    case 'append-entries':
-    case 'append-reply':
-    case 'entries-lost':
-    case 'vote':
-    case 'install-snapshot':
-    case 'install-snapshot-chunk':
-    case 'snapshot-reply':
-    case 'snapshot-chunk-reply':
-    case 'read-round':
-    case 'read-round-reply':
-      return message.term;
-    case 'pre-vote':
-      return message.granted ? 0 : message.term;
-    case 'request-vote':
-      return mayIgnore(message, event) ? 0 : message.term;
-    default:
-      return 0;
-  }
 }
 
 /** 4.2.3: a node ignores candidates while it hears from a leader, except in a leadership transfer. */

@@ -4,6 +4,7 @@ import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/observers';
 import { durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from './disk-state.ts';
 import {
+  STANDS_WHEN_ASKED,
   TRANSFER_CARRIED_OUT,
   TRANSFER_TARGET_CAUGHT_UP,
   TRANSFER_TARGET_STANDS,
@@ -82,6 +83,17 @@ export function checkNoRequestsDuringTransfer({ node, state, before, view, repor
     TRANSFER_CARRIED_OUT,
     `${view.nameOf(node)} appends no requests during its transfer to ${view.nameOf(state.transferTarget)}`,
     `it has appended one in term ${state.currentTerm}`,
+    [node],
+  );
+}
+
+/** A late TimeoutNow may reach a node that is leader by then. */
+export function checkLeaderStartsNoElection({ node, state, before, view, report }: RaftEvent): void {
+  if (before.role !== 'leader' || state.role === 'leader' || state.role === 'follower') return;
+  report.violation(
+    STANDS_WHEN_ASKED,
+    `${view.nameOf(node)}, leader of term ${before.term}, starts no election`,
+    `it is ${state.role} of term ${state.currentTerm}`,
     [node],
   );
 }

@@ -1,29 +1,13 @@
 /** Known bugs in followers: the consistency check, conflicting entries and acks. */
 import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes/raft';
 import {
-  ACKNOWLEDGED_ENTRIES_STAY,
-  CATCH_UP,
   COMMITS_AS_TOLD,
-  COMMITS_OWN_TERM,
-  COMMITTED_ENTRIES_STAY,
-  COMMITTED_ON_DURABLE_QUORUM,
-  COMMIT_FOLLOWS_LEADER,
   CONFIGURATION_SAFETY,
   CORE_CONVERGES,
-  DURABLE_BEFORE_SEND,
-  LEADER_APPEND_ONLY,
-  LEADER_COMPLETENESS,
-  LEADER_LOG_LONGEST,
-  LOG_MATCHING,
-  LOG_TERMS_ORDERED,
-  MATCH_INDEX_TRUE,
-  MESSAGE_TERMS,
-  MONOTONE_COMMIT,
   NO_LIVELOCK,
   PROGRESS,
-  ROLE_TRANSITIONS,
-  STATE_MACHINE_SAFETY,
-  STATE_ORDER,
+  TRANSFER_TARGET_CAUGHT_UP,
+  TRUNCATED_ON_DISK,
 } from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 import { changesSent, withHost } from './wrappers.ts';
@@ -34,12 +18,12 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     summary: 'a follower appends entries without the consistency check',
     source: 'a textbook mutation of §5.3',
     expectedProperties: [
-      LOG_MATCHING,
-      DURABLE_BEFORE_SEND,
-      STATE_ORDER,
-      LOG_TERMS_ORDERED,
-      STATE_MACHINE_SAFETY,
-      MONOTONE_COMMIT,
+      'raft/log-matching',
+      'raft/durable-ack',
+      'raft/index-order',
+      'raft/log-terms-ordered',
+      'raft/state-machine-safety',
+      'raft/monotone-commit',
     ],
     needs: ['partition'],
     rules: { previousEntryMatches: () => true },
@@ -48,7 +32,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     id: 'R2',
     summary: 'the consistency check compares indexes, but not terms',
     source: 'a textbook mutation of §5.3',
-    expectedProperties: [DURABLE_BEFORE_SEND, LOG_MATCHING, STATE_MACHINE_SAFETY, CONFIGURATION_SAFETY],
+    expectedProperties: ['raft/durable-ack', 'raft/log-matching', 'raft/state-machine-safety', CONFIGURATION_SAFETY],
     needs: ['partition', 'crash'],
     rules: { previousEntryMatches: (state, prevLogIndex) => prevLogIndex <= lastLogIndex(state) },
   }),
@@ -57,13 +41,14 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     summary: 'a follower truncates its log after prevLogIndex, even if the entries match',
     source: 'RaftOS #26, akka-raft #66, openraft 9540c904, CCF #5991',
     expectedProperties: [
-      COMMITTED_ENTRIES_STAY,
-      ACKNOWLEDGED_ENTRIES_STAY,
-      COMMITTED_ON_DURABLE_QUORUM,
-      DURABLE_BEFORE_SEND,
-      LEADER_COMPLETENESS,
+      'raft/committed-entries-stay',
+      'raft/durable-ack',
+      'raft/committed-on-quorum',
+      'raft/leader-completeness',
       // A heartbeat truncates the log in memory only. The entries stay on the disk.
-      LOG_MATCHING,
+      TRUNCATED_ON_DISK,
+      'raft/log-matching',
+      TRANSFER_TARGET_CAUGHT_UP,
     ],
     needs: ['reordering', 'duplication', 'delay'],
     rules: {
@@ -77,7 +62,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     id: 'R6',
     summary: "a follower keeps entries that conflict with the leader's",
     source: 'a textbook mutation of §5.3',
-    expectedProperties: [DURABLE_BEFORE_SEND, LOG_MATCHING, CONFIGURATION_SAFETY, STATE_MACHINE_SAFETY],
+    expectedProperties: ['raft/durable-ack', 'raft/log-matching', CONFIGURATION_SAFETY, 'raft/state-machine-safety'],
     needs: ['partition', 'crash'],
     rules: { firstConflict: () => 0 },
   }),
@@ -85,7 +70,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     id: 'R7',
     summary: 'a follower with a compacted log truncates it when prevLogIndex is 0',
     source: 'WRaft #118.1',
-    expectedProperties: [COMMITTED_ENTRIES_STAY, ACKNOWLEDGED_ENTRIES_STAY, DURABLE_BEFORE_SEND, LOG_MATCHING],
+    expectedProperties: ['raft/committed-entries-stay', 'raft/durable-ack', 'raft/log-matching'],
     needs: ['snapshots', 'reordering'],
     rules: {
       firstConflict(state, prevLogIndex, entries) {
@@ -99,11 +84,11 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     summary: 'a follower keeps the first conflicting entry, and truncates its log after it',
     source: 'a textbook mutation of §5.3: an index off by one',
     expectedProperties: [
-      DURABLE_BEFORE_SEND,
-      LOG_MATCHING,
-      LOG_TERMS_ORDERED,
+      'raft/durable-ack',
+      'raft/log-matching',
+      'raft/log-terms-ordered',
       CONFIGURATION_SAFETY,
-      STATE_MACHINE_SAFETY,
+      'raft/state-machine-safety',
     ],
     needs: ['partition', 'crash'],
     rules: {
@@ -118,7 +103,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     summary: 'the consistency check skips the first entry of the log',
     source: 'akka-raft #58',
     // Two leaders must send their first entries at about the same time.
-    expectedProperties: [LOG_MATCHING, DURABLE_BEFORE_SEND, LOG_TERMS_ORDERED, STATE_ORDER],
+    expectedProperties: ['raft/log-matching', 'raft/durable-ack', 'raft/log-terms-ordered', 'raft/index-order'],
     needs: ['delay'],
     rules: {
       previousEntryMatches: (state, prevLogIndex, prevLogTerm) =>
@@ -129,7 +114,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     id: 'R10',
     summary: 'a follower appends an entry a second time',
     source: 'a textbook mutation of §5.3: an index off by one',
-    expectedProperties: [LOG_MATCHING, LEADER_LOG_LONGEST, DURABLE_BEFORE_SEND, CONFIGURATION_SAFETY],
+    expectedProperties: ['raft/log-matching', 'raft/entries-from-leader', 'raft/durable-ack', CONFIGURATION_SAFETY],
     needs: ['duplication'],
     rules: { entriesHeld: (state, prevLogIndex) => Math.max(0, lastLogIndex(state) - prevLogIndex - 1) },
   }),
@@ -137,7 +122,12 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     id: 'R11',
     summary: 'a follower acknowledges its whole log instead of the entries that match the message',
     source: "CCF #6001 and #6016; Students' Guide to Raft",
-    expectedProperties: [DURABLE_BEFORE_SEND, STATE_MACHINE_SAFETY, MATCH_INDEX_TRUE, COMMITTED_ON_DURABLE_QUORUM],
+    expectedProperties: [
+      'raft/durable-ack',
+      'raft/state-machine-safety',
+      'raft/match-index',
+      'raft/committed-on-quorum',
+    ],
     needs: ['partition'],
     wrap: changesSent((message, state) =>
       message.type === 'append-reply' && message.success ? { ...message, matchIndex: lastLogIndex(state) } : message,
@@ -148,10 +138,10 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     summary: 'a follower skips the first new entry',
     source: 'a textbook mutation of §5.3: an index off by one',
     expectedProperties: [
-      DURABLE_BEFORE_SEND,
-      LOG_MATCHING,
+      'raft/durable-ack',
+      'raft/log-matching',
       // The follower commits an entry beyond the end of its log.
-      STATE_ORDER,
+      'raft/index-order',
     ],
     needs: ['duplication'],
     rules: {
@@ -165,7 +155,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     id: 'R14',
     summary: 'a follower acknowledges one entry more than it received',
     source: 'a textbook mutation of §5.3: an index off by one',
-    expectedProperties: [DURABLE_BEFORE_SEND],
+    expectedProperties: ['raft/durable-ack'],
     needs: [],
     wrap: changesSent((message) =>
       message.type === 'append-reply' && message.success ? { ...message, matchIndex: message.matchIndex + 1 } : message,
@@ -175,7 +165,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     id: 'R20',
     summary: 'a follower commits entries as soon as it receives them',
     source: 'a textbook mutation of §5.3',
-    expectedProperties: [COMMIT_FOLLOWS_LEADER, STATE_MACHINE_SAFETY],
+    expectedProperties: ['raft/commit-follows-leader', 'raft/state-machine-safety'],
     needs: [],
     rules: {
       followerCommitIndex: (state, _leaderCommit, lastNewIndex) => Math.max(state.commitIndex, lastNewIndex),
@@ -185,7 +175,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     id: 'R21',
     summary: "a follower commits entries that may differ from its leader's",
     source: 'etcd #16220 and #3519, CockroachDB #122100',
-    expectedProperties: [STATE_MACHINE_SAFETY, COMMITTED_ENTRIES_STAY],
+    expectedProperties: ['raft/state-machine-safety', 'raft/committed-entries-stay'],
     needs: ['crash', 'disk', 'partition'],
     rules: {
       // The bound is the end of the log. It should be the last entry that the message covers.
@@ -198,16 +188,15 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     summary: 'a follower accepts entries and snapshots of earlier terms',
     source: 'a textbook mutation of §5.1',
     expectedProperties: [
-      MESSAGE_TERMS,
-      LEADER_APPEND_ONLY,
-      COMMITTED_ENTRIES_STAY,
-      ROLE_TRANSITIONS,
-      LOG_MATCHING,
-      LOG_TERMS_ORDERED,
-      ACKNOWLEDGED_ENTRIES_STAY,
-      STATE_MACHINE_SAFETY,
-      DURABLE_BEFORE_SEND,
-      COMMITS_OWN_TERM,
+      'raft/follows-leader',
+      'raft/leader-append-only',
+      'raft/committed-entries-stay',
+      'raft/role-transitions',
+      'raft/log-matching',
+      'raft/log-terms-ordered',
+      'raft/durable-ack',
+      'raft/state-machine-safety',
+      'raft/commits-own-term',
     ],
     needs: ['delay', 'partition'],
     rules: { isStaleLeader: () => false },
@@ -217,7 +206,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     summary: 'a follower does not acknowledge entries that it already has',
     source: 'KUDU-1469, Yugabyte #32876',
     // An ack must be lost first.
-    expectedProperties: [CATCH_UP, PROGRESS, NO_LIVELOCK, CORE_CONVERGES, COMMITS_AS_TOLD],
+    expectedProperties: ['raft/recovery', PROGRESS, NO_LIVELOCK, CORE_CONVERGES, COMMITS_AS_TOLD],
     needs: ['partition'],
     wrap: withHost((host, state) => {
       const lastIndex = lastLogIndex(state);

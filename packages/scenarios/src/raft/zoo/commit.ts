@@ -1,15 +1,6 @@
 /** Known bugs in the commit index of leaders, and in applying entries. */
 import { correctRaftRules, lastLogIndex, termAt } from '@barksim/barkfs-nodes/raft';
-import {
-  COMMITS_OWN_TERM,
-  COMMITS_WHAT_QUORUM_HOLDS,
-  COMMITTED_ON_DURABLE_QUORUM,
-  CONFIGURATION_SAFETY,
-  LEADER_COMPLETENESS,
-  MONOTONE_COMMIT,
-  PROGRESS,
-  STATE_ORDER,
-} from '../properties/property-names.ts';
+import { COMMITS_WHAT_QUORUM_HOLDS, CONFIGURATION_SAFETY, PROGRESS } from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
 export const commitBugs: readonly PlantedRaftBug[] = [
@@ -18,7 +9,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
     summary: 'a leader commits entries of earlier terms by counting replicas (figure 8)',
     source: 'LogCabin #44, PySyncObj #169, CCF',
     expectedProperties: [
-      COMMITS_OWN_TERM,
+      'raft/commits-own-term',
       // A joint configuration is committed in this way, and left in the same event.
       CONFIGURATION_SAFETY,
     ],
@@ -29,7 +20,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
     id: 'R3',
     summary: 'a leader commits up to the most frequent match index',
     source: 'akka-raft #42',
-    expectedProperties: [COMMITTED_ON_DURABLE_QUORUM, LEADER_COMPLETENESS, PROGRESS],
+    expectedProperties: ['raft/committed-on-quorum', 'raft/leader-completeness', PROGRESS],
     needs: ['delay'],
     rules: {
       quorumMatchIndex(state) {
@@ -49,7 +40,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
     id: 'R23',
     summary: 'a node applies its whole log, committed or not',
     source: 'a textbook mutation of §5.3; Camunda #27852',
-    expectedProperties: [STATE_ORDER, MONOTONE_COMMIT],
+    expectedProperties: ['raft/index-order', 'raft/monotone-commit'],
     needs: ['loss', 'disk'],
     rules: { lastApplicable: (state) => lastLogIndex(state) },
   }),
@@ -57,7 +48,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
     id: 'R48',
     summary: 'a leader commits with one replica less than a majority',
     source: 'a textbook mutation of §5.3: a rank off by one',
-    expectedProperties: [COMMITTED_ON_DURABLE_QUORUM],
+    expectedProperties: ['raft/committed-on-quorum'],
     needs: [],
     rules: {
       quorumMatchIndex(state) {
@@ -72,7 +63,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
     id: 'R50',
     summary: 'a leader commits with replicas on half of the voters',
     source: 'a textbook mutation of §5.3: a rank off by one',
-    expectedProperties: [COMMITTED_ON_DURABLE_QUORUM],
+    expectedProperties: ['raft/committed-on-quorum'],
     needs: [],
     rules: {
       quorumMatchIndex(state) {
@@ -87,7 +78,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
     id: 'R52',
     summary: 'a leader commits entries of the previous term by counting replicas',
     source: 'a textbook mutation of §5.4.2',
-    expectedProperties: [COMMITS_OWN_TERM],
+    expectedProperties: ['raft/commits-own-term'],
     needs: ['partition', 'crash'],
     rules: { mayCommit: (state, index) => index > state.commitIndex && termAt(state, index) >= state.currentTerm - 1 },
   }),

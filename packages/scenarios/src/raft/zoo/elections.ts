@@ -2,35 +2,23 @@
 import { NOBODY, correctRaftRules, lastLogIndex, lastLogTerm, quorumSize } from '@barksim/barkfs-nodes/raft';
 import { wrapHost } from '@barksim/authoring/nodes';
 import {
-  CANDIDATE_GIVES_WAY,
-  CATCH_UP,
-  COMMITTED_ENTRIES_STAY,
-  COMMITTED_ON_DURABLE_QUORUM,
+  CANDIDATES_HEARD,
   CORE_CONVERGES,
-  DURABLE_BEFORE_SEND,
-  ELECTED_BY_QUORUM,
-  ELECTION_SAFETY,
-  LATER_TERM_ADOPTED,
-  LEADER_COMPLETENESS,
   LEADER_ELECTED,
   LEADER_REFUSES_PRE_VOTES,
   LEADS_WHEN_ELECTED,
   LEADS_WITH_QUORUM,
   LEASE_EXCLUSIVE,
-  MONOTONE_TERM,
   PRE_ELECTED,
   PRE_VOTES_CHANGE_NOTHING,
   PRE_VOTE_POSSIBLE,
   PROGRESS,
-  ROLE_TRANSITIONS,
   STABLE_LEADER,
   STALE_LEADER_TOLD,
   STANDS_AFTER_SILENCE,
   STANDS_IN_TIME,
-  STATE_MACHINE_SAFETY,
   VOTERS_STICK,
   VOTES_REFUSED_FOR_CAUSE,
-  VOTE_ONCE,
 } from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 import { afterInstall, ignores, sendsEarly } from './wrappers.ts';
@@ -40,7 +28,14 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E1',
     summary: 'a node keeps its vote when it moves to a later term',
     source: "the Students' Guide to Raft",
-    expectedProperties: [VOTES_REFUSED_FOR_CAUSE, PROGRESS, LEADER_ELECTED, CORE_CONVERGES, VOTERS_STICK],
+    expectedProperties: [
+      'raft/votes-for-candidate',
+      VOTES_REFUSED_FOR_CAUSE,
+      PROGRESS,
+      LEADER_ELECTED,
+      CORE_CONVERGES,
+      VOTERS_STICK,
+    ],
     needs: ['loss'],
     rules: {
       adoptTerm(state, term) {
@@ -52,7 +47,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E2',
     summary: 'a node that voted for itself does not vote in later terms',
     source: 'a textbook mutation of §5.2',
-    expectedProperties: [LEADER_ELECTED, VOTES_REFUSED_FOR_CAUSE, CORE_CONVERGES],
+    expectedProperties: ['raft/votes-for-candidate', LEADER_ELECTED, VOTES_REFUSED_FOR_CAUSE, CORE_CONVERGES],
     needs: ['loss'],
     rules: {
       adoptTerm(state, term) {
@@ -65,7 +60,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E3',
     summary: 'a vote is sent before it is durable',
     source: 'robustmq #2039, akka-raft #62, jraft #1241',
-    expectedProperties: [DURABLE_BEFORE_SEND, VOTE_ONCE, ELECTION_SAFETY],
+    expectedProperties: ['raft/durable-term', 'raft/durable-vote', 'raft/vote-once', 'raft/election-safety'],
     needs: ['crash', 'disk'],
     wrap: sendsEarly('vote'),
   }),
@@ -73,7 +68,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E4',
     summary: 'a node votes for every candidate of a term',
     source: 'a textbook mutation of §5.2',
-    expectedProperties: [VOTE_ONCE, DURABLE_BEFORE_SEND],
+    expectedProperties: ['raft/vote-once', 'raft/durable-vote'],
     needs: [],
     rules: { hasFreeVote: () => true },
   }),
@@ -81,7 +76,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E5',
     summary: 'a candidate counts votes of earlier terms',
     source: 'Xraft #33, akka-raft #46, little-raft #44',
-    expectedProperties: [ELECTED_BY_QUORUM, ELECTION_SAFETY, DURABLE_BEFORE_SEND],
+    expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety', 'raft/durable-vote'],
     needs: ['delay', 'reordering'],
     rules: { countsVote: (state, vote) => state.role === 'candidate' && vote.granted },
   }),
@@ -89,7 +84,12 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E6',
     summary: 'the up-to-date check compares only the lengths of the logs',
     source: 'a textbook mutation of §5.4.1',
-    expectedProperties: [LEADER_COMPLETENESS, VOTES_REFUSED_FOR_CAUSE],
+    expectedProperties: [
+      'raft/election-restriction',
+      'raft/grants-vote',
+      'raft/leader-completeness',
+      VOTES_REFUSED_FOR_CAUSE,
+    ],
     needs: ['partition', 'crash'],
     rules: { isLogUpToDate: (state, candidateLastIndex) => candidateLastIndex >= lastLogIndex(state) },
   }),
@@ -97,7 +97,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E7',
     summary: 'n/3 + 1 votes elect a leader',
     source: 'ModelFuzz, modelfuzz-ng',
-    expectedProperties: [ELECTED_BY_QUORUM, ELECTION_SAFETY, PRE_ELECTED],
+    expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety', PRE_ELECTED],
     needs: ['loss', 'partition'],
     rules: {
       isElected(state) {
@@ -110,7 +110,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E8',
     summary: 'the up-to-date check compares only the last terms of the logs',
     source: 'a textbook mutation of §5.4.1',
-    expectedProperties: [LEADER_COMPLETENESS],
+    expectedProperties: ['raft/election-restriction', 'raft/leader-completeness'],
     needs: ['partition', 'crash'],
     rules: {
       isLogUpToDate: (state, _candidateLastIndex, candidateLastTerm) => candidateLastTerm >= lastLogTerm(state),
@@ -121,11 +121,12 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     summary: "a vote is granted to a candidate whose log is behind the voter's",
     source: 'a textbook mutation of §5.4.1: no election restriction',
     expectedProperties: [
-      LEADER_COMPLETENESS,
-      COMMITTED_ENTRIES_STAY,
+      'raft/election-restriction',
+      'raft/leader-completeness',
+      'raft/committed-entries-stay',
       // The old leader counts late acks of entries that the new leader has overwritten.
-      COMMITTED_ON_DURABLE_QUORUM,
-      STATE_MACHINE_SAFETY,
+      'raft/committed-on-quorum',
+      'raft/state-machine-safety',
     ],
     needs: ['partition', 'crash'],
     rules: { isLogUpToDate: () => true },
@@ -134,7 +135,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E10',
     summary: 'a vote is refused to a candidate with an equal log',
     source: 'a textbook mutation of §5.4.1',
-    expectedProperties: [LEADER_ELECTED, VOTES_REFUSED_FOR_CAUSE, CORE_CONVERGES],
+    expectedProperties: ['raft/grants-vote', LEADER_ELECTED, VOTES_REFUSED_FOR_CAUSE, CORE_CONVERGES],
     needs: [],
     rules: {
       isLogUpToDate(state, candidateLastIndex, candidateLastTerm) {
@@ -148,7 +149,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E11',
     summary: 'the up-to-date check compares lengths even if the last terms differ',
     source: 'openraft a48a3282',
-    expectedProperties: [VOTES_REFUSED_FOR_CAUSE, PROGRESS, LEADER_ELECTED, CORE_CONVERGES],
+    expectedProperties: ['raft/grants-vote', VOTES_REFUSED_FOR_CAUSE, PROGRESS, LEADER_ELECTED, CORE_CONVERGES],
     needs: ['partition'],
     rules: {
       isLogUpToDate: (state, candidateLastIndex, candidateLastTerm) =>
@@ -159,7 +160,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E12',
     summary: 'a candidate counts refused votes as granted',
     source: 'a textbook mutation of §5.2',
-    expectedProperties: [ELECTED_BY_QUORUM, ELECTION_SAFETY],
+    expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety'],
     needs: [],
     rules: { countsVote: (state, vote) => state.role === 'candidate' && vote.term === state.currentTerm },
   }),
@@ -167,7 +168,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E13',
     summary: 'a candidate counts late pre-votes as votes',
     source: 'canonical/raft #196',
-    expectedProperties: [ELECTED_BY_QUORUM, ELECTION_SAFETY],
+    expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety'],
     needs: ['delay'],
     rules: {
       countsPreVote(state, preVote) {
@@ -181,7 +182,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     summary: 'a node that is no longer a candidate still counts votes',
     source: 'a textbook mutation of figure 4',
     expectedProperties: [
-      ROLE_TRANSITIONS,
+      'raft/role-transitions',
       // A pre-candidate counts late votes as pre-votes.
       PRE_ELECTED,
     ],
@@ -194,7 +195,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E15',
     summary: 'a pre-candidate ignores the later term of a refused pre-vote',
     source: 'openraft #1796, canonical/raft #279',
-    expectedProperties: [PROGRESS, CATCH_UP, LEADER_ELECTED, CORE_CONVERGES, LATER_TERM_ADOPTED],
+    expectedProperties: [PROGRESS, 'raft/recovery', LEADER_ELECTED, CORE_CONVERGES, 'raft/later-term-adopted'],
     needs: ['crash', 'partition'],
     rules: { adoptsTermOfPreVote: () => false },
   }),
@@ -212,7 +213,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E19',
     summary: 'a node does not reply to the leader of an earlier term',
     source: 'etcd, TestFreeStuckCandidateWithCheckQuorum',
-    expectedProperties: [STALE_LEADER_TOLD, PROGRESS, CATCH_UP, LEADER_ELECTED, CORE_CONVERGES],
+    expectedProperties: [STALE_LEADER_TOLD, PROGRESS, 'raft/recovery', LEADER_ELECTED, CORE_CONVERGES],
     needs: ['partition'],
     wrap: ignores(
       (message, state) =>
@@ -223,7 +224,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E20',
     summary: 'half of the voters elect a leader',
     source: 'a textbook mutation of §5.2: a quorum off by one',
-    expectedProperties: [ELECTED_BY_QUORUM, ELECTION_SAFETY, PRE_ELECTED],
+    expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety', PRE_ELECTED],
     needs: [],
     rules: {
       isElected(state) {
@@ -265,7 +266,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E23',
     summary: 'all election timeouts are equal',
     source: 'a textbook mutation of §5.2: no randomness',
-    expectedProperties: [PROGRESS, CATCH_UP, LEADER_ELECTED, CORE_CONVERGES],
+    expectedProperties: [PROGRESS, 'raft/recovery', LEADER_ELECTED, CORE_CONVERGES],
     needs: [],
     rules: { drawElectionTimeout: (options) => options.electionTimeoutMinMicros },
   }),
@@ -273,7 +274,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E24',
     summary: 'a reply of the current term makes a node a follower with a free vote',
     source: 'a textbook mutation of §5.1: a comparison off by one',
-    expectedProperties: [VOTE_ONCE, LEADER_ELECTED, PRE_VOTE_POSSIBLE],
+    expectedProperties: ['raft/vote-once', LEADER_ELECTED, PRE_VOTE_POSSIBLE],
     needs: [],
     rules: { isLaterTerm: (state, reply) => reply.term >= state.currentTerm },
   }),
@@ -281,7 +282,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E25',
     summary: 'a node that installs a snapshot adopts the term of its last entry',
     source: 'WRaft #118.4',
-    expectedProperties: [MONOTONE_TERM],
+    expectedProperties: ['raft/monotone-term'],
     needs: ['snapshots', 'partition'],
     wrap: afterInstall((state, snapshot) => {
       state.currentTerm = snapshot.lastTerm;
@@ -299,7 +300,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E27',
     summary: 'a node does not repeat its vote to the same candidate',
     source: 'nebula PR #2419',
-    expectedProperties: [VOTES_REFUSED_FOR_CAUSE, PROGRESS, LEADER_ELECTED, CORE_CONVERGES],
+    expectedProperties: ['raft/grants-vote', VOTES_REFUSED_FOR_CAUSE, PROGRESS, LEADER_ELECTED, CORE_CONVERGES],
     needs: ['loss'],
     rules: { hasFreeVote: (state) => state.votedFor === NOBODY },
   }),
@@ -315,7 +316,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E29',
     summary: 'a candidate counts votes of nodes that are not voters, such as its own after its removal',
     source: 'openraft #1805',
-    expectedProperties: [PRE_ELECTED, ELECTED_BY_QUORUM, ELECTION_SAFETY],
+    expectedProperties: [PRE_ELECTED, 'raft/elected-by-quorum', 'raft/election-safety'],
     needs: ['membership', 'transfer'],
     rules: {
       isElected: (state) => state.votes.filter((vote) => vote).length >= quorumSize(state.configuration.voters.length),
@@ -341,7 +342,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E34',
     summary: 'a candidate does not follow the leader of its term',
     source: 'a textbook mutation of §5.2',
-    expectedProperties: [CANDIDATE_GIVES_WAY],
+    expectedProperties: ['raft/role-transitions'],
     needs: ['delay'],
     rules: {
       isStaleLeader: (state, term) =>
@@ -352,7 +353,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E36',
     summary: 'a duplicated vote cancels itself',
     source: 'a textbook mutation of §5.2',
-    expectedProperties: [LEADS_WHEN_ELECTED],
+    expectedProperties: ['raft/role-transitions', LEADS_WHEN_ELECTED],
     needs: ['duplication'],
     rules: {
       recordVote(state, voter) {
@@ -364,7 +365,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E38',
     summary: 'a voter ignores candidates for the maximum election timeout instead of the minimum',
     source: 'a textbook mutation of dissertation 4.2.3',
-    expectedProperties: [LATER_TERM_ADOPTED],
+    expectedProperties: [CANDIDATES_HEARD],
     needs: ['partition'],
     rules: {
       hearsLeader: (state, nowMicros) =>
@@ -398,7 +399,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     id: 'E44',
     summary: 'a voter records a pre-vote as its vote',
     source: 'a textbook mutation of dissertation 9.6',
-    expectedProperties: [PRE_VOTES_CHANGE_NOTHING],
+    expectedProperties: ['raft/votes-for-candidate', PRE_VOTES_CHANGE_NOTHING],
     needs: [],
     rules: {
       couldVoteInNextTerm(state, request, candidate) {

@@ -18,10 +18,7 @@ import {
   CHANGES_REFUSED_FOR_CAUSE,
   CHANGES_TOLD,
   COMMITS_WHAT_QUORUM_HOLDS,
-  COMMITTED_ON_DURABLE_QUORUM,
   CONFIGURATION_SAFETY,
-  ELECTED_BY_QUORUM,
-  ELECTION_SAFETY,
   JOINT_LEFT,
   LEADS_WITH_QUORUM,
   LOST_DISK_STAYS_OUT,
@@ -95,7 +92,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
     id: 'M9',
     summary: 'a node refuses its vote because it does not know yet that it is a voter',
     source: 'etcd #10998',
-    expectedProperties: [VOTES_REFUSED_FOR_CAUSE],
+    expectedProperties: ['raft/grants-vote', VOTES_REFUSED_FOR_CAUSE],
     needs: ['membership', 'crash'],
     rules: {
       hasFreeVote: (state, candidate) =>
@@ -155,7 +152,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
     id: 'M16',
     summary: 'a leader counts learners, and itself after its removal, when it commits',
     source: 'a textbook mutation of dissertation 4.2.1 and 4.2.2; TiKV #4045 (learners)',
-    expectedProperties: [COMMITTED_ON_DURABLE_QUORUM, COMMITS_WHAT_QUORUM_HOLDS],
+    expectedProperties: ['raft/committed-on-quorum', COMMITS_WHAT_QUORUM_HOLDS],
     needs: ['membership'],
     rules: {
       quorumMatchIndex(state) {
@@ -185,7 +182,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
     summary: 'a leader that is the only new voter commits without a majority of the old voters',
     source: 'openraft 6c0ccaf3',
     expectedProperties: [
-      COMMITTED_ON_DURABLE_QUORUM,
+      'raft/committed-on-quorum',
       // The entry that is committed in this way leaves the joint configuration.
       CONFIGURATION_SAFETY,
     ],
@@ -201,7 +198,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
     id: 'M20',
     summary: 'a majority of the new voters alone elects a leader in a joint configuration',
     source: 'a textbook mutation of dissertation 4.3',
-    expectedProperties: [ELECTED_BY_QUORUM, ELECTION_SAFETY, PRE_ELECTED],
+    expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety', PRE_ELECTED],
     needs: ['membership'],
     rules: { isElected: (state) => majorityVote(state.configuration.voters, state.votes) === 'won' },
   }),

@@ -1,7 +1,6 @@
 /** Known bugs in linearizable reads and leases. */
 import { majorityIndex } from '@barksim/barkfs-nodes/raft';
 import {
-  LATER_TERM_ADOPTED,
   LEADS_WITH_QUORUM,
   LEASES_USED,
   LEASE_EXCLUSIVE,
@@ -66,7 +65,7 @@ export const readBugs: readonly PlantedRaftBug[] = [
     id: 'Q11',
     summary: 'a reply of a later term confirms a read round',
     source: 'hashicorp/raft #666',
-    expectedProperties: [LINEARIZABLE, READ_FRESHNESS, LATER_TERM_ADOPTED, READS_CONFIRMED, LEADS_WITH_QUORUM],
+    expectedProperties: [LINEARIZABLE, READ_FRESHNESS, 'raft/later-term-adopted', READS_CONFIRMED, LEADS_WITH_QUORUM],
     needs: ['partition'],
     rules: {
       meaningOfRoundReply: (state, reply) =>

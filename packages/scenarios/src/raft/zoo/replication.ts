@@ -4,16 +4,11 @@ import { wrapHost } from '@barksim/authoring/nodes';
 import {
   ANSWERS_OF_THIS_SESSION,
   BOUNDED_WINDOW,
-  CATCH_UP,
-  COMMITTED_ON_DURABLE_QUORUM,
   CORE_CONVERGES,
-  LATER_TERM_ADOPTED,
   LEADER_ELECTED,
   LEADER_HEARD_BY_ALL,
-  MATCH_INDEX_TRUE,
-  MONOTONE_MATCH_INDEX,
   NO_LIVELOCK,
-  PREVIOUS_ENTRY_TRUE,
+  PROBES_END_OF_LOG,
   PROGRESS,
   STABLE_LEADER,
 } from '../properties/property-names.ts';
@@ -25,7 +20,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R13',
     summary: 'a late reply lowers the match index',
     source: 'RaftOS #25, PySyncObj #167',
-    expectedProperties: [MONOTONE_MATCH_INDEX, MATCH_INDEX_TRUE],
+    expectedProperties: ['raft/match-index'],
     needs: ['reordering', 'duplication'],
     rules: { matchIndexAfter: (_state, _peer, acknowledged) => acknowledged },
   }),
@@ -33,7 +28,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R15',
     summary: 'a leader derives the match index from the hint in a refusal',
     source: 'CCF #5325',
-    expectedProperties: [MATCH_INDEX_TRUE, COMMITTED_ON_DURABLE_QUORUM, NO_LIVELOCK],
+    expectedProperties: ['raft/match-index', 'raft/committed-on-quorum', NO_LIVELOCK],
     needs: ['partition', 'reordering'],
     rules: {
       nextIndexAfterRefusal(state, peer, reply) {
@@ -47,7 +42,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     summary: 'a leader counts acks from an earlier term',
     source: 'openraft cecb5de8',
     // The node must lose entries in a crash, and be elected again while old replies are in flight.
-    expectedProperties: [MATCH_INDEX_TRUE, COMMITTED_ON_DURABLE_QUORUM, MONOTONE_MATCH_INDEX, PREVIOUS_ENTRY_TRUE],
+    expectedProperties: ['raft/match-index', 'raft/committed-on-quorum', 'raft/previous-entry'],
     needs: ['crash', 'disk', 'delay'],
     rules: { isReplyToThisTerm: (state) => state.role === 'leader' },
   }),
@@ -55,7 +50,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R19',
     summary: 'a leader counts an ack from before the follower was removed and added again',
     source: 'raft-rejoin-bug: etcd, hashicorp, raft-rs, dragonboat, LogCabin, RedisRaft and others',
-    expectedProperties: [ANSWERS_OF_THIS_SESSION, MATCH_INDEX_TRUE, MONOTONE_MATCH_INDEX],
+    expectedProperties: [ANSWERS_OF_THIS_SESSION, 'raft/match-index'],
     needs: ['membership', 'delay'],
     rules: { isOfCurrentEpoch: () => true },
   }),
@@ -63,7 +58,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R27',
     summary: 'a leader ignores the later term in replies to AppendEntries',
     source: 'hashicorp/raft #666, braft MC-2, jraft #6',
-    expectedProperties: [PROGRESS, CATCH_UP, LEADER_ELECTED, CORE_CONVERGES, LATER_TERM_ADOPTED],
+    expectedProperties: [PROGRESS, 'raft/recovery', LEADER_ELECTED, CORE_CONVERGES, 'raft/later-term-adopted'],
     needs: ['partition', 'clock'],
     rules: { isLaterTerm: (state, reply) => reply.type !== 'append-reply' && reply.term > state.currentTerm },
   }),
@@ -71,7 +66,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R29',
     summary: 'a leader sends prevLogTerm 0 if the previous entry is compacted',
     source: 'etcd raft 76f1249',
-    expectedProperties: [PREVIOUS_ENTRY_TRUE],
+    expectedProperties: ['raft/previous-entry'],
     needs: ['snapshots'],
     wrap: changesSent((message, state) =>
       message.type === 'append-entries' && message.prevLogIndex === state.baseIndex
@@ -83,7 +78,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R30',
     summary: 'a new leader initializes match indexes to its commit index instead of 0',
     source: 'a textbook mutation of figure 2',
-    expectedProperties: [MATCH_INDEX_TRUE],
+    expectedProperties: ['raft/match-index'],
     needs: [],
     rules: {
       initializeProgress(state, peer, nextIndex) {
@@ -97,7 +92,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     summary: 'a new leader initializes match indexes to the end of its log instead of 0',
     source: 'a textbook mutation of figure 2',
     expectedProperties: [
-      MATCH_INDEX_TRUE,
+      'raft/match-index',
       // The leader ignores refusals below the match index.
       NO_LIVELOCK,
       PROGRESS,
@@ -114,7 +109,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R33',
     summary: 'lost messages occupy the window of a follower permanently',
     source: 'etcd: heartbeat_resp_recovers_from_probing, replicate_pause',
-    expectedProperties: [CATCH_UP, PROGRESS, NO_LIVELOCK, CORE_CONVERGES],
+    expectedProperties: ['raft/recovery', PROGRESS, NO_LIVELOCK, CORE_CONVERGES],
     needs: ['loss', 'partition'],
     wrap: (program) => ({
       ...program,
@@ -131,7 +126,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     summary: 'a new leader does not initialize match and next indexes',
     source: 'akka-raft #58',
     // The node must lead twice without a restart.
-    expectedProperties: [MATCH_INDEX_TRUE, COMMITTED_ON_DURABLE_QUORUM, PREVIOUS_ENTRY_TRUE],
+    expectedProperties: ['raft/match-index', 'raft/committed-on-quorum', 'raft/previous-entry'],
     needs: ['delay'],
     rules: {
       initializeProgress(state, peer) {
@@ -143,7 +138,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R36',
     summary: 'a new leader initializes next indexes one too high',
     source: 'a textbook mutation of figure 2: an index off by one',
-    expectedProperties: [PREVIOUS_ENTRY_TRUE],
+    expectedProperties: [PROBES_END_OF_LOG, 'raft/previous-entry'],
     needs: [],
     rules: {
       initializeProgress(state, peer, nextIndex) {
@@ -155,7 +150,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R37',
     summary: 'a leader skips the remaining heartbeats when one follower needs a snapshot',
     source: 'WRaft #8',
-    expectedProperties: [LEADER_HEARD_BY_ALL, LEADER_ELECTED, PROGRESS, STABLE_LEADER, CATCH_UP, NO_LIVELOCK],
+    expectedProperties: [LEADER_HEARD_BY_ALL, LEADER_ELECTED, PROGRESS, STABLE_LEADER, 'raft/recovery', NO_LIVELOCK],
     needs: ['snapshots', 'loss'],
     wrap: (program) => ({
       ...program,
@@ -176,7 +171,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     summary: 'a leader sends its own term as prevLogTerm',
     source: 'a textbook mutation of figure 2',
     expectedProperties: [
-      PREVIOUS_ENTRY_TRUE,
+      'raft/previous-entry',
       // Followers refuse the first entry permanently: the term before it is 0.
       CORE_CONVERGES,
       PROGRESS,
@@ -191,7 +186,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R40',
     summary: 'a leader ignores refusals',
     source: 'a textbook mutation of §5.3',
-    expectedProperties: [NO_LIVELOCK, PROGRESS, CATCH_UP, CORE_CONVERGES, LEADER_ELECTED],
+    expectedProperties: [NO_LIVELOCK, PROGRESS, 'raft/recovery', CORE_CONVERGES, LEADER_ELECTED],
     needs: ['loss'],
     rules: { isStaleRefusal: () => true },
   }),
@@ -199,7 +194,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R42',
     summary: 'a leader follows the hint in a refusal below the match index',
     source: 'a textbook mutation of §5.3, fast backtracking',
-    expectedProperties: [MATCH_INDEX_TRUE],
+    expectedProperties: ['raft/match-index'],
     needs: ['reordering', 'partition'],
     rules: { nextIndexAfterRefusal: (_state, _peer, reply) => reply.conflictIndex },
   }),
@@ -207,7 +202,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R44',
     summary: 'a refusal resets the match index to 0',
     source: 'a textbook mutation of §5.3',
-    expectedProperties: [MONOTONE_MATCH_INDEX],
+    expectedProperties: ['raft/match-index'],
     needs: ['reordering'],
     rules: {
       nextIndexAfterRefusal(state, peer, reply) {
@@ -220,7 +215,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R46',
     summary: 'a leader sets the match index one higher than acknowledged',
     source: 'a textbook mutation of §5.3: an index off by one',
-    expectedProperties: [MATCH_INDEX_TRUE],
+    expectedProperties: ['raft/match-index'],
     needs: [],
     rules: { matchIndexAfter: (state, peer, acknowledged) => Math.max(state.matchIndex[peer]!, acknowledged + 1) },
   }),

@@ -2,27 +2,16 @@
 import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes/raft';
 import { NO_EXCEPTION } from '@barksim/authoring/observers';
 import {
-  ACKNOWLEDGED_ENTRIES_STAY,
   BOUNDED_GROWTH,
-  CATCH_UP,
-  COMMITTED_ENTRIES_STAY,
   CONFIGURATION_SAFETY,
   CORE_CONVERGES,
-  DURABLE_BEFORE_SEND,
   EXACTLY_ONCE,
-  LEADER_COMPLETENESS,
   LEADER_HEARD_BY_ALL,
-  LOG_MATCHING,
-  LOG_TERMS_ORDERED,
-  MATCH_INDEX_TRUE,
-  MONOTONE_APPLIED,
-  MONOTONE_COMMIT,
   NO_LIVELOCK,
   PROGRESS,
   SNAPSHOT_MODE_ENDS,
   SNAPSHOT_SOUND,
-  STATE_MACHINE_SAFETY,
-  STATE_ORDER,
+  STORES_AGREE,
   TRANSFER_FOLLOWS_ANSWERS,
 } from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
@@ -33,13 +22,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     id: 'N1',
     summary: 'a follower installs a snapshot that is older than its own state',
     source: 'openraft #531 and #543',
-    expectedProperties: [
-      MONOTONE_COMMIT,
-      MONOTONE_APPLIED,
-      SNAPSHOT_SOUND,
-      COMMITTED_ENTRIES_STAY,
-      ACKNOWLEDGED_ENTRIES_STAY,
-    ],
+    expectedProperties: ['raft/monotone-commit', SNAPSHOT_SOUND, 'raft/committed-entries-stay', 'raft/durable-ack'],
     needs: ['snapshots', 'reordering', 'duplication'],
     rules: { isSnapshotNewer: () => true },
   }),
@@ -52,13 +35,13 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
       NO_LIVELOCK,
       CORE_CONVERGES,
       PROGRESS,
-      LOG_MATCHING,
-      COMMITTED_ENTRIES_STAY,
-      LOG_TERMS_ORDERED,
-      DURABLE_BEFORE_SEND,
-      MATCH_INDEX_TRUE,
-      LEADER_COMPLETENESS,
-      STATE_MACHINE_SAFETY,
+      'raft/log-matching',
+      'raft/committed-entries-stay',
+      'raft/log-terms-ordered',
+      'raft/durable-ack',
+      'raft/match-index',
+      'raft/leader-completeness',
+      'raft/state-machine-safety',
     ],
     needs: ['snapshots', 'crash'],
     rules: {
@@ -88,7 +71,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     summary: 'a follower that installs a snapshot keeps its own open sessions',
     source: 'RaftKeeper #100',
     // A session must expire while the follower lags.
-    expectedProperties: [STATE_MACHINE_SAFETY, SNAPSHOT_SOUND, EXACTLY_ONCE],
+    expectedProperties: [STORES_AGREE, SNAPSHOT_SOUND, EXACTLY_ONCE],
     needs: ['sessions', 'snapshots', 'crash'],
     wrap: afterInstall((state, _snapshot, { open }) => {
       const installed = state.expiry.open;
@@ -100,14 +83,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     id: 'N11',
     summary: 'a follower combines chunks of different snapshots',
     source: 'openraft 2eccb9e1, Camunda #19862',
-    expectedProperties: [
-      SNAPSHOT_SOUND,
-      NO_EXCEPTION,
-      STATE_ORDER,
-      MONOTONE_COMMIT,
-      MONOTONE_APPLIED,
-      DURABLE_BEFORE_SEND,
-    ],
+    expectedProperties: [SNAPSHOT_SOUND, NO_EXCEPTION, 'raft/index-order', 'raft/monotone-commit', 'raft/durable-ack'],
     needs: ['snapshots', 'reordering', 'duplication'],
     rules: { continuesTransfer: (incoming, chunk) => chunk.offset === incoming.text.length },
   }),
@@ -115,7 +91,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     id: 'N12',
     summary: 'a follower that installs a snapshot discards its whole log, even the entries after the snapshot',
     source: 'a textbook mutation of figure 13, rule 6',
-    expectedProperties: [COMMITTED_ENTRIES_STAY, ACKNOWLEDGED_ENTRIES_STAY],
+    expectedProperties: ['raft/committed-entries-stay', 'raft/durable-ack'],
     needs: ['snapshots', 'delay'],
     rules: { keepsEntriesAfter: () => false },
   }),
@@ -124,7 +100,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     summary: 'a leader sends no snapshot to a follower with match index 0',
     source: 'openraft #1828',
     // The follower must lag during an election.
-    expectedProperties: [CATCH_UP, PROGRESS, NO_LIVELOCK, CORE_CONVERGES, LEADER_HEARD_BY_ALL],
+    expectedProperties: ['raft/recovery', PROGRESS, NO_LIVELOCK, CORE_CONVERGES, LEADER_HEARD_BY_ALL],
     needs: ['snapshots', 'crash'],
     wrap: changesSent((message, state, to) => {
       const isSnapshot = message.type === 'install-snapshot' || message.type === 'install-snapshot-chunk';
@@ -143,7 +119,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     id: 'N15',
     summary: 'a node compacts applied entries that no snapshot covers',
     source: 'etcd raft #108, etcd #18459',
-    expectedProperties: [STATE_ORDER],
+    expectedProperties: ['raft/index-order'],
     needs: ['snapshots', 'crash'],
     rules: {
       compactionIndex: (state, appliedBefore) =>
@@ -154,7 +130,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     id: 'N16',
     summary: 'a node compacts one entry more than the snapshot covers',
     source: 'a textbook mutation of §7: an index off by one',
-    expectedProperties: [STATE_ORDER],
+    expectedProperties: ['raft/index-order'],
     needs: ['snapshots'],
     rules: { compactionIndex: (state, appliedBefore) => Math.min(state.snapshotIndex + 1, appliedBefore) },
   }),
@@ -162,7 +138,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     id: 'N17',
     summary: 'a restarted node has commit index 0, although it has a snapshot',
     source: 'jraft #1092',
-    expectedProperties: [STATE_ORDER, MONOTONE_COMMIT],
+    expectedProperties: ['raft/index-order', 'raft/monotone-commit'],
     needs: ['snapshots', 'crash'],
     wrap: afterBoot((state) => {
       state.commitIndex = 0;
@@ -172,7 +148,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     id: 'N18',
     summary: 'a leader does not restart a snapshot transfer when the follower has lost the first chunks',
     source: 'a textbook mutation of dissertation 5.1',
-    expectedProperties: [TRANSFER_FOLLOWS_ANSWERS, CATCH_UP, PROGRESS, CORE_CONVERGES],
+    expectedProperties: [TRANSFER_FOLLOWS_ANSWERS, 'raft/recovery', PROGRESS, CORE_CONVERGES],
     needs: ['snapshots', 'crash'],
     rules: {
       movesTransfer: (outgoing, reply) =>

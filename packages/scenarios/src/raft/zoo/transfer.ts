@@ -1,7 +1,6 @@
 /** Known bugs in leadership transfer. */
 import { NOBODY, lastLogIndex } from '@barksim/barkfs-nodes/raft';
 import {
-  ROLE_TRANSITIONS,
   STANDS_WHEN_ASKED,
   TRANSFER_CARRIED_OUT,
   TRANSFER_TARGET_CAUGHT_UP,
@@ -23,7 +22,7 @@ export const transferBugs: readonly PlantedRaftBug[] = [
     id: 'T2',
     summary: 'every TimeoutNow starts an election, whatever its term and the role of the node',
     source: 'a textbook mutation of dissertation 3.10; raft-rs #234',
-    expectedProperties: [ROLE_TRANSITIONS, STANDS_WHEN_ASKED],
+    expectedProperties: ['raft/role-transitions', STANDS_WHEN_ASKED],
     needs: ['transfer', 'delay'],
     rules: { acceptsTimeoutNow: () => true },
   }),

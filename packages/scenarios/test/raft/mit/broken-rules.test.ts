@@ -13,11 +13,6 @@ import { expect, it } from 'vitest';
 import { sized } from '../../../../../test-kit.ts';
 import { mitScenarios } from '../../../src/raft/mit/index.ts';
 import { AGREEMENT, LEADER, MESSAGE_BUDGET, STORAGE_BUDGET } from '../../../src/raft/mit/property-names.ts';
-import {
-  COMMITTED_ON_DURABLE_QUORUM,
-  DURABLE_BEFORE_SEND,
-  MONOTONE_TERM,
-} from '../../../src/raft/properties/property-names.ts';
 import { afterBoot, changesSent, withHost, type RaftWrapper } from '../../../src/raft/zoo/wrappers.ts';
 
 const SEEDS = sized(1, 3);
@@ -105,7 +100,7 @@ const BROKEN: readonly BrokenRaft[] = [
   {
     defect: 'leaders commit entries that no follower has',
     rules: { quorumMatchIndex: ({ matchIndex, self }) => matchIndex[self]! },
-    property: COMMITTED_ON_DURABLE_QUORUM,
+    property: 'raft/committed-on-quorum',
     fails: ['3b-fail-no-agree', '3b-follower-failure', '4a-leader-partition'],
   },
   {
@@ -118,7 +113,7 @@ const BROKEN: readonly BrokenRaft[] = [
     // Followers then acknowledge entries that they do not have.
     defect: 'followers keep conflicting entries',
     rules: { firstConflict: () => 0 },
-    property: DURABLE_BEFORE_SEND,
+    property: 'raft/durable-ack',
     fails: ['3b-rejoin', '3b-backup', '4a-leader-partition'],
   },
   {
@@ -133,7 +128,7 @@ const BROKEN: readonly BrokenRaft[] = [
       state.currentTerm = 0;
       state.votedFor = NOBODY;
     }),
-    property: MONOTONE_TERM,
+    property: 'raft/durable-term',
     fails: ['3c-persist-1', '3c-persist-2', '3c-persist-3', '3c-figure-8', '3c-reliable-churn', '4a-restart-replay'],
   },
   {

@@ -1,70 +1,53 @@
 /**
- * Checks every Raft run. After each event, compares the state of the node with its state before the event, and runs the
- * checks of whatever has changed.
+ * Checks what our Raft promises beyond the Raft kit: pre-votes, leases, sessions, transfers, membership rules and duties
+ * of efficiency. After each event, compares the state of the node with its state before the event, and runs the checks of
+ * whatever has changed.
  *
  * The sequence of frequent checks is fixed, for speed. To add a property, see `check-lists.ts`.
  */
-import type { AppendEntries, RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
+import type { AppendReply, RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Observer, Reporter, WorldView } from '@barksim/authoring/observers';
-import { checkBatchSize, checkPreviousEntry, checkWindows } from './append-entries-checks.ts';
+import { checkBatchSize, checkCommitsAsTold, checkFirstProbe, checkWindows } from './append-entries-checks.ts';
 import { ApplyChecks } from './apply-checks.ts';
 import { checkRefusal } from './change-request-checks.ts';
 import {
-  BOOT_CHECKS,
   COMPACTION_CHECKS,
   NEW_LEADER_CHECKS,
   ROLE_CHANGE_CHECKS,
   runChecks,
   runMessageChecks,
 } from './check-lists.ts';
-import { CommitChecks } from './commit-checks.ts';
-import { checkDurability } from './durability-at-end.ts';
-import { DurabilityChecks } from './durability-checks.ts';
-import {
-  durableSnapshot,
-  durableTerm,
-  hasLostDisk,
-  hasLostDisks,
-  hasLostQuorum,
-  lastDurableIndex,
-} from './disk-state.ts';
-import { checkCandidateGivesUp, checkElectionAfterTimeout, onTimerReset } from './election-timer-checks.ts';
+import { addCommitted, newCommittedLog, removeRowsBelow, type CommittedLog } from './committed-log.ts';
+import { checkTruncatedOnDisk } from './compaction-checks.ts';
+import { durableSnapshot, hasLostDisk, hasLostDisks, lastDurableIndex } from './disk-state.ts';
+import { checkElectionAfterTimeout, onTimerReset } from './election-timer-checks.ts';
 import { checkReadWithinLease } from './lease-checks.ts';
-import { LogChecks } from './log-checks.ts';
-import type { LogTable } from './log-table.ts';
-import { newLogTable, removeRowsBelow } from './log-table.ts';
-import { checkLossHasCause } from './loss-check.ts';
-import { MatchIndexChecks } from './match-index-checks.ts';
 import { checkMessage } from './message-checks.ts';
-import { OrdinarySteps } from './ordinary-step.ts';
-import { CATCH_UP, LOST_DISK_STAYS_OUT } from './property-names.ts';
-import type { RaftEvent } from './raft-event.ts';
-import { messageOf } from './raft-event.ts';
+import { LOST_DISK_STAYS_OUT } from './property-names.ts';
+import { messageOf, type RaftEvent } from './raft-event.ts';
 import type { SessionBounds } from './reference-sessions.ts';
-import type { ReferenceStore } from './reference-store.ts';
-import { newReferenceStore } from './reference-store.ts';
-import { checkRepairEnds } from './repair-check.ts';
-import { checkExpiredSessions, checkReplies } from './reply-checks.ts';
+import { newReferenceStore, type ReferenceStore } from './reference-store.ts';
+import { checkRejection, checkRepairEnds } from './repair-checks.ts';
+import { checkExpiredSessions, checkReplies, checkStamps } from './reply-checks.ts';
 import { SentMessages } from './sent-messages.ts';
-import type { StatefulChecks } from './stateful-checks.ts';
-import { memoryOf, newStatefulChecks, restoreMemory } from './stateful-checks.ts';
-import { checkLaterTermAdopted } from './term-checks.ts';
+import { memoryOf, newStatefulChecks, restoreMemory, type StatefulChecks } from './stateful-checks.ts';
+import { checkCandidateHeard } from './term-checks.ts';
 import { checkNoRequestsDuringTransfer, checkTargetIsVoter } from './transfer-checks.ts';
-import type { WatchedNode } from './watched-node.ts';
 import {
-  hasWatchedMembers,
+  hasHole,
+  isOrdinaryStep,
   newWatchedNode,
   TRACK_MESSAGES,
   TRACK_QUORUM,
-  watchedLastIndex,
-  watchMembers,
+  watchLog,
   watchRole,
   watchState,
   watchVoters,
+  type WatchedNode,
 } from './watched-node.ts';
 
-export interface RaftObserverOptions {
+export interface ExtensionOptions {
   /** The Raft nodes have the first node ids. Clients follow, then operators. */
   readonly clusterSize: number;
   /** Number of Raft nodes, counted from the last, that are not in the first configuration. */
@@ -93,34 +76,30 @@ const FAR_BEHIND = 1_000;
 
 interface ObserverMemory {
   readonly watched: WatchedNode[];
-  readonly table: LogTable;
+  readonly table: CommittedLog;
   readonly store: ReferenceStore;
   readonly checks: Readonly<Record<string, unknown>>;
+  readonly latestTerm: number;
   readonly cleanedUpAt: number;
   readonly awaitsQuiet: boolean;
   readonly isQuiet: boolean;
   readonly catchUpIndex: number;
 }
 
-export class RaftObserver implements Observer {
+export class ExtensionObserver implements Observer {
   readonly #view: WorldView;
   readonly #report: Reporter;
-  readonly #options: RaftObserverOptions;
+  readonly #options: ExtensionOptions;
   readonly #clusterSize: number;
-  readonly #ordinary: OrdinarySteps;
-  readonly #logs: LogChecks;
-  readonly #commits: CommitChecks;
   readonly #applies: ApplyChecks;
-  readonly #durability: DurabilityChecks;
-  readonly #matches: MatchIndexChecks;
   readonly #checks: StatefulChecks;
   readonly #sent = new SentMessages();
   readonly #event: RaftEvent;
 
   #watched: WatchedNode[] = [];
-  #table: LogTable = newLogTable();
+  #table: CommittedLog = newCommittedLog();
   #store: ReferenceStore;
-  /** The latest term that any node has sent. */
+  /** The latest term in which a candidate has asked for votes. */
   #latestTerm = 0;
   /** The last committed index at the previous cleanup. */
   #cleanedUpAt = 0;
@@ -129,10 +108,10 @@ export class RaftObserver implements Observer {
   /** Whether faults have stopped, and the event in which that was noticed. */
   #isQuiet = false;
   #quietSinceEvent = -1;
-  /** The last committed index when faults stopped. Every node has to reach it. */
+  /** The last committed index when faults stopped. */
   #catchUpIndex = 0;
 
-  constructor(view: WorldView, report: Reporter, options: RaftObserverOptions) {
+  constructor(view: WorldView, report: Reporter, options: ExtensionOptions) {
     const { clusterSize } = options;
     this.#view = view;
     this.#report = report;
@@ -140,14 +119,9 @@ export class RaftObserver implements Observer {
     this.#clusterSize = clusterSize;
     this.#store = newReferenceStore(options.sessions);
     this.#awaitsQuiet = options.quietFromMicros !== Infinity;
-    this.#ordinary = new OrdinarySteps(view, clusterSize);
     this.#checks = newStatefulChecks(view, report, options);
-    this.#logs = new LogChecks(view, report, this.#checks.elections);
-    this.#commits = new CommitChecks(view, report, clusterSize);
     this.#applies = new ApplyChecks(view, report, clusterSize);
-    this.#durability = new DurabilityChecks(view, report);
-    this.#matches = new MatchIndexChecks(view, report);
-    for (let node = 0; node < clusterSize; node += 1) this.#watched.push(newWatchedNode(clusterSize));
+    for (let node = 0; node < clusterSize; node += 1) this.#watched.push(newWatchedNode());
     this.#event = {
       view,
       report,
@@ -180,7 +154,7 @@ export class RaftObserver implements Observer {
     if (this.#sent.by >= 0) this.#checkSent(event);
     if (watched.trackedFor !== 0 || state.quorumCheckAtMicros !== watched.quorumCheckAtMicros)
       this.#onTrackedEvent(event);
-    if (watched.term < this.#latestTerm && !watched.hasLostDisk) checkLaterTermAdopted(event);
+    if (watched.term < this.#latestTerm && !watched.hasLostDisk) checkCandidateHeard(event);
     if (state.electionTimer !== watched.electionTimer) {
       watched.electionTimer = state.electionTimer;
       onTimerReset(watched, node, this.#view);
@@ -199,7 +173,6 @@ export class RaftObserver implements Observer {
       state.votedFor !== watched.votedFor ||
       (state.leader < 0 && state.role !== watched.role) ||
       state.lastApplied !== watched.lastApplied ||
-      watched.acknowledgedIndex > state.baseIndex + length ||
       (state.leader !== node && length > 0 && log[length - 1] !== watched.lastEntry)
     ) {
       this.#onChange(event);
@@ -221,7 +194,6 @@ export class RaftObserver implements Observer {
     if (sent.hasServedReadImmediately) checkReadWithinLease(event);
     if ((sent.readRepliesTo | sent.readIndexFor) !== 0) this.#checks.reads.onServed(event);
     if (sent.hasRefusedChange) checkRefusal(event);
-    if (sent.hasRepliedAsCandidate) checkCandidateGivesUp(event);
   }
 
   /** Runs after an event on a node with `trackedFor`, and at each CheckQuorum check of a leader. */
@@ -229,11 +201,7 @@ export class RaftObserver implements Observer {
     const { node, state, before } = event;
     if ((before.trackedFor & TRACK_QUORUM) !== 0 || state.quorumCheckAtMicros !== before.quorumCheckAtMicros)
       this.#checks.quorumContact.afterEvent(node, before, state);
-    const message = messageOf(this.#view);
-    if ((before.trackedFor & TRACK_MESSAGES) !== 0) this.#onMessage(event, message);
-    const isStaleReply = message?.type === 'append-reply' && message.term < state.currentTerm;
-    if (isStaleReply && state.role === 'leader' && state.currentTerm === before.term)
-      this.#matches.checkPeer(node, this.#view.handledFrom, state, this.#watched);
+    if ((before.trackedFor & TRACK_MESSAGES) !== 0) this.#onMessage(event, messageOf(this.#view));
   }
 
   #onMessage(event: RaftEvent, message: RaftMessage | undefined): void {
@@ -258,49 +226,46 @@ export class RaftObserver implements Observer {
     const { term, votedFor, leader, role } = watched;
     const hasNewRole =
       state.currentTerm !== term || state.votedFor !== votedFor || state.leader !== leader || state.role !== role;
-    if (!hasNewRole && this.#ordinary.follow(node, state, this.#watched, this.#table, this.#store)) {
-      if (this.#table.lastCommitted - this.#cleanedUpAt >= COMMITS_PER_CLEANUP) this.#cleanUp();
-      return;
+    if (state.role === 'leader' && state.options.sessionLimit > 0) checkStamps(event);
+    const isOrdinary = !hasNewRole && isOrdinaryStep(watched, state);
+    if (!isOrdinary) {
+      if (state.baseIndex !== watched.baseIndex) runChecks(COMPACTION_CHECKS, event);
+      if (hasNewRole) this.#onRoleChange(event);
+      if (hasHole(watched, state)) return;
+      this.#checks.membership.onChange(node, watched, state, this.#table);
+      checkTruncatedOnDisk(event);
+      watchRole(watched, state);
+      watchVoters(watched, state);
     }
-    if (state.baseIndex !== watched.baseIndex) runChecks(COMPACTION_CHECKS, event);
-    const hasNewMembers = !hasWatchedMembers(watched, state);
-    if (hasNewMembers) watchMembers(watched, state);
-    const wasLeader = watched.role === 'leader' && watched.term === state.currentTerm;
-    if (hasNewRole) this.#onRoleChange(event);
-    if (this.#logs.hasGap(node, watched, state)) return;
-    this.#checks.membership.onChange(node, watched, state, this.#table);
-    this.#logs.onChange(node, watched, state, this.#table);
-    if (hasNewRole) watchRole(watched, state);
-    if (watched.acknowledgedIndex > watchedLastIndex(watched)) this.#logs.onShortLog(node, watched, state);
-    if (state.commitIndex !== watched.commitIndex) this.#onCommit(node, wasLeader || state.role === 'leader', state);
+    watchLog(watched, state);
+    if (state.commitIndex !== watched.commitIndex) {
+      watched.commitIndex = state.commitIndex;
+      if (state.commitIndex > this.#table.lastCommitted) this.#learnCommits(state);
+      else checkCommitsAsTold(event);
+    }
     if (state.lastApplied !== watched.lastApplied) {
       this.#applies.onChange(node, watched, state, this.#table, this.#store);
       if (this.#table.lastCommitted - this.#cleanedUpAt >= COMMITS_PER_CLEANUP) this.#cleanUp();
     }
-    if (hasNewMembers) watchVoters(watched, state);
   }
 
   #onRoleChange(event: RaftEvent): void {
     const { node, state, before: watched } = event;
-    this.#checks.elections.onRoleChange(node, watched, state);
     if (state.role !== 'follower') onTimerReset(watched, node, this.#view);
     runChecks(ROLE_CHANGE_CHECKS, event);
     this.#checks.quorumContact.onRoleChange(node, watched, state);
     this.#checks.campaigns.onRoleChange(node, watched, state);
     if (state.role !== 'leader' || (watched.role === 'leader' && state.currentTerm === watched.term)) return;
-    watched.matchIndex.fill(0);
-    this.#logs.onLeader(node, state, this.#table);
     runChecks(NEW_LEADER_CHECKS, event);
     this.#checks.liveness.onLeader(node, state);
     // In the event in which faults stopped, earlier messages were not collected.
     if (this.#isQuiet && this.#view.eventCount > this.#quietSinceEvent) this.#checks.leaderDuties.onElected(event);
   }
 
-  #onCommit(node: NodeId, isLeader: boolean, state: RaftState): void {
-    if (isLeader) this.#matches.onCommit(node, state, this.#watched);
-    const committedBefore = this.#table.lastCommitted;
-    this.#commits.onChange(node, isLeader, state, this.#watched, this.#table);
-    if (isLeader) this.#checks.membership.onCommitted(state, committedBefore, this.#table.lastCommitted);
+  #learnCommits(state: RaftState): void {
+    const before = this.#table.lastCommitted;
+    addCommitted(this.#table, state);
+    this.#checks.membership.onCommitted(state, before, this.#table.lastCommitted);
   }
 
   /**
@@ -313,14 +278,12 @@ export class RaftObserver implements Observer {
     const watched = this.#watched[node]!;
     const state: RaftState = this.#view.stateOf(node);
     const isSameTerm = watched.term === state.currentTerm;
-    if (!hasWatchedMembers(watched, state)) watchMembers(watched, state);
     const wasLeader = watched.role === 'leader' && isSameTerm;
     if (watched.role === 'candidate' && state.role === 'leader' && isSameTerm)
       this.#onRoleChange(this.#eventOn(node, state));
-    if (this.#logs.hasGap(node, watched, state)) return;
+    if (hasHole(watched, state)) return;
     this.#checks.membership.onAbort(node, watched, state);
-    this.#logs.onAbort(node, watched, state, this.#table);
-    if (wasLeader && state.commitIndex > watched.commitIndex) this.#onCommit(node, true, state);
+    if (wasLeader) this.#learnCommits(state);
     if (state.lastApplied > watched.lastApplied) this.#applies.advanceReference(state, this.#table, this.#store);
     watchState(watched, state);
   }
@@ -345,19 +308,20 @@ export class RaftObserver implements Observer {
     // Nearly all messages have the first two types.
     switch (message.type) {
       case 'append-entries':
-        this.#onAppendEntries(from, to, message, watched);
+        if (watched.role === 'candidate')
+          checkFirstProbe(this.#eventOn(from, this.#view.stateOf(from)), to, message.prevLogIndex);
+        this.#onAppendEntries(from, to, message.entries.length);
         break;
       case 'append-reply':
-        this.#durability.onAppendReply(from, to, message, watched);
-        if (watched.role === 'candidate') this.#sent.addReplyOfCandidate(from);
+        this.#onAppendReply(from, to, message, watched);
         if (this.#isQuiet) this.#checks.staleLeaders.onReply(from, to);
         break;
       default:
+        if (message.type === 'request-vote') this.#latestTerm = Math.max(this.#latestTerm, message.term);
         this.#trackReceiver(from, to, message);
-        checkMessage(this.#eventOn(from, this.#view.stateOf(from)), to, message, this.#checks, this.#durability);
+        checkMessage(this.#eventOn(from, this.#view.stateOf(from)), to, message, this.#checks);
         this.#sent.add(from, to, message, this.#clusterSize, this.#view);
     }
-    if (watched.sentTerm > this.#latestTerm) this.#latestTerm = watched.sentTerm;
     if (this.#isQuiet) this.#checks.liveness.onSend(from, to, message);
   }
 
@@ -371,10 +335,17 @@ export class RaftObserver implements Observer {
     this.#watched[node]!.trackedFor |= TRACK_MESSAGES;
   }
 
-  #onAppendEntries(from: NodeId, to: NodeId, message: AppendEntries, watched: WatchedNode): void {
-    checkPreviousEntry(from, message, watched, this.#table, this.#view, this.#report);
-    if (message.term > watched.sentTerm) this.#durability.onTerm(from, message, watched);
-    const count = message.entries.length;
+  #onAppendReply(from: NodeId, to: NodeId, reply: AppendReply, watched: WatchedNode): void {
+    const { term, matchIndex, success } = reply;
+    if (!success) return checkRejection(this.#eventOn(from, this.#view.stateOf(from)), to, reply);
+    // A delayed reply may acknowledge less than an earlier one.
+    if (term === watched.acknowledgedTerm ? matchIndex <= watched.acknowledgedIndex : term < watched.acknowledgedTerm)
+      return;
+    watched.acknowledgedTerm = term;
+    watched.acknowledgedIndex = matchIndex;
+  }
+
+  #onAppendEntries(from: NodeId, to: NodeId, count: number): void {
     if (count > 0) checkBatchSize(from, to, count, this.#view, this.#report);
     if (count > 0 || this.#isQuiet) this.#sent.addEntries(from, to, count);
   }
@@ -392,17 +363,13 @@ export class RaftObserver implements Observer {
     if (node >= this.#clusterSize) return;
     const watched = this.#watched[node]!;
     const state: RaftState = this.#view.stateOf(node);
-    checkLossHasCause(this.#view, this.#report, node);
     watched.hasLostDisk = hasLostDisk(this.#view, node);
     if (state.isRetired) return;
-    this.#checks.elections.onBoot(node, watched, state);
     watched.bootTerm = state.currentTerm;
     watched.bootedAtMicros = this.#view.monotonicClockOf(node);
     watched.electionTimer = state.electionTimer;
     onTimerReset(watched, node, this.#view);
     watchState(watched, state);
-    runChecks(BOOT_CHECKS, this.#eventOn(node, state));
-    this.#logs.onBoot(node, watched, state, this.#table);
     this.#checks.readDuties.onBoot(node);
     this.#checks.staleLeaders.onBoot(node);
     this.#checks.membership.onBoot(node, watched, state, this.#table);
@@ -411,32 +378,17 @@ export class RaftObserver implements Observer {
 
   /** Checks liveness only if the nodes had enough time to catch up after the last fault. */
   atTheEnd(): void {
-    checkDurability(this.#view, this.#report, this.#clusterSize, {
-      table: this.#table,
-      configuration: this.#checks.membership.committed,
-      acknowledged: this.#checks.operations.memory.highestCompleted,
-    });
+    for (let node = 0; node < this.#clusterSize; node += 1)
+      if (this.#view.isUp(node)) this.#applies.checkFinalStore(node, this.#view.stateOf(node), this.#table);
     const { quietFromMicros, catchUpMicros, changesMembers = false } = this.#options;
     if (this.#view.nowMicros < quietFromMicros + catchUpMicros) return;
-    if (changesMembers && hasLostQuorum(this.#view, this.#clusterSize)) return;
-    for (let node = 0; node < this.#clusterSize; node += 1) {
-      if (!this.#view.isUp(node) || !this.#checks.membership.isMemberSince(node, this.#catchUpIndex)) continue;
-      const { lastApplied, isRetired } = this.#view.stateOf(node) as RaftState;
-      if (isRetired || lastApplied >= this.#catchUpIndex) continue;
-      this.#report.violation(
-        CATCH_UP,
-        `${this.#view.nameOf(node)} has applied entry ${this.#catchUpIndex}, which was committed when faults stopped`,
-        `it has applied up to ${lastApplied}`,
-        [node],
-      );
-    }
     // A change may wait forever for a node that has lost its disk.
     if (changesMembers && hasLostDisks(this.#view, this.#clusterSize)) return;
     this.#checks.liveness.atTheEnd(this.#catchUpIndex);
   }
 
   /**
-   * Removes log entries that every node has in a durable snapshot, and terms below all durable terms. Ignores nodes that
+   * Removes log entries that every node has in a durable snapshot. Ignores nodes that
    * are far behind, such as removed ones. If they continue, then with the snapshot of another node.
    */
   #cleanUp(): void {
@@ -447,14 +399,11 @@ export class RaftObserver implements Observer {
     );
     const farBehind = Math.max(...snapshots) - FAR_BEHIND;
     let index = this.#cleanedUpAt;
-    let term = Infinity;
     for (const [node, snapshotIndex] of snapshots.entries()) {
       if (hasLostDisk(this.#view, node) || lastDurableIndex(this.#view, node) < farBehind) continue;
       index = Math.min(index, snapshotIndex);
-      term = Math.min(term, durableTerm(this.#view, node));
     }
     removeRowsBelow(this.#table, index);
-    this.#checks.elections.removeTermsBelow(term);
   }
 
   save(): ObserverMemory {
@@ -463,6 +412,7 @@ export class RaftObserver implements Observer {
       table: this.#table,
       store: this.#store,
       checks: memoryOf(this.#checks),
+      latestTerm: this.#latestTerm,
       cleanedUpAt: this.#cleanedUpAt,
       awaitsQuiet: this.#awaitsQuiet,
       isQuiet: this.#isQuiet,
@@ -475,7 +425,7 @@ export class RaftObserver implements Observer {
     this.#table = memory.table;
     this.#store = memory.store;
     restoreMemory(this.#checks, memory.checks);
-    this.#latestTerm = Math.max(0, ...memory.watched.map(({ sentTerm }) => sentTerm));
+    this.#latestTerm = memory.latestTerm;
     this.#cleanedUpAt = memory.cleanedUpAt;
     this.#awaitsQuiet = memory.awaitsQuiet;
     this.#isQuiet = memory.isQuiet;

@@ -1,0 +1,425 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { RaftKitOptions, RaftMessageView, RaftProperty, RaftView } from '../../src/entries/raft.ts';
+import { PROPERTIES, PROPERTY_NAMES } from '../../src/raft/properties.ts';
+import { DISK, entries, MESSAGES, ScriptedCluster, type Entry } from './scripted-cluster.ts';
+
+const cluster = (options?: Partial<RaftKitOptions>, first?: Partial<RaftView<Entry>>, count?: number) =>
+  new ScriptedCluster(options, first, count);
+
+const WITH_DISK = { disk: DISK };
+const WITH_ALL = { disk: DISK, ...MESSAGES };
+const WITHOUT_VOTES = { log: [], commitIndex: 0 };
+const ack = (term: number, matchIndex: number): RaftMessageView => ({
+  type: 'append-reply',
+  term,
+  success: true,
+  matchIndex,
+});
+const vote = (term: number): RaftMessageView => ({ type: 'vote', term, granted: true });
+const append = (term: number, prevLogIndex: number, prevLogTerm: number): RaftMessageView => ({
+  type: 'append-entries',
+  term,
+  prevLogIndex,
+  prevLogTerm,
+});
+const request = (term: number): RaftMessageView => ({ type: 'request-vote', term, lastLogIndex: 0, lastLogTerm: 0 });
+
+function unsynced(scripted: ScriptedCluster): ScriptedCluster {
+  scripted.syncs = false;
+  return scripted;
+}
+
+function wiped(scripted: ScriptedCluster): ScriptedCluster {
+  scripted.world.startedFaults.push({ kind: 'wipe-disk', nodes: [1], at: 0 });
+  return scripted;
+}
+
+function ended(scripted: ScriptedCluster): ScriptedCluster {
+  scripted.world.nowMicros = 200;
+  scripted.observer.atTheEnd!();
+  return scripted;
+}
+
+const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluster])[] = [
+  ['raft/election-safety', 'two nodes lead a term', () => cluster({}, {}).elect(0, 1).elect(2, 1, [1])],
+  [
+    'raft/leader-append-only',
+    'a leader truncates',
+    () =>
+      cluster()
+        .replicate()
+        .change(0, { log: entries(1) }),
+  ],
+  [
+    'raft/log-matching',
+    'commands differ',
+    () =>
+      cluster()
+        .replicate()
+        .change(1, { log: [{ term: 1 }, { term: 1, command: 'x' }] }),
+  ],
+  [
+    'raft/log-matching',
+    'a log has a hole',
+    () =>
+      cluster()
+        .replicate()
+        .change(2, { term: 1, log: [undefined!, { term: 1 }] }),
+  ],
+  [
+    'raft/log-matching',
+    'earlier entries differ',
+    () =>
+      cluster({}, WITHOUT_VOTES)
+        .replicate()
+        .elect(2, 2, [1])
+        .change(2, { log: entries(2, 2) })
+        .change(1, { log: entries(1, 2) }),
+  ],
+  ['raft/leader-completeness', 'a leader lacks a commit', () => cluster({}, WITHOUT_VOTES).commit().elect(2, 2, [1])],
+  [
+    'raft/state-machine-safety',
+    'commits differ',
+    () =>
+      cluster({ except: ['raft/log-matching'] })
+        .commit()
+        .change(2, { term: 1, log: [{ term: 1, command: 'x' }], commitIndex: 1 }),
+  ],
+  ['raft/monotone-term', 'a term decreases', () => cluster().change(0, { term: 2 }).change(0, { term: 1 })],
+  [
+    'raft/monotone-term',
+    'a restart reads no term',
+    () => cluster().change(0, { term: 2 }).restart(0, { term: undefined! }),
+  ],
+  [
+    'raft/later-term-adopted',
+    'a later term is ignored',
+    () => cluster(MESSAGES).change(0, { term: 2 }).send(0, 1, ack(2, 0)).receive(1, 0, ack(2, 0)),
+  ],
+  [
+    'raft/role-transitions',
+    'a follower becomes leader',
+    () => cluster().change(0, { term: 1 }).change(0, { role: 'leader' }),
+  ],
+  [
+    'raft/role-transitions',
+    'a candidate ignores its leader',
+    () =>
+      cluster(MESSAGES)
+        .elect(0, 1)
+        .stand(2, 1)
+        .receive(2, 0, append(1, 0, 0)),
+  ],
+  [
+    'raft/role-transitions',
+    'a candidate ignores its quorum',
+    () => cluster(MESSAGES).stand(0, 1).receive(0, 0, vote(1)).receive(0, 1, vote(1)),
+  ],
+  [
+    'raft/follows-leader',
+    'a node follows an old leader',
+    () => cluster().elect(0, 1).change(2, { term: 2, leader: 'n1' }),
+  ],
+  [
+    'raft/waits-for-leader',
+    'a heartbeat has just arrived',
+    () =>
+      cluster({ ...MESSAGES, electionTimeout: '1s' })
+        .elect(0, 1)
+        .receive(1, 0, append(1, 0, 0))
+        .stand(1, 2),
+  ],
+  ['raft/elected-by-quorum', 'nobody has voted', () => cluster().elect(0, 1, [])],
+  ['raft/elected-by-quorum', 'the votes are not on a disk', () => unsynced(cluster(WITH_DISK)).elect(0, 1)],
+  ['raft/elected-by-quorum', 'a restart forgets a vote', () => cluster().elect(0, 1).restart(1, { votedFor: null })],
+  [
+    'raft/elected-by-quorum',
+    'the vote was never sent',
+    () => cluster(MESSAGES).send(2, 0, { type: 'vote', term: 0, granted: false }).elect(0, 1),
+  ],
+  [
+    'raft/elected-by-quorum',
+    'only the new voters of a joint configuration vote',
+    () => cluster({}, { members: { voters: [0, 1], outgoing: ['n1', 'n3'] } }).elect(0, 1),
+  ],
+  ['raft/vote-once', 'a vote changes', () => cluster().elect(0, 1).change(1, { votedFor: null })],
+  ['raft/vote-once', 'two votes are sent', () => cluster(MESSAGES).send(1, 0, vote(1)).send(1, 2, vote(1))],
+  ['raft/votes-for-candidate', 'a vote stays in a later term', () => cluster().elect(0, 1).change(1, { term: 2 })],
+  ['raft/election-restriction', 'a shorter log gets a vote', () => cluster().replicate().elect(2, 2, [1])],
+  [
+    'raft/grants-vote',
+    'an equal log gets no vote',
+    () => cluster(MESSAGES).stand(0, 1).send(0, 1, request(1)).receive(1, 0, request(1), { term: 1 }),
+  ],
+  [
+    'raft/log-terms-ordered',
+    'an entry is from the future',
+    () =>
+      cluster()
+        .replicate()
+        .change(2, { log: entries(1) }),
+  ],
+  [
+    'raft/entries-from-leader',
+    'a follower invents an entry',
+    () =>
+      cluster()
+        .replicate()
+        .change(1, { log: entries(1, 1, 1) }),
+  ],
+  [
+    'raft/previous-entry',
+    'its term is wrong',
+    () =>
+      cluster(MESSAGES)
+        .replicate()
+        .send(0, 1, append(1, 2, 0)),
+  ],
+  [
+    'raft/match-index',
+    'the follower lacks the entry',
+    () =>
+      cluster()
+        .replicate()
+        .receive(0, 2, ack(1, 2), { matchIndex: [2, 0, 2] }),
+  ],
+  [
+    'raft/match-index',
+    'it decreases',
+    () =>
+      cluster()
+        .replicate()
+        .receive(0, 1, ack(1, 2), { matchIndex: [2, 2, 0] })
+        .receive(0, 1, ack(1, 1), { matchIndex: [2, 1, 0] }),
+  ],
+  ['raft/index-order', 'a commit is beyond the log', () => cluster().commit().change(2, { commitIndex: 1 })],
+  [
+    'raft/index-order',
+    'no snapshot covers compacted entries',
+    () =>
+      cluster()
+        .commit()
+        .change(0, { log: entries(1), firstIndex: 2, snapshotIndex: 0 }),
+  ],
+  ['raft/monotone-commit', 'a commit index decreases', () => cluster().commit().change(0, { commitIndex: 1 })],
+  ['raft/commits-own-term', 'as in figure 8', () => cluster().replicate().elect(0, 2).change(0, { commitIndex: 2 })],
+  ['raft/commit-follows-leader', 'a follower is first', () => cluster().replicate().change(1, { commitIndex: 1 })],
+  [
+    'raft/committed-on-quorum',
+    'only the leader has it',
+    () =>
+      cluster()
+        .elect(0, 1)
+        .change(0, { log: entries(1), commitIndex: 1 }),
+  ],
+  [
+    'raft/committed-on-quorum',
+    'a learner counts',
+    () =>
+      cluster({}, { ...WITHOUT_VOTES, members: { voters: [0, 1], learners: [2] } })
+        .elect(0, 1)
+        .change(0, { log: entries(1) })
+        .change(2, { term: 1, log: entries(1) })
+        .change(0, { commitIndex: 1 }),
+  ],
+  [
+    'raft/committed-on-quorum',
+    'it is on no disk',
+    () =>
+      unsynced(cluster(WITH_DISK).elect(0, 1))
+        .change(0, { log: entries(1) })
+        .change(1, { log: entries(1) })
+        .change(0, { commitIndex: 1 }),
+  ],
+  ['raft/committed-on-quorum', 'a restart loses it', () => cluster().commit().restart(1, { log: [] })],
+  [
+    'raft/committed-entries-stay',
+    'a follower truncates',
+    () =>
+      cluster()
+        .commit()
+        .change(1, { log: entries(1) }),
+  ],
+  [
+    'raft/durable-term',
+    'it is sent before a sync',
+    () => unsynced(cluster(WITH_ALL)).stand(0, 1).send(0, 1, request(1)),
+  ],
+  [
+    'raft/durable-term',
+    'a restart forgets it',
+    () => cluster(MESSAGES).stand(0, 1).send(0, 1, request(1)).restart(0, { term: 0 }),
+  ],
+  ['raft/durable-vote', 'it is sent before a sync', () => cluster(WITH_ALL).change(1, { term: 1 }).send(1, 0, vote(1))],
+  [
+    'raft/durable-ack',
+    'it is sent before a sync',
+    () => cluster(WITH_ALL).replicate().change(2, { term: 1 }).send(2, 0, ack(1, 1)),
+  ],
+  [
+    'raft/durable-ack',
+    'the follower lacks the entry',
+    () => cluster(MESSAGES).replicate().change(2, { term: 1 }).send(2, 0, ack(1, 1)),
+  ],
+  [
+    'raft/durable-ack',
+    'a restart loses the entry',
+    () => cluster(MESSAGES).replicate().send(1, 0, ack(1, 2)).restart(1, { log: [] }),
+  ],
+  ['raft/restores-disk', 'the vote is not read', () => cluster(WITH_DISK).stand(0, 1).restart(0, { votedFor: null })],
+  ['raft/losses-have-cause', 'the disk had no fault', () => cluster().restart(0, { hasLostData: true })],
+  ['raft/recovery', 'there is no leader', () => ended(cluster())],
+  ['raft/recovery', 'a follower stays behind', () => ended(cluster().commit().change(1, { commitIndex: 2 }))],
+];
+
+describe('the kit reports', () => {
+  it.each(VIOLATIONS)('%s if %s', (property, _when, play) => {
+    expect(play().violations[0]).toBe(property);
+  });
+
+  it('each property that docs/reference/raft-kit.md lists', () => {
+    expect([...new Set(VIOLATIONS.map(([property]) => property))]).toEqual(PROPERTY_NAMES);
+    const page = readFileSync(new URL('../../../../docs/reference/raft-kit.md', import.meta.url), 'utf8');
+    for (const [name, { expected, needs }] of Object.entries(PROPERTIES))
+      expect(page).toContain(
+        `| \`${name}\` | ${expected} | ${needs.map((need) => `\`${need}\``).join(', ')} |`.replace('|  |', '| |'),
+      );
+  });
+});
+
+function afterAbort(scripted: ScriptedCluster, node: number): ScriptedCluster {
+  scripted.observer.afterAbort!(node);
+  scripted.down.add(node);
+  return scripted;
+}
+
+const FROM_ZERO = { log: [], firstIndex: 0, commitIndex: -1 };
+
+const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
+  [
+    'a run that recovers',
+    () =>
+      ended(
+        cluster(WITH_ALL)
+          .commit()
+          .change(1, { commitIndex: 2 })
+          .change(2, { term: 1, log: entries(1, 1), commitIndex: 2 }),
+      ),
+  ],
+  ['elections without a log', () => ended(cluster({}, {}).elect(0, 1, [1, 2]))],
+  [
+    'a log that counts from 0',
+    () => cluster({}, FROM_ZERO).replicate().change(0, { commitIndex: 1 }).change(1, { commitIndex: 0 }),
+  ],
+  [
+    'entries that exist before the first leader',
+    () => cluster({}, { term: 1, log: entries(1), commitIndex: 1 }).elect(0, 2),
+  ],
+  [
+    'copies of entries with other fields',
+    () =>
+      cluster({ contentOf: () => null })
+        .replicate()
+        .change(1, { log: [{ term: 1 }, { term: 1, command: 'x' }] }),
+  ],
+  [
+    'a snapshot from the leader',
+    () => cluster().commit().change(2, { term: 1, firstIndex: 3, snapshotIndex: 2, commitIndex: 2 }),
+  ],
+  [
+    'only the end of a log',
+    () =>
+      cluster()
+        .commit()
+        .change(1, { log: entries(1), firstIndex: 2 })
+        .change(1, { log: entries(1, 1), firstIndex: 1 }),
+  ],
+  ['a commit index that restarts at 0', () => cluster().commit().restart(0, { commitIndex: 0 })],
+  [
+    'a restart of a node that stores nothing',
+    () => cluster({ disk: 'none' }).commit().restart(1, { term: 0, votedFor: null, log: [] }),
+  ],
+  [
+    'a loss that a fault has caused',
+    () => wiped(cluster().commit()).restart(1, { term: 0, votedFor: null, log: [], hasLostData: true }),
+  ],
+  [
+    'what a leader did in a handler that crashed',
+    () => afterAbort(cluster().replicate(), 0).change(1, { log: entries(1, 1, 1), commitIndex: 2 }),
+  ],
+  ['no recovery without a quorum', () => ended(afterAbort(afterAbort(cluster(), 0), 1))],
+  [
+    'an old leader that replaces an entry which a later one has committed elsewhere',
+    () =>
+      cluster({}, WITHOUT_VOTES, 5)
+        .elect(0, 1, [1, 2])
+        .change(0, { log: entries(1) })
+        .change(1, { log: entries(1) })
+        .elect(4, 2, [2, 3])
+        .change(4, { log: entries(2) })
+        .elect(0, 3, [2, 3])
+        .change(0, { log: entries(1, 3) })
+        .change(2, { log: entries(1, 3) })
+        .change(3, { log: entries(1, 3) })
+        .change(0, { commitIndex: 2 })
+        .change(1, { term: 2, log: entries(2) }),
+  ],
+];
+
+it.each(CORRECT)('the kit accepts %s', (_what, play) => {
+  expect(play().violations).toEqual([]);
+});
+
+it('an event reads as many entries of a long log as of a short one', () => {
+  const countReads = (length: number): number => {
+    let reads = 0;
+    const log = entries(...Array<number>(length).fill(1));
+    const counted = new Proxy(log, { get: (target, key) => ((reads += 1), Reflect.get(target, key)) });
+    const scripted = cluster().elect(0, 1).change(0, { log: counted }).change(1, { log: counted });
+    scripted.change(0, { commitIndex: length }).change(1, { commitIndex: length });
+    reads = 0;
+    log.push({ term: 1 });
+    scripted
+      .change(0, {})
+      .change(1, {})
+      .change(0, { commitIndex: length + 1 })
+      .change(1, { commitIndex: length + 1 });
+    expect(scripted.elect(1, 2, [0]).violations).toEqual([]);
+    return reads;
+  };
+  expect(countReads(5_000)).toBe(countReads(5));
+});
+
+it.each<[string, Partial<RaftKitOptions>, object]>([
+  ["unknown field 'comitIndex' in the view of n1; did you mean commitIndex?", {}, { comitIndex: 0 }],
+  ['`term` of n1 is "1": expected an integer', {}, { term: '1' }],
+  ['`role` of n1 is "Leader": expected one of', {}, { role: 'Leader' }],
+  ['`votedFor` of n1 is "10.0.0.1": expected one of the names n1, n2, n3', {}, { votedFor: '10.0.0.1' }],
+  ['`commitIndex` of n1 is undefined', {}, { log: [] }],
+  [
+    '`commitIndex` of n1 is -1: expected an integer from 0, or from -1 with `firstIndex: 0`',
+    {},
+    { log: [], commitIndex: -1 },
+  ],
+  ['`log` of n1 is {}: expected an array', {}, { log: {}, commitIndex: 0 }],
+  ['or from the option `termOf`', {}, { log: [{ Term: 1 }], commitIndex: 0 }],
+  ['`members.voters` of n1 is 7', {}, { members: { voters: [7] } }],
+  ['`view` of n1 has thrown TypeError', { view: (state) => state.raft.view }, {}],
+  ['`disk` has no `termAt`', { disk: { hardState: () => undefined } }, { log: [], commitIndex: 0 }],
+  ["unknown property 'raft/election'", { except: ['raft/election' as RaftProperty] }, {}],
+])('a mistake gets the error: %s', (message, options, view) => {
+  expect(() => cluster(options, view)).toThrow(message);
+});
+
+it('a message without a field gets an error that names it', () => {
+  const reply = { type: 'append-reply', term: 1, success: true } as RaftMessageView;
+  expect(() => cluster(MESSAGES).send(0, 1, reply)).toThrow('invalid `matchIndex` in the result of `message`');
+});
+
+it('properties count as unchecked until a leader is elected, or commits', () => {
+  const counts = (scripted: ScriptedCluster) => scripted.observer.countChecks!();
+  expect(counts(cluster())).toMatchObject({ 'raft/election-safety': 0, 'raft/log-matching': 0 });
+  expect(counts(cluster().commit())).toMatchObject({ 'raft/election-safety': 1, 'raft/log-matching': 2 });
+  expect(counts(cluster({}, {}))).not.toHaveProperty(['raft/log-matching']);
+});

@@ -1,0 +1,75 @@
+import { runSeed, SeededStreams, type NarratedEvent, type Scenario } from '@barksim/sim-core';
+import { expect, it } from 'vitest';
+import { raftKit, type RaftKitOptions, type RaftView } from '../../src/entries/raft.ts';
+import { defineScenario, program, type Node, type ScenarioOptions } from '../../src/index.ts';
+import { entries } from './scripted-cluster.ts';
+
+/** Each node declares itself the leader of term 1. */
+const usurper = program({
+  start(node: Node): RaftView {
+    node.after('100ms', 'lead');
+    return { term: 0, role: 'follower' };
+  },
+  timers: { lead: (state) => void Object.assign(state, { term: 1, role: 'leader' }) },
+});
+
+function scenarioWith(
+  faults: NonNullable<ScenarioOptions<any, any>['faults']>,
+  kit: Partial<RaftKitOptions> = {},
+): Scenario {
+  return defineScenario({
+    name: 'usurpers',
+    nodes: { n: [3, usurper] },
+    kit: raftKit({ group: 'n', view: (state) => state, electionTimeout: '100ms', ...kit }),
+    faults,
+  });
+}
+
+function faultsOf(scenario: Scenario) {
+  return Array.from({ length: 20 }, (_, seed) => scenario.draw(new SeededStreams(`${seed}`)).faults).flat();
+}
+
+it('the option `kit` checks the group', () => {
+  const scenario = scenarioWith([], { except: ['raft/elected-by-quorum'] });
+  expect(runSeed(scenario, '1').violations[0]).toMatchObject({ property: 'raft/election-safety' });
+});
+
+it('a group that the scenario lacks is an error', () => {
+  expect(() => scenarioWith([], { group: 'server' })).toThrow("unknown group 'server' in `kit`");
+});
+
+it('the faults of the kit cut the leader off from the servers, and use only kinds that the scenario names', () => {
+  const faults = faultsOf(scenarioWith(['partition']));
+  expect(new Set(faults.map(({ kind }) => kind))).toEqual(new Set(['partition']));
+  expect(faults).toContainEqual(expect.objectContaining({ groups: [['leader'], [0, 1, 2]] }));
+});
+
+it('nodes that store nothing get no restarts from the kit', () => {
+  const countRestarts = (kit: Partial<RaftKitOptions>) =>
+    faultsOf(scenarioWith(['crash'], kit)).filter((fault) => fault.kind === 'crash' && fault.until === fault.at + 1)
+      .length;
+  expect(countRestarts({})).toBeGreaterThan(0);
+  expect(countRestarts({ disk: 'none' })).toBe(0);
+});
+
+it('stories speak of terms, votes and entries', () => {
+  const narrator = raftKit({ group: 'n', view: (state) => state }).narrate(undefined);
+  const before: RaftView = { term: 1, role: 'leader', votedFor: 0, log: entries(1, 1, 1), commitIndex: 1 };
+  const after: RaftView = { term: 2, role: 'follower', votedFor: 1, log: entries(1, 2), commitIndex: 2 };
+  const event = {
+    node: 'n1',
+    nodeNames: ['n1', 'n2'],
+    header: { kind: 'message', from: 'n2' },
+    before,
+    after,
+    memory: new Map(),
+  };
+  expect(narrator.event!(event as unknown as NarratedEvent).map(({ text }) => text)).toEqual([
+    'n1 steps down, and is follower of term 2',
+    'n1 votes for n2 in term 2',
+    'n1 removes entries 2 to 3 of term 1',
+    'n1 appends entry 2 of term 2 from n2',
+    'n1 commits entry 2 of term 2',
+  ]);
+  expect(narrator.node!(after, [])).toBe('follower of term 2, with a log up to entry 2 of term 2 and commit index 2');
+});

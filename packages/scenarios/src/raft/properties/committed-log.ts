@@ -1,0 +1,52 @@
+/**
+ * The committed entries, and what the reference store has made of each. The Raft kit checks that all nodes commit the same
+ * ones. Entries that every node has in a durable snapshot are removed, so that the table does not grow with the run.
+ */
+import type { LogEntry, RaftState } from '@barksim/barkfs-nodes/raft';
+
+export interface LogRow {
+  readonly index: number;
+  readonly entry: LogEntry;
+  /** Key of the operation, once the entry is applied. -1 for a no-op. */
+  key: number;
+  /** Value of the key after the operation, or `ABSENT`. */
+  valueAfter: number;
+  /** False for no-ops, duplicates, and operations of expired sessions. */
+  tookEffect: boolean;
+  /** Digest of the reference store after the entry. */
+  digest: number;
+  /** Digest of the open sessions and of the log time, or 0 if sessions never expire. */
+  expiryDigest: number;
+}
+
+export interface CommittedLog {
+  /** Log index of the first row. */
+  first: number;
+  lastCommitted: number;
+  rows: LogRow[];
+}
+
+export function newCommittedLog(): CommittedLog {
+  return { first: 1, lastCommitted: 0, rows: [] };
+}
+
+export function rowAt(table: CommittedLog, index: number): LogRow | undefined {
+  const position = index - table.first;
+  return position >= 0 && position < table.rows.length ? table.rows[position] : undefined;
+}
+
+/** Adds the entries that the node is the first to commit. */
+export function addCommitted(table: CommittedLog, { log, baseIndex, commitIndex }: RaftState): void {
+  for (let index = table.lastCommitted + 1; index <= commitIndex; index += 1) {
+    const entry = log[index - baseIndex - 1];
+    if (entry === undefined) return;
+    table.rows.push({ index, entry, key: -1, valueAfter: -1, tookEffect: false, digest: 0, expiryDigest: 0 });
+    table.lastCommitted = index;
+  }
+}
+
+export function removeRowsBelow(table: CommittedLog, index: number): void {
+  if (index <= table.first) return;
+  table.rows = table.rows.slice(index - table.first);
+  table.first = index;
+}
