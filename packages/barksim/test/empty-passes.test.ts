@@ -343,7 +343,7 @@ describe('a check', () => {
       timers: { check: (_state, node) => node.probe.always(result as boolean, 'rule', 'it holds', 'it does not') },
     });
     expect(await verdictOf({ always: { rule: () => result } })).toContain(verdict);
-    expect(await verdictOf({ atTheEnd: { rule: () => result } })).toContain(verdict);
+    expect(await verdictOf({ duration: '10s', atTheEnd: { rule: () => result } })).toContain(verdict);
     expect(await verdictOf({ nodes: { inHandler } })).toContain(verdict);
     expect(await verdictOf(withClient(`${ask()} always(${JSON.stringify(result)}, 'rule');`))).toContain(verdict);
   });
@@ -355,7 +355,7 @@ describe('a check', () => {
   ])('is violated if %s throws', async (_name, rule) => {
     const report = /Violation rule .* seen AssertionError: .* \(empty-passes\.test\.ts:\d+\) .* What happened/;
     const ticks = program({ start: (node) => node.after('1s', 'tick'), timers: { tick() {} } });
-    expect(await verdictOf({ atTheEnd: { rule } })).toMatch(report);
+    expect(await verdictOf({ duration: '10s', atTheEnd: { rule } })).toMatch(report);
     expect(await verdictOf({ nodes: { ticks }, atTheEnd: { rule } })).toContain('seen AssertionError');
   });
 

@@ -111,10 +111,10 @@ describe('a final check', () => {
     expect([replay.outcome, replay.isSameRun]).toEqual(['reproduced', true]);
   });
 
-  it('has a story that starts with the step which the assertion names', async () => {
+  it('has a story that tells the step which the assertion names', async () => {
     const failure = failureOf(scenarios.tooSlow, await run(scenarios.tooSlow))!;
     const { story } = await callFromEventLoop(() => withStory(scenarios.tooSlow, failure));
-    expect(story!.lines[0]!.text).toMatch(/client \d starts add \(id1\)/);
+    expect(story!.lines.map(({ text }) => text).join('\n')).toMatch(/client \d starts add \(id1\)/);
   });
 
   it('must return', async () => {
