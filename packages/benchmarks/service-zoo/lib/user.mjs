@@ -1,4 +1,4 @@
-// What the users of all services do.
+// Parts of the programs that stand for users.
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { call, retry } from './call.mjs';
