@@ -1,4 +1,4 @@
-/** What the built-in rules remember of the outgoing calls of a process. */
+/** Records the outgoing calls of a process for the built-in rules. */
 import { CALL_RATE_WINDOW, MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { OpenCall } from '../calls/outgoing-calls.ts';
 import type { Timeout } from '../guest/guest-timers.ts';

@@ -14,7 +14,7 @@ const SHORTEST_QUOTE_BYTES = 8;
 const QUOTE_BYTES = 32;
 /** Only the newest cuts are compared with each response. */
 const MAX_CUTS = 16;
-/** What follows the last value of a JSON text or an HTML page. */
+/** The text after the last value of a JSON text or an HTML page. */
 const CLOSING = /^(?:["\]}\s]|<\/\w+>)+$/;
 
 export class CutResponses {

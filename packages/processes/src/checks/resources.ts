@@ -35,7 +35,7 @@ export class Site {
   }
 }
 
-/** What a process has written to a socket since the socket has asked it to wait for `drain`. */
+/** The writes to a socket since the socket has asked it to wait for `drain`. */
 export interface Backlog {
   readonly sinceMicros: Micros;
   readonly place: string | undefined;

@@ -1,4 +1,4 @@
-/** What the built-in rules find at the end of a run. */
+/** The findings of the built-in rules at the end of a run. */
 import { SECOND, type Micros } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
 import type { TcpConnection } from '../tcp/tcp-connection.ts';
@@ -14,7 +14,7 @@ export interface Suspicion {
   readonly sinceMicros: Micros;
 }
 
-/** What a rule knows besides the process. */
+/** Facts about the run outside of the process. */
 export interface Surroundings {
   /** On the clock of the node. */
   readonly faultsEndMicros: Micros;

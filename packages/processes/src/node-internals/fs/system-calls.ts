@@ -50,7 +50,7 @@ interface OpenFile {
   readonly inode: Inode;
   readonly flags: number;
   position: number;
-  /** What the built-in rules know of it. */
+  /** Its record for the built-in rules. */
   record?: Resource;
 }
 

@@ -16,7 +16,7 @@ const HTTPParser: new () => { close(): void } = realModule('_http_common').HTTPP
 export class ConnectionHandle extends StreamHandle implements GuestHandle {
   readonly resource = 'TCPSocketWrap';
   readonly hasDescriptor = true;
-  /** What the built-in rules know of it. Undefined before it connects. */
+  /** Its record for the built-in rules. Undefined before it connects. */
   record: Resource | undefined = undefined;
   /** The stack of the call of `connect`. */
   stack = '';
