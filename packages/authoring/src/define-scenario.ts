@@ -241,11 +241,11 @@ class Definition {
     return this.#test.addWorkload(plan, streams, timeouts);
   }
 
-  /** State machines set their timers early. Programs take their time, and so do calls that faults aim at. */
+  /** State machines set their timers early. Programs take their time. */
   #rehearse(): Rehearsal {
     if (this.#rehearsal !== undefined) return this.#rehearsal;
     const { scenario } = this;
-    const isLong = this.#faults.allows('call-fault') || nodeKindsOf(scenario).some(({ reportsCalls }) => reportsCalls);
+    const isLong = this.#faults.learnsFromWholeRun || nodeKindsOf(scenario).some(({ reportsCalls }) => reportsCalls);
     const streams = new SeededStreams(REHEARSAL_SEED);
     const plan = this.#withWorkload({ settings: this.#drawRun(streams).settings, faults: [] }, streams);
     return (this.#rehearsal = rehearse(

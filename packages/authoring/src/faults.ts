@@ -132,6 +132,15 @@ export class FaultPlan {
     return this.#named === undefined || this.#named.length > 0;
   }
 
+  /** Whether faults depend on all that the nodes do without them, and not only on their timeouts. */
+  get learnsFromWholeRun(): boolean {
+    return !this.#namesKinds || this.#isDrawn('call-fault');
+  }
+
+  get #namesKinds(): boolean {
+    return this.#named !== undefined && !this.isDefault;
+  }
+
   /** Whether runs can have faults of this kind. */
   allows(kind: FaultKind): boolean {
     if (this.#except.includes(kind)) return false;
@@ -223,9 +232,8 @@ export class FaultPlan {
     const { servers, groups, versions, hasCapacity } = targets;
     const kind = definition.kind as FaultKind;
     if (!this.#isDrawn(kind)) return false;
-    const isChosen = this.#named !== undefined && !this.isDefault;
     const writers = rehearsal.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => servers.includes(id));
-    if (!isChosen && isFutile(definition, rehearsal, writers)) return false;
+    if (!this.#namesKinds && isFutile(definition, rehearsal, writers)) return false;
     if (this.#named !== undefined) return { frequency: 'often' };
     if (kind === 'restart-as') return versions.length > 0 && {};
     if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && {};

@@ -93,8 +93,18 @@ it('a run that is cut short does not violate what must hold at its end', () => {
 });
 
 describe('faults', () => {
+  /** Uses its disk, its wall clock and the network, so that all faults can affect it. */
+  const busy = program({
+    start(node: Node<{ readonly type: 'hello' }>) {
+      node.disk.cell('started').write(node.clock.wall());
+      node.after('1s', 'greet');
+      return {};
+    },
+    on: { hello() {} },
+    timers: { greet: (_state, node) => node.send(node.peers, { type: 'hello' }) },
+  });
   const scenario = (faults: FaultChoice<'server'>): Scenario =>
-    defineScenario({ name: 'idle', nodes: { server: [3, idle] }, faults });
+    defineScenario({ name: 'busy', nodes: { server: [3, busy] }, faults });
   const kinds = (one: Scenario): Set<string> => {
     const drawn = Array.from({ length: 100 }, (_, seed) => runSeed(one, `${seed}`, { untilMicros: 1 }).plan.faults);
     return new Set(drawn.flat().map(({ kind }) => kind));
@@ -107,10 +117,10 @@ describe('faults', () => {
   });
 
   it('are common ones that the nodes can have, unless the scenario names kinds or draws its own', () => {
-    const options = { name: 'idle', nodes: { server: [3, idle] } } as const;
-    const common = ['crash', 'partition', 'pause', 'slow-link'];
+    const options = { name: 'busy', nodes: { server: [3, busy] } } as const;
+    const common = ['call-fault', 'crash', 'partition', 'pause', 'slow-link'];
     expect([...kinds(defineScenario(options))].toSorted()).toEqual(common);
-    expect([...kinds(scenario({ on: ['server'], except: ['crash'] }))].toSorted()).toEqual(common.slice(1));
+    expect([...kinds(scenario({ on: ['server'], except: ['crash'] }))].toSorted()).toEqual(common.toSpliced(1, 1));
     expect([...kinds(defineScenario({ ...options, draw: () => ({ settings: {}, faults: [] }) }))]).toEqual([]);
   });
 

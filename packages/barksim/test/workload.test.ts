@@ -67,6 +67,13 @@ describe('a workload', () => {
     ]);
   });
 
+  it('counts a step as failed that gets only a status 4xx which it does not expect', async () => {
+    const outcomes = Object.keys((await run(scenarios.refused, NO_FAULTS)).coverage).filter((name) =>
+      name.includes('expected'),
+    );
+    expect(outcomes.toSorted()).toEqual(['step/failed/unexpected', 'step/ok/expected']);
+  });
+
   it('excuses a failed assertion after status 503 only if a fault has started', async () => {
     const report = await run(scenarios.errorPage, NO_FAULTS);
     expect([report.verdict, report.coverage['step/failed/read']]).toEqual(['pass', 2]);
@@ -82,6 +89,8 @@ describe('a workload', () => {
       /^TypeError: Cannot read properties of undefined .*scenarios\.ts:\d+\)$/,
     ],
     ['an error that a step throws', scenarios.byHand, 'step read', /^Error: it is empty/],
+    ['a step that returns false', scenarios.falseStep, 'step read', /^it returns false/],
+    ['false among the results of a final check', scenarios.falseInList, 'finalCheck', /list that contains false/],
     ['an error in the setup', scenarios.badSetup, 'setup', /^TypeError: fetch failed: .*ECONNREFUSED/],
   ] as const)('reports %s', async (_what, scenario, property, seen) => {
     expect(await violationOf(scenario)).toMatchObject({ property, seen: expect.stringMatching(seen) });

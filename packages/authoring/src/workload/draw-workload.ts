@@ -34,11 +34,14 @@ const SAME_STEP_PPM = 500_000;
 /** Each run prefers some steps. */
 const WEIGHTS = [1, 1, 2, 4];
 
-/** `timeouts` is undefined for the run without faults. That run starts and ends with each step once, in their order. */
+/**
+ * `timeouts` is undefined for the run without faults. That run starts and ends with each step once, in their order.
+ * Its steps do not overlap, so each response belongs to one of them.
+ */
 export function drawSteps(random: RandomStream, shape: WorkloadShape, timeouts?: readonly Micros[]): PlannedStep[] {
   const { names, maxClients, maxSteps, stepMicros } = shape;
   if (names.length === 0) return [];
-  const clientCount = Math.max(random.int(1, maxClients), random.int(1, maxClients));
+  const clientCount = timeouts === undefined ? 1 : Math.max(random.int(1, maxClients), random.int(1, maxClients));
   const maxPauseMicros = shape.maxPauseMicros ?? drawMaxPause(random, timeouts ?? []);
   const weighted = names.flatMap((name) => Array.from({ length: random.pick(WEIGHTS) }, () => name));
   const steps: PlannedStep[] = [];

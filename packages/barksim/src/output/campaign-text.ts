@@ -95,7 +95,7 @@ function describeVerdict(style: Terminal['style'], result: CampaignResult): stri
   if (failures.length > 0) return style.bad(`${grouped(failures.length)} of ${seeds} failed`);
   if (broken !== undefined) return style.bad(`stopped at seed ${broken.seed}, after ${seeds}`);
   if (result.gaps.length > 0 || result.undecided.length > 0) return style.bad(`${seeds}, inconclusive`);
-  return style.strong(`${seeds}, no failures`);
+  return result.seedsRun === 0 ? style.bad('no seed has run') : style.strong(`${seeds}, no failures`);
 }
 
 function firstFailure(terminal: Terminal, report: CampaignReport): string {

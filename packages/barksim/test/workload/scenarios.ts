@@ -72,5 +72,14 @@ export const errorPage = store('error-page', {
   faults: [{ kind: 'pause', nodes: ['store'], at: 2_000_000, until: 2_100_000 }],
   workload: { add, read: async () => assert.equal((await request('/unknown')).statusCode, 200) },
 });
+export const refused = store('refused', {
+  workload: {
+    add,
+    unexpected: () => request('/missing'),
+    expected: async () => assert.equal((await request('/missing')).statusCode, 404),
+  },
+});
+export const falseStep = store('false-step', { workload: { read: async () => (await call('/ready')).length > 0 } });
+export const falseInList = store('false-in-list', { finalCheck: async () => [true, false], recoversWithin: '1s' });
 export const badSetup = store('bad-setup', { setup: () => fetch('http://store:81') });
 export const renamed = store(`renamed-${process.argv.length}-${process.pid}`, {});

@@ -19,7 +19,7 @@ const routes = {
 async function answer(request, response) {
   const body = await text(request).catch(() => '');
   if (request.url in routes) response.end(JSON.stringify((await routes[request.url](body)) ?? null));
-  else response.writeHead(503).end();
+  else response.writeHead(request.url === '/missing' ? 404 : 503).end();
 }
 
 await sleep(1_500);

@@ -29,10 +29,26 @@ export function mayComeFromFault(status: number): boolean {
 
 /**
  * `fetch` does not throw for an error status. Returns that status, if a step has returned its response, or has received
- * nothing but server errors.
+ * nothing but errors. A step expects a status 4xx that its code names.
  */
-export function findIgnoredStatus(result: unknown, statuses: readonly number[]): number | undefined {
+export function findIgnoredStatus(step: Function, result: unknown, statuses: readonly number[]): number | undefined {
+  const isIgnored = (status: number): boolean =>
+    status >= 500 || (status >= 400 && !new RegExp(`\\b${status}\\b`).test(String(step)));
+  return errorStatusOf(result) ?? (statuses.every(isIgnored) ? statuses[0] : undefined);
+}
+
+/** Returns undefined unless the result is a response of `fetch` with an error status. */
+function errorStatusOf(result: unknown): number | undefined {
   const { ok, status, headers } = Object(result) as Partial<Response>;
-  if (ok === false && headers !== undefined) return status;
-  return statuses.every((each) => each >= 500) ? statuses[0] : undefined;
+  return ok === false && headers !== undefined ? status : undefined;
+}
+
+/** Returns what is wrong according to the result of a final check, or null. A list has the results of its parts. */
+export function problemIn(result: unknown): string | null {
+  if (result === false) return 'it returns false';
+  if (typeof result === 'string') return result;
+  const parts: readonly unknown[] = Array.isArray(result) ? result : [result];
+  const status = parts.map(errorStatusOf).find((each) => each !== undefined);
+  if (status !== undefined) return `it returns a response with status ${status}`;
+  return parts.includes(false) ? 'it returns a list that contains false' : null;
 }

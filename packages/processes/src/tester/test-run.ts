@@ -15,7 +15,7 @@ import {
 import { Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import { withPlace } from '../loader/source-positions.ts';
-import { findIgnoredStatus, isBug, isThrownBy, mayComeFromFault } from './step-errors.ts';
+import { findIgnoredStatus, isBug, isThrownBy, mayComeFromFault, problemIn } from './step-errors.ts';
 
 /** The pause before the final check is tried again: at least this, and a share of the time so far. */
 const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
@@ -100,20 +100,22 @@ export class TestRun {
       this.#guest.note(() => `${name} fails (${context.id}): ${reason}`);
       return 'failed';
     };
+    // The step has then mistaken an error page for a result.
+    const isExcused = (): boolean =>
+      this.#nowMicros >= (this.#options.faultsStartMicros ?? Infinity) &&
+      this.statuses.slice(responsesBefore).some(mayComeFromFault);
     this.#guest.note(() => `client ${context.client} starts ${name} (${context.id})`);
     try {
       const result = await workload[name]!(context);
-      check();
-      const status = findIgnoredStatus(result, this.statuses.slice(responsesBefore));
+      if (result === false && isExcused()) return fail('it returns false');
+      check(result === false ? 'it returns false' : undefined);
+      const status = findIgnoredStatus(workload[name]!, result, this.statuses.slice(responsesBefore));
       if (status !== undefined) return fail(`status ${status}`);
       this.#noteDuration(name, startMicros);
       return 'ok';
     } catch (error) {
       if (error === NOTHING_TO_PICK) return 'skipped';
-      const hasFaults = this.#nowMicros >= (this.#options.faultsStartMicros ?? Infinity);
-      // The step has then mistaken an error page for a result.
-      const isExcused = hasFaults && this.statuses.slice(responsesBefore).some(mayComeFromFault);
-      if (isExcused || !(isBug(error) || isThrownBy(workload[name]!, error))) return fail(this.#describe(error));
+      if (isExcused() || !(isBug(error) || isThrownBy(workload[name]!, error))) return fail(this.#describe(error));
       check(this.#describe(error));
       return 'failed';
     }
@@ -140,9 +142,7 @@ export class TestRun {
   /** Returns what is wrong, or null. */
   async #try(finalCheck: () => unknown): Promise<string | null> {
     try {
-      const result = await finalCheck();
-      if (result === false) return 'it returns false';
-      return typeof result === 'string' ? result : null;
+      return problemIn(await finalCheck());
     } catch (error) {
       // No time heals a misspelled name.
       if (error instanceof ReferenceError) this.#check('finalCheck', 'the final check passes', this.#describe(error));

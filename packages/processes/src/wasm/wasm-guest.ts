@@ -34,7 +34,7 @@ export class WasmGuest implements Caller {
     this.epochMicros = epochMicros;
     const imports = this.#importsFor(module);
     this.#exports = this.#enter(() => new WebAssembly.Instance(module, imports).exports as unknown as GuestExports);
-    this.#enter(() => this.#exports._initialize?.());
+    this.#enter(() => this.#exports['_initialize']?.());
   }
 
   get memory(): Buffer {

@@ -55,6 +55,7 @@ const EXCEPTIONS: SwarmExceptions = {
       },
     ]),
   ),
+  'call-fault': false,
   'slow-service': false,
   'lost-workers': false,
   'restart-as': false,
