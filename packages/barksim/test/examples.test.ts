@@ -7,6 +7,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { sampled, sized, skipUnlessLongRun } from '../../../test-kit.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, failureFilesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
+import { typeErrors } from './support/type-errors.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../../examples', import.meta.url));
 
@@ -79,4 +80,19 @@ it('counter gives the same run with fuzz, run, replay and vitest', async (contex
   fs.writeFileSync(path.join(workingDirectory(), 'sim/fails.test.ts'), test);
   expect(runVitest(['fails.test.ts'], { BARKSIM_SEED: SEED })).toMatchObject({ status: 1 });
   expect([fingerprintIn('fuzz'), replay.fingerprint, fingerprintIn('vitest')]).toEqual(Array(3).fill(run.fingerprint));
+});
+
+it.each([
+  [[], 'cannot run go (ENOENT): expected Go'],
+  [['3.5.0'], 'unknown version 3.5.0 of etcd/raft: expected 3.7.0 or 3.6.0'],
+])('the build of etcd-raft with the arguments %j and without Go says what is wrong', (args, message) => {
+  const build = path.join(EXAMPLES, 'etcd-raft/build.js');
+  const ended = spawnSync(process.execPath, [build, ...args], { env: { PATH: workingDirectory() }, encoding: 'utf8' });
+  expect(ended).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
+});
+
+it('the scenario of etcd-raft has no type errors', (context) => {
+  skipUnlessLongRun(context);
+  copyExample('etcd-raft');
+  expect(typeErrors()).toBe('');
 });

@@ -3,13 +3,13 @@ import { DiskError, type Host, type Micros, type NodeKind, type NodeProgram, typ
 import { GuestError, type Effect, type GuestEvent } from './protocol.ts';
 import { WasmGuest } from './wasm-guest.ts';
 
-/** What properties see of a WebAssembly node. Its memory is opaque. */
+/** The state of a WebAssembly node, for properties. Its memory is opaque. */
 export interface WasmState<Exposed = any> {
   /** The values of the effects `expose` and `splice`, by name. */
   readonly exposed: Exposed;
 }
 
-/** What the nodes of one group share. */
+/** The settings that the nodes of one group share. */
 export interface WasmGroup {
   readonly group: string;
   readonly module: WebAssembly.Module;

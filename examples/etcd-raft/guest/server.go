@@ -1,0 +1,201 @@
+package main
+
+import (
+	"errors"
+	"io"
+	"log"
+	"slices"
+	"time"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+)
+
+const tickInterval = 50 * time.Millisecond
+
+// options come from the scenario.
+type options struct {
+	PreVote     bool `json:"preVote"`
+	CheckQuorum bool `json:"checkQuorum"`
+}
+
+// status is what the properties see of a server, besides its log.
+type status struct {
+	hardState
+	Role   string `json:"role"`
+	Leader uint64 `json:"leader"`
+}
+
+var roles = map[raft.StateType]string{
+	raft.StateFollower:     "follower",
+	raft.StatePreCandidate: "pre-candidate",
+	raft.StateCandidate:    "candidate",
+	raft.StateLeader:       "leader",
+}
+
+// A server drives a RawNode with asynchronous storage writes. It takes each Ready at once, so the properties see every
+// change in the event that causes it. The messages of a Ready wait until it is durable.
+type server struct {
+	id      uint64
+	peers   []string // Raft knows peers[i] by the ID i+1.
+	node    *raft.RawNode
+	storage *raft.MemoryStorage
+	store   *store
+	status  status
+	queue   []pendingReady // Oldest first. The first one awaits a sync.
+}
+
+type pendingReady struct {
+	raft.Ready
+	awaitsSync bool
+}
+
+// fixedVoters is the storage of a cluster whose members never change.
+type fixedVoters struct {
+	*raft.MemoryStorage
+	voters []uint64
+}
+
+func (s fixedVoters) InitialState() (pbHardState, pbConfState, error) {
+	hard, _, err := s.MemoryStorage.InitialState()
+	return hard, wrap(&pb.ConfState{Voters: s.voters}), err
+}
+
+func startServer(name string, peers []string, opts options, records []record) *server {
+	s := &server{peers: peers, storage: raft.NewMemoryStorage(), status: status{Role: roles[raft.StateFollower]}}
+	s.id = uint64(slices.Index(peers, name) + 1)
+	s.restore(records)
+
+	voters := make([]uint64, len(peers))
+	for i := range voters {
+		voters[i] = uint64(i + 1)
+	}
+	var err error
+	s.node, err = raft.NewRawNode(&raft.Config{
+		ID:                 s.id,
+		AsyncStorageWrites: true,
+		ElectionTick:       5,
+		HeartbeatTick:      1,
+		Storage:            fixedVoters{s.storage, voters},
+		MaxSizePerMsg:      256,
+		MaxInflightMsgs:    16,
+		PreVote:            opts.PreVote,
+		CheckQuorum:        opts.CheckQuorum,
+		Logger:             &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
+	})
+	check(err)
+	s.store = newStore(s.node)
+	setTimer("tick", tickInterval)
+
+	// After a kill, the records may be only in the page cache. Nothing leaves the server until they are durable.
+	s.queue = []pendingReady{{awaitsSync: true}}
+	syncRecords()
+	return s
+}
+
+// restore replays the records of earlier lives.
+func (s *server) restore(records []record) {
+	var entries []entry
+	for _, r := range records {
+		s.status.hardState = r.hardState
+		if len(r.Entries) > 0 {
+			entries = append(entries[:r.Entries[0].Index-1], r.Entries...)
+		}
+	}
+	check(s.storage.SetHardState(s.status.toRaft()))
+	check(s.storage.Append(entriesToRaft(entries)))
+	s.show(entries)
+}
+
+// show exposes the status, and entries that are new in the log.
+func (s *server) show(entries []entry) {
+	expose("status", s.status)
+	if len(entries) > 0 {
+		splice("log", entries[0].Index-1, entries)
+	}
+}
+
+func (s *server) tick() {
+	s.node.Tick()
+	setTimer("tick", tickInterval)
+}
+
+func (s *server) receive(from string, m message) {
+	switch m.Type {
+	case "get":
+		s.store.get(from, m)
+	case "put":
+		ignoreDropped(s.store.put(from, m))
+	default:
+		ignoreDropped(s.node.Step(m.toRaft()))
+	}
+}
+
+// ignoreDropped accepts that Raft drops a proposal while it knows no leader. The client retries.
+func ignoreDropped(err error) {
+	if !errors.Is(err, raft.ErrProposalDropped) {
+		check(err)
+	}
+}
+
+// handleReadies continues until Raft has nothing to do.
+func (s *server) handleReadies() {
+	for s.node.HasReady() {
+		ready := s.node.Ready()
+
+		before := s.status
+		if ready.SoftState != nil {
+			s.status.Role, s.status.Leader = roles[ready.RaftState], ready.Lead
+		}
+		if !raft.IsEmptyHardState(ready.HardState) {
+			s.status.hardState = hardStateFromRaft(ready.HardState)
+		}
+		entries := entriesFromRaft(ready.Entries)
+		if s.status != before || len(entries) > 0 {
+			s.show(entries)
+		}
+
+		// A new commit index alone need not be stored.
+		if ready.MustSync {
+			appendRecord(record{s.status.hardState, entries})
+			syncRecords()
+		}
+		s.queue = append(s.queue, pendingReady{ready, ready.MustSync})
+		s.release()
+	}
+}
+
+func (s *server) synced() {
+	s.queue[0].awaitsSync = false
+	s.release()
+}
+
+// release acts on the Readies that are durable.
+func (s *server) release() {
+	for len(s.queue) > 0 && !s.queue[0].awaitsSync {
+		ready := s.queue[0]
+		s.queue = s.queue[1:]
+		s.deliver(ready.Messages)
+		s.store.confirm(ready.ReadStates)
+	}
+	s.store.answerReads()
+}
+
+func (s *server) deliver(messages []pbMessage) {
+	for _, m := range messages {
+		switch to := unwrap(m.To); to {
+		case raft.LocalAppendThread:
+			check(s.storage.Append(m.Entries))
+			s.deliver(m.Responses)
+		case raft.LocalApplyThread:
+			for _, e := range entriesFromRaft(m.Entries) {
+				s.store.apply(e)
+			}
+			s.deliver(m.Responses)
+		case s.id:
+			check(s.node.Step(m))
+		default:
+			send(s.peers[to-1], messageFromRaft(m))
+		}
+	}
+}

@@ -1,0 +1,27 @@
+import { defineScenario, linearizable, progress, storeClients, type StoreRequest } from 'barksim';
+import { wasmNode } from 'barksim/wasm';
+import { narrator } from './narrator.ts';
+import { kit } from './raft-views.ts';
+
+const RAFT_REQUESTS = ['MsgPreVote', 'MsgVote', 'MsgApp', 'MsgHeartbeat', 'MsgReadIndex'];
+const messageTypes = ['get', 'put', 'answer', 'MsgProp', ...RAFT_REQUESTS.flatMap((type) => [type, `${type}Resp`])];
+
+const serverWith = (options: object) => ({ ...wasmNode('store.wasm', { messageTypes, options }), narrator });
+
+const client = storeClients<StoreRequest | { type: 'answer'; id: number; result?: string }>({
+  request: (request, node) => [node.random.pick(node.group('n')), request],
+  answers: { answer: (message) => message },
+  timeout: '100ms',
+});
+
+export default defineScenario({
+  name: 'etcd-raft',
+  summary: 'a key-value store on etcd/raft, as WebAssembly',
+  settings: (random) => ({ preVote: random.chance(500_000), checkQuorum: random.chance(500_000) }),
+  nodes: (options) => ({ n: [3, serverWith(options)], c: [2, client] }),
+  kit,
+  faults: 'all',
+  duration: '6s',
+  faultsEnd: '3s',
+  properties: [linearizable(), progress({ within: '3s' })],
+});

@@ -1,0 +1,22 @@
+/** Adds to stories what a leader does about reads after it has been replaced. Narrators do not affect runs. */
+import type { Narrator } from 'barksim/observers';
+import type { Message, State } from './formats.ts';
+
+export const narrator: Narrator<State> = {
+  event({ node, header, lines, after, nodeNames, stateOf }) {
+    const { role, term } = after.exposed.status;
+    const successor = nodeNames.find((name) => {
+      const other = (stateOf(name) as Partial<State> | undefined)?.exposed?.status;
+      return other?.role === 'leader' && other.term > term;
+    });
+    if (role !== 'leader' || successor === undefined || header.kind !== 'message') return [];
+
+    const { type, key, entries, context } = header.data as Message;
+    const say = (text: string) => [{ text: `${node} ${text}`, importance: 3 as const }];
+    if (type === 'get') return say(`starts to read key "${key}" as leader of term ${term}, but ${successor} leads now`);
+    if (type === 'MsgReadIndex') return say(`queues the read ${entries![0]!.data} of ${header.from}`);
+    return lines
+      .filter((line) => line.kind === 'send' && line.type === 'answer')
+      .flatMap(({ to }) => say(`gets ${type} ${context ?? ''} from ${header.from}, and answers ${to}`));
+  },
+};
