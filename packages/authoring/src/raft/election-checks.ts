@@ -72,7 +72,7 @@ function checkNewVote(run: WatchedRun, voter: number, candidate: number, term: n
   run.violation('raft/election-restriction', seen, [voter, candidate]);
 }
 
-export interface LogEnd {
+interface LogEnd {
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
 }
@@ -138,7 +138,9 @@ export function checkElection(run: WatchedRun, node: number, electors: Members):
   checkCompleteness(run, node);
 }
 
-/** Checks that a quorum has its vote for the leader of the term, or a later term: on the disk, if the kit can read it. */
+/**
+ * Checks that a quorum has its vote for the leader of the term, or a later term: on the disk, if the kit can read it.
+ */
 export function checkVotesKept(run: WatchedRun, term: number, electors: Members): void {
   const { leader, electedInEvent } = run.knownTerm(term);
   const { reader } = run;

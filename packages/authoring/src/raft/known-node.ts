@@ -1,4 +1,4 @@
-/** What the kit remembers about a node: its last view, and what its messages have promised. */
+/** The kit's record of a node: its last view, and the promises in its messages. */
 import { NOBODY, type Members } from './quorums.ts';
 import { NO_TERM } from './view-reader.ts';
 import type { RaftView } from './views.ts';

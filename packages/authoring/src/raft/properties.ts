@@ -4,7 +4,7 @@ import type { RaftKitOptions, RaftView } from './views.ts';
 /** A field of the view, or an option of the kit. */
 export type Source = keyof RaftView | keyof RaftKitOptions;
 
-export interface PropertyDefinition {
+interface PropertyDefinition {
   readonly expected: string;
   /** It is checked if the kit has all of these. */
   readonly needs: readonly Source[];

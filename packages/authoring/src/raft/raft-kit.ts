@@ -32,8 +32,8 @@ const DISK_OPTIONS: OptionNames<RaftDiskView> = { hardState: true, termAt: true,
 
 /**
  * Returns the option `kit` of `defineScenario` for any implementation of Raft. The scenario then checks the safety
- * properties of the Raft paper, durability and recovery. Its faults aim at leaders, and its stories speak of terms, votes
- * and entries. Faults can name the roles `leader`, `best-follower` and `worst-follower`.
+ * properties of the Raft paper, durability and recovery. Its faults aim at leaders, and its stories speak of terms,
+ * votes and entries. Faults can name the roles `leader`, `best-follower` and `worst-follower`.
  *
  * @example
  * import { defineScenario, nodeProcess } from 'barksim';

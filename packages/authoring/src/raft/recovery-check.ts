@@ -1,6 +1,6 @@
 /**
- * Checks that the cluster recovers from its faults. One moment of agreement is enough: under load, some follower lags at
- * any fixed time.
+ * Checks that the cluster recovers from its faults. One moment of agreement is enough: under load, some follower lags
+ * at any fixed time.
  */
 import { findFaultDefinition, formatMicros, type Micros } from '@barksim/sim-core';
 import type { KnownNode } from './known-node.ts';

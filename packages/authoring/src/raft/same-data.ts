@@ -1,4 +1,6 @@
-/** Whether two plain values are equal. Ignores the order of fields, and undefined ones, which serialization may change. */
+/**
+ * Whether two plain values are equal. Ignores the order of fields, and undefined ones, which serialization may change.
+ */
 export function isSameData(one: any, other: any): boolean {
   if (one === other || Object.is(one, other)) return true;
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false;

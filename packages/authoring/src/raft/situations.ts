@@ -35,10 +35,10 @@ const SITUATIONS: readonly Situation[] = [
   { name: 'idle-and-lossy', ppm: 200_000, most: 1, restarts: false, draw: drawIdleAndLossy },
   { name: 'slow-elections', ppm: 300_000, most: 1, restarts: false, draw: drawSlowElections },
   { name: 'quick-restarts', ppm: 500_000, most: 3, restarts: true, draw: drawQuickRestarts },
-  { name: 'repeated-votes', ppm: 300_000, most: 2, restarts: false, draw: drawRepeatedVotes },
+  { name: 'repeated-votes', ppm: 500_000, most: 3, restarts: false, draw: drawRepeatedVotes },
   { name: 'late-requests', ppm: 300_000, most: 1, restarts: true, draw: drawLateRequests },
   { name: 'unheard-follower', ppm: 300_000, most: 1, restarts: true, draw: drawUnheardFollower },
-  { name: 'slow-follower', ppm: 300_000, most: 2, restarts: true, draw: drawSlowFollower },
+  { name: 'slow-follower', ppm: 500_000, most: 3, restarts: true, draw: drawSlowFollower },
   { name: 'crash-in-catch-up', ppm: 200_000, most: 1, restarts: true, draw: drawCrashInCatchUp },
 ];
 

@@ -1,4 +1,4 @@
-/** What a user tells the kit about an implementation of Raft. Names follow figure 2 of the Raft paper. */
+/** The views that describe an implementation of Raft to the kit. Names follow figure 2 of the Raft paper. */
 import type { DurableView, NodeId } from '@barksim/sim-core';
 import type { Duration } from '../duration.ts';
 import type { RaftProperty } from './properties.ts';

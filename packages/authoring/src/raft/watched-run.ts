@@ -1,4 +1,4 @@
-/** What all checks of a run share. A node is its position in the group. */
+/** The memory and the reporter that all checks of a run share. A node is its position in the group. */
 import {
   findFaultDefinition,
   targetsOf,
@@ -14,7 +14,7 @@ import { PROPERTIES, type RaftProperty, type Source } from './properties.ts';
 import { NOBODY, type Members } from './quorums.ts';
 import { ViewReader, type KitDefinition } from './view-reader.ts';
 
-export interface KnownTerm {
+interface KnownTerm {
   leader: number;
   electedInEvent: number;
   /** The set of its candidates. */
@@ -116,7 +116,7 @@ export class WatchedRun {
     return this.memory.nodes.reduce((set, known, node) => (condition(known, node) ? set | (1 << node) : set), 0);
   }
 
-  /** Whether a fault may have taken data from the disk. What the disk lacks then proves nothing. Slow. */
+  /** Whether a fault may have taken data from the disk. Missing data then proves nothing. Slow. */
   hadDiskFault(node: number): boolean {
     return this.#hadFault(node, (fault) => LIKE_DAMAGE.includes(fault.kind) || damagesDisk(fault));
   }

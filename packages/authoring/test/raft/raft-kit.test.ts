@@ -1,7 +1,7 @@
 import { runSeed, SeededStreams, type NarratedEvent, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { raftKit, type RaftKitOptions, type RaftView } from '../../src/entries/raft.ts';
-import { defineScenario, program, type Node, type ScenarioOptions } from '../../src/index.ts';
+import { defineScenario, program, type FaultKind, type Node } from '../../src/index.ts';
 import { entries } from './scripted-cluster.ts';
 
 /** Each node declares itself the leader of term 1. */
@@ -13,10 +13,7 @@ const usurper = program({
   timers: { lead: (state) => void Object.assign(state, { term: 1, role: 'leader' }) },
 });
 
-function scenarioWith(
-  faults: NonNullable<ScenarioOptions<any, any>['faults']>,
-  kit: Partial<RaftKitOptions> = {},
-): Scenario {
+function scenarioWith(faults: readonly FaultKind[], kit: Partial<RaftKitOptions> = {}): Scenario {
   return defineScenario({
     name: 'usurpers',
     nodes: { n: [3, usurper] },

@@ -1,6 +1,6 @@
 /**
- * `npm run zoo:kit`: how many seeds the Raft kit needs to find the known bugs of our Raft, with nothing but public means.
- * `--correct 5000` runs that many seeds without a bug instead. Results: docs/internals/raft-kit.md.
+ * `npm run zoo:kit`: how many seeds the Raft kit needs to find the known bugs of our Raft, with nothing but public
+ * means. `--correct 5000` runs that many seeds without a bug instead. Results: docs/internals/raft-kit.md.
  */
 import { parseArgs } from 'node:util';
 import { makeKitOnly, raftViews } from '@barksim/scenarios';

@@ -413,7 +413,7 @@ describe('the replies of a leader', () => {
         clusterSize: 5,
         node: 0,
         state: state!,
-        before: newWatchedNode(5),
+        before: newWatchedNode(),
         sent,
       };
       checkExpiredSessions(event, store);

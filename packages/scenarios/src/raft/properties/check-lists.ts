@@ -2,7 +2,8 @@
  * The checks of rare events. To add a property: write a function that takes a `RaftEvent`, add its name to
  * `property-names.ts`, and add the function to one of these lists.
  *
- * `extension-observer.ts` runs the lists. It calls the checks of frequent events, and the checks with a memory, directly.
+ * `extension-observer.ts` runs the lists. It calls the checks of frequent events, and the checks with a memory,
+ * directly.
  */
 import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
 import { checkChangeRequest } from './change-request-checks.ts';

@@ -1,6 +1,7 @@
 /**
- * The committed entries, and what the reference store has made of each. The Raft kit checks that all nodes commit the same
- * ones. Entries that every node has in a durable snapshot are removed, so that the table does not grow with the run.
+ * The committed entries, and what the reference store has made of each. The Raft kit checks that all nodes commit the
+ * same ones. Entries that every node has in a durable snapshot are removed, so that the table does not grow with the
+ * run.
  */
 import type { LogEntry, RaftState } from '@barksim/barkfs-nodes/raft';
 

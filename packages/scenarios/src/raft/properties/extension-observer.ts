@@ -1,7 +1,7 @@
 /**
- * Checks what our Raft promises beyond the Raft kit: pre-votes, leases, sessions, transfers, membership rules and duties
- * of efficiency. After each event, compares the state of the node with its state before the event, and runs the checks of
- * whatever has changed.
+ * Checks what our Raft promises beyond the Raft kit: pre-votes, leases, sessions, transfers, membership rules and
+ * duties of efficiency. After each event, compares the state of the node with its state before the event, and runs the
+ * checks of whatever has changed.
  *
  * The sequence of frequent checks is fixed, for speed. To add a property, see `check-lists.ts`.
  */

@@ -224,7 +224,9 @@ export class MembershipChecks {
     }
   }
 
-  /** The leader has committed a joint configuration and left it in one event. The Raft kit accepts the quorum of either. */
+  /**
+   * The leader has committed a joint configuration and left it in one event. The Raft kit accepts the quorum of either.
+   */
   #checkJointIsDurable(leader: NodeId, joint: LoggedConfiguration): void {
     const view = this.#view;
     const holders = [...joint.configuration.voters, ...joint.configuration.outgoing].filter(

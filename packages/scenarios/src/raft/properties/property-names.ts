@@ -1,5 +1,6 @@
 /**
- * The properties of our Raft beyond those of the Raft kit, by name. The doc comment of a name is the definition of its property.
+ * The properties of our Raft beyond those of the Raft kit, by name. The doc comment of a name is the definition of its
+ * property.
  *
  * docs/internals/raft-properties.md is generated from this file. Paragraphs (§) and figures are those of the extended
  * Raft paper. Chapters are those of Ongaro's dissertation.

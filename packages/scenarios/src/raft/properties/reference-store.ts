@@ -1,8 +1,8 @@
 /**
  * A reference implementation of the key-value store and its client sessions. Applies the committed log once, in order.
  *
- * Each entry's effect, and a digest of the whole store, go into the committed log. Nodes and snapshots are compared with
- * the row of their own applied index.
+ * Each entry's effect, and a digest of the whole store, go into the committed log. Nodes and snapshots are compared
+ * with the row of their own applied index.
  */
 import type { ClientSession, KeyValueCommand, KeyValueState, SessionExpiry } from '@barksim/barkfs-nodes/raft';
 import type { LogRow, CommittedLog } from './committed-log.ts';
