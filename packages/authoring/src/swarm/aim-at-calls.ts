@@ -33,6 +33,10 @@ const MAX_AIMS_OF_RUN = 4;
 interface Variant {
   /** A run picks one. */
   readonly actions: readonly CallAction[];
+  /** Whether a round starts with it. These show the most common mistakes, and a large service has long rounds. */
+  readonly isEarly?: true;
+  /** Whether the next call of the caller fails too, as in an outage. The most common pair, so every round has it. */
+  readonly failsNext?: true;
   /** Whether a hold waits for another kind of call. */
   readonly awaitsOther?: true;
   /** Whether it lasts until others have noticed a timeout, taken over and finished. */
@@ -40,18 +44,19 @@ interface Variant {
 }
 
 const VARIANTS: readonly Variant[] = [
-  { actions: ['fail'] },
-  { actions: ['lose-reply'] },
+  { actions: ['fail'], isEarly: true },
+  { actions: ['lose-reply'], isEarly: true },
+  { actions: ['fail'], failsNext: true },
   { actions: ['cut-reply'] },
   { actions: ['answer-503', 'answer-429'] },
   { actions: ['delay'] },
   { actions: ['delay'], isLong: true },
   { actions: ['delay-reply'] },
-  { actions: ['hold'] },
+  { actions: ['hold'], isEarly: true },
   { actions: ['hold'], awaitsOther: true },
   { actions: ['pause'] },
   { actions: ['pause'], isLong: true },
-  { actions: ['kill', 'crash'] },
+  { actions: ['kill', 'crash'], isEarly: true },
 ];
 
 /** What the second fault of a pair does. */
@@ -111,14 +116,18 @@ export class CallAimer {
 
   /** `aimedRun` counts the runs with aims, from 0. */
   #drawAimed(random: RandomStream, aimedRun: bigint): CallFault[] {
-    const runs = Math.ceil(this.#aims.length / Math.min(Math.ceil(this.#aims.length / RUNS_OF_ROUND), MAX_AIMS_OF_RUN));
+    const size = Math.min(Math.ceil(this.#aims.length / RUNS_OF_ROUND), MAX_AIMS_OF_RUN);
+    const runs = Math.ceil(this.#aims.length / size);
     const [round, place] = [aimedRun / BigInt(runs), Number(aimedRun % BigInt(runs))];
     const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#aims);
     const whole = { at: 0, until: this.#options.endMicros };
     return order
-      .filter((_, position) => position % runs === place)
-      .flatMap((aim) => {
+      .sort((left, right) => rankOf(left) - rankOf(right))
+      .slice(place * size, (place + 1) * size)
+      .flatMap((aim): CallFault[] => {
         const first = this.#draw(random, aim, whole);
+        if (aim.failsNext)
+          return [first, { kind: 'call-fault', nodes: first.nodes, action: 'fail', follows: 'any-call', ...whole }];
         return round % 2n === 0n ? [first] : [first, ...this.#drawSecond(random, aim.call, first)];
       });
   }
@@ -208,6 +217,11 @@ export class CallAimer {
         return {};
     }
   }
+}
+
+/** A round has the aims with a lower rank first. */
+function rankOf({ isEarly, failsNext }: Variant): number {
+  return isEarly ? 0 : failsNext ? 1 : 2;
 }
 
 /** Faults start after the boot. */
