@@ -61,6 +61,7 @@ interface Sample {
 
 const DEFAULT_DURATION: Micros = 10 * SECOND;
 const SHORT_REHEARSAL: Micros = 2 * SECOND;
+const LATE_CALLS: Micros = 4 * SECOND;
 const DEFAULT_DISK: DiskOptions = { syncMinMicros: 100, syncMaxMicros: 500 };
 
 /**
@@ -197,10 +198,24 @@ class Definition {
     const { requiresFaults: _requiresFaults, ...drawn } = this.#drawRun(streams);
     const timeouts = this.#faults.isDrawn ? this.#faults.timeoutsOf(this.#rehearse()) : [];
     const run = this.#withWorkload({ ...drawn, faults: [...this.#faults.fixed, ...drawn.faults] }, streams, timeouts);
-    const faults = [...run.faults, ...this.#drawKinds(run, streams)];
-    const plan = { ...run, faults, ...this.#recovery?.planFor(timeouts), ...this.#usualCalls() };
+    const plan = {
+      ...this.#withDrawn(run, this.#drawKinds(run, streams)),
+      ...this.#recovery?.planFor(timeouts),
+      ...this.#usualCalls(),
+    };
     const liveness = forRun(this.#options.liveness, plan.settings);
     return liveness !== undefined && drawsPhase(liveness, streams) ? this.#withPhase(plan, streams) : plan;
+  }
+
+  /** Faults hold up the work. In a run that ends by itself, those that aim at calls wait for the calls that come late. */
+  #withDrawn(plan: Plan, drawn: Plan['faults']): Plan {
+    const { faultsEnd, liveness } = this.#options;
+    const mayWait = this.#recovery !== undefined && faultsEnd === undefined && liveness === undefined;
+    if (!mayWait || !drawn.some(({ kind }) => kind === 'call-fault'))
+      return { ...plan, faults: [...plan.faults, ...drawn] };
+    const until = this.#faultsEndOf(plan)! + LATE_CALLS;
+    const waiting = drawn.map((fault) => (fault.kind === 'call-fault' ? { ...fault, until } : fault));
+    return { ...plan, faults: [...plan.faults, ...waiting], faultsEndMicros: until };
   }
 
   /** The rehearsal stands for all runs only if they have the same settings. */

@@ -58,7 +58,7 @@ describe('faults that aim at calls', () => {
   it('try pairs after the most common single ones', () => {
     const hasPairs = (count: number): boolean =>
       aimedOf(faultsOf(scenario, 0, count)).some(({ follows }) => follows !== undefined);
-    expect([hasPairs(12), hasPairs(36)]).toEqual([false, true]);
+    expect([hasPairs(5), hasPairs(36)]).toEqual([false, true]);
   });
 
   it('delay a call beyond its timeout', () => {

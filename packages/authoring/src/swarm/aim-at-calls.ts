@@ -128,7 +128,8 @@ export class CallAimer {
         const first = this.#draw(random, aim, whole);
         if (aim.failsNext)
           return [first, { kind: 'call-fault', nodes: first.nodes, action: 'fail', follows: 'any-call', ...whole }];
-        return round % 2n === 0n ? [first] : [first, ...this.#drawSecond(random, aim.call, first)];
+        if (round % 2n === 0n) return [first.action.startsWith('answer') ? repeated(random, first) : first];
+        return [repeated(random, first), ...this.#drawSecond(random, aim.call, first)];
       });
   }
 
@@ -136,7 +137,7 @@ export class CallAimer {
   drawOne(random: RandomStream, at: Micros): CallFault[] {
     if (this.#aims.length === 0) return [];
     const aim = random.pick(this.#aims);
-    return [{ ...this.#draw(random, aim, { at, until: this.#options.endMicros }), occurrence: 1 }];
+    return [repeated(random, { ...this.#draw(random, aim, { at, until: this.#options.endMicros }), occurrence: 1 })];
   }
 
   #callersOf({ group }: RehearsedCall): readonly NodeId[] {
@@ -158,8 +159,6 @@ export class CallAimer {
     const callCount = Math.ceil((countIn(window, call) * nodes.length) / this.#callersOf(call).length);
     // An effect needs time before the faults end, and the run may have fewer calls than the rehearsal.
     const occurrence = Math.min(random.int(1, callCount || 1), random.int(1, callCount || 1));
-    // Retries give up only if the fault lasts.
-    const count = stopsCaller(action) || isLong ? 1 : random.pick([1, 1, 1, 2, 5, 50]);
     return {
       kind: 'call-fault',
       nodes,
@@ -167,7 +166,6 @@ export class CallAimer {
       action,
       ...(awaitsOther && others.length > 0 && { awaits: random.pick(others).kind }),
       occurrence,
-      ...(count > 1 && { count }),
       ...(isLong ? this.#drawLongDuration(random) : this.#drawDuration(random, call, action)),
       ...window,
     };
@@ -217,6 +215,15 @@ export class CallAimer {
         return {};
     }
   }
+}
+
+/**
+ * May let the fault affect several calls in a row, so that retries give up. That holds up the workload, which then may not
+ * reach the other aims of the run before the faults end.
+ */
+function repeated(random: RandomStream, fault: CallFault): CallFault {
+  const count = stopsCaller(fault.action) ? 1 : random.pick([1, 1, 1, 2, 5, 50]);
+  return count === 1 ? fault : { ...fault, count };
 }
 
 /** A round has the aims with a lower rank first. */
