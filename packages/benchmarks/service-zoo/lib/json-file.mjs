@@ -21,7 +21,8 @@ export function save(file, value) {
   }
 }
 
-function syncDirectory() {
+/** Makes the names in the working directory durable. */
+export function syncDirectory() {
   const descriptor = fs.openSync('.', 'r');
   fs.fsyncSync(descriptor);
   fs.closeSync(descriptor);

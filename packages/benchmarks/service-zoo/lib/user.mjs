@@ -9,6 +9,9 @@ export const newId = () => String(randomInt(2 ** 40));
 /** Waits for a random time, as a person does between two actions. */
 export const think = (mostMillis = 2000) => sleep(Math.random() * mostMillis);
 
+/** Sends a request once, as a step of a workload does. */
+export const request = (method, url, body) => call(method, url, { body, timeoutMillis: 3000 });
+
 /** Repeats a request until the service has handled it. */
 export function ask(method, url, options) {
   return retry(() => call(method, url, { timeoutMillis: 3000, ...options }), Infinity);

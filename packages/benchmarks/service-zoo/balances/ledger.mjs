@@ -1,0 +1,15 @@
+// Replies to each line with the balance of that account, which is 100 times its number.
+import net from 'node:net';
+
+net
+  .createServer((socket) => {
+    let rest = '';
+    socket.setEncoding('utf8').setKeepAlive(true, 30_000);
+    socket.on('data', (text) => {
+      const accounts = (rest + text).split('\n');
+      rest = accounts.pop();
+      for (const account of accounts) socket.write(`${100 * account}\n`);
+    });
+    socket.on('error', (error) => console.error(error.message));
+  })
+  .listen(7000);

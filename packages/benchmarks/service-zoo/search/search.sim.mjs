@@ -1,0 +1,14 @@
+import assert from 'node:assert/strict';
+import { nodeProcess } from 'barksim';
+import { withTwin } from '../lib/scenarios.mjs';
+import { request } from '../lib/user.mjs';
+
+async function find(word) {
+  assert.deepEqual((await request('GET', `http://search/words/${word}`)).body, [`${word}.html`]);
+}
+
+export const [bug, twin] = withTwin('search', 'search/search.mjs', (search) => ({
+  nodes: { index: nodeProcess('search/index.mjs'), search: nodeProcess(search) },
+  workload: { find: ({ random }) => find(random.pick(['tea', 'coffee', 'milk'])) },
+  finalCheck: () => find('tea'),
+}));

@@ -1,0 +1,14 @@
+import assert from 'node:assert/strict';
+import { nodeProcess } from 'barksim';
+import { withTwin } from '../lib/scenarios.mjs';
+import { request } from '../lib/user.mjs';
+
+async function quote(kilos) {
+  assert.equal((await request('GET', `http://shipping/quotes/${kilos}`)).body, 400 + 50 * kilos);
+}
+
+export const [bug, twin] = withTwin('shipping', 'shipping/shipping.mjs', (shipping) => ({
+  nodes: { carrier: nodeProcess('shipping/carrier.mjs'), shipping: nodeProcess(shipping) },
+  workload: { quote: ({ random }) => quote(random.int(1, 20)) },
+  finalCheck: () => quote(1),
+}));

@@ -1,0 +1,14 @@
+import assert from 'node:assert/strict';
+import { nodeProcess } from 'barksim';
+import { withTwin } from '../lib/scenarios.mjs';
+import { request } from '../lib/user.mjs';
+
+async function look(product) {
+  assert.equal((await request('GET', `http://shop/stock/${product}`)).body, 10 * product);
+}
+
+export const [bug, twin] = withTwin('stock', 'stock/shop.mjs', (shop) => ({
+  nodes: { warehouse: nodeProcess('stock/warehouse.mjs'), shop: nodeProcess(shop) },
+  workload: { look: ({ random }) => look(random.int(1, 9)) },
+  finalCheck: () => look(1),
+}));
