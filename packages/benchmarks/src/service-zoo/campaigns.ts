@@ -34,6 +34,8 @@ export interface CampaignsOptions {
   /** Kinds of faults instead of the default, separated by commas. */
   readonly faults: string | undefined;
   readonly workers: number;
+  /** Folders of the zoo that this version of barksim cannot load. */
+  readonly omitted?: readonly string[];
 }
 
 /** The fields of `fuzz --json` that are read here. */
@@ -57,6 +59,7 @@ export class Campaigns {
     this.#options = options;
     this.#barksim = path.resolve(options.checkout, 'packages', 'barksim');
     fs.cpSync(ZOO_DIRECTORY, this.#directory, { recursive: true, filter: (file) => !/barksim-failures/.test(file) });
+    for (const folder of options.omitted ?? []) fs.rmSync(path.join(this.#directory, folder), { recursive: true });
     fs.mkdirSync(path.join(this.#directory, 'node_modules'), { recursive: true });
     fs.symlinkSync(this.#barksim, path.join(this.#directory, 'node_modules', 'barksim'), 'junction');
   }

@@ -13,7 +13,8 @@ const USAGE = `usage: npm run zoo:services -- [NAME...] [options]
   --repeats N   search N times for each bug: from seed 0, from the value of --seeds, and so on (default: 1)
   --twins N     run N seeds of each twin (default: 0)
   --workers N   number of threads (default: one per core)
-  --before DIR  measure the built checkout in DIR, which has no default faults, for the columns "before"
+  --before DIR  measure the built checkout in DIR, which has no default faults, for the columns "before";
+                later bugs run in this checkout, with the same kinds of faults
   --write       update docs/internals/service-zoo.md`;
 
 const OPTIONS = {
@@ -39,9 +40,14 @@ const bugs = names.length === 0 ? allBugs : names.map(findBug);
 
 const results: Results = { searches: {}, twins: {} };
 const faults = options.before === undefined ? undefined : FAULTS_BEFORE;
-const campaigns = new Campaigns({ checkout: options.before ?? THIS_CHECKOUT, faults, workers });
+const current = new Campaigns({ checkout: THIS_CHECKOUT, faults, workers });
+// The later bugs have workloads, which the old version does not know.
+const omitted = allBugs.filter(({ isLater }) => isLater).map(({ name }) => name);
+const old =
+  options.before === undefined ? undefined : new Campaigns({ checkout: options.before, faults, workers, omitted });
 const broken = bugs.filter((bug) => !measure(bug));
-campaigns.close();
+current.close();
+old?.close();
 
 const searches = Object.values(results.searches);
 if (searches.length > 0) console.log(`\n${describeShares(searches)}`);
@@ -54,7 +60,8 @@ else if (hasMiss || hasFalseAlarm) process.exitCode = 1;
 
 /** Searches for the bug, and runs its twin. Returns false if a campaign cannot run. */
 function measure(bug: ServiceBug): boolean {
-  const { name, twin } = bug;
+  const { name, twin, isLater } = bug;
+  const campaigns = isLater ? current : (old ?? current);
   try {
     if (limit > 0) {
       results.searches[name] = Array.from({ length: repeats }, (_, n) => campaigns.search(bug, n * limit, limit));
