@@ -48,7 +48,7 @@ export class PlainNarrator implements Narrator {
     const sentences: PlainSentence[] = [];
     // Several nodes can boot in one event.
     for (const { kind, type, data } of lines.filter((line) => (line.node ?? node) === node)) {
-      if (kind === 'note' && type === 'fault') sentences.push({ text: callFaultInWords(node, data), importance: 3 });
+      if (kind === 'note' && type === 'fault') sentences.push({ text: callFaultInWords(node, data), importance: 2 });
       else if (kind === 'note' && type !== 'detail')
         sentences.push({ text: `${node}: ${String(data).split('\n', 1)[0]}`, importance: 2 });
       if (kind === 'return') sentences.push(...this.#end(node, type as string, data as EndedOperation));

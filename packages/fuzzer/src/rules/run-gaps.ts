@@ -143,7 +143,13 @@ function findFailedRequests(report: RunReport): NodeGap[] {
       if (succeeds(outcomes) || isTurnedDown) return [];
       const [server] = namesIn(report, target);
       const hosts = nodesOf(report).map(({ name }) => name);
-      const hint = server === undefined ? `The hosts are ${hosts.join(', ')}.` : describePorts(report, server);
+      const others = `The hosts are ${hosts.join(', ')}.`;
+      const hint =
+        group === TEST_NODE && target === TEST_NODE
+          ? `\`localhost\` is the test itself: use the name of a node. ${others}`
+          : server === undefined
+            ? others
+            : describePorts(report, server);
       const nodes = [...namesIn(report, target).slice(0, 1), ...namesIn(report, group).slice(0, 1)];
       return [...splitByAddress(target, outcomes)].map(([address, counts]) => {
         const text = `No request of ${group} to ${target} succeeds (${describeOutcomes(counts)}). ${hint}`;
