@@ -21,6 +21,7 @@ async function simulate(file) {
  * @returns {string | undefined}
  */
 function findFailure(file) {
+  const nodeTest = createNodeTest();
   const program = createProcessProgram('test', {
     file: path.join(suite, 'test', 'parallel', file),
     packageDirectory: suite,
@@ -29,7 +30,7 @@ function findFailure(file) {
     args: [],
     waitFor: [],
     hostNames: ['node'],
-    substitutes: { test: createNodeTest() },
+    substitute: (specifier) => (specifier === 'test' ? nodeTest : undefined),
   });
   /** @type {string | undefined} */
   let exit;
