@@ -76,16 +76,21 @@ export class ViewReader {
     checkArguments(this.#kit.locate, () => {
       for (const field of Object.keys(view)) checkName(field, Object.keys(FIELDS), `field '${field}' in ${owner}`);
     });
-    if (view.log === undefined && view.commitIndex !== undefined) this.#refuseField(node, 'log', view.log, 'an array');
+    // A field that is there but undefined is probably misspelled at its source. It would turn checks off.
+    if (view.log === undefined && ('log' in view || 'commitIndex' in view))
+      this.#refuseField(node, 'log', view.log, 'an array');
     if (view.log !== undefined && this.#disk !== undefined && this.#disk.termAt === undefined)
       this.#refuse('the view has a `log`, but `disk` has no `termAt`: expected termAt(disk, index)');
     if (typeof (view.hasLostData ?? false) !== 'boolean')
       this.#refuseField(node, 'hasLostData', view.hasLostData, 'true or false');
   }
 
-  checkRole(node: number, { term, role }: RaftView): void {
+  checkRole(node: number, view: RaftView): void {
+    const { term, role } = view;
     if (!isAtLeast(term, 0)) this.#refuseField(node, 'term', term, 'an integer from 0');
     if (!ROLES.includes(role)) this.#refuseField(node, 'role', role, `one of '${ROLES.join("', '")}'`);
+    if (role === 'leader' && view.votedFor === undefined && 'votedFor' in view)
+      this.#refuseField(node, 'votedFor', undefined, 'the vote of this leader, or null');
   }
 
   checkIndexes(node: number, { log, firstIndex = 1, commitIndex, lastApplied = 0, snapshotIndex = 0 }: RaftView): void {

@@ -402,6 +402,8 @@ it.each<[string, Partial<RaftKitOptions>, object]>([
     {},
     { log: [], commitIndex: -1 },
   ],
+  ['`log` of n1 is undefined', {}, { log: undefined, commitIndex: undefined }],
+  ['`votedFor` of n1 is undefined', {}, { role: 'leader', votedFor: undefined }],
   ['`log` of n1 is {}: expected an array', {}, { log: {}, commitIndex: 0 }],
   ['or from the option `termOf`', {}, { log: [{ Term: 1 }], commitIndex: 0 }],
   ['`members.voters` of n1 is 7', {}, { members: { voters: [7] } }],

@@ -16,7 +16,8 @@ export function findDifference(one: unknown, other: unknown, name: string): Diff
 }
 
 function differenceIn(one: any, other: any): Difference | undefined {
-  if (Object.is(one, other)) return undefined;
+  // Messages do not keep the sign of zero.
+  if (Object.is(one, other) || one === other) return undefined;
   const here = (): Difference => ({ path: '', one: describeData(one), other: describeData(other) });
   if (kindOf(one) === 'leaf' || kindOf(one) !== kindOf(other)) return here();
   const [ones, others] = [entriesOf(one), entriesOf(other)];
@@ -48,10 +49,15 @@ function stepTo(container: object, key: unknown): string {
   return typeof key === 'string' && /^[A-Za-z_]\w*$/.test(key) ? `.${key}` : `[${describeData(key)}]`;
 }
 
-/** Returns a short text. Maps and Sets appear as lists. */
+/** Returns JSON in which keys keep their order. Maps and Sets appear as lists. */
+export function toOrderedText(value: unknown): string {
+  return JSON.stringify(value, (_key, part) => (part instanceof Map || part instanceof Set ? [...part] : part));
+}
+
+/** Returns a short text. */
 export function describeData(value: unknown): string {
   if (typeof value === 'number' || value === undefined) return String(value);
-  const text = JSON.stringify(value, (_key, part) => (part instanceof Map || part instanceof Set ? [...part] : part));
+  const text = toOrderedText(value);
   return text.length <= MAX_LENGTH ? text : `${text.slice(0, MAX_LENGTH)}…`;
 }
 

@@ -60,6 +60,15 @@ describe('a correct machine', () => {
     expect(runSeed(scenario, 'no-faults', { strict: true }).violations).toEqual([]);
   });
 
+  it('may depend on the order of its keys', () => {
+    const touch: Store['apply']['put'] = ({ values }, { key }) => {
+      values.delete(key);
+      values.set(key, 1);
+    };
+    const order: Store['read'] = { ...STORE.read, get: ({ values }) => [...values.keys()].join() };
+    expect(violationOf(scenarioOf({ apply: { put: touch }, read: order }))).toBeUndefined();
+  });
+
   it('is linearizable for a ready-made model', () => {
     expect(violationOf(scenarioOf({}, putOrGet, linearizable(keyValue())))).toBeUndefined();
   });
