@@ -12,6 +12,8 @@ export const SEED_LIMIT_MILLIS = 60_000;
 const SHOWN_CALLS = 5;
 /** Number of checks within the time limit. */
 const CHECKS = 30;
+/** On a busy machine, the limit grows by at most this factor. A handler that blocks also uses no processor time. */
+const MAX_STRETCH = 5;
 
 /** Shared memory: the number of seeds started, the id of the thread, and the number of runs started. */
 export type SeedsBegun = Int32Array;
@@ -91,11 +93,15 @@ interface Watch {
 function startWatch(begun: SeedsBegun, limitMillis: number): Watch {
   let timer: NodeJS.Timeout | undefined;
   const position = new Promise<number>((resolve) => {
-    let [last, checks] = [0, 0];
+    let [last, checks, usage] = [0, 0, process.cpuUsage()];
     // Count checks instead of reading a clock: this thread may have been blocked itself.
     const check = (): void => {
       const started = Atomics.load(begun, 2);
-      checks = started === last && started > 0 ? checks + 1 : 0;
+      const { user, system } = process.cpuUsage(usage);
+      usage = process.cpuUsage();
+      // Half of a core is a full share.
+      const share = Math.min(1, Math.max(1 / MAX_STRETCH, (2 * (user + system)) / 1_000 / (limitMillis / CHECKS)));
+      checks = started === last && started > 0 ? checks + share : 0;
       last = started;
       if (checks >= CHECKS) resolve(Atomics.load(begun, 0) - 1);
     };
