@@ -33,6 +33,23 @@ export function checkIndexOrder(run: WatchedRun, node: number, view: RaftView): 
   run.violation('raft/index-order', seen, [node]);
 }
 
+/**
+ * Runs before the known log changes, for a node that has been leader during the whole event. It may have committed entries
+ * and compacted them at once. A follower may instead have replaced its entries by a snapshot.
+ */
+export function followCompactedCommit(run: WatchedRun, leader: number, view: RaftView, before: Members): void {
+  const { entries, nodes } = run.memory;
+  const { commitIndex = 0, firstIndex = 1 } = view;
+  const known = nodes[leader]!;
+  const last = Math.min(commitIndex, firstIndex - 1, known.lastIndex);
+  if (last <= known.commitIndex!) return;
+  const { lastCommitted } = entries;
+  if (last === commitIndex) checkOwnTerm(run, leader, last);
+  const log = known.terms.map((term, at) => findEntry(entries, known.firstIndex + at, term)?.entry);
+  followCommit(run, leader, log, last);
+  if (entries.lastCommitted > lastCommitted) checkNewCommit(run, leader, before);
+}
+
 /** Compares the entries that the node has committed since its last view with those of other nodes. */
 export function followCommit(run: WatchedRun, node: number, log: readonly unknown[], commitIndex: number): void {
   const { memory } = run;
@@ -56,6 +73,8 @@ export function followCommit(run: WatchedRun, node: number, log: readonly unknow
     same.committedBy = node;
     same.committedInTerm = known.term;
     same.committedInEvent = run.world.eventCount;
+    // What a node starts with, such as a sentinel, does not show that the cluster commits.
+    if (!known.isKnown) continue;
     memory.commitCount += 1;
     if (memory.commitCount % COMMITS_PER_CLEANUP === 0) cleanUp(run);
   }

@@ -8,6 +8,7 @@ import {
   checkNewCommit,
   checkOwnTerm,
   followCommit,
+  followCompactedCommit,
 } from './commit-checks.ts';
 import { checkCompleteness, checkElection, followRole } from './election-checks.ts';
 import { isCampaigning, type KnownNode } from './known-node.ts';
@@ -142,6 +143,7 @@ export class RaftObserver implements Observer {
     const { log, commitIndex = 0 } = view;
     run.reader.checkIndexes(node, view);
     this.#followMembers(node, view);
+    if (hasNewLog && keepsLead && log !== undefined) followCompactedCommit(run, node, view, members);
     if (hasNewLog && followLog(run, node, log ?? [], view.firstIndex ?? 1, keepsLead)) checkCommitKept(run);
     if (isElected) {
       known.matchIndex = memory.nodes.map(() => 0);

@@ -146,6 +146,11 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   ['raft/vote-once', 'a vote changes', () => cluster().elect(0, 1).change(1, { votedFor: null })],
   ['raft/vote-once', 'two votes are sent', () => cluster(MESSAGES).send(1, 0, vote(1)).send(1, 2, vote(1))],
   ['raft/votes-for-candidate', 'a vote stays in a later term', () => cluster().elect(0, 1).change(1, { term: 2 })],
+  [
+    'raft/election-restriction',
+    'a voter has compacted its whole log in its commit',
+    () => cluster().replicate().change(0, { log: [], firstIndex: 3, commitIndex: 2 }).elect(2, 2, [0]),
+  ],
   ['raft/election-restriction', 'a shorter log gets a vote', () => cluster().replicate().elect(2, 2, [1])],
   [
     'raft/grants-vote',
@@ -205,6 +210,15 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   ['raft/monotone-commit', 'a commit index decreases', () => cluster().commit().change(0, { commitIndex: 1 })],
   ['raft/commits-own-term', 'as in figure 8', () => cluster().replicate().elect(0, 2).change(0, { commitIndex: 2 })],
   ['raft/commit-follows-leader', 'a follower is first', () => cluster().replicate().change(1, { commitIndex: 1 })],
+  [
+    'raft/committed-on-quorum',
+    'a leader commits alone, and compacts at once',
+    () =>
+      cluster()
+        .elect(0, 1)
+        .change(0, { log: entries(1) })
+        .change(0, { log: [], firstIndex: 2, commitIndex: 1 }),
+  ],
   [
     'raft/committed-on-quorum',
     'only the leader has it',
@@ -423,5 +437,7 @@ it('properties count as unchecked until a leader is elected, or commits', () => 
   const counts = (scripted: ScriptedCluster) => scripted.observer.countChecks!();
   expect(counts(cluster())).toMatchObject({ 'raft/election-safety': 0, 'raft/log-matching': 0 });
   expect(counts(cluster().commit())).toMatchObject({ 'raft/election-safety': 1, 'raft/log-matching': 2 });
+  const withSentinel = cluster({}, { log: entries(0), firstIndex: 0, commitIndex: 0 });
+  expect(counts(withSentinel)).toMatchObject({ 'raft/log-matching': 0 });
   expect(counts(cluster({}, {}))).not.toHaveProperty(['raft/log-matching']);
 });

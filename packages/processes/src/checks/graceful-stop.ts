@@ -37,9 +37,11 @@ export function checkStop({ main: { guest: main }, lives, stopMicros }: Machine)
 function findDropped({ requests, clock }: Guest, stopMicros: Micros): IncomingRequest[] {
   const now = clock.eventMicros;
   const isAround = (micros: Micros, start: Micros): boolean => micros >= start && micros < start + MILLISECOND;
-  const isCutOff = ({ broken }: IncomingRequest): boolean =>
-    broken === undefined ||
-    (!broken.isByClient && (isAround(broken.atMicros, stopMicros) || isAround(now, broken.atMicros)));
+  // The process may exit before Node.js has told the response that its client is gone.
+  const isCutOff = ({ broken, connection }: IncomingRequest): boolean =>
+    broken === undefined
+      ? connection?.hasPeerEnded !== true
+      : !broken.isByClient && (isAround(broken.atMicros, stopMicros) || isAround(now, broken.atMicros));
   // A long poll only waits for news. Its client asks again anyway.
   const isParked = ({ name, status, hasStartedWork }: IncomingRequest): boolean =>
     name.startsWith('GET ') && status === undefined && !hasStartedWork;

@@ -39,3 +39,12 @@ it.each([
 ])('lets a process end with %s', async (_what, server) => {
   expect(await verdictOf({ server, client: asking('/news') }, { faults })).toBe('pass');
 });
+
+it('does not blame a server whose client resets the connection during the stop', async () => {
+  const client = `
+    await sleep(2000);
+    const socket = (await import('node:net')).connect(80, 'server').on('error', () => {});
+    socket.write('POST /orders HTTP/1.1\\r\\nHost: server\\r\\n\\r\\n');
+    setTimeout(() => socket.resetAndDestroy(), 200);`;
+  expect(await verdictOf({ server: onStop('server.close(() => process.exit());'), client }, { faults })).toBe('pass');
+});
