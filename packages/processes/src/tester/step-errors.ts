@@ -39,8 +39,10 @@ export function findIgnoredStatus(step: Function, result: unknown, statuses: rea
 
 /** Returns undefined unless the result is a response of `fetch` with an error status. */
 function errorStatusOf(result: unknown): number | undefined {
-  const { ok, status, headers } = Object(result) as Partial<Response>;
-  return ok === false && headers !== undefined ? status : undefined;
+  // The result of `expect` throws if an unknown property is read.
+  if (Object.prototype.toString.call(result) !== '[object Response]') return undefined;
+  const { ok, status } = result as Response;
+  return ok ? undefined : status;
 }
 
 /** Returns what is wrong according to the result of a final check, or null. A list has the results of its parts. */
