@@ -23,7 +23,9 @@ describe('the service zoo', () => {
     expect(files.filter((file) => /\b(faults|faultsEnd|timeouts)\b/.test(fs.readFileSync(file, 'utf8')))).toEqual([]);
   });
 
-  it.each(sampled(names, 6))('passes %s without faults', async (wanted) => {
+  const passing = names.filter((name) => bugs.find((bug) => bug.name === name)?.needsNoFault !== true);
+
+  it.each(sampled(passing, 6))('passes %s without faults', async (wanted) => {
     const scenario = scenarios.find(({ name }) => name === wanted)!;
     const { verdict, violations } = await runSeed(scenario, 'no-faults');
     expect({ verdict, violations }).toEqual({ verdict: 'pass', violations: [] });

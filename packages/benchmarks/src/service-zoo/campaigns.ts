@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { NO_FAULTS } from '@barksim/sim-core';
 import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
 
 /** The search for one bug. */
@@ -75,6 +76,7 @@ export class Campaigns {
       const [alarm] = campaign.alarms;
       if (alarm === undefined) break;
       if (properties.includes(alarm.property)) return { seeds, seed: alarm.seed, processorSeconds, others };
+      if (alarm.seed === NO_FAULTS) throw new Error(`${name} violates "${alarm.property}" without faults`);
       others.push(alarm);
     }
     return { seeds, seed: null, processorSeconds, others };
@@ -105,9 +107,9 @@ export class Campaigns {
     if (stdout === '') throw new Error(`${name} does not run: ${stderr}`);
     const { seedsRun, failures, verdict, error, gaps }: Report = JSON.parse(stdout);
     if (status !== 0 && status !== 1) throw new Error(`${name}: ${JSON.stringify({ verdict, error, gaps })}`);
-    if (failures[0]?.seed === 'no-faults') throw new Error(`${name} violates "${failures[0].property}" without faults`);
     return {
-      seeds: seedsRun,
+      // A campaign ends early if its run without faults fails.
+      seeds: Math.max(seedsRun, 1),
       processorSeconds: Math.round(Number(stderr.split('\n').at(-1)) / 1e5) / 10,
       alarms: failures.map(({ seed, property }) => ({ seed, property })),
     };

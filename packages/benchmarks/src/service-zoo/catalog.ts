@@ -13,6 +13,8 @@ export interface ServiceBug {
   readonly properties: readonly string[];
   /** The public report on which the bug is modeled, or the kind of such reports. Markdown. */
   readonly source: string;
+  /** Whether the run without faults shows it, because timing and the sizes of packets vary there too. */
+  readonly needsNoFault?: boolean;
   /** Whether the bug was written after the search was finished. */
   readonly isLater?: boolean;
 }
