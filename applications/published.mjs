@@ -24,6 +24,11 @@ function dynamoRequest(operation, body) {
   return { method: 'POST', headers, body: { TableName: 'words', ...body } };
 }
 
+const LEAKS_FILE = {
+  violation: /process\/no-leak: app still holds the file/,
+  description: 'It can leave a file open, also in plain Node.js.',
+};
+
 /** @type {readonly import('./case.mjs').Case[]} */
 export const PUBLISHED = [
   {
@@ -140,6 +145,7 @@ export const PUBLISHED = [
     packages: ['s3rver'],
     shows: 'S3',
     app: command('s3rver/bin/s3rver.js', `--directory data --address 0.0.0.0 --port ${PORT} --no-vhost-buckets`),
+    defects: [LEAKS_FILE],
     requests: [{ method: 'PUT', path: '/shop' }, { method: 'PUT', path: '/shop/a', body: WORD }, { path: '/shop/a' }],
   },
   {
@@ -147,6 +153,7 @@ export const PUBLISHED = [
     packages: ['serve'],
     shows: 'static files',
     app: command('serve/build/main.js', `public --listen ${PORT}`),
+    defects: [LEAKS_FILE],
     requests: [{ path: '/word.txt' }],
   },
   {

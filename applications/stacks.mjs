@@ -80,7 +80,7 @@ export const STACKS = [
   },
   { name: 'sentry', packages: ['@sentry/node'], otherHosts: { 'o1.ingest.sentry.io': CLOUD } },
   { name: 'sidecar', shows: 'two programs on one host', sidecar: 'sidecar.js' },
-  { name: 'sigterm', shows: 'a handler of SIGTERM, which no fault sends' },
+  { name: 'sigterm', shows: 'a handler of SIGTERM' },
   { name: 'sqlite-durable', shows: 'commits of `node:sqlite` survive crashes', client: 'client.js' },
   { name: 'stripe', packages: ['stripe'], otherHosts: { 'api.stripe.com': CLOUD } },
   {

@@ -163,7 +163,8 @@ describe('a campaign', () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'setTimeout'] });
     // Time advances only during the endless seed. On a busy machine, other seeds could exceed the limit.
     const spinning = new BroadcastChannel('spinning');
-    spinning.onmessage = () => void vi.advanceTimersByTime(2 * limitMillis);
+    // It takes no processor time, so the limit grows as far as it can.
+    spinning.onmessage = () => void vi.advanceTimersByTime(6 * limitMillis);
     const result = await runCampaign({
       scenario: sometimesEndless,
       seeds: firstSeeds(10),

@@ -14,8 +14,10 @@ const swarms = scenarios
     return { ...swarm, drawn };
   });
 
-it('at least one swarm draws each kind of fault, except for those of Node.js processes', () => {
-  const kinds = FAULT_DEFINITIONS.filter(({ needs }) => needs === undefined).map(({ kind }) => kind);
+it('at least one swarm draws each kind of fault, except for optional ones and those of Node.js processes', () => {
+  const kinds = FAULT_DEFINITIONS.filter(({ needs, isOptional }) => needs === undefined && isOptional !== true).map(
+    ({ kind }) => kind,
+  );
   expect(kinds.filter((kind) => !swarms.some(({ drawn }) => drawn.has(kind)))).toEqual([]);
 });
 

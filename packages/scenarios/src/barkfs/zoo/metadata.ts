@@ -45,6 +45,9 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     summary: 'the master acts on operations before they are durable',
     source: 'GFS §2.6.3',
     expectedProperties: [
+      'raft/durable-term',
+      'raft/durable-vote',
+      'raft/durable-ack',
       NAMESPACE_LINEARIZABLE,
       VERSION_MONOTONIC,
       MASTERS_AGREE,
@@ -65,7 +68,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     id: 'B05',
     summary: 'a restarted master applies operations again that its checkpoint already contains',
     source: 'HADOOP-1978',
-    expectedProperties: [MASTERS_AGREE],
+    expectedProperties: ['raft/index-order', MASTERS_AGREE],
     needs: ['snapshots', 'crash'],
     wrapMaster: (master) => ({
       ...master,
