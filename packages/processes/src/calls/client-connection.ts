@@ -30,7 +30,7 @@ export class ClientConnection implements ConnectionEvents {
   readonly #process: ConnectionEvents;
   /** The fault that waits for a reply. */
   #awaitsReply: Interference | undefined = undefined;
-  /** What has arrived while a fault keeps it from the process. */
+  /** The input that a fault keeps from the process. */
   #withheld: { bytes: string; hasEnded: boolean } | undefined = undefined;
   /** The next step of a fault. */
   #step: (() => void) | undefined = undefined;

@@ -30,7 +30,7 @@ export interface OpenCall extends Call {
   /** Set once the head of an HTTP/1 response has arrived. */
   status?: number;
   hasLength?: boolean;
-  /** What has arrived of its body. */
+  /** The part of its body that has arrived. */
   body?: BodyOutline;
   readonly isRedis?: boolean;
 }
@@ -41,7 +41,7 @@ interface CountedCall extends OpenCall {
   readonly stream?: number;
 }
 
-/** What the calls of a connection need from their process. */
+/** The process, as the calls of a connection need it. */
 export interface Caller {
   /** The group of the node at the other end. */
   readonly server: string;

@@ -9,7 +9,7 @@ export interface ResponseEvents {
 
 export class ResponseReader {
   readonly #events: ResponseEvents;
-  /** What comes next. `rest` lasts until the connection closes. */
+  /** The next part. `rest` lasts until the connection closes. */
   #part: 'head' | 'body' | 'chunk-size' | 'chunk' | 'trailers' | 'rest' = 'head';
   /** The start of a head or a line whose end has not arrived. */
   #text = '';

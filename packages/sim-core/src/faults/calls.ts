@@ -46,7 +46,7 @@ export function stopsCaller(action: CallAction): action is 'pause' | 'kill' | 'c
   return action === 'pause' || action === 'kill' || action === 'crash';
 }
 
-/** What a fault does to one call. The program that runs the caller carries it out. */
+/** The effect of a fault on one call. The program that runs the caller carries it out. */
 export interface Interference {
   readonly action: CallAction;
   /** The length of a delay, or the maximum length of a hold. */
