@@ -1,3 +1,4 @@
+import { raftKit } from '@barksim/authoring/raft';
 import { correctChunkServerRules, correctFileClientRules, correctMasterRules } from '@barksim/barkfs-nodes/barkfs';
 import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import { describe, expect, it } from 'vitest';
@@ -22,7 +23,8 @@ describe('the known BarkFS bugs', () => {
   it('have unique ids and existing properties', () => {
     const ids = barkfsZoo.map(({ id }) => id);
     expect(ids).toEqual([...new Set(ids)]);
-    const properties: string[] = [...Object.values(propertyNames), 'node/no-exception'];
+    const ofKit = raftKit({ group: 'm', view: (state) => state }).propertyNames;
+    const properties: string[] = [...Object.values(propertyNames), ...ofKit, 'node/no-exception'];
     expect(properties).toEqual(expect.arrayContaining(barkfsZoo.flatMap((bug) => bug.expectedProperties)));
   });
 });
