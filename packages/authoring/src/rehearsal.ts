@@ -98,7 +98,7 @@ export function withStartAt(startMicros: Micros, rehearsal: Rehearsal): Rehearsa
   return { ...rehearsal, calls };
 }
 
-/** What the nodes have done so far. */
+/** Records the timers, calls and other activity of the nodes. */
 class Notes {
   readonly diskUsers = new Set<string>();
   readsWallClock = false;

@@ -73,7 +73,7 @@ export function followCommit(run: WatchedRun, node: number, log: readonly unknow
     same.committedBy = node;
     same.committedInTerm = known.term;
     same.committedInEvent = run.world.eventCount;
-    // What a node starts with, such as a sentinel, does not show that the cluster commits.
+    // Initial entries, such as a sentinel, do not show that the cluster commits.
     if (!known.isKnown) continue;
     memory.commitCount += 1;
     if (memory.commitCount % COMMITS_PER_CLEANUP === 0) cleanUp(run);

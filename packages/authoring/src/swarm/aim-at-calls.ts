@@ -59,7 +59,7 @@ const VARIANTS: readonly Variant[] = [
   { actions: ['kill', 'crash'], isEarly: true },
 ];
 
-/** What the second fault of a pair does. */
+/** The actions of the second fault of a pair. */
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
 
 export interface AimOptions {

@@ -18,7 +18,7 @@ export const CALL_ACTIONS = [
   'crash',
 ] as const;
 
-/** What a `call-fault` does to a call. `pause`, `kill` and `crash` affect the caller, right after the call. */
+/** The effect of a `call-fault` on a call. `pause`, `kill` and `crash` affect the caller, right after the call. */
 export type CallAction = (typeof CALL_ACTIONS)[number];
 
 /** `http` is HTTP/1. `stream` is any other request on a connection. */
