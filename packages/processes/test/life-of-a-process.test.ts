@@ -96,6 +96,23 @@ describe('the end of a process', () => {
     ).toEqual([]);
   });
 
+  it.each(["socket.write('too late')", 'socket.destroy()', 'socket.resetAndDestroy()'])(
+    'closes a connection as usual, although %s follows process.exit',
+    async (action) => {
+      const { output } = await runPrograms({
+        server: `
+          import net from 'node:net';
+          net.createServer((socket) => { try { process.exit(0); } finally { ${action}; } }).listen(7);
+        `,
+        client: `
+          import net from 'node:net';
+          net.connect(7, 'server').on('data', (data) => console.log(String(data))).on('end', () => console.log('end'));
+        `,
+      });
+      expect(output['client']).toEqual(['end']);
+    },
+  );
+
   it('comes at a crash, even if the program catches everything', async () => {
     const { report, output } = await runPrograms(
       {

@@ -73,6 +73,11 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.#context.guest.resources.noteInput(this.record!);
   }
 
+  /** Undefined after `process.exit`: the `catch` and `finally` blocks that still run must not change the connection. */
+  get #liveConnection(): TcpConnection | undefined {
+    return this.#context.guest.isDead ? undefined : this.#connection;
+  }
+
   /** As in libuv, an idle connection that nobody reads does not count. */
   get keepsRunning(): boolean {
     const isReading = this.reading && !this.#hasReadAll;
@@ -232,7 +237,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   }
 
   transmit(bytes: Buffer, request: PendingRequest): WriteOutcome {
-    const connection = this.#connection;
+    const connection = this.#liveConnection;
     if (this.#isClosed) return errnoOf('EBADF');
     if (connection === undefined || !connection.canWrite) return errnoOf('EPIPE');
     this.bytesWritten += bytes.length;
@@ -261,7 +266,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
       if (this.#pendingRequests.delete(request)) request.oncomplete(0, this, undefined);
     };
     // At the end of this event, like libuv.
-    process.nextTick(() => !this.#isClosed && connection.end(complete));
+    process.nextTick(() => !this.#isClosed && this.#liveConnection?.end(complete));
     return 0;
   }
 
@@ -278,7 +283,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   }
 
   reset(callback?: () => void): number {
-    this.#connection?.reset();
+    this.#liveConnection?.reset();
     return this.close(callback);
   }
 
@@ -287,7 +292,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.#isClosed = true;
     this.#context.guest.handles.delete(this);
     this.#endRecord();
-    this.#connection?.close();
+    this.#liveConnection?.close();
     this.#later(() => {
       this.#completeRequests(errnoOf('ECANCELED'));
       callback?.call(this);
