@@ -17,10 +17,12 @@ const WITHOUT_HANDLER =
 const WITH_HANDLER = 'Exit only in the callback of server.close(), and close no connection that has a request';
 
 /** Call this when the main process has ended. Its children and sidecars end with it. */
-export function checkStop({ main: { guest: main }, lives, stopMicros }: Machine): void {
+export function checkStop({ main: { guest: main }, lives, stopMicros, hasDiskFault }: Machine): void {
   // An uncaught error has its own rule.
   if (stopMicros === undefined || main.uncaught !== undefined || main.options.isOn?.(RULE) !== true) return;
   if (main.clock.eventMicros - stopMicros >= SHORTEST_DEADLINE) return;
+  // A process may give up because of a failing disk, also while it stops.
+  if (hasDiskFault && main.signal === undefined && main.exitCode !== 0) return;
   const dropped = lives.flatMap(({ guest }) => findDropped(guest, stopMicros));
   if (dropped.length === 0) return;
   const { name, connection } = dropped[0]!;

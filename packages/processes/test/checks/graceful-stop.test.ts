@@ -48,3 +48,14 @@ it('does not blame a server whose client resets the connection during the stop',
     setTimeout(() => socket.resetAndDestroy(), 200);`;
   expect(await verdictOf({ server: onStop('server.close(() => process.exit());'), client }, { faults })).toBe('pass');
 });
+
+it.each([
+  ['process.exit(1)', 'server.close(() => process.exit())', /^pass$/],
+  ['', 'process.exit()', /^process\/stops-gracefully/],
+])('excuses only an exit that a failing disk has caused: catch { %s }, and %s', async (onError, handler, verdict) => {
+  const server = `
+    const save = () => { try { fs.writeFileSync('orders', '1'); } catch { ${onError} } };
+    ${onStop(`setTimeout(save, 10); setTimeout(() => ${handler}, 20);`)}`;
+  const failing: Fault = { kind: 'call-fault', nodes: [0], call: 'write orders', action: 'fail', occurrence: 1, at: 0 };
+  expect(await verdictOf({ server, client: asking('/orders') }, { faults: [...faults, failing] })).toMatch(verdict);
+});
