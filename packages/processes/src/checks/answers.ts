@@ -9,7 +9,7 @@ import { at, hasLongTimeout, type Surroundings, type Suspicion } from './suspici
 export function findUnanswered(guest: Guest, surroundings: Surroundings): Suspicion[] {
   const { requests } = guest;
   return [...requests.unfinished].flatMap((request) => {
-    if (requests.isLongLived(request)) return [];
+    if (requests.isLongLived(request) || request.awaitsBody()) return [];
     return (request.status === undefined ? findSilence : findMissingEnd)(request, guest, surroundings) ?? [];
   });
 }

@@ -41,6 +41,8 @@ export class IncomingRequest {
   lostWrites = 0;
   /** Whether a write waits for the window of its HTTP/2 stream. */
   isBlocked = (): boolean => false;
+  /** Whether the process has room for more of the body of the request, and the client has not sent it yet. */
+  awaitsBody = (): boolean => false;
   /** The line that has written a part of the response, or else the one that listens. */
   place: string | undefined;
 

@@ -66,10 +66,14 @@ class ServerResponse extends http.ServerResponse {
   constructor(...args: ConstructorParameters<typeof http.ServerResponse>) {
     super(...args);
     const { requests } = findCurrentGuest() ?? {};
-    const [{ method, url, rawHeaders = [] }] = args;
+    if (requests === undefined) return;
+    const [message] = args;
+    const { method, url, rawHeaders = [] } = message;
     const header = (name: string): string | undefined =>
       rawHeaders.find((_value, at) => at % 2 === 1 && rawHeaders[at - 1]!.toLowerCase() === name);
-    if (requests !== undefined) followed.set(this, { requests, request: requests.add(`${method} ${url}`, header) });
+    const request = requests.add(`${method} ${url}`, header);
+    request.awaitsBody = () => message.complete === false && message.readableLength < message.readableHighWaterMark;
+    followed.set(this, { requests, request });
   }
 
   override write(...args: [any, any?, any?]): boolean {

@@ -67,6 +67,26 @@ describe('process/answers', () => {
     expect(await viaProxy(`${head} ask((source) => pipeline(source, response, () => {}));`)).toBe('pass');
   });
 
+  const posting = (sent: number, length: number): string => `
+    const socket = net.connect(80, 'server').on('error', () => {}).resume();
+    socket.write('POST /notes HTTP/1.1\\r\\nHost: server\\r\\nContent-Length: ${length}\\r\\n\\r\\n' + 'x'.repeat(${sent}));`;
+
+  it.each([`request.resume().on('end', () => response.end())`, 'request.pipe(response)'])(
+    'lets %s wait for the rest of a body',
+    async (handler) => {
+      const server = `serve((request, response) => (response.setHeader('content-length', 60), ${handler}));`;
+      expect(await verdictOf({ server, client: posting(40, 60) })).toBe('pass');
+    },
+  );
+
+  it.each([
+    ['has read', 'request.resume()', 60],
+    ['does not read', '{}', 500_000],
+  ])('reports a silent server that %s the whole body', async (_what, handler, bytes) => {
+    const verdict = await verdictOf({ server: `serve((request) => ${handler});`, client: posting(bytes, bytes) });
+    expect(verdict).toContain('process/answers: server has not answered POST /notes');
+  });
+
   it('names the call that a request waits for, and the timeout of fetch', async () => {
     const server = `serve(async (_, response) => response.end(await (await fetch('http://origin/price')).text()));`;
     expect(
