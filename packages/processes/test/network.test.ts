@@ -359,3 +359,25 @@ it('lets a program keep a parser of its own in a socket', async () => {
   });
   expect(report.verdict).toBe('pass');
 });
+
+it.each(['closeIdleConnections', 'closeAllConnections'])('closes the oldest connection first in %s', async (method) => {
+  const { output } = await runPrograms({
+    server: `
+      import http from 'node:http';
+      const [accepted, closed] = [[], []];
+      const server = http.createServer((_, response) => response.end()).listen(80);
+      server.on('connection', (socket) => accepted.push(socket.on('close', () => closed.push(socket))));
+      // Later rounds get the parsers of earlier ones, in another order.
+      setInterval(() => {
+        server.${method}();
+        setTimeout(() => console.log(closed.splice(0).map((socket) => accepted.indexOf(socket) % 6).join('')), 10);
+      }, 3000);
+    `,
+    client: `
+      import net from 'node:net';
+      const ask = () => net.connect(80, 'server').resume().write('GET / HTTP/1.1\\r\\nHost: server\\r\\n\\r\\n');
+      for (const start of [1000, 4000, 7000]) for (let at = 0; at < 6; at += 1) setTimeout(ask, start + at);
+    `,
+  });
+  expect(output['server']).toEqual(['012345', '012345', '012345']);
+});

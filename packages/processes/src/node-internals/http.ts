@@ -4,6 +4,7 @@
  * - `_storeHeader` writes the text of all headers to `_header`;
  * - a request without an agent uses the option `_defaultAgent`;
  * - a listening server keeps its parsers and its real interval under the symbols that `findInternal` gets;
+ * - it lists these parsers only with `all`, `idle` and `active`;
  * - the listener of a socket that answers errors is named `socketOnError`.
  */
 import http from 'node:http';
@@ -28,11 +29,16 @@ interface Parser {
   readonly socket: net.Socket | null;
   readonly incoming: http.IncomingMessage | null;
 }
+/** The parsers of the connections of a server. Node's own list of expired ones uses real time. */
+type ConnectionsList = Record<'all' | 'idle' | 'active', () => Parser[]>;
 interface ServerInternals {
   readonly connectionsCheckingInterval: number;
-  /** The parsers of all connections. Node's own list of expired ones uses real time. */
-  [connections: symbol]: { active(): Parser[] } & { close(): void };
+  [internal: symbol]: unknown;
 }
+
+/** The position of the connection of each parser, among all that servers have accepted. */
+const positions = new WeakMap<object, number>();
+let acceptedCount = 0;
 
 /** When a parser has started to wait for a request, or for the rest of it. */
 const waitingSince = new WeakMap<object, Micros>();
@@ -117,7 +123,7 @@ export const SimulatedResponse = callableClass(ServerResponse);
 
 /** Closes connections whose requests do not arrive within `headersTimeout` and `requestTimeout`, in virtual time. */
 function checkTimeouts(server: http.Server, guest: Guest): void {
-  const connections = findInternal(server, 'http.server.connections') as { active(): Parser[] };
+  const connections = findInternal(server, 'http.server.connections') as ConnectionsList;
   const now = guest.clock.uptimeMicros;
   for (const parser of connections.active()) {
     const { socket, incoming } = parser;
@@ -132,8 +138,20 @@ function checkTimeouts(server: http.Server, guest: Guest): void {
   }
 }
 
-/** Replaces the real interval that Node.js starts when a server listens. */
-export function replaceTimeoutChecks(server: http.Server, guest: Guest): void {
+/** Lists the oldest connection first. Node.js sorts idle ones by their address in memory, and closes them in that order. */
+function sortConnections(connections: ConnectionsList): void {
+  const unsorted: ConnectionsList = Object.getPrototypeOf(connections);
+  const byPosition = (left: Parser, right: Parser): number => positions.get(left)! - positions.get(right)!;
+  for (const list of ['all', 'idle', 'active'] as const)
+    Object.defineProperty(connections, list, {
+      configurable: true,
+      value: () => unsorted[list].call(connections).sort(byPosition),
+    });
+}
+
+/** Call this when a server listens. Replaces the real interval that Node.js starts, and the order of its connections. */
+export function replaceConnectionTracking(server: http.Server, guest: Guest): void {
+  sortConnections(findInternal(server, 'http.server.connections') as ConnectionsList);
   (findInternal(server, 'http.server.connectionsCheckingInterval') as NodeJS.Timeout).close();
   const { connectionsCheckingInterval } = server as unknown as ServerInternals;
   const check = (): void => checkTimeouts(server, guest);
@@ -141,9 +159,11 @@ export function replaceTimeoutChecks(server: http.Server, guest: Guest): void {
   server.once('close', () => interval.close());
 }
 
-/** Lets the checks of timeouts know when requests begin on a new connection. */
+/** Records the position of a new connection, and when requests begin on it. */
 export function watchParser({ parser }: { parser?: Parser & Record<number, unknown> }): void {
   if (parser === undefined) return;
+  acceptedCount += 1;
+  positions.set(parser, acceptedCount);
   parser[parser.constructor.kOnMessageBegin] = noteMessageBegin;
   noteMessageBegin.call(parser);
 }
@@ -161,7 +181,7 @@ export function createHttp(guest: Guest, { module: simulatedNet, simulateServer 
   };
 
   function simulateTimeouts(server: http.Server): void {
-    server.on('listening', () => replaceTimeoutChecks(server, guest));
+    server.on('listening', () => replaceConnectionTracking(server, guest));
     server.on('connection', watchParser);
   }
 

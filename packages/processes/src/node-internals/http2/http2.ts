@@ -8,7 +8,7 @@ import { realModule } from '../../confinement/modules.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { DuplexHandle } from '../handles/duplex-handle.ts';
 import { StreamHandle } from '../handles/stream-handle.ts';
-import { replaceTimeoutChecks, SimulatedResponse, watchParser } from '../http.ts';
+import { replaceConnectionTracking, SimulatedResponse, watchParser } from '../http.ts';
 import { copyInternalModule, internalBinding, internalModule } from '../internal-modules.ts';
 import { FilePipe, FileSource } from './file-pipe.ts';
 import type { Http2StreamHandle } from './http2-stream-handle.ts';
@@ -68,7 +68,7 @@ function modulesForHttp1(guest: Guest, get: GetBuiltin): Record<string, object> 
       ...server,
       setupConnectionsTracking(this: http.Server): void {
         server.setupConnectionsTracking.call(this);
-        replaceTimeoutChecks(this, guest);
+        replaceConnectionTracking(this, guest);
       },
       storeHTTPOptions(this: http.Server, options: http.ServerOptions): void {
         server.storeHTTPOptions.call(this, { ...options, ServerResponse: options.ServerResponse ?? SimulatedResponse });
