@@ -17,6 +17,9 @@ export const DEFAULT_FAULTS: readonly FaultKind[] = [
   'idle-drop',
   'clock-correction',
   'start-date',
+  'slow-commits',
+  'terminated-sessions',
+  'too-many-connections',
   'call-fault',
 ];
 

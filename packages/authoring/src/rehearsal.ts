@@ -113,9 +113,9 @@ class Notes {
     const moments: Moment[] = [];
     this.#moments.push(moments);
     const program = withWrappedHost(node.program, (host) => {
-      const noteCall = ({ kind, medium }: Call): undefined => {
+      const noteCall = ({ kind, medium, isCommit = false }: Call): undefined => {
         const [callKey, atMicros] = [`${group} ${kind}`, host.clock.monotonic()];
-        if (!this.#calls.has(callKey)) this.#calls.set(callKey, { kind, medium, group, times: [] });
+        if (!this.#calls.has(callKey)) this.#calls.set(callKey, { kind, medium, isCommit, group, times: [] });
         this.#calls.get(callKey)!.times.push(atMicros);
         moments.push({ atMicros, callKey });
         if (medium === 'file') this.diskUsers.add(group);

@@ -10,6 +10,7 @@
  * 3. Time, randomness and I/O come from the host only.
  */
 import type { DiskError } from './disk/disk-error.ts';
+import type { Tape } from './engine/tapes.ts';
 import type { Call, Interference } from './faults/calls.ts';
 import type { NodeKind } from './node-kind.ts';
 import type { Payload } from './payload.ts';
@@ -249,8 +250,18 @@ export interface RuntimeProbe extends Probe {
   stall(delay: Micros): void;
   /** Returns what the name service knows about a node. Deploys change it. */
   lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
+  /** Returns what faults do to the database of this node now. */
+  databaseLoad(): DatabaseLoad;
+  /** Returns the tape of this node. `create` runs in its first life, and gets the tape of the plan, if there is one. */
+  openTape<T extends Tape>(create: (recorded: string | undefined) => T): T;
   /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
   maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
+}
+
+/** The effect of the faults `slow-commits` and `too-many-connections`. */
+export interface DatabaseLoad {
+  readonly extraCommitMicros: Micros;
+  readonly isFull: boolean;
 }
 
 /** Records the operations of a client. */

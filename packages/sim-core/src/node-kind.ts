@@ -51,6 +51,8 @@ export interface NodeKind<State = any> {
   findDateChanges?(timeZone: string): readonly DateChange[];
   /** Sends SIGTERM. The program ends by itself, in a later event. For the feature `signals`. */
   askToStop?(state: State): void;
+  /** Ends the sessions of all clients, in a later event. For the feature `database`. */
+  terminateSessions?(state: State): void;
   /** Frees the memory outside of the state. Runs when the program stops for any reason, and may run again after that. */
   dispose?(state: State): void;
 }
@@ -80,8 +82,9 @@ export interface DateChange {
  * - `dates`: its wall clock shows a date of the calendar.
  * - `partial-writes`: a write to a nearly full disk stores a part of its bytes.
  * - `long-timeouts`: has timeouts and caches of minutes, as ordinary programs do.
+ * - `database`: commits writes, and has a session for each client.
  */
-export type NodeFeature = 'dns' | 'connections' | 'signals' | 'dates' | 'partial-writes' | 'long-timeouts';
+export type NodeFeature = 'dns' | 'connections' | 'signals' | 'dates' | 'partial-writes' | 'long-timeouts' | 'database';
 
 /** The kind of a program that names none: its handlers and its state are all there is. */
 export const STATE_MACHINE: NodeKind = {
@@ -121,6 +124,8 @@ export interface NodeInspector<State = any> {
   /** Returns the files that the program sees on this disk. */
   filesOf?(disk: DiskSave): readonly NamedFile[];
   statusOf?(state: State): ProcessStatus;
+  /** Runs a query in a copy of the node's database, and returns the lines of its result. The run stays the same. */
+  query?(state: State, text: string): readonly string[];
 }
 
 /** How far a running process has come. */

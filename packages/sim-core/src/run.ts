@@ -113,6 +113,8 @@ export interface RunReport {
   readonly codeCoverage?: CodeCoverage;
   /** The plan, with roles replaced by the nodes that had them. A replay then affects the same nodes. */
   readonly plan: Plan;
+  /** The replies of real servers, by node. Only if there is a violation. */
+  readonly tapes?: Readonly<Record<string, string>>;
   readonly faultsFired: readonly Fault[];
   /** Names of the interventions that affected nothing, for example because the program now sends fewer messages. */
   readonly unmatchedInterventions: readonly string[];

@@ -49,6 +49,8 @@ export interface Plan<Settings = any> {
   readonly inputs?: readonly NodeInput[];
   /** The events of a real cluster. The run repeats them exactly, and its seed has no effect. */
   readonly schedule?: Schedule;
+  /** The replies of real servers, by node. Only a failure has them. They stand in for the servers while the run is the same. */
+  readonly tapes?: Readonly<Record<string, string>>;
 }
 
 /** The node that runs the setup, the workload and the final check of a scenario. */
@@ -285,4 +287,9 @@ export interface Scenario {
   exploreScope?(): ExploreScope;
   /** Throws on a bug id that is not in `bugs`. */
   build(plan: Plan, bugId?: string): WorldSpec;
+}
+
+/** Returns the plan for a run that asks the real servers. */
+export function withoutTapes({ tapes: _tapes, ...plan }: Plan): Plan {
+  return plan;
 }

@@ -227,7 +227,9 @@ function repeated(random: RandomStream, fault: CallFault): CallFault {
 }
 
 /** A round has the aims with a lower rank first. */
-function rankOf({ isEarly, failsNext }: Variant): number {
+function rankOf({ call, actions, isEarly, failsNext }: Aim): number {
+  // The caller cannot know whether its transaction has committed.
+  if (call.isCommit === true && actions.includes('lose-reply')) return -1;
   return isEarly ? 0 : failsNext ? 1 : 2;
 }
 

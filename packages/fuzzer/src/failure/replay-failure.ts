@@ -5,13 +5,15 @@ import {
   originOf,
   replayOptions,
   runSeed,
+  StaleTapeError,
   usualEndMicros,
+  withoutTapes,
   type Failure,
   type RunOptions,
   type RunReport,
   type Scenario,
   type TraceLine,
-} from '@barksim/sim-core';
+} from '@barksim/sim-core/internal';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 
@@ -40,7 +42,7 @@ export interface Replay {
 
 /** Runs a saved failure again, twice. */
 export function replayFailure(scenario: Scenario, failure: Failure, trace?: (line: TraceLine) => void): Replay {
-  const options = replayOptions(failure);
+  const options = usableOptions(scenario, failure);
   const recording = { lastEvents: LAST_EVENTS_KEPT, ...(trace === undefined ? {} : { trace }) };
   const report = runSeed(scenario, failure.seed, { ...options, ...recording });
   const found = failureOf(scenario, report);
@@ -52,6 +54,18 @@ export function replayFailure(scenario: Scenario, failure: Failure, trace?: (lin
     return { outcome: 'nondeterministic', report, failure: replayed, isSameRun, divergence };
   }
   return { outcome: outcomeOf(failure, report), report, failure: replayed, isSameRun, divergence: undefined };
+}
+
+/** Leaves out the tapes if a changed run needs the real servers from its start. */
+function usableOptions(scenario: Scenario, failure: Failure): RunOptions {
+  const options = replayOptions(failure);
+  try {
+    if (failure.plan.tapes !== undefined) runSeed(scenario, failure.seed, options);
+    return options;
+  } catch (error) {
+    if (error instanceof StaleTapeError) return { ...options, plan: withoutTapes(failure.plan) };
+    throw error;
+  }
 }
 
 function outcomeOf({ violation }: Failure, { violations: [found], inconclusive }: RunReport): ReplayOutcome {
@@ -88,7 +102,7 @@ export const OTHER_SEEDS = 20;
 export function runsAfterChange(scenario: Scenario, failure: Failure): ReplayRun[] {
   const recorded = replayOptions(failure);
   const untilMicros = Math.max(failure.options.untilMicros, usualEndMicros(scenario, failure.plan));
-  const options = { ...recorded, untilMicros };
+  const options = { ...recorded, plan: withoutTapes(failure.plan), untilMicros };
   const found = runAsFound(failure);
   // Depends on the failure, so that the files of other seeds do not replace those of another failure.
   const first = BigInt(`0x${failure.fingerprint.slice(0, 8)}`);

@@ -54,6 +54,7 @@ const failure = fields(
         reseed: fields({ atMicros: count, seed: text }),
         inputs: listOf(fields({ node: text, atMicros: count, timer: anything })),
         schedule: listOf(listOf(anything)),
+        tapes: recordOf(text),
       },
     ),
     violation,

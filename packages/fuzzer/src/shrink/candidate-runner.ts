@@ -14,7 +14,8 @@ import {
   type RunReport,
   type Scenario,
   type TraceLine,
-} from '@barksim/sim-core';
+  withoutTapes,
+} from '@barksim/sim-core/internal';
 import { runStoppable } from '../seeds/stoppable.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
 
@@ -41,7 +42,7 @@ export class CandidateRunner {
   /** Runs the failure as it was found. The other runs are strict only if it does not occur otherwise. */
   runOriginal(): FailingRun | undefined {
     const { seed, plan, options } = this.#failure;
-    const original = { seed, plan, maxEvents: Infinity };
+    const original = { seed, plan: withoutTapes(plan), maxEvents: Infinity };
     const failing = this.run(original);
     if (failing !== undefined || !options.strict) return failing;
     this.#options = { ...this.#options, strict: true };

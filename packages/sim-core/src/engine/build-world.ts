@@ -48,12 +48,13 @@ export class WorldSource {
   /** Returns a new world at time 0, in which no node has booted. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
-    const { faults, liveness, reseed } = this.plan;
+    const { faults, liveness, reseed, tapes } = this.plan;
     const interventions = this.#interventions;
     const fromPlan = {
       ...(liveness && { liveness, isPhaseForced: this.#isPhaseForced }),
       ...(interventions && { interventions }),
       ...(reseed && { reseed }),
+      ...(tapes && { tapes }),
       allowsOvertime: allowsOvertime(this.scenario, this.plan, this.untilMicros),
     };
     const all = { ...options, ...fromPlan };

@@ -1,5 +1,6 @@
 /** The host that a simulated node program uses. Each node has one. */
 import type {
+  DatabaseLoad,
   Disk,
   Host,
   NodeClock,
@@ -30,6 +31,7 @@ import { SYNC, TIMER } from './event-kind.ts';
 import type { EventQueue } from './event-queue.ts';
 import { NOTIFICATION } from './awaiting-sync-queue.ts';
 import type { SimNode } from './sim-node.ts';
+import type { Tape, Tapes } from './tapes.ts';
 import type { TypeCodes } from './type-codes.ts';
 
 /** Prepares values that a handler passes to its host: unwraps Immer drafts, and freezes in strict runs. Null: no-op. */
@@ -47,6 +49,7 @@ interface Surroundings {
   readonly nodes: readonly SimNode[];
   readonly tracer: Tracer | null;
   readonly secrets: Secrets;
+  readonly tapes: Tapes;
   readonly interventions: InterventionController | null;
   readonly faults: Pick<FaultController, 'calls'>;
   transmit(from: NodeId, to: NodeId, code: number, message: Typed): void;
@@ -257,6 +260,14 @@ class HostProbe implements RuntimeProbe {
   lookUp(node: NodeId): ReturnType<RuntimeProbe['lookUp']> {
     const { addressChanges, replacement } = this.#world.nodes[node]!;
     return { addressChanges, isInRotation: replacement === undefined };
+  }
+
+  databaseLoad(): DatabaseLoad {
+    return this.#node.databaseLoad;
+  }
+
+  openTape<T extends Tape>(create: (recorded: string | undefined) => T): T {
+    return this.#world.tapes.open(this.#node.name, create);
   }
 
   stall(delay: Micros): void {

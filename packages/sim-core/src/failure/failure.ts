@@ -64,7 +64,7 @@ export function failureOf(scenario: Scenario, report: RunReport, options?: RunOp
     ...(options !== undefined && options.plan === undefined && { failingSeed: seedRunOf(report.seed, options) }),
     options: { untilMicros: report.untilMicros, bug: report.bug ?? null, strict: report.strict },
     nodeNames: nodeNamesOf(scenario, report.plan, report.bug),
-    plan: report.plan,
+    plan: report.tapes === undefined ? report.plan : { ...report.plan, tapes: report.tapes },
     violation,
     events: report.events,
     simulatedMicros: report.simulatedMicros,

@@ -28,6 +28,8 @@ export interface Call {
   /** The same for all calls that differ only in their data, such as `POST shop/orders/*` or `append-entries`. */
   readonly kind: string;
   readonly medium: CallMedium;
+  /** Whether it commits writes in a database. */
+  readonly isCommit?: boolean;
 }
 
 /** Rates of calls are counted over this time. */

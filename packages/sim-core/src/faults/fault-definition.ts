@@ -1,5 +1,5 @@
 /**
- * The definition of a fault kind: its fields, its effect, and how a swarm draws it. Each file in `kinds/` has one.
+ * The definition of a fault kind: its fields, its effect, and how a swarm draws it. They are in `kinds/`.
  *
  * A lasting fault modifies links, disks, clocks or nodes. Whenever such a fault starts or ends, the engine restores the
  * healthy values and applies all active faults again. Overlapping faults therefore end independently.

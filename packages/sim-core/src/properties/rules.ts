@@ -14,6 +14,8 @@ export const RULES = [
   'process/starts',
   'process/finishes',
   'process/takes-part',
+  'database/transactions-end',
+  'database/locks-end',
   'requests/succeed',
   'operations/succeed',
   'steps/succeed',

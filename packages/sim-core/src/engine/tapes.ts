@@ -1,0 +1,37 @@
+/**
+ * A node may run a real program outside of the simulation, such as a database server. Its tape has all replies of that
+ * program. A failure keeps the tapes in its plan, and so replays where the program is not installed.
+ */
+import { ContractError } from './contract-error.ts';
+
+/** It lasts for the whole run, across crashes of its node. */
+export interface Tape {
+  /** Returns the text for a failure file. */
+  save(): string;
+}
+
+/** The run has left its tape, and the installed program does not give the replies that the tape has up to there. */
+export class StaleTapeError extends ContractError {
+  override readonly name = 'StaleTapeError';
+}
+
+/** The tapes of a run, by the name of the node. */
+export class Tapes {
+  readonly #recorded: Readonly<Record<string, string>>;
+  readonly #open = new Map<string, Tape>();
+
+  constructor(recorded: Readonly<Record<string, string>> = {}) {
+    this.#recorded = recorded;
+  }
+
+  open<T extends Tape>(node: string, create: (recorded: string | undefined) => T): T {
+    if (!this.#open.has(node)) this.#open.set(node, create(this.#recorded[node]));
+    return this.#open.get(node) as T;
+  }
+
+  /** Returns undefined if no node has a tape. */
+  save(): Record<string, string> | undefined {
+    if (this.#open.size === 0) return undefined;
+    return Object.fromEntries([...this.#open].map(([node, tape]) => [node, tape.save()]));
+  }
+}
