@@ -18,6 +18,7 @@ import {
 } from '@barksim/sim-core/internal';
 import { END_RULES } from './checks/end-rules.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
+import type { CreateDevice } from './device.ts';
 import type { GuestOptions } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
 import { findReplacements } from './loader/replacements.ts';
@@ -168,11 +169,26 @@ const optionsByProcess = new WeakMap<NodeProcess, CreateOptions>();
  * const server = nodeProcess('src/server.ts', { env: ({ peers }) => ({ PEERS: peers.join() }) });
  */
 export function nodeProcess(file: string | URL, options: ProcessOptions = {}): NodeProcess {
-  withoutGuards(() => checkNodeVersion());
-  checkPrivateParts();
   const locate = rememberCaller(nodeProcess);
   const base = baseDirectoryOf(nodeProcess);
   const createOptions = checkArguments(locate, () => describeProcess(file, options, base));
+  const described = createNodeProcess(createOptions, locate);
+  optionsByProcess.set(described, createOptions);
+  return described;
+}
+
+/** Returns a process of barksim whose program calls a device. It cannot be a sidecar. */
+export function deviceProcess(file: URL, env: Environment, createDevice: CreateDevice): NodeProcess {
+  const createOptions = describeProcess(file, { env }, baseDirectoryOf(deviceProcess));
+  return createNodeProcess(
+    (...args) => ({ ...createOptions(...args), createDevice }),
+    () => undefined,
+  );
+}
+
+function createNodeProcess(createOptions: CreateOptions, locate: () => string | undefined): NodeProcess {
+  withoutGuards(() => checkNodeVersion());
+  checkPrivateParts();
   const described: NodeProcess = {
     nodeKind: NODE_PROCESS,
     messageTypes: MESSAGE_TYPES,
@@ -187,7 +203,6 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
       return createProcessProgram(group, guestOptions);
     },
   };
-  optionsByProcess.set(described, createOptions);
   return described;
 }
 

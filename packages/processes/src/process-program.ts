@@ -1,6 +1,7 @@
 /** The node program of all simulated processes. It passes messages and timers on to the machine of the node. */
 import type { Host, NodeKind, NodeProgram } from '@barksim/sim-core';
 import { checkStop } from './checks/graceful-stop.ts';
+import type { Device } from './device.ts';
 import type { GuestOptions } from './guest/guest-options.ts';
 import type { Life, ProcessTimer } from './guest/life.ts';
 import { createInspector } from './inspector.ts';
@@ -61,6 +62,17 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
 /** Returns undefined for the state of another kind of node. */
 export function findMachine(state: ProcessState): Machine | undefined {
   return machines.get(state);
+}
+
+/** Returns the device of the last life of a node, if it has one. */
+export function findDevice(state: ProcessState): Device | undefined {
+  return machines.get(state)?.main.guest.device;
+}
+
+/** Lets the `process` object of a running node emit an event, a moment later. */
+export function emitInProcess(state: ProcessState, event: string): void {
+  const { tasks, main } = machines.get(state)!;
+  tasks.wake(main.guest, () => main.guest.enter(() => main.guest.process.emit(event)));
 }
 
 /** Lets the machine handle an event. Then ends the program if the main process has ended. */

@@ -9,9 +9,11 @@ import type { Call, Micros } from '@barksim/sim-core';
 import { findHttp2Messages, readStartLine } from '../http-text.ts';
 import { PREFACE } from '../http2/frames.ts';
 import { HELLO_START } from '../modules/tls-handshake.ts';
+import { isPostgresStart } from '../postgres/messages.ts';
 import { BodyOutline } from './body-outline.ts';
 import { httpKind, isRedisCommand, streamKind } from './call-kinds.ts';
 import { ResponseReader } from './response-reader.ts';
+import { SqlCalls } from './sql-calls.ts';
 
 /** The first frame of an HTTP/2 server, after its length. It can arrive before the client has sent anything. */
 const SETTINGS_HEADER = '\x04\0\0\0\0\0';
@@ -33,6 +35,7 @@ export interface OpenCall extends Call {
   /** The part of its body that has arrived. */
   body?: BodyOutline;
   readonly isRedis?: boolean;
+  readonly isSql?: boolean;
 }
 
 interface CountedCall extends OpenCall {
@@ -62,6 +65,8 @@ export class OutgoingCalls {
   #settleOther: Settle | undefined = undefined;
   /** Whether the reply to a TLS handshake is still to come. */
   #awaitsHello = false;
+  /** Set if the server is PostgreSQL. */
+  #sql: SqlCalls | undefined = undefined;
   /** The last bytes from an HTTP/2 server. */
   #tail = '';
   readonly #responses = new ResponseReader({
@@ -116,14 +121,20 @@ export class OutgoingCalls {
       return [this.#begin({ kind: httpKind(server, start), medium: 'http', settle: this.#startRequest() })];
     }
     if (this.protocol === 'http') return [];
+    if (this.protocol === undefined && isPostgresStart(bytes)) this.#sql = new SqlCalls(server);
     if (this.protocol === undefined) this.#beginOther()('one-way');
-    const call = {
-      kind: streamKind(server, bytes),
-      medium: 'stream',
-      settle: () => {},
-      isRedis: isRedisCommand(bytes),
-    } as const;
+    const named = this.#nameOther(bytes);
+    if (named === undefined) return [];
+    const call = { ...named, medium: 'stream', settle: () => {} } as const;
     return [this.#open.length > 0 ? call : this.#begin(call)];
+  }
+
+  /** Returns undefined if the bytes need no reply. */
+  #nameOther(bytes: string): Pick<OpenCall, 'kind' | 'isCommit' | 'isRedis' | 'isSql'> | undefined {
+    if (this.#sql === undefined)
+      return { kind: streamKind(this.#caller.server, bytes), isRedis: isRedisCommand(bytes) };
+    const call = this.#sql.onSent(bytes);
+    return call && { ...call, isSql: true };
   }
 
   #begin(call: Omit<CountedCall, 'startedAtMicros'>): Call {
@@ -145,6 +156,7 @@ export class OutgoingCalls {
     if (this.protocol === 'http2') return this.#onFrames(bytes);
     if (this.protocol === 'http') return this.#responses.read(bytes);
     if (this.protocol === undefined) this.#beginOther();
+    this.#sql?.onReceived(bytes);
     this.#settleOther?.('answered');
     this.#settleOther = undefined;
     this.#complete(0);

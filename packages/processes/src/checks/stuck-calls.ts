@@ -28,7 +28,9 @@ export function describeCall({ call, socket }: WaitingCall): string {
   return `${call.kind}${at(socket.site.place)}`;
 }
 
-export function adviseTimeout({ socket }: WaitingCall): string {
+export function adviseTimeout({ call, socket }: WaitingCall): string {
+  if (call.isSql === true)
+    return 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` of pg';
   const advice = 'Give the call a timeout, such as `signal: AbortSignal.timeout(5_000)`';
   return socket.site.isOfUndici ? `By default, fetch and undici give up only after 300 s. ${advice}` : advice;
 }
@@ -53,7 +55,8 @@ export function findStuckCalls(guest: Guest, { isHalfOpen }: Surroundings): Susp
 }
 
 /** False for streams, and for messages that may need no reply. */
-function expectsReply({ callHistory }: Guest, { kind, medium, status, hasLength, isRedis }: OpenCall): boolean {
+function expectsReply({ callHistory }: Guest, { kind, medium, status, hasLength, isRedis, isSql }: OpenCall): boolean {
+  if (isSql === true) return true;
   if (isRedis === true) return !BLOCKING_COMMAND.test(kind);
   if (medium === 'http' && (status === undefined || hasLength === true)) return true;
   return callHistory.getsReplies(kind);

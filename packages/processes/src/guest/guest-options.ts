@@ -1,4 +1,5 @@
 import type { Rule } from '@barksim/sim-core';
+import type { CreateDevice } from '../device.ts';
 import type { ChildOptions } from '../machine/launch.ts';
 import type { JudgeEnd } from '../machine/process-end.ts';
 import type { ProjectOptions } from '../modules/fs/project.ts';
@@ -28,6 +29,7 @@ export interface GuestOptions extends ProjectOptions {
   readonly sidecars?: readonly GuestOptions[];
   /** Only of a child process or a worker thread. Its `file` is that of its parent. */
   readonly child?: ChildOptions;
+  readonly createDevice?: CreateDevice;
   /** Can make system calls on files fail. */
   readonly fileCallHook?: FileCallHook;
   /** Returns the module that the program gets instead of the installed one, if any. */

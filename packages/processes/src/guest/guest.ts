@@ -20,6 +20,7 @@ import { CallHistory } from '../checks/call-history.ts';
 import { CutResponses } from '../checks/cut-responses.ts';
 import { IncomingRequests } from '../checks/incoming-requests.ts';
 import { Resources } from '../checks/resources.ts';
+import type { Device } from '../device.ts';
 import type { Inside } from '../inside.ts';
 import { currentStack, inOneLine, locateCaller, mapFiles, withPlace } from '../loader/source-positions.ts';
 import type { Machine } from '../machine/machine.ts';
@@ -96,6 +97,8 @@ export class Guest {
   readonly exposed = new Map<string, { read(): unknown; locate(): string | undefined }>();
   /** Set once the program has loaded `barksim/inside`. */
   inside: Inside | undefined = undefined;
+  /** Set once the program has called its device. */
+  device: Device | undefined = undefined;
   /** They run after its end, as code of no process. They do not run if the whole machine ends. */
   readonly onEnd: (() => void)[] = [];
   /** Undefined while the process runs. */

@@ -5,6 +5,7 @@ import path from 'node:path/posix';
 import process from 'node:process';
 import type { Readable, Writable } from 'node:stream';
 import { format, parseEnv } from 'node:util';
+import { callDevice, DEVICE } from '../device.ts';
 import { INSIDE } from '../inside.ts';
 import { checkType, invalidValue } from '../modules/argument-errors.ts';
 import { fileError } from '../modules/system-error.ts';
@@ -98,6 +99,7 @@ export function createProcess(guest: Guest): GuestProcess {
   return Object.defineProperties(guestProcess, {
     exitCode: createExitCode(),
     [INSIDE]: { get: () => (guest.inside ??= createInside(guest)) },
+    ...(guest.options.createDevice && { [DEVICE]: { value: (input: unknown) => callDevice(guest, input) } }),
     // Packages recognize Node.js by this tag.
     [Symbol.toStringTag]: { value: 'process', writable: true },
   }) as unknown as GuestProcess;

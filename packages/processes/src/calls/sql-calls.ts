@@ -1,0 +1,43 @@
+/** Names the calls on a connection to PostgreSQL after their statements, such as `UPDATE account to db`. */
+import type { Call } from '@barksim/sim-core';
+import { PostgresConversation } from '../postgres/conversation.ts';
+import { kindOfStatement } from '../postgres/statement-text.ts';
+
+type SqlCall = Pick<Call, 'kind' | 'isCommit'>;
+
+export class SqlCalls {
+  readonly #server: string;
+  readonly #conversation = new PostgresConversation({ onStatement: ({ text }) => this.#onStatement(text) });
+  /** The calls in the bytes that are being read. */
+  #calls: SqlCall[] = [];
+  /** The first write of the transaction. It tells the commits of different transactions apart. */
+  #firstWrite: string | undefined = undefined;
+
+  constructor(server: string) {
+    this.#server = server;
+  }
+
+  /** Returns the call that ends in these bytes, if any. Statements that are written together are one call. */
+  onSent(bytes: string): SqlCall | undefined {
+    const types = this.#conversation.fromClient(bytes).map(({ type }) => type);
+    const calls = this.#calls.splice(0);
+    if (calls.length > 0) return calls.find(({ isCommit }) => isCommit) ?? calls[0];
+    if (types.includes('')) return { kind: `login to ${this.#server}` };
+    return types.includes('P') ? { kind: `PREPARE to ${this.#server}` } : undefined;
+  }
+
+  onReceived(bytes: string): void {
+    this.#conversation.fromServer(bytes);
+  }
+
+  #onStatement(text: string): void {
+    const { name, isWrite } = kindOfStatement(text);
+    const { status, pending } = this.#conversation;
+    const isAlone = status === 'idle' && pending.length === 1;
+    if (isAlone || name === 'BEGIN') this.#firstWrite = undefined;
+    if (isWrite) this.#firstWrite ??= name;
+    const commitsWrites = name === 'COMMIT' && this.#firstWrite !== undefined;
+    const kind = `${commitsWrites ? `COMMIT of ${this.#firstWrite}` : name} to ${this.#server}`;
+    this.#calls.push({ kind, isCommit: commitsWrites || (isWrite && isAlone) });
+  }
+}

@@ -1,0 +1,11 @@
+/** The main entry, plus what the servers of barksim need. It may change in any version. */
+export * from './index.ts';
+export { PATIENCE } from './checks/suspicion.ts';
+export type { Device, DeviceHost } from './device.ts';
+export { DEFAULT_START_MILLIS } from './guest/guest-clock.ts';
+export { deviceProcess } from './node-process.ts';
+export * from './postgres/conversation.ts';
+export * from './postgres/messages.ts';
+export * from './postgres/statement-text.ts';
+export { emitInProcess, findDevice } from './process-program.ts';
+export { baseDirectoryOf, findFile } from './program-files.ts';

@@ -1,0 +1,188 @@
+/** Follows a connection to PostgreSQL: the statements that its client sends, and their results. */
+import { BodyReader, isLogin, MessageSplitter, type PostgresMessage } from './messages.ts';
+
+/** A parameter or a column, in the text form of PostgreSQL. */
+export type SqlValue = string | null;
+
+export interface SqlStatement {
+  /** With parameters such as `$1`. The text of a simple query may have several statements. */
+  readonly text: string;
+  readonly values: readonly SqlValue[];
+}
+
+export interface SqlResult {
+  /** Such as `UPDATE 1`. A COMMIT of a failed transaction has `ROLLBACK`. */
+  readonly tag: string;
+  /** Empty if the client has not asked for the names. */
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly SqlValue[])[];
+}
+
+export interface SqlError {
+  /** The SQLSTATE, such as `40001`. */
+  readonly code: string;
+  readonly message: string;
+  readonly detail: string | undefined;
+  /** The place in the text of the statement, in characters from 1. */
+  readonly position: number | undefined;
+}
+
+/** The statements up to the point at which the server is ready again. Outside of a transaction, they commit together. */
+export interface SqlBatch {
+  /** Empty for the login. */
+  readonly statements: SqlStatement[];
+  /** In the order of the statements. */
+  readonly results: SqlResult[];
+  /** The server skips all statements after an error. */
+  error?: SqlError;
+}
+
+/** `failed`: the transaction has had an error, and can only roll back. */
+export type TransactionStatus = 'idle' | 'open' | 'failed';
+
+const STATUSES: Readonly<Record<string, TransactionStatus>> = { I: 'idle', T: 'open', E: 'failed' };
+
+export interface ConversationEvents {
+  onStatement?(statement: SqlStatement, batch: SqlBatch): void;
+  /** The server has ended a batch. `status` of the conversation is the one after it. */
+  onBatch?(batch: SqlBatch): void;
+}
+
+export class PostgresConversation {
+  status: TransactionStatus = 'idle';
+  /** The process that serves the session. Undefined until the login has succeeded. */
+  pid: number | undefined = undefined;
+  /** The batches that the server has not ended, oldest first. */
+  readonly pending: SqlBatch[] = [];
+  readonly #events: ConversationEvents;
+  readonly #fromClient = new MessageSplitter('client');
+  readonly #fromServer = new MessageSplitter('server');
+  /** Whether the next byte from the server replies to a request for encryption. */
+  #awaitsEncryption = false;
+  /** The batch to which the client still adds statements. */
+  #unfinished: SqlBatch | undefined = undefined;
+  /** The texts of prepared statements, by name. */
+  readonly #prepared = new Map<string, string>();
+  readonly #portals = new Map<string, SqlStatement>();
+  /** By text. Clients ask for the columns of a prepared statement only once. */
+  readonly #columnsByText = new Map<string, readonly string[]>();
+  #lastPrepared = '';
+  #columns: readonly string[] | undefined = undefined;
+  #rows: SqlValue[][] = [];
+
+  constructor(events: ConversationEvents) {
+    this.#events = events;
+  }
+
+  /** Returns the messages that end in these bytes. */
+  fromClient(bytes: string): readonly PostgresMessage[] {
+    const messages = this.#fromClient.add(bytes);
+    for (const message of messages) this.#onClientMessage(message);
+    return messages;
+  }
+
+  fromServer(bytes: string): void {
+    const start = this.#awaitsEncryption ? 1 : 0;
+    this.#awaitsEncryption &&= bytes === '';
+    for (const message of this.#fromServer.add(bytes.slice(start))) this.#onServerMessage(message);
+  }
+
+  #onClientMessage(message: PostgresMessage): void {
+    const body = new BodyReader(message.body);
+    switch (message.type) {
+      case '':
+        if (isLogin(message)) this.pending.push({ statements: [], results: [] });
+        else this.#awaitsEncryption = true;
+        return;
+      case 'Q':
+        this.#addStatement({ text: body.text(), values: [] });
+        this.#unfinished = undefined;
+        return;
+      case 'P':
+        this.#openBatch();
+        this.#prepared.set(body.text(), (this.#lastPrepared = body.text()));
+        return;
+      case 'B':
+        return this.#bind(body);
+      case 'E':
+        return this.#addStatement(this.#portals.get(body.text()) ?? { text: '', values: [] });
+      case 'S':
+        // The server ignores a Sync during a COPY.
+        if (this.#isCopying) return;
+        this.#openBatch();
+        this.#unfinished = undefined;
+    }
+  }
+
+  get #isCopying(): boolean {
+    const statement = this.pending.at(-1)?.statements.at(-1);
+    return this.#unfinished === undefined && /^\s*copy\b.*\bfrom\s+stdin/is.test(statement?.text ?? '');
+  }
+
+  #bind(body: BodyReader): void {
+    const [portal, name] = [body.text(), body.text()];
+    const formats = body.list(() => body.integer(2));
+    const values = body.list((position) => body.value((formats[position] ?? formats[0]) === 1));
+    this.#portals.set(portal, { text: this.#prepared.get(name) ?? `EXECUTE ${name}`, values });
+  }
+
+  #openBatch(): SqlBatch {
+    if (this.#unfinished === undefined) this.pending.push((this.#unfinished = { statements: [], results: [] }));
+    return this.#unfinished;
+  }
+
+  #addStatement(statement: SqlStatement): void {
+    const batch = this.#openBatch();
+    batch.statements.push(statement);
+    this.#events.onStatement?.(statement, batch);
+  }
+
+  #onServerMessage({ type, body: bytes }: PostgresMessage): void {
+    const body = new BodyReader(bytes);
+    const [batch] = this.pending;
+    if (batch === undefined) return;
+    const text = batch.statements[batch.results.length]?.text ?? this.#lastPrepared;
+    switch (type) {
+      case 'K':
+        this.pid = body.integer(4);
+        return;
+      case 'T':
+        // The name of a column is followed by its table, type and format.
+        this.#columns = body.list(() => [body.text(), body.bytes(18)][0]!);
+        this.#columnsByText.set(text, this.#columns);
+        return;
+      case 'D':
+        this.#rows.push(body.list(() => body.value(false)));
+        return;
+      case 'C':
+      case 'I':
+      case 's': {
+        const columns = this.#columns ?? this.#columnsByText.get(text) ?? [];
+        batch.results.push({ tag: body.text(), columns, rows: this.#rows });
+        return this.#forgetRows();
+      }
+      case 'E':
+        batch.error = readError(body);
+        // The statement could not even be prepared.
+        if (batch.statements.length === 0 && text !== '') batch.statements.push({ text, values: [] });
+        return;
+      case 'Z':
+        this.status = STATUSES[bytes] ?? 'idle';
+        this.pending.shift();
+        this.#forgetRows();
+        this.#events.onBatch?.(batch);
+    }
+  }
+
+  #forgetRows(): void {
+    this.#columns = undefined;
+    this.#rows = [];
+  }
+}
+
+function readError(body: BodyReader): SqlError {
+  const fields = new Map<string, string>();
+  for (let field = body.text(); field !== ''; field = body.text()) fields.set(field[0]!, field.slice(1));
+  const position = fields.has('P') ? Number(fields.get('P')) : undefined;
+  return { code: fields.get('C') ?? '', message: fields.get('M') ?? '', detail: fields.get('D'), position };
+}

@@ -1,0 +1,108 @@
+/**
+ * The messages of PostgreSQL's protocol, version 3 (its manual, "Frontend/Backend Protocol"). Like all bytes on simulated
+ * connections, they are texts with one character for each byte.
+ */
+
+export interface PostgresMessage {
+  /** One letter. Empty for the first messages of a client, which have none. */
+  readonly type: string;
+  readonly body: string;
+}
+
+const VERSION_3 = '\0\x03';
+/** Starts a request to cancel a statement, or to encrypt the connection. */
+const SPECIAL_REQUEST = '\x04\xd2';
+
+/** Whether these are the first bytes that a client of PostgreSQL sends. */
+export function isPostgresStart(bytes: string): boolean {
+  return bytes.startsWith('\0\0') && [VERSION_3, SPECIAL_REQUEST].includes(bytes.slice(4, 6));
+}
+
+/** Whether a message without a type asks for a session. */
+export function isLogin({ type, body }: PostgresMessage): boolean {
+  return type === '' && body.startsWith(VERSION_3);
+}
+
+/** `body` is Unicode text. */
+export function encodeMessage(type: string, body: string): string {
+  const bytes = Buffer.from(`${type}\0\0\0\0${body}`);
+  bytes.writeInt32BE(bytes.length - type.length, type.length);
+  return bytes.toString('latin1');
+}
+
+export function encodeLogin(parameters: Readonly<Record<string, string>>): string {
+  return encodeMessage('', `${VERSION_3}\0\0${Object.entries(parameters).flat().join('\0')}\0\0`);
+}
+
+/** Cuts the bytes of one direction into messages. */
+export class MessageSplitter {
+  #rest = '';
+  #typeLength: number;
+
+  constructor(sender: 'client' | 'server') {
+    this.#typeLength = sender === 'client' ? 0 : 1;
+  }
+
+  /** Returns the messages that end in these bytes. */
+  add(bytes: string): PostgresMessage[] {
+    const messages: PostgresMessage[] = [];
+    let rest = this.#rest + bytes;
+    for (let start = this.#typeLength; rest.length >= start + 4; start = this.#typeLength) {
+      // The server ends a connection with an impossible length.
+      const end = start + Math.max(4, new BodyReader(rest.slice(start, start + 4)).integer(4));
+      if (rest.length < end) break;
+      const message = { type: rest.slice(0, start), body: rest.slice(start + 4, end) };
+      if (isLogin(message)) this.#typeLength = 1;
+      messages.push(message);
+      rest = rest.slice(end);
+    }
+    this.#rest = rest;
+    return messages;
+  }
+}
+
+/** Reads the fields of a message in their order. Beyond its end, numbers are 0 and texts are empty. */
+export class BodyReader {
+  readonly #body: string;
+  #position = 0;
+
+  constructor(body: string) {
+    this.#body = body;
+  }
+
+  /** Signed if it has four bytes. */
+  integer(length: 2 | 4): number {
+    let value = 0;
+    for (let i = 0; i < length; i += 1) value = (value << 8) | this.#body.charCodeAt(this.#position + i);
+    this.#position += length;
+    return value;
+  }
+
+  bytes(length: number): string {
+    this.#position += length;
+    return this.#body.slice(this.#position - length, this.#position);
+  }
+
+  /** Reads a text that ends with a zero byte. */
+  text(): string {
+    const end = this.#body.indexOf('\0', this.#position);
+    return decodeText(this.bytes(Math.max(end, this.#position) + 1 - this.#position).slice(0, -1));
+  }
+
+  /** Reads a number of items, and then the items. */
+  list<Item>(readItem: (position: number) => Item): Item[] {
+    return Array.from({ length: this.integer(2) }, (_, position) => readItem(position));
+  }
+
+  /** Reads a parameter or a column. A binary one is written like a `bytea`. */
+  value(isBinary: boolean): string | null {
+    const length = this.integer(4);
+    if (length < 0) return null;
+    const bytes = this.bytes(length);
+    return isBinary ? `\\x${Buffer.from(bytes, 'latin1').toString('hex')}` : decodeText(bytes);
+  }
+}
+
+function decodeText(bytes: string): string {
+  return /[\x80-\xff]/.test(bytes) ? Buffer.from(bytes, 'latin1').toString() : bytes;
+}

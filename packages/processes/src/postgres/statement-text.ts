@@ -1,0 +1,85 @@
+/** Puts SQL statements and their results into one line. It does not parse SQL: the texts are only names and stories. */
+import type { SqlError, SqlResult, SqlStatement, SqlValue } from './conversation.ts';
+
+/** Comments and literals, in which keywords mean nothing. */
+const COMMENT_OR_LITERAL = /--.*|\/\*[^]*?\*\/|'[^']*'/g;
+const NAME = String.raw`(?:only\s+)?(?:(?:"[^"]+"|\w+)\.)?("[^"]+"|\w+)`;
+/** Not the UPDATE of `FOR UPDATE` or `DO UPDATE`. */
+const WRITE = new RegExp(
+  String.raw`(?<!\b(?:for|key|do)\s+)\b(insert|delete|merge|update)\s+(?:into\s+|from\s+)?${NAME}`,
+  'i',
+);
+/** A table, or else a function. */
+const SOURCES = [new RegExp(String.raw`\bfrom\s+${NAME}`, 'i'), /\b(\w+)\(/];
+const SYNONYMS: Readonly<Record<string, string>> = { WITH: 'SELECT', START: 'BEGIN', END: 'COMMIT', ABORT: 'ROLLBACK' };
+
+const MAX_VALUE_LENGTH = 60;
+const MAX_ROWS = 3;
+const MAX_COLUMNS = 8;
+/** Lists of columns that are longer than this are left out. ORMs name every column. */
+const MAX_LIST_LENGTH = 80;
+
+export interface StatementKind {
+  /** Such as `UPDATE account`, `SELECT account` or `COMMIT`. */
+  readonly name: string;
+  readonly isWrite: boolean;
+}
+
+/** Statements that differ only in their values and conditions have the same kind. */
+export function kindOfStatement(text: string): StatementKind {
+  const code = text.replace(COMMENT_OR_LITERAL, ' ');
+  const keyword = /[a-z]+/i.exec(code)?.[0].toUpperCase() ?? 'empty query';
+  const verb = SYNONYMS[keyword] ?? keyword;
+  const [, change, table] = (/^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|BEGIN)$/.test(verb) && WRITE.exec(code)) || [];
+  if (change !== undefined) return { name: `${change.toUpperCase()} ${table!.replaceAll('"', '')}`, isWrite: true };
+  const source = verb === 'SELECT' ? SOURCES.map((pattern) => pattern.exec(code)?.[1]).find(Boolean) : undefined;
+  return { name: source === undefined ? verb : `${verb} ${source.replaceAll('"', '')}`, isWrite: false };
+}
+
+/** Returns such as `update account set balance = 101 where id = 1`. Leaves out what ORMs add: quotes and schemas. */
+export function describeStatement({ text, values }: SqlStatement): string {
+  const plain = text
+    .replace(COMMENT_OR_LITERAL, (match) => (match.startsWith("'") ? match : ' '))
+    .replace(/'[^']*'|"public"\.|"(\w+)"/g, (match, name?: string) => name ?? (match.startsWith("'") ? match : ''))
+    .replace(/\s+/g, ' ')
+    .trim()
+    .replace(/^(select )(.*?)(?= from )|( returning )(.*)$/gi, shortenList);
+  return plain.replace(/'[^']*'|\$(\d+)/g, (match, number?: string) => {
+    const value = values[Number(number) - 1];
+    return value === undefined ? match : describeValue(value);
+  });
+}
+
+function shortenList(match: string, select?: string, _columns?: string, returning?: string): string {
+  return match.length > MAX_LIST_LENGTH && !match.includes('(') ? `${select ?? returning}…` : match;
+}
+
+/** Returns such as `(id 1, balance 100)`, `no rows` or `2 rows`. Empty if the result says nothing, as for BEGIN. */
+export function describeResult({ tag, columns, rows }: SqlResult): string {
+  if (rows.length > 0) return describeRows(columns, rows);
+  const count = /^(?:INSERT \d+|UPDATE|DELETE|MERGE|SELECT|FETCH|COPY) (\d+)$/.exec(tag)?.[1];
+  if (count === undefined) return '';
+  return count === '0' ? 'no rows' : count === '1' ? '1 row' : `${count} rows`;
+}
+
+export function describeRows(columns: SqlResult['columns'], rows: SqlResult['rows']): string {
+  const describeColumn = (value: SqlValue, position: number): string => {
+    const name = columns[position] ?? '?';
+    return name.startsWith('?') ? describeValue(value) : `${name} ${describeValue(value)}`;
+  };
+  const shown = rows.slice(0, MAX_ROWS).map((row) => {
+    const fields = row.slice(0, MAX_COLUMNS).map(describeColumn);
+    return `(${fields.join(', ')}${row.length > MAX_COLUMNS ? ', …' : ''})`;
+  });
+  return `${shown.join(', ')}${rows.length > MAX_ROWS ? ` and ${rows.length - MAX_ROWS} more rows` : ''}`;
+}
+
+export function describeSqlError({ code, message }: SqlError): string {
+  return `error ${code}: ${message}`;
+}
+
+function describeValue(value: SqlValue): string {
+  if (value === null) return 'NULL';
+  const short = value.length > MAX_VALUE_LENGTH ? `${value.slice(0, MAX_VALUE_LENGTH)}…` : value;
+  return /^-?\d+(?:\.\d+)?$/.test(short) ? short : `'${short.replaceAll("'", "''").replaceAll('\n', '\\n')}'`;
+}
