@@ -105,6 +105,24 @@ const copiedSqlite: Plugin = {
   },
 };
 
+/** The source of the library that real servers preload. A release also has the built library there. */
+const copiedNativeFiles: Plugin = {
+  name: 'copied-native-files',
+  transform: {
+    filter: { id: /real.library\.js$/ },
+    handler(code) {
+      const directory = fileAt('../servers/native');
+      for (const name of fs.readdirSync(directory))
+        this.emitFile({
+          type: 'asset',
+          fileName: `native/${name}`,
+          source: fs.readFileSync(path.join(directory, name)),
+        });
+      return { code: code.replace("'../../native/'", "'./native/'"), map: null };
+    },
+  },
+};
+
 /** `barksim init` writes this file into projects without TypeScript. Sucrase keeps comments and layout. */
 const javaScriptTemplate: Plugin = {
   name: 'javascript-template',
@@ -162,6 +180,7 @@ export const code: BuildOptions = {
     referencedModules,
     copiedFolders,
     copiedSqlite,
+    copiedNativeFiles,
     javaScriptTemplate,
     noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),
   ],

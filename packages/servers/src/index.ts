@@ -1,6 +1,6 @@
 /**
- * Servers to test against: groups for `nodes` in a scenario. They speak the protocols of the original servers, and are
- * small enough to start in every run.
+ * Servers to test against: groups for `nodes` in a scenario. PostgreSQL is the real server, and Redis can be. The others are
+ * models that speak the protocols of their originals, and need no installation.
  */
 import {
   checkArguments,
@@ -10,21 +10,29 @@ import {
   rememberCaller,
   type OptionNames,
 } from '@barksim/sim-core';
-import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { baseDirectoryOf, nodeProcess, type NodeProcess } from '@barksim/processes/internal';
 import type { ServerFailures } from './failures.ts';
 import { PERSISTENCES, type Persistence } from './journal.ts';
 import type { KafkaSettings } from './kafka/server.ts';
-import type { ListenOptions } from './listen.ts';
+import type { ListenOptions, PortOptions } from './listen.ts';
 import type { LoadBalancerSettings } from './load-balancer/server.ts';
+import type { InstallationOptions } from './real/installation.ts';
+import { realRedis } from './redis/real-redis.ts';
 import type { RedisSettings } from './redis/server.ts';
 import { SETTINGS_VARIABLE } from './settings.ts';
 
 export type { KafkaFailures } from './kafka/server.ts';
-export type { Persistence, ServerFailures };
+export type { Migration, PostgresOptions, SqlChecks } from './postgres/options.ts';
+export { postgresServer } from './postgres/postgres-server.ts';
+export type { InstallationOptions, Persistence, ServerFailures };
 
-export type ServerOptions = Partial<ListenOptions>;
-export type RedisOptions = Partial<RedisSettings>;
+export type ServerOptions = Partial<PortOptions>;
 export type KafkaOptions = Partial<KafkaSettings>;
+
+export interface RedisOptions extends Partial<RedisSettings> {
+  /** Runs the real Redis 7 or 8 instead of the model. It must be installed, and runs only on Linux. Default: false. */
+  readonly real?: boolean | InstallationOptions;
+}
 
 export interface LoadBalancerOptions {
   /** The port on which the load balancer listens. Default: 80. */
@@ -32,8 +40,8 @@ export interface LoadBalancerOptions {
 }
 
 const SERVER: OptionNames<ServerOptions> = { port: true, failures: true };
-const REDIS: OptionNames<RedisOptions> = { ...SERVER, persistence: true };
-const KAFKA: OptionNames<KafkaOptions> = { ...REDIS, host: true };
+const REDIS: OptionNames<RedisOptions> = { ...SERVER, persistence: true, real: true };
+const KAFKA: OptionNames<KafkaOptions> = { ...SERVER, persistence: true, host: true };
 
 /** Throws ScenarioError if an option of the function `server` is unknown. */
 function checkOptions(server: Function, options: RedisOptions, names: object): void {
@@ -52,7 +60,7 @@ function serverProcess(program: URL, settings: object): NodeProcess {
 
 /**
  * Redis 7.2 without a cluster: strings, hashes, lists, sets, sorted sets, transactions, pub/sub and Lua scripts. Port 6379.
- * By default, a crash loses nothing that the server has confirmed.
+ * By default, a crash loses nothing that the server has confirmed. For other commands, such as streams, set `real`.
  *
  * @example
  * import { redisServer } from 'barksim/servers';
@@ -61,8 +69,14 @@ function serverProcess(program: URL, settings: object): NodeProcess {
  */
 export function redisServer(options: RedisOptions = {}): NodeProcess {
   checkOptions(redisServer, options, REDIS);
-  const program = new URL('../dist/redis/main.js', import.meta.url);
-  return serverProcess(program, { port: 6379, persistence: 'always', ...options } satisfies RedisSettings);
+  const { real = false, ...given } = options;
+  const settings: RedisSettings = { port: 6379, persistence: 'always', ...given };
+  if (real === false) return serverProcess(new URL('../dist/redis/main.js', import.meta.url), settings);
+  const base = baseDirectoryOf(redisServer);
+  return checkArguments(rememberCaller(redisServer), () => {
+    if (real !== true) checkOptionNames(real, { version: true, binary: true }, '`real`');
+    return realRedis(settings, real === true ? {} : real, base);
+  });
 }
 
 /**

@@ -34,6 +34,10 @@ export class InputBuffer {
     return line;
   }
 
+  readAll(): Buffer {
+    return this.read(this.#bytes.length - this.#position)!;
+  }
+
   read(length: number): Buffer | undefined {
     if (this.#bytes.length - this.#position < length) return undefined;
     this.#position += length;

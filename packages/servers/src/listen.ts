@@ -6,10 +6,15 @@ import { InputBuffer } from './input-buffer.ts';
 const REFUSAL_MILLIS = 1_000;
 const MAX_DELAY_MILLIS = 2_000;
 
-export interface ListenOptions {
+export interface PortOptions {
   readonly port: number;
   /** Default: none. */
   readonly failures?: ServerFailures;
+}
+
+export interface ListenOptions extends PortOptions {
+  /** The idle time after which TCP probes a client. Default: never. */
+  readonly keepAliveMillis?: number;
 }
 
 /** Handles the bytes of one connection. */
@@ -30,6 +35,11 @@ export class Connection {
   constructor(socket: net.Socket, failures: ServerFailures) {
     this.#socket = socket;
     this.#failures = failures;
+  }
+
+  /** The IP address of the client. */
+  get address(): string {
+    return this.#socket.remoteAddress ?? '';
   }
 
   send(bytes: Buffer): void {
@@ -58,7 +68,7 @@ export class Connection {
 
 /** Starts a server that creates a session for each connection. */
 export function listen(
-  { port, failures = {} }: ListenOptions,
+  { port, failures = {}, keepAliveMillis }: ListenOptions,
   createSession: (connection: Connection) => Session,
 ): net.Server {
   const server = net.createServer((socket) => {
@@ -71,6 +81,7 @@ export function listen(
       return;
     }
     socket.setNoDelay(true);
+    if (keepAliveMillis !== undefined) socket.setKeepAlive(true, keepAliveMillis);
     const input = new InputBuffer();
     const session = createSession(new Connection(socket, failures));
     socket.on('data', (bytes) => {

@@ -21,8 +21,8 @@ export interface Command {
   /** Further lines for `help <command>`. */
   readonly details: readonly string[];
   readonly examples: readonly string[];
-  /** Returns the lines to print. Throws CommandError if the arguments are invalid. */
-  run(context: CommandContext, words: readonly string[]): string[];
+  /** Returns the lines to print. Throws CommandError if the arguments are invalid. `line` is the whole command as typed. */
+  run(context: CommandContext, words: readonly string[], line: string): string[];
   /** Returns the candidates for the next word. */
   complete?(context: CommandContext, words: readonly string[]): readonly string[];
 }

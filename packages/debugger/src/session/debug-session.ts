@@ -64,7 +64,7 @@ export class DebugSession {
       const extra = words[command.maxWords ?? Infinity];
       if (extra !== undefined) throw new CommandError(`unexpected word '${extra}'; usage: ${command.usage}`);
       this.#lastNavigation = command.group === 'navigation' ? line : '';
-      return { lines: command.run(this.#context, words), isInvalid: false, isEnd: command === quit };
+      return { lines: command.run(this.#context, words, line), isInvalid: false, isEnd: command === quit };
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       this.#lastNavigation = '';

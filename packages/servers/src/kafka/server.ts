@@ -4,7 +4,7 @@ import { hostname } from 'node:os';
 import { occurs, type ServerFailures } from '../failures.ts';
 import type { InputBuffer } from '../input-buffer.ts';
 import type { Persistence } from '../journal.ts';
-import { listen, type Connection, type ListenOptions, type Session } from '../listen.ts';
+import { listen, type Connection, type PortOptions, type Session } from '../listen.ts';
 import { Broker } from './broker.ts';
 import { int16, int32, MalformedRequest, nullableText, Reader, type Codec } from './codec.ts';
 import { MESSAGES, NOT_LEADER_OR_FOLLOWER, UNSUPPORTED_VERSION, type MessageName } from './messages.ts';
@@ -14,7 +14,7 @@ export interface KafkaFailures extends ServerFailures {
   readonly moveLeader?: number;
 }
 
-export interface KafkaSettings extends ListenOptions {
+export interface KafkaSettings extends PortOptions {
   readonly persistence: Persistence;
   readonly failures?: KafkaFailures;
   /** The name under which clients reach the broker. Default: the name of the node. */

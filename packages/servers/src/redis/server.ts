@@ -1,7 +1,7 @@
 /** A Redis server: the commands of version 7.2 on strings, lists, hashes, sets and sorted sets, without a cluster. */
 import type { Server } from 'node:net';
 import { Journal, type Persistence } from '../journal.ts';
-import { listen, type Connection, type ListenOptions } from '../listen.ts';
+import { listen, type Connection, type PortOptions } from '../listen.ts';
 import { parseFloatArgument, parseInteger } from './arguments.ts';
 import { Client } from './client.ts';
 import type { Call, Command } from './command.ts';
@@ -19,7 +19,7 @@ import { Database } from './database.ts';
 import { NULL_ARRAY, RedisError, status, type Reply } from './reply.ts';
 import { ScriptEngine } from './lua/script-engine.ts';
 
-export interface RedisSettings extends ListenOptions {
+export interface RedisSettings extends PortOptions {
   readonly persistence: Persistence;
 }
 
@@ -233,7 +233,8 @@ function findProblem(words: readonly string[]): Reply | undefined {
   const command = COMMANDS.get(name.toLowerCase());
   if (command === undefined) {
     const start = args.map((arg) => `'${arg}' `).join('');
-    return { kind: 'error', text: `ERR unknown command '${name}', with args beginning with: ${start}` };
+    const hint = "(barksim's model of Redis lacks it; use redisServer({ real: true }))";
+    return { kind: 'error', text: `ERR unknown command '${name}', with args beginning with: ${start}${hint}` };
   }
   const [arity] = command;
   if (arity < 0 ? words.length >= -arity : words.length === arity) return undefined;

@@ -7,6 +7,7 @@ import { explain } from './explain.ts';
 import { history } from './history.ts';
 import { disk, INSPECTION } from './inspection.ts';
 import { NAVIGATION } from './navigation.ts';
+import { query } from './query.ts';
 import { TEXT } from './text.ts';
 
 /** `DebugSession` ends the session after this command. */
@@ -58,6 +59,7 @@ export const COMMANDS: readonly Command[] = [
   ...CAUSES,
   ...TEXT,
   disk,
+  query,
   history,
   explain,
   ...BRANCHES,

@@ -1,0 +1,77 @@
+/*
+ * Lockstep runs an unchanged server deterministically, on virtual time. It is a library for LD_PRELOAD, and knows no
+ * database protocol. docs/internals/real-servers.md explains the design.
+ *
+ * One process of the server runs at a time, until it would sleep. That is a turn. scheduler.c gives the turns, and
+ * interpose.c replaces the functions of libc that sleep or that depend on the real machine.
+ */
+#ifndef LOCKSTEP_H
+#define LOCKSTEP_H
+
+#define _GNU_SOURCE
+#include <semaphore.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/socket.h>
+#include <sys/types.h>
+#include <sys/un.h>
+
+#pragma GCC visibility push(hidden)
+
+#define NEVER INT64_MAX
+/* Limits for one boot of the server. */
+#define MAX_PROCESSES 65536
+#define MAX_CONNECTIONS 65536
+/* Processes connect to this socket to get their turns. The path is relative to the data directory. */
+#define TURN_SOCKET "../turns"
+
+/* A process of the server. Its number is its place in the order of forks. Number 0 is the main process. */
+struct process {
+  /* 0 once its parent has reaped it. */
+  pid_t real_pid;
+  int parent;
+  /* A child that has just ended, or 0. */
+  int ended_child;
+  bool has_ended;
+  bool is_runnable;
+  /* It becomes runnable at this time. */
+  int64_t wake_micros;
+  /* One bit for each signal that it gets at the start of its next turn. */
+  uint64_t signals;
+  sem_t *awaited_semaphore;
+};
+
+/* Memory that the scheduler shares with all processes of a boot. It needs no locks, because only one of them runs. */
+struct shared {
+  int64_t monotonic_micros;
+  /* Since 1970. */
+  int64_t wall_micros;
+  /* The duration of a sync that starts now. */
+  int64_t sync_micros;
+  uint32_t seed;
+  int process_count;
+  int accepted_count;
+  /* The process that serves each connection, in the order in which the server has accepted them. */
+  int owners[MAX_CONNECTIONS];
+  struct process processes[MAX_PROCESSES];
+};
+
+extern struct shared *shared;
+
+/* Handles the requests of barksim. Returns only in a new child, which then is the main process of the server. */
+void run_scheduler(const char *server_socket);
+
+/* Returns a socket that is connected to the path, or -1. */
+int connect_to(const char *path, int flags);
+
+/* SplitMix64 (Steele et al., OOPSLA 2014). */
+static inline uint64_t next_random(uint64_t *state) {
+  uint64_t bits = *state += 0x9e3779b97f4a7c15;
+  bits = (bits ^ (bits >> 30)) * 0xbf58476d1ce4e5b9;
+  bits = (bits ^ (bits >> 27)) * 0x94d049bb133111eb;
+  return bits ^ (bits >> 31);
+}
+
+#pragma GCC visibility pop
+
+#endif

@@ -1,0 +1,134 @@
+/** Follows the session of one client, and tells its statements by transaction. */
+import { formatDuration, MILLISECOND, type Micros } from '@barksim/sim-core';
+import {
+  describeResult,
+  describeSqlError,
+  describeStatement,
+  kindOfStatement,
+  PostgresConversation,
+  type DeviceHost,
+  type SqlBatch,
+} from '@barksim/processes/internal';
+import type { Session } from '../real/relay.ts';
+
+/** A statement outside of BEGIN and COMMIT is a transaction of its own. */
+export interface Transaction {
+  /** Counts the transactions of all clients, from 1. Not the id that PostgreSQL gives it. */
+  readonly number: number;
+  /** On the monotonic clock of the server. */
+  readonly startedAtMicros: Micros;
+  /** Whether it has more than one batch. */
+  isExplicit: boolean;
+  lastBatch: SqlBatch;
+}
+
+export interface SessionEvents {
+  nextTransactionNumber(): number;
+  onStatement(text: string): void;
+  /** `description` is a sentence about how it has ended. */
+  onTransactionEnd(description: () => string): void;
+  onClose(session: ClientSession): void;
+}
+
+/** A shorter statement has not waited for a lock or a sync. */
+const SLOW_MICROS: Micros = MILLISECOND;
+
+export class ClientSession implements Session {
+  /** The name of the client's node. */
+  readonly client: string;
+  /** Undefined while the session is idle. */
+  transaction: Transaction | undefined = undefined;
+  /** The sessions whose locks the current batch waits for. */
+  blockers: readonly ClientSession[] = [];
+  readonly #host: DeviceHost;
+  readonly #events: SessionEvents;
+  readonly #arrivalMicros = new WeakMap<SqlBatch, Micros>();
+  readonly #conversation = new PostgresConversation({
+    onStatement: ({ text }, batch) => this.#onStatement(text, batch),
+    onBatch: (batch) => this.#onBatch(batch),
+  });
+
+  constructor(client: string, host: DeviceHost, events: SessionEvents) {
+    this.client = client;
+    this.#host = host;
+    this.#events = events;
+  }
+
+  get pid(): number | undefined {
+    return this.#conversation.pid;
+  }
+
+  /** The batch that the server is working on. */
+  get running(): SqlBatch | undefined {
+    const [batch] = this.#conversation.pending;
+    return batch !== undefined && batch.statements.length > 0 ? batch : undefined;
+  }
+
+  /** Such as `transaction 7 of app1`, or `app1` outside of an explicit transaction. */
+  get name(): string {
+    return this.transaction?.isExplicit === true
+      ? `transaction ${this.transaction.number} of ${this.client}`
+      : this.client;
+  }
+
+  onInput(bytes: string): void {
+    this.#conversation.fromClient(bytes);
+  }
+
+  onData(bytes: string): void {
+    this.#conversation.fromServer(bytes);
+  }
+
+  onClose(): void {
+    const { name, transaction } = this;
+    const [batch] = this.#conversation.pending;
+    const reason = batch?.error === undefined ? '' : ` with ${describeSqlError(batch.error)}`;
+    const description = (): string =>
+      `the session of ${name} ends${reason}${transaction?.isExplicit ? ', and rolls back' : ''}`;
+    if (transaction !== undefined || reason !== '') this.#host.probe.note(description);
+    this.#events.onClose(this);
+    this.#events.onTransactionEnd(description);
+  }
+
+  #onStatement(text: string, batch: SqlBatch): void {
+    this.#events.onStatement(text);
+    if (!this.#arrivalMicros.has(batch)) this.#arrivalMicros.set(batch, this.#host.monotonicMicros());
+    this.transaction ??= this.#begin(batch);
+  }
+
+  #begin(batch: SqlBatch): Transaction {
+    const [number, startedAtMicros] = [this.#events.nextTransactionNumber(), this.#host.monotonicMicros()];
+    return { number, startedAtMicros, isExplicit: false, lastBatch: batch };
+  }
+
+  #onBatch(batch: SqlBatch): void {
+    this.blockers = [];
+    if (batch.statements.length === 0) return;
+    const isOver = this.#conversation.status === 'idle';
+    const transaction = (this.transaction ??= this.#begin(batch));
+    transaction.lastBatch = batch;
+    transaction.isExplicit ||= !isOver;
+    const { name } = this;
+    const tookMicros = this.#host.monotonicMicros() - (this.#arrivalMicros.get(batch) ?? Infinity);
+    const took = tookMicros >= SLOW_MICROS ? ` [after ${formatDuration(tookMicros - (tookMicros % MILLISECOND))}]` : '';
+    this.#host.probe.note(() => `${name}: ${describeBatch(batch)}${took}`, isSessionSetup(batch));
+    if (!isOver) return;
+    this.transaction = this.running && this.#begin(this.running);
+    this.#events.onTransactionEnd(() => `${name}: ${describeBatch(batch)}`);
+  }
+}
+
+/** Returns such as `update account set balance = 101 where id = 1 -> 1 row`. */
+export function describeBatch({ statements, results, error }: SqlBatch): string {
+  const text = statements.map(describeStatement).join('; ');
+  if (error !== undefined) return `${text} -> ${describeSqlError(error)}`;
+  const last = results.at(-1);
+  const isFailedCommit = last?.tag === 'ROLLBACK' && kindOfStatement(statements.at(-1)!.text).name === 'COMMIT';
+  const outcome = isFailedCommit ? 'rolled back, because of its error' : last === undefined ? '' : describeResult(last);
+  return outcome === '' ? text : `${text} -> ${outcome}`;
+}
+
+/** Stories leave out what drivers send by themselves. */
+function isSessionSetup({ results, error }: SqlBatch): boolean {
+  return error === undefined && results.every(({ tag }) => /^(?:SHOW|DEALLOCATE|DISCARD|RESET|$)/.test(tag));
+}

@@ -1,0 +1,73 @@
+/** Where PostgreSQL is installed, and the settings with which it runs. */
+import { ContractError } from '@barksim/sim-core';
+import type { Installation, Product } from '../real/installation.ts';
+import type { Launch } from '../real/scheduled-server.ts';
+import type { PostgresOptions } from './options.ts';
+
+type Settings = NonNullable<PostgresOptions['settings']>;
+
+export const POSTGRES: Product = {
+  name: 'PostgreSQL',
+  program: 'postgres',
+  variable: 'BARKSIM_POSTGRES',
+  packages: { apt: 'postgresql', dnf: 'postgresql-server postgresql-contrib' },
+  versions: [15, 16, 17, 18],
+  foldersOf: (version) => [`/usr/lib/postgresql/${version}/bin`, `/usr/pgsql-${version}/bin`],
+};
+
+/** The simulation depends on these. */
+const FIXED: Settings = {
+  listen_addresses: '',
+  port: 5432,
+  unix_socket_directories: '..',
+  // A commit takes time in `fdatasync`. No sync reaches the real disk.
+  fsync: 'on',
+  wal_sync_method: 'fdatasync',
+  recovery_init_sync_method: 'syncfs',
+  // The other kinds would outlast a crash.
+  dynamic_shared_memory_type: 'mmap',
+  logging_collector: 'off',
+  ssl: 'off',
+};
+
+/** They name real files, or start what lockstep cannot schedule. */
+const FORBIDDEN = ['data_directory', 'config_file', 'hba_file', 'ident_file', 'external_pid_file', 'io_method'];
+
+/** These make a boot fast, and keep the server quiet between queries. */
+const DEFAULTS: Settings = {
+  shared_buffers: '16MB',
+  max_wal_size: '1GB',
+  max_files_per_process: 100,
+  max_logical_replication_workers: 0,
+  max_parallel_workers_per_gather: 0,
+  full_page_writes: 'off',
+  autovacuum: 'off',
+  jit: 'off',
+  huge_pages: 'off',
+  bgwriter_delay: '10s',
+  timezone: 'UTC',
+  log_timezone: 'UTC',
+};
+
+/** Ends the sessions of a client that has lost its power. Managed databases take minutes, and Linux two hours. */
+const DEFAULT_KEEP_ALIVE_SECONDS = 10;
+const KEEP_ALIVE_OF_LINUX_SECONDS = 7_200;
+
+/** Throws ContractError if the user may not change one of the settings. */
+export function checkSettings(settings: Settings = {}): void {
+  for (const name of Object.keys(settings).map((each) => each.toLowerCase().replaceAll('-', '_')))
+    if (name in FIXED || FORBIDDEN.includes(name))
+      throw new ContractError(`the setting ${name} cannot be changed: the simulation depends on it`);
+  if (!Number.isInteger(settings['tcp_keepalives_idle'] ?? 0))
+    throw new ContractError('invalid setting tcp_keepalives_idle: expected a number of seconds');
+}
+
+export function keepAliveMillisOf(settings: Settings = {}): number {
+  return 1_000 * (Number(settings['tcp_keepalives_idle'] ?? DEFAULT_KEEP_ALIVE_SECONDS) || KEEP_ALIVE_OF_LINUX_SECONDS);
+}
+
+export function launchOf(installation: Installation, settings: Settings = {}): Launch {
+  const all = { ...DEFAULTS, ...settings, ...FIXED, ...(installation.major >= 18 && { io_method: 'sync' }) };
+  const args = Object.entries(all).map(([name, value]) => `--${name}=${value}`);
+  return { installation, args: ['-D', '.', ...args], socket: '../.s.PGSQL.5432' };
+}

@@ -1,0 +1,10 @@
+/** The program that builds an image. It reads its job from the standard input, and prints the reason if it fails. */
+import { json } from 'node:stream/consumers';
+import { migrate, type MigrationJob } from './migration.ts';
+
+try {
+  await migrate((await json(process.stdin)) as MigrationJob);
+} catch (error) {
+  process.stdout.write((error as Error).message);
+  process.exitCode = 1;
+}

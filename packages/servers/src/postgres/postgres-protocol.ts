@@ -1,0 +1,154 @@
+/** Watches one life of a PostgreSQL server: its sessions, who waits for whom, and the checks of the scenario. */
+import { MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
+import { describeSqlError, encodeMessage, type DeviceHost, type SqlBatch } from '@barksim/processes/internal';
+import type { Protocol } from '../real/relay.ts';
+import type { ServerLink } from '../real/server-link.ts';
+import { ClientSession, describeBatch, type SessionEvents } from './client-session.ts';
+import { Monitor } from './monitor.ts';
+import { SqlChecks, type CheckedServer } from './sql-checks.ts';
+
+/** Checks also run this often without a commit, because a query may depend on the time. */
+const CHECK_INTERVAL: Micros = SECOND;
+/** The functions that take a lock beyond the end of the transaction. */
+const SESSION_LOCK = /pg_(?:try_)?advisory_lock/i;
+const HELD_LOCKS = `select pid, case objsubid when 1 then (classid::int8 << 32 | objid::int8)::text
+  else '(' || classid::int4 || ', ' || objid::int4 || ')' end from pg_locks where locktype = 'advisory' and granted order by 1, 2`;
+
+export interface WatchedServer extends CheckedServer {
+  readonly database: string;
+}
+
+/** An advisory lock that a session holds. */
+export interface HeldLock {
+  readonly session: ClientSession;
+  readonly key: string;
+  readonly sinceMicros: Micros;
+}
+
+export class PostgresProtocol implements Protocol {
+  /** As on a disk in the cloud, when it is busy. Races between single statements need this window. */
+  readonly maxSyncMicros = 10 * MILLISECOND;
+  readonly refusal = encodeMessage('E', 'SFATAL\0VFATAL\0C53300\0Msorry, too many clients already\0\0');
+  readonly server: WatchedServer;
+  readonly sessions = new Set<ClientSession>();
+  readonly checks: SqlChecks;
+  locks: readonly HeldLock[] = [];
+  readonly #link: ServerLink;
+  readonly #host: DeviceHost;
+  readonly #monitor: Monitor;
+  readonly #events: SessionEvents = {
+    nextTransactionNumber: () => (this.#transactionCount += 1),
+    onStatement: (text) => {
+      this.#usesSessionLocks ||= SESSION_LOCK.test(text);
+      this.#mayWait = true;
+    },
+    onTransactionEnd: (describe) => {
+      this.#describeLastEnd = describe;
+      this.#mayWait = true;
+    },
+    onClose: (session) => void this.sessions.delete(session),
+  };
+  #transactionCount = 0;
+  #usesSessionLocks = false;
+  /** Whether a session may have begun to wait for another one. */
+  #mayWait = false;
+  /** Set if a transaction has ended since the last checks. */
+  #describeLastEnd: (() => string) | undefined = undefined;
+  #nextCheckMicros: Micros = 0;
+
+  constructor(server: WatchedServer, link: ServerLink, host: DeviceHost) {
+    this.server = server;
+    this.#link = link;
+    this.#host = host;
+    this.#monitor = new Monitor(link, server.database);
+    this.checks = new SqlChecks(server, this.#monitor, host);
+  }
+
+  openSession(client: string): ClientSession {
+    const session = new ClientSession(client, this.#host, this.#events);
+    this.sessions.add(session);
+    return session;
+  }
+
+  /** `pg_terminate_backend` does the same. */
+  terminateSession(connection: number): void {
+    this.#link.signal('SIGTERM', connection);
+  }
+
+  afterInput(): Micros | undefined {
+    if (this.#mayWait) this.#findBlockers();
+    const [describeCause, nowMicros] = [this.#describeLastEnd, this.#host.monotonicMicros()];
+    if (describeCause !== undefined || nowMicros >= this.#nextCheckMicros) {
+      this.#describeLastEnd = undefined;
+      this.#nextCheckMicros = nowMicros + CHECK_INTERVAL;
+      this.checks.run(describeCause);
+      if (this.#usesSessionLocks) this.#findLocks(nowMicros);
+    }
+    return this.checks.isEmpty ? undefined : this.#nextCheckMicros;
+  }
+
+  query(link: ServerLink, text: string): string[] {
+    const batch = new Monitor(link, this.server.database).ask(text);
+    return batch === undefined
+      ? ['no reply: the server is starting or full, or the query would wait']
+      : formatBatch(batch);
+  }
+
+  #findBlockers(): void {
+    this.#mayWait = false;
+    const waiting = [...this.sessions].filter(({ running }) => running !== undefined && !isOnlyCommit(running));
+    if (waiting.length === 0 || this.sessions.size < 2) return;
+    const pids = waiting.map(({ pid }) => pid ?? 0);
+    const sql = `select pid, unnest(pg_blocking_pids(pid)) from unnest(array[${pids}]) pid order by 1, 2`;
+    const rows = this.#monitor.ask(sql)?.results[0]?.rows ?? [];
+    for (const session of waiting) {
+      const blockers = rows.flatMap(([pid, other]) => (Number(pid) === session.pid ? this.#sessionsOf(other) : []));
+      const added = blockers.filter((blocker) => !session.blockers.includes(blocker));
+      session.blockers = blockers;
+      const { running } = session;
+      if (added.length === 0 || running === undefined) continue;
+      const names = [...new Set(added.map(({ name }) => name))].join(' and ');
+      this.#host.probe.note(
+        () => `${session.name} waits for a lock of ${names}: ${describeBatch({ ...running, results: [] })}`,
+      );
+    }
+  }
+
+  #findLocks(nowMicros: Micros): void {
+    const rows = this.#monitor.ask(HELD_LOCKS)?.results[0]?.rows;
+    if (rows === undefined) return;
+    this.locks = rows.flatMap(([pid, key]) =>
+      this.#sessionsOf(pid).map((session) => {
+        const known = this.locks.find((lock) => lock.session === session && lock.key === key);
+        return known ?? { session, key: key!, sinceMicros: nowMicros };
+      }),
+    );
+  }
+
+  #sessionsOf(pid: string | null | undefined): ClientSession[] {
+    return [...this.sessions].filter((session) => session.pid === Number(pid));
+  }
+}
+
+/** A commit waits for its sync, and seldom for a lock. */
+function isOnlyCommit({ statements }: SqlBatch): boolean {
+  return statements.length === 1 && /^\s*commit\W*$/i.test(statements[0]!.text);
+}
+
+/** Formats the results as `psql` does. */
+function formatBatch({ results, error }: SqlBatch): string[] {
+  if (error !== undefined) return [describeSqlError(error)];
+  return results.flatMap(({ tag, columns, rows }) => {
+    if (columns.length === 0) return [tag];
+    const cells = [columns, ...rows].map((row) => row.map((value) => value ?? 'NULL'));
+    const widths = columns.map((_, column) => cells.reduce((width, row) => Math.max(width, row[column]!.length), 0));
+    const [head, ...body] = cells.map((row) =>
+      row
+        .map((cell, column) => cell.padEnd(widths[column]!))
+        .join(' | ')
+        .trimEnd(),
+    );
+    const rule = widths.map((width) => '-'.repeat(width)).join('-+-');
+    return [head!, rule, ...body, rows.length === 1 ? '(1 row)' : `(${rows.length} rows)`];
+  });
+}

@@ -1,0 +1,46 @@
+import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
+import { baseDirectoryOf, findFile, type NodeProcess } from '@barksim/processes/internal';
+import { checkInstallationOptions } from '../real/installation.ts';
+import { realServer } from '../real/real-server.ts';
+import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
+import { checkPostgresOptions, type PostgresOptions } from './options.ts';
+import { PostgresProtocol, type WatchedServer } from './postgres-protocol.ts';
+import { DATABASE_RULES, propertyAtTheEnd } from './properties.ts';
+import { describePostgres } from './setup.ts';
+
+/**
+ * The real PostgreSQL 15 to 18, on virtual time. Port 5432. The user `postgres` connects without a password. It must be
+ * installed, and runs only on Linux. A crash loses no write that the server has made, synced or not.
+ *
+ * Throws ScenarioError if an option is invalid. A missing server or a failing migration is an error of the first run.
+ *
+ * @example
+ * import { postgresServer } from 'barksim/servers';
+ *
+ * const db = postgresServer({
+ *   sql: 'db/schema.sql',
+ *   always: { 'no account is overdrawn': 'select * from account where balance < 0' },
+ * });
+ */
+export function postgresServer(options: PostgresOptions = {}): NodeProcess {
+  const locate = rememberCaller(postgresServer);
+  const base = baseDirectoryOf(postgresServer);
+  checkArguments(locate, () => {
+    checkPostgresOptions(options);
+    checkInstallationOptions(POSTGRES, options);
+    checkSettings(options.settings);
+    for (const name of [options.sql ?? []].flat()) findFile('SQL file', name, base);
+    for (const name of options.migrate?.inputs ?? []) findFile('input of the migration:', name, base);
+  });
+  const { port = 5432, failures = {}, database = 'postgres', always = {}, atTheEnd = {} } = options;
+  const hasSchema = options.sql !== undefined || options.migrate !== undefined;
+  const watched: WatchedServer = { database, always, atTheEnd, hasSchema, locate };
+  const server = realServer(
+    { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
+    () => withoutGuards(() => describePostgres(options, base)),
+    (link, host) => new PostgresProtocol(watched, link, host),
+  );
+  const ofQueries = Object.keys(atTheEnd).map((name) => propertyAtTheEnd(watched, name));
+  // An open transaction is the cause if requests wait for it, so these rules come first.
+  return Object.assign(server, { properties: [...DATABASE_RULES, ...server.properties, ...ofQueries] });
+}

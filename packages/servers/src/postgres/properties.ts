@@ -1,0 +1,90 @@
+/** The properties of a PostgreSQL server that are judged at the end of a run. */
+import type { NodeView, Property } from '@barksim/authoring';
+import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
+import { PATIENCE } from '@barksim/processes/internal';
+import { findRelay } from '../real/real-server.ts';
+import { describeBatch, type ClientSession } from './client-session.ts';
+import { PostgresProtocol, type WatchedServer } from './postgres-protocol.ts';
+
+type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
+
+/** Returns what has been open since this time or earlier, on the clock of the server. */
+type FindOpen = (protocol: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros) => string | undefined;
+
+export const DATABASE_RULES: readonly Property[] = [
+  endRule('database/transactions-end', 'when all faults are over, each transaction ends', findOpenTransaction),
+  endRule('database/locks-end', 'when all faults are over, each advisory lock is released', findHeldLock),
+];
+
+/** Returns the property of a query in `atTheEnd`. */
+export function propertyAtTheEnd(server: WatchedServer, name: string): Property {
+  return {
+    name,
+    isChecked: 'eventually',
+    check(groups: Groups) {
+      for (const { node, protocol } of listServers(groups)) {
+        const problem = node.isUp ? protocol.checks.problemsAtTheEnd.get(name) : `${node.name} is down`;
+        if (protocol.server === server && problem !== undefined) return { seen: problem, nodes: [node.id] };
+      }
+      return undefined;
+    },
+  };
+}
+
+function listServers(groups: Groups): { group: string; node: NodeView; protocol: PostgresProtocol }[] {
+  return Object.entries(groups).flatMap(([group, members]) =>
+    [members].flat().flatMap((node) => {
+      const protocol = findRelay(node.state)?.protocol;
+      return protocol instanceof PostgresProtocol ? { group, node, protocol } : [];
+    }),
+  );
+}
+
+function endRule(rule: Rule, expected: string, findOpen: FindOpen): Property {
+  return {
+    name: rule,
+    expected,
+    isChecked: 'eventually',
+    patienceMicros: PATIENCE,
+    check(groups: Groups, { view }, { durationMicros, isOn }) {
+      for (const { group, node, protocol } of listServers(groups)) {
+        // What begins later does not count. Otherwise, a client that polls would keep the run going.
+        const plannedEndMicros = durationMicros + node.clockMicros - view.nowMicros;
+        const seen =
+          node.isUp && isOn(rule, group) ? findOpen(protocol, plannedEndMicros, node.clockMicros) : undefined;
+        if (seen !== undefined) return { seen: `in ${node.name}, ${seen}`, nodes: [node.id] };
+      }
+      return undefined;
+    },
+  };
+}
+
+function findOpenTransaction(
+  { sessions }: PostgresProtocol,
+  sinceMicros: Micros,
+  nowMicros: Micros,
+): string | undefined {
+  const open = [...sessions].filter(({ transaction }) => (transaction?.startedAtMicros ?? Infinity) <= sinceMicros);
+  // The cause is a session that waits for no other one.
+  const session = open.find(({ blockers }) => blockers.length === 0) ?? open[0];
+  if (session === undefined) return undefined;
+  const { name, transaction, running, blockers } = session;
+  const age = formatMicros(nowMicros - transaction!.startedAtMicros);
+  const waiters = [...sessions].filter((other) => other.blockers.includes(session));
+  const effect = waiters.length === 0 ? '' : `. It holds up ${namesOf(waiters)}`;
+  if (running === undefined)
+    return `${name} has been open for ${age}, and is idle after: ${describeBatch(transaction!.lastBatch)}${effect}. End it with COMMIT or ROLLBACK on every path`;
+  const doing = blockers.length === 0 ? 'still runs' : `waits for a lock of ${namesOf(blockers)}`;
+  return `${name} ${doing} after ${age}: ${describeBatch({ ...running, results: [] })}${effect}`;
+}
+
+function findHeldLock({ locks }: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros): string | undefined {
+  const lock = locks.find((each) => each.sinceMicros <= sinceMicros);
+  if (lock === undefined) return undefined;
+  const held = `${lock.session.client} has held the advisory lock ${lock.key} for ${formatMicros(nowMicros - lock.sinceMicros)}`;
+  return `${held}. Unlock it on the same connection, or disable this rule if a leader keeps the lock`;
+}
+
+function namesOf(sessions: readonly ClientSession[]): string {
+  return [...new Set(sessions.map(({ name }) => name))].join(' and ');
+}

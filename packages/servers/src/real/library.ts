@@ -1,0 +1,44 @@
+/** Finds or compiles lockstep, the library that a real server preloads. Its source is in `native/`. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { ScenarioError } from '@barksim/sim-core';
+import { cachedFile, digestOf } from './cache.ts';
+import { installCommand } from './installation.ts';
+
+const SOURCES = ['lockstep.h', 'scheduler.c', 'interpose.c'];
+
+let library: string | undefined;
+
+/** Returns the path of the library. Throws ScenarioError if it is not shipped for this system and cannot be compiled. */
+export function findLibrary(): string {
+  if (library !== undefined) return library;
+  const directory = fileURLToPath(new URL('../../native/', import.meta.url));
+  const digest = digestOf(SOURCES.map((name) => fs.readFileSync(path.join(directory, name), 'utf8')));
+  const name = `lockstep-${process.arch}-${digest}.so`;
+  const shipped = path.join(directory, name);
+  library = fs.existsSync(shipped) && canLoad(shipped) ? shipped : cachedFile(name, (file) => compile(directory, file));
+  return library;
+}
+
+/** A shipped library needs a libc like the one that it was built with. */
+function canLoad(file: string): boolean {
+  const env = { LD_PRELOAD: `./${path.basename(file)}`, LOCKSTEP_MODE: 'probe' };
+  return spawnSync('/bin/sh', ['-c', ':'], { cwd: path.dirname(file), env, encoding: 'utf8' }).stdout === 'lockstep\n';
+}
+
+function compile(directory: string, file: string): void {
+  const compiler = process.env['CC'] || 'cc';
+  const units = SOURCES.filter((name) => name.endsWith('.c'));
+  const args = ['-O2', '-shared', '-fPIC', '-o', file, ...units, '-ldl'];
+  const { error, status, stderr } = spawnSync(compiler, args, { cwd: directory, encoding: 'utf8' });
+  if (status === 0) return;
+  const problem =
+    error === undefined ? `${compiler} has failed:\n${stderr.trim()}\n` : `${compiler} is not installed. `;
+  const command = installCommand({ apt: 'gcc libc6-dev', dnf: 'gcc' });
+  throw new ScenarioError(
+    `real servers need a small C library, which barksim compiles once, but ${problem}Install a compiler: ${command}`,
+    undefined,
+  );
+}

@@ -1,0 +1,44 @@
+/** A real server as a group of a scenario. */
+import type { NodeKind } from '@barksim/sim-core';
+import {
+  deviceProcess,
+  emitInProcess,
+  findDevice,
+  type NodeProcess,
+  type ProcessState,
+} from '@barksim/processes/internal';
+import type { ListenOptions } from '../listen.ts';
+import { SETTINGS_VARIABLE } from '../settings.ts';
+import { TERMINATE_SESSIONS } from './relay-contract.ts';
+import { Relay, type CreateProtocol, type Protocol } from './relay.ts';
+import type { ServerSetup } from './server-tape.ts';
+
+let databaseKind: NodeKind<ProcessState> | undefined;
+
+/** `describe` runs at the first boot, and so not for commands that only list scenarios. */
+export function realServer(
+  options: ListenOptions,
+  describe: () => ServerSetup,
+  createProtocol: CreateProtocol<Protocol>,
+): NodeProcess {
+  const program = new URL('../../dist/real/main.js', import.meta.url);
+  const env = { [SETTINGS_VARIABLE]: JSON.stringify(options) };
+  let setup: ServerSetup | undefined;
+  const server = deviceProcess(program, env, (host) => new Relay(host, (setup ??= describe()), createProtocol));
+  return Object.assign(server, { isReadyMade: true, nodeKind: (databaseKind ??= asDatabase(server.nodeKind)) });
+}
+
+/** Returns the relay of the last life of a node, or undefined if the node is not a real server. */
+export function findRelay(state: ProcessState): Relay | undefined {
+  const device = findDevice(state);
+  return device instanceof Relay ? device : undefined;
+}
+
+function asDatabase(kind: NodeKind<ProcessState>): NodeKind<ProcessState> {
+  return {
+    ...kind,
+    features: [...kind.features, 'database'],
+    inspector: { ...kind.inspector, query: (state, text) => findRelay(state)!.query(text) },
+    terminateSessions: (state) => emitInProcess(state, TERMINATE_SESSIONS),
+  };
+}

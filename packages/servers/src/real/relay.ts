@@ -1,0 +1,137 @@
+/** Passes bytes between the simulated clients of a node and its real server, and carries out the faults of databases. */
+import type { Micros } from '@barksim/sim-core';
+import type { Device, DeviceHost } from '@barksim/processes/internal';
+import type { RelayInput, RelayOutput } from './relay-contract.ts';
+import { ServerLink, type Receiver, type ServerClock } from './server-link.ts';
+import { ServerTape, type ServerSetup } from './server-tape.ts';
+
+/** Sees the bytes of one connection. */
+export interface Session extends Receiver {
+  onInput(bytes: string): void;
+}
+
+/** What differs between the servers. */
+export interface Protocol {
+  /** A sync of the log takes up to this long. */
+  readonly maxSyncMicros: Micros;
+  /** The error that a new connection gets from a server without a free slot. */
+  readonly refusal: string;
+  /** Follows a connection of the node `client`. */
+  openSession?(client: string): Session;
+  terminateSession(connection: number): void;
+  /** Runs after each input, and may use the link. Returns the monotonic time at which it must run again. */
+  afterInput?(): Micros | undefined;
+  /** Returns the lines of the result. */
+  query(link: ServerLink, text: string): string[];
+}
+
+export type CreateProtocol<P extends Protocol> = (link: ServerLink, host: DeviceHost) => P;
+
+/** A client whose connection was refused has none. */
+type Client = { readonly connection: number; readonly session: Session | undefined } | 'refused';
+
+export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, RelayOutput> {
+  readonly protocol: P;
+  readonly #host: DeviceHost;
+  readonly #tape: ServerTape;
+  readonly #link: ServerLink;
+  /** Those that have sent something. The probes of `waitFor` do not, and so cost no process. */
+  readonly #clients = new Map<number, Client>();
+  #sends: [number, string | null][] = [];
+  #lastMicros: Micros = -1;
+
+  constructor(host: DeviceHost, setup: ServerSetup, createProtocol: CreateProtocol<P>) {
+    this.#host = host;
+    this.#tape = host.probe.openTape((recorded) => new ServerTape(setup, host.name, recorded));
+    this.#link = new ServerLink(this.#tape.exchange, () => this.#readClock());
+    this.protocol = createProtocol(this.#link, host);
+  }
+
+  handle(input: RelayInput): RelayOutput {
+    this.#carryOut(input);
+    const link = this.#link;
+    const wakeMicros = Math.min(this.protocol.afterInput?.() ?? Infinity, link.wakeMicros ?? Infinity);
+    const delayMicros = wakeMicros === Infinity ? null : Math.max(1, wakeMicros - this.#host.monotonicMicros());
+    return { sends: this.#sends.splice(0), delayMicros, hasExited: link.hasExited };
+  }
+
+  /** Queries the database as it is now, without any effect on the run. */
+  query(text: string): string[] {
+    return this.#tape.branch((exchange) => this.protocol.query(this.#link.branch(exchange), text));
+  }
+
+  #carryOut(input: RelayInput): void {
+    const link = this.#link;
+    switch (input.type) {
+      case 'boot':
+        return link.boot(this.#host.random.next() >>> 0);
+      case 'tick':
+        if ((link.wakeMicros ?? Infinity) <= this.#host.monotonicMicros()) link.tick();
+        return;
+      case 'stop':
+        // Both servers then end all sessions, and shut down cleanly.
+        return link.signal('SIGINT');
+      case 'terminate-sessions':
+        for (const client of this.#clients.values()) {
+          if (client === 'refused') continue;
+          this.#host.probe.sometimes('effect/terminated-sessions');
+          this.protocol.terminateSession(client.connection);
+        }
+        return;
+      case 'data': {
+        const client = this.#clients.get(input.client) ?? this.#connect(input.client, input.address);
+        if (client === 'refused') return;
+        client.session?.onInput(input.bytes);
+        return link.send(client.connection, input.bytes);
+      }
+      case 'close': {
+        const client = this.#clients.get(input.client);
+        this.#clients.delete(input.client);
+        if (typeof client === 'object') link.close(client.connection);
+      }
+    }
+  }
+
+  #connect(number: number, address: string): Client {
+    const name = this.#host.nameOf(address) ?? address;
+    const client = this.#host.probe.databaseLoad().isFull ? this.#refuse(number, name) : this.#accept(number, name);
+    this.#clients.set(number, client);
+    return client;
+  }
+
+  #refuse(number: number, name: string): Client {
+    this.#host.probe.sometimes('effect/too-many-connections');
+    this.#host.probe.note(`refuses a session of ${name}: too many connections`);
+    this.#sends.push([number, this.protocol.refusal], [number, null]);
+    return 'refused';
+  }
+
+  #accept(number: number, name: string): Client {
+    const session = this.protocol.openSession?.(name);
+    const connection = this.#link.connect({
+      onData: (bytes) => {
+        session?.onData(bytes);
+        this.#sends.push([number, bytes]);
+      },
+      onClose: () => {
+        session?.onClose();
+        this.#sends.push([number, null]);
+      },
+    });
+    return { connection, session };
+  }
+
+  /** Each reading is later than the one before, as for simulated processes. */
+  #readClock(): ServerClock {
+    const host = this.#host;
+    const nowMicros = host.monotonicMicros();
+    this.#lastMicros = Math.max(nowMicros, this.#lastMicros + 1);
+    const { extraCommitMicros } = host.probe.databaseLoad();
+    if (extraCommitMicros > 0) host.probe.sometimes('effect/slow-commits');
+    return {
+      monotonicMicros: this.#lastMicros,
+      wallMicros: host.wallMicros() + this.#lastMicros - nowMicros,
+      syncMicros: host.random.int(1, this.protocol.maxSyncMicros) + extraCommitMicros,
+    };
+  }
+}

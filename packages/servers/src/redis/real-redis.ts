@@ -1,0 +1,128 @@
+/** The real Redis, by the same mechanism as PostgreSQL. */
+import path from 'node:path';
+import { ContractError, MILLISECOND } from '@barksim/sim-core';
+import type { NodeProcess } from '@barksim/processes';
+import { cachedFile, digestOf } from '../real/cache.ts';
+import { IMAGE_FORMAT, writeImage, type Image } from '../real/image.ts';
+import {
+  checkInstallationOptions,
+  findInstallation,
+  type InstallationOptions,
+  type Product,
+} from '../real/installation.ts';
+import { realServer } from '../real/real-server.ts';
+import type { Protocol } from '../real/relay.ts';
+import { runSelfTest } from '../real/self-test.ts';
+import type { ServerLink } from '../real/server-link.ts';
+import type { ServerSetup } from '../real/server-tape.ts';
+import type { RedisSettings } from './server.ts';
+
+const REDIS: Product = {
+  name: 'Redis',
+  program: 'redis-server',
+  variable: 'BARKSIM_REDIS',
+  packages: { apt: 'redis-server', dnf: 'redis' },
+  versions: [7, 8],
+  foldersOf: () => [],
+};
+
+const SOCKET = '../redis';
+const EMPTY: Image = new Map();
+/** The default of `tcp-keepalive`. */
+const KEEP_ALIVE_MILLIS = 300_000;
+const SELF_TEST =
+  'TIME\r\nSADD set a b c d e f g h\r\nSPOP set 4\r\nSET key 1 EX 25\r\nBLPOP none 20\r\nPTTL key\r\nECHO awake\r\n';
+
+/** The reply to INFO, up to its first section. */
+const INFO_START = /([$=])(\d+)\r\n(txt:|)(?=# [A-Z]\w+\r\n\w+:)/;
+/** The other fields tell about the real machine, such as its memory. */
+const DETERMINISTIC_FIELD =
+  /^(?:redis_(?:version|mode)|server_\w+|uptime_\w+|(?:connected|blocked)_\w+|role|loading|maxmemory(?:_policy)?|aof_enabled|cluster_enabled|db\d+)$/;
+
+/** Throws ContractError if the real server cannot have these settings. `base` is the directory of relative paths. */
+export function realRedis(
+  { persistence, ...listening }: RedisSettings,
+  choice: InstallationOptions,
+  base: string,
+): NodeProcess {
+  checkInstallationOptions(REDIS, choice);
+  if (persistence === 'everysec')
+    throw new ContractError("the real Redis cannot lose unsynced writes: expected persistence 'always' or 'never'");
+  const { version, binary } = choice;
+  const setup: ServerSetup = {
+    digest: digestOf('redis', persistence, version, binary),
+    clean: cleanInfo,
+    prepare() {
+      const installation = findInstallation(REDIS, {
+        ...choice,
+        ...(binary && { binary: path.resolve(base, binary) }),
+      });
+      const settings = {
+        port: '0',
+        unixsocket: SOCKET,
+        save: '',
+        appendonly: persistence === 'always' ? 'yes' : 'no',
+        appendfsync: 'always',
+        // A rewrite would work in other threads.
+        'auto-aof-rewrite-percentage': '0',
+      };
+      const args = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
+      const launch = { installation, args, socket: SOCKET };
+      // The file says that this program has passed the test.
+      cachedFile(`redis-${digestOf(IMAGE_FORMAT, installation.identity)}.image`, (file) => {
+        runSelfTest(launch, EMPTY, SELF_TEST);
+        writeImage(file, EMPTY);
+      });
+      return { launch, image: EMPTY };
+    },
+  };
+  return realServer({ ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS }, () => setup, createProtocol);
+}
+
+function createProtocol(link: ServerLink): Protocol {
+  return {
+    // Redis does nothing else during a sync.
+    maxSyncMicros: MILLISECOND,
+    refusal: '-ERR max number of clients reached\r\n',
+    terminateSession: (connection) => link.close(connection),
+    query,
+  };
+}
+
+function query(link: ServerLink, text: string): string[] {
+  let reply = '';
+  const connection = link.connect({ onData: (bytes) => void (reply += bytes), onClose() {} });
+  link.send(connection, Buffer.from(`${text}\r\n`).toString('latin1'));
+  return reply === '' ? ['no reply: the server is busy, or the command would wait'] : formatReply(reply);
+}
+
+/** Returns a line for each value of a reply in RESP2. */
+function formatReply(reply: string): string[] {
+  const lines: string[] = [];
+  for (let start = 0; start < reply.length;) {
+    const end = reply.indexOf('\r\n', start);
+    const [type, head] = [reply[start], reply.slice(start + 1, end)];
+    const length = type === '$' ? Number(head) : -1;
+    start = end + 2 + (length < 0 ? 0 : length + 2);
+    if (length >= 0) lines.push(JSON.stringify(Buffer.from(reply.slice(end + 2, start - 2), 'latin1').toString()));
+    else if (type !== '$' && type !== '*') lines.push(head);
+    else if (Number(head) <= 0) lines.push(head === '0' ? '(empty)' : '(nil)');
+  }
+  return lines;
+}
+
+/** Sets the fields of INFO to 0 that differ between runs. */
+function cleanInfo(bytes: string): string {
+  const found = bytes.includes('\r\n# ') || bytes.includes('txt:# ') ? INFO_START.exec(bytes) : null;
+  if (found === null) return bytes;
+  const [head, type, length, format] = found as unknown as [string, string, string, string];
+  const start = found.index + head.length;
+  const end = start + Number(length) - format.length;
+  const clean = (line: string, name: string): string => (DETERMINISTIC_FIELD.test(name) ? line : `${name}:0`);
+  const original = bytes.slice(start, end);
+  // A value of the user may look similar.
+  const isInfo =
+    /^# (?:Server|Clients|Memory|Persistence|Threads|Stats|Replication|CPU|Commandstats|Latencystats)\r/.test(original);
+  const body = format + (isInfo ? original.replace(/^([\w.|-]+):[^\r]*/gm, clean) : original);
+  return `${bytes.slice(0, found.index)}${type}${body.length}\r\n${body}${cleanInfo(bytes.slice(end))}`;
+}
