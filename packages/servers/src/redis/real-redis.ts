@@ -17,7 +17,7 @@ import type { ServerLink } from '../real/server-link.ts';
 import type { ServerSetup } from '../real/server-tape.ts';
 import type { RedisSettings } from './server.ts';
 
-const REDIS: Product = {
+export const REDIS: Product = {
   name: 'Redis',
   program: 'redis-server',
   variable: 'BARKSIM_REDIS',

@@ -1,0 +1,29 @@
+/** For tests that need a real server. `BARKSIM_POSTGRES` and `BARKSIM_REDIS` choose another version. */
+import type { TestContext } from 'vitest';
+import { ScenarioError } from '@barksim/sim-core';
+import { skipForMissing } from '../../../test-kit.ts';
+import { POSTGRES } from '../src/postgres/launch.ts';
+import { findInstallation, type Installation, type Product } from '../src/real/installation.ts';
+import { REDIS } from '../src/redis/real-redis.ts';
+
+const installations = new Map<Product, Installation>();
+
+/** Skips the test unless PostgreSQL is installed. For a whole file: `beforeEach(needPostgres)`. */
+export function needPostgres(context: TestContext): Installation {
+  return need(context, POSTGRES);
+}
+
+/** Skips the test unless Redis is installed. For a whole file: `beforeEach(needRedis)`. */
+export function needRedis(context: TestContext): Installation {
+  return need(context, REDIS);
+}
+
+function need(context: TestContext, product: Product): Installation {
+  try {
+    if (!installations.has(product)) installations.set(product, findInstallation(product, {}));
+    return installations.get(product)!;
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return skipForMissing(context, product.name, 'run `npm run install-test-tools` on Linux');
+  }
+}
