@@ -3,9 +3,9 @@
  * alarms, signals, process ids and random bytes come from the simulation.
  *
  * It leaves out:
- * - Other threads than the main one. They run freely, with the real clock, so the server's settings must keep them idle.
+ * - Other threads than the main one. They run freely, with the real clock, so settings must keep them idle.
  * - The loss of unsynced writes. The files are real, and a crash only kills the processes.
- * - Clocks that need no call, such as the time stamp counter. barksim tests each binary, and refuses one that uses them.
+ * - Clocks that need no call, such as the time stamp counter. barksim refuses a binary that uses them.
  */
 #include "lockstep.h"
 
@@ -226,7 +226,8 @@ int connect(int fd, const struct sockaddr *address, socklen_t length) {
     int port = ntohs(((const struct sockaddr_in *)address)->sin_port);
     return port == MIGRATION_PORT || port == POSTGRES_PORT ? redirect(fd) : fail_with(EACCES);
   }
-  if (migration_socket != NULL && memmem(address, length, ".s.PGSQL.", strlen(".s.PGSQL.")) != NULL) return redirect(fd);
+  if (migration_socket != NULL && memmem(address, length, ".s.PGSQL.", strlen(".s.PGSQL.")) != NULL)
+    return redirect(fd);
   return REAL(connect)(fd, address, length);
 }
 
@@ -251,7 +252,8 @@ static int64_t micros_of(struct timeval time) { return (int64_t)time.tv_sec * SE
 
 /* PostgreSQL 15 waits for connections with it, and sleeps with it. */
 int select(int count, fd_set *readable, fd_set *writable, fd_set *failed, struct timeval *timeout) {
-  if (!is_scheduled || writable != NULL || failed != NULL) return REAL(select)(count, readable, writable, failed, timeout);
+  if (!is_scheduled || writable != NULL || failed != NULL)
+    return REAL(select)(count, readable, writable, failed, timeout);
   int64_t end = timeout == NULL ? NEVER : shared->monotonic_micros + micros_of(*timeout);
   for (fd_set asked = readable == NULL ? (fd_set){0} : *readable;;) {
     int ready = REAL(select)(count, readable, NULL, NULL, &(struct timeval){0});

@@ -1,6 +1,6 @@
 /*
- * The scheduler takes over the process that barksim starts, before `main` of the server. For each boot it forks, and the
- * child goes on to `main`. So the libraries of the server are loaded only once.
+ * The scheduler takes over the process that barksim starts, before `main` of the server. For each boot it forks, and
+ * the child goes on to `main`. So the libraries of the server are loaded only once.
  *
  * It reads one request from barksim, gives turns until all processes sleep, and replies with what they have sent.
  * src/real/scheduled-server.ts is the other end. When barksim is gone, it kills the server and removes its directory.
@@ -234,7 +234,7 @@ static void give_turn(int number) {
   shared->processes[number].has_ended = true;
 }
 
-/* The size of a socket differs between systems. A process therefore gets more turns at once while a full one holds it up. */
+/* The size of a socket differs between systems. So a process gets more turns while a full one holds it up. */
 static void run(int number) {
   struct process *process = &shared->processes[number];
   for (bool is_held_up = true; is_held_up && !process->has_ended;) {
