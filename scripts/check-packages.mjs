@@ -1,12 +1,13 @@
 // @ts-check
 /**
  * `npm run check-packages`: packs both packages, and checks that they can be published: with publint, with
- * arethetypeswrong, and for a readme and a license. `-- --out FOLDER` keeps the tarballs.
+ * arethetypeswrong, and for a readme, a license and the built library. `-- --out FOLDER` keeps the tarballs.
  */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { gunzipSync } from 'node:zlib';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
@@ -24,6 +25,24 @@ const IGNORED_RESOLUTIONS = ['node10', 'node16-cjs'];
  */
 const FOR_JEST = /\/bundle\/(jest-refusal|inside)\.cjs$/;
 const IGNORED_MESSAGE = 'EXPORTS_TYPES_INVALID_FORMAT';
+
+/** The built library must load with glibc 2.34, as in RHEL 9. Ubuntu 22.04 and Debian 12 have later versions. */
+const OLDEST_GLIBC_MINOR = 34;
+
+/**
+ * @param {string} tarball of barksim
+ * @returns {string[]} a line for each problem of the library that real servers preload
+ */
+function problemsOfLibrary(tarball) {
+  const archive = gunzipSync(fs.readFileSync(tarball)).toString('latin1');
+  if (!/package\/bundle\/native\/lockstep-[\w-]+\.so\0/.test(archive))
+    return ['the built library is missing: pack on Linux, with a C compiler'];
+  // A library has the versions of the symbols that it needs as strings.
+  const minor = Math.max(...Array.from(archive.matchAll(/\0GLIBC_2\.(\d+)/g), ([, digits]) => Number(digits)));
+  return minor > OLDEST_GLIBC_MINOR
+    ? [`the built library needs glibc 2.${minor}: expected only functions of 2.${OLDEST_GLIBC_MINOR}`]
+    : [];
+}
 
 /**
  * @param {string} tarball
@@ -58,7 +77,7 @@ const folder =
   values.out === undefined ? fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-packages-')) : path.resolve(values.out);
 try {
   const tarballs = await packPackages(PUBLISHED, folder);
-  const problems = [];
+  const problems = problemsOfLibrary(tarballs[0]).map((problem) => `barksim: ${problem}`);
   for (const [index, tarball] of tarballs.entries()) {
     for (const problem of await problemsOf(tarball)) problems.push(`${PUBLISHED[index]}: ${problem}`);
   }

@@ -1,29 +1,68 @@
 // @ts-check
 /** `npm run install-test-tools`: installs the programs without which some tests are skipped. It needs apt-get. */
 import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the script must look where the tests look
 import { findBrowser } from '../packages/barksim/test/support/find-browser.mjs';
 
+const POSTGRES_PROGRAMS = ['postgres', ...[15, 16, 17, 18].map((major) => `/usr/lib/postgresql/${major}/bin/postgres`)];
+
 const TOOLS = [
   // Without a font, the page has no text.
-  { name: 'Chromium', packages: ['chromium', 'fonts-liberation'], isPresent: findBrowser() !== undefined },
-  { name: 'strace', packages: ['strace'], isPresent: spawnSync('strace', ['-V']).status === 0 },
+  { name: 'Chromium', packages: ['chromium', 'fonts-liberation'], isPresent: () => findBrowser() !== undefined },
+  { name: 'strace', packages: ['strace'], isPresent: () => hasVersion('strace', /version/) },
+  {
+    name: 'a C compiler',
+    packages: ['gcc', 'libc6-dev'],
+    isPresent: () => spawnSync('cc', ['-E', '-'], { input: '#include <errno.h>' }).status === 0,
+  },
+  {
+    name: 'PostgreSQL 15 to 18',
+    packages: ['postgresql'],
+    isPresent: () => POSTGRES_PROGRAMS.some((program) => hasVersion(program, /\) 1[5-8]/)),
+  },
+  { name: 'Redis 7 or 8', packages: ['redis-server'], isPresent: () => hasVersion('redis-server', /v=[78]\./) },
 ];
 
+/** Debian starts these when it installs them. barksim needs only their programs. */
+const SERVICES = ['postgresql', 'redis-server'];
+
+/**
+ * @param {string} program
+ * @param {RegExp} pattern
+ */
+function hasVersion(program, pattern) {
+  return pattern.test(spawnSync(program, ['--version'], { encoding: 'utf8' }).stdout ?? '');
+}
+
 /** @param {string[]} args */
-function aptGet(...args) {
-  const line = ['env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', ...args];
+function runAsRoot(...args) {
+  const line = ['env', 'DEBIAN_FRONTEND=noninteractive', ...args];
   const [program, ...rest] = process.getuid?.() === 0 ? line : ['sudo', ...line];
   return spawnSync(program, rest, { stdio: ['ignore', 'ignore', 'inherit'] }).status === 0;
 }
 
-const missing = TOOLS.filter(({ isPresent }) => !isPresent);
-const packages = missing.flatMap((tool) => tool.packages);
-if (missing.length === 0 || (aptGet('update') && aptGet('install', '--yes', '--no-install-recommends', ...packages))) {
-  console.log(`${TOOLS.map(({ name }) => name).join(' and ')} are installed.`);
+/** @param {string[]} packages */
+function install(packages) {
+  const listServices = () => SERVICES.filter((name) => fs.existsSync(`/etc/init.d/${name}`));
+  // The user may need those that were there before.
+  const earlier = listServices();
+  if (runAsRoot('apt-get', 'update')) runAsRoot('apt-get', 'install', '--yes', '--no-install-recommends', ...packages);
+  for (const service of listServices().filter((name) => !earlier.includes(name))) {
+    runAsRoot('service', service, 'stop');
+    runAsRoot('update-rc.d', service, 'disable');
+  }
+}
+
+const listMissing = () => TOOLS.filter(({ isPresent }) => !isPresent());
+const packages = listMissing().flatMap((tool) => tool.packages);
+if (packages.length > 0) install(packages);
+const missing = listMissing();
+if (missing.length === 0) {
+  console.log(`Installed: ${TOOLS.map(({ name }) => name).join(', ')}.`);
 } else {
   console.error(
-    `Cannot install ${missing.map(({ name }) => name).join(' and ')} with apt-get. Use the package manager of your ` +
+    `Cannot install with apt-get: ${missing.map(({ name }) => name).join(', ')}. Use the package manager of your ` +
       'system. For Chrome in an unusual place, set CHROMIUM to its path.',
   );
   process.exitCode = 3;

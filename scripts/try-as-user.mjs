@@ -29,11 +29,28 @@ import { UserFolder } from './user-projects/user-folder.mjs';
 const TYPESCRIPT_FLAGS =
   '--noEmit --strict --skipLibCheck --allowImportingTsExtensions --module preserve --target es2023';
 const PNPM = 'pnpm@12';
+const REAL_REDIS_SCENARIO = `
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import net from 'node:net';
+import { defineScenario } from 'barksim';
+import { redisServer } from 'barksim/servers';
+
+export default defineScenario({
+  name: 'real',
+  nodes: { redis: redisServer({ real: true }) },
+  async finalCheck() {
+    const socket = net.connect(6379, 'redis');
+    socket.write('XLEN stream\\r\\n');
+    assert.match(String(await once(socket, 'data')), /^:/);
+    socket.end();
+  },
+});`;
 /** Has the tarballs, and pnpm. */
 const downloads = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-packages-'));
 
 /**
- * Starts in an empty folder. Then adds an exercise, barkfs, and a copy of the Raft swarm.
+ * Starts in an empty folder. Then adds an exercise, barkfs, a copy of the Raft swarm, and a real server.
  *
  * @param {UserFolder} folder
  * @param {string[]} tarballs barksim first
@@ -60,6 +77,23 @@ async function tryEmptyFolder(folder, [barksim, barkfs]) {
   folder.write(raftSwarmFiles());
   await folder.run(`npx tsc ${TYPESCRIPT_FLAGS} copy/raft.sim.ts`);
   await folder.run('npx barksim fuzz copy/raft.sim.ts --seeds 10');
+
+  if (process.platform === 'linux') await tryRealServer(folder);
+  else console.log('  skipped: real servers run only on Linux');
+}
+
+/**
+ * Runs the real Redis with the library of the package and no compiler, and then the other way round.
+ *
+ * @param {UserFolder} folder
+ */
+async function tryRealServer(folder) {
+  folder.write({ 'sim/real.sim.mjs': REAL_REDIS_SCENARIO });
+  const run = 'BARKSIM_CACHE=cache npx barksim run sim/real.sim.mjs --seed no-faults';
+  await folder.run(`CC=no-compiler ${run}`);
+  await folder.run('rm node_modules/barksim/bundle/native/*.so');
+  matches(await folder.run(`CC=no-compiler ${run}`, 2), /(Install\s+a\s+compiler)/g);
+  await folder.run(run);
 }
 
 /**

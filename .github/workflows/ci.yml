@@ -23,7 +23,7 @@ jobs:
           node-version: 24
       - run: .ci/run
 
-  # The two commands of the README, with Node.js and npm alone.
+  # The two commands of the README, with Node.js and npm alone. Tests skip the servers that a system lacks.
   systems:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30

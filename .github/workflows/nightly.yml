@@ -129,6 +129,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+      - run: npm run install-test-tools
       - run: npm run -s test:applications
       - run: npm run -s pack
       - run: npm install --ignore-scripts --no-package-lock && npm test

@@ -32,6 +32,7 @@ jobs:
           VERSION: ${{ inputs.publish }}
       - run: .ci/run
       - run: npm run -s try-as-user -- --nodes 20,22
+      # Packing builds the library for real servers, for x64. Other processors compile it on first use.
       - run: npm run -s check-packages -- --out tarballs
       - uses: actions/upload-artifact@v7
         with:

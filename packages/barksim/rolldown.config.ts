@@ -105,7 +105,7 @@ const copiedSqlite: Plugin = {
   },
 };
 
-/** The source of the library that real servers preload. A release also has the built library there. */
+/** The source of the library that real servers preload. Packing adds the built library, outside of the cached build. */
 const copiedNativeFiles: Plugin = {
   name: 'copied-native-files',
   transform: {

@@ -15,11 +15,20 @@ let library: string | undefined;
 export function findLibrary(): string {
   if (library !== undefined) return library;
   const directory = fileURLToPath(new URL('../../native/', import.meta.url));
-  const digest = digestOf(SOURCES.map((name) => fs.readFileSync(path.join(directory, name), 'utf8')));
-  const name = `lockstep-${process.arch}-${digest}.so`;
+  const name = nameOfLibrary(directory);
   const shipped = path.join(directory, name);
   library = fs.existsSync(shipped) && canLoad(shipped) ? shipped : cachedFile(name, (file) => compile(directory, file));
   return library;
+}
+
+/** Compiles the library beside its sources, where `findLibrary` looks first. Throws ScenarioError if that fails. */
+export function shipLibrary(directory: string): void {
+  compile(directory, path.join(directory, nameOfLibrary(directory)));
+}
+
+function nameOfLibrary(directory: string): string {
+  const digest = digestOf(SOURCES.map((name) => fs.readFileSync(path.join(directory, name), 'utf8')));
+  return `lockstep-${process.arch}-${digest}.so`;
 }
 
 /** A shipped library needs a libc like the one that it was built with. */
