@@ -1,6 +1,6 @@
 /**
  * Transcripts: requests, which start with `> `, and the replies of a server, with spaces instead of line breaks.
- * They are recorded from the original servers: `REDIS_PORT=6379 npx vitest run servers/redis --update`.
+ * They are recorded from the original servers. For Redis, a test compares the transcript with the installed server.
  */
 import { readFile } from 'node:fs/promises';
 import net from 'node:net';
@@ -12,9 +12,15 @@ interface Dialect {
   readonly isComplete: (reply: string) => boolean;
 }
 
-/** Sends the requests of a recorded transcript to a server. Returns the new transcript. */
-export async function repeatTranscript(file: URL, port: number, { encode, isComplete }: Dialect): Promise<string> {
-  const socket = net.connect(port, '127.0.0.1').setEncoding('latin1');
+/** Sends the requests of a recorded transcript to a port or a Unix socket. Returns the new transcript. */
+export async function repeatTranscript(
+  file: URL,
+  address: number | string,
+  { encode, isComplete }: Dialect,
+): Promise<string> {
+  const socket = (typeof address === 'string' ? net.connect(address) : net.connect(address, '127.0.0.1')).setEncoding(
+    'latin1',
+  );
   const replies = socket[Symbol.asyncIterator]();
   let transcript = '';
   for (const line of (await readFile(file, 'utf8')).split('\n')) {

@@ -1,13 +1,19 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
 import type { AddressInfo } from 'node:net';
+import os from 'node:os';
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Redis } from 'ioredis';
 import { createClient, WatchError } from 'redis';
 import { afterAll, describe, expect, it } from 'vitest';
 import { startRedis } from '../../src/redis/server.ts';
+import { needRedis } from '../installed-servers.ts';
 import { repeatTranscript } from '../transcript.ts';
 
 const server = startRedis({ port: 0, persistence: 'never' });
-const port = Number(process.env['REDIS_PORT'] ?? (server.address() as AddressInfo).port);
+const port = (server.address() as AddressInfo).port;
 afterAll(() => server.close());
 
 const TRANSCRIPT = new URL('transcript.txt', import.meta.url);
@@ -23,8 +29,8 @@ function endOfReply(text: string, at: number): number | undefined {
   return end;
 }
 
-it('replies like Redis 7.0', async () => {
-  const transcript = await repeatTranscript(TRANSCRIPT, port, {
+function repeatAt(address: number | string): Promise<string> {
+  return repeatTranscript(TRANSCRIPT, address, {
     encode(request) {
       const words = (request.match(/"[^"]*"|\S+/g) ?? []).map((word) =>
         word.replace(/^"(.*)"$/, '$1').replaceAll('\\x22', '"'),
@@ -33,7 +39,26 @@ it('replies like Redis 7.0', async () => {
     },
     isComplete: (reply) => endOfReply(reply, 0) !== undefined,
   });
-  await expect(transcript).toMatchFileSnapshot(fileURLToPath(TRANSCRIPT));
+}
+
+it('gives the replies of the transcript', async () => {
+  await expect(await repeatAt(port)).toMatchFileSnapshot(fileURLToPath(TRANSCRIPT));
+});
+
+it('differs from the real Redis only in the hint for an unknown command', async (context) => {
+  const { binary } = needRedis(context);
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-redis-'));
+  const real = spawn(binary, ['--port', '0', '--unixsocket', 'socket', '--save', ''], { cwd: directory });
+  context.onTestFinished(async () => {
+    if (real.kill('SIGKILL')) await once(real, 'exit');
+    fs.rmSync(directory, { recursive: true });
+  });
+  await new Promise((resolve, reject) => {
+    real.on('exit', () => reject(new Error('Redis has ended')));
+    real.stdout.on('data', (bytes) => /ready to accept/i.test(String(bytes)) && resolve(undefined));
+  });
+  const ofModel = fs.readFileSync(TRANSCRIPT, 'utf8').replace(/ \(barksim's model of Redis lacks it.*/, '');
+  expect(await repeatAt(path.join(directory, 'socket'))).toBe(ofModel);
 });
 
 describe('ioredis', () => {
