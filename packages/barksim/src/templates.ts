@@ -8,6 +8,7 @@ const TEMPLATES = {
   'counter.sim.ts': 'templates/counter.sim.ts',
   // The build makes it from the TypeScript file.
   'counter.sim.js': 'bundle/counter.sim.js',
+  'devcontainer.json': 'templates/devcontainer.json',
   'workflow.yml': 'templates/workflow.yml',
 };
 

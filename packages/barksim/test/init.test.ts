@@ -4,6 +4,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { skipUnlessLongRun } from '../../../test-kit.ts';
+// oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
+import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
+import { findServers } from '../src/init/find-servers.ts';
 import { firstTestOf } from '../src/init/first-test.ts';
 import { findStartCommand } from '../src/init/start-command.ts';
 import type { UserProject } from '../src/init/user-project.ts';
@@ -82,6 +85,20 @@ describe('init', () => {
     expect(stdout).toMatch(/counter\.sim\.ts +exists, not changed\n +sim\/counter\.test\.js +written\n/);
     expect(read('sim/counter.sim.ts')).toBe('mine');
   });
+
+  it('writes only a dev container file with --devcontainer, and never replaces one', async () => {
+    const file = '.devcontainer/devcontainer.json';
+    fs.writeFileSync(at('package.json'), '{"packageManager":"pnpm@10.0.0"}');
+    expect(await barksim(['init', '--devcontainer'])).toMatchObject({ status: 0 });
+    expect(filesIn('.')).toEqual(['.devcontainer', 'package.json']);
+    expect(JSON.parse(read(file).replaceAll(/^ *\/\/.*/gm, ''))).toMatchObject({
+      onCreateCommand: expect.stringContaining('postgresql redis-server gcc'),
+      postCreateCommand: expect.stringMatching(/pnpm i$/),
+    });
+    fs.writeFileSync(at(file), 'mine');
+    expect((await barksim(['init', '--devcontainer'])).stdout).toContain('exists, not changed');
+    expect(read(file)).toBe('mine');
+  });
 });
 
 const SERVICE = `
@@ -125,6 +142,58 @@ describe('init in a project with a service', () => {
     for (const file of ['src/api.ts', 'src/main.ts']) fs.writeFileSync(at(file), '');
     const project = { directory: workingDirectory(), startScripts: [script] } as Partial<UserProject>;
     expect(findStartCommand(project as UserProject)).toMatchObject(command);
+  });
+});
+
+const SERVICE_WITH_DATABASE = `
+const pool = new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL });
+const redis = new URL(process.env.REDIS_URL);
+require('node:net').connect(redis.port, redis.hostname).end('PING\\r\\n').resume();
+require('node:http').createServer(async ({ url }, response) => {
+  if (url !== '/items') return response.writeHead(404).end();
+  response.end(JSON.stringify((await pool.query('select * from item')).rows));
+}).listen(3000);`;
+
+describe('init in a project with a database', () => {
+  function writeFiles(files: Record<string, string>): void {
+    for (const [file, text] of Object.entries(files)) {
+      fs.mkdirSync(path.dirname(at(file)), { recursive: true });
+      fs.writeFileSync(at(file), text);
+    }
+  }
+
+  it('writes a scenario with the real servers and the schema, and a workflow that installs them', async (context) => {
+    skipUnlessLongRun(context);
+    needPostgres(context);
+    needRedis(context);
+    const scripts = { start: 'node server.js', test: 'node --test' };
+    writeFiles({
+      'package.json': JSON.stringify({ dependencies: { barksim: '*', pg: '*', bullmq: '*' }, scripts }),
+      'server.js': SERVICE_WITH_DATABASE,
+      'db/schema.sql': 'create table item (id int);',
+    });
+    installPackages();
+    fs.symlinkSync(fs.realpathSync(new URL('../../servers/node_modules/pg', import.meta.url)), at('node_modules/pg'));
+    expect((await barksim(['init'])).stdout).toMatch(/The\s+workload\s+calls\s+GET\s+\/items/);
+    expect(read('sim/service.sim.mjs')).toContain("db: postgresServer({ sql: 'db/schema.sql' }),");
+    expect(read('sim/service.sim.mjs')).toContain('redis: redisServer({ real: true }),');
+    expect(read('.github/workflows/barksim.yml')).toContain(
+      'install --yes postgresql redis-server\n      - run: npm ci',
+    );
+    expect(await barksim(['run', 'service', '--seed', 'no-faults'])).toMatchObject({ status: 0 });
+  });
+
+  it.each([
+    ['express', 'schema.sql', undefined],
+    ['pg', 'migrations/1.js', {}],
+    ['postgres', 'migrations/1.sql', { sql: 'migrations' }],
+    ['@prisma/adapter-pg', 'prisma/migrations/1/migration.sql', { sql: 'prisma/migrations' }],
+    ['pg node-pg-migrate', 'migrations/1.sql', { migrate: { command: 'node-pg-migrate up', inputs: ['migrations'] } }],
+  ])('finds the schema for the packages %s and the file %s', (names, file, schema) => {
+    writeFiles({ [file]: '' });
+    const packages = Object.fromEntries(names.split(' ').map((name) => [name, '*']));
+    const project = { directory: workingDirectory(), packages } as Partial<UserProject>;
+    expect(findServers(project as UserProject).postgres).toEqual(schema);
   });
 });
 

@@ -7,7 +7,7 @@ import { printable, wrapped } from '@barksim/debugger';
 import { makeDirectory } from '@barksim/fuzzer';
 import { findProject, findUpwards } from '../config/project.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { chooseFirstScenario } from '../init/first-scenario.ts';
+import { chooseFirstScenario, type FirstScenario } from '../init/first-scenario.ts';
 import { firstTestOf, type FirstTest } from '../init/first-test.ts';
 import { commandLine, examineProject, type UserProject } from '../init/user-project.ts';
 import { describeFileError } from '../output/out-directory.ts';
@@ -15,9 +15,31 @@ import { alignedRows } from '../output/tables.ts';
 import { print, printError } from '../output/terminal.ts';
 import { readTemplate } from '../templates.ts';
 import { UsageError } from '../usage-error.ts';
-import type { Command, CommandContext } from './command.ts';
+import { defineCommand, type Command, type CommandContext } from './command.ts';
 
-export const initCommand: Command = { options: {}, examples: [], execute: init };
+export const initCommand: Command = defineCommand({
+  options: {
+    devcontainer: { type: 'boolean', describe: 'Write only a dev container file, with PostgreSQL and Redis' },
+  },
+  examples: [['barksim init --devcontainer', 'Prepare for real servers on macOS or Windows']],
+  execute: (context, { devcontainer }) => (devcontainer === true ? initContainer(context) : init(context)),
+});
+
+async function initContainer({ terminal }: CommandContext): Promise<ExitStatus> {
+  const project = await examineProject();
+  const [usual, other] = ['.devcontainer/devcontainer.json', '.devcontainer.json'].map((name) =>
+    path.relative('', path.join(project.directory, name)),
+  ) as [string, string];
+  const file = fs.existsSync(other) ? other : usual;
+  const text = readTemplate('devcontainer.json').replace('npm install', commandLine(project, 'install'));
+  const isNew = writeNewFile(file, text);
+  print(terminal, alignedRows([[file, isNew ? 'written' : 'exists, not changed']]));
+  const next = isNew
+    ? 'Open the project in the container, in VS Code with "Dev Containers: Reopen in Container". Run barksim there.'
+    : 'Real servers need these packages of Debian in your container: postgresql redis-server gcc libc6-dev';
+  print(terminal, `\n${wrapped(next, terminal.width)}`);
+  return EXIT.pass;
+}
 
 async function init({ terminal }: CommandContext): Promise<ExitStatus> {
   const project = await examineProject();
@@ -29,7 +51,7 @@ async function init({ terminal }: CommandContext): Promise<ExitStatus> {
     [path.join(directory, scenario.file)]: scenario.text,
     [path.join(directory, test.file)]: test.text,
     // GitHub reads workflows only at the top of the repository.
-    [path.join(repository, '.github/workflows/barksim.yml')]: await workflow(project, repository, scenario.name),
+    [path.join(repository, '.github/workflows/barksim.yml')]: await workflow(project, repository, scenario),
   };
   const rows = Object.entries(files).map(([absolute, text]) => {
     const file = path.relative('', absolute);
@@ -92,15 +114,18 @@ function isLeftOut({ directory }: UserProject, { file, listCommand, runnerToInst
   return status === 0 && !stdout.includes(path.basename(file));
 }
 
-async function workflow(project: UserProject, repository: string, scenario: string): Promise<string> {
+async function workflow(project: UserProject, repository: string, scenario: FirstScenario): Promise<string> {
   const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
   const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
   const failures = hasManifest ? (await findProject(project.directory)).failures : path.resolve('sim/failures');
+  const { name, debianPackages = [] } = scenario;
+  const installation = `- run: sudo apt-get update && sudo apt-get install --yes ${debianPackages.join(' ')}\n      `;
   return readTemplate('workflow.yml')
+    .replace('- run: npm ci', (step) => (debianPackages.length === 0 ? step : installation + step))
     .replace('working-directory: .', `working-directory: ${inRepository(project.directory)}`)
     .replace('path: sim/failures', `path: ${inRepository(failures)}`)
     .replace('node-version: 24', `node-version: ${process.versions.node.split('.')[0]}`)
-    .replace('fuzz counter', `fuzz ${scenario}`)
+    .replace('fuzz counter', `fuzz ${name}`)
     .replace('npm ci', setupOf(project) + commandLine(project, 'frozen'))
     .replace('npx barksim', commandLine(project, 'execute-local', 'barksim'));
 }

@@ -1,5 +1,6 @@
 /** Chooses the scenario that `barksim init` writes: one for the service of the project, or else an example. */
 import { readTemplate } from '../templates.ts';
+import { debianPackagesOf, describeServers } from './find-servers.ts';
 import { serviceScenario, workingRoutes } from './service-scenario.ts';
 import { findStartCommand } from './start-command.ts';
 import type { UserProject } from './user-project.ts';
@@ -16,6 +17,8 @@ export interface FirstScenario {
   readonly next: readonly [args: string, effect: string];
   /** Says what was found in the project. */
   readonly note?: string;
+  /** The real servers that CI must install. */
+  readonly debianPackages?: readonly string[];
 }
 
 export async function chooseFirstScenario(project: UserProject): Promise<FirstScenario> {
@@ -41,7 +44,8 @@ export async function chooseFirstScenario(project: UserProject): Promise<FirstSc
     claim: 'the service survives faults',
     seeds: 50,
     next: ['--time 1m', 'searches for a minute, and shows what was tested'],
-    note: `${start.file} listens on port ${service.port}. ${steps}`,
+    note: `${start.file} listens on port ${service.port}. ${describeServers(service)}${steps}`,
+    debianPackages: debianPackagesOf(service),
   };
 }
 

@@ -1,5 +1,6 @@
 /** The scenario that `barksim init` writes for a service. */
 import { inspect } from 'node:util';
+import { connectionOptions } from './find-servers.ts';
 import type { Service } from './try-service.ts';
 
 const MAX_STEPS = 12;
@@ -10,7 +11,11 @@ export function workingRoutes({ statuses }: Service): string[] {
 }
 
 export function serviceScenario(service: Service, isTypeScript: boolean): string {
-  const { port, hasRedis, statuses, unmetRules } = service;
+  const { port, postgres, redis, statuses, unmetRules } = service;
+  const servers = [
+    ...(postgres === undefined ? [] : ['postgresServer']),
+    ...(redis === undefined ? [] : ['redisServer']),
+  ];
   const working = workingRoutes(service);
   const routes = working.length > 0 ? working : ['GET /'];
   const failing = [...statuses].filter(([, status]) => status >= 400).slice(0, MAX_STEPS);
@@ -19,7 +24,7 @@ export function serviceScenario(service: Service, isTypeScript: boolean): string
   return [
     "import assert from 'node:assert/strict';",
     "import { defineScenario, nodeProcess } from 'barksim';",
-    ...(hasRedis ? ["import { redisServer } from 'barksim/servers';"] : []),
+    ...(servers.length === 0 ? [] : [`import { ${servers.join(', ')} } from 'barksim/servers';`]),
     '',
     '// The functions of this file run inside the simulation. They can share variables, and import your own clients.',
     `async function request(${parameters}) {`,
@@ -31,7 +36,7 @@ export function serviceScenario(service: Service, isTypeScript: boolean): string
     '',
     'export default defineScenario({',
     "  name: 'service',",
-    `  nodes: { service: ${processText(service)} },`,
+    ...nodesLines(service),
     ...(unmetRules.length === 0
       ? []
       : ['  // The service calls servers that are not in `nodes` yet.', `  disable: ${literal(unmetRules)},`]),
@@ -50,13 +55,30 @@ export function serviceScenario(service: Service, isTypeScript: boolean): string
   ].join('\n');
 }
 
-function processText({ file, env, args, nodeOptions, hasRedis }: Service): string {
-  const given = Object.entries({ env, args, nodeOptions }).filter(([, value]) => Object.keys(value).length > 0);
+function nodesLines(service: Service): string[] {
+  const { file, args, nodeOptions, postgres, redis } = service;
+  const { env, waitFor } = connectionOptions(service);
+  const given = Object.entries({ env, args, nodeOptions, waitFor }).filter(
+    ([, value]) => Object.keys(value).length > 0,
+  );
   const options = [
     ...given.map(([name, value]) => `${name}: ${literal(value)}`),
-    ...(hasRedis ? ['sidecars: [redisServer()]'] : []),
+    ...(redis === 'model' ? ['sidecars: [redisServer()]'] : []),
   ];
-  return `nodeProcess(${literal(file)}${options.length === 0 ? '' : `, { ${options.join(', ')} }`})`;
+  if (waitFor.length === 0)
+    return [
+      `  nodes: { service: nodeProcess(${literal(file)}${options.length === 0 ? '' : `, { ${options.join(', ')} }`}) },`,
+    ];
+  const schema = Object.keys(postgres ?? {}).length === 0 ? '' : literal(postgres);
+  return [
+    '  nodes: {',
+    ...(postgres === undefined ? [] : [`    db: postgresServer(${schema}),`]),
+    ...(redis === 'real' ? ['    redis: redisServer({ real: true }),'] : []),
+    `    service: nodeProcess(${literal(file)}, {`,
+    ...options.map((option) => `      ${option},`),
+    '    }),',
+    '  },',
+  ];
 }
 
 function stepText(route: string): string {
@@ -73,5 +95,5 @@ function callText(route: string, key: string, data: string): string {
 }
 
 function literal(value: unknown): string {
-  return inspect(value, { breakLength: Infinity, compact: true }).replace(/^\[ (.*) \]$/, '[$1]');
+  return inspect(value, { breakLength: Infinity, compact: true }).replaceAll(/\[ (.*?) \]/g, '[$1]');
 }

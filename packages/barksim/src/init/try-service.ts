@@ -3,24 +3,22 @@ import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
 import { describeError, findRunGaps, runStoppable } from '@barksim/fuzzer';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
-import { redisServer } from '@barksim/servers';
+import { postgresServer, redisServer } from '@barksim/servers';
 import { callFromEventLoop, NO_FAULTS, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
 import { PACKAGE } from '../templates.ts';
 import { guessRoutes } from './find-routes.ts';
+import { connectionOptions, findServers, type Servers } from './find-servers.ts';
 import type { StartCommand } from './start-command.ts';
 import type { UserProject } from './user-project.ts';
 
-export interface Service extends StartCommand {
+export interface Service extends StartCommand, Servers {
   readonly port: number;
-  /** Whether Redis runs beside it, on `localhost`. */
-  readonly hasRedis: boolean;
   /** The status of each route that exists, such as `POST /orders`. */
   readonly statuses: ReadonlyMap<string, number>;
   /** The rules that fail because it calls servers which the scenario lacks. */
   readonly unmetRules: readonly string[];
 }
 
-const REDIS_CLIENTS = ['redis', 'ioredis'];
 const REDIS_PORT = 6379;
 /** For a program that has no default port, or whose default is `localhost`. */
 const ADDRESS = { HOST: '0.0.0.0', PORT: '3000' };
@@ -28,29 +26,54 @@ const FIRST_EPHEMERAL_PORT = 32_768;
 const RUN_LIMIT_MILLIS = 60_000;
 
 /** Returns a sentence that says why, if the program does not serve HTTP in a simulation. */
-export async function tryService({ directory, packages }: UserProject, start: StartCommand): Promise<Service | string> {
-  const file = path.join(directory, start.file);
-  const hasRedis = REDIS_CLIENTS.some((name) => name in packages);
-  const processOf = ({ env, args, nodeOptions }: StartCommand): NodeProcess =>
-    nodeProcess(file, { env, args, nodeOptions, sidecars: hasRedis ? [redisServer()] : [] });
-  let problem = '';
+export async function tryService(project: UserProject, start: StartCommand): Promise<Service | string> {
+  const servers = findServers(project);
   try {
-    for (const command of [start, { ...start, env: { ...ADDRESS, ...start.env } }]) {
-      const service = processOf(command);
-      const report = await run(defineScenario({ name: 'init', nodes: { service }, faults: [] }));
-      const ports = (report.processes['service']?.ports ?? []).filter((each) => Number(each) !== REDIS_PORT);
-      const port = ports.map(Number).find((each) => each < FIRST_EPHEMERAL_PORT);
-      problem = report.violations[0]?.seen ?? describePorts(ports);
-      if (port === undefined || report.verdict === 'violation') continue;
-      const tried = await tryRoutes(service, port, await guessRoutes(file));
-      return tried === undefined
-        ? `it does not answer HTTP requests on port ${port}`
-        : { ...command, port, hasRedis, ...tried };
-    }
+    const tried = await tryCommands(project.directory, { ...start, ...servers });
+    if (typeof tried !== 'string' || Object.keys(servers.postgres ?? {}).length === 0) return tried;
+    // A service that runs its migrations at its start fails if their tables exist.
+    const withoutSchema = await tryCommands(project.directory, { ...start, ...servers, postgres: {} });
+    return typeof withoutSchema === 'string' ? tried : withoutSchema;
   } catch (error) {
     return describeError(error);
   }
+}
+
+async function tryCommands(directory: string, start: StartCommand & Servers): Promise<Service | string> {
+  let problem = '';
+  for (const command of [start, { ...start, env: { ...ADDRESS, ...start.env } }]) {
+    const nodes = nodesOf(directory, command);
+    const report = await run(defineScenario({ name: 'init', nodes, faults: [] }));
+    const ports = (report.processes['service']?.ports ?? []).filter((each) => Number(each) !== REDIS_PORT);
+    const port = ports.map(Number).find((each) => each < FIRST_EPHEMERAL_PORT);
+    problem = report.violations[0]?.seen ?? describePorts(ports);
+    if (port === undefined || report.verdict === 'violation') continue;
+    const tried = await tryRoutes(nodes, port, await guessRoutes(path.join(directory, start.file)));
+    return tried === undefined ? `it does not answer HTTP requests on port ${port}` : { ...command, port, ...tried };
+  }
   return problem;
+}
+
+function nodesOf(directory: string, command: StartCommand & Servers): Record<string, NodeProcess> {
+  const { file, args, nodeOptions, postgres, redis } = command;
+  const absolute = (name: string): string => path.join(directory, name);
+  const { sql, migrate } = postgres ?? {};
+  // Paths and commands would otherwise be relative to the package of barksim.
+  const schema = {
+    ...(sql && { sql: absolute(sql) }),
+    ...(migrate && {
+      migrate: {
+        command: `cd '${directory.replaceAll("'", "'\\''")}' && PATH="$PWD/node_modules/.bin:$PATH" ${migrate.command}`,
+        inputs: migrate.inputs.map(absolute),
+      },
+    }),
+  };
+  const sidecars = redis === 'model' ? [redisServer()] : [];
+  return {
+    ...(postgres && { db: postgresServer(schema) }),
+    ...(redis === 'real' && { redis: redisServer({ real: true }) }),
+    service: nodeProcess(absolute(file), { ...connectionOptions(command), args, nodeOptions, sidecars }),
+  };
 }
 
 function describePorts(ports: readonly string[]): string {
@@ -60,13 +83,13 @@ function describePorts(ports: readonly string[]): string {
 
 /** Returns undefined if no request gets a response. */
 async function tryRoutes(
-  service: NodeProcess,
+  nodes: Record<string, NodeProcess>,
   port: number,
   routes: readonly string[],
 ): Promise<Pick<Service, 'statuses' | 'unmetRules'> | undefined> {
   const options = { args: [`http://service:${port}`, ...routes], waitFor: [`service:${port}`] };
   const client = nodeProcess(new URL('templates/try-routes.mjs', PACKAGE), options);
-  const scenario = defineScenario({ name: 'init', nodes: { service, client }, faults: [], duration: '2m' });
+  const scenario = defineScenario({ name: 'init', nodes: { ...nodes, client }, faults: [], duration: '2m' });
   const report = await run(scenario);
   const statusOf = (route: string): number | undefined => {
     const name = Object.keys(report.coverage).find((each) => each.replace(/\d+ /, '') === `route ${route}`);

@@ -80,7 +80,7 @@ async function hasJavaScript(cwd: string): Promise<boolean> {
 /** Returns a command line of the project's package manager. */
 export function commandLine(
   { agent }: UserProject,
-  command: 'add' | 'execute-local' | 'frozen' | 'run',
+  command: 'add' | 'execute-local' | 'frozen' | 'install' | 'run',
   ...args: string[]
 ): string {
   const resolved = resolveCommand(agent, command, args, { ignoreWorkspaceRootCheck: true });
