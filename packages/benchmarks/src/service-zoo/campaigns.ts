@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { NO_FAULTS } from '@barksim/sim-core';
 import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
 
@@ -49,6 +50,7 @@ interface Report {
 }
 
 const PRINT_PROCESSOR_TIME = new URL('print-processor-time.js', import.meta.url).href;
+const PG = fileURLToPath(new URL('../../node_modules/pg', import.meta.url));
 
 /** Campaigns in a copy of the zoo, in which the chosen barksim is installed. */
 export class Campaigns {
@@ -63,6 +65,7 @@ export class Campaigns {
     for (const folder of options.omitted ?? []) fs.rmSync(path.join(this.#directory, folder), { recursive: true });
     fs.mkdirSync(path.join(this.#directory, 'node_modules'), { recursive: true });
     fs.symlinkSync(this.#barksim, path.join(this.#directory, 'node_modules', 'barksim'), 'junction');
+    fs.symlinkSync(PG, path.join(this.#directory, 'node_modules', 'pg'), 'junction');
   }
 
   /** Runs seeds from `first` on, until one violates an expected property. */

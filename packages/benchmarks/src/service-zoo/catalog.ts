@@ -17,6 +17,8 @@ export interface ServiceBug {
   readonly needsNoFault?: boolean;
   /** Whether the bug was written after the search was finished. */
   readonly isLater?: boolean;
+  /** Whether its scenario runs the real PostgreSQL, which must be installed. */
+  readonly needsPostgres?: boolean;
 }
 
 export function readBugs(): ServiceBug[] {

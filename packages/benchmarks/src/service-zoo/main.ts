@@ -41,8 +41,9 @@ const bugs = names.length === 0 ? allBugs : names.map(findBug);
 const results: Results = { searches: {}, twins: {} };
 const faults = options.before === undefined ? undefined : FAULTS_BEFORE;
 const current = new Campaigns({ checkout: THIS_CHECKOUT, faults, workers });
-// The later bugs have workloads, which the old version does not know.
-const omitted = allBugs.filter(({ isLater }) => isLater).map(({ name }) => name);
+// The old version does not know workloads.
+const hasWorkload = ({ isLater, needsPostgres }: ServiceBug): boolean => isLater === true || needsPostgres === true;
+const omitted = allBugs.filter(hasWorkload).map(({ name }) => name);
 const old =
   options.before === undefined ? undefined : new Campaigns({ checkout: options.before, faults, workers, omitted });
 const broken = bugs.filter((bug) => !measure(bug));
@@ -60,8 +61,8 @@ else if (hasMiss || hasFalseAlarm) process.exitCode = 1;
 
 /** Searches for the bug, and runs its twin. Returns false if a campaign cannot run. */
 function measure(bug: ServiceBug): boolean {
-  const { name, twin, isLater } = bug;
-  const campaigns = isLater ? current : (old ?? current);
+  const { name, twin } = bug;
+  const campaigns = hasWorkload(bug) ? current : (old ?? current);
   try {
     if (limit > 0) {
       results.searches[name] = Array.from({ length: repeats }, (_, n) => campaigns.search(bug, n * limit, limit));

@@ -22,9 +22,11 @@ export function record(bugs: readonly ServiceBug[], column: Column, { searches, 
   Object.assign(recorded[column].searches, searches);
   Object.assign(recorded[column].twins, twins);
   fs.writeFileSync(FILE, `${JSON.stringify(recorded, null, 2)}\n`);
-  const [first, later] = [bugs.filter(({ isLater }) => !isLater), bugs.filter(({ isLater }) => isLater)];
+  const first = bugs.filter(({ isLater, needsPostgres }) => !isLater && !needsPostgres);
+  const [later, postgres] = [bugs.filter(({ isLater }) => isLater), bugs.filter(({ needsPostgres }) => needsPostgres)];
   writeSection(PAGE, 'first', resultTable(first, recorded));
   writeSection(PAGE, 'later', later.length === 0 ? 'None is written yet.' : resultTable(later, recorded));
+  writeSection(PAGE, 'postgres', postgresTable(postgres, recorded.after));
   const mistakes = bugs.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source]);
   writeSection(PAGE, 'mistakes', table(['bug', 'mistake', 'modeled on'], mistakes));
 }
@@ -53,8 +55,7 @@ function resultTable(bugs: readonly ServiceBug[], recorded: Recorded): string {
   const cells = (searches: readonly Search[] | undefined): string[] =>
     searches === undefined ? ['', ''] : [seedsOf(median(searches)), timeOf(median(searches))];
   const rows = bugs.map(({ name, twin }) => {
-    const campaign = recorded.after.twins[twin];
-    const alarms = campaign === undefined ? '' : `${campaign.alarms.length} of ${campaign.seeds}`;
+    const alarms = alarmsOf(recorded.after.twins[twin]);
     return [`\`${name}\``, ...cells(recorded.before.searches[name]), ...cells(recorded.after.searches[name]), alarms];
   });
   const shares = (['before', 'after'] as const).flatMap((column) => {
@@ -63,6 +64,20 @@ function resultTable(bugs: readonly ServiceBug[], recorded: Recorded): string {
   });
   const heads = ['bug', 'seeds before', 'time before', 'seeds after', 'time after', 'false alarms of the twin'];
   return `${table(heads, rows)}\n\n${shares.join('\n')}`;
+}
+
+/** It has no times, because the measured time leaves out the server. */
+function postgresTable(bugs: readonly ServiceBug[], { searches, twins }: Results): string {
+  const rows = bugs.map(({ name, twin }) => [
+    `\`${name}\``,
+    searches[name]?.map(seedsOf).join(', ') ?? '',
+    alarmsOf(twins[twin]),
+  ]);
+  return table(['bug', 'seeds of each search', 'false alarms of the twin'], rows);
+}
+
+function alarmsOf(campaign: TwinCampaign | undefined): string {
+  return campaign === undefined ? '' : `${campaign.alarms.length} of ${campaign.seeds}`;
 }
 
 /** Of two searches in the middle, returns the longer one. */

@@ -1,0 +1,1 @@
+insert into products values ('tea', 100, 100), ('coffee', 100, 100);

@@ -1,0 +1,22 @@
+// Records the payouts for invoices. It tries again if the database fails.
+import { retry } from '../lib/call.mjs';
+import { transaction } from '../lib/postgres.mjs';
+import { serve } from '../lib/serve.mjs';
+
+serve({
+  async 'POST /invoices/:invoice/payouts'({ invoice, body: amount }) {
+    const id = crypto.randomUUID();
+    await retry(() =>
+      transaction(async (query) => {
+        const added = await query(
+          'insert into payout values ($1, $2, $3) on conflict do nothing returning id',
+          id,
+          invoice,
+          amount,
+        );
+        if (added.length > 0) await query("insert into journal values ($1, 'created')", id);
+      }),
+    );
+    return [201];
+  },
+});

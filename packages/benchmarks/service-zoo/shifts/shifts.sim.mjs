@@ -1,0 +1,20 @@
+import { nodeProcess } from 'barksim';
+import { postgresServer } from 'barksim/servers';
+import { withTwin } from '../lib/scenarios.mjs';
+import { request } from '../lib/user.mjs';
+
+const DOCTORS = ['alice', 'bob'];
+
+export const [bug, twin] = withTwin('shifts', 'shifts/shifts.mjs', (shifts) => ({
+  nodes: {
+    db: postgresServer({
+      sql: 'shifts/shifts.sql',
+      always: { 'a doctor is on call': 'select * from doctor where not exists (select from doctor where on_call)' },
+    }),
+    shifts: nodeProcess(shifts),
+  },
+  workload: {
+    join: ({ random }) => request('PUT', `http://shifts/on-call/${random.pick(DOCTORS)}`),
+    leave: ({ random }) => request('DELETE', `http://shifts/on-call/${random.pick(DOCTORS)}`),
+  },
+}));

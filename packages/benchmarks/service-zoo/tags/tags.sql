@@ -1,0 +1,1 @@
+create table tag (id serial primary key, name text not null);

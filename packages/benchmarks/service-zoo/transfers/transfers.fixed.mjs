@@ -1,0 +1,13 @@
+// Moves money between accounts.
+import { transaction } from '../lib/postgres.mjs';
+import { serve } from '../lib/serve.mjs';
+
+serve({
+  'POST /transfers': ({ body: { from, to, amount } }) =>
+    transaction(async (query) => {
+      await query('select from account where id in ($1, $2) order by id for update', from, to);
+      await query('update account set balance = balance - $1 where id = $2', amount, from);
+      await query('update account set balance = balance + $1 where id = $2', amount, to);
+      return [204];
+    }),
+});

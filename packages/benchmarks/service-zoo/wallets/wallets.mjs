@@ -1,0 +1,18 @@
+// Keeps the balances of wallets, and a record of each deposit.
+import { transaction } from '../lib/postgres.mjs';
+import { serve } from '../lib/serve.mjs';
+
+serve({
+  'PUT /wallets/:wallet/deposits/:id': ({ wallet, id, body: amount }) =>
+    transaction(async (query) => {
+      const [{ balance }] = await query('select balance from wallet where id = $1', wallet);
+      const added = await query(
+        'insert into deposit values ($1, $2, $3) on conflict do nothing returning id',
+        id,
+        wallet,
+        amount,
+      );
+      if (added.length > 0) await query('update wallet set balance = $1 where id = $2', balance + amount, wallet);
+      return [204];
+    }),
+});
