@@ -3,6 +3,7 @@ import type { Scenario } from 'barksim';
 import { runSeed } from 'barksim/runner';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../test-kit.ts';
+import { needPostgres } from '../../servers/test/installed-servers.ts';
 import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';
 
 const bugs = readBugs();
@@ -25,7 +26,9 @@ describe('the service zoo', () => {
 
   const passing = names.filter((name) => bugs.find((bug) => bug.name === name)?.needsNoFault !== true);
 
-  it.each(sampled(passing, 6))('passes %s without faults', async (wanted) => {
+  it.for(sampled(passing, 6))('passes %s without faults', async (wanted, context) => {
+    if (bugs.some(({ name, twin, needsPostgres }) => needsPostgres && [name, twin].includes(wanted)))
+      needPostgres(context);
     const scenario = scenarios.find(({ name }) => name === wanted)!;
     const { verdict, violations } = await runSeed(scenario, 'no-faults');
     expect({ verdict, violations }).toEqual({ verdict: 'pass', violations: [] });

@@ -4,6 +4,7 @@
  */
 import { withRemark } from '../model/run-event.ts';
 import { describeCount, predicateOf, type MergedSentence } from './merge-sentences.ts';
+import { tellTransactions, transactionsIn } from './transactions.ts';
 
 /**
  * Quoted texts, paths, small numbers with the noun before them (`entries 3 to 5`), large numbers, and names with a
@@ -47,12 +48,18 @@ export function chooseSentences(all: readonly MergedSentence[], explained: Expla
   const chosen = new Map<MergedSentence, MergedSentence>();
   const alike = new Map<string, number>();
   const texts = new Set<string>();
+  const transactions = transactionsIn(explained.violation);
   let best = 0;
   for (const [event, { score, isSpecific }] of [...scores].sort(([, a], [, b]) => b.score - a.score)) {
     if (score < Infinity) best = Math.max(best, score);
     if (chosen.size === MAX_SENTENCES) break;
     const isTurningPoint = isSpecific && event.importance === 3;
     if (chosen.size >= ALWAYS_CHOSEN && score < MIN_SHARE * best && !isTurningPoint) continue;
+    const [transaction] = transactionsIn(event.text);
+    if (transaction !== undefined) {
+      if ((isSpecific && score >= MIN_SHARE * best) || transactions.length === 0) transactions.push(transaction);
+      continue;
+    }
     const repeat = repeats.get(patternOf(event))!;
     const isRepeated = !isSpecific && repeat.count > MAX_REPEATS;
     if ((isRepeated && event !== repeat.last) || texts.has(event.text)) continue;
@@ -64,7 +71,8 @@ export function chooseSentences(all: readonly MergedSentence[], explained: Expla
     const text = withRemark(event.text, `${repeat.count} times like this since #${repeat.first.eventIndex}`);
     chosen.set(event, isRepeated ? { ...event, text } : describeCount(event));
   }
-  return events.flatMap((event) => chosen.get(event) ?? []);
+  const statements = tellTransactions(transactions, events);
+  return events.flatMap((event) => chosen.get(event) ?? statements.get(event) ?? []);
 }
 
 /** The sentences of a node that differ only in numbers. */

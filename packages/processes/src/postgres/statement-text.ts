@@ -11,6 +11,10 @@ const WRITE = new RegExp(
 );
 /** A table, or else a function. */
 const SOURCES = [new RegExp(String.raw`\bfrom\s+${NAME}`, 'i'), /\b(\w+)\(/];
+const INSERT_OF_ONE_ROW = /^(insert into \w+ ?)\(([\w, ]+)\)( values )\(([\w$, ]+)\)(?! ?,)/i;
+/** A literal, or the table before the name of a column. */
+const QUALIFIER = /'[^']*'|(?<!\b(?:from|into|update) )\b([a-z_]\w*)\.(?=[a-z_]\w*\b(?!\())/gi;
+const SEVERAL_TABLES = /\b(?:join|using|excluded)\b|.\bselect\b|^update\b.*\bfrom\b|\bfrom [\w. ]+,/i;
 const SYNONYMS: Readonly<Record<string, string>> = { WITH: 'SELECT', START: 'BEGIN', END: 'COMMIT', ABORT: 'ROLLBACK' };
 
 const MAX_VALUE_LENGTH = 60;
@@ -36,18 +40,32 @@ export function kindOfStatement(text: string): StatementKind {
   return { name: source === undefined ? verb : `${verb} ${source.replaceAll('"', '')}`, isWrite: false };
 }
 
-/** Returns such as `update account set balance = 101 where id = 1`. Leaves out what ORMs add: quotes and schemas. */
+/** Returns such as `update account set balance = 101 where id = 1`. Leaves out what ORMs add, such as quotes. */
 export function describeStatement({ text, values }: SqlStatement): string {
   const plain = text
     .replace(COMMENT_OR_LITERAL, (match) => (match.startsWith("'") ? match : ' '))
     .replace(/'[^']*'|"public"\.|"(\w+)"/g, (match, name?: string) => name ?? (match.startsWith("'") ? match : ''))
     .replace(/\s+/g, ' ')
     .trim()
-    .replace(/^(select )(.*?)(?= from )|( returning )(.*)$/gi, shortenList);
-  return plain.replace(/'[^']*'|\$(\d+)/g, (match, number?: string) => {
+    .replace(INSERT_OF_ONE_ROW, omitDefaults);
+  const short = omitQualifiers(plain).replace(/^(select )(.*?)(?= from )|( returning )(.*)$/gi, shortenList);
+  return short.replace(/'[^']*'|\$(\d+)/g, (match, number?: string) => {
     const value = values[Number(number) - 1];
     return value === undefined ? match : describeValue(value);
   });
+}
+
+function omitDefaults(match: string, start: string, columns: string, middle: string, values: string): string {
+  const [names, items] = [columns.split(/, ?/), values.split(/, ?/)];
+  const isGiven = (_: string, position: number): boolean => items[position]?.toLowerCase() !== 'default';
+  if (!items.some(isGiven) || items.every(isGiven)) return match;
+  return `${start}(${names.filter(isGiven).join(', ')})${middle}(${items.filter(isGiven).join(', ')})`;
+}
+
+/** Turns `account.id` into `id`, if the statement has only one table. */
+function omitQualifiers(text: string): string {
+  if (SEVERAL_TABLES.test(text)) return text;
+  return text.replace(QUALIFIER, (match, table?: string) => (table === undefined ? match : ''));
 }
 
 function shortenList(match: string, select?: string, _columns?: string, returning?: string): string {

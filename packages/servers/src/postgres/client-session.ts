@@ -13,25 +13,31 @@ import type { Session } from '../real/relay.ts';
 
 /** A statement outside of BEGIN and COMMIT is a transaction of its own. */
 export interface Transaction {
-  /** Counts the transactions of all clients, from 1. Not the id that PostgreSQL gives it. */
+  /** Counts the transactions of all clients in the run, from 1. Not the id that PostgreSQL gives it. */
   readonly number: number;
   /** On the monotonic clock of the server. */
   readonly startedAtMicros: Micros;
   /** Whether it has more than one batch. */
   isExplicit: boolean;
+  hasWrites: boolean;
   lastBatch: SqlBatch;
+  /** The names of the explicit transactions that have committed writes since it began. */
+  readonly overlapping: string[];
 }
 
 export interface SessionEvents {
   nextTransactionNumber(): number;
   onStatement(text: string): void;
-  /** `description` is a sentence about how it has ended. */
+  /** Only for explicit transactions. */
+  onCommitOfWrites(name: string): void;
+  /** `description` says how it has ended, such as `transaction 7 of app1 commits`. */
   onTransactionEnd(description: () => string): void;
   onClose(session: ClientSession): void;
 }
 
 /** A shorter statement has not waited for a lock or a sync. */
 const SLOW_MICROS: Micros = MILLISECOND;
+const MAX_OVERLAPPING = 2;
 
 export class ClientSession implements Session {
   /** The name of the client's node. */
@@ -90,6 +96,14 @@ export class ClientSession implements Session {
     this.#events.onTransactionEnd(description);
   }
 
+  /** Tells what the server was doing for this session when it crashed. `host` is that of its next life. */
+  tellCrash({ probe }: DeviceHost): void {
+    const { name, transaction, running } = this;
+    if (running !== undefined)
+      probe.note(() => `${name} got no reply before the crash: ${describeBatch({ ...running, results: [] })}`);
+    else if (transaction !== undefined) probe.note(() => `${name} was open at the crash, and is rolled back`);
+  }
+
   #onStatement(text: string, batch: SqlBatch): void {
     this.#events.onStatement(text);
     if (!this.#arrivalMicros.has(batch)) this.#arrivalMicros.set(batch, this.#host.monotonicMicros());
@@ -98,7 +112,7 @@ export class ClientSession implements Session {
 
   #begin(batch: SqlBatch): Transaction {
     const [number, startedAtMicros] = [this.#events.nextTransactionNumber(), this.#host.monotonicMicros()];
-    return { number, startedAtMicros, isExplicit: false, lastBatch: batch };
+    return { number, startedAtMicros, isExplicit: false, hasWrites: false, lastBatch: batch, overlapping: [] };
   }
 
   #onBatch(batch: SqlBatch): void {
@@ -108,14 +122,25 @@ export class ClientSession implements Session {
     const transaction = (this.transaction ??= this.#begin(batch));
     transaction.lastBatch = batch;
     transaction.isExplicit ||= !isOver;
+    transaction.hasWrites ||= batch.statements.some(({ text }) => kindOfStatement(text).isWrite);
     const { name } = this;
     const tookMicros = this.#host.monotonicMicros() - (this.#arrivalMicros.get(batch) ?? Infinity);
     const took = tookMicros >= SLOW_MICROS ? ` [after ${formatDuration(tookMicros - (tookMicros % MILLISECOND))}]` : '';
     this.#host.probe.note(() => `${name}: ${describeBatch(batch)}${took}`, isSessionSetup(batch));
     if (!isOver) return;
     this.transaction = this.running && this.#begin(this.running);
-    this.#events.onTransactionEnd(() => `${name}: ${describeBatch(batch)}`);
+    const isCommit = transaction.isExplicit && batch.error === undefined && batch.results.at(-1)?.tag === 'COMMIT';
+    if (isCommit && transaction.hasWrites) this.#events.onCommitOfWrites(name);
+    this.#events.onTransactionEnd(() =>
+      isCommit ? describeCommit(name, transaction) : `${name}: ${describeBatch(batch)}`,
+    );
   }
+}
+
+/** A race needs two transactions. The story of a violation tells those that this sentence names. */
+function describeCommit(name: string, { overlapping }: Transaction): string {
+  const others = overlapping.slice(-MAX_OVERLAPPING).join(' and ');
+  return others === '' ? `${name} commits` : `${name} commits; it overlaps with ${others}`;
 }
 
 /** Returns such as `update account set balance = 101 where id = 1 -> 1 row`. */

@@ -46,6 +46,9 @@ export class PostgresProtocol implements Protocol {
       this.#describeLastEnd = describe;
       this.#mayWait = true;
     },
+    onCommitOfWrites: (name) => {
+      for (const { transaction } of this.sessions) transaction?.overlapping.push(name);
+    },
     onClose: (session) => void this.sessions.delete(session),
   };
   #transactionCount = 0;
@@ -56,12 +59,15 @@ export class PostgresProtocol implements Protocol {
   #describeLastEnd: (() => string) | undefined = undefined;
   #nextCheckMicros: Micros = 0;
 
-  constructor(server: WatchedServer, link: ServerLink, host: DeviceHost) {
+  constructor(server: WatchedServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
     this.server = server;
     this.#link = link;
     this.#host = host;
     this.#monitor = new Monitor(link, server.database);
     this.checks = new SqlChecks(server, this.#monitor, host);
+    if (!(previous instanceof PostgresProtocol)) return;
+    this.#transactionCount = previous.#transactionCount;
+    for (const session of previous.sessions) session.tellCrash(host);
   }
 
   openSession(client: string): ClientSession {

@@ -38,7 +38,7 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
   const server = realServer(
     { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
     () => withoutGuards(() => describePostgres(options, base)),
-    (link, host) => new PostgresProtocol(watched, link, host),
+    (link, host, previous) => new PostgresProtocol(watched, link, host, previous),
   );
   const ofQueries = Object.keys(atTheEnd).map((name) => propertyAtTheEnd(watched, name));
   // An open transaction is the cause if requests wait for it, so these rules come first.

@@ -5,6 +5,7 @@ import { PATIENCE } from '@barksim/processes/internal';
 import { findRelay } from '../real/real-server.ts';
 import { describeBatch, type ClientSession } from './client-session.ts';
 import { PostgresProtocol, type WatchedServer } from './postgres-protocol.ts';
+import { expectationOf } from './sql-checks.ts';
 
 type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 
@@ -20,6 +21,7 @@ export const DATABASE_RULES: readonly Property[] = [
 export function propertyAtTheEnd(server: WatchedServer, name: string): Property {
   return {
     name,
+    expected: expectationOf(server.atTheEnd![name]!),
     isChecked: 'eventually',
     check(groups: Groups) {
       for (const { node, protocol } of listServers(groups)) {

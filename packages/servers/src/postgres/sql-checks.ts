@@ -1,6 +1,6 @@
 /** Runs the checks of a scenario that are queries. A check holds if its query returns no rows. */
 import { ScenarioError } from '@barksim/sim-core';
-import { describeRows, describeSqlError, type DeviceHost } from '@barksim/processes/internal';
+import { describeRows, describeSqlError, describeStatement, type DeviceHost } from '@barksim/processes/internal';
 import type { Monitor } from './monitor.ts';
 import type { PostgresOptions } from './options.ts';
 
@@ -18,6 +18,11 @@ export interface CheckedServer extends Pick<PostgresOptions, 'always' | 'atTheEn
 interface Outcome {
   readonly problem: string | undefined;
   readonly isDecided: boolean;
+}
+
+/** Returns what a violation says is expected. */
+export function expectationOf(sql: string): string {
+  return `no rows from: ${describeStatement({ text: sql, values: [] })}`;
 }
 
 export class SqlChecks {
@@ -48,7 +53,7 @@ export class SqlChecks {
       const { problem, isDecided } = this.#ask(name, sql);
       const seen =
         problem === undefined || describeCause === undefined ? problem : `${problem} after ${describeCause()}`;
-      if (isDecided) this.#host.probe.always(problem === undefined, name, name, seen ?? '');
+      if (isDecided) this.#host.probe.always(problem === undefined, name, expectationOf(sql), seen ?? '');
     }
     for (const [name, sql] of Object.entries(atTheEnd)) this.problemsAtTheEnd.set(name, this.#ask(name, sql).problem);
   }
@@ -66,7 +71,7 @@ export class SqlChecks {
     if (results.length !== 1 || !/^(?:SELECT|SHOW)/.test(results[0]!.tag)) this.#refuse(name, 'is not one SELECT');
     const { columns, rows } = results[0]!;
     return {
-      problem: rows.length === 0 ? undefined : `${this.#host.name} has ${describeRows(columns, rows)}`,
+      problem: rows.length === 0 ? undefined : `${this.#host.name} returns ${describeRows(columns, rows)}`,
       isDecided: true,
     };
   }

@@ -25,7 +25,14 @@ export interface Protocol {
   query(link: ServerLink, text: string): string[];
 }
 
-export type CreateProtocol<P extends Protocol> = (link: ServerLink, host: DeviceHost) => P;
+/** `previous` is the protocol of the node's last life in this run. */
+export type CreateProtocol<P extends Protocol> = (
+  link: ServerLink,
+  host: DeviceHost,
+  previous: Protocol | undefined,
+) => P;
+
+const lastProtocols = new WeakMap<ServerTape, Protocol>();
 
 /** A client whose connection was refused has none. */
 type Client = { readonly connection: number; readonly session: Session | undefined } | 'refused';
@@ -44,7 +51,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#host = host;
     this.#tape = host.probe.openTape((recorded) => new ServerTape(setup, host.name, recorded));
     this.#link = new ServerLink(this.#tape.exchange, () => this.#readClock());
-    this.protocol = createProtocol(this.#link, host);
+    this.protocol = createProtocol(this.#link, host, lastProtocols.get(this.#tape));
+    lastProtocols.set(this.#tape, this.protocol);
   }
 
   handle(input: RelayInput): RelayOutput {
