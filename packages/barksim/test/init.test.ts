@@ -150,8 +150,8 @@ const pool = new (require('pg').Pool)({ connectionString: process.env.DATABASE_U
 const redis = new URL(process.env.REDIS_URL);
 require('node:net').connect(redis.port, redis.hostname).end('PING\\r\\n').resume();
 require('node:http').createServer(async ({ url }, response) => {
-  if (url !== '/items') return response.writeHead(404).end();
-  response.end(JSON.stringify((await pool.query('select * from item')).rows));
+  if (url === '/items') response.end(JSON.stringify((await pool.query('select * from item')).rows));
+  else response.writeHead(404).end();
 }).listen(3000);`;
 
 describe('init in a project with a database', () => {

@@ -90,7 +90,8 @@ function examine(product: Product, file: string): Installation | undefined {
   const [, version, major] = /(?:\(PostgreSQL\) |server v=)((\d+)[\w.]*)/.exec(stdout ?? '') ?? [];
   if (version === undefined) return undefined;
   return {
-    name: `${product.name} ${version}`,
+    // Some distributions install Valkey as `redis-server`.
+    name: `${stdout.startsWith('Valkey') ? 'Valkey' : product.name} ${version}`,
     major: Number(major),
     binary,
     identity: `${binary} ${status.size} ${stdout}`,

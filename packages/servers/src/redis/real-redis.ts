@@ -65,6 +65,8 @@ export function realRedis(
         appendfsync: 'always',
         // A rewrite would work in other threads.
         'auto-aof-rewrite-percentage': '0',
+        // Redis 8 would otherwise reply to FLUSHALL only when another thread has freed the keys.
+        'lazyfree-lazy-user-flush': 'yes',
       };
       const args = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
       const launch = { installation, args, socket: SOCKET };

@@ -69,6 +69,14 @@ describe('the real Redis', () => {
     expect(await run(program, [], other(Number(/redis_version:(\d+)/.exec(printed.join())![1])))).toEqual(printed);
   });
 
+  // By default, Redis 8 replies only after another thread has freed the keys.
+  it('replies to FLUSHALL without waiting for a timer', async () => {
+    const program = `
+      for (let round = 0; round < 30; round += 1) await ask('SET key a', 'FLUSHALL', 'FLUSHDB');
+      console.log(performance.now() < 400 || performance.now());`;
+    expect(await run(program, [], { persistence: 'never' })).toEqual(['true']);
+  });
+
   it.each([
     ['always', 'a $-1 :1'],
     ['never', '$-1 $-1 :0'],
