@@ -32,7 +32,7 @@ beforeEach((context) => {
 
 it('answers a query in the debugger with the data at that event, and forgets what a query writes', async () => {
   const commands = ['query DEL dogs', 'query LRANGE dogs 0 -1', 'goto 1', 'query cache LRANGE dogs 0 -1'];
-  const input = ['end', ...commands, ''].join('\n');
+  const input = ['goto 100', ...commands, ''].join('\n');
   const { stdout } = await barksim(['debug', 'cache.sim.mjs', '--seed', 'no-faults', '--lines'], { input });
   expect(stdout).toMatch(/DEL dogs\n1\n.*\n"Rex"\n"Bello"\n[^]*\n\(empty\)\n/);
 });
