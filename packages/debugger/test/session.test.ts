@@ -94,12 +94,13 @@ describe('help', () => {
     const names = [...list.matchAll(/^ {2}([a-z]+)/gm)].map((match) => match[1]!);
     const navigation = 'step back goto next previous violation';
     const inspection =
-      'where list state changed flight timers clocks faults why blame message output disk history explain';
+      'where list state changed flight timers clocks faults why blame message output disk query history explain';
     const branches = 'branch branches compare save';
     expect(names.join(' ')).toBe(`${navigation} ${inspection} ${branches} help quit`);
     const answers = await Promise.all(names.map((name) => answerTo(target, `help ${name}`)));
     const examples = answers.flatMap((answer) => /examples: (.*)/.exec(answer)![1]!.split('; '));
-    const valid = examples.filter((example) => example !== 'quit' && !/4711|12\.5s|357/.test(example));
+    // This run has no database to query.
+    const valid = examples.filter((example) => !/^quit|^query|4711|12\.5s|357/.test(example));
     const { status, transcript } = await runScript(target, [
       'goto 30',
       ...valid.map((example) => example.replace('log[3].term', 'rumors[0]')),
