@@ -57,6 +57,8 @@ type Options = ScenarioOptions<Groups, any>;
 interface Sample {
   readonly plan: Plan;
   readonly cluster: Cluster;
+  /** Undefined if runs have a fixed duration. */
+  readonly recovery: Recovery | undefined;
 }
 
 const DEFAULT_DURATION: Micros = 10 * SECOND;
@@ -97,8 +99,6 @@ class Definition {
   readonly #bugs: BugList;
   /** Undefined without `setup`, `workload` and `finalCheck`. */
   readonly #test: ScenarioTest | undefined;
-  /** Undefined if runs have a fixed duration. */
-  readonly #recovery: Recovery | undefined;
   /** Undefined if the nodes depend on the settings. */
   readonly #fixedCluster: Cluster | undefined;
   /** The compiled nodes of the fixed cluster, by bug. */
@@ -117,7 +117,6 @@ class Definition {
     this.#properties = readProperties(options, locate);
     this.#bugs = new BugList(options.bugs ?? {});
     this.#test = ScenarioTest.of(options, locate, readStack);
-    this.#recovery = Recovery.of(options, this.#test !== undefined);
     const additions = { kit: options.kit, test: this.#test?.definition };
     this.#fixedCluster = typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes, additions);
     if (this.#fixedCluster !== undefined) checkGroupNames(options, this.#faults.on, this.#fixedCluster);
@@ -132,8 +131,14 @@ class Definition {
       const plan = this.#drawRun(new SeededStreams(''));
       checkRunOptions(this.#options, plan);
       if (this.#test === undefined) checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
-      return { plan, cluster: this.#clusterFor(plan) };
+      const cluster = this.#clusterFor(plan);
+      const recovery = Recovery.of(this.#options, this.#test !== undefined, cluster.builtInProperties);
+      return { plan, cluster, recovery };
     }));
+  }
+
+  get #recovery(): Recovery | undefined {
+    return this.#sample().recovery;
   }
 
   #describe(): Scenario {

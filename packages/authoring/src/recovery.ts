@@ -2,6 +2,7 @@
 import { ContractError, HOUR, MINUTE, type Micros, type NodeKind, type Patience, type Plan } from '@barksim/sim-core';
 import { toMicros } from './duration.ts';
 import type { Groups } from './groups.ts';
+import type { Property } from './properties/property.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 
 const PATIENCE_MICROS: Micros = MINUTE;
@@ -19,11 +20,21 @@ export class Recovery {
     this.#boundMicros = boundMicros;
   }
 
-  /** Returns undefined if runs have a fixed duration. Throws ContractError if `recoversWithin` can have no effect. */
-  static of(options: ScenarioOptions<Groups, any>, hasTest: boolean): Recovery | undefined {
+  /**
+   * Returns undefined if runs have a fixed duration. Throws ContractError if `recoversWithin` can have no effect. `ofNodes`
+   * are the properties that the programs bring, such as the queries in `atTheEnd` of a database.
+   */
+  static of(
+    options: ScenarioOptions<Groups, any>,
+    hasTest: boolean,
+    ofNodes: readonly Property[],
+  ): Recovery | undefined {
     const { atTheEnd = {}, duration, faultsEnd, recoversWithin } = options;
     const hasEnd = faultsEnd !== null && typeof faultsEnd !== 'function';
-    const waits = hasTest || (Object.keys(atTheEnd).length > 0 && hasEnd && duration === undefined);
+    const hasChecks =
+      Object.keys(atTheEnd).length > 0 ||
+      ofNodes.some(({ isChecked, patienceMicros }) => isChecked === 'eventually' && patienceMicros === undefined);
+    const waits = hasTest || (hasChecks && hasEnd && duration === undefined);
     if (waits)
       return new Recovery(recoversWithin === undefined ? undefined : toMicros(recoversWithin, '`recoversWithin`'));
     if (recoversWithin === undefined) return undefined;

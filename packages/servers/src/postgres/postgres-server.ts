@@ -40,7 +40,7 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
     () => withoutGuards(() => describePostgres(options, base)),
     (link, host, previous) => new PostgresProtocol(watched, link, host, previous),
   );
-  const ofQueries = Object.keys(atTheEnd).map((name) => propertyAtTheEnd(watched, name));
+  const ofQueries = Object.entries(atTheEnd).map(([name, sql]) => propertyAtTheEnd(name, sql));
   // An open transaction is the cause if requests wait for it, so these rules come first.
   return Object.assign(server, { properties: [...DATABASE_RULES, ...server.properties, ...ofQueries] });
 }

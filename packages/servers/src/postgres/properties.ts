@@ -4,7 +4,7 @@ import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
 import { PATIENCE } from '@barksim/processes/internal';
 import { findRelay } from '../real/real-server.ts';
 import { describeBatch, type ClientSession } from './client-session.ts';
-import { PostgresProtocol, type WatchedServer } from './postgres-protocol.ts';
+import { PostgresProtocol } from './postgres-protocol.ts';
 import { expectationOf } from './sql-checks.ts';
 
 type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
@@ -17,16 +17,17 @@ export const DATABASE_RULES: readonly Property[] = [
   endRule('database/locks-end', 'when all faults are over, each advisory lock is released', findHeldLock),
 ];
 
-/** Returns the property of a query in `atTheEnd`. */
-export function propertyAtTheEnd(server: WatchedServer, name: string): Property {
+/** Returns the property of a query in `atTheEnd`, for all servers that have it. A known bug may replace a server. */
+export function propertyAtTheEnd(name: string, sql: string): Property {
   return {
     name,
-    expected: expectationOf(server.atTheEnd![name]!),
+    expected: expectationOf(sql),
     isChecked: 'eventually',
     check(groups: Groups) {
       for (const { node, protocol } of listServers(groups)) {
+        if (!protocol.checks.problemsAtTheEnd.has(name)) continue;
         const problem = node.isUp ? protocol.checks.problemsAtTheEnd.get(name) : `${node.name} is down`;
-        if (protocol.server === server && problem !== undefined) return { seen: problem, nodes: [node.id] };
+        if (problem !== undefined) return { seen: problem, nodes: [node.id] };
       }
       return undefined;
     },
