@@ -63,7 +63,7 @@ static int fail_with(int error) {
 
 /* A signal that kills a process, such as SIGSEGV or that of the OOM killer, is not part of the simulation. */
 static void await_ended_child(void) {
-  siginfo_t info;
+  siginfo_t info = {0};
   waitid(P_PID, shared->processes[self->ended_child].real_pid, &info, WEXITED | WNOWAIT);
   self->ended_child = 0;
   if (info.si_code == CLD_EXITED) return;
@@ -132,9 +132,8 @@ __attribute__((constructor)) static void start(void) {
 
 pid_t fork(void) {
   if (!is_scheduled) return REAL(fork)();
-  if (shared->process_count == MAX_PROCESSES) return fail_with(EAGAIN);
   int number = shared->process_count;
-  pid_t pid = REAL(fork)();
+  pid_t pid = number < MAX_PROCESSES ? REAL(fork)() : fail_with(EAGAIN);
   if (pid == 0) {
     close(turn_fd);
     join(number);

@@ -14,10 +14,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 enum { REQUESTS_FD = 3, REPLIES_FD = 4 };
@@ -44,7 +46,7 @@ enum record_kind {
   CLOSED,
   /* The main process has ended. `value` is its status, as from waitpid. */
   EXITED,
-  /* A turn takes long. barksim decides when to give up. */
+  /* The request takes long. barksim decides when to give up. */
   BUSY,
   /* `value` is the next time at which a process wakes, or -1. */
   DONE,
@@ -76,6 +78,10 @@ static const char *server_socket;
 static int turn_listener;
 /* By process. 0 until it has connected, and after its end. */
 static int turn_fds[MAX_PROCESSES];
+/* An epoll set with all of them. It is ready if a process has ended outside of its turn. */
+static int lost_processes;
+/* The real time of the request, or of the last BUSY. */
+static int64_t reported_millis;
 static struct connection connections[MAX_CONNECTIONS];
 static int connection_count;
 static uint64_t random_state;
@@ -137,15 +143,24 @@ static void reply(enum record_kind kind, int64_t value, const void *bytes, uint3
   if (kind == BUSY || kind == DONE) fflush(replies);
 }
 
-/* Waits until the descriptor is readable. */
+static int64_t real_millis(void) {
+  struct timespec now;
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  return now.tv_sec * 1000 + now.tv_nsec / 1000000;
+}
+
+/* Waits until the descriptor is readable. A request may take long because of one turn, or because turns never stop. */
 static void await(int fd) {
   for (;;) {
     /* No request comes before the reply, so any event on that pipe is its end. */
     struct pollfd fds[] = {{.fd = fd, .events = POLLIN}, {.fd = REQUESTS_FD, .events = POLLIN}};
     poll(fds, 2, BUSY_MILLIS);
     if (fds[1].revents != 0) quit();
+    if (real_millis() - reported_millis >= BUSY_MILLIS) {
+      reported_millis = real_millis();
+      reply(BUSY, 0, NULL, 0);
+    }
     if (fds[0].revents != 0) return;
-    reply(BUSY, 0, NULL, 0);
   }
 }
 
@@ -172,7 +187,10 @@ static void open_connection(void) {
   require(connection_count < MAX_CONNECTIONS, "open another connection");
   int fd = connect_to(server_socket, SOCK_NONBLOCK);
   require(fd >= 0 || errno == ENOENT || errno == ECONNREFUSED, "connect to the server");
-  if (fd < 0) reply(CLOSED, shared->accepted_count++, NULL, 0);
+  if (fd < 0) {
+    shared->accepted_count += 1;
+    reply(CLOSED, connection_count, NULL, 0);
+  }
   connections[connection_count++] = (struct connection){.fd = fd};
 }
 
@@ -224,6 +242,7 @@ static void give_turn(int number) {
     int fd = accept4(turn_listener, NULL, NULL, SOCK_CLOEXEC);
     require(fd >= 0 && recv(fd, &joined, sizeof joined, MSG_WAITALL) == sizeof joined, "add a process");
     turn_fds[joined] = fd;
+    epoll_ctl(lost_processes, EPOLL_CTL_ADD, fd, &(struct epoll_event){.events = EPOLLRDHUP});
   }
   char baton = 0;
   send(turn_fds[number], &baton, 1, 0);
@@ -268,6 +287,14 @@ static int choose_process(void) {
     if (count == 1 || next_random(&random_state) % count == 0) chosen = number;
   }
   return chosen;
+}
+
+/* A sleeping process that is killed keeps its locks, and nothing in the simulation would ever wake it. */
+static void check_processes(void) {
+  if (epoll_wait(lost_processes, &(struct epoll_event){0}, 1, 0) <= 0) return;
+  fprintf(stderr, "a process of the server was killed from outside\n");
+  kill_server();
+  _exit(1);
 }
 
 /* Returns -1 if no process has a timer. */
@@ -318,18 +345,22 @@ void run_scheduler(const char *socket_path) {
   struct sockaddr_un address = address_of(TURN_SOCKET);
   turn_listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   require(bind(turn_listener, (void *)&address, sizeof address) == 0 && listen(turn_listener, 1024) == 0, "listen");
+  lost_processes = epoll_create1(EPOLL_CLOEXEC);
   for (;;) {
     struct request request;
     read_request(&request, sizeof request);
+    reported_millis = real_millis();
     if (request.operation == BOOT || request.operation == KILL) kill_server();
     if (request.operation == BOOT && boot(request.argument)) break;
     errno = ESRCH;
     require(shared != NULL || request.operation == KILL, "reach the server");
     if (shared != NULL) deliver(&request);
     for (int number; shared != NULL && (number = choose_process()) >= 0;) run(number);
+    check_processes();
     reply(DONE, next_wake_micros(), NULL, 0);
   }
   fclose(replies);
   close(REQUESTS_FD);
   close(turn_listener);
+  close(lost_processes);
 }
