@@ -1,0 +1,118 @@
+/** Follows connections to PostgreSQL from their bytes. The tests of `servers` do so with the real server. */
+import { describe, expect, it } from 'vitest';
+import { SqlCalls } from '../src/calls/sql-calls.ts';
+import { PostgresConversation, type SqlBatch } from '../src/postgres/conversation.ts';
+import { encodeLogin, encodeMessage, isPostgresStart } from '../src/postgres/messages.ts';
+import { describeStatement, kindOfStatement } from '../src/postgres/statement-text.ts';
+
+const LOGIN = encodeLogin({ user: 'postgres' });
+const ENCRYPTION_REQUEST = '\0\0\0\x08\x04\xd2\x16\x2f';
+const SYNC = encodeMessage('S', '');
+const simple = (sql: string): string => encodeMessage('Q', `${sql}\0`);
+const parse = (sql: string, name = ''): string => encodeMessage('P', `${name}\0${sql}\0\0\0`);
+const complete = (tag: string): string => encodeMessage('C', `${tag}\0`);
+const ready = (status: 'I' | 'T' | 'E'): string => encodeMessage('Z', status);
+const oneValue = (text: string): string => `\0\x01\0\0\0${String.fromCharCode(Buffer.byteLength(text))}${text}`;
+const execute = (value: string, name = ''): string =>
+  encodeMessage('B', `\0${name}\0\0\0${oneValue(value)}\0\0`) + encodeMessage('E', '\0\0\0\0\0');
+
+type Exchange = readonly [fromClient: string, fromServer: string];
+
+/** Returns the batches after the login. Each byte arrives by itself. */
+function batchesOf(...exchanges: readonly Exchange[]): SqlBatch[] {
+  const batches: SqlBatch[] = [];
+  const conversation = new PostgresConversation({ onBatch: (batch) => void batches.push(batch) });
+  for (const [fromClient, fromServer] of [[ENCRYPTION_REQUEST, 'N'], [LOGIN, ready('I')], ...exchanges]) {
+    for (const byte of fromClient) conversation.fromClient(byte);
+    for (const byte of fromServer) conversation.fromServer(byte);
+  }
+  expect(conversation.pending).toEqual([]);
+  return batches.slice(1);
+}
+
+describe('a conversation', () => {
+  it('is recognized by its first bytes', () => {
+    expect([LOGIN, ENCRYPTION_REQUEST, 'GET / HTTP/1.1'].map(isPostgresStart)).toEqual([true, true, false]);
+  });
+
+  it('remembers the text and the columns of a prepared statement', () => {
+    const columns = encodeMessage('T', `\0\x01name\0${'\0'.repeat(18)}`);
+    const row = encodeMessage('D', oneValue('thé'));
+    const batches = batchesOf(
+      [parse('select $1 as name', 'first') + SYNC, columns + ready('I')],
+      [execute('thé', 'first') + SYNC, row + complete('SELECT 1') + ready('I')],
+    );
+    expect(batches[1]).toEqual({
+      statements: [{ text: 'select $1 as name', values: ['thé'] }],
+      results: [{ tag: 'SELECT 1', columns: ['name'], rows: [['thé']] }],
+    });
+  });
+
+  it('assigns replies to pipelined batches, and an error to the statement that cannot be prepared', () => {
+    const error = encodeMessage('E', 'SERROR\0C42601\0Msyntax error\0P1\0\0');
+    const replies = complete('BEGIN') + ready('T') + error + ready('E');
+    expect(batchesOf([simple('begin') + parse('selct') + SYNC, replies])).toMatchObject([
+      { statements: [{ text: 'begin' }], results: [{ tag: 'BEGIN' }] },
+      { statements: [{ text: 'selct' }], error: { code: '42601', message: 'syntax error', position: 1 } },
+    ]);
+  });
+
+  it('expects no reply to a Sync during a COPY, but to one after it', () => {
+    const start = parse('copy item from stdin') + execute('') + SYNC;
+    const end = encodeMessage('d', '1\n') + encodeMessage('c', '') + SYNC;
+    const batches = batchesOf(
+      [start, encodeMessage('G', '\0\0\0')],
+      [end, complete('COPY 1') + ready('I')],
+      [SYNC + simple('begin'), ready('I') + complete('BEGIN') + ready('T')],
+    );
+    expect(batches.map(({ results }) => results[0]?.tag)).toEqual(['COPY 1', undefined, 'BEGIN']);
+  });
+});
+
+it.each([
+  ['select * from "public"."Account" where id = $1 for update', 'SELECT Account', false],
+  ['/* delete from a */ SELECT pg_advisory_lock(1)', 'SELECT pg_advisory_lock', false],
+  ["select 'update b set' from a for no key update skip locked", 'SELECT a', false],
+  ['insert into job values (1) on conflict (id) do update set n = 1', 'INSERT job', true],
+  ['with next as (select id from job for update) update only job set n = 1', 'UPDATE job', true],
+  ['START TRANSACTION ISOLATION LEVEL SERIALIZABLE', 'BEGIN', false],
+  ['end', 'COMMIT', false],
+  ['create trigger t after update on job execute function f()', 'CREATE', false],
+])('names `%s` %s', (text, name, isWrite) => {
+  expect(kindOfStatement(text)).toEqual({ name, isWrite });
+});
+
+it('puts the values into a statement, but not into its literals', () => {
+  const text = `update "public"."item"\n  set note = '$1', name = $1, price = $2 -- comment\n where tag is $3`;
+  expect(describeStatement({ text, values: ["it's", '1.5', null] })).toBe(
+    "update item set note = '$1', name = 'it''s', price = 1.5 where tag is NULL",
+  );
+});
+
+it('names a COMMIT after the first write of its transaction, and marks the calls that commit writes', () => {
+  const calls = new SqlCalls('db');
+  const call = (bytes: string, status: 'I' | 'T'): string => {
+    const { kind, isCommit } = calls.onSent(bytes)!;
+    calls.onReceived(ready(status));
+    return isCommit === true ? `${kind}!` : kind;
+  };
+  expect([
+    call(LOGIN, 'I'),
+    call(simple('delete from item'), 'I'),
+    call(simple('begin'), 'T'),
+    call(simple('commit'), 'I'),
+    call(simple('begin'), 'T'),
+    call(parse('insert into payment values ($1)') + execute('1') + SYNC, 'T'),
+    call(simple('delete from item'), 'T'),
+    call(simple('commit'), 'I'),
+  ]).toEqual([
+    'login to db',
+    'DELETE item to db!',
+    'BEGIN to db',
+    'COMMIT to db',
+    'BEGIN to db',
+    'INSERT payment to db',
+    'DELETE item to db',
+    'COMMIT of INSERT payment to db!',
+  ]);
+});

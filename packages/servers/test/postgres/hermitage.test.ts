@@ -1,0 +1,21 @@
+/** The simulation neither hides an anomaly that PostgreSQL allows, nor adds one. */
+import { beforeEach, expect, it } from 'vitest';
+import { sized } from '../../../../test-kit.ts';
+import { needPostgres } from '../installed-servers.ts';
+import { printedBy } from './run-sql.ts';
+
+beforeEach(needPostgres);
+
+const ROUNDS = sized(7, 100);
+
+it.each([
+  // Without transactions, all of them occur. This shows that the search can find each one.
+  ['none', ['G0', 'G1a', 'G1b', 'G1c', 'OTV', 'PMP', 'P4', 'G-single', 'G2-item', 'G2']],
+  ['read committed', ['PMP', 'P4', 'G-single', 'G2-item', 'G2']],
+  ['repeatable read', ['G2-item', 'G2']],
+  ['serializable', []],
+])('finds at the level %s exactly %j', async (level, allowed) => {
+  const code = `await (await import('${new URL('anomalies.ts', import.meta.url)}')).search('${level}', ${ROUNDS}); print('done')`;
+  const found = await printedBy(code, { duration: `${3 * ROUNDS}s` });
+  expect(new Set(found)).toEqual(new Set([...allowed, 'done']));
+});

@@ -1,0 +1,76 @@
+/** Runs small programs against the real PostgreSQL. */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect } from 'vitest';
+import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
+import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { callFromEventLoop, runSeed, type RunOptions, type RunReport, type Scenario } from '@barksim/sim-core';
+import { postgresServer, type PostgresOptions } from '../../src/index.ts';
+
+const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
+
+// The images of the tests would push those of the user out of the cache.
+process.env['BARKSIM_CACHE'] = pathOf('../../node_modules/.cache/barksim');
+
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-postgres-'));
+fs.symlinkSync(pathOf('../../node_modules'), path.join(directory, 'node_modules'), 'junction');
+afterAll(() => fs.rmSync(directory, { recursive: true }));
+
+/** Writes files into a new folder, and returns it. */
+export function writeFiles(files: Readonly<Record<string, string>>): string {
+  const folder = fs.mkdtempSync(path.join(directory, 'files-'));
+  for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(folder, name), text);
+  return folder;
+}
+
+/** Returns a server with the tables of `schema.sql`. */
+export function bank(options: PostgresOptions = {}): NodeProcess {
+  return postgresServer({ sql: 'test/postgres/schema.sql', ...options });
+}
+
+/** Returns a process that runs the code, with the exports of `sql-client.ts`. It exits at its end. */
+export function client(code: string): NodeProcess {
+  const imports = `import { ask, codeOf, connect, print, sleep, timed } from ${JSON.stringify(pathOf('sql-client.ts'))};`;
+  const folder = writeFiles({ 'client.mjs': `${imports}\n${code};\nprocess.exit();` });
+  return nodeProcess(path.join(folder, 'client.mjs'), { waitFor: ['db:5432'] });
+}
+
+type Options = Partial<ScenarioOptions<any, any>>;
+
+/** The server is node 0 and has the name `db`. The code runs in node 1, `app`. There are no faults by default. */
+export function scenarioOf(code: string, { nodes, ...options }: Options = {}): Scenario {
+  return defineScenario({
+    name: 'test/postgres',
+    faults: [],
+    ...options,
+    nodes: { db: bank(), app: client(code), ...nodes },
+  });
+}
+
+export interface SqlRun {
+  readonly report: RunReport;
+  /** What the clients have printed. */
+  readonly printed: readonly string[];
+  /** What the node `db` tells in a story. */
+  readonly told: readonly string[];
+}
+
+export async function run(scenario: Scenario, seed = '1', options: RunOptions = {}): Promise<SqlRun> {
+  const [printed, told]: [string[], string[]] = [[], []];
+  const trace: RunOptions['trace'] = ({ kind, type, node, data }) => {
+    if (kind !== 'note' || type === 'detail') return;
+    const [, line] = /^> (.*?)(?: \(\S+:\d+\))?$/s.exec(data as string) ?? [];
+    if (line !== undefined) printed.push(line);
+    else if (node === 'db') told.push(data as string);
+  };
+  return { report: await callFromEventLoop(() => runSeed(scenario, seed, { ...options, trace })), printed, told };
+}
+
+/** Returns what the clients print in a run, which must have no violation. */
+export async function printedBy(code: string, options: Options = {}, seed = '1'): Promise<readonly string[]> {
+  const { report, printed } = await run(scenarioOf(code, options), seed);
+  expect(report.violations).toEqual([]);
+  return printed;
+}

@@ -1,0 +1,94 @@
+/** The real PostgreSQL stays inside the simulation, and its own failures are errors of the harness. */
+import { once } from 'node:events';
+import fs from 'node:fs';
+import net from 'node:net';
+import os from 'node:os';
+import path from 'node:path';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { SECOND, withoutGuards } from '@barksim/sim-core/internal';
+import { postgresServer } from '../../src/index.ts';
+import { needPostgres } from '../installed-servers.ts';
+import { listServerProcesses, type ServerProcess } from '../server-processes.ts';
+import { bank, printedBy, run, scenarioOf } from './run-sql.ts';
+
+beforeEach(needPostgres);
+
+/** Returns the option `always`, with a check that calls `act` once, after one second. */
+function afterOneSecond(act: (processes: ServerProcess[]) => void): Record<string, (nodes: any) => true> {
+  let hasActed = false;
+  const check = ({ db }: any): true => {
+    if (hasActed || db.clockMicros < SECOND) return true;
+    withoutGuards(() => act(listServerProcesses(process.pid)));
+    return (hasActed = true);
+  };
+  return { check };
+}
+
+function killAndWait({ pid }: ServerProcess): void {
+  process.kill(pid, 'SIGKILL');
+  while (listServerProcesses(process.pid).some((each) => each.pid === pid));
+}
+
+it('has only Unix sockets, in a directory that others cannot enter', async () => {
+  let sockets: string[] = [];
+  const always = afterOneSecond((processes) => {
+    const unix = fs.readFileSync('/proc/net/unix', 'utf8');
+    sockets = processes.flatMap(({ socketInodes }) => socketInodes());
+    expect(sockets.filter((inode) => !new RegExp(` ${inode}\\b`).test(unix))).toEqual([]);
+    for (const { directory } of processes) expect(fs.statSync(directory).mode & 0o777).toBe(0o700);
+  });
+  await printedBy('await connect(); await sleep(2000)', { always });
+  expect(sockets).not.toEqual([]);
+});
+
+it('lets neither a query nor a migration reach a server of this machine', async () => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-existing-'));
+  fs.chmodSync(folder, 0o777);
+  let connectionCount = 0;
+  const listen = (options: net.ListenOptions): net.Server =>
+    net.createServer((socket) => (connectionCount += 1) && socket.destroy()).listen(options);
+  const servers = [
+    listen({ host: '127.0.0.1', port: 0 }),
+    listen({ path: `${folder}/.s.PGSQL.5432`, writableAll: true }),
+  ];
+  onTestFinished(() => {
+    for (const server of servers) server.close();
+    fs.rmSync(folder, { recursive: true });
+  });
+  await once(servers[0]!, 'listening');
+  const { port } = servers[0]!.address() as net.AddressInfo;
+  const printed = await printedBy(`
+    const a = await connect();
+    await a.query('create extension dblink');
+    for (const target of ['host=127.0.0.1 port=${port}', 'host=${folder}'])
+      print(await ask(a, 'select dblink_connect($1)', [target]));
+    print(await a.query("copy account to program 'touch ${folder}/escaped'").catch(({ message }) => message));`);
+  expect(printed).toEqual(['08001', '08001', expect.stringMatching(/^could not execute command/)]);
+
+  const command = `"${process.execPath}" -e "net.connect(${port}, '127.0.0.1').end()"`;
+  const db = postgresServer({ migrate: { command, inputs: ['test/postgres/schema.sql'] } });
+  await expect(printedBy('', { nodes: { db } })).rejects.toThrow('connect EACCES');
+  await new Promise(setImmediate);
+  expect([connectionCount, fs.existsSync(`${folder}/escaped`)]).toEqual([0, false]);
+});
+
+it('is an error if a query reads the real machine, and so two runs differ', async () => {
+  const scenario = scenarioOf(
+    `await ask(await connect(), "select pg_read_file('/proc/sys/kernel/random/uuid', 0, 36)")`,
+  );
+  await run(scenario);
+  await expect(run(scenario)).rejects.toThrow(/is not deterministic: it replies differently to ".*pg_read_file/);
+});
+
+it.each([
+  ['an idle session', ({ title }: ServerProcess) => title.includes('idle in transaction')],
+  ['the scheduler', ({ parent }: ServerProcess) => parent === process.pid],
+])('is an error if %s is killed from outside, and the next run has a new server', async (_name, isVictim) => {
+  const always = afterOneSecond((processes) => processes.filter(isVictim).forEach(killAndWait));
+  const code = "await ask(await connect(), 'begin; lock account'); await sleep(60_000)";
+  await expect(run(scenarioOf(code, { always, duration: '3s', nodes: { db: bank() } }))).rejects.toMatchObject({
+    name: 'ServerError',
+    message: expect.stringContaining('killed from outside'),
+  });
+  expect(await printedBy("print(await ask(await connect(), 'select 1'))")).toEqual(['1']);
+});
