@@ -39,10 +39,14 @@ interface GroupActivity {
 }
 
 /** Returns the groups of processes that are clients or stubs. `report` is from a run without faults. */
-export function findSparedGroups(report: RunReport, readyMade: readonly string[]): string[] {
+export function findSparedGroups(
+  report: RunReport,
+  readyMade: readonly string[],
+  databases: readonly string[],
+): string[] {
   const hasTest = report.plan.workload !== undefined;
   const groups = Object.entries(report.tested.nodes).map(([name, nodes]) => describeGroup(name, nodes, report));
-  const inMemory = groups.filter(({ writesFiles }) => !writesFiles);
+  const inMemory = groups.filter(({ name, writesFiles }) => !writesFiles && !databases.includes(name));
   const callersOf = ({ name }: GroupActivity): GroupActivity[] =>
     groups.filter(({ targets }) => targets.includes(name));
   const looksLikeClient = (group: GroupActivity): boolean =>

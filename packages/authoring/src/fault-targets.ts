@@ -41,7 +41,8 @@ export class TargetFinder {
   find(cluster: Cluster): Targets {
     const { on, isDefault } = this.#faults;
     const readyMade = cluster.readyMadeGroups;
-    const services = on ?? cluster.serverGroupsExcept(findSparedGroups(this.#run.report, readyMade));
+    const services =
+      on ?? cluster.serverGroupsExcept(findSparedGroups(this.#run.report, readyMade, cluster.databaseGroups));
     // The user does not deploy a server such as Redis, and relies on its clock.
     const own = on ?? services?.filter((name) => !readyMade.includes(name)) ?? [];
     const readers = own.filter((group) => this.#timeZonesOf(group).length > 0);

@@ -288,6 +288,13 @@ export class Cluster {
     return this.#groups.filter(({ program }) => isPlaced(program) && program.isReadyMade).map(({ name }) => name);
   }
 
+  /** The names of the groups that are real databases. Their files are not on the simulated disk. */
+  get databaseGroups(): string[] {
+    return this.#groups
+      .filter(({ program }) => nodeKindOf(program as AnyProgram).features.includes('database'))
+      .map(({ name }) => name);
+  }
+
   /** Returns those of the named groups that a deploy can replace. */
   deployedGroups(names: readonly string[]): NonNullable<FaultTargets['deployed']> {
     return this.#groups
