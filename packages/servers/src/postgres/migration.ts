@@ -4,13 +4,16 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { HOUR, MILLISECOND, type Micros } from '@barksim/sim-core';
-import { DEFAULT_START_MILLIS, PostgresConversation } from '@barksim/processes/internal';
+import { DEFAULT_START_MILLIS, PostgresConversation, type SqlBatch } from '@barksim/processes/internal';
 import { readImage, writeImage } from '../real/image.ts';
 import { ScheduledServer, type Launch } from '../real/scheduled-server.ts';
 import { ServerLink } from '../real/server-link.ts';
+import { describeBatch } from './client-session.ts';
 
 export interface MigrationJob {
   readonly launch: Launch;
@@ -35,7 +38,9 @@ export interface MigrationStep {
 /** `native/interpose.c` redirects it to the server. */
 const MIGRATION_PORT = '1';
 /** In wall-clock time. A command that forgets to close its pool never ends. */
-const MAX_SILENCE_MILLIS = 40_000;
+const MAX_IDLE_SECONDS = 40;
+/** For a command that is not connected, such as a compiler, or whose statement waits. */
+const MAX_SILENT_SECONDS = 300;
 const SHOWN_LINES = 30;
 
 /** Rejects with a message for the user. */
@@ -67,7 +72,7 @@ function environmentOf({ directory, user = 'postgres', database = 'postgres' }: 
   const [userName, databaseName] = [user, database].map(encodeURIComponent);
   return {
     ...Object.fromEntries(inherited),
-    PATH: [path.join(directory, 'node_modules', '.bin'), process.env['PATH']].join(path.delimiter),
+    PATH: [...listProgramFolders(directory), process.env['PATH']].join(path.delimiter),
     DATABASE_URL: `postgresql://${userName}@127.0.0.1:${MIGRATION_PORT}/${databaseName}`,
     PGHOST: '127.0.0.1',
     PGPORT: MIGRATION_PORT,
@@ -77,6 +82,12 @@ function environmentOf({ directory, user = 'postgres', database = 'postgres' }: 
   };
 }
 
+/** The folders that `npm run` adds to the PATH. A workspace installs its tools above the package. */
+function listProgramFolders(directory: string): string[] {
+  const parent = path.dirname(directory);
+  return [path.join(directory, 'node_modules', '.bin'), ...(parent === directory ? [] : listProgramFolders(parent))];
+}
+
 async function runStep(
   { name, args: [program, ...args], isShown }: MigrationStep,
   relay: MigrationRelay,
@@ -84,30 +95,70 @@ async function runStep(
 ): Promise<void> {
   if (isShown === true) console.error(`Running ${name}. barksim caches the database that it creates.`);
   const child = spawn(program!, args, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
-  let [output, isStuck, hasConnected] = ['', false, false];
-  const silence = setTimeout(() => {
-    isStuck = true;
+  const stop = (): void => {
     for (const stream of [child.stdout, child.stderr]) stream.destroy();
-    child.kill('SIGKILL');
-  }, MAX_SILENCE_MILLIS);
+    killTree(child.pid!);
+  };
+  let [output, silentSeconds] = ['', 0];
+  let [stall, lastFailure]: [string?, SqlBatch?] = [];
+  const watch = setInterval(() => {
+    silentSeconds += 1;
+    stall = describeStall(relay, silentSeconds);
+    if (stall !== undefined) stop();
+  }, 1_000);
   for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (bytes) => (output += bytes) && silence.refresh());
-  relay.onInput = () => (hasConnected = true) && silence.refresh();
-  const [status, signal] = await once(child, 'close').finally(() => clearTimeout(silence));
-  relay.onInput = undefined;
+    stream.on('data', (bytes) => ([output, silentSeconds] = [output + bytes, 0]));
+  const earlierConnections = relay.connectionCount;
+  relay.onBatch = (batch) => {
+    silentSeconds = 0;
+    if (batch.error !== undefined) lastFailure = batch;
+  };
+  const [status, signal] = await once(child, 'close').finally(() => clearInterval(watch));
+  const hasConnected = relay.connectionCount > earlierConnections;
   if (status === 0 && hasConnected) return;
-  const lines = output.trimEnd().split('\n').slice(-SHOWN_LINES);
-  const shown = output.trim() === '' ? '' : ` Its output:\n  ${lines.join('\n  ')}`;
-  if (isStuck) throw new Error(`${name} does nothing, but does not end. It may have to close its connections.${shown}`);
+  const details = describeOutput(stripVTControlCharacters(output), lastFailure);
+  if (stall !== undefined) throw new Error(`${name} ${stall}.${details}`);
   const outcome = status === 0 ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
   const advice =
     ' without connecting to the database. It must use DATABASE_URL or port 5432, and cannot use the network';
-  throw new Error(`${name} ${outcome}${hasConnected ? '' : advice}.${shown}`);
+  throw new Error(`${name} ${outcome}${hasConnected ? '' : advice}.${details}`);
+}
+
+/** Returns why a command that prints nothing and gets no reply has to be killed, or undefined. */
+function describeStall({ running, isConnected }: MigrationRelay, silentSeconds: number): string | undefined {
+  if (running === undefined && isConnected && silentSeconds >= MAX_IDLE_SECONDS)
+    return `has not used its connections for ${silentSeconds} s, but does not end. It may have to close its pool`;
+  if (silentSeconds < MAX_SILENT_SECONDS) return undefined;
+  if (running === undefined) return `has been silent for ${silentSeconds} s, but does not end`;
+  return `has waited ${silentSeconds} s for the reply to: ${describeBatch({ ...running, results: [] })}`;
+}
+
+/** Some tools fail without printing the error of the server. */
+function describeOutput(output: string, failure: SqlBatch | undefined): string {
+  const lines = output.trimEnd().split(/[\r\n]+/);
+  const shown = lines.length > SHOWN_LINES ? lines.toSpliced(SHOWN_LINES / 2, lines.length - SHOWN_LINES, '…') : lines;
+  const ofCommand = output.trim() === '' ? '' : ` Its output:\n  ${shown.join('\n  ')}`;
+  if (failure === undefined || ofCommand.includes(failure.error!.message)) return ofCommand;
+  return `${ofCommand}\nThe last statement that has failed: ${describeBatch(failure)}`;
+}
+
+/** Kills a process and its descendants. A process group of its own would not get the Ctrl-C of the terminal. */
+function killTree(pid: number): void {
+  try {
+    const list = `/proc/${pid}/task/${pid}/children`;
+    const children = fs.existsSync(list) ? fs.readFileSync(list, 'utf8') : '';
+    process.kill(pid, 'SIGKILL');
+    for (const child of children.match(/\d+/g) ?? []) killTree(Number(child));
+  } catch {
+    // The process has ended.
+  }
 }
 
 /** Serves real clients. The clock of the server moves only with their statements, and while one of them waits. */
 class MigrationRelay {
-  onInput: (() => unknown) | undefined = undefined;
+  onBatch: ((batch: SqlBatch) => void) | undefined = undefined;
+  /** Includes the closed connections. */
+  connectionCount = 0;
   readonly #link: ServerLink;
   readonly #conversations = new Set<PostgresConversation>();
   #nowMicros: Micros = 0;
@@ -122,9 +173,24 @@ class MigrationRelay {
     this.#link.boot(0);
   }
 
+  get isConnected(): boolean {
+    return this.#conversations.size > 0;
+  }
+
+  /** A batch that the server has not ended. */
+  get running(): SqlBatch | undefined {
+    return [...this.#conversations].flatMap(({ pending }) => pending)[0];
+  }
+
   serve(client: net.Socket): void {
-    const conversation = new PostgresConversation({ onBatch: () => void (this.#nowMicros += MILLISECOND) });
+    const conversation = new PostgresConversation({
+      onBatch: (batch) => {
+        this.#nowMicros += MILLISECOND;
+        this.onBatch?.(batch);
+      },
+    });
     this.#conversations.add(conversation);
+    this.connectionCount += 1;
     const connection = this.#link.connect({
       onData(bytes) {
         conversation.fromServer(bytes);
@@ -135,7 +201,6 @@ class MigrationRelay {
     client.unref().setEncoding('latin1');
     client.on('error', () => {});
     client.on('data', (bytes: string) => {
-      this.onInput?.();
       conversation.fromClient(bytes);
       this.#link.send(connection, bytes);
       this.#passTime();
@@ -155,7 +220,7 @@ class MigrationRelay {
   #passTime(): void {
     clearTimeout(this.#timer);
     const { wakeMicros } = this.#link;
-    if (wakeMicros === null || ![...this.#conversations].some(({ pending }) => pending.length > 0)) return;
+    if (wakeMicros === null || this.running === undefined) return;
     const wakeLater = (): void => {
       this.#wake();
       this.#passTime();
