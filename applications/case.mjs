@@ -3,6 +3,9 @@
 
 /** The port of the service. */
 export const PORT = '47310';
+/** The port of the host `db`. The control must not meet a database of the machine. */
+export const DATABASE_PORT = '47313';
+export const DATABASE_URL = `postgres://postgres@db:${DATABASE_PORT}/postgres`;
 
 /**
  * A file, relative to the folder of the case, with options of `nodeProcess`.
@@ -24,6 +27,15 @@ export const PORT = '47310';
  */
 
 /**
+ * Options of `postgresServer`.
+ *
+ * @typedef {object} Postgres
+ * @property {{ command: string, inputs: readonly string[] }} [migrate]
+ * @property {readonly string[]} sql files
+ * @property {Readonly<Record<string, string>>} always
+ */
+
+/**
  * @typedef {object} Case
  * @property {string} name also its folder in `programs/`, if it has files
  * @property {readonly string[]} [packages] for the page of results
@@ -31,13 +43,14 @@ export const PORT = '47310';
  * @property {Program} [app] the service. Default: `app.js`
  * @property {string} [sidecar] a second program on the host of the service
  * @property {Readonly<Record<string, string>>} [otherHosts] program files by host name
+ * @property {Postgres} [postgres] puts PostgreSQL on the host `db`
+ * @property {object} [redis] puts the real Redis there, with these options of `redisServer`
  * @property {Readonly<Record<string, string>>} [env] for all programs
  * @property {readonly object[]} [requests] of `shared/http-client.mjs`. Default: `GET /`
  * @property {string} [client] a program in place of that client
  * @property {readonly [string, ...string[]]} [build] a command that runs once in the folder
  * @property {readonly string[]} [controlArgs] the arguments of `node` in the control, if Node.js cannot run `app`
  * @property {readonly Defect[]} [defects]
- * @property {string} [waitsFor] what barksim lacks. The case is listed, and does not run
  */
 
 /**
@@ -47,7 +60,7 @@ export const PORT = '47310';
  * @returns {Record<string, Program[]>}
  */
 export function hostsOf({ app = { file: 'app.js' }, sidecar, otherHosts = {}, client, requests = [{}], ...each }) {
-  const env = { PORT, ...each.env };
+  const env = { PORT, ...((each.postgres ?? each.redis) && { DATABASE_PORT, DATABASE_URL }), ...each.env };
   const clientEnv = { ...env, REQUESTS: JSON.stringify(requests) };
   return {
     ...Object.fromEntries(Object.entries(otherHosts).map(([host, file]) => [host, [{ file, env }]])),

@@ -1,6 +1,7 @@
 // @ts-check
 /** Applications from npm, started by their own commands. Their settings and special clients are in `programs/`. */
-import { PORT } from './case.mjs';
+import { DATABASE_URL, PORT } from './case.mjs';
+import { BANK } from './databases.mjs';
 
 const WORD = { text: 'fine' };
 
@@ -117,6 +118,17 @@ export const PUBLISHED = [
     packages: ['peer'],
     shows: 'signaling for WebRTC',
     app: command('peer/dist/bin/peerjs.js', `--port ${PORT}`),
+    client: 'client.js',
+  },
+  {
+    name: 'postgraphile',
+    packages: ['postgraphile'],
+    shows: 'GraphQL on PostgreSQL',
+    app: command(
+      'postgraphile/dist/cli-run.js',
+      `--preset postgraphile/presets/amber --connection ${DATABASE_URL} --host 0.0.0.0 --port ${PORT}`,
+    ),
+    postgres: { ...BANK, sql: [...BANK.sql, 'functions.sql'] },
     client: 'client.js',
   },
   {

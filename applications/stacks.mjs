@@ -15,7 +15,6 @@ export const STACKS = [
   },
   { name: 'bcrypt', packages: ['bcrypt'], shows: 'a native addon' },
   { name: 'better-sqlite3', packages: ['better-sqlite3'] },
-  { name: 'bullmq', packages: ['bullmq'], waitsFor: 'the real Redis: `redisServer()` has no streams' },
   { name: 'cluster', shows: '`node:cluster`' },
   { name: 'dotenv', packages: ['dotenv'], app: { file: 'app.js', visibleFiles: ['.env'] } },
   { name: 'effect', packages: ['effect', '@effect/platform'] },

@@ -61,10 +61,6 @@ async function testApplications({ cases, seeds, tarball, write }) {
   const failed = [];
   for (const [at, each] of cases.entries()) {
     process.stdout.write(`[${at + 1}/${cases.length}] ${each.name} `);
-    if (each.waitsFor !== undefined) {
-      console.log(`waits for ${each.waitsFor}`);
-      continue;
-    }
     const result = await runCase(each, seeds);
     console.log(formatResult(result));
     if (result.problems.length > 0) failed.push(each.name);

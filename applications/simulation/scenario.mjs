@@ -1,10 +1,13 @@
 /** The scenario of a case. The runner copies this file to the folder of the case, and writes `case.json` beside it. */
 import fs from 'node:fs';
 import { defineScenario, nodeProcess } from 'barksim';
+import { postgresServer, redisServer } from 'barksim/servers';
 
-const { name, hosts } = JSON.parse(fs.readFileSync(new URL('case.json', import.meta.url), 'utf8'));
+const { name, hosts, postgres, redis, port } = JSON.parse(
+  fs.readFileSync(new URL('case.json', import.meta.url), 'utf8'),
+);
 
-/** The recorded results are for these kinds, on all hosts. */
+/** The recorded results are for these kinds, on all hosts. A case with a database has the default faults. */
 const FAULTS = ['crash', 'pause', 'partition', 'connection-reset', 'slow-link'];
 
 function toProcess([{ file, ...options }, ...sidecars]) {
@@ -13,6 +16,9 @@ function toProcess([{ file, ...options }, ...sidecars]) {
 
 const nodes = Object.fromEntries(Object.entries(hosts).map(([host, programs]) => [host, toProcess(programs)]));
 
+if (postgres) nodes.db = postgresServer({ ...postgres, port });
+if (redis) nodes.db = redisServer({ ...redis, real: true, port });
+
 export const withoutFaults = defineScenario({ name: `${name}-without-faults`, nodes, faults: [] });
 
-export default defineScenario({ name, nodes, faults: FAULTS });
+export default defineScenario({ name, nodes, ...(nodes.db === undefined && { faults: FAULTS }) });

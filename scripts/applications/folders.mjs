@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { hostsOf } from '../../applications/case.mjs';
+import { DATABASE_PORT, hostsOf } from '../../applications/case.mjs';
 import { runChild } from '../bootstrap/child.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
@@ -12,6 +12,7 @@ import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 export const APPLICATIONS = path.join(WORKSPACE_ROOT, 'applications');
 export const WORK = path.join(APPLICATIONS, 'work');
 const LOCK_FILE = path.join(APPLICATIONS, 'package-lock.json');
+const PATH = [path.join(APPLICATIONS, 'node_modules', '.bin'), process.env['PATH']].join(path.delimiter);
 const ES_PACKAGE = '{ "private": true, "type": "module" }\n';
 
 /**
@@ -21,10 +22,10 @@ const ES_PACKAGE = '{ "private": true, "type": "module" }\n';
  * @param {string} cwd
  * @param {NodeJS.ProcessEnv} [variables]
  */
-async function run([program, ...args], cwd, variables) {
+export async function run([program, ...args], cwd, variables) {
   const { status, output } = await runChild(program, args, {
     cwd,
-    env: { ...process.env, ...variables },
+    env: { ...process.env, PATH, ...variables },
     output: 'keep',
   });
   if (status !== 0) throw new Error(`${output}\n"${program} ${args.join(' ')}" ended with status ${status} in ${cwd}.`);
@@ -91,7 +92,7 @@ function readFiles(folder) {
  * @param {Case} each
  */
 export async function prepareCase(each) {
-  const { name, build, env } = each;
+  const { name, build, env, postgres, redis } = each;
   const source = path.join(APPLICATIONS, 'programs', name);
   const folder = path.join(WORK, 'programs', name);
   const inputs = [fs.readFileSync(LOCK_FILE), String(build), ...readFiles(source)];
@@ -100,10 +101,10 @@ export async function prepareCase(each) {
     fs.mkdirSync(folder, { recursive: true });
     fs.writeFileSync(path.join(folder, 'package.json'), ES_PACKAGE);
     if (fs.existsSync(source)) fs.cpSync(source, folder, { recursive: true });
-    const PATH = [path.join(APPLICATIONS, 'node_modules', '.bin'), process.env['PATH']].join(path.delimiter);
-    if (build !== undefined) await run(build, folder, { ...env, PATH });
+    if (build !== undefined) await run(build, folder, env);
   });
   fs.cpSync(path.join(APPLICATIONS, 'simulation'), folder, { recursive: true });
-  fs.writeFileSync(path.join(folder, 'case.json'), JSON.stringify({ name, hosts: hostsOf(each) }));
+  const settings = { name, hosts: hostsOf(each), postgres, redis, port: Number(DATABASE_PORT) };
+  fs.writeFileSync(path.join(folder, 'case.json'), JSON.stringify(settings));
   return folder;
 }

@@ -2,6 +2,7 @@
 /** The recorded results of the cases, and the page that shows them. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { DATABASE_CLIENTS } from '../../applications/databases.mjs';
 import { PUBLISHED } from '../../applications/published.mjs';
 import { STACKS } from '../../applications/stacks.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
@@ -11,7 +12,7 @@ import { APPLICATIONS } from './folders.mjs';
 /** @import { Result } from './run-case.mjs' */
 /** @typedef {Record<string, Result>} Results by the name of the case */
 
-export const CASES = [...PUBLISHED, ...STACKS];
+export const CASES = [...PUBLISHED, ...STACKS, ...DATABASE_CLIENTS];
 export const PAGE_FILE = path.join(WORKSPACE_ROOT, 'docs', 'reference', 'applications.md');
 const RESULTS_FILE = path.join(APPLICATIONS, 'results.json');
 
@@ -37,6 +38,14 @@ A case uses only a few features of its packages. Others may need something that
 | seed | processor milliseconds of the median seed, with the client and all restarts |
 | memory | the most resident memory, in MB |
 | growth | kB that the heap grows with each seed of the second half. This includes code that V8 still compiles |
+`;
+
+const DATABASES = `These cases and postgraphile use the real PostgreSQL or Redis, and have the default faults. Their times and memory leave
+out the processes of the server.
+
+- The SQL clients make concurrent transfers. After each commit, each balance must follow from the transfers.
+- The queues on PostgreSQL commit an order together with its job. No job may be lost, or given to two workers.
+- A command in the table creates the schema, as the option \`migrate\` of \`postgresServer\`.
 `;
 
 /** @returns {Results} */
@@ -66,12 +75,8 @@ function summaryOf(problem) {
   return problem.replace(/\n.*/s, '').replaceAll(WORKSPACE_ROOT, '');
 }
 
-/**
- * @param {Case} each
- * @param {Result | undefined} result
- */
-function describeVerdict({ waitsFor }, result) {
-  if (waitsFor !== undefined) return 'waits';
+/** @param {Result | undefined} result */
+function describeVerdict(result) {
   if (result === undefined) return 'not run';
   return result.problems.length === 0 ? 'passes' : '**fails**';
 }
@@ -89,7 +94,7 @@ function formatTable(cases, results) {
     const cells = f
       ? [`${f.answeredSeeds} of ${f.seeds}`, f.firstMillis, f.medianMillis, f.peakMegabytes, f.growthKilobytes]
       : ['', '', '', '', ''];
-    return `| ${[name, subject, describeVerdict(each, results[name]), ...cells].join(' | ')} |`;
+    return `| ${[name, subject, describeVerdict(results[name]), ...cells].join(' | ')} |`;
   });
   const header = '| case | what runs | result | answered | first | seed | memory | growth |';
   return [header, '|---|---|---|--:|--:|--:|--:|--:|', ...rows].join('\n');
@@ -99,11 +104,10 @@ function formatTable(cases, results) {
  * @param {Case} each
  * @param {Result | undefined} result
  */
-function formatRemarks({ name, waitsFor, defects = [] }, result) {
+function formatRemarks({ name, defects = [] }, result) {
   const { defectSeeds = 0, seeds = 0 } = result?.figures ?? {};
   const descriptions = defects.map(({ description }) => description).join(' ');
   return [
-    ...(waitsFor === undefined ? [] : [`- **${name}** waits for ${waitsFor}.`]),
     ...(result?.problems.slice(0, 1).map((problem) => `- **${name}** fails: \`\` ${problem} \`\``) ?? []),
     ...(defectSeeds === 0
       ? []
@@ -124,6 +128,11 @@ ${formatTable(PUBLISHED, results)}
 ## Stacks
 
 ${formatTable(STACKS, results)}
+
+## Clients of databases
+
+${DATABASES}
+${formatTable(DATABASE_CLIENTS, results)}
 
 ## Remarks
 

@@ -2,6 +2,7 @@
 /** Runs one case: first its control, then its simulation. */
 import { runBounded } from '../node-versions/node-binary.mjs';
 import { runControl } from './control.mjs';
+import { withDatabase } from './database.mjs';
 import { prepareCase } from './folders.mjs';
 
 /** @import { Case } from '../../applications/case.mjs' */
@@ -34,7 +35,7 @@ const OTHER_RUNS = 8;
  */
 export async function runCase(each, seeds) {
   const folder = await prepareCase(each);
-  const failure = await runControl(each, folder);
+  const failure = await withDatabase(each, folder, () => runControl(each, folder));
   return failure === undefined ? simulate(each, folder, seeds) : { problems: [`the control fails: ${failure}`] };
 }
 

@@ -1,0 +1,105 @@
+// @ts-check
+/** Services that use a client of the real PostgreSQL or Redis. Their files are in `programs/`. */
+
+const BANK_TABLES = '../../shared/bank-tables.sql';
+const ACCOUNTS = '../../shared/accounts.sql';
+const ORDERS = '../../shared/orders.sql';
+
+/** The checks of `shared/bank.mjs`. A lost update or half a transaction violates them. */
+const BANK_CHECKS = {
+  'each balance follows from the transfers': `
+    select * from account a where balance <> 100
+      + (select coalesce(sum(amount), 0) from transfer where target = a.id)
+      - (select coalesce(sum(amount), 0) from transfer where source = a.id)`,
+};
+
+/** The server of a bank whose tables are in SQL. */
+export const BANK = { sql: [BANK_TABLES, ACCOUNTS], always: BANK_CHECKS };
+
+/**
+ * Returns the server of a bank whose tables a migration tool creates.
+ *
+ * @param {string} command
+ * @param {readonly string[]} inputs
+ */
+const migratedBank = (command, inputs) => ({ migrate: { command, inputs }, sql: [ACCOUNTS], always: BANK_CHECKS });
+
+/**
+ * Returns the checks of `shared/shop.mjs`.
+ *
+ * @param {string} openJobs a query for the payloads of the jobs that will still run
+ */
+const shopChecks = (openJobs) => ({
+  'an order is shipped or has a job': `
+    select * from purchase where not is_shipped and id::text not in (select payload ->> 'id' from (${openJobs}) jobs)`,
+  'one worker gets each attempt': 'select purchase, number from attempt group by 1, 2 having count(*) > 1',
+});
+
+/** @type {readonly import('./case.mjs').Case[]} */
+export const DATABASE_CLIENTS = [
+  { name: 'bullmq', packages: ['bullmq'], shows: 'flows with a retry, on Redis', redis: { persistence: 'always' } },
+  {
+    name: 'drizzle',
+    packages: ['drizzle-orm', 'drizzle-kit'],
+    shows: '`drizzle-kit migrate`',
+    build: ['drizzle-kit', 'generate', '--name', 'bank'],
+    postgres: migratedBank('drizzle-kit migrate', ['drizzle']),
+  },
+  {
+    name: 'graphile-worker',
+    packages: ['graphile-worker'],
+    shows: '`graphile-worker --schema-only`',
+    postgres: {
+      migrate: { command: 'graphile-worker --schema-only', inputs: ['../../../package-lock.json'] },
+      sql: [ORDERS],
+      always: shopChecks('select payload from graphile_worker._private_jobs'),
+    },
+  },
+  {
+    name: 'knex',
+    packages: ['knex'],
+    shows: '`knex migrate:latest`',
+    postgres: migratedBank('knex migrate:latest', ['migrations']),
+  },
+  {
+    name: 'kysely',
+    packages: ['kysely'],
+    shows: 'serializable transactions, and its `Migrator`',
+    postgres: migratedBank('node migrate.js', ['migrate.js']),
+  },
+  { name: 'pg', packages: ['pg'], postgres: BANK },
+  {
+    name: 'pg-boss',
+    packages: ['pg-boss'],
+    shows: '`pg-boss migrate`',
+    postgres: {
+      migrate: {
+        command: 'pg-boss migrate --connection-string "$DATABASE_URL"',
+        inputs: ['../../../package-lock.json'],
+      },
+      sql: [ORDERS],
+      always: shopChecks("select data as payload from pgboss.job where name = 'ship' and state < 'completed'"),
+    },
+  },
+  {
+    name: 'postgres',
+    packages: ['postgres'],
+    shows: 'postgres.js, with pipelined statements',
+    postgres: BANK,
+  },
+  {
+    name: 'prisma',
+    packages: ['@prisma/client', '@prisma/adapter-pg'],
+    shows: 'tables from `sql`, not from `prisma migrate`',
+    // Otherwise, Prisma downloads the engine for migrations, which `generate` does not use.
+    env: { PRISMA_SCHEMA_ENGINE_BINARY: '/bin/false', CHECKPOINT_DISABLE: '1' },
+    build: ['prisma', 'generate'],
+    postgres: BANK,
+  },
+  {
+    name: 'typeorm',
+    packages: ['typeorm'],
+    shows: '`typeorm migration:run`',
+    postgres: migratedBank('typeorm migration:run --dataSource data-source.js', ['data-source.js']),
+  },
+];
