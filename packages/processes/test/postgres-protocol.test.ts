@@ -78,6 +78,14 @@ it.each([
   ['START TRANSACTION ISOLATION LEVEL SERIALIZABLE', 'BEGIN', false],
   ['end', 'COMMIT', false],
   ['create trigger t after update on job execute function f()', 'CREATE', false],
+  ['create function f() returns void as $$ select 1; delete from job; $$ language sql', 'CREATE', false],
+  ['with q as (update queue set n = 1) update job set n = 1', 'UPDATE job', true],
+  ['with gone as (delete from job returning *) select count(*) from gone', 'DELETE job', true],
+  ['select worker.add_job($1)', 'SELECT add_job', true],
+  ['select v from "public"."move_money"($1) as v', 'SELECT move_money', true],
+  ['call close_day()', 'CALL close_day', true],
+  ["select set_config('role', $1, true)", 'SELECT set_config', false],
+  ['begin; set local lock_timeout = 1; select create_queue(1); commit;', 'SELECT create_queue', true],
 ])('names `%s` %s', (text, name, isWrite) => {
   expect(kindOfStatement(text)).toEqual({ name, isWrite });
 });
@@ -86,6 +94,13 @@ it('puts the values into a statement, but not into its literals', () => {
   const text = `update "public"."item"\n  set note = '$1', name = $1, price = $2 -- comment\n where tag is $3`;
   expect(describeStatement({ text, values: ["it's", '1.5', null] })).toBe(
     "update item set note = '$1', name = 'it''s', price = 1.5 where tag is NULL",
+  );
+});
+
+it('shortens a long statement to its start, its kind and its values', () => {
+  const text = `with next as (select id from job where ${'n > 0 and '.repeat(50)}name = $1) update job set n = $2`;
+  expect(describeStatement({ text, values: ['mail', '2'] })).toMatch(
+    /^with next as \(select .{100,130} … \(UPDATE job with 'mail', 2\)$/,
   );
 });
 
