@@ -1,6 +1,6 @@
 import { always } from 'barksim/inside';
 import { FlowProducer, QueueEvents, Worker } from 'bullmq';
-import { serve } from '../../shared/serve.mjs';
+import { serveGracefully } from '../../shared/serve.mjs';
 
 const options = { connection: { host: 'db', port: Number(process.env.DATABASE_PORT) } };
 const report = (error) => console.log(`bullmq: ${error.message}`);
@@ -21,7 +21,7 @@ async function sum(job) {
 new Worker('squares', square, { ...options, concurrency: 3 }).on('error', report);
 new Worker('sums', sum, options).on('error', report);
 
-serve(async () => {
+serveGracefully(async () => {
   const opts = { attempts: 5, backoff: 200 };
   const children = [1, 2, 3].map((number) => ({ name: 'square', queueName: 'squares', data: { number }, opts }));
   const { job } = await flows.add({ name: 'sum', queueName: 'sums', children });

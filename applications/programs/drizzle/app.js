@@ -2,7 +2,7 @@ import { eq, inArray } from 'drizzle-orm';
 import { drizzle } from 'drizzle-orm/node-postgres';
 import { applyTransfer, moveMoney } from '../../shared/bank.mjs';
 import { createPool } from '../../shared/pool.mjs';
-import { serve } from '../../shared/serve.mjs';
+import { serveGracefully } from '../../shared/serve.mjs';
 import { accounts, transfers } from './schema.js';
 
 const db = drizzle(createPool());
@@ -19,4 +19,4 @@ function transfer(row) {
 
 const countTransfers = (ids) => db.$count(transfers, inArray(transfers.id, ids));
 
-serve(() => moveMoney({ transfer, countTransfers }));
+serveGracefully(() => moveMoney({ transfer, countTransfers }));

@@ -1,7 +1,7 @@
 import { run } from 'graphile-worker';
 import { keepTrying } from '../../shared/keep-trying.mjs';
 import { createPool } from '../../shared/pool.mjs';
-import { serve } from '../../shared/serve.mjs';
+import { serveGracefully } from '../../shared/serve.mjs';
 import { placeOrders, ship } from '../../shared/shop.mjs';
 
 const pool = createPool();
@@ -11,4 +11,4 @@ await keepTrying(() => run({ pgPool: pool, concurrency: 3, taskList }));
 
 const addJob = (client, payload) => client.query("select graphile_worker.add_job('ship', $1)", [payload]);
 
-serve(() => placeOrders(pool, addJob));
+serveGracefully(() => placeOrders(pool, addJob));

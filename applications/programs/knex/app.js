@@ -1,6 +1,6 @@
 import knex from 'knex';
 import { applyTransfer, moveMoney } from '../../shared/bank.mjs';
-import { serve } from '../../shared/serve.mjs';
+import { serveGracefully } from '../../shared/serve.mjs';
 import config from './knexfile.js';
 
 const db = knex(config);
@@ -15,4 +15,4 @@ function transfer(row) {
 
 const countTransfers = async (ids) => (await db('transfer').whereIn('id', ids)).length;
 
-serve(() => moveMoney({ transfer, countTransfers }));
+serveGracefully(() => moveMoney({ transfer, countTransfers }));

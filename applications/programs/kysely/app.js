@@ -1,5 +1,5 @@
 import { applyTransfer, moveMoney } from '../../shared/bank.mjs';
-import { serve } from '../../shared/serve.mjs';
+import { serveGracefully } from '../../shared/serve.mjs';
 import { db } from './database.js';
 
 /** A serialization failure, and a deadlock. */
@@ -24,4 +24,4 @@ async function countTransfers(ids) {
   return (await db.selectFrom('transfer').select('id').where('id', 'in', ids).execute()).length;
 }
 
-serve(() => moveMoney({ transfer, countTransfers }));
+serveGracefully(() => moveMoney({ transfer, countTransfers }));

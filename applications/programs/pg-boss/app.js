@@ -1,7 +1,7 @@
 import { PgBoss } from 'pg-boss';
 import { keepTrying } from '../../shared/keep-trying.mjs';
 import { createPool } from '../../shared/pool.mjs';
-import { serve } from '../../shared/serve.mjs';
+import { serveGracefully } from '../../shared/serve.mjs';
 import { placeOrders, ship } from '../../shared/shop.mjs';
 
 const pool = createPool();
@@ -16,4 +16,4 @@ function addJob(client, payload) {
   return boss.send('ship', payload, { db: { executeSql: (text, values) => client.query(text, values) } });
 }
 
-serve(() => placeOrders(pool, addJob));
+serveGracefully(() => placeOrders(pool, addJob));

@@ -1,6 +1,6 @@
 import { applyTransfer, moveMoney } from '../../shared/bank.mjs';
 import { createPool, inTransaction } from '../../shared/pool.mjs';
-import { serve } from '../../shared/serve.mjs';
+import { serveGracefully } from '../../shared/serve.mjs';
 
 const pool = createPool();
 
@@ -17,4 +17,4 @@ function transfer(row) {
 
 const countTransfers = async (ids) => (await pool.query('select id from transfer where id = any($1)', [ids])).rowCount;
 
-serve(() => moveMoney({ transfer, countTransfers }));
+serveGracefully(() => moveMoney({ transfer, countTransfers }));

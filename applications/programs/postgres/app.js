@@ -1,6 +1,6 @@
 import postgres from 'postgres';
 import { applyTransfer, moveMoney } from '../../shared/bank.mjs';
-import { serve } from '../../shared/serve.mjs';
+import { serveGracefully } from '../../shared/serve.mjs';
 
 const sql = postgres(process.env.DATABASE_URL);
 
@@ -14,4 +14,4 @@ function transfer(row) {
 
 const countTransfers = async (ids) => (await sql`select id from transfer where id in ${sql(ids)}`).length;
 
-serve(() => moveMoney({ transfer, countTransfers }));
+serveGracefully(() => moveMoney({ transfer, countTransfers }));

@@ -1,7 +1,7 @@
 import { In } from 'typeorm';
 import { applyTransfer, moveMoney } from '../../shared/bank.mjs';
 import { keepTrying } from '../../shared/keep-trying.mjs';
-import { serve } from '../../shared/serve.mjs';
+import { serveGracefully } from '../../shared/serve.mjs';
 import db, { Account, Transfer } from './data-source.js';
 
 await keepTrying(() => db.initialize());
@@ -17,4 +17,4 @@ function transfer(row) {
 
 const countTransfers = (ids) => db.manager.countBy(Transfer, { id: In(ids) });
 
-serve(() => moveMoney({ transfer, countTransfers }));
+serveGracefully(() => moveMoney({ transfer, countTransfers }));

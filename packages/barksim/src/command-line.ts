@@ -1,13 +1,12 @@
 /** The command line: chooses and runs a command, and prints its errors. */
 import yargs, { type Argv } from 'yargs';
-import { printable } from '@barksim/debugger';
 import type { Catalog } from './catalog.ts';
 import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './commands/command.ts';
 import { EXIT, type ExitStatus } from './exit-status.ts';
 import { HarnessError, Interruption, isUsageError } from './harness-error.ts';
 import { explainUsage } from './input/explain-usage.ts';
 import { withCheckedOutput } from './output/checked-output.ts';
-import { printError, printHarnessError, printJson, type Terminal } from './output/terminal.ts';
+import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
 import { UsageError } from './usage-error.ts';
 
 /** The commands, by their heading in `--help`. */
@@ -152,7 +151,7 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
 function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatus {
   if (error instanceof Interruption) return EXIT.interrupted;
   if (isUsageError(error)) {
-    printError(terminal, `barksim: ${printable(error.message)}`);
+    printProblem(terminal, error.message);
     return EXIT.usage;
   }
   if (error instanceof Error && error.name === 'DivergenceError') {

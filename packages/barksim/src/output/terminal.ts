@@ -60,10 +60,16 @@ export function printError(terminal: Terminal, text: string): void {
   terminal.errors.write(`${text}\n`);
 }
 
+/** Prints the message of an error. It may quote the output of a program, in lines that start with `  | `. */
+export function printProblem(terminal: Terminal, message: string): void {
+  const lines = message.split(/\n(?= {2}\| )/).map(printable);
+  printError(terminal, `barksim: ${lines.join('\n')}`);
+}
+
 /** Prints an internal error of barksim or a scenario, with its stack trace. Returns the error as text. */
 export function printHarnessError(terminal: Terminal, what: string, error: unknown): string {
   const message = String(error);
-  printError(terminal, `barksim: ${printable(`${what}: ${message}`)}`);
+  printProblem(terminal, `${what}: ${message}`);
   const frames =
     error instanceof Error
       ? (error.stack ?? '')

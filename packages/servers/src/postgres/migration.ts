@@ -11,7 +11,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { HOUR, MILLISECOND, type Micros } from '@barksim/sim-core';
 import { DEFAULT_START_MILLIS, PostgresConversation, type SqlBatch } from '@barksim/processes/internal';
 import { readImage, writeImage } from '../real/image.ts';
-import { ScheduledServer, type Launch } from '../real/scheduled-server.ts';
+import { quoteLines, ScheduledServer, type Launch } from '../real/scheduled-server.ts';
 import { ServerLink } from '../real/server-link.ts';
 import { describeBatch } from './client-session.ts';
 
@@ -42,6 +42,10 @@ const MAX_IDLE_SECONDS = 40;
 /** For a command that is not connected, such as a compiler, or whose statement waits. */
 const MAX_SILENT_SECONDS = 300;
 const SHOWN_LINES = 30;
+/** The exit status of a shell that does not find a program. */
+const NOT_FOUND = 127;
+/** The option that creates what a login misses, by the code of its error. */
+const MISSING: Readonly<Record<string, string>> = { '28000': 'user', '3D000': 'database' };
 
 /** Rejects with a message for the user. */
 export async function migrate(job: MigrationJob): Promise<void> {
@@ -103,7 +107,7 @@ async function runStep(
   let [stall, lastFailure]: [string?, SqlBatch?] = [];
   const watch = setInterval(() => {
     silentSeconds += 1;
-    stall = describeStall(relay, silentSeconds);
+    stall ??= describeStall(relay, silentSeconds);
     if (stall !== undefined) stop();
   }, 1_000);
   for (const stream of [child.stdout, child.stderr])
@@ -116,12 +120,12 @@ async function runStep(
   const [status, signal] = await once(child, 'close').finally(() => clearInterval(watch));
   const hasConnected = relay.connectionCount > earlierConnections;
   if (status === 0 && hasConnected) return;
-  const details = describeOutput(stripVTControlCharacters(output), lastFailure);
+  const details = describeFailure(lastFailure, output) + describeOutput(output);
   if (stall !== undefined) throw new Error(`${name} ${stall}.${details}`);
   const outcome = status === 0 ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
   const advice =
     ' without connecting to the database. It must use DATABASE_URL or port 5432, and cannot use the network';
-  throw new Error(`${name} ${outcome}${hasConnected ? '' : advice}.${details}`);
+  throw new Error(`${name} ${outcome}${hasConnected || status === NOT_FOUND ? '' : advice}.${details}`);
 }
 
 /** Returns why a command that prints nothing and gets no reply has to be killed, or undefined. */
@@ -134,12 +138,19 @@ function describeStall({ running, isConnected }: MigrationRelay, silentSeconds: 
 }
 
 /** Some tools fail without printing the error of the server. */
-function describeOutput(output: string, failure: SqlBatch | undefined): string {
-  const lines = output.trimEnd().split(/[\r\n]+/);
+function describeFailure(batch: SqlBatch | undefined, output: string): string {
+  if (batch?.error === undefined) return '';
+  const { code, message } = batch.error;
+  if (code in MISSING) return ` The ${message}: name it in the option \`${MISSING[code]}\` of postgresServer().`;
+  return output.includes(message) ? '' : ` The last statement that has failed: ${describeBatch(batch)}.`;
+}
+
+function describeOutput(output: string): string {
+  if (output.trim() === '') return '';
+  const all = stripVTControlCharacters(output).trimEnd();
+  const lines = all.split(/[\r\n]+/);
   const shown = lines.length > SHOWN_LINES ? lines.toSpliced(SHOWN_LINES / 2, lines.length - SHOWN_LINES, '…') : lines;
-  const ofCommand = output.trim() === '' ? '' : ` Its output:\n  ${shown.join('\n  ')}`;
-  if (failure === undefined || ofCommand.includes(failure.error!.message)) return ofCommand;
-  return `${ofCommand}\nThe last statement that has failed: ${describeBatch(failure)}`;
+  return ` Its output:${quoteLines(shown)}`;
 }
 
 /** Kills a process and its descendants. A process group of its own would not get the Ctrl-C of the terminal. */
@@ -196,7 +207,11 @@ class MigrationRelay {
         conversation.fromServer(bytes);
         client.write(bytes, 'latin1');
       },
-      onClose: () => client.end(),
+      onClose: () => {
+        // After a fatal error, the server does not end the batch.
+        for (const batch of conversation.pending) this.onBatch?.(batch);
+        client.end();
+      },
     });
     client.unref().setEncoding('latin1');
     client.on('error', () => {});

@@ -179,9 +179,14 @@ export class ScheduledServer {
     const log = fs.existsSync(this.#log) ? fs.readFileSync(this.#log, 'utf8').trim() : '';
     const lines = log.split('\n').slice(-SHOWN_LOG_LINES);
     throw new ServerError(
-      `${this.#name} ${problem}${log === '' ? '' : `. Its log ends with:\n  ${lines.join('\n  ')}\n`}`,
+      `${this.#name} ${problem}${log === '' ? '' : `. Its log ends with:${quoteLines(lines)}`}`,
     );
   }
+}
+
+/** Returns the output of a program for an error message. The command line prints such lines as lines. */
+export function quoteLines(lines: readonly string[]): string {
+  return lines.map((line) => `\n  | ${line.replaceAll('\t', '  ')}`).join('');
 }
 
 function describeHang(input: string): string {
