@@ -169,6 +169,7 @@ class Definition {
       durationMicros: this.#durationMicros,
       bugs: this.#bugs.describe([...this.#properties.map(({ name }) => name), ...(options.kit?.propertyNames ?? [])]),
       expectedCoverage: [...faults.expectedCoverage, ...exposedValuesIn(options), ...(options.expectedCoverage ?? [])],
+      prepare: () => sample().cluster.prepare(),
       draw: (streams) => callOptions(this.#locate, () => this.#draw(streams)),
       drawWithoutFaults: (streams) => callOptions(this.#locate, () => this.#drawWithoutFaults(streams)),
       ...(liveness && { withLiveness: (plan, streams) => this.#withPhase(plan, streams) }),

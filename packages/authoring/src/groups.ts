@@ -39,6 +39,8 @@ export interface PlacedProgram {
   readonly narrator?: Narrator;
   /** Whether it stands for a server that the user does not deploy, such as Redis. */
   readonly isReadyMade?: boolean;
+  /** See `Scenario.prepare`. Only the first call takes time. */
+  prepare?(): void;
   /** Returns the program that runs `setup`, `workload` and `finalCheck` against such nodes. */
   createTester?(definition: TestDefinition): PlacedProgram;
 }
@@ -281,6 +283,10 @@ export class Cluster {
   serversByGroup(on: readonly string[] | undefined): (readonly NodeId[])[] {
     const groups = this.#serverGroups(on);
     return (groups.length > 0 ? groups : this.#groups).map(({ ids }) => ids);
+  }
+
+  prepare(): void {
+    for (const { program } of this.#groups) if (isPlaced(program)) program.prepare?.();
   }
 
   /** The names of the groups that stand for servers such as Redis. */

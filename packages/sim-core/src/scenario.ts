@@ -260,6 +260,8 @@ export interface Scenario {
   readonly hasClients?: boolean;
   /** Built-in rules that do not apply. */
   readonly disabledRules?: readonly DisabledRule[];
+  /** Does slow work that a first run would otherwise do, such as a migration. The time limit of a run leaves it out. */
+  prepare?(): void;
   draw(streams: RandomStreams): Plan;
   /**
    * Draws the plan of the seed `no-faults`, which campaigns run first. It has only the faults that every run has.

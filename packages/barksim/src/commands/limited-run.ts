@@ -1,5 +1,5 @@
 /** Runs a seed in this thread, with a time limit and an optional trace. */
-import { describeEndlessRun, runStoppable, SEED_LIMIT_MILLIS, type RunToLimit } from '@barksim/fuzzer';
+import { describeEndlessRun, runPrepared, SEED_LIMIT_MILLIS, type RunToLimit } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { Interruption } from '../harness-error.ts';
 import type { TraceFile } from '../output/trace-file.ts';
@@ -20,7 +20,7 @@ export async function runLimited<Result>(run: LimitedRun, work: () => Result): P
   const { scenario, seed, options, catalogUrl, trace, limitMillis = SEED_LIMIT_MILLIS } = run;
   // The reader of a pipe can block the run, so it has no time limit.
   const limit = trace?.isDirect === true ? undefined : limitMillis;
-  const ended = await callFromEventLoop(() => runStoppable(work, limit)).catch((error: unknown) => {
+  const ended = await callFromEventLoop(() => runPrepared(run, work, limit)).catch((error: unknown) => {
     trace?.discard();
     throw error;
   });

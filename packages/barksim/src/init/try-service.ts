@@ -1,7 +1,7 @@
 /** Runs the program of a project in a simulation, to see on which port it listens and which routes work. */
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
-import { describeError, findRunGaps, runStoppable } from '@barksim/fuzzer';
+import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
 import { postgresServer, redisServer } from '@barksim/servers';
 import { callFromEventLoop, NO_FAULTS, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
@@ -112,7 +112,8 @@ async function tryRoutes(
 }
 
 async function run(scenario: Scenario): Promise<RunReport> {
-  const ended = await callFromEventLoop(() => runStoppable(() => runSeed(scenario, NO_FAULTS), RUN_LIMIT_MILLIS));
+  const first = { scenario, seed: NO_FAULTS, options: {} };
+  const ended = await callFromEventLoop(() => runPrepared(first, () => runSeed(scenario, NO_FAULTS), RUN_LIMIT_MILLIS));
   if (ended.end === 'done') return ended.result;
   // Handlers of Ctrl-C are not called while a run can be stopped.
   if (ended.end === 'interrupted') process.kill(process.pid, 'SIGINT');

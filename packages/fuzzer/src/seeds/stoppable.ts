@@ -48,6 +48,17 @@ export interface RunToLimit {
   readonly options: RunOptions;
 }
 
+/** Call this before the time limit of the run starts. A run with tapes needs no installed server. */
+export function prepareRun({ scenario, options }: Omit<RunToLimit, 'seed'>): void {
+  if (options.plan?.tapes === undefined) scenario.prepare?.();
+}
+
+/** Calls `work`, which executes `run`. The time limit starts when the run is prepared. */
+export function runPrepared<Result>(run: RunToLimit, work: () => Result, limitMillis?: number): Stoppable<Result> {
+  const prepared = runStoppable(() => prepareRun(run));
+  return prepared.end === 'done' ? runStoppable(work, limitMillis) : prepared;
+}
+
 /** Calls `work`, which executes `run`. After the time limit, throws SeedTimeoutError with the last events of the run. */
 export function callWithin<Result>(
   limitMillis: number,
@@ -55,7 +66,7 @@ export function callWithin<Result>(
   work: () => Result,
   describeTrace?: DescribeTrace,
 ): Result {
-  const ended = runStoppable(work, limitMillis);
+  const ended = runPrepared(run, work, limitMillis);
   if (ended.end === 'done') return ended.result;
   if (ended.end === 'interrupted') throw new Error('the run was interrupted');
   const stopped = `no result after ${limitMillis / 1_000} s of wall-clock time`;

@@ -4,6 +4,7 @@ import { callFromEventLoop, runSeed, setTraps } from '@barksim/sim-core';
 import { loadScenario } from './load-scenario.ts';
 import { runBatch, type BatchResult, type BatchTask } from './run-batch.ts';
 import { reportSeedStart, type SeedsBegun } from './seed-watch.ts';
+import { prepareRun } from './stoppable.ts';
 
 export interface WorkerTask extends BatchTask {
   readonly catalogUrl: string;
@@ -19,6 +20,7 @@ export default async function runTask(task: WorkerTask): Promise<BatchResult> {
   const scenario = await loadScenario(task.catalogUrl, task.scenario);
   return callFromEventLoop(() =>
     runBatch(scenario, task, (_scenario, seed, options, position) => {
+      prepareRun({ scenario, options });
       reportSeedStart(task.begun, position);
       return runSeed(scenario, seed, options);
     }),

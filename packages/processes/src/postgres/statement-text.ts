@@ -66,7 +66,10 @@ function omitParentheses(code: string): string {
 export function describeStatement({ text, values }: SqlStatement): string {
   const plain = text
     .replace(COMMENT_OR_LITERAL, (match) => (match.startsWith("'") ? match : ' '))
-    .replace(/'[^']*'|"public"\.|"([a-zA-Z_]\w*)"|"[^"]*"/g, (match, name?: string) => name ?? (match.endsWith('.') ? '' : match))
+    .replace(
+      /'[^']*'|"public"\.|"([a-zA-Z_]\w*)"|"[^"]*"/g,
+      (match, name?: string) => name ?? (match.endsWith('.') ? '' : match),
+    )
     .replace(/\s+/g, ' ')
     .trim()
     .replace(INSERT_OF_ONE_ROW, omitDefaults);

@@ -15,7 +15,7 @@ import type { ServerSetup } from './server-tape.ts';
 
 let databaseKind: NodeKind<ProcessState> | undefined;
 
-/** `describe` runs at the first boot, and so not for commands that only list scenarios. */
+/** `describe` runs before the first run, and so not for commands that only list scenarios. */
 export function realServer(
   options: ListenOptions,
   describe: () => ServerSetup,
@@ -25,7 +25,16 @@ export function realServer(
   const env = { [SETTINGS_VARIABLE]: JSON.stringify(options) };
   let setup: ServerSetup | undefined;
   const server = deviceProcess(program, env, (host) => new Relay(host, (setup ??= describe()), createProtocol));
-  return Object.assign(server, { isReadyMade: true, nodeKind: (databaseKind ??= asDatabase(server.nodeKind)) });
+  let isPrepared = false;
+  const prepare = (): void => {
+    if (!isPrepared) (setup ??= describe()).prepare();
+    isPrepared = true;
+  };
+  return Object.assign(server, {
+    prepare,
+    isReadyMade: true,
+    nodeKind: (databaseKind ??= asDatabase(server.nodeKind)),
+  });
 }
 
 /** Returns the relay of the last life of a node, or undefined if the node is not a real server. */

@@ -178,9 +178,7 @@ export class ScheduledServer {
   #fail(problem: string): never {
     const log = fs.existsSync(this.#log) ? fs.readFileSync(this.#log, 'utf8').trim() : '';
     const lines = log.split('\n').slice(-SHOWN_LOG_LINES);
-    throw new ServerError(
-      `${this.#name} ${problem}${log === '' ? '' : `. Its log ends with:${quoteLines(lines)}`}`,
-    );
+    throw new ServerError(`${this.#name} ${problem}${log === '' ? '' : `. Its log ends with:${quoteLines(lines)}`}`);
   }
 }
 

@@ -1,0 +1,29 @@
+/** The errors of migration commands. `npm run test:applications` runs the commands of real tools. */
+import path from 'node:path';
+import { beforeEach, expect, it } from 'vitest';
+import { postgresServer } from '../../src/index.ts';
+import { needPostgres } from '../installed-servers.ts';
+import { scenarioOf, writeFiles } from './run-sql.ts';
+
+beforeEach(needPostgres);
+
+/** Prepares a scenario whose migration runs the statement, and fails without a message. */
+function migrateSilently(url: string, statement: string): void {
+  const program = `const client = new (require('pg').Client)(${JSON.stringify(url)});
+    client.connect().then(() => client.query(${JSON.stringify(statement)})).catch(() => process.exit(1));`;
+  const file = path.join(writeFiles({ 'migrate.cjs': program }), 'migrate.cjs');
+  const db = postgresServer({ migrate: { command: `node ${file}`, inputs: [file] } });
+  scenarioOf('', { nodes: { db } }).prepare!();
+}
+
+it('serves a command that uses localhost:5432, and shows the error that the command hides', () => {
+  expect(() => migrateSilently('postgres://postgres@localhost:5432', 'drop table item')).toThrow(
+    'exit status 1. The last statement that has failed: drop table item -> error 42P01: table "item" does not exist',
+  );
+});
+
+it('names the option that creates a missing user', () => {
+  expect(() => migrateSilently('postgres://shop@localhost:5432/postgres', 'select 1')).toThrow(
+    'The role "shop" does not exist: name it in the option `user`',
+  );
+});
