@@ -5,10 +5,12 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { DATABASE_PORT, DATABASE_URL } from '../../applications/case.mjs';
+// oxlint-disable eslint/no-restricted-imports -- the control must find the same servers as barksim
 import { POSTGRES } from '../../packages/servers/dist/postgres/launch.js';
 import { findInstallation } from '../../packages/servers/dist/real/installation.js';
 import { createServerDirectory, SERVER_USER } from '../../packages/servers/dist/real/server-directory.js';
 import { REDIS } from '../../packages/servers/dist/redis/real-redis.js';
+// oxlint-enable eslint/no-restricted-imports
 import { run } from './folders.mjs';
 
 /** @import { Case, Postgres } from '../../applications/case.mjs' */

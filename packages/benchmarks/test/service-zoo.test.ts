@@ -3,6 +3,7 @@ import type { Scenario } from 'barksim';
 import { runSeed } from 'barksim/runner';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../test-kit.ts';
+// oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres } from '../../servers/test/installed-servers.ts';
 import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';
 
