@@ -104,6 +104,15 @@ it('shortens a long statement to its start, its kind and its values', () => {
   );
 });
 
+it.each([
+  ['insert into "item" ("id", "name") values (default, $1)', "insert into item (name) values ('a.b')"],
+  ['select "item"."id" from "item" where "item"."name" = $1', "select id from item where name = 'a.b'"],
+  ['select a.id from a join b on a.id = b.id', 'select a.id from a join b on a.id = b.id'],
+  ['select pg_catalog.now() from shop.item', 'select pg_catalog.now() from shop.item'],
+])('leaves out only what says nothing: %s', (text, short) => {
+  expect(describeStatement({ text, values: ['a.b'] })).toBe(short);
+});
+
 it('names a COMMIT after the first write of its transaction, and marks the calls that commit writes', () => {
   const calls = new SqlCalls('db');
   const call = (bytes: string, status: 'I' | 'T'): string => {

@@ -49,6 +49,8 @@ export function chooseSentences(all: readonly MergedSentence[], explained: Expla
   const alike = new Map<string, number>();
   const texts = new Set<string>();
   const transactions = transactionsIn(explained.violation);
+  // Other transactions on the same rows do not explain a race that the violation names.
+  const isRace = transactions.length > 1;
   let best = 0;
   for (const [event, { score, isSpecific }] of [...scores].sort(([, a], [, b]) => b.score - a.score)) {
     if (score < Infinity) best = Math.max(best, score);
@@ -57,7 +59,8 @@ export function chooseSentences(all: readonly MergedSentence[], explained: Expla
     if (chosen.size >= ALWAYS_CHOSEN && score < MIN_SHARE * best && !isTurningPoint) continue;
     const [transaction] = transactionsIn(event.text);
     if (transaction !== undefined) {
-      if ((isSpecific && score >= MIN_SHARE * best) || transactions.length === 0) transactions.push(transaction);
+      const isRelated = isRace ? score === Infinity : isSpecific && score >= MIN_SHARE * best;
+      if (isRelated || transactions.length === 0) transactions.push(transaction);
       continue;
     }
     const repeat = repeats.get(patternOf(event))!;

@@ -46,6 +46,8 @@ export class ClientSession implements Session {
   transaction: Transaction | undefined = undefined;
   /** The sessions whose locks the current batch waits for. */
   blockers: readonly ClientSession[] = [];
+  /** The batches that have ended since the last `tellBatches`. Those of a lower rank have ended earlier. */
+  readonly untold: { readonly rank: number; readonly describe: () => string; readonly isDetail: boolean }[] = [];
   readonly #host: DeviceHost;
   readonly #events: SessionEvents;
   readonly #arrivalMicros = new WeakMap<SqlBatch, Micros>();
@@ -85,7 +87,12 @@ export class ClientSession implements Session {
     this.#conversation.fromServer(bytes);
   }
 
+  tellBatches(): void {
+    for (const { describe, isDetail } of this.untold.splice(0)) this.#host.probe.note(describe, isDetail);
+  }
+
   onClose(): void {
+    this.tellBatches();
     const { name, transaction } = this;
     const [batch] = this.#conversation.pending;
     const reason = batch?.error === undefined ? '' : ` with ${describeSqlError(batch.error)}`;
@@ -116,6 +123,7 @@ export class ClientSession implements Session {
   }
 
   #onBatch(batch: SqlBatch): void {
+    const hasWaited = this.blockers.length > 0;
     this.blockers = [];
     if (batch.statements.length === 0) return;
     const isOver = this.#conversation.status === 'idle';
@@ -126,7 +134,13 @@ export class ClientSession implements Session {
     const { name } = this;
     const tookMicros = this.#host.monotonicMicros() - (this.#arrivalMicros.get(batch) ?? Infinity);
     const took = tookMicros >= SLOW_MICROS ? ` [after ${formatDuration(tookMicros - (tookMicros % MILLISECOND))}]` : '';
-    this.#host.probe.note(() => `${name}: ${describeBatch(batch)}${took}`, isSessionSetup(batch));
+    // One end can unblock other sessions at the same instant. The replies arrive in the order of the connections.
+    const freesLocks = isOver || batch.error !== undefined;
+    this.untold.push({
+      rank: !hasWaited ? 0 : freesLocks ? 1 : 2,
+      describe: () => `${name}: ${describeBatch(batch)}${took}`,
+      isDetail: isSessionSetup(batch),
+    });
     if (!isOver) return;
     this.transaction = this.running && this.#begin(this.running);
     const isCommit = transaction.isExplicit && batch.error === undefined && batch.results.at(-1)?.tag === 'COMMIT';

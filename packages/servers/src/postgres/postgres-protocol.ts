@@ -82,6 +82,7 @@ export class PostgresProtocol implements Protocol {
   }
 
   afterInput(): Micros | undefined {
+    this.#tellBatches();
     if (this.#mayWait) this.#findBlockers();
     const [describeCause, nowMicros] = [this.#describeLastEnd, this.#host.monotonicMicros()];
     if (describeCause !== undefined || nowMicros >= this.#nextCheckMicros) {
@@ -90,6 +91,7 @@ export class PostgresProtocol implements Protocol {
       this.checks.run(describeCause);
       if (this.#usesSessionLocks) this.#findLocks(nowMicros);
     }
+    this.#tellBatches();
     return this.checks.isEmpty ? undefined : this.#nextCheckMicros;
   }
 
@@ -98,6 +100,12 @@ export class PostgresProtocol implements Protocol {
     return batch === undefined
       ? ['no reply: the server is starting or full, or the query would wait']
       : formatBatch(batch);
+  }
+
+  /** Tells a commit before the statements that have waited for its locks. */
+  #tellBatches(): void {
+    const sessions = [...this.sessions].filter(({ untold }) => untold.length > 0);
+    for (const session of sessions.sort((a, b) => a.untold[0]!.rank - b.untold[0]!.rank)) session.tellBatches();
   }
 
   #findBlockers(): void {

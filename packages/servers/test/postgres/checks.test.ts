@@ -24,7 +24,7 @@ describe('a query in `always`', () => {
   it('sees each commit, and names it', async () => {
     const violation = await violationOf(inOrder(setBalance(-5), setBalance(5)), { nodes });
     expect(violation).toMatchObject({ property: 'no debt', nodes: ['db'] });
-    expect(violation!.seen).toContain(`db has (id 1, balance -5) after app: ${setBalance(-5)} -> 1 row`);
+    expect(violation!.seen).toContain(`db returns (id 1, balance -5) after app: ${setBalance(-5)} -> 1 row`);
   });
 
   it('sees nothing that is not committed, and waits for a locked table', async () => {
@@ -67,7 +67,10 @@ describe('a query in `atTheEnd`', () => {
     expect(late.report.verdict).toBe('pass');
     expect(late.report.simulatedMicros).toBeGreaterThan(14 * SECOND);
     const never = await violationOf(inOrder(setBalance(-5)), { nodes, duration: '2s' });
-    expect(never).toMatchObject({ property: 'no debt', seen: expect.stringContaining('db has (id 1, balance -5)') });
+    expect(never).toMatchObject({
+      property: 'no debt',
+      seen: expect.stringContaining('db returns (id 1, balance -5)'),
+    });
   });
 
   it('is violated if its table never comes', async () => {
@@ -78,7 +81,7 @@ describe('a query in `atTheEnd`', () => {
   it('is checked in each server that has it', async () => {
     const nodes = { db: bank({ atTheEnd: NO_DEBT }), other: bank({ atTheEnd: NO_DEBT }) };
     const code = `await ask(await connect({ host: 'other' }), '${setBalance(-5)}')`;
-    expect((await violationOf(code, { nodes, duration: '2s' }))?.seen).toContain('other has (id 1, balance -5)');
+    expect((await violationOf(code, { nodes, duration: '2s' }))?.seen).toContain('other returns (id 1, balance -5)');
   });
 
   it('is checked in the server of a known bug', async () => {
