@@ -4,7 +4,7 @@
  *
  * | block | what happens |
  * |---|---|
- * | `ts FILE`, `js FILE`, `yaml FILE`, `json FILE` | writes the file |
+ * | `ts FILE`, `js FILE`, `yaml FILE`, `json FILE`, `sql FILE` | writes the file |
  * | `diff FILE` | replaces the lines with `-` by those with `+` |
  * | `sh` | runs each line, which must succeed; a line that ends with `&` runs until the end of the page |
  * | `console` | runs the line after `$`, which must print the rest of the block; types what follows a prompt `(42)` |
@@ -22,7 +22,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { installPackages } from './support/install-packages.ts';
+import { needPostgres } from '../../servers/test/installed-servers.ts';
+import { installPackages, linkPackages } from './support/install-packages.ts';
 import { workingDirectory } from './support/spawn-barksim.ts';
 import { typeErrors } from './support/type-errors.ts';
 
@@ -169,16 +170,33 @@ function copyRaft(): void {
   writeFilesOf('docs/guides/ci.md', ['.github/workflows/fuzz.yml']);
 }
 
+/** The reader of this page has copied the shop on PostgreSQL. */
+const DATABASES_PAGE = 'docs/guides/databases.md';
+
+function copyOrders(): void {
+  const isSource = (file: string): boolean => !/node_modules|failures/.test(path.relative(ROOT, file));
+  fs.cpSync(path.join(ROOT, 'examples/orders'), workingDirectory(), { recursive: true, filter: isSource });
+  linkPackages(['drizzle-orm', 'pg', '@types/pg']);
+}
+
 describe('each block works as written', () => {
-  it.each(PAGES)('%s', async (name) => {
+  it.for(PAGES)('%s', async (name, context) => {
+    if (name === DATABASES_PAGE) needPostgres(context);
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     writeFilesOf('docs/guides/node-services.md', SHOP_FILES[name] ?? []);
     if (name === EXAMPLES_PAGE) copyProtocols();
     if (name === RAFT_PAGE) copyRaft();
+    if (name === DATABASES_PAGE) copyOrders();
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
-    await expect(text.replace(BLOCK, followBlock)).toMatchFileSnapshot(page);
+    const followed = text.replace(BLOCK, followBlock);
+    // A fingerprint depends on the build of the server.
+    await expect(
+      name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,
+    ).toMatchFileSnapshot(page);
+    // The declarations of Drizzle import the drivers of other databases.
+    if (name === DATABASES_PAGE) expect(typeErrors({ skipLibCheck: true })).toBe('');
     // Express is installed without its types.
     if (text.includes('\n```ts ') || name === EXAMPLES_PAGE) expect(typeErrors({ noImplicitAny: false })).toBe('');
   });
