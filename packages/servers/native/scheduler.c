@@ -10,6 +10,7 @@
 #include <errno.h>
 #include <ftw.h>
 #include <poll.h>
+#include <sched.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -86,6 +87,7 @@ static struct connection connections[MAX_CONNECTIONS];
 static int connection_count;
 static uint64_t random_state;
 static FILE *replies;
+static cpu_set_t allowed_processors;
 
 /* ---- Ending ---- */
 
@@ -106,6 +108,7 @@ static void kill_server(void) {
   connection_count = 0;
   munmap(shared, sizeof *shared);
   shared = NULL;
+  sched_setaffinity(0, sizeof allowed_processors, &allowed_processors);
 }
 
 static int remove_entry(const char *path, const struct stat *status, int type, struct FTW *position) {
@@ -309,6 +312,14 @@ static int64_t next_wake_micros(void) {
 
 /* ---- Requests ---- */
 
+/* Only one process runs at a time, and waking one on another processor takes longer. Children inherit the choice. */
+static void stay_on_this_processor(void) {
+  cpu_set_t processors;
+  CPU_ZERO(&processors);
+  CPU_SET(sched_getcpu(), &processors);
+  sched_setaffinity(0, sizeof processors, &processors);
+}
+
 /* Returns true in the new main process. */
 static bool boot(uint32_t seed) {
   shared = mmap(NULL, sizeof *shared, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -316,6 +327,7 @@ static bool boot(uint32_t seed) {
   require(shared != NULL, "share memory");
   random_state = shared->seed = seed;
   shared->process_count = 1;
+  stay_on_this_processor();
   pid_t pid = fork();
   require(pid >= 0, "fork");
   if (pid > 0) shared->processes[0].real_pid = pid;
@@ -340,6 +352,7 @@ void run_scheduler(const char *socket_path) {
   server_socket = socket_path;
   replies = fdopen(REPLIES_FD, "w");
   signal(SIGPIPE, SIG_IGN);
+  sched_getaffinity(0, sizeof allowed_processors, &allowed_processors);
   /* The children of a killed main process become children of the scheduler, which can then wait for them. */
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   struct sockaddr_un address = address_of(TURN_SOCKET);
