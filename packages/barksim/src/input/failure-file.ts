@@ -5,10 +5,20 @@ import {
   InputFileError,
   readFailureFile,
   runStoppable,
+  SEED_LIMIT_MILLIS,
+  withUsableTapes,
   type Stoppable,
 } from '@barksim/fuzzer';
-import { replayOptions, ScenarioError, WorldSource, type Failure, type Scenario } from '@barksim/sim-core/internal';
+import {
+  callFromEventLoop,
+  replayOptions,
+  ScenarioError,
+  WorldSource,
+  type Failure,
+  type Scenario,
+} from '@barksim/sim-core/internal';
 import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../catalog.ts';
+import { Interruption } from '../harness-error.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** Time limit for building a world, which normally takes some milliseconds. */
@@ -21,7 +31,16 @@ export interface FailureWithScenario extends FoundScenario {
 /** Reads a failure file and finds its scenario. Throws UsageError if the file is invalid. */
 export async function readFailure(catalog: Catalog, file: string): Promise<FailureWithScenario> {
   const { failure, ...found } = await readWithScenario(catalog, file);
-  return { failure: adaptPlan(found.scenario, failure, file), ...found };
+  return { failure: await adaptTapes(found.scenario, adaptPlan(found.scenario, failure, file)), ...found };
+}
+
+async function adaptTapes(scenario: Scenario, failure: Failure): Promise<Failure> {
+  if (failure.plan.tapes === undefined) return failure;
+  const ended = await callFromEventLoop(() =>
+    runStoppable(() => withUsableTapes(scenario, failure), SEED_LIMIT_MILLIS),
+  );
+  if (ended.end === 'interrupted') throw new Interruption();
+  return ended.end === 'done' ? ended.result : failure;
 }
 
 async function readWithScenario(catalog: Catalog, file: string): Promise<FailureWithScenario> {

@@ -1,6 +1,6 @@
 /** The HTML page of a failure. */
 import { nameRun, withStory } from '@barksim/debugger';
-import { adaptFailure, readFailureFile } from '@barksim/fuzzer';
+import { adaptFailure, readFailureFile, withUsableTapes } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { recordFailure, renderPage, type FailureRun } from '@barksim/view';
 import type { FoundScenario } from '../catalog.ts';
@@ -20,7 +20,8 @@ export async function renderFailurePage(
   { scenario, catalogUrl }: Pick<FoundScenario, 'scenario' | 'catalogUrl'>,
   files: readonly [string, ...string[]],
 ): Promise<string> {
-  const failures = files.map((file) => adaptFailure(scenario, readFailureFile(file)));
+  const adapted = files.map((file) => adaptFailure(scenario, readFailureFile(file)));
+  const failures = await callFromEventLoop(() => adapted.map((failure) => withUsableTapes(scenario, failure)));
   const simulator = await findSimulator({ scenario, catalogUrl }, failures[0]!);
   const runs: FailureRun[] = [];
   for (const [position, failure] of failures.entries()) {

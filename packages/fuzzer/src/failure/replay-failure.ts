@@ -42,7 +42,7 @@ export interface Replay {
 
 /** Runs a saved failure again, twice. */
 export function replayFailure(scenario: Scenario, failure: Failure, trace?: (line: TraceLine) => void): Replay {
-  const options = usableOptions(scenario, failure);
+  const options = replayOptions(withUsableTapes(scenario, failure));
   const recording = { lastEvents: LAST_EVENTS_KEPT, ...(trace === undefined ? {} : { trace }) };
   const report = runSeed(scenario, failure.seed, { ...options, ...recording });
   const found = failureOf(scenario, report);
@@ -56,15 +56,16 @@ export function replayFailure(scenario: Scenario, failure: Failure, trace?: (lin
   return { outcome: outcomeOf(failure, report), report, failure: replayed, isSameRun, divergence: undefined };
 }
 
-/** Leaves out the tapes if a changed run needs the real servers from its start. */
-function usableOptions(scenario: Scenario, failure: Failure): RunOptions {
-  const options = replayOptions(failure);
+/**
+ * Returns the failure without its tapes if the run leaves them, and the installed servers cannot go on from there because
+ * they are of another version. Runs the failure if it has tapes. Leaves other errors to the next run.
+ */
+export function withUsableTapes(scenario: Scenario, failure: Failure): Failure {
   try {
-    if (failure.plan.tapes !== undefined) runSeed(scenario, failure.seed, options);
-    return options;
+    if (failure.plan.tapes !== undefined) runSeed(scenario, failure.seed, replayOptions(failure));
+    return failure;
   } catch (error) {
-    if (error instanceof StaleTapeError) return { ...options, plan: withoutTapes(failure.plan) };
-    throw error;
+    return error instanceof StaleTapeError ? { ...failure, plan: withoutTapes(failure.plan) } : failure;
   }
 }
 
