@@ -8,6 +8,7 @@ import { encodeLogin, encodeMessage } from '@barksim/processes/internal';
 import { cachedFile, digestOf } from '../real/cache.ts';
 import { captureImage, IMAGE_FORMAT, readImage, writeImage } from '../real/image.ts';
 import { findInstallation, type Installation } from '../real/installation.ts';
+import { findLibrary } from '../real/library.ts';
 import { runSelfTest } from '../real/self-test.ts';
 import { createServerDirectory, SERVER_ENVIRONMENT, SERVER_USER } from '../real/server-directory.ts';
 import type { ServerSetup } from '../real/server-tape.ts';
@@ -74,6 +75,8 @@ function toolOf({ binary }: Installation, name: string): string {
 }
 
 function initialize(installation: Installation, imageFile: string): void {
+  // A missing compiler should not be reported only after `initdb`.
+  findLibrary();
   const directory = createServerDirectory();
   try {
     const initdb = toolOf(installation, 'initdb');

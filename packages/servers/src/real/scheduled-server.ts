@@ -62,6 +62,8 @@ export interface Launch {
 /** The server does not work. This is an error of the harness. */
 export class ServerError extends ContractError {
   override readonly name = 'ServerError';
+  /** The cause is not in the code that has asked the server. */
+  override readonly stack = `${this.name}: ${this.message}`;
 }
 
 export class ScheduledServer {
@@ -114,7 +116,6 @@ export class ScheduledServer {
   reset(): void {
     this.exchange({ operation: 'kill', monotonicMicros: 0, wallMicros: 0, syncMicros: 0 });
     restoreImage(this.#data, this.#image);
-    fs.truncateSync(this.#log);
   }
 
   captureImage(): Image {
@@ -130,6 +131,8 @@ export class ScheduledServer {
       this.#fail('was killed from outside');
     }
     const reply = this.#readReply(request);
+    // The lines of a successful start would hide the cause of a later error.
+    if (request.operation === 'boot') fs.truncateSync(this.#log);
     this.isUsable = true;
     return reply;
   }
@@ -167,7 +170,7 @@ export class ScheduledServer {
   #read(length: number): Buffer {
     while (this.#unread.length < length) {
       const count = fs.readSync(this.#replies, this.#buffer);
-      if (count === 0) this.#fail('has ended unexpectedly');
+      if (count === 0) this.#fail('has ended unexpectedly, or was killed from outside');
       this.#unread = Buffer.concat([this.#unread, this.#buffer.subarray(0, count)]);
     }
     const bytes = this.#unread.subarray(0, length);

@@ -13,6 +13,8 @@ export interface Tape {
 /** The run has left its tape, and the installed program does not give the replies that the tape has up to there. */
 export class StaleTapeError extends ContractError {
   override readonly name = 'StaleTapeError';
+  /** The cause is not in the code that has asked the program. */
+  override readonly stack = `${this.name}: ${this.message}`;
 }
 
 /** The tapes of a run, by the name of the node. */
