@@ -1,0 +1,214 @@
+/** The command line with the real PostgreSQL: failure files without a server, and the ends of a campaign. */
+import type { ChildProcess } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import zlib from 'node:zlib';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { needPostgres } from '../../servers/test/installed-servers.ts';
+import { listServerProcesses } from '../../servers/test/server-processes.ts';
+import { barksim, failureFilesIn, parsed, workingDirectory, type Ended } from './support/spawn-barksim.ts';
+
+const PACKAGE = fileURLToPath(new URL('..', import.meta.url));
+
+const SCENARIOS = `
+import { defineScenario, nodeProcess } from 'barksim';
+import { postgresServer } from 'barksim/servers';
+import { ask, deposit } from './bank.js';
+
+const LOST = { 'no deposit is lost': 'select balance from account where balance <> (select count(*) from deposit)' };
+const db = (options) => postgresServer({ sql: 'schema.sql', ...options });
+const program = (sql) => nodeProcess('ask.js', { args: [sql], waitFor: ['db:5432'] });
+
+export const race = defineScenario({ name: 'race', nodes: { db: db({ always: LOST }) }, workload: { deposit }, load: { steps: 6 } });
+export const atTheEnd = defineScenario({
+  name: 'at-the-end',
+  nodes: { db: db({ atTheEnd: LOST }), app: program('insert into deposit default values') },
+  duration: '2s',
+});
+export const idle = defineScenario({ name: 'idle', nodes: { db: db(), app: program('select 1') }, faults: [] });
+export const hanging = defineScenario({
+  name: 'hanging',
+  nodes: { db: db(), app: program('do $$ begin loop end loop; end $$') },
+  faults: [],
+});`;
+
+const PROJECT = {
+  'package.json': '{ "type": "module" }',
+  'schema.sql': 'create table account as select 0 as balance; create table deposit ();',
+  'bank.sim.js': SCENARIOS,
+  'bank.js': `
+    import pg from 'pg';
+    export async function ask(sql) {
+      const client = new pg.Client('postgres://postgres@db').on('error', () => {});
+      await client.connect();
+      return client.query(sql).finally(() => client.end());
+    }
+    export async function deposit() {
+      const { rows } = await ask('select balance from account');
+      await ask('insert into deposit default values; update account set balance = ' + (rows[0].balance + 1));
+    }`,
+  'ask.js': "import { ask } from './bank.js'; await ask(process.argv[2]).catch(() => {});",
+  'test.js': `
+    import { assertHolds } from 'barksim';
+    import { race } from './bank.sim.js';
+    await assertHolds(race, { seeds: 1 });`,
+  'other-system.cjs': `
+    // The addons of oxc are installed only for Linux.
+    Object.defineProperty(process, 'platform', { get: () => (new Error().stack.includes('/oxc-') ? 'linux' : 'darwin') });`,
+};
+
+const inProject = (name: string): string => path.join(workingDirectory(), name);
+const edit = (name: string, change: (text: string) => string): void =>
+  fs.writeFileSync(inProject(name), change(fs.readFileSync(inProject(name), 'utf8')));
+
+/** Neither a server, a compiler nor a cache. */
+const NOTHING = { PATH: '', BARKSIM_POSTGRES: '/none', CC: '/none', BARKSIM_CACHE: '/dev/null/none' };
+const OTHER_SYSTEM = { ...NOTHING, NODE_OPTIONS: '--require ./other-system.cjs' };
+
+beforeEach((context) => {
+  needPostgres(context);
+  for (const [name, text] of Object.entries(PROJECT)) fs.writeFileSync(inProject(name), text);
+  fs.mkdirSync(inProject('node_modules'));
+  fs.symlinkSync(PACKAGE, inProject('node_modules/barksim'));
+  fs.symlinkSync(path.join(PACKAGE, 'node_modules/pg'), inProject('node_modules/pg'));
+});
+
+const found = new Map<string, Record<string, string>>();
+
+/** Writes the failure file of a scenario and its shrunk one, and returns their paths. Searches only once. */
+async function failuresOf(scenario: string): Promise<[whole: string, small: string]> {
+  if (!found.has(scenario)) {
+    const ended = await barksim(['fuzz', scenario, '--seeds', '20', '--bail', '--workers', '1', '--no-shrink']);
+    expect(ended.status, ended.stderr).toBe(1);
+    await barksim(['shrink', `sim/failures/${failureFilesIn('sim/failures')[0]}`, '--max-events', '6000']);
+    const files = failureFilesIn('sim/failures').map((name) => `sim/failures/${name}`);
+    found.set(scenario, Object.fromEntries(files.map((file) => [file, fs.readFileSync(inProject(file), 'utf8')])));
+  }
+  fs.mkdirSync(inProject('sim/failures'), { recursive: true });
+  for (const [file, text] of Object.entries(found.get(scenario)!)) fs.writeFileSync(inProject(file), text);
+  const files = Object.keys(found.get(scenario)!);
+  expect(files).toEqual([expect.any(String), expect.stringMatching(/\.small\.json$/)]);
+  return files as [string, string];
+}
+
+const replay = async (file: string, env = {}): Promise<any> =>
+  parsed(await barksim(['replay', file, '--json'], { env }));
+
+function expectOneError({ status, stdout, stderr }: Ended, expectedStatus: number, message: string): void {
+  const output = stdout + stderr;
+  expect([status, output.replaceAll(/\s+/g, ' ').split(message).length - 1], output).toEqual([expectedStatus, 1]);
+  expect(output).not.toMatch(/^\s+at .*:\d+:\d+/m);
+}
+
+describe('a failure file', () => {
+  it.each(['race', 'at-the-end'])('of %s replays and opens on a system without a server', async (scenario) => {
+    const [whole, small] = await failuresOf(scenario);
+    const env = OTHER_SYSTEM;
+    for (const file of [whole, small]) {
+      const { outcome, fingerprint, recorded } = await replay(file, env);
+      expect([outcome, fingerprint]).toEqual(['reproduced', recorded.fingerprint]);
+    }
+    expect(await barksim(['view', small, '--out', 'page.html'], { env })).toMatchObject({ status: 0, stderr: '' });
+    expect(fs.readFileSync(inProject('page.html'), 'utf8')).toContain('no deposit is lost');
+    const { stdout, stderr } = await barksim(['debug', small], {
+      env,
+      input: 'violation\nback 9\nquery select 1\nviolation\n',
+    });
+    expect(stdout.match(/no deposit is lost/g)!.length).toBeGreaterThan(1);
+    expect(stdout + stderr).toContain('the real PostgreSQL runs only on Linux');
+  });
+
+  it('fails a test without a server', async () => {
+    await failuresOf('race');
+    expect((await barksim([], { main: 'test.js', env: OTHER_SYSTEM })).stderr).toContain(
+      'race still fails in the run of',
+    );
+  });
+
+  it('needs the server after a change of the schema or the code, and uses it', async () => {
+    const [, small] = await failuresOf('race');
+    edit('schema.sql', (text) => `${text} alter table account add check (balance < 1);`);
+    expectOneError(await barksim(['replay', small], { env: NOTHING }), 2, 'BARKSIM_POSTGRES is /none');
+    edit('schema.sql', () => PROJECT['schema.sql']);
+    edit('bank.js', (text) => text.replace('(rows[0].balance + 1)', "'balance + 1'"));
+    expectOneError(await barksim(['replay', small], { env: NOTHING }), 2, 'BARKSIM_POSTGRES is /none');
+    expect(await replay(small)).toMatchObject({ outcome: 'gone' });
+  });
+
+  it('from another version of the server replays, also with changed code', async () => {
+    const [, small] = await failuresOf('race');
+    edit(small, (text) => {
+      const failure = JSON.parse(text);
+      const tape = zlib.gunzipSync(Buffer.from(failure.plan.tapes.db, 'base64')).toString();
+      failure.plan.tapes.db = zlib.gzipSync(tape.replaceAll(/(server_version\\u0000)1/g, '$19')).toString('base64');
+      return JSON.stringify(failure);
+    });
+    expect(await replay(small)).toMatchObject({ outcome: 'reproduced' });
+    edit('bank.js', (text) => text.replace('select balance', 'SELECT balance'));
+    expect(await replay(small)).toMatchObject({ outcome: 'reproduced' });
+    expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({ status: 0, stderr: '' });
+    expect((await barksim(['debug', small], { input: 'violation\nquery select 6 * 7\n' })).stdout).toMatch(/^42$/m);
+  });
+
+  it('can be queried at any event, which does not change the run', async () => {
+    const [, small] = await failuresOf('race');
+    const count = "query select 'deposits: ' || count(*) from deposit";
+    const write = 'query begin read write; insert into deposit default values; commit';
+    const commands = ['violation', count, 'goto 5', count, write, count, 'violation', count];
+    const { stdout, stderr } = await barksim(['debug', small], { input: `${commands.join('\n')}\n` });
+    expect(stderr).toBe('');
+    expect(stdout.match(/(?<=^deposits: )\d+/gm)!.join()).toMatch(/^([1-9]),0,0,\1$/);
+  });
+});
+
+describe('a server', () => {
+  const WAITING = { timeout: 120_000, interval: 100 };
+  const directories = (): string[] => fs.readdirSync(inProject('tmp')).filter((name) => name.includes('server'));
+  const inTemporaryFolder = (args: string[], onStart = (_child: ChildProcess) => {}): Promise<Ended> =>
+    barksim(args, { env: { TMPDIR: inProject('tmp') }, onStart });
+
+  /** Sends a signal while the server works on a query, and waits until all its processes are gone. */
+  async function interrupt(target: 'barksim' | 'scheduler', signal: NodeJS.Signals): Promise<Ended> {
+    fs.chmodSync(workingDirectory(), 0o755);
+    fs.mkdirSync(inProject('tmp'));
+    fs.chmodSync(inProject('tmp'), 0o1777);
+    let pid = 0;
+    const ended = inTemporaryFolder(['run', 'hanging'], (child) => void (pid = child.pid!));
+    const scheduler = await vi.waitFor(() => {
+      const processes = listServerProcesses(pid);
+      expect(processes.map(({ title }) => title).join()).toContain('[local] DO');
+      return processes.find(({ parent }) => parent === pid)!;
+    }, WAITING);
+    process.kill(target === 'barksim' ? pid : scheduler.pid, signal);
+    await ended;
+    await vi.waitFor(() => expect(listServerProcesses(pid)).toEqual([]), WAITING);
+    return ended;
+  }
+
+  it.each(['SIGINT', 'SIGKILL'] as const)('leaves no process and no directory if barksim gets %s', async (signal) => {
+    const { stdout, stderr } = await interrupt('barksim', signal);
+    expect(stdout + stderr).not.toContain('still busy');
+    expect(directories()).toEqual([]);
+  });
+
+  it('is an error if its scheduler is killed, and the next start removes its directory', async () => {
+    expectOneError(await interrupt('scheduler', 'SIGKILL'), 3, 'was killed from outside');
+    const [stale] = directories();
+    expect(stale).toBeDefined();
+    await inTemporaryFolder(['run', 'idle']);
+    expect(directories()).not.toContain(stale);
+  });
+
+  it('is an error if it hangs', async () => {
+    const ended = await barksim(['fuzz', 'hanging', '--workers', '2']);
+    expectOneError(ended, 3, 'is still busy after 20 s of wall-clock time with "Q');
+  });
+
+  it('is one error if it or the compiler is missing', async () => {
+    const args = ['fuzz', 'race', '--workers', '2'];
+    expectOneError(await barksim(args, { env: NOTHING }), 2, 'BARKSIM_POSTGRES is /none');
+    const withoutCompiler = { CC: '/none', BARKSIM_CACHE: inProject('cache') };
+    expectOneError(await barksim(args, { env: withoutCompiler }), 2, 'Install a compiler: sudo ');
+  });
+});
