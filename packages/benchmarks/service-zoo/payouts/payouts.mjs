@@ -1,7 +1,7 @@
 // Records the payouts for invoices. It tries again if the database fails.
 import { retry } from '../lib/call.mjs';
-import { transaction } from '../lib/postgres.mjs';
 import { serve } from '../lib/serve.mjs';
+import { transaction } from '../lib/transaction.mjs';
 
 serve({
   async 'POST /invoices/:invoice/payouts'({ invoice, body: amount }) {

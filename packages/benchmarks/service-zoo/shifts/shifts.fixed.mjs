@@ -1,6 +1,7 @@
 // Keeps the list of the doctors on call. A doctor may leave if another one stays.
-import { pool, transaction } from '../lib/postgres.mjs';
+import { pool } from '../lib/postgres.mjs';
 import { serve } from '../lib/serve.mjs';
+import { transaction } from '../lib/transaction.mjs';
 
 serve({
   async 'PUT /on-call/:name'({ name }) {

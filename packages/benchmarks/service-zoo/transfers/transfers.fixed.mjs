@@ -1,6 +1,6 @@
 // Moves money between accounts.
-import { transaction } from '../lib/postgres.mjs';
 import { serve } from '../lib/serve.mjs';
+import { transaction } from '../lib/transaction.mjs';
 
 serve({
   'POST /transfers': ({ body: { from, to, amount } }) =>

@@ -1,6 +1,6 @@
 // Keeps the balances of wallets, and a record of each deposit.
-import { transaction } from '../lib/postgres.mjs';
 import { serve } from '../lib/serve.mjs';
+import { transaction } from '../lib/transaction.mjs';
 
 serve({
   'PUT /wallets/:wallet/deposits/:id': ({ wallet, id, body: amount }) =>

@@ -1,0 +1,20 @@
+// Transactions on the pool of a service.
+import { always } from 'barksim/inside';
+import { pool } from './postgres.mjs';
+
+/** Runs `body` in a transaction, and returns its result. `body` gets a function that returns the rows of a query. */
+export async function transaction(body, begin = 'begin') {
+  const client = await pool.connect();
+  try {
+    await client.query(begin);
+    const result = await body(async (sql, ...values) => (await client.query(sql, values)).rows);
+    await client.query('commit');
+    client.release();
+    return result;
+  } catch (error) {
+    always(error.code !== '40P01', 'no deadlock', error.message);
+    // Closes the connection, which rolls the transaction back.
+    client.release(true);
+    throw error;
+  }
+}
