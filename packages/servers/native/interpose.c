@@ -14,6 +14,7 @@
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <signal.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -106,7 +107,7 @@ static void sleep_for(int64_t micros) {
 
 /* Makes this new process known to the scheduler, and waits for its first turn. */
 static void join(int number) {
-  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  syscall(SYS_prctl, PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
   own_number = number;
   self = &shared->processes[number];
   alarm_micros = NEVER;
@@ -172,6 +173,17 @@ int kill(pid_t pid, int signal) {
   shared->processes[number].signals |= 1ULL << signal;
   shared->processes[number].is_runnable = true;
   return 0;
+}
+
+/* A process keeps the SIGKILL of `join`. PostgreSQL asks for a signal that a busy query ignores. */
+int prctl(int option, ...) {
+  if (is_scheduled && option == PR_SET_PDEATHSIG) return 0;
+  va_list list;
+  va_start(list, option);
+  unsigned long values[4];
+  for (int i = 0; i < 4; i += 1) values[i] = va_arg(list, unsigned long);
+  va_end(list);
+  return syscall(SYS_prctl, option, values[0], values[1], values[2], values[3]);
 }
 
 /* Other programs would run outside of the simulation. */
