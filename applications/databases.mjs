@@ -37,7 +37,7 @@ const shopChecks = (openJobs) => ({
 
 /** @type {readonly import('./case.mjs').Case[]} */
 export const DATABASE_CLIENTS = [
-  { name: 'bullmq', packages: ['bullmq'], shows: 'flows with a retry, on Redis', redis: { persistence: 'always' } },
+  { name: 'bullmq', packages: ['bullmq'], shows: 'flows with a retry', redis: { persistence: 'always' } },
   {
     name: 'drizzle',
     packages: ['drizzle-orm', 'drizzle-kit'],
@@ -54,6 +54,12 @@ export const DATABASE_CLIENTS = [
       sql: [ORDERS],
       always: shopChecks('select payload from graphile_worker._private_jobs'),
     },
+    defects: [
+      {
+        violation: /process\/no-crash: unhandled rejection: Error: read ECONNRESET/,
+        description: 'It does not survive a connection that breaks while it completes a job, also in plain Node.js.',
+      },
+    ],
   },
   {
     name: 'knex',

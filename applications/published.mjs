@@ -123,13 +123,19 @@ export const PUBLISHED = [
   {
     name: 'postgraphile',
     packages: ['postgraphile'],
-    shows: 'GraphQL on PostgreSQL',
+    shows: 'GraphQL from a schema',
     app: command(
       'postgraphile/dist/cli-run.js',
       `--preset postgraphile/presets/amber --connection ${DATABASE_URL} --host 0.0.0.0 --port ${PORT}`,
     ),
     postgres: { ...BANK, sql: [...BANK.sql, 'functions.sql'] },
     client: 'client.js',
+    defects: [
+      {
+        violation: /process\/stops-gracefully: app has no handler for SIGTERM/,
+        description: 'It drops the requests in progress on SIGTERM, also in plain Node.js.',
+      },
+    ],
   },
   {
     name: 'pouchdb-server',

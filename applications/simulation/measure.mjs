@@ -3,8 +3,11 @@
  *
  * The first run has no faults, and must give the right answer. It also compiles the modules, so it is timed by itself.
  */
+import { defineScenario } from 'barksim';
 import { runSeed } from 'barksim/runner';
-import scenario, { withoutFaults } from './scenario.mjs';
+import scenario, { nodes } from './scenario.mjs';
+
+const withoutFaults = defineScenario({ name: `${scenario.name}-without-faults`, nodes, faults: [] });
 
 /** The number of seeds that run two more times, to compare their fingerprints. */
 const REPEATED_SEEDS = 3;

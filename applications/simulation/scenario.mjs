@@ -14,11 +14,9 @@ function toProcess([{ file, ...options }, ...sidecars]) {
   return nodeProcess(file, { ...options, sidecars: sidecars.map((sidecar) => toProcess([sidecar])) });
 }
 
-const nodes = Object.fromEntries(Object.entries(hosts).map(([host, programs]) => [host, toProcess(programs)]));
+export const nodes = Object.fromEntries(Object.entries(hosts).map(([host, programs]) => [host, toProcess(programs)]));
 
 if (postgres) nodes.db = postgresServer({ ...postgres, port });
 if (redis) nodes.db = redisServer({ ...redis, real: true, port });
-
-export const withoutFaults = defineScenario({ name: `${name}-without-faults`, nodes, faults: [] });
 
 export default defineScenario({ name, nodes, ...(nodes.db === undefined && { faults: FAULTS }) });

@@ -18,6 +18,15 @@ import { run } from './folders.mjs';
 const LOOPBACK = '127.0.0.1';
 const LOCAL_URL = DATABASE_URL.replace('@db:', `@${LOOPBACK}:`);
 
+/**
+ * Returns such as `PostgreSQL 16.4`, or undefined if the case has no database.
+ *
+ * @param {Case} each
+ */
+export function nameServer({ postgres, redis }) {
+  return (postgres ?? redis) && findInstallation(postgres === undefined ? REDIS : POSTGRES, {}).name;
+}
+
 /** @param {string} name of a program that is installed together with PostgreSQL */
 function postgresTool(name) {
   return path.join(path.dirname(fs.realpathSync(findInstallation(POSTGRES, {}).binary)), name);

@@ -45,7 +45,9 @@ out the processes of the server.
 
 - The SQL clients make concurrent transfers. After each commit, each balance must follow from the transfers.
 - The queues on PostgreSQL commit an order together with its job. No job may be lost, or given to two workers.
+- BullMQ runs a job after its three children. Its Redis syncs each write.
 - A command in the table creates the schema, as the option \`migrate\` of \`postgresServer\`.
+- \`prisma migrate\` has not run, because its engine is not on npm.
 `;
 
 /** @returns {Results} */
@@ -90,7 +92,8 @@ function formatTable(cases, results) {
   const rows = cases.map((each) => {
     const { name, packages = [], shows } = each;
     const { figures: f } = results[name] ?? {};
-    const subject = [packages.map((id) => `${id} ${versions[id]}`).join(', '), shows].filter(Boolean).join(': ');
+    const names = [...packages.map((id) => `${id} ${versions[id]}`), f?.server].filter(Boolean);
+    const subject = [names.join(', '), shows].filter(Boolean).join(': ');
     const cells = f
       ? [`${f.answeredSeeds} of ${f.seeds}`, f.firstMillis, f.medianMillis, f.peakMegabytes, f.growthKilobytes]
       : ['', '', '', '', ''];

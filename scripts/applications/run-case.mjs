@@ -2,7 +2,7 @@
 /** Runs one case: first its control, then its simulation. */
 import { runBounded } from '../node-versions/node-binary.mjs';
 import { runControl } from './control.mjs';
-import { withDatabase } from './database.mjs';
+import { nameServer, withDatabase } from './database.mjs';
 import { prepareCase } from './folders.mjs';
 
 /** @import { Case } from '../../applications/case.mjs' */
@@ -13,6 +13,7 @@ const OTHER_RUNS = 8;
 
 /**
  * @typedef {object} Figures
+ * @property {string} [server] the version of the database
  * @property {number} seeds that ran with faults
  * @property {number} answeredSeeds in which the client got the right answer
  * @property {number} defectSeeds that revealed a true defect
@@ -45,7 +46,8 @@ export async function runCase(each, seeds) {
  * @param {number} seeds
  * @returns {Promise<Result>}
  */
-async function simulate({ defects = [] }, cwd, seeds) {
+async function simulate(each, cwd, seeds) {
+  const { defects = [] } = each;
   const timeout = (seeds + OTHER_RUNS) * TIMEOUT_MILLIS_PER_SEED;
   const ran = await runBounded(process.execPath, ['--expose-gc', 'measure.mjs', String(seeds)], { cwd, timeout });
   if (ran.problem !== undefined) return { problems: [`the simulation fails: ${ran.problem}`] };
@@ -59,6 +61,6 @@ async function simulate({ defects = [] }, cwd, seeds) {
       ...(mismatches.length > 0 ? [`two runs differ for the seeds ${mismatches.join(', ')}`] : []),
       ...falseAlarms.map(({ seed, text }) => `seed ${seed} violates ${text}`),
     ],
-    figures: { seeds, defectSeeds: violations.length - falseAlarms.length, ...figures },
+    figures: { server: nameServer(each), seeds, defectSeeds: violations.length - falseAlarms.length, ...figures },
   };
 }
