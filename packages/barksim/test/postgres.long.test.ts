@@ -5,7 +5,9 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import zlib from 'node:zlib';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../servers/test/installed-servers.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { listServerProcesses } from '../../servers/test/server-processes.ts';
 import { barksim, failureFilesIn, parsed, workingDirectory, type Ended } from './support/spawn-barksim.ts';
 
@@ -80,7 +82,7 @@ const found = new Map<string, Record<string, string>>();
 async function failuresOf(scenario: string): Promise<[whole: string, small: string]> {
   if (!found.has(scenario)) {
     const ended = await barksim(['fuzz', scenario, '--seeds', '20', '--bail', '--workers', '1', '--no-shrink']);
-    expect(ended.status, ended.stderr).toBe(1);
+    expect(ended).toMatchObject({ status: 1 });
     await barksim(['shrink', `sim/failures/${failureFilesIn('sim/failures')[0]}`, '--max-events', '6000']);
     const files = failureFilesIn('sim/failures').map((name) => `sim/failures/${name}`);
     found.set(scenario, Object.fromEntries(files.map((file) => [file, fs.readFileSync(inProject(file), 'utf8')])));
@@ -95,10 +97,11 @@ async function failuresOf(scenario: string): Promise<[whole: string, small: stri
 const replay = async (file: string, env = {}): Promise<any> =>
   parsed(await barksim(['replay', file, '--json'], { env }));
 
-function expectOneError({ status, stdout, stderr }: Ended, expectedStatus: number, message: string): void {
+/** Returns the exit status if the output has the message once and no stack trace. Otherwise returns the output. */
+function statusWithOnly(message: string, { status, stdout, stderr }: Ended): number | string | null {
   const output = stdout + stderr;
-  expect([status, output.replaceAll(/\s+/g, ' ').split(message).length - 1], output).toEqual([expectedStatus, 1]);
-  expect(output).not.toMatch(/^\s+at .*:\d+:\d+/m);
+  const isOnce = output.replaceAll(/\s+/g, ' ').split(message).length === 2;
+  return isOnce && !/^\s+at .*:\d+:\d+/m.test(output) ? status : output;
 }
 
 describe('a failure file', () => {
@@ -129,10 +132,10 @@ describe('a failure file', () => {
   it('needs the server after a change of the schema or the code, and uses it', async () => {
     const [, small] = await failuresOf('race');
     edit('schema.sql', (text) => `${text} alter table account add check (balance < 1);`);
-    expectOneError(await barksim(['replay', small], { env: NOTHING }), 2, 'BARKSIM_POSTGRES is /none');
+    expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(['replay', small], { env: NOTHING }))).toBe(2);
     edit('schema.sql', () => PROJECT['schema.sql']);
     edit('bank.js', (text) => text.replace('(rows[0].balance + 1)', "'balance + 1'"));
-    expectOneError(await barksim(['replay', small], { env: NOTHING }), 2, 'BARKSIM_POSTGRES is /none');
+    expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(['replay', small], { env: NOTHING }))).toBe(2);
     expect(await replay(small)).toMatchObject({ outcome: 'gone' });
   });
 
@@ -193,7 +196,7 @@ describe('a server', () => {
   });
 
   it('is an error if its scheduler is killed, and the next start removes its directory', async () => {
-    expectOneError(await interrupt('scheduler', 'SIGKILL'), 3, 'was killed from outside');
+    expect(statusWithOnly('was killed from outside', await interrupt('scheduler', 'SIGKILL'))).toBe(3);
     const [stale] = directories();
     expect(stale).toBeDefined();
     await inTemporaryFolder(['run', 'idle']);
@@ -202,13 +205,13 @@ describe('a server', () => {
 
   it('is an error if it hangs', async () => {
     const ended = await barksim(['fuzz', 'hanging', '--workers', '2']);
-    expectOneError(ended, 3, 'is still busy after 20 s of wall-clock time with "Q');
+    expect(statusWithOnly('is still busy after 20 s of wall-clock time with "Q', ended)).toBe(3);
   });
 
   it('is one error if it or the compiler is missing', async () => {
     const args = ['fuzz', 'race', '--workers', '2'];
-    expectOneError(await barksim(args, { env: NOTHING }), 2, 'BARKSIM_POSTGRES is /none');
+    expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(args, { env: NOTHING }))).toBe(2);
     const withoutCompiler = { CC: '/none', BARKSIM_CACHE: inProject('cache') };
-    expectOneError(await barksim(args, { env: withoutCompiler }), 2, 'Install a compiler: sudo ');
+    expect(statusWithOnly('Install a compiler: sudo ', await barksim(args, { env: withoutCompiler }))).toBe(2);
   });
 });
