@@ -145,8 +145,8 @@ function findFailedRequests(report: RunReport): NodeGap[] {
       const hosts = nodesOf(report).map(({ name }) => name);
       const others = `The hosts are ${hosts.join(', ')}.`;
       const hint =
-        group === TEST_NODE && target === TEST_NODE
-          ? `\`localhost\` is the test itself: use the name of a node. ${others}`
+        group === target && (group === TEST_NODE || namesIn(report, group).length === 1)
+          ? describeSelf(report, group, others)
           : server === undefined
             ? others
             : describePorts(report, server);
@@ -157,6 +157,12 @@ function findFailedRequests(report: RunReport): NodeGap[] {
       });
     }),
   );
+}
+
+/** A node that calls itself in vain has mostly kept the `localhost` of a developer's machine. */
+function describeSelf(report: RunReport, group: string, hosts: string): string {
+  const ports = group === TEST_NODE ? '' : `${describePorts(report, namesIn(report, group)[0]!)} `;
+  return `${ports}\`localhost\` is ${group === TEST_NODE ? 'the test' : group} itself: use the name of a node. ${hosts}`;
 }
 
 function findFailedSteps({ coverage }: RunReport): NodeGap[] {

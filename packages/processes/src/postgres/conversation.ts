@@ -52,6 +52,8 @@ export class PostgresConversation {
   status: TransactionStatus = 'idle';
   /** The process that serves the session. Undefined until the login has succeeded. */
   pid: number | undefined = undefined;
+  /** The database that the login names. */
+  database: string | undefined = undefined;
   /** The batches that the server has not ended, oldest first. */
   readonly pending: SqlBatch[] = [];
   readonly #events: ConversationEvents;
@@ -91,8 +93,8 @@ export class PostgresConversation {
     const body = new BodyReader(message.body);
     switch (message.type) {
       case '':
-        if (isLogin(message)) this.pending.push({ statements: [], results: [] });
-        else this.#awaitsEncryption = true;
+        if (isLogin(message)) return this.#logIn(body);
+        this.#awaitsEncryption = true;
         return;
       case 'Q':
         this.#addStatement({ text: body.text(), values: [] });
@@ -112,6 +114,14 @@ export class PostgresConversation {
         this.#openBatch();
         this.#unfinished = undefined;
     }
+  }
+
+  #logIn(body: BodyReader): void {
+    const parameters = new Map<string, string>();
+    body.integer(4);
+    for (let name = body.text(); name !== ''; name = body.text()) parameters.set(name, body.text());
+    this.database = parameters.get('database') || parameters.get('user');
+    this.pending.push({ statements: [], results: [] });
   }
 
   get #isCopying(): boolean {

@@ -27,7 +27,7 @@ export interface Transaction {
 
 export interface SessionEvents {
   nextTransactionNumber(): number;
-  onStatement(text: string): void;
+  onStatement(text: string, database: string): void;
   /** Only for explicit transactions. */
   onCommitOfWrites(name: string): void;
   /** `description` says how it has ended, such as `transaction 7 of app1 commits`. */
@@ -112,7 +112,7 @@ export class ClientSession implements Session {
   }
 
   #onStatement(text: string, batch: SqlBatch): void {
-    this.#events.onStatement(text);
+    this.#events.onStatement(text, this.#conversation.database!);
     if (!this.#arrivalMicros.has(batch)) this.#arrivalMicros.set(batch, this.#host.monotonicMicros());
     this.transaction ??= this.#begin(batch);
   }

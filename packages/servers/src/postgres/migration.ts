@@ -31,6 +31,8 @@ export interface MigrationStep {
   readonly name: string;
   /** The program and its arguments. */
   readonly args: readonly string[];
+  /** Its standard input. Default: none. */
+  readonly input?: string;
   /** Whether it may take long enough for a line of progress. */
   readonly isShown?: boolean;
 }
@@ -93,12 +95,14 @@ function listProgramFolders(directory: string): string[] {
 }
 
 async function runStep(
-  { name, args: [program, ...args], isShown }: MigrationStep,
+  { name, args: [program, ...args], input, isShown }: MigrationStep,
   relay: MigrationRelay,
   options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
 ): Promise<void> {
   if (isShown === true) console.error(`Running ${name}. barksim caches the database that it creates.`);
-  const child = spawn(program!, args, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(program!, args, options);
+  // A command that fails does not read all of it.
+  child.stdin.on('error', () => {}).end(input);
   const stop = (): void => {
     for (const stream of [child.stdout, child.stderr]) stream.destroy();
     killTree(child.pid!);
@@ -142,6 +146,10 @@ function describeFailure(batch: SqlBatch | undefined, output: string): string {
   if (batch?.error === undefined) return '';
   const { code, message } = batch.error;
   if (code in MISSING) return ` The ${message}: name it in the option \`${MISSING[code]}\` of postgresServer().`;
+  if (/^role .* does not exist/.test(message))
+    return ' A dump needs no roles with `pg_dump --no-owner --no-privileges`.';
+  if (message.startsWith('unrecognized configuration'))
+    return ' It may be for a newer server: set the option `version`.';
   return output.includes(message) ? '' : ` The last statement that has failed: ${describeBatch(batch)}.`;
 }
 

@@ -14,10 +14,6 @@ const SESSION_LOCK = /pg_(?:try_)?advisory_lock/i;
 const HELD_LOCKS = `select pid, case objsubid when 1 then (classid::int8 << 32 | objid::int8)::text
   else '(' || classid::int4 || ', ' || objid::int4 || ')' end from pg_locks where locktype = 'advisory' and granted order by 1, 2`;
 
-export interface WatchedServer extends CheckedServer {
-  readonly database: string;
-}
-
 /** An advisory lock that a session holds. */
 export interface HeldLock {
   readonly session: ClientSession;
@@ -29,7 +25,7 @@ export class PostgresProtocol implements Protocol {
   /** As on a disk in the cloud, when it is busy. Races between single statements need this window. */
   readonly maxSyncMicros = 10 * MILLISECOND;
   readonly refusal = encodeMessage('E', 'SFATAL\0VFATAL\0C53300\0Msorry, too many clients already\0\0');
-  readonly server: WatchedServer;
+  readonly server: CheckedServer;
   readonly sessions = new Set<ClientSession>();
   readonly checks: SqlChecks;
   locks: readonly HeldLock[] = [];
@@ -38,7 +34,8 @@ export class PostgresProtocol implements Protocol {
   readonly #monitor: Monitor;
   readonly #events: SessionEvents = {
     nextTransactionNumber: () => (this.#transactionCount += 1),
-    onStatement: (text) => {
+    onStatement: (text, database) => {
+      this.checks.usedDatabases.add(database);
       this.#usesSessionLocks ||= SESSION_LOCK.test(text);
       this.#mayWait = true;
     },
@@ -59,7 +56,7 @@ export class PostgresProtocol implements Protocol {
   #describeLastEnd: (() => string) | undefined = undefined;
   #nextCheckMicros: Micros = 0;
 
-  constructor(server: WatchedServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
+  constructor(server: CheckedServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
     this.server = server;
     this.#link = link;
     this.#host = host;
@@ -81,11 +78,13 @@ export class PostgresProtocol implements Protocol {
     this.#link.signal('SIGTERM', connection);
   }
 
-  afterInput(): Micros | undefined {
+  afterInput(isTick: boolean): Micros | undefined {
     this.#tellBatches();
     if (this.#mayWait) this.#findBlockers();
     const [describeCause, nowMicros] = [this.#describeLastEnd, this.#host.monotonicMicros()];
-    if (describeCause !== undefined || nowMicros >= this.#nextCheckMicros) {
+    // A procedure or a list of statements can commit several times. Each sync ends in a tick.
+    const mayHaveCommitted = isTick && [...this.sessions].some(({ running }) => running && !isOnlyCommit(running));
+    if (describeCause !== undefined || mayHaveCommitted || nowMicros >= this.#nextCheckMicros) {
       this.#describeLastEnd = undefined;
       this.#nextCheckMicros = nowMicros + CHECK_INTERVAL;
       this.checks.run(describeCause);

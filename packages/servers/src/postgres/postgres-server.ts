@@ -4,9 +4,10 @@ import { checkInstallationOptions } from '../real/installation.ts';
 import { realServer } from '../real/real-server.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
 import { checkPostgresOptions, type PostgresOptions } from './options.ts';
-import { PostgresProtocol, type WatchedServer } from './postgres-protocol.ts';
-import { DATABASE_RULES, propertyAtTheEnd } from './properties.ts';
+import { PostgresProtocol } from './postgres-protocol.ts';
+import { CHECKS_SEE_CLIENTS, DATABASE_RULES, propertyAtTheEnd } from './properties.ts';
 import { describePostgres } from './setup.ts';
+import type { CheckedServer } from './sql-checks.ts';
 
 /**
  * The real PostgreSQL 15 to 18, on virtual time. Port 5432. The user `postgres` connects without a password. It must be
@@ -34,13 +35,14 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
   });
   const { port = 5432, failures = {}, database = 'postgres', always = {}, atTheEnd = {} } = options;
   const hasSchema = options.sql !== undefined || options.migrate !== undefined;
-  const watched: WatchedServer = { database, always, atTheEnd, hasSchema, locate };
+  const watched: CheckedServer = { database, always, atTheEnd, hasSchema, locate };
   const server = realServer(
     { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
     () => withoutGuards(() => describePostgres(options, base)),
     (link, host, previous) => new PostgresProtocol(watched, link, host, previous),
   );
   const ofQueries = Object.entries(atTheEnd).map(([name, sql]) => propertyAtTheEnd(name, sql));
+  if (Object.keys({ ...always, ...atTheEnd }).length > 0) ofQueries.unshift(CHECKS_SEE_CLIENTS);
   // An open transaction is the cause if requests wait for it, so these rules come first.
   return Object.assign(server, { properties: [...DATABASE_RULES, ...server.properties, ...ofQueries] });
 }

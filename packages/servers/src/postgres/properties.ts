@@ -17,6 +17,17 @@ export const DATABASE_RULES: readonly Property[] = [
   endRule('database/locks-end', 'when all faults are over, each advisory lock is released', findHeldLock),
 ];
 
+/** A misspelled table or database must not give a pass. Faults may keep a program from creating its tables. */
+export const CHECKS_SEE_CLIENTS: Property = {
+  name: 'checks/run',
+  isChecked: 'eventually',
+  check(groups: Groups, _moment, { hasDrawnFaults, isOn }) {
+    if (hasDrawnFaults || !isOn('checks/run')) return undefined;
+    for (const { protocol } of listServers(groups)) protocol.checks.refuseBlindChecks();
+    return undefined;
+  },
+};
+
 /** Returns the property of a query in `atTheEnd`, for all servers that have it. A known bug may replace a server. */
 export function propertyAtTheEnd(name: string, sql: string): Property {
   return {

@@ -21,6 +21,9 @@ const SELF_TEST =
   encodeMessage('Q', 'select now(), random(), gen_random_uuid(), pg_backend_pid(), pg_sleep(20)\0') +
   encodeMessage('Q', "select 'aw' || 'ake', clock_timestamp()\0");
 
+/** Starts the part of a file that undoes the migration, for dbmate, goose, sql-migrate and node-pg-migrate. */
+const DOWN_SECTION = /^--\s*(?:migrate:down|\+(?:goose|migrate) down|down migration)\b/im;
+
 /** `base` is the directory that the paths of the options are relative to. */
 export function describePostgres(options: PostgresOptions, base: string): ServerSetup {
   const { version, binary, user, database, migrate, settings } = options;
@@ -43,7 +46,7 @@ export function describePostgres(options: PostgresOptions, base: string): Server
         `postgres-${digestOf(IMAGE_FORMAT, installation.identity, ...parts)}.image`;
       const file = cachedFile(name(digest, launch.args), (imageFile) => {
         const emptyImageFile = cachedFile(name(), (empty) => initialize(installation, empty));
-        const steps = listSteps(installation, options, sqlFiles);
+        const steps = listSteps(installation, options, sqlFiles, base);
         runMigration({ launch, emptyImageFile, imageFile, directory: base, user, database, steps });
       });
       return { launch, image: readImage(file) };
@@ -51,13 +54,15 @@ export function describePostgres(options: PostgresOptions, base: string): Server
   };
 }
 
-/** Returns the paths with slashes, which are the same on every system. */
+/** Returns the paths with slashes, which are the same on every system. `V2` comes before `V10`. */
 function listFiles(base: string, name: string): string[] {
   if (!fs.statSync(path.resolve(base, name)).isDirectory()) return [name];
   const names = fs
     .readdirSync(path.resolve(base, name))
     .filter((each) => each !== 'node_modules' && !each.startsWith('.'));
-  return names.sort().flatMap((each) => listFiles(base, path.posix.join(name, each)));
+  const withLongNumbers = (text: string): string => text.replace(/\d+/g, (digits) => digits.padStart(20, '0'));
+  names.sort((left, right) => (withLongNumbers(left) < withLongNumbers(right) ? -1 : 1));
+  return names.flatMap((each) => listFiles(base, path.posix.join(name, each)));
 }
 
 function listSqlFiles(base: string, name: string): string[] {
@@ -107,7 +112,12 @@ function initialize(installation: Installation, imageFile: string): void {
   }
 }
 
-function listSteps(installation: Installation, options: PostgresOptions, sqlFiles: readonly string[]): MigrationStep[] {
+function listSteps(
+  installation: Installation,
+  options: PostgresOptions,
+  sqlFiles: readonly string[],
+  base: string,
+): MigrationStep[] {
   const { user = 'postgres', database = 'postgres', migrate } = options;
   const psql = [toolOf(installation, 'psql'), '--no-psqlrc', '--quiet', '--output=/dev/null', '--set=ON_ERROR_STOP=1'];
   const asAdministrator = (sql: string): MigrationStep => ({
@@ -121,7 +131,12 @@ function listSteps(installation: Installation, options: PostgresOptions, sqlFile
     ...(migrate === undefined
       ? []
       : [{ name: `\`${migrate.command}\``, args: ['/bin/sh', '-c', migrate.command], isShown: true }]),
-    ...sqlFiles.map((file) => ({ name: file, args: [...psql, '--file', file] })),
+    ...sqlFiles.map((file): MigrationStep => {
+      const [up, down] = fs.readFileSync(path.resolve(base, file), 'utf8').split(DOWN_SECTION);
+      return down === undefined
+        ? { name: file, args: [...psql, '--file', file] }
+        : { name: file, args: [...psql, '--file', '-'], input: up! };
+    }),
     // The log that `initdb` writes depends on the locales of the machine. Runs must not.
     asAdministrator('select pg_switch_wal()'),
   ];

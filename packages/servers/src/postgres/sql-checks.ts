@@ -8,6 +8,7 @@ import type { PostgresOptions } from './options.ts';
 const UNDEFINED_OBJECT = ['42P01', '42703', '3F000', '42883'];
 
 export interface CheckedServer extends Pick<PostgresOptions, 'always' | 'atTheEnd'> {
+  readonly database: string;
   /** False if the clients create the tables. A check then waits until its tables exist. */
   readonly hasSchema: boolean;
   /** Returns the line of the scenario. */
@@ -28,6 +29,10 @@ export function expectationOf(sql: string): string {
 export class SqlChecks {
   /** For each check of `atTheEnd`: what was wrong when it last ran. */
   readonly problemsAtTheEnd = new Map<string, string | undefined>();
+  /** The databases in which clients have run statements. */
+  readonly usedDatabases = new Set<string>();
+  /** The errors of the checks whose tables did not exist when they last ran. */
+  readonly #missing = new Map<string, string>();
   readonly #server: CheckedServer;
   readonly #monitor: Monitor;
   readonly #host: DeviceHost;
@@ -58,16 +63,30 @@ export class SqlChecks {
     for (const [name, sql] of Object.entries(atTheEnd)) this.problemsAtTheEnd.set(name, this.#ask(name, sql).problem);
   }
 
+  /** Throws ScenarioError if a check cannot see what the clients do. Call this at the end of a run without faults. */
+  refuseBlindChecks(): void {
+    const { database, locate } = this.#server;
+    const [used] = this.usedDatabases;
+    if (!this.isEmpty && used !== undefined && !this.usedDatabases.has(database)) {
+      const problem = `the checks of ${this.#host.name} run in the database "${database}", but its clients use "${used}"`;
+      throw new ScenarioError(`${problem}: expected the same name in \`database\` and in their URL`, locate());
+    }
+    // Without any client, other rules say better what is wrong.
+    if (used !== undefined) for (const [name, problem] of this.#missing) this.#refuse(name, problem);
+  }
+
   #ask(name: string, sql: string): Outcome {
     const { error, results } = this.#monitor.ask(sql) ?? {};
     const query = `the query of the check in ${this.#host.name}`;
     if (results === undefined)
       return { problem: `${query} gets no reply, because of a lock or a full server`, isDecided: false };
     if (error !== undefined) {
-      if (this.#server.hasSchema || !UNDEFINED_OBJECT.includes(error.code))
-        this.#refuse(name, `fails with ${describeSqlError(error)}`);
-      return { problem: `${query} fails with ${describeSqlError(error)}`, isDecided: false };
+      const problem = `fails with ${describeSqlError(error)}`;
+      if (this.#server.hasSchema || !UNDEFINED_OBJECT.includes(error.code)) this.#refuse(name, problem);
+      this.#missing.set(name, problem);
+      return { problem: `${query} ${problem}`, isDecided: false };
     }
+    this.#missing.delete(name);
     if (results.length !== 1 || !/^(?:SELECT|SHOW)/.test(results[0]!.tag)) this.#refuse(name, 'is not one SELECT');
     const { columns, rows } = results[0]!;
     return {

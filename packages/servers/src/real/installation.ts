@@ -73,7 +73,8 @@ export function findInstallation(product: Product, options: InstallationOptions)
     const source = options.binary === undefined ? variable : 'the option `binary`';
     refuse(`${source} is ${given}, which is not ${wanted}${but}: expected the path of the program ${program}`);
   }
-  const remedy = `Install it: ${installCommand(packages)}. If it is in another place, set ${variable} to the path of ${program}`;
+  const how = others.size === 0 ? installCommand(packages) : 'its makers and conda-forge have all versions';
+  const remedy = `Install it: ${how}. If it is in another place, set ${variable} to the path of ${program}`;
   return refuse(`the scenario needs ${wanted}, which is not installed${but && `${but} is`}. ${remedy}`);
 }
 

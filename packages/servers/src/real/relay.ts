@@ -20,7 +20,7 @@ export interface Protocol {
   openSession?(client: string): Session;
   terminateSession(connection: number): void;
   /** Runs after each input, and may use the link. Returns the monotonic time at which it must run again. */
-  afterInput?(): Micros | undefined;
+  afterInput?(isTick: boolean): Micros | undefined;
   /** Returns the lines of the result. */
   query(link: ServerLink, text: string): string[];
 }
@@ -58,7 +58,10 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   handle(input: RelayInput): RelayOutput {
     this.#carryOut(input);
     const link = this.#link;
-    const wakeMicros = Math.min(this.protocol.afterInput?.() ?? Infinity, link.wakeMicros ?? Infinity);
+    const wakeMicros = Math.min(
+      this.protocol.afterInput?.(input.type === 'tick') ?? Infinity,
+      link.wakeMicros ?? Infinity,
+    );
     const delayMicros = wakeMicros === Infinity ? null : Math.max(1, wakeMicros - this.#host.monotonicMicros());
     return { sends: this.#sends.splice(0), delayMicros, hasExited: link.hasExited };
   }

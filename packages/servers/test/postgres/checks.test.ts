@@ -27,6 +27,19 @@ describe('a query in `always`', () => {
     expect(violation!.seen).toContain(`db returns (id 1, balance -5) after app: ${setBalance(-5)} -> 1 row`);
   });
 
+  it('sees each commit of one query', async () => {
+    const code = inOrder(`begin; ${setBalance(-5)}; commit; begin; ${setBalance(5)}; commit`);
+    expect((await violationOf(code, { nodes }))?.property).toBe('no debt');
+  });
+
+  it.each([
+    [{ always: NO_DEBT }, 'fails with error 42P01: relation "account" does not exist'],
+    [{ database: 'shop', always: { none: 'select 1 where false' } }, '"shop", but its clients use "postgres"'],
+  ])('is an error of the scenario if it cannot see what the clients do', async (options, problem) => {
+    const scenario = scenarioOf(inOrder('select 1'), { nodes: { db: postgresServer(options) } });
+    await expect(run(scenario, 'no-faults')).rejects.toThrow(problem);
+  });
+
   it('sees nothing that is not committed, and waits for a locked table', async () => {
     const code = inOrder('begin', 'lock account', setBalance(-5), 'select pg_sleep(3)', setBalance(5), 'commit');
     expect((await run(scenarioOf(code, { nodes }))).report.verdict).toBe('pass');

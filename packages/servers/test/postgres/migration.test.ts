@@ -27,3 +27,11 @@ it('names the option that creates a missing user', () => {
     'The role "shop" does not exist: name it in the option `user`',
   );
 });
+
+it('runs numbered files in their order, without the parts that undo them', () => {
+  const sql = writeFiles({
+    'V2.sql': '-- migrate:up\ncreate table item ();\n-- migrate:down\ndrop table item;',
+    'V10.sql': 'alter table item add name text',
+  });
+  expect(() => scenarioOf('', { nodes: { db: postgresServer({ sql }) } }).prepare!()).not.toThrow();
+});
