@@ -34,3 +34,4 @@ export {
   type ExportFormat,
   type ExportOptions,
 } from './export/export-failure.ts';
+export type * from './model/run-activity.ts';

@@ -9,6 +9,7 @@ export * from './payload.ts';
 export * from './scenario.ts';
 export type * from './run.ts';
 export type * from './narrator.ts';
+export type * from './trace/call-records.ts';
 export { NO_EXCEPTION, runSeed } from './run-seed.ts';
 export { callFromEventLoop } from './engine/event-loop.ts';
 export { allowsOvertime, NO_FAULTS, usualEndMicros } from './engine/build-world.ts';

@@ -1,0 +1,50 @@
+/** What the services of a run do, in their own terms: calls, output and files. Plain JSON. */
+import type { CallEnd, CallStart, Micros, SourcePlace } from '@barksim/sim-core';
+
+export interface RunActivity {
+  /** In the order of their start. */
+  readonly calls: readonly RunCall[];
+  readonly output: readonly OutputLine[];
+  readonly crashes: readonly RunCrash[];
+}
+
+/** An event, and its virtual time. */
+export interface EventMoment {
+  readonly eventIndex: number;
+  readonly atMicros: Micros;
+}
+
+export interface RunCall extends CallStart {
+  /** The caller. */
+  readonly node: string;
+  readonly start: EventMoment;
+  /** When the target has got the request. Missing if it never has. */
+  readonly arrival?: EventMoment;
+  /** Missing if the call still waits at the end of the run, or if its caller has ended. */
+  readonly end?: EventMoment & Omit<CallEnd, 'id'>;
+  /** The id of the request that the caller was handling, if that is known. */
+  readonly parent?: string;
+  /** What a fault has done to the call, in words. */
+  readonly fault?: string;
+}
+
+/** What a process has printed with one call. */
+export interface OutputLine extends EventMoment {
+  readonly node: string;
+  readonly text: string;
+  readonly place?: SourcePlace;
+}
+
+export interface RunCrash extends EventMoment {
+  readonly node: string;
+  /** A power loss also loses the writes that were not synced. */
+  readonly loss: 'process' | 'power';
+  readonly files: readonly CrashedFile[];
+}
+
+/** The content of a file as text, or null if the file does not exist. */
+export interface CrashedFile {
+  readonly path: string;
+  readonly before: string | null;
+  readonly after: string | null;
+}
