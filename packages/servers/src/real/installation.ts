@@ -83,7 +83,8 @@ export function installCommand({ apt, dnf }: PackageNames): string {
 }
 
 function examine(product: Product, file: string): Installation | undefined {
-  const status = fs.statSync(file, { throwIfNoEntry: false });
+  // `statSync` throws for a folder on the PATH that this user may not enter.
+  const status = fs.existsSync(file) ? fs.statSync(file) : undefined;
   if (status?.isDirectory() === true) return examine(product, path.join(file, product.program));
   if (status === undefined) return undefined;
   const binary = path.resolve(file);
