@@ -142,9 +142,10 @@ function followBlock(block: string, language: string, file: string | undefined, 
   return block;
 }
 
-/** Pages that continue with files of the guide about services: the shop, or only its surroundings. */
-const SHOP_FILES: Readonly<Record<string, readonly string[]>> = {
-  'README.md': ['sim/bank.ts', 'sim/customer.ts'],
+/** Pages that continue with files of the guide about services. */
+const SERVICE_FILES: Readonly<Record<string, readonly string[]>> = {
+  'README.md': ['src/notes.ts', 'sim/notes.sim.ts'],
+  'docs/guides/reproduce.md': ['src/notes.ts', 'sim/notes.sim.ts'],
   'docs/guides/debugging.md': ['src/shop.ts', 'sim/bank.ts', 'sim/customer.ts', 'sim/shop.sim.ts'],
 };
 
@@ -185,7 +186,7 @@ describe('each block works as written', () => {
     if (name === DATABASES_PAGE) needPostgres(context);
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
-    writeFilesOf('docs/guides/node-services.md', SHOP_FILES[name] ?? []);
+    writeFilesOf('docs/guides/node-services.md', SERVICE_FILES[name] ?? []);
     if (name === EXAMPLES_PAGE) copyProtocols();
     if (name === RAFT_PAGE) copyRaft();
     if (name === DATABASES_PAGE) copyOrders();
