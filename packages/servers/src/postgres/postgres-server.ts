@@ -34,8 +34,7 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
     for (const name of options.migrate?.inputs ?? []) findFile('input of the migration:', name, base);
   });
   const { port = 5432, failures = {}, database = 'postgres', always = {}, atTheEnd = {} } = options;
-  const hasSchema = options.sql !== undefined || options.migrate !== undefined;
-  const watched: CheckedServer = { database, always, atTheEnd, hasSchema, locate };
+  const watched: CheckedServer = { database, always, atTheEnd, locate };
   const server = realServer(
     { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
     () => withoutGuards(() => describePostgres(options, base)),

@@ -23,12 +23,13 @@ const SELF_TEST =
 
 /** Starts the part of a file that undoes the migration, for dbmate, goose, sql-migrate and node-pg-migrate. */
 const DOWN_SECTION = /^--\s*(?:migrate:down|\+(?:goose|migrate) down|down migration)\b/im;
+const INCLUDE = /^\s*\\i(?:nclude)?(r|_relative)?\s+'?([^'\s;]+)/gm;
 
 /** `base` is the directory that the paths of the options are relative to. */
 export function describePostgres(options: PostgresOptions, base: string): ServerSetup {
   const { version, binary, user, database, migrate, settings } = options;
   const sqlFiles = [options.sql ?? []].flat().flatMap((each) => listSqlFiles(base, each));
-  const inputs = [...(migrate?.inputs ?? []).flatMap((each) => listFiles(base, each)), ...sqlFiles];
+  const inputs = [...(migrate?.inputs ?? []).flatMap((each) => listFiles(base, each)), ...withIncludes(base, sqlFiles)];
   const contents = inputs.map((file) => [
     file,
     fs.readFileSync(path.resolve(base, file), 'latin1').replaceAll('\r\n', '\n'),
@@ -72,6 +73,18 @@ function listSqlFiles(base: string, name: string): string[] {
     `the directory ${name} has no .sql files: for migrations in code, expected \`migrate\``,
     undefined,
   );
+}
+
+/** Adds the files that `psql` reads for `\i` and `\ir`. */
+function withIncludes(base: string, files: readonly string[]): Set<string> {
+  const all = new Set(files);
+  for (const file of all) {
+    for (const [, relative, name] of fs.readFileSync(path.resolve(base, file), 'utf8').matchAll(INCLUDE)) {
+      const included = relative === undefined ? name! : path.posix.join(path.posix.dirname(file), name!);
+      if (fs.existsSync(path.resolve(base, included))) all.add(included);
+    }
+  }
+  return all;
 }
 
 /** Returns the path of a program that is installed together with the server. */

@@ -4,13 +4,11 @@ import { describeRows, describeSqlError, describeStatement, type DeviceHost } fr
 import type { Monitor } from './monitor.ts';
 import type { PostgresOptions } from './options.ts';
 
-/** The errors for a missing table, column, schema or function. */
+/** The errors for a missing table, column, schema or function. A client may still create it. */
 const UNDEFINED_OBJECT = ['42P01', '42703', '3F000', '42883'];
 
 export interface CheckedServer extends Pick<PostgresOptions, 'always' | 'atTheEnd'> {
   readonly database: string;
-  /** False if the clients create the tables. A check then waits until its tables exist. */
-  readonly hasSchema: boolean;
   /** Returns the line of the scenario. */
   locate(): string | undefined;
 }
@@ -82,7 +80,7 @@ export class SqlChecks {
       return { problem: `${query} gets no reply, because of a lock or a full server`, isDecided: false };
     if (error !== undefined) {
       const problem = `fails with ${describeSqlError(error)}`;
-      if (this.#server.hasSchema || !UNDEFINED_OBJECT.includes(error.code)) this.#refuse(name, problem);
+      if (!UNDEFINED_OBJECT.includes(error.code)) this.#refuse(name, problem);
       this.#missing.set(name, problem);
       return { problem: `${query} ${problem}`, isDecided: false };
     }

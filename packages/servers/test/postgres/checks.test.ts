@@ -62,7 +62,7 @@ describe('a query in `always`', () => {
   });
 
   it.each([
-    ['select * from acount', 'fails with error 42P01: relation "acount" does not exist'],
+    ['selec 1', 'fails with error 42601'],
     ['delete from account', 'fails with error 25006'],
     ['select 1 where false; select 2 where false', 'is not one SELECT'],
   ])('is an error of the scenario if it is `%s`', async (wrong, problem) => {

@@ -1,7 +1,9 @@
 /** The errors of migration commands. `npm run test:applications` runs the commands of real tools. */
+import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { postgresServer } from '../../src/index.ts';
+import { describePostgres } from '../../src/postgres/setup.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { scenarioOf, writeFiles } from './run-sql.ts';
 
@@ -34,4 +36,12 @@ it('runs numbered files in their order, without the parts that undo them', () =>
     'V10.sql': 'alter table item add name text',
   });
   expect(() => scenarioOf('', { nodes: { db: postgresServer({ sql }) } }).prepare!()).not.toThrow();
+});
+
+it('notices a change of an included file', () => {
+  const folder = writeFiles({ 'main.sql': '\\ir part.sql', 'part.sql': 'select 1' });
+  const digest = (): string => describePostgres({ sql: 'main.sql' }, folder).digest;
+  const before = digest();
+  fs.writeFileSync(path.join(folder, 'part.sql'), 'select 2');
+  expect(digest()).not.toBe(before);
 });
