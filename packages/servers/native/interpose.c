@@ -11,8 +11,6 @@
 
 #include <dlfcn.h>
 #include <errno.h>
-#include <fcntl.h>
-#include <netinet/in.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -38,14 +36,10 @@
 
 /* Above all real process ids. */
 enum { FIRST_PID = 5000000 };
-/* A migration command is told to use a port on which nothing listens, in case it does not connect through libc. */
-enum { MIGRATION_PORT = 1, POSTGRES_PORT = 5432 };
 enum { MILLISECOND = 1000, SECOND = 1000000 };
 
 /* Whether this is the main thread of a process of the server. */
 static __thread bool is_scheduled __attribute__((tls_model("initial-exec")));
-/* Set in a migration command: the socket of the only database that it may reach. */
-static const char *migration_socket;
 
 static int own_number;
 static struct process *self;
@@ -122,7 +116,7 @@ __attribute__((constructor)) static void start(void) {
   const char *mode = getenv("LOCKSTEP_MODE");
   if (mode == NULL) return;
   if (strcmp(mode, "probe") == 0) dprintf(STDOUT_FILENO, "lockstep\n");
-  if (strcmp(mode, "migrate") == 0) migration_socket = strdup(getenv("LOCKSTEP_SOCKET"));
+  if (strcmp(mode, "migrate") == 0) confine_migration(getenv("LOCKSTEP_SOCKET"));
   if (strcmp(mode, "serve") != 0) return;
   run_scheduler(getenv("LOCKSTEP_SOCKET"));
   is_scheduled = true;
@@ -222,29 +216,9 @@ int socket(int domain, int type, int protocol) {
   return is_scheduled && domain != AF_UNIX ? fail_with(EAFNOSUPPORT) : syscall(SYS_socket, domain, type, protocol);
 }
 
-/* Replaces the socket by one to the server of barksim. */
-static int redirect(int fd) {
-  int redirected = connect_to(migration_socket, fcntl(fd, F_GETFL) & O_NONBLOCK ? SOCK_NONBLOCK : 0);
-  if (redirected < 0) return -1;
-  dup3(redirected, fd, O_CLOEXEC);
-  return close(redirected);
-}
-
-/* Keeps servers and migration commands away from existing databases. */
+/* A server reaches no other one, for example through dblink. */
 int connect(int fd, const struct sockaddr *address, socklen_t length) {
-  if (is_scheduled) return fail_with(EACCES);
-  if (migration_socket != NULL && (address->sa_family == AF_INET || address->sa_family == AF_INET6)) {
-    int port = ntohs(((const struct sockaddr_in *)address)->sin_port);
-    return port == MIGRATION_PORT || port == POSTGRES_PORT ? redirect(fd) : fail_with(EACCES);
-  }
-  if (migration_socket != NULL && memmem(address, length, ".s.PGSQL.", strlen(".s.PGSQL.")) != NULL)
-    return redirect(fd);
-  return REAL(connect)(fd, address, length);
-}
-
-/* A redirected socket has no options of TCP. */
-int setsockopt(int fd, int level, int name, const void *value, socklen_t length) {
-  return migration_socket != NULL && level == IPPROTO_TCP ? 0 : REAL(setsockopt)(fd, level, name, value, length);
+  return is_scheduled ? fail_with(EACCES) : connect_unscheduled(fd, address, length);
 }
 
 /* ---- Sleeping ---- */

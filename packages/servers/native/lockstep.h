@@ -3,7 +3,8 @@
  * database protocol. docs/internals/real-servers.md explains the design.
  *
  * One process of the server runs at a time, until it would sleep. That is a turn. scheduler.c gives the turns, and
- * interpose.c replaces the functions of libc that sleep or that depend on the real machine.
+ * interpose.c replaces the functions of libc that sleep or that depend on the real machine. migration.c is for the
+ * commands that create a schema.
  */
 #ifndef LOCKSTEP_H
 #define LOCKSTEP_H
@@ -60,6 +61,14 @@ extern struct shared *shared;
 
 /* Handles the requests of barksim. Returns only in a new child, which then is the main process of the server. */
 void run_scheduler(const char *server_socket);
+
+/* From now on, this process and all that it starts can reach no other database than the one at this path. */
+void confine_migration(const char *socket_path);
+
+/* The `connect` of all threads that are not scheduled. */
+int connect_unscheduled(int fd, const struct sockaddr *address, socklen_t length);
+
+struct sockaddr_un address_of(const char *path);
 
 /* Returns a socket that is connected to the path, or -1. */
 int connect_to(const char *path, int flags);

@@ -18,7 +18,6 @@
 #include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -168,21 +167,6 @@ static void await(int fd) {
 }
 
 /* ---- Connections of clients ---- */
-
-static struct sockaddr_un address_of(const char *path) {
-  struct sockaddr_un address = {.sun_family = AF_UNIX};
-  strncpy(address.sun_path, path, sizeof address.sun_path - 1);
-  return address;
-}
-
-int connect_to(const char *path, int flags) {
-  struct sockaddr_un address = address_of(path);
-  int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | flags, 0);
-  /* The `connect` of interpose.c refuses the processes of the server. */
-  if (syscall(SYS_connect, fd, &address, sizeof address) == 0) return fd;
-  close(fd);
-  return -1;
-}
 
 /* A server that does not listen, for example because it shuts down, closes the connection at once. */
 static void open_connection(void) {

@@ -4,7 +4,7 @@ import { defineScenario } from '@barksim/authoring';
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
 import { postgresServer, redisServer } from '@barksim/servers';
-import { callFromEventLoop, NO_FAULTS, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, runSeed, ScenarioError, type RunReport, type Scenario } from '@barksim/sim-core';
 import { PACKAGE } from '../templates.ts';
 import { guessRoutes } from './find-routes.ts';
 import { connectionOptions, findServers, type Servers } from './find-servers.ts';
@@ -25,7 +25,7 @@ const ADDRESS = { HOST: '0.0.0.0', PORT: '3000' };
 const FIRST_EPHEMERAL_PORT = 32_768;
 const RUN_LIMIT_MILLIS = 60_000;
 
-/** Returns a sentence that says why, if the program does not serve HTTP in a simulation. */
+/** Returns a sentence that says why, if the program does not serve HTTP. Rejects if its real servers cannot start. */
 export async function tryService(project: UserProject, start: StartCommand): Promise<Service | string> {
   const servers = findServers(project);
   try {
@@ -35,6 +35,8 @@ export async function tryService(project: UserProject, start: StartCommand): Pro
     const withoutSchema = await tryCommands(project.directory, { ...start, ...servers, postgres: {} });
     return typeof withoutSchema === 'string' ? tried : withoutSchema;
   } catch (error) {
+    // An example would not help with a missing server or a failing migration.
+    if (error instanceof ScenarioError && (servers.postgres !== undefined || servers.redis === 'real')) throw error;
     return describeError(error);
   }
 }

@@ -37,7 +37,7 @@ export interface MigrationStep {
   readonly isShown?: boolean;
 }
 
-/** `native/interpose.c` redirects it to the server. */
+/** `native/migration.c` redirects it to the server. */
 const MIGRATION_PORT = '1';
 /** In wall-clock time. A command that forgets to close its pool never ends. */
 const MAX_IDLE_SECONDS = 40;
@@ -128,7 +128,8 @@ async function runStep(
   if (stall !== undefined) throw new Error(`${name} ${stall}.${details}`);
   const outcome = status === 0 ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
   const advice =
-    ' without connecting to the database. It must use DATABASE_URL or port 5432, and cannot use the network';
+    ' without connecting to the database. It must use DATABASE_URL or port 5432, and cannot use the network. ' +
+    'Programs in Go, such as dbmate, cannot connect at all: give their files to the option `sql`';
   throw new Error(`${name} ${outcome}${hasConnected || status === NOT_FOUND ? '' : advice}.${details}`);
 }
 

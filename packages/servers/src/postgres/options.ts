@@ -25,9 +25,9 @@ export interface PostgresOptions extends Partial<PortOptions>, InstallationOptio
 }
 
 export interface Migration {
-  /** For the shell, such as `prisma migrate deploy`. It gets `DATABASE_URL` and the variables `PGHOST` and so on. */
+  /** For the shell, such as `knex migrate:latest`. It gets `DATABASE_URL` and the variables `PGHOST` and so on. */
   readonly command: string;
-  /** The files and directories that it reads, such as `['prisma']`. It runs again only if one of them changes. */
+  /** The files and directories that it reads, such as `['migrations']`. It runs again only if one of them changes. */
   readonly inputs: readonly string[];
 }
 
@@ -57,7 +57,7 @@ const TYPES: Partial<Record<keyof PostgresOptions, readonly [test: (value: any) 
   database: [isText, 'a name'],
   migrate: [
     (value) => isText(value?.command) && isTexts(value.inputs) && value.inputs.length > 0,
-    "a command and the files that it reads, such as { command: 'prisma migrate deploy', inputs: ['prisma'] }",
+    "a command and the files that it reads, such as { command: 'knex migrate:latest', inputs: ['migrations'] }",
   ],
   sql: [
     (value) => [value].flat().every((path) => isText(path) && !/[;\n(]/.test(path)),

@@ -7,7 +7,7 @@ import { ScenarioError } from '@barksim/sim-core';
 import { cachedFile, digestOf } from './cache.ts';
 import { installCommand } from './installation.ts';
 
-const SOURCES = ['lockstep.h', 'scheduler.c', 'interpose.c'];
+const SOURCES = ['lockstep.h', 'scheduler.c', 'interpose.c', 'migration.c'];
 
 let library: string | undefined;
 

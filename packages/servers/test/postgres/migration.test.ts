@@ -1,5 +1,7 @@
 /** The errors of migration commands. `npm run test:applications` runs the commands of real tools. */
+import { once } from 'node:events';
 import fs from 'node:fs';
+import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { postgresServer } from '../../src/index.ts';
@@ -44,4 +46,15 @@ it('notices a change of an included file', () => {
   const before = digest();
   fs.writeFileSync(path.join(folder, 'part.sql'), 'select 2');
   expect(digest()).not.toBe(before);
+});
+
+it('keeps a command that escapes the library away from a real server', async () => {
+  const real = net.createServer().listen(0, '127.0.0.1');
+  await once(real, 'listening');
+  const { port } = real.address() as net.AddressInfo;
+  const program = `require('node:net').connect(${port}, '127.0.0.1', () => process.exit())`;
+  const file = path.join(writeFiles({ 'escape.cjs': program }), 'escape.cjs');
+  const db = postgresServer({ migrate: { command: `env -i ${process.execPath} ${file}`, inputs: [file] } });
+  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow('EACCES');
+  real.close();
 });
