@@ -11,6 +11,11 @@ export function readStartLine(text: string): string | undefined {
   return request ?? status;
 }
 
+/** Returns the value of a header in the head of a message. */
+export function readHeader(head: string, name: string): string | undefined {
+  return new RegExp(`\\r\\n${name}: *([^\\r]*)`, 'i').exec(head)?.[1];
+}
+
 /** A HEADERS frame with a pseudo-header field as plain text. The groups are its length and its stream. */
 // oxlint-disable-next-line no-control-regex -- Frames are binary.
 const HEADERS_FRAME = /\0([^]{2})\x01[^]([^]{4})(?=\0[^]:(?:method|path|scheme|authority|status))/g;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND, type CallFault } from '@barksim/sim-core';
 import { fileKind, httpKind, streamKind } from '../src/calls/call-kinds.ts';
-import { ResponseReader } from '../src/calls/response-reader.ts';
+import { MessageReader } from '../src/calls/message-reader.ts';
 import { runPrograms } from './support/run-programs.ts';
 
 const server = `
@@ -121,7 +121,7 @@ it.each([1, 3, 1_000])('finds the ends of responses that arrive in pieces of %i 
     'HTTP/1.0 404 Not Found\r\n\r\nuntil the close',
   ].join('');
   const seen: unknown[] = [];
-  const reader = new ResponseReader({
+  const reader = new MessageReader('response', {
     onHead: (status) => seen.push(status) > 0,
     onBody() {},
     onComplete: () => seen.push('end'),

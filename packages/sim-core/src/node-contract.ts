@@ -15,6 +15,7 @@ import type { Call, Interference } from './faults/calls.ts';
 import type { NodeKind } from './node-kind.ts';
 import type { Payload } from './payload.ts';
 import type { Micros } from './time.ts';
+import type { ActivityTrace } from './trace/call-records.ts';
 
 /** Index of a node in the scenario's list of nodes. Traces and reports show names such as `n1` instead. */
 export type NodeId = number;
@@ -244,6 +245,8 @@ export interface RuntimeProbe extends Probe {
    * the result if the timer turns out to be a timeout.
    */
   watchTimer?(site: string, delay: Micros): () => void;
+  /** Returns where the program records its calls and its output, or undefined if nobody reads them. */
+  activityTrace(): ActivityTrace | undefined;
   /** Counts that the process has done something that others can see. */
   countAction(): void;
   /** Says that the current event keeps the node busy for this long on its clock. Its other events wait, as in a pause. */

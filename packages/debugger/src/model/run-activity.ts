@@ -1,5 +1,5 @@
 /** What the services of a run do, in their own terms: calls, output and files. Plain JSON. */
-import type { CallEnd, CallStart, Micros, SourcePlace } from '@barksim/sim-core';
+import type { CallContent, CallEnd, CallStart, Micros, SourcePlace } from '@barksim/sim-core';
 
 export interface RunActivity {
   /** In the order of their start. */
@@ -22,6 +22,8 @@ export interface RunCall extends CallStart {
   readonly arrival?: EventMoment;
   /** Missing if the call still waits at the end of the run, or if its caller has ended. */
   readonly end?: EventMoment & Omit<CallEnd, 'id'>;
+  /** What has arrived of the reply to a call without an end, such as a stream of events. */
+  readonly partialReply?: CallContent;
   /** The id of the request that the caller was handling, if that is known. */
   readonly parent?: string;
   /** What a fault has done to the call, in words. */

@@ -16,6 +16,8 @@ import {
 } from '@barksim/sim-core/internal';
 import { START, toRunEvent } from './describe-event.ts';
 import { Narration } from './narration.ts';
+import { recordActivity } from './record-activity.ts';
+import type { RunActivity } from './run-activity.ts';
 import type { TracedEvent } from './run-event.ts';
 import { RunNodes } from './run-nodes.ts';
 
@@ -44,6 +46,7 @@ export class RunModel {
   readonly #chunks = new Map<number, readonly TracedEvent[]>();
   /** Indexed by event: its latest origin, and whether it is routine. */
   readonly #chain: { readonly origin: number | undefined; readonly isRoutine: boolean }[] = [];
+  #activity: RunActivity | undefined = undefined;
 
   constructor(timeline: Timeline, violation = timeline.violation) {
     this.timeline = timeline;
@@ -55,6 +58,11 @@ export class RunModel {
   static ofFailure(scenario: Scenario, { seed, plan, options: { bug }, violation }: Failure): RunModel {
     const options = { plan, untilMicros: violation.atMicros, ...(bug !== null && { bug }) };
     return new RunModel(new Timeline(scenario, seed, options), violation);
+  }
+
+  /** The calls, output and crashes of all processes. The first use executes the run again. */
+  get activity(): RunActivity {
+    return (this.#activity ??= recordActivity(this.timeline));
   }
 
   /** Tells the events from `first` to `last`. Throws what a narrator throws. */

@@ -13,6 +13,7 @@ import {
 } from '@barksim/sim-core/internal';
 import { START, toRunEvent, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
+import type { RunActivity } from './run-activity.ts';
 import { groupByEvent, type NodeSentence, type RunEvent } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 
@@ -23,6 +24,7 @@ export interface RunOverview {
   /** The phases of each node. Indexed by node. */
   readonly phases: readonly (readonly NodePhase[])[];
   readonly faults: readonly FaultSpan[];
+  readonly activity: RunActivity;
   readonly violation: ReportedViolation | null;
   readonly endMicros: Micros;
 }
@@ -69,7 +71,15 @@ export function recordOverview(model: RunModel, story: readonly StoryLine[] | un
     described.push(lines === undefined ? event : { ...event, story: lines.join('\n') });
   });
   const events = described.map((event) => withLosses(nodes, fates, event));
-  return { nodeNames: nodes.names, events, phases, faults, violation, endMicros: timeline.endMicros };
+  return {
+    nodeNames: nodes.names,
+    events,
+    phases,
+    faults,
+    activity: model.activity,
+    violation,
+    endMicros: timeline.endMicros,
+  };
 }
 
 /** Executes the run, and passes its events to `visit`. Keeps neither states nor messages, because a run may be long. */

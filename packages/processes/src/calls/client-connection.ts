@@ -3,6 +3,8 @@
  * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
  */
 import { MILLISECOND, type Interference, type Micros } from '@barksim/sim-core';
+import { ConnectionRecorder } from '../activity/connection-recorder.ts';
+import { CLOSED, type RecordedCall } from '../activity/recorded-call.ts';
 import type { Resource } from '../checks/resources.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { ConnectionError, ConnectionEvents, TcpConnection } from '../tcp/tcp-connection.ts';
@@ -24,12 +26,16 @@ const REFUSALS = {
 
 export class ClientConnection implements ConnectionEvents {
   readonly calls: OutgoingCalls;
+  /** Set only while the run records its calls. */
+  readonly recorder: ConnectionRecorder | undefined;
   readonly #guest: Guest;
   readonly #connection: TcpConnection;
   readonly #record: Resource;
   readonly #process: ConnectionEvents;
   /** The fault that waits for a reply. */
   #awaitsReply: Interference | undefined = undefined;
+  /** The record of the last call that a fault has aimed at. */
+  #affected: RecordedCall | undefined = undefined;
   /** The input that a fault keeps from the process. */
   #withheld: { bytes: string; hasEnded: boolean } | undefined = undefined;
   /** The next step of a fault. */
@@ -39,8 +45,10 @@ export class ClientConnection implements ConnectionEvents {
   constructor(guest: Guest, connection: TcpConnection, record: Resource) {
     const { peer } = connection.endpoints;
     const { groups = {}, hostNames } = guest.options;
+    const server = Object.keys(groups).find((group) => groups[group]!.includes(peer)) ?? hostNames[peer]!;
+    this.recorder = guest.activity && new ConnectionRecorder(guest.activity, server, connection.endpoints);
     this.calls = new OutgoingCalls({
-      server: Object.keys(groups).find((group) => groups[group]!.includes(peer)) ?? hostNames[peer]!,
+      server,
       now: () => guest.clock.eventMicros,
       countRequest: () => guest.probe.countRequest(peer),
       onReply: (call) => guest.callHistory.noteReply(record, call),
@@ -56,11 +64,15 @@ export class ClientConnection implements ConnectionEvents {
   /** Call this before the bytes are sent. */
   onWrite(bytes: string): void {
     const calls = this.calls.onSent(bytes);
+    this.recorder?.onSent(bytes);
     if (this.#connection.endpoints.peer === this.#guest.nodeId) return;
     for (const call of calls) {
       this.#guest.callHistory.noteCall(this.#record, call.kind);
       const interference = this.#guest.probe.beginCall(call);
-      if (interference !== undefined) this.#interfere(interference);
+      if (interference === undefined) continue;
+      this.#affected = this.recorder?.findNewest(call.kind);
+      this.#interfere(interference);
+      if (this.#awaitsReply !== interference) this.#affected?.update({ fault: interference.describe() });
     }
   }
 
@@ -115,6 +127,7 @@ export class ClientConnection implements ConnectionEvents {
   onData(bytes: string): void {
     const interference = this.#awaitsReply;
     this.#awaitsReply = undefined;
+    if (interference !== undefined) this.#affected?.update({ fault: interference.describe() });
     if (interference?.action === 'lose-reply') return this.#break('', 'reset');
     if (interference?.action === 'cut-reply') {
       this.#withheld ??= { bytes: '', hasEnded: false };
@@ -135,7 +148,8 @@ export class ClientConnection implements ConnectionEvents {
 
   onError(code: ConnectionError): void {
     this.#passOnWithheld();
-    this.#openProcess?.onError(code);
+    if (!this.#connection.isOpen) this.recorder?.onConnectFailed(code, String(this.#connection.endpoints.remotePort));
+    this.#passOnError(code);
   }
 
   /** Undefined once the process has closed the connection. */
@@ -146,12 +160,19 @@ export class ClientConnection implements ConnectionEvents {
   #passOn(bytes: string): void {
     if (bytes === '' || this.#openProcess === undefined) return;
     this.calls.onReceived(bytes);
+    this.recorder?.onReceived(bytes);
     this.#process.onData(bytes);
   }
 
   #passOnEnd(): void {
     this.calls.onEnd();
+    this.recorder?.onBreak(CLOSED);
     this.#openProcess?.onEnd();
+  }
+
+  #passOnError(code: ConnectionError): void {
+    this.recorder?.onBreak(code);
+    this.#openProcess?.onError(code);
   }
 
   #passOnWithheld(): void {
@@ -177,6 +198,6 @@ export class ClientConnection implements ConnectionEvents {
     this.#connection.reset();
     this.#passOn(lastBytes);
     if (end === 'close') this.#passOnEnd();
-    else this.#openProcess?.onError('ECONNRESET');
+    else this.#passOnError('ECONNRESET');
   }
 }

@@ -17,10 +17,14 @@ export class FileCalls {
   }
 
   /** Call this before each system call. Returns its fault, or undefined if it works. */
-  begin({ syscall, path, isWriting = false }: FileCall): FileCallFault | undefined {
+  begin(call: FileCall, written?: Uint8Array): FileCallFault | undefined {
+    const { syscall, path, isWriting = false } = call;
+    const recorder = this.#guest.activity?.files;
     this.stopIfDue();
+    recorder?.begin(call, written);
     if (!(isWriting || CHANGING.has(syscall)) || path.startsWith('/dev/')) return undefined;
     const interference = this.#guest.probe.beginCall({ kind: fileKind(syscall, path), medium: 'file' });
+    if (interference !== undefined) recorder?.findRunning()?.update({ fault: interference.describe() });
     if (interference?.action !== 'fail') {
       this.#stopping = interference;
       return undefined;

@@ -12,7 +12,7 @@ import { HELLO_START } from '../modules/tls-handshake.ts';
 import { isPostgresStart } from '../postgres/messages.ts';
 import { BodyOutline } from './body-outline.ts';
 import { httpKind, isRedisCommand, streamKind } from './call-kinds.ts';
-import { ResponseReader } from './response-reader.ts';
+import { MessageReader } from './message-reader.ts';
 import { SqlCalls } from './sql-calls.ts';
 
 /** The first frame of an HTTP/2 server, after its length. It can arrive before the client has sent anything. */
@@ -69,8 +69,8 @@ export class OutgoingCalls {
   #sql: SqlCalls | undefined = undefined;
   /** The last bytes from an HTTP/2 server. */
   #tail = '';
-  readonly #responses = new ResponseReader({
-    onHead: (status, hasLength) => this.#onHead(status, hasLength),
+  readonly #responses = new MessageReader('response', {
+    onHead: (status, head) => this.#onHead(status, /\r\ncontent-length: *\d/i.test(head)),
     onBody: (bytes) => this.#open[0] && (this.#open[0].body ??= new BodyOutline()).add(bytes, 'latin1'),
     onComplete: () => this.#complete(0),
   });
@@ -173,7 +173,7 @@ export class OutgoingCalls {
 
   /** The server sends no more data. */
   onEnd(): void {
-    this.#responses.end();
+    if (this.protocol === 'http') this.#responses.end();
   }
 
   #onHead(status: number, hasLength: boolean): boolean {

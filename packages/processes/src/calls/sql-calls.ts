@@ -7,14 +7,16 @@ type SqlCall = Pick<Call, 'kind' | 'isCommit'>;
 
 export class SqlCalls {
   readonly #server: string;
-  readonly #conversation = new PostgresConversation({ onStatement: ({ text }) => this.#onStatement(text) });
+  readonly #kinds: StatementKinds;
+  readonly #conversation: PostgresConversation = new PostgresConversation({
+    onStatement: ({ text }) => this.#calls.push(this.#kinds.next(text, this.#conversation)),
+  });
   /** The calls in the bytes that are being read. */
   #calls: SqlCall[] = [];
-  /** The first write of the transaction. It tells the commits of different transactions apart. */
-  #firstWrite: string | undefined = undefined;
 
   constructor(server: string) {
     this.#server = server;
+    this.#kinds = new StatementKinds(server);
   }
 
   /** Returns the call that ends in these bytes, if any. Statements that are written together are one call. */
@@ -29,15 +31,25 @@ export class SqlCalls {
   onReceived(bytes: string): void {
     this.#conversation.fromServer(bytes);
   }
+}
 
-  #onStatement(text: string): void {
+export class StatementKinds {
+  readonly #server: string;
+  /** The first write of the transaction. It tells the commits of different transactions apart. */
+  #firstWrite: string | undefined = undefined;
+
+  constructor(server: string) {
+    this.#server = server;
+  }
+
+  /** Names the statement that the conversation has just read. */
+  next(text: string, { status, pending }: PostgresConversation): SqlCall {
     const { name, isWrite } = kindOfStatement(text);
-    const { status, pending } = this.#conversation;
     const isAlone = status === 'idle' && pending.length === 1;
     if (isAlone || name === 'BEGIN') this.#firstWrite = undefined;
     if (isWrite) this.#firstWrite ??= name;
     const commitsWrites = name === 'COMMIT' && this.#firstWrite !== undefined;
     const kind = `${commitsWrites ? `COMMIT of ${this.#firstWrite}` : name} to ${this.#server}`;
-    this.#calls.push({ kind, isCommit: commitsWrites || (isWrite && isAlone) });
+    return { kind, isCommit: commitsWrites || (isWrite && isAlone) };
   }
 }

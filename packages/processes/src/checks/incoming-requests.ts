@@ -89,6 +89,7 @@ export class IncomingRequests {
     this.lastReceivedMicros = request.receivedMicros;
     this.#newest.push(request);
     this.unfinished.add(request);
+    this.#guest.activity?.noteRequest(request);
     return request;
   }
 

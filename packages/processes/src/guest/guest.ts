@@ -15,6 +15,7 @@
  */
 import { inspect } from 'node:util';
 import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
+import { GuestActivity } from '../activity/guest-activity.ts';
 import { FileCalls } from '../calls/file-calls.ts';
 import { CallHistory } from '../checks/call-history.ts';
 import { CutResponses } from '../checks/cut-responses.ts';
@@ -80,6 +81,8 @@ export class Guest {
   /** Masks credentials in data that a report shows. */
   readonly mask: <T>(value: T) => T;
   readonly console: Console;
+  /** Set only while the run records calls and output. */
+  readonly activity: GuestActivity | undefined;
   /** Set once the builtin modules exist. */
   globals: GuestGlobals | undefined = undefined;
   /** Everything that keeps the process running besides timers. */
@@ -145,6 +148,8 @@ export class Guest {
     this.process = createProcess(this);
     this.mask = this.probe.maskSecrets(this.process.env);
     this.console = createConsole(this);
+    const trace = this.probe.activityTrace();
+    this.activity = trace && new GuestActivity(this, trace);
   }
 
   get isDead(): boolean {
@@ -187,6 +192,8 @@ export class Guest {
       if (!this.isDead && !this.#hasWork()) this.#endIdle();
     } catch (error) {
       if (!(error instanceof ProcessEnded)) throw error;
+    } finally {
+      this.activity?.endEvent();
     }
   }
 
@@ -260,7 +267,9 @@ export class Guest {
     const placed = error instanceof Error ? withPlace(error, (file) => this.project.toHost(file)) : error;
     const description = `${origin} ${placed instanceof Error ? `${placed.name}: ${placed.message}` : inspect(placed)}`;
     // The parent decides whether to print the error.
-    this.note(() => description, this.mainThread !== this || this.options.child?.stdio[2] !== undefined);
+    const isDetail = this.mainThread !== this || this.options.child?.stdio[2] !== undefined;
+    this.note(() => description, isDetail);
+    if (!isDetail && !this.isDead) this.activity?.print(description);
     this.uncaught ??= { error: placed, thrown: error, description };
     // As in Node.js, no `exit` listener runs after an error of the last resort.
     if (code === FAILED_HANDLER) this.#isExiting = true;
@@ -304,6 +313,7 @@ export class Guest {
   dispose(): void {
     this.exitCode ??= 137;
     this.changes.dispose();
+    this.activity?.dispose();
     for (const handle of this.handles) handle.dispose?.();
     this.handles.clear();
   }
@@ -363,6 +373,7 @@ export class Guest {
   print(output: string, isDetail = false): void {
     const text = mapFiles(output, (file) => this.project.toHost(file));
     if (!isDetail) this.lastOutput.add(text);
+    if (!isDetail && !this.isDead) this.activity?.print(text);
     this.note(() => {
       const line = locateCaller(currentStack());
       return line === undefined ? text : `${text} (${line})`;

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { SourcePlace } from '@barksim/sim-core';
 import { columnWithoutCounters, isCounting } from '../code-coverage/counting.ts';
 import { isOfPromiseHooks } from '../node-internals/ticks.ts';
 
@@ -81,14 +82,50 @@ export function currentStack(callee: Function = currentStack): string {
   return hideCounters(stack ?? '');
 }
 
+const listCalls = (_error: Error, calls: NodeJS.CallSite[]): NodeJS.CallSite[] => calls;
+
+/** Returns the calls of the running process that are on the stack, innermost first. */
+export function currentCalls(): NodeJS.CallSite[] {
+  const { stackTraceLimit, prepareStackTrace } = Error;
+  Object.assign(Error, { stackTraceLimit: MAX_FRAMES, prepareStackTrace: listCalls });
+  const trace = { stack: [] as NodeJS.CallSite[] };
+  Error.captureStackTrace(trace, currentCalls);
+  const { stack } = trace;
+  Object.assign(Error, { stackTraceLimit, prepareStackTrace });
+  // `Guest.enter` starts all code of a process.
+  const end = stack.findIndex((call) => call.isAsync() || (call.getFunctionName() === 'enter' && !ownerOfCall(call)));
+  return end < 0 ? stack : stack.slice(0, end);
+}
+
+function fileOfCall(call: NodeJS.CallSite): string {
+  const file = call.getFileName() ?? '';
+  return file.startsWith('file:') ? fileURLToPath(file) : file;
+}
+
+/** Returns undefined for code of Node.js and barksim. */
+export function ownerOfCall(call: NodeJS.CallSite): 'user' | 'package' | undefined {
+  const file = fileOfCall(call);
+  return !mapsByFile.has(file) ? undefined : isInPackage(file) ? 'package' : 'user';
+}
+
+export function placeOfCall(call: NodeJS.CallSite): SourcePlace {
+  const file = fileOfCall(call);
+  const { line } = locateOriginal(file, { line: call.getLineNumber()! - 1, column: call.getColumnNumber()! - 1 });
+  return { file: path.relative(PROJECT_DIRECTORY, file).replaceAll(path.sep, '/'), line: line + 1 };
+}
+
 /** Shortens a text that a program has printed. Omits the frames of Node.js and barksim in the stack traces of errors. */
 export function inOneLine(text: string): string {
-  const frames = /\n +at .*/g;
+  return withProgramFrames(text).replace(/\s*\n\s*/g, ' ');
+}
+
+/** Returns a text that a program has printed, with only its own frames in stack traces, at their original lines. */
+export function withProgramFrames(text: string): string {
   const describe = (frame: string): string =>
     programFrames(frame).length === 0
       ? ''
       : mapStack(frame).replace(PLACE, (_place, file: string, line: string) => describePlace(file, line));
-  return text.replace(frames, describe).replace(/\s*\n\s*/g, ' ');
+  return text.replace(/\n +at .*/g, describe);
 }
 
 /** Node's own message asks for a callback, which the program cannot give. */

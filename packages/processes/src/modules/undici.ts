@@ -10,6 +10,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import vm from 'node:vm';
 import { outsideOfGuests } from '../guest/current-guest.ts';
+import { outcomeOfError } from '../activity/guest-activity.ts';
 import type { Guest } from '../guest/guest.ts';
 
 /** The global classes that come from undici, as far as this version of Node.js has them. */
@@ -145,8 +146,11 @@ export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch 
     const request = input instanceof (undici['Request'] as typeof Request) ? input : undefined;
     const url = request?.url ?? (typeof input === 'string' || input instanceof URL ? String(input) : '');
     const method = init?.method ?? request?.method ?? 'GET';
-    if (/^https?:/i.test(url) && typeof method === 'string') guest.print(`sends ${method.toUpperCase()} ${url}`, true);
+    const isHttp = /^https?:/i.test(url) && typeof method === 'string';
+    if (isHttp) guest.print(`sends ${method.toUpperCase()} ${url}`, true);
+    const fail = isHttp ? guest.activity?.announceUrl(method.toUpperCase(), url) : undefined;
     return undici.fetch(input, withNewDispatcher(init, undici)).catch((error: unknown) => {
+      fail?.(outcomeOfError(error));
       // Here, the stack includes the code that awaits the response.
       if (error instanceof Error) Error.captureStackTrace(error);
       throw error;

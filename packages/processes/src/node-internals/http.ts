@@ -10,11 +10,14 @@
 import http from 'node:http';
 import type net from 'node:net';
 import type { Micros } from '@barksim/sim-core';
+import { outcomeOfError } from '../activity/guest-activity.ts';
+import { GIVEN_UP } from '../activity/recorded-call.ts';
 import type { IncomingRequest, IncomingRequests } from '../checks/incoming-requests.ts';
 import { realModule } from '../confinement/modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
+import { readHeader } from '../http-text.ts';
 import { callableClass } from '../modules/callable-class.ts';
 import type { SimulatedNet } from './net.ts';
 import { assumeMembers, findSymbol } from './private-parts.ts';
@@ -57,16 +60,14 @@ function hasDate(headers: unknown): boolean {
   return names.some((name) => String(name).toLowerCase() === 'date');
 }
 
-/** Returns the value of a header in the text of all headers. */
-function readHeader(head: string, name: string): string | undefined {
-  return new RegExp(`\\r\\n${name}: ([^\\r]*)`, 'i').exec(head)?.[1];
-}
-
 const isChunk = (chunk: unknown): chunk is string | Uint8Array =>
   typeof chunk === 'string' || chunk instanceof Uint8Array;
 
 /** Not a member of the response, because programs may call the methods below on other objects. */
 const followed = new WeakMap<object, { readonly requests: IncomingRequests; readonly request: IncomingRequest }>();
+
+/** Records that a request of a client has failed before it was written. */
+const announced = new WeakMap<object, (outcome: string) => void>();
 
 class ServerResponse extends http.ServerResponse {
   constructor(...args: ConstructorParameters<typeof http.ServerResponse>) {
@@ -219,6 +220,14 @@ export function createHttp(guest: Guest, { module: simulatedNet, simulateServer 
       else if (typeof options === 'function') super(input, { _defaultAgent }, options);
       else super(input, { _defaultAgent, ...options }, callback);
       guest.print(`sends ${this.method} http://${String(this.getHeader('host'))}${this.path}`, true);
+      const fail = guest.activity?.announce(this.method, String(this.getHeader('host')), this.path);
+      if (fail !== undefined) announced.set(this, fail);
+    }
+
+    override emit(event: string | symbol, ...args: any[]): boolean {
+      if (event === 'error' || event === 'close')
+        announced.get(this)?.(event === 'error' ? outcomeOfError(args[0]) : GIVEN_UP);
+      return super.emit(event, ...args);
     }
   }
 

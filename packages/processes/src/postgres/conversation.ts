@@ -46,6 +46,7 @@ export interface ConversationEvents {
   onStatement?(statement: SqlStatement, batch: SqlBatch): void;
   /** The server has ended a batch. `status` of the conversation is the one after it. */
   onBatch?(batch: SqlBatch): void;
+  onNotification?(channel: string, payload: string): void;
 }
 
 export class PostgresConversation {
@@ -149,6 +150,10 @@ export class PostgresConversation {
 
   #onServerMessage({ type, body: bytes }: PostgresMessage): void {
     const body = new BodyReader(bytes);
+    if (type === 'A') {
+      body.integer(4);
+      return this.#events.onNotification?.(body.text(), body.text());
+    }
     const [batch] = this.pending;
     if (batch === undefined) return;
     const text = batch.statements[batch.results.length]?.text ?? this.#lastPrepared;

@@ -130,7 +130,11 @@ export function describeSqlError({ code, message }: SqlError): string {
 }
 
 function describeValue(value: SqlValue): string {
+  return quoteValue(value !== null && value.length > MAX_VALUE_LENGTH ? `${value.slice(0, MAX_VALUE_LENGTH)}…` : value);
+}
+
+/** Writes a value as a literal in one line. */
+export function quoteValue(value: SqlValue): string {
   if (value === null) return 'NULL';
-  const short = value.length > MAX_VALUE_LENGTH ? `${value.slice(0, MAX_VALUE_LENGTH)}…` : value;
-  return /^-?\d+(?:\.\d+)?$/.test(short) ? short : `'${short.replaceAll("'", "''").replaceAll('\n', '\\n')}'`;
+  return /^-?\d+(?:\.\d+)?$/.test(value) ? value : `'${value.replaceAll("'", "''").replaceAll('\n', '\\n')}'`;
 }

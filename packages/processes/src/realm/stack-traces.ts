@@ -2,9 +2,8 @@
  * Leaves the frames of barksim out of the stack traces of a process. Programs send and store stack traces, so these must
  * not depend on which part of barksim has started the run, or on where the project is.
  */
-import { fileURLToPath } from 'node:url';
 import { findCurrentGuest } from '../guest/current-guest.ts';
-import { hideCounters, isProgramFile, mapFiles } from '../loader/source-positions.ts';
+import { hideCounters, mapFiles, ownerOfCall } from '../loader/source-positions.ts';
 
 /** The frames of barksim come before those of asynchronous callers, which would be cut off. */
 const STACK_TRACE_LIMIT = 100;
@@ -13,8 +12,7 @@ const STACK_TRACE_LIMIT = 100;
 const { prepareStackTrace: formatLikeNode } = Error;
 
 function isOfProgram(call: NodeJS.CallSite): boolean {
-  const file = call.getFileName() ?? '';
-  return isProgramFile(file.startsWith('file:') ? fileURLToPath(file) : file);
+  return ownerOfCall(call) !== undefined;
 }
 
 function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {

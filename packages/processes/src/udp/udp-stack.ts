@@ -49,6 +49,7 @@ export class UdpStack {
 
   send(to: NodeId, datagram: Datagram): void {
     this.#guest.send(to, datagram);
+    this.#guest.activity?.noteDatagram(to, datagram.bytes);
   }
 
   receive(from: NodeId, datagram: Datagram): void {

@@ -21,6 +21,7 @@ import type { SimHistory } from '../history/history.ts';
 import type { InterventionController } from '../interventions/intervention-controller.ts';
 import type { Micros } from '../time.ts';
 import type { Secrets, Variables } from '../trace/secrets.ts';
+import type { ActivityTrace } from '../trace/call-records.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import { ContractError } from './contract-error.ts';
 import { readAlways } from '../properties/check-result.ts';
@@ -48,6 +49,7 @@ interface Surroundings {
   readonly tally: Tally;
   readonly nodes: readonly SimNode[];
   readonly tracer: Tracer | null;
+  readonly activity: ActivityTrace | undefined;
   readonly secrets: Secrets;
   readonly tapes: Tapes;
   readonly interventions: InterventionController | null;
@@ -251,6 +253,10 @@ class HostProbe implements RuntimeProbe {
   beginCall(call: Call): Interference | undefined {
     const { calls } = this.#world.faults;
     return calls.isActive ? calls.interceptCall(this.#node, call) : undefined;
+  }
+
+  activityTrace(): ActivityTrace | undefined {
+    return this.#world.activity;
   }
 
   countAction(): void {

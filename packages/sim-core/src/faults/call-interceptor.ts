@@ -74,6 +74,7 @@ export class CallInterceptor {
     return {
       action,
       durationMicros: this.#durationOf(position),
+      describe: () => this.#describe(position, call),
       onCompetitor: (release) => this.#addEffect({ position, node: node.id, awaits, release }),
       stopCaller: () => this.#stopCaller(position, node, call),
     };
@@ -190,9 +191,12 @@ export class CallInterceptor {
 
   #tell(position: number, { name }: SimNode, call: Call): void {
     this.#world.countEffect('call-fault');
+    this.#world.tracer?.within('note', { node: name, type: 'fault', data: this.#describe(position, call) });
+  }
+
+  #describe(position: number, call: Call): string {
     const { action, awaits = call.kind } = this.#faultAt(position);
-    const data = describeAction(action, call, formatMicros(this.#durationOf(position)), awaits);
-    this.#world.tracer?.within('note', { node: name, type: 'fault', data });
+    return describeAction(action, call, formatMicros(this.#durationOf(position)), awaits);
   }
 
   save(): InterceptorSave {

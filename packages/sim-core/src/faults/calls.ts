@@ -53,6 +53,8 @@ export interface Interference {
   readonly action: CallAction;
   /** The length of a delay, or the maximum length of a hold. */
   readonly durationMicros: Micros;
+  /** Says what happens to the caller, such as `is killed right after write orders.json`. */
+  describe(): string;
   /** For `hold`: `release` runs when the competing call starts, and gets the time that the call should still wait. */
   onCompetitor(release: (delay: Micros) => void): void;
   /** For `pause`, `kill` and `crash`: call this right after the call. The last two throw a signal that ends the handler. */

@@ -157,6 +157,19 @@ export class Timeline {
     return world;
   }
 
+  /** Executes the run with a trace that also has the lines `call`, `output` and `crash`. State machines have none. */
+  traceActivity(trace: (line: TraceLine) => void): void {
+    if (this.hasCheckpoints) return;
+    const world = this.#source.create({ isObserved: false, countsOccurrences: true, trace, tracesActivity: true });
+    try {
+      execute(world, () => world.bootAll());
+      this.#repeatViolation(world);
+      this.advance(world, this.totalEvents);
+    } finally {
+      world.dispose();
+    }
+  }
+
   /** Returns the timeline of the same seed with another plan. */
   withPlan(plan: Plan, untilMicros: Micros = this.untilMicros): Timeline {
     const bug = this.bug === undefined ? {} : { bug: this.bug };

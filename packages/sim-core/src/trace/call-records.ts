@@ -1,4 +1,4 @@
-/** What a node tells the trace about its calls and its output. Plain JSON. A run without a trace records none of it. */
+/** What a node tells the trace about its calls and its output. Plain JSON. Only `Timeline.traceActivity` records it. */
 
 /** A line of the user's code. */
 export interface SourcePlace {
@@ -40,4 +40,33 @@ export interface CallEnd {
   readonly outcome: string;
   readonly isFailed: boolean;
   readonly reply?: CallContent;
+}
+
+/** The data of a line of the type `update`: what has become known about a call since its start. */
+export interface CallUpdate extends Partial<CallStart> {
+  readonly id: string;
+  /** The id of the request that the caller was handling. */
+  readonly parent?: string;
+  /** What a fault has done to the call, in words. */
+  readonly fault?: string;
+  /** The part of a reply that has arrived. */
+  readonly partialReply?: CallContent;
+}
+
+/** The data of a line of the kind `output`. */
+export interface OutputRecord {
+  readonly text: string;
+  readonly place?: SourcePlace;
+}
+
+/** Where nodes record their calls and their output. All nodes of a run have the same one. */
+export interface ActivityTrace {
+  nameOf(node: number): string;
+  addCall(node: number, type: 'start', data: CallStart): void;
+  addCall(node: number, type: 'update', data: CallUpdate): void;
+  /** The target has got the first bytes of the call. */
+  addCall(node: number, type: 'arrival', data: { readonly id: string }): void;
+  /** A later end of the same call replaces an earlier one. */
+  addCall(node: number, type: 'end', data: CallEnd): void;
+  addOutput(node: number, output: OutputRecord): void;
 }

@@ -190,7 +190,15 @@ export class PageState {
   }
 }
 
-const EMPTY_RUN: RunOverview = { nodeNames: [], events: [], phases: [], faults: [], violation: null, endMicros: 0 };
+const EMPTY_RUN: RunOverview = {
+  nodeNames: [],
+  events: [],
+  phases: [],
+  faults: [],
+  activity: { calls: [], output: [], crashes: [] },
+  violation: null,
+  endMicros: 0,
+};
 
 function positionOf({ events }: RunOverview, index: number): number {
   return Math.max(0, Math.min(events.length - 1, index - (events[0]?.index ?? 0)));

@@ -118,11 +118,12 @@ function simulate(name: string): Call {
       return original(MODE_POSITIONS.has(name) && isPath(args[0]) ? '' : args[0], ...args.slice(1));
     const calls = systemCallsOf(guest);
     const stack = name === 'open' || name === 'openFileHandle' ? currentStack() : undefined;
-    const call = (): unknown => {
+    const recorded = (body: () => unknown): (() => unknown) => guest.activity?.files.follow(body) ?? body;
+    const call = recorded(() => {
       const result = (calls as unknown as Record<string, Call>)[name]!(...args);
       if (stack !== undefined) calls.follow((result as { fd?: number }).fd ?? (result as number), stack);
       return result;
-    };
+    });
     const position = args.findIndex((arg) => arg === kUsePromises || arg instanceof FSReqCallback);
     if (position < 0) return call();
     const request = args[position];
@@ -133,7 +134,7 @@ function simulate(name: string): Call {
       else
         startCall(
           guest,
-          () => calls.syncLater(args[0], callBack),
+          recorded(() => calls.syncLater(args[0], callBack)),
           (error) => error !== null && callBack(error),
         );
     };

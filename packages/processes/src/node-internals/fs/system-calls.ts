@@ -116,10 +116,15 @@ export class SystemCalls {
   }
 
   /** Starts a system call. Throws its error if a fault affects it. Returns the number of bytes that a write may write. */
-  #begin(syscall: string, name: Path, details: Pick<FileCall, 'dest' | 'bytes' | 'isWriting'> = {}): number {
+  #begin(
+    syscall: string,
+    name: Path,
+    details: Pick<FileCall, 'dest' | 'bytes' | 'isWriting'> = {},
+    written?: Uint8Array,
+  ): number {
     if (this.#guest.isDead) throw new ProcessEnded();
     const call = { syscall, path: textOf(name), ...details };
-    const fault = this.#guest.options.fileCallHook?.(call) ?? this.#guest.fileCalls.begin(call);
+    const fault = this.#guest.options.fileCallHook?.(call) ?? this.#guest.fileCalls.begin(call, written);
     if (fault === undefined) return call.bytes ?? 0;
     if (fault.fittingBytes !== undefined && fault.fittingBytes > 0) return fault.fittingBytes;
     const { bytes: _bytes, syscall: _syscall, isWriting: _isWriting, ...paths } = call;
@@ -159,7 +164,10 @@ export class SystemCalls {
       if (number < 0 && isWriting) throw fail('EROFS');
       const needed = (isWriting ? W_OK : 0) | ((flags & ACCESS_MODES) === O_WRONLY ? 0 : R_OK);
       if (((permissions >> 6) & needed) !== needed) throw fail('EACCES');
-      if ((flags & O_TRUNC) !== 0 && isWriting && this.#volume.length(number) > 0) this.#volume.truncate(number, 0);
+      if ((flags & O_TRUNC) !== 0 && isWriting && this.#volume.length(number) > 0) {
+        this.#volume.truncate(number, 0);
+        this.#guest.activity?.files.noteTruncation();
+      }
     }
     do this.#nextDescriptor += 1;
     while (this.#files.has(this.#nextDescriptor));
@@ -212,7 +220,10 @@ export class SystemCalls {
     if ((file.flags & ACCESS_MODES) === O_WRONLY) throw fileError('EBADF', 'read');
     if (file.inode.type === 'directory') throw fileError('EISDIR', 'read');
     const isPositioned = position !== null && position >= 0;
-    const bytes = this.#volume.read(file.number, isPositioned ? Number(position) : file.position, target.length);
+    const offset = isPositioned ? Number(position) : file.position;
+    const bytes = this.#volume.read(file.number, offset, target.length);
+    // Real files, which have negative numbers, are the code of the project.
+    if (file.number >= 0) this.#guest.activity?.files.noteRead(bytes, offset);
     target.set(bytes);
     if (!isPositioned) file.position += bytes.length;
     return bytes.length;
@@ -225,13 +236,14 @@ export class SystemCalls {
     }
     const file = this.#files.get(descriptor);
     if (file === undefined || (file.flags & ACCESS_MODES) === O_RDONLY) throw fileError('EBADF', 'write');
-    const fitting = this.#begin('write', file.path, { bytes: bytes.length });
+    const fitting = this.#begin('write', file.path, { bytes: bytes.length }, bytes);
     this.#guest.resources.use(file.record);
     const isAppending = (file.flags & O_APPEND) !== 0;
     const isPositioned = typeof position === 'number' && position >= 0 && !isAppending;
     if (isAppending) file.position = this.#volume.length(file.number);
     const offset = isPositioned ? position : file.position;
     const length = this.#volume.write(file.number, offset, bytes.subarray(0, fitting));
+    this.#guest.activity?.files.noteWritten(length);
     if (!isPositioned) file.position += length;
     if ((file.flags & (O_SYNC | O_DSYNC)) !== 0) this.fsync(descriptor);
     return length;
@@ -345,7 +357,11 @@ export class SystemCalls {
       this.#guest.machine.lives.some(({ guest }) =>
         [...systemCallsOf(guest).#files.values()].some((file) => file.number === number),
       );
-    this.#volume.sync(isOpen, (error) => callBack(error === undefined ? null : fileError('EIO', 'fsync', {}, error)));
+    const endRecord = this.#guest.activity?.files.postpone();
+    this.#volume.sync(isOpen, (error) => {
+      endRecord?.(error !== undefined);
+      callBack(error === undefined ? null : fileError('EIO', 'fsync', {}, error));
+    });
   }
 
   // Status.

@@ -1,4 +1,5 @@
 /** The handle of a TCP connection, or of a connection to a Unix socket. */
+import { GIVEN_UP } from '../../activity/recorded-call.ts';
 import { ClientConnection } from '../../calls/client-connection.ts';
 import type { Resource, Site } from '../../checks/resources.ts';
 import { realModule } from '../../confinement/modules.ts';
@@ -73,6 +74,11 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.#context.guest.resources.noteInput(this.record!);
   }
 
+  #noteArrival(length: number): void {
+    const { side, id } = this.record!.connection!.endpoints;
+    if (side === 'server') this.#context.guest.activity?.deliveries.get(id)?.noteArrival(length);
+  }
+
   /** Undefined after `process.exit`: the `catch` and `finally` blocks that still run must not change the connection. */
   get #liveConnection(): TcpConnection | undefined {
     return this.#context.guest.isDead ? undefined : this.#connection;
@@ -92,6 +98,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
       },
       onData: (bytes) => {
         this.#noteInput();
+        this.#noteArrival(bytes.length);
         this.#unread = Buffer.concat([this.#unread, Buffer.from(bytes, 'latin1')]);
         this.#passOn();
       },
@@ -292,6 +299,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.#isClosed = true;
     this.#context.guest.handles.delete(this);
     this.#endRecord();
+    this.#liveConnection?.client?.recorder?.onBreak(GIVEN_UP);
     this.#liveConnection?.close();
     this.#later(() => {
       this.#completeRequests(errnoOf('ECANCELED'));

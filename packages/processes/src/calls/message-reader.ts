@@ -1,14 +1,17 @@
-/** Finds where the HTTP/1 responses on a connection start and end (RFC 9112, section 6.3). */
+/** Finds where the HTTP/1 requests or responses on a connection start and end (RFC 9112, section 6.3). */
 
-export interface ResponseEvents {
-  /** Gets the status of a final response, or 101. Returns false if the response has no body, as for HEAD. */
-  onHead(status: number, hasLength: boolean): boolean;
+export interface MessageEvents {
+  /** Gets the status of a final response, 101, or 0 for a request. Returns false if there is no body, as for HEAD. */
+  onHead(status: number, head: string): boolean;
   onBody(bytes: string): void;
+  /** Gets a body that lasts until the connection closes, or the bytes after an upgrade. */
+  onRest?(bytes: string): void;
   onComplete(): void;
 }
 
-export class ResponseReader {
-  readonly #events: ResponseEvents;
+export class MessageReader {
+  readonly #isRequest: boolean;
+  readonly #events: MessageEvents;
   /** The next part. `rest` lasts until the connection closes. */
   #part: 'head' | 'body' | 'chunk-size' | 'chunk' | 'trailers' | 'rest' = 'head';
   /** The start of a head or a line whose end has not arrived. */
@@ -16,7 +19,8 @@ export class ResponseReader {
   /** Of a body or a chunk. */
   #bytesLeft = 0;
 
-  constructor(events: ResponseEvents) {
+  constructor(kind: 'request' | 'response', events: MessageEvents) {
+    this.#isRequest = kind === 'request';
     this.#events = events;
   }
 
@@ -24,6 +28,7 @@ export class ResponseReader {
     let rest: string | undefined = this.#text + bytes;
     this.#text = '';
     while (rest !== undefined && rest !== '' && this.#part !== 'rest') rest = this.#readPart(rest);
+    if (rest !== undefined && rest !== '') this.#events.onRest?.(rest);
   }
 
   /** The server has closed the connection, which ends a body without a length. */
@@ -55,13 +60,14 @@ export class ResponseReader {
 
   #readHead(head: string): void {
     const status = Number(/^HTTP\/1\.[01] (\d{3})\b/.exec(head)?.[1] ?? 0);
-    if (status < 200 && status !== 101) return;
-    const length = /\r\ncontent-length: *(\d+)/i.exec(head)?.[1];
-    const hasBody = this.#events.onHead(status, length !== undefined) && ![101, 204, 304].includes(status);
+    if (!this.#isRequest && status < 200 && status !== 101) return;
+    const length = /\r\ncontent-length: *(\d+)/i.exec(head)?.[1] ?? (this.#isRequest ? '0' : undefined);
+    const hasBody = this.#events.onHead(status, head) && ![101, 204, 304].includes(status);
     this.#bytesLeft = Number(length);
     if (hasBody && /\r\ntransfer-encoding:.*chunked/i.test(head)) this.#part = 'chunk-size';
     else if (!hasBody || this.#bytesLeft === 0) this.#complete();
     else this.#part = length === undefined ? 'rest' : 'body';
+    if (status === 101) this.#part = 'rest';
   }
 
   #readLine(line: string): void {

@@ -1,0 +1,29 @@
+/** Builds the activity of a run from its trace. */
+import type { CallEnd, CallStart, CallUpdate, OutputRecord, Timeline } from '@barksim/sim-core';
+import type { CrashedFile, OutputLine, RunActivity, RunCall, RunCrash } from './run-activity.ts';
+
+/** Executes the run once more. A run of state machines has no activity. */
+export function recordActivity(timeline: Timeline): RunActivity {
+  const calls = new Map<string, RunCall>();
+  const output: OutputLine[] = [];
+  const crashes: RunCrash[] = [];
+  timeline.traceActivity(({ i: eventIndex, atMicros, kind, type, node = '', data }) => {
+    const moment = { eventIndex, atMicros };
+    if (kind === 'output') output.push({ ...moment, node, ...(data as OutputRecord) });
+    if (kind === 'crash')
+      crashes.push({ ...moment, node, loss: type as RunCrash['loss'], files: data as CrashedFile[] });
+    if (kind !== 'call') return;
+    const { id, ...facts } = data as CallUpdate;
+    if (type === 'start') return void calls.set(id, { ...(data as CallStart), node, start: moment });
+    const { partialReply, ...call } = calls.get(id)!;
+    if (type === 'end') calls.set(id, { ...call, end: { ...moment, ...(facts as Omit<CallEnd, 'id'>) } });
+    else
+      calls.set(id, {
+        ...call,
+        ...(partialReply && { partialReply }),
+        ...facts,
+        ...(type === 'arrival' && { arrival: moment }),
+      });
+  });
+  return { calls: [...calls.values()], output, crashes };
+}

@@ -1,0 +1,174 @@
+/** Records the calls and the output of a process, as the process sees them. Only exists while a run records its activity. */
+import type { ActivityTrace, CallStart, NodeId } from '@barksim/sim-core';
+import { httpKind, streamKind } from '../calls/call-kinds.ts';
+import type { IncomingRequest } from '../checks/incoming-requests.ts';
+import type { Guest } from '../guest/guest.ts';
+import { withProgramFrames } from '../loader/source-positions.ts';
+import { FileRecorder } from './file-recorder.ts';
+import {
+  currentContext,
+  enterRequest,
+  followOrigins,
+  forgetRunningOrigins,
+  type Context,
+  type Origin,
+} from './origins.ts';
+import { decode, GIVEN_UP, RecordedCall } from './recorded-call.ts';
+
+/** What the server of a connection can learn about its calls. */
+export interface Delivery {
+  /** The server has got this many more bytes. */
+  noteArrival(length: number): void;
+  /** Returns the id of the oldest HTTP request with this title that the server has not begun to handle. */
+  takeRequest(title: string): string | undefined;
+}
+
+/** Shared by the processes of a run. */
+interface SharedRecords {
+  callCount: number;
+  /** By the id of the connection. */
+  readonly deliveries: Map<number, Delivery>;
+}
+
+const sharedByRun = new WeakMap<ActivityTrace, SharedRecords>();
+
+/** An HTTP request that the program has asked for, and that is not written yet. */
+interface Announcement {
+  readonly call: RecordedCall;
+  readonly title: string;
+  readonly host: string;
+}
+
+const withoutPort = (host: string): string => host.replace(/:\d+$/, '').toLowerCase();
+
+export class GuestActivity {
+  readonly trace: ActivityTrace;
+  readonly node: NodeId;
+  readonly files = new FileRecorder(this);
+  readonly #guest: Guest;
+  readonly #shared: SharedRecords;
+  #stopFollowing: (() => void) | undefined = followOrigins();
+  #announcements: Announcement[] = [];
+
+  // Of the current event.
+  /** The calls whose origin is not certain. */
+  #candidates: { readonly call: RecordedCall; readonly origin: Origin }[] = [];
+  /** The calls that have got their replies. */
+  #answered: RecordedCall[] = [];
+  /** The origins of the promises that these replies have settled. */
+  #woken: Origin[] = [];
+
+  constructor(guest: Guest, trace: ActivityTrace) {
+    this.#guest = guest;
+    this.trace = trace;
+    this.node = guest.nodeId;
+    if (!sharedByRun.has(trace)) sharedByRun.set(trace, { callCount: 0, deliveries: new Map() });
+    this.#shared = sharedByRun.get(trace)!;
+  }
+
+  get deliveries(): Map<number, Delivery> {
+    return this.#shared.deliveries;
+  }
+
+  /** Whether an HTTP request waits for a connection. */
+  get awaitsConnection(): boolean {
+    return this.#announcements.length > 0;
+  }
+
+  mask(text: string): string {
+    return this.#guest.mask(text);
+  }
+
+  dispose(): void {
+    this.#stopFollowing?.();
+    this.#stopFollowing = undefined;
+  }
+
+  /** `context` is that of the code that makes the call. */
+  start(start: Omit<CallStart, 'id'>, context: Context = currentContext()): RecordedCall {
+    this.#shared.callCount += 1;
+    const call = new RecordedCall(this, `c${this.#shared.callCount}`, start);
+    const { origin, isCertain, isOnStack } = context;
+    if (origin === undefined) return call;
+    if (isCertain === true) call.setOrigin(origin);
+    // A client that writes a batch does so in the context of its first call.
+    else if (isOnStack === true || !this.#candidates.some((each) => each.origin === origin))
+      this.#candidates.push({ call, origin });
+    return call;
+  }
+
+  /** Call this before the program gets the reply. */
+  noteAnswered(call: RecordedCall): void {
+    this.#answered.push(call);
+  }
+
+  noteWoken(origin: Origin): void {
+    if (this.#answered.length > 0) this.#woken.push(origin);
+  }
+
+  /** Takes a line for the origin of a call if it still waits after the call has started, or if the reply has woken it. */
+  endEvent(): void {
+    for (const { call, origin } of this.#candidates) if (origin.pendingPromises > 0) call.setOrigin(origin);
+    const woken = this.#answered.length === 1 ? [...new Set(this.#woken)] : this.#woken;
+    if (woken.length === this.#answered.length)
+      for (const [at, call] of this.#answered.entries()) if (!call.hasOrigin) call.setOrigin(woken[at]!);
+    [this.#candidates, this.#answered, this.#woken] = [[], [], []];
+    forgetRunningOrigins();
+  }
+
+  /** Starts an HTTP request before it has a connection. Call the result if the request fails. */
+  announce(method: string, host: string, path: string): (outcome: string) => void {
+    const [title, target] = [`${method} ${path}`, withoutPort(host)];
+    const start = { protocol: 'http', target, title, kind: httpKind(target, title), request: { body: '' } } as const;
+    const announcement = { call: this.start(start), title, host: target };
+    this.#announcements.push(announcement);
+    return (outcome) => {
+      if (this.#guest.isDead || !this.#announcements.includes(announcement)) return;
+      this.#announcements = this.#announcements.filter((each) => each !== announcement);
+      announcement.call.end(outcome, true);
+    };
+  }
+
+  announceUrl(method: string, url: string): ((outcome: string) => void) | undefined {
+    if (!URL.canParse(url)) return undefined;
+    const { host, pathname, search } = new URL(url);
+    return this.announce(method, host, pathname + search);
+  }
+
+  /** Returns the call of a request that is being written, if it was announced. */
+  takeAnnounced(title: string, host: string): RecordedCall | undefined {
+    const at = this.#announcements.findIndex(
+      (each) => each.title.toUpperCase() === title.toUpperCase() && each.host === withoutPort(host),
+    );
+    return at < 0 ? undefined : this.#announcements.splice(at, 1)[0]!.call;
+  }
+
+  /** Call this before the program gets a request. */
+  noteRequest(request: IncomingRequest): void {
+    const connection = request.connection?.connection?.endpoints.id;
+    const id = this.deliveries.get(connection ?? -1)?.takeRequest(request.name);
+    enterRequest(id === undefined ? undefined : { id, isOpen: () => this.#guest.requests.unfinished.has(request) });
+  }
+
+  noteDatagram(to: NodeId, bytes: string): void {
+    const [target, body] = [this.trace.nameOf(to), decode(bytes)];
+    const kind = streamKind(target, bytes);
+    this.start({ protocol: 'other', target, title: `UDP ${body}`, kind, request: { body } }).end('sent', false);
+  }
+
+  print(text: string): void {
+    const { origin, isOnStack } = currentContext();
+    this.trace.addOutput(this.node, {
+      text: withProgramFrames(text),
+      ...(isOnStack === true && { place: origin!.place }),
+    });
+  }
+}
+
+/** Names why a request of `fetch` or `node:http` has failed, such as `ECONNREFUSED`. */
+export function outcomeOfError(error: unknown): string {
+  const { name, code, cause } = Object(error) as { name?: unknown; code?: unknown; cause?: unknown };
+  if (name === 'AbortError' || name === 'TimeoutError') return GIVEN_UP;
+  if (typeof code === 'string') return code;
+  return cause === undefined ? 'failed' : outcomeOfError(cause);
+}

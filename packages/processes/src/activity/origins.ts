@@ -1,0 +1,115 @@
+/**
+ * Finds the line of the user's code from which the running code follows, also after promises, ticks and timers. This takes a
+ * stack trace for each of them, so it only runs while a run records its activity.
+ *
+ * Pools and queues run the call of one line in the context of another. An origin is therefore only certain by itself if
+ * no package and no stream has had control since that line. `guest-activity.ts` looks for evidence in the other cases.
+ */
+import { createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
+import { promiseHooks } from 'node:v8';
+import type { SourcePlace } from '@barksim/sim-core';
+import { findCurrentGuest } from '../guest/current-guest.ts';
+import { currentCalls, ownerOfCall, placeOfCall } from '../loader/source-positions.ts';
+
+/** A request that a process handles. */
+export interface HandledRequest {
+  readonly id: string;
+  isOpen(): boolean;
+}
+
+/** One execution of a line of the user's code. */
+export interface Origin {
+  readonly place: SourcePlace;
+  readonly request: HandledRequest | undefined;
+  /** Number of promises that were created during it, and are not settled. */
+  pendingPromises: number;
+}
+
+export interface Context {
+  readonly origin?: Origin | undefined;
+  readonly request?: HandledRequest | undefined;
+  /** Whether the line is on the stack. */
+  readonly isOnStack?: boolean;
+  /** Whether only Node.js has had control since the line, and none of its streams has queued a write. */
+  readonly isCertain?: boolean;
+}
+
+const contexts = new WeakMap<object, Context>();
+/** The origins that count a promise as pending. */
+const creators = new WeakMap<object, Origin>();
+/** The origins of the running callback, by their place. */
+let running = { id: -1, origins: new Map<string, Origin>() };
+
+function inheritedContext(): Context {
+  return contexts.get(executionAsyncResource()) ?? {};
+}
+
+export function currentContext(): Context {
+  const inherited = inheritedContext();
+  let [hasPackage, hasStream] = [false, false];
+  for (const call of currentCalls()) {
+    const owner = ownerOfCall(call);
+    if (owner === 'user') {
+      const { request } = inherited;
+      return { origin: originAt(placeOfCall(call), request), request, isOnStack: true, isCertain: !hasPackage };
+    }
+    hasPackage ||= owner === 'package';
+    hasStream ||= call.getFileName() === 'node:internal/streams/writable';
+  }
+  return { ...inherited, isOnStack: false, isCertain: inherited.isCertain === true && !hasPackage && !hasStream };
+}
+
+function originAt(place: SourcePlace, request: HandledRequest | undefined): Origin {
+  if (running.id !== executionAsyncId()) forgetRunningOrigins();
+  const key = `${place.file}:${place.line} ${request?.id}`;
+  if (!running.origins.has(key)) running.origins.set(key, { place, request, pendingPromises: 0 });
+  return running.origins.get(key)!;
+}
+
+/** Call this after each event, because all events start in the same callback of Node.js. */
+export function forgetRunningOrigins(): void {
+  running = { id: executionAsyncId(), origins: new Map() };
+}
+
+/** Says that the running callback, and all that follows from it, handles this request. */
+export function enterRequest(request: HandledRequest | undefined): void {
+  const resource = executionAsyncResource();
+  // Any other resource is the one in which the whole run executes.
+  if (contexts.has(resource)) contexts.set(resource, { request });
+}
+
+const hook = createHook({
+  init(_id, type, _trigger, resource) {
+    if (findCurrentGuest()?.activity === undefined) return;
+    const context = currentContext();
+    contexts.set(resource, context);
+    if (type !== 'PROMISE' || context.isOnStack !== true) return;
+    creators.set(resource, context.origin!);
+    context.origin!.pendingPromises += 1;
+  },
+});
+
+function onSettled(promise: Promise<unknown>): void {
+  const creator = creators.get(promise);
+  if (creators.delete(promise)) creator!.pendingPromises -= 1;
+  const origin = contexts.get(promise)?.origin;
+  if (origin !== undefined && inheritedContext().origin === undefined) findCurrentGuest()?.activity?.noteWoken(origin);
+}
+
+let followers = 0;
+let stopWatching: Function | undefined;
+
+/** Follows the contexts until the result is called. */
+export function followOrigins(): () => void {
+  followers += 1;
+  if (followers === 1) {
+    hook.enable();
+    stopWatching = promiseHooks.onSettled(onSettled);
+  }
+  return () => {
+    followers -= 1;
+    if (followers > 0) return;
+    hook.disable();
+    stopWatching!();
+  };
+}

@@ -1,0 +1,74 @@
+/** A call in the trace of a run's activity. */
+import { shownBytes, type CallContent, type CallStart, type CallUpdate } from '@barksim/sim-core';
+import type { GuestActivity } from './guest-activity.ts';
+import type { Origin } from './origins.ts';
+
+const MAX_TITLE_LENGTH = 400;
+const MAX_CONTENT_LENGTH = 8_000;
+/** Recorders keep this many bytes of a request or a reply. It leaves room for compression and for masking. */
+export const MAX_KEPT_BYTES = 64 * 1_024;
+
+/** Decodes bytes as connections carry them: one character for each. */
+export function decode(bytes: string): string {
+  return shownBytes(Buffer.from(bytes, 'latin1'));
+}
+
+export class RecordedCall {
+  readonly id: string;
+  hasOrigin = false;
+  hasEnded = false;
+  readonly #activity: GuestActivity;
+
+  constructor(activity: GuestActivity, id: string, { title, request, ...start }: Omit<CallStart, 'id'>) {
+    this.id = id;
+    this.#activity = activity;
+    activity.trace.addCall(activity.node, 'start', {
+      id,
+      ...start,
+      title: this.#cut(title, MAX_TITLE_LENGTH).replace(/\s*\n\s*/g, ' '),
+      request: this.#shorten(request),
+    });
+  }
+
+  update({ request, partialReply, ...facts }: Omit<CallUpdate, 'id'>): void {
+    this.#activity.trace.addCall(this.#activity.node, 'update', {
+      id: this.id,
+      ...facts,
+      ...(request && { request: this.#shorten(request) }),
+      ...(partialReply && { partialReply: this.#shorten(partialReply) }),
+    });
+  }
+
+  setOrigin({ place, request }: Origin): void {
+    this.hasOrigin = true;
+    this.update({ place, ...(request?.isOpen() === true && { parent: request.id }) });
+  }
+
+  arrive(): void {
+    this.#activity.trace.addCall(this.#activity.node, 'arrival', { id: this.id });
+  }
+
+  end(outcome: string, isFailed: boolean, reply?: CallContent): void {
+    this.hasEnded = true;
+    this.#activity.trace.addCall(this.#activity.node, 'end', {
+      id: this.id,
+      outcome: this.#cut(outcome, MAX_TITLE_LENGTH).replace(/\s*\n\s*/g, ' '),
+      isFailed,
+      ...(reply && { reply: this.#shorten(reply) }),
+    });
+  }
+
+  #shorten({ head, body }: CallContent): CallContent {
+    const content = { body: this.#cut(body, MAX_CONTENT_LENGTH) };
+    return head === undefined ? content : { head: this.#cut(head, MAX_CONTENT_LENGTH), ...content };
+  }
+
+  /** Masks first, because a credential is only recognized while it is whole. */
+  #cut(text: string, length: number): string {
+    return text.length <= length ? text : `${this.#activity.mask(text.slice(0, MAX_KEPT_BYTES)).slice(0, length)}…`;
+  }
+}
+
+/** The outcomes of calls whose connection ends without an error: at the server, and at the caller. */
+export const CLOSED = 'connection closed';
+export const GIVEN_UP = 'given up';

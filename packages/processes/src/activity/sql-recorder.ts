@@ -1,0 +1,92 @@
+/** Records the statements on a connection to PostgreSQL, with their values and rows. */
+import { StatementKinds } from '../calls/sql-calls.ts';
+import { PostgresConversation, type SqlBatch, type SqlResult, type SqlStatement } from '../postgres/conversation.ts';
+import { describeResult, describeSqlError, describeStatement, quoteValue } from '../postgres/statement-text.ts';
+import type { ConnectionRecorder, ProtocolRecorder } from './connection-recorder.ts';
+import type { RecordedCall } from './recorded-call.ts';
+
+const MAX_ROWS = 100;
+
+export class SqlRecorder implements ProtocolRecorder {
+  readonly #connection: ConnectionRecorder;
+  readonly #kinds: StatementKinds;
+  /** The calls of each batch that has not ended. The login has one, and no statements. */
+  readonly #open = new Map<SqlBatch, RecordedCall[]>();
+  readonly #conversation = new PostgresConversation({
+    onStatement: (statement, batch) => this.#onStatement(statement, batch),
+    onBatch: (batch) => this.#onBatch(batch),
+    onNotification: (channel, payload) =>
+      this.#connection.notePushed('sql', `NOTIFY ${channel}, ${quoteValue(payload)}`),
+  });
+
+  constructor(connection: ConnectionRecorder) {
+    this.#connection = connection;
+    this.#kinds = new StatementKinds(connection.server);
+  }
+
+  onSent(bytes: string): void {
+    const { database: before } = this.#conversation;
+    this.#conversation.fromClient(bytes);
+    const { database, pending } = this.#conversation;
+    if (database === before) return;
+    const [title, kind] = [`log in to ${database}`, `login to ${this.#connection.server}`];
+    this.#open.set(pending[0]!, [this.#connection.begin({ protocol: 'sql', title, kind, request: { body: '' } })]);
+  }
+
+  onReceived(bytes: string): void {
+    this.#conversation.fromServer(bytes);
+  }
+
+  onBreak(outcome: string): void {
+    for (const [{ error }, calls] of this.#open)
+      for (const call of calls) call.end(error === undefined ? outcome : describeSqlError(error), true);
+    this.#open.clear();
+  }
+
+  #onStatement(statement: SqlStatement, batch: SqlBatch): void {
+    const { text, values } = statement;
+    const { kind } = this.#kinds.next(text, this.#conversation);
+    const body = [text.trim(), ...values.map((value, at) => `-- $${at + 1} = ${quoteValue(value)}`)].join('\n');
+    const call = this.#connection.begin({
+      protocol: 'sql',
+      title: describeStatement(statement),
+      kind,
+      request: { body },
+    });
+    this.#open.set(batch, [...(this.#open.get(batch) ?? []), call]);
+  }
+
+  #onBatch(batch: SqlBatch): void {
+    const { statements, results, error } = batch;
+    // The statement could not even be prepared.
+    if (!this.#open.has(batch) && statements.length > 0) this.#onStatement(statements[0]!, batch);
+    const calls = this.#open.get(batch) ?? [];
+    this.#open.delete(batch);
+    // An error after the last result is that of the commit.
+    const failedAt = error === undefined ? Infinity : Math.min(results.length, calls.length - 1);
+    for (const [at, call] of calls.entries()) {
+      // A simple query may have several results.
+      const own = results.slice(at, calls.length === 1 ? undefined : at + 1);
+      this.#connection.noteAnswered(call);
+      if (at > failedAt) call.end('skipped after an error', true);
+      else if (at === failedAt) call.end(describeSqlError(error!), true, { body: error!.detail ?? '' });
+      else if (own[0]?.tag === 'ROLLBACK' && /^\s*(?:commit|end)\b/i.test(statements[at]!.text))
+        call.end('rolled back', true);
+      else call.end(outcomeOf(own), false, { body: own.flatMap(listRows).join('\n') });
+    }
+  }
+}
+
+function outcomeOf(results: readonly SqlResult[]): string {
+  const counts = results.map(({ tag }) => describeResult({ tag, columns: [], rows: [] }));
+  return counts.findLast((count) => count !== '') ?? 'done';
+}
+
+/** Returns a line such as `(id 1, balance 100)` for each row. */
+function listRows({ columns, rows }: SqlResult): string[] {
+  const lines = rows.slice(0, MAX_ROWS).map((row) => {
+    const names = row.map((_, at) => (columns[at]?.startsWith('?') === false ? `${columns[at]} ` : ''));
+    return `(${row.map((value, at) => names[at] + quoteValue(value)).join(', ')})`;
+  });
+  return rows.length > MAX_ROWS ? [...lines, `… ${rows.length - MAX_ROWS} more rows`] : lines;
+}

@@ -1,0 +1,64 @@
+/** Adds the lines `call`, `output` and `crash` to a trace. They are slow to record, so only `Timeline.traceActivity` has them. */
+import type { CrashLoss } from '../engine/node-life.ts';
+import type { SimNode } from '../engine/sim-node.ts';
+import type { NodeId } from '../node-contract.ts';
+import type { ActivityTrace, OutputRecord } from './call-records.ts';
+import { shownBytes } from './shown-bytes.ts';
+import type { Tracer } from './tracer.ts';
+
+/** A file has this many characters at most. The start and the end of a longer one remain. */
+const MAX_FILE_LENGTH = 8_000;
+const MAX_FILES = 100;
+
+export class ActivityTracer implements ActivityTrace {
+  readonly #tracer: Tracer;
+  readonly #names: readonly string[];
+  readonly #mask: (text: string) => string;
+
+  constructor(tracer: Tracer, names: readonly string[], mask: (text: string) => string) {
+    this.#tracer = tracer;
+    this.#names = names;
+    this.#mask = mask;
+  }
+
+  nameOf(node: NodeId): string {
+    return this.#names[node]!;
+  }
+
+  addCall(node: NodeId, type: string, data: object): void {
+    this.#tracer.within('call', { node: this.nameOf(node), type, data });
+  }
+
+  addOutput(node: NodeId, output: OutputRecord): void {
+    this.#tracer.within('output', { node: this.nameOf(node), data: output });
+  }
+
+  /** Call this before the crash, and its result after it. The line has the files that the crash changed first. */
+  beginCrash(node: SimNode, loss: CrashLoss): () => void {
+    const before = readFiles(node);
+    return () => {
+      const after = readFiles(node);
+      const paths = [...new Set([...before.keys(), ...after.keys()])];
+      const isKept = (path: string): number => Number(before.get(path) === after.get(path));
+      const files = paths
+        .toSorted((left, right) => isKept(left) - isKept(right))
+        .slice(0, MAX_FILES)
+        .map((path) => ({ path, before: this.#shorten(before.get(path)), after: this.#shorten(after.get(path)) }));
+      this.#tracer.within('crash', { node: node.name, type: loss, data: files });
+    };
+  }
+
+  #shorten(content: string | undefined): string | null {
+    if (content === undefined) return null;
+    // A credential is only recognized while it is whole.
+    const text = this.#mask(content);
+    if (text.length <= MAX_FILE_LENGTH) return text;
+    const half = MAX_FILE_LENGTH / 2;
+    return `${text.slice(0, half)}\n… ${text.length - MAX_FILE_LENGTH} more characters …\n${text.slice(-half)}`;
+  }
+}
+
+function readFiles({ nodeKind, disk }: SimNode): Map<string, string> {
+  const files = nodeKind.inspector.filesOf?.(disk.save()) ?? [];
+  return new Map(files.flatMap(({ path, bytes }) => (bytes === undefined ? [] : [[path, shownBytes(bytes)]])));
+}
