@@ -249,6 +249,8 @@ export interface RuntimeProbe extends Probe {
   activityTrace(): ActivityTrace | undefined;
   /** Counts that the process has done something that others can see. */
   countAction(): void;
+  /** Counts slow work, such as loading a module, as the number of events that would take as long. */
+  countWork(events: number): void;
   /** Says that the current event keeps the node busy for this long on its clock. Its other events wait, as in a pause. */
   stall(delay: Micros): void;
   /** Returns what the name service knows about a node. Deploys change it. */

@@ -1,4 +1,5 @@
 /** Options and report of a run, and the lines of its trace. `runSeed` in `run-seed.ts` executes the run. */
+import type { AffectedCall } from './faults/calls.ts';
 import type { Fault } from './faults/fault.ts';
 import type { Starvation } from './liveness/starvation.ts';
 import type { ProcessStatus } from './node-kind.ts';
@@ -93,6 +94,8 @@ export interface RunReport {
   /** The processes that were running at the end, by name. */
   readonly processes: Readonly<Record<string, ProcessStatus>>;
   readonly events: number;
+  /** Estimates the time for loading modules and for real servers: the number of events that would take as long. */
+  readonly extraWork: number;
   readonly simulatedMicros: Micros;
   /** 16 hexadecimal digits. */
   readonly fingerprint: string;
@@ -116,6 +119,8 @@ export interface RunReport {
   /** The replies of real servers, by node. Only if there is a violation. */
   readonly tapes?: Readonly<Record<string, string>>;
   readonly faultsFired: readonly Fault[];
+  /** The calls that faults of the kind `call-fault` have affected, in order. */
+  readonly affectedCalls: readonly AffectedCall[];
   /** Names of the interventions that affected nothing, for example because the program now sends fewer messages. */
   readonly unmatchedInterventions: readonly string[];
   /** The trace lines of the last events, up to the violation if there is one. */

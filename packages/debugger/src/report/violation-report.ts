@@ -65,7 +65,8 @@ function starvationLines({ starvation }: Failure, style: Style, width: number): 
 
 function describeSize({ events, plan }: Failure, found: NonNullable<Failure['foundIn']>): string {
   const faults = countFaults(plan);
-  return `${events} events, ${faults} ${faults === 1 ? 'fault' : 'faults'}; ${found.events} events before shrinking`;
+  const limit = found.isTimedOut === true ? ', which stopped at its wall-clock limit' : '';
+  return `${events} events, ${faults} ${faults === 1 ? 'fault' : 'faults'}; ${found.events} events before shrinking${limit}`;
 }
 
 function lastEvents({ lastEvents: lines, nodeNames }: Failure, count: number, style: Style, width: number): string[] {

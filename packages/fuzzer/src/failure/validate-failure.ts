@@ -65,7 +65,7 @@ const failure = fields(
   },
   {
     failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse }),
-    foundIn: fields({ events: count }),
+    foundIn: fields({ events: count }, { isTimedOut: trueOrFalse }),
     starvation: anything,
     story,
   },

@@ -8,8 +8,8 @@ import {
   runSeed,
   usualEndMicros,
   type Failure,
+  type Micros,
   type Plan,
-  type ReportedViolation,
   type RunOptions,
   type RunReport,
   type Scenario,
@@ -18,21 +18,27 @@ import {
 } from '@barksim/sim-core/internal';
 import { runStoppable } from '../seeds/stoppable.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
+import type { Strategy } from './strategies.ts';
 
-/** To draw a plan and to build its world takes about as long as this many events. */
-const EVENTS_PER_RUN = 1_000;
 /** Wall-clock limit for infinite loops. Other runs are much shorter, so that the result does not depend on the machine. */
 const RUN_LIMIT_MILLIS = 60_000;
 
 export class CandidateRunner {
   runs = 0;
-  /** Number of events of all runs, including `EVENTS_PER_RUN` for each. */
+  /** The cost of all candidates, in events. */
   events = 0;
   readonly #scenario: Scenario;
   readonly #failure: Failure;
+  readonly #strategy: Strategy;
+  /** The first one applies. If there is none, the property has its full patience. */
+  readonly #patiencesMicros: Micros[];
+  /** The candidates that have not counted, as JSON. */
+  readonly #rejected = new Set<string>();
   #options: RunOptions;
 
-  constructor(scenario: Scenario, failure: Failure) {
+  constructor(scenario: Scenario, failure: Failure, strategy: Strategy) {
+    this.#strategy = strategy;
+    this.#patiencesMicros = [...strategy.patiencesMicros];
     this.#scenario = scenario;
     this.#failure = failure;
     const { plan, untilMicros: _until, ...options } = replayOptions(failure);
@@ -43,24 +49,36 @@ export class CandidateRunner {
   runOriginal(): FailingRun | undefined {
     const { seed, plan, options } = this.#failure;
     const original = { seed, plan: withoutTapes(plan), maxEvents: Infinity };
-    const failing = this.run(original);
+    const failing = this.#execute(original);
     if (failing !== undefined || !options.strict) return failing;
     this.#options = { ...this.#options, strict: true };
-    return this.run(original);
+    return this.#execute(original);
   }
 
   /** Returns undefined if the run does not violate the property, or not within its maximum number of events. */
-  run({ seed, plan, maxEvents }: Candidate): FailingRun | undefined {
+  run(candidate: Candidate): FailingRun | undefined {
+    if (!this.#strategy.skipsRepeats) return this.#execute(candidate);
+    const key = JSON.stringify([candidate.seed, candidate.plan]);
+    const failing = this.#rejected.has(key) ? undefined : this.#execute(candidate);
+    if (failing === undefined) this.#rejected.add(key);
+    return failing;
+  }
+
+  /** Gives the property more patience in later runs. Returns false if it already has all of it. */
+  waitLonger(): boolean {
+    return this.#patiencesMicros.shift() !== undefined;
+  }
+
+  #execute({ seed, plan, maxEvents }: Candidate): FailingRun | undefined {
     const report = this.#runSafely(seed, { ...this.#options, maxEvents, ...this.#optionsFor(plan) });
     this.runs += 1;
-    // Only a run that is likely to count has more events than this: it is in overtime.
-    this.events += Math.min(report?.events ?? 0, maxEvents) + EVENTS_PER_RUN;
+    this.events += this.#strategy.costOf(report, maxEvents);
     const violation = report?.violations[0];
     // A run that was stopped early may violate properties that must only hold at its end.
     if (violation?.property !== this.#failure.violation.property || violation.eventIndex >= maxEvents) return undefined;
-    const { faultsFired } = report as RunReport;
+    const { faultsFired, affectedCalls } = report as RunReport;
     const { eventIndex: events, atMicros } = violation;
-    return { seed, plan: simplestPlan(report as RunReport), faultsFired, events, atMicros };
+    return { seed, plan: simplestPlan(report as RunReport), faultsFired, affectedCalls, events, atMicros };
   }
 
   /** Returns the trace of a run up to its violation. */
@@ -70,17 +88,20 @@ export class CandidateRunner {
     return lines.filter(({ i }) => i <= events);
   };
 
-  failureOf({ seed, plan }: FailingRun): Failure {
+  /** Runs with the full patience of the property. Returns undefined if the run then does not violate it. */
+  confirm({ seed, plan }: FailingRun): Failure | undefined {
     const { untilMicros: _until, ...recorded } = replayOptions(this.#failure);
     const options = { ...recorded, ...this.#optionsFor(plan), lastEvents: LAST_EVENTS_KEPT };
     const report = runSeed(this.#scenario, seed, options);
-    const [{ eventIndex, atMicros }] = report.violations as [ReportedViolation];
+    const [violation] = report.violations;
+    if (violation?.property !== this.#failure.violation.property) return undefined;
+    const { eventIndex, atMicros } = violation;
     // A check at the end of the run may have found the violation long after it occurred.
     const untilMicros = Math.min(report.untilMicros, atMicros + 1);
     const shorter = runSeed(this.#scenario, seed, { ...options, untilMicros });
     const isSame = shorter.violations[0]?.eventIndex === eventIndex;
     const failure = failureOf(this.#scenario, isSame ? shorter : report) as Failure;
-    return { ...failure, foundIn: { events: this.#failure.events }, ...originOf(this.#failure) };
+    return { ...failure, ...originOf(this.#failure) };
   }
 
   #optionsFor(plan: Plan | undefined): Pick<RunOptions, 'plan' | 'untilMicros'> {
@@ -96,8 +117,9 @@ export class CandidateRunner {
 
   /** Returns undefined if the scenario does not accept the plan, or if the run does not end. */
   #runSafely(seed: string, options: RunOptions): RunReport | undefined {
+    const scenario = withPatience(this.#scenario, this.#failure.violation.property, this.#patiencesMicros[0]);
     try {
-      const ended = runStoppable(() => runSeed(this.#scenario, seed, options), RUN_LIMIT_MILLIS);
+      const ended = runStoppable(() => runSeed(scenario, seed, options), RUN_LIMIT_MILLIS);
       if (ended.end === 'done') return ended.result;
       // Handlers of Ctrl-C are not called while a run can be stopped.
       if (ended.end === 'interrupted') process.kill(process.pid, 'SIGINT');
@@ -106,6 +128,23 @@ export class CandidateRunner {
     }
     return undefined;
   }
+}
+
+/** Returns the scenario with a limit on the overtime of one property. Overtime often takes longer than the run itself. */
+function withPatience(scenario: Scenario, property: string, maxMicros: Micros | undefined): Scenario {
+  if (maxMicros === undefined) return scenario;
+  return {
+    ...scenario,
+    build(plan, bug) {
+      const spec = scenario.build(plan, bug);
+      const deadlines = (spec.deadlines ?? []).map((deadline) => {
+        const { patience } = deadline;
+        if (deadline.property !== property || patience === undefined) return deadline;
+        return { ...deadline, patience: { ...patience, limitMicros: Math.min(patience.limitMicros, maxMicros) } };
+      });
+      return { ...spec, deadlines };
+    },
+  };
 }
 
 /** Returns the plan without interventions that had no effect. The core of a liveness phase is chosen again in each run. */

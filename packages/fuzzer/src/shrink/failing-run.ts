@@ -1,5 +1,5 @@
 /** The runs that the shrinker compares. */
-import type { Fault, Micros, Plan } from '@barksim/sim-core';
+import type { Fault, Micros, Plan, RunReport, Scenario, TraceLine } from '@barksim/sim-core';
 
 /** A run that may violate the property. */
 export interface Candidate {
@@ -16,6 +16,7 @@ export interface FailingRun {
   readonly plan: Plan;
   /** The faults that started. */
   readonly faultsFired: readonly Fault[];
+  readonly affectedCalls: RunReport['affectedCalls'];
   /** Number of events up to the violation. */
   readonly events: number;
   /** Virtual time of the violation. */
@@ -27,6 +28,17 @@ export interface FailingRun {
  * Returns the smallest run.
  */
 export type Stage = Generator<Candidate, FailingRun, FailingRun | undefined>;
+
+/** What stages may use besides the smallest run. */
+export interface StageContext {
+  readonly scenario: Scenario;
+  /** The run that the shrinker started with. */
+  readonly found: FailingRun;
+  /** Returns the lines of the trace of a run, up to its violation. */
+  readonly trace: (run: FailingRun) => readonly TraceLine[];
+}
+
+export type StartStage = (start: FailingRun, context: StageContext) => Stage;
 
 /** Returns the run with a simpler plan. By default, it may need slightly more events to fail. */
 export function changePlan(

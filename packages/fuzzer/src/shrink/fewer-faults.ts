@@ -1,8 +1,10 @@
 /** Removes the faults that a failure does not need, and makes the others shorter and smaller. */
-import { findFaultDefinition, type Fault } from '@barksim/sim-core';
+import { findFaultDefinition, type Fault, type Micros } from '@barksim/sim-core';
 import { changePlan, type FailingRun, type Stage } from './failing-run.ts';
 
 const SHORTEST_FAULT_MICROS = 1_000;
+
+type MayHalve = (fault: Fault, lengthMicros: Micros) => boolean;
 
 export function* removeFaults(start: FailingRun): Stage {
   let smallest = start;
@@ -18,27 +20,41 @@ export function* removeFaults(start: FailingRun): Stage {
   return smallest;
 }
 
-export function* simplifyFaults(start: FailingRun): Stage {
+/** Tries each fault alone. `removeFaults` misses these runs if the other faults only work together. */
+export function* keepOneFault(start: FailingRun): Stage {
+  if (start.plan.faults.length < 3) return start;
+  for (const fault of start.plan.faults.toReversed()) {
+    const failing = yield changePlan(start, { faults: [fault] });
+    if (failing !== undefined) return failing;
+  }
+  return start;
+}
+
+/** `mayHalve` decides which faults get shorter. */
+export function* simplifyFaults(
+  start: FailingRun,
+  mayHalve: MayHalve = (_fault, micros) => micros > SHORTEST_FAULT_MICROS,
+): Stage {
   let smallest = start;
   for (let position = 0; position < smallest.plan.faults.length; position += 1) {
-    let simpler = simplerFaults(smallest.plan.faults[position] as Fault);
+    let simpler = simplerFaults(smallest.plan.faults[position] as Fault, mayHalve);
     for (let next = simpler.shift(); next !== undefined; next = simpler.shift()) {
       const faults = smallest.plan.faults.map((fault, at) => (at === position ? (next as Fault) : fault));
       const failing = yield changePlan(smallest, { faults }, smallest.events);
       if (failing === undefined) continue;
       smallest = failing;
-      simpler = simplerFaults(next);
+      simpler = simplerFaults(next, mayHalve);
     }
   }
   return smallest;
 }
 
 /** Returns the fault with half its duration, with one node less, and on fewer calls. */
-function simplerFaults(fault: Fault): Fault[] {
+function simplerFaults(fault: Fault, mayHalve: MayHalve): Fault[] {
   const fields = fault as unknown as Readonly<Record<string, unknown>>;
   const simpler: object[] = [];
   const { at, until } = fields as { at: number; until?: number };
-  if (until !== undefined && until - at > SHORTEST_FAULT_MICROS)
+  if (until !== undefined && mayHalve(fault, until - at))
     simpler.push({ ...fault, until: at + Math.floor((until - at) / 2) });
   if (fault.kind === 'call-fault' && (fault.count ?? 1) > 1)
     simpler.push({ ...fault, count: 1 }, { ...fault, count: fault.count! >> 1 });

@@ -1,22 +1,13 @@
 /** Loses messages that the failure does not need, and skips such operations. */
-import { nodeKindsOf, type Intervention, type Plan, type Scenario, type TraceLine } from '@barksim/sim-core';
-import { changePlan, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
+import type { Intervention, Plan, TraceLine } from '@barksim/sim-core';
+import { changePlan, type Candidate, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
 /** Reasons of drops that depend on random numbers. */
 const RANDOM_LOSSES = ['lost', 'burst', 'corrupted'];
 
-/** Returns the lines of the trace of a run. */
-export type Trace = (run: FailingRun) => readonly TraceLine[];
-
-/** On connections, a lost packet saves no work: it is sent again, or becomes one more fault that the story has to tell. */
-function mayAddLosses(scenario: Scenario): boolean {
-  const { losesMessages = true } = scenario;
-  return losesMessages && !nodeKindsOf(scenario).some(({ features }) => features.includes('connections'));
-}
-
 /** Silences whole nodes, then links, then one type of message on a link. */
-export function* silenceLinks(start: FailingRun, scenario: Scenario, trace: Trace): Stage {
-  if (!mayAddLosses(scenario)) return start;
+export function* silenceLinks(start: FailingRun, { scenario, trace }: StageContext): Stage {
+  if (scenario.losesMessages === false) return start;
   let smallest = start;
   const groupings: ((sent: SentMessage) => string[])[] = [
     ({ from, to }) => [`${from} *`, `${to} *`],
@@ -31,8 +22,8 @@ export function* silenceLinks(start: FailingRun, scenario: Scenario, trace: Trac
 }
 
 /** Loses single messages and skips single operations: halves, quarters, …, each from the end of the run to its start. */
-export function* dropMessages(start: FailingRun, scenario: Scenario, trace: Trace): Stage {
-  const losesMessages = mayAddLosses(scenario);
+export function* dropMessages(start: FailingRun, { scenario, trace }: StageContext): Stage {
+  const { losesMessages = true } = scenario;
   let smallest = start;
   let all = interventionsOn(trace(smallest), losesMessages);
   for (let size = Math.ceil(all.length / 2); size >= 1; size >>= 1) {

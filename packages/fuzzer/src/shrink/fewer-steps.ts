@@ -20,7 +20,7 @@ export function* removeSteps(start: FailingRun): Stage {
   return smallest;
 }
 
-function stepsOf({ plan }: FailingRun): readonly PlannedStep[] {
+export function stepsOf({ plan }: FailingRun): readonly PlannedStep[] {
   return plan.workload?.steps ?? [];
 }
 

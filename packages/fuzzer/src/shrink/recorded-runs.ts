@@ -1,5 +1,6 @@
 /** Shrinks a failure that comes from the recording of a real cluster. */
-import { MILLISECOND, type Fault, type Micros, type Plan } from '@barksim/sim-core';
+import { MILLISECOND } from '@barksim/sim-core';
+import { movedEarlier, timesOf } from './earlier-times.ts';
 import { changePlan, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
 
 const SEEDS_WITHOUT_SCHEDULE = 200;
@@ -43,21 +44,6 @@ export function* shortenPauses(start: FailingRun): Stage {
     }
   }
   return smallest;
-}
-
-function timesOf(fault: Fault): Micros[] {
-  return 'until' in fault && typeof fault.until === 'number' ? [fault.at, fault.until] : [fault.at];
-}
-
-function movedEarlier({ inputs = [], faults }: Plan, afterMicros: Micros, byMicros: Micros): Partial<Plan> {
-  const moved = (time: Micros): Micros => (time > afterMicros ? time - byMicros : time);
-  return {
-    inputs: inputs.map((input) => ({ ...input, atMicros: moved(input.atMicros) })),
-    faults: faults.map((fault) => {
-      const [at, until] = timesOf(fault).map(moved);
-      return { ...fault, at: at!, ...(until !== undefined && { until }) };
-    }),
-  };
 }
 
 function* withAnySeed(

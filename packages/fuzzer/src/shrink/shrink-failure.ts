@@ -1,20 +1,24 @@
 /**
- * Shrinks a failure: looks for a run that violates the same property with fewer events, fewer faults and simpler
- * settings. Every step is a run of its own. The result depends only on the scenario, the failure and the budget.
+ * Shrinks a failure: looks for a run that violates the same property with fewer faults, fewer steps, fewer events and
+ * simpler settings. Every step is a run of its own. The result depends only on the scenario, the failure and the budget,
+ * unless the wall-clock limit ends the search.
  */
-import { callFromEventLoop, nodeKindsOf, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, type Failure, type Scenario } from '@barksim/sim-core';
 import { CandidateRunner } from './candidate-runner.ts';
 import type { FailingRun, Stage } from './failing-run.ts';
-import { removeFaults, simplifyFaults } from './fewer-faults.ts';
-import { dropMessages, restoreMessages, silenceLinks, type Trace } from './fewer-messages.ts';
-import { removeSteps } from './fewer-steps.ts';
-import { tryOtherSeeds, trySamePlan } from './other-seeds.ts';
-import { leaveSchedule, removeInputs, shortenPauses } from './recorded-runs.ts';
-import { simplifySettings } from './simpler-settings.ts';
+import { chooseStrategy, type Round } from './strategies.ts';
 
 export interface ShrinkOptions {
-  /** Ends the search after about this many events. Default: 10 million, or 200,000 for scenarios with processes. */
+  /**
+   * Ends the search after about this many events. Starts of processes, modules and real servers count as events too.
+   * Default: 10 million for state machines, 200,000 with WebAssembly, and 25,000 with processes.
+   */
   readonly maxEvents?: number;
+  /**
+   * Ends the search after this wall-clock time, and says so in the report. Default: 2 minutes with processes, otherwise
+   * 10. It grows with `maxEvents`.
+   */
+  readonly limitMillis?: number;
   readonly onProgress?: (progress: ShrinkProgress) => void;
   /** Ends the search early. The result is the smallest failure so far. */
   readonly signal?: AbortSignal;
@@ -29,26 +33,8 @@ export interface ShrinkProgress {
   readonly maxEvents: number;
 }
 
-/** For state machines. Kinds of nodes with slower events get fewer. */
-const DEFAULT_MAX_EVENTS = 10_000_000;
-/** So that a rare failure leaves enough for the other stages. */
-const MAX_SHARE_OF_STAGE = 0.25;
-
-type StartStage = (start: FailingRun, scenario: Scenario, trace: Trace) => Stage;
-
-const REPEATED_STAGES: readonly StartStage[] = [
-  removeInputs,
-  shortenPauses,
-  removeFaults,
-  removeSteps,
-  simplifySettings,
-  removeFaults,
-  trySamePlan,
-  silenceLinks,
-  dropMessages,
-];
-
-const LAST_STAGES: readonly ((start: FailingRun) => Stage)[] = [removeFaults, simplifyFaults, restoreMessages];
+/** Pauses after every run. `next(true)` ends the search. */
+type Steps<Result> = Generator<ShrinkProgress, Result, boolean | undefined>;
 
 /** Returns the smallest failure that was found, or undefined if the failure does not occur any more. */
 export async function shrinkFailure(
@@ -64,41 +50,57 @@ export async function shrinkFailure(
   }
 }
 
-/** Like `shrinkFailure`, but pauses after every run. `next(true)` ends the search. */
-function* shrinkInSteps(
-  scenario: Scenario,
-  failure: Failure,
-  {
-    maxEvents = Math.ceil(DEFAULT_MAX_EVENTS / Math.max(...nodeKindsOf(scenario).map(({ eventCost }) => eventCost))),
-  }: Pick<ShrinkOptions, 'maxEvents'> = {},
-): Generator<ShrinkProgress, Failure | undefined, boolean | undefined> {
-  const runner = new CandidateRunner(scenario, failure);
+function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOptions): Steps<Failure | undefined> {
+  const strategy = chooseStrategy(scenario, failure.plan);
+  const { maxEvents = strategy.maxEvents } = options;
+  const { limitMillis = strategy.limitMillis * Math.max(1, maxEvents / strategy.maxEvents) } = options;
+  const stopAtMillis = performance.now() + limitMillis;
+  const runner = new CandidateRunner(scenario, failure, strategy);
   const found = runner.runOriginal();
   if (found === undefined) return undefined;
+  const context = { scenario, found, trace: runner.trace };
   let smallest = found;
+  let isOver = false;
+  let isTimedOut = false;
 
-  /** Returns whether the search goes on. */
-  function* run(stage: Stage): Generator<ShrinkProgress, boolean, boolean | undefined> {
-    const lastEvents = runner.events + maxEvents * MAX_SHARE_OF_STAGE;
+  function* runStage(stage: Stage): Steps<void> {
+    const lastEvents = runner.events + maxEvents * strategy.maxShareOfStage;
     for (let step = stage.next(); step.done !== true && runner.events < lastEvents;) {
-      const failing = runner.run(step.value);
+      const failing = runner.run({ ...step.value, maxEvents: strategy.maxEventsOf(step.value, smallest) });
       smallest = failing ?? smallest;
       const { runs, events } = runner;
       const isStopped = yield { smallestEvents: smallest.events, runs, events, maxEvents };
-      if (isStopped === true || events >= maxEvents) return false;
+      isTimedOut = performance.now() >= stopAtMillis;
+      isOver = isStopped === true || isTimedOut || events >= maxEvents;
+      if (isOver) return;
       step = stage.next(failing);
     }
-    return true;
   }
 
-  // Other seeds would not have the inputs of a recording.
-  let goesOn = yield* run(smallest.plan.inputs === undefined ? tryOtherSeeds(smallest) : leaveSchedule(smallest));
-  // A run that still follows its schedule allows no changes.
-  goesOn &&= smallest.plan.schedule === undefined;
-  for (let before = Infinity; goesOn && smallest.events < before;) {
-    before = smallest.events;
-    for (const stage of REPEATED_STAGES) goesOn &&= yield* run(stage(smallest, scenario, runner.trace));
+  function* runRound(round: Round): Steps<void> {
+    const stages = round(smallest);
+    for (let step = stages.next(); step.done !== true; step = stages.next(smallest)) {
+      if (isOver) return;
+      yield* runStage(step.value(smallest, context));
+    }
   }
-  for (const stage of LAST_STAGES) goesOn &&= yield* run(stage(smallest));
-  return runner.failureOf(smallest);
+
+  let confirmed: { readonly run: FailingRun; readonly failure?: Failure } = { run: found };
+  for (const round of strategy.rounds) {
+    for (;;) {
+      yield* runRound(round);
+      if (smallest === confirmed.run) break;
+      const shrunk = runner.confirm(smallest);
+      if (shrunk !== undefined) {
+        confirmed = { run: smallest, failure: shrunk };
+        break;
+      }
+      // The system was only slow to recover.
+      smallest = confirmed.run;
+      if (!runner.waitLonger()) break;
+    }
+  }
+  const shrunk = confirmed.failure ?? runner.confirm(found);
+  const { events } = failure.foundIn ?? failure;
+  return shrunk && { ...shrunk, foundIn: { events, ...(isTimedOut ? { isTimedOut } : {}) } };
 }

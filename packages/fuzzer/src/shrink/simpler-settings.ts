@@ -1,10 +1,15 @@
 /** Applies the simplifications that the scenario offers. */
 import { nodeNamesOf, type Intervention, type Plan, type Scenario, type Simplification } from '@barksim/sim-core';
-import { changePlan, type FailingRun, type Stage } from './failing-run.ts';
-import { addInterventions, lostMessages, type Trace } from './fewer-messages.ts';
+import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
+import { addInterventions, lostMessages } from './fewer-messages.ts';
 import { renumberNodes } from './renumber-nodes.ts';
 
-export function* simplifySettings(start: FailingRun, scenario: Scenario, trace: Trace): Stage {
+export function* simplifySettings(start: FailingRun, { scenario }: StageContext): Stage {
+  return yield* simplify(start, scenario, new Set(scenario.simplifications), []);
+}
+
+/** Like `simplifySettings`, but may turn messages that were lost by chance into interventions. */
+export function* simplifySettingsWithLosses(start: FailingRun, { scenario, trace }: StageContext): Stage {
   // Each is kept at most once, because two of them may undo each other.
   const left = new Set(scenario.simplifications);
   let smallest = start;

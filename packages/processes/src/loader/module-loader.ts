@@ -40,6 +40,10 @@ interface Import {
 
 const WITH_SUFFIX = /^((?:\.\.?\/|file:)[^?#]*)(.*)$/;
 
+/** To find and evaluate a module takes about as long as this many events, and more if its source is long. */
+const EVENTS_PER_MODULE = 1;
+const CHARACTERS_PER_EVENT = 20_000;
+
 /** The importer of the program file. */
 const NO_IMPORTER: Target = { file: '/', suffix: '' };
 
@@ -346,6 +350,7 @@ export class ModuleLoader {
         replace: options.replacements?.[real],
       },
     );
+    probe.countWork(EVENTS_PER_MODULE + source.length / CHARACTERS_PER_EVENT);
     for (const name of checks) probe.declareCheck(name);
     changes.startModule(named);
     const importDynamically = (specifier: unknown): Promise<Namespace> =>

@@ -32,6 +32,11 @@ export type CreateProtocol<P extends Protocol> = (
   previous: Protocol | undefined,
 ) => P;
 
+/** The work of a real server, as the number of events that would take as long. */
+const EVENTS_PER_BOOT = 200;
+const EVENTS_PER_SESSION = 20;
+const EVENTS_PER_INPUT = 2;
+
 const lastProtocols = new WeakMap<ServerTape, Protocol>();
 
 /** A client whose connection was refused has none. */
@@ -56,6 +61,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   }
 
   handle(input: RelayInput): RelayOutput {
+    this.#host.probe.countWork(EVENTS_PER_INPUT);
     this.#carryOut(input);
     const link = this.#link;
     const wakeMicros = Math.min(
@@ -75,6 +81,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     const link = this.#link;
     switch (input.type) {
       case 'boot':
+        this.#host.probe.countWork(EVENTS_PER_BOOT);
         return link.boot(this.#host.random.next() >>> 0);
       case 'tick':
         if ((link.wakeMicros ?? Infinity) <= this.#host.monotonicMicros()) link.tick();
@@ -118,6 +125,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   }
 
   #accept(number: number, name: string): Client {
+    this.#host.probe.countWork(EVENTS_PER_SESSION);
     const session = this.protocol.openSession?.(name);
     const connection = this.#link.connect({
       onData: (bytes) => {

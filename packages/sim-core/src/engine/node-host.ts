@@ -259,6 +259,10 @@ class HostProbe implements RuntimeProbe {
     return this.#world.activity;
   }
 
+  countWork(events: number): void {
+    this.#world.tally.extraWork += events;
+  }
+
   countAction(): void {
     increase(this.#world.tally.actions, this.#node.id);
   }

@@ -21,8 +21,8 @@ export interface Failure {
   readonly plan: Plan;
   readonly violation: ReportedViolation;
   readonly events: number;
-  /** The run that the shrinker started with. */
-  readonly foundIn?: { readonly events: number };
+  /** The run that the shrinker started with. `isTimedOut`: its wall-clock limit has ended the search. */
+  readonly foundIn?: { readonly events: number; readonly isTimedOut?: boolean };
   readonly simulatedMicros: Micros;
   /** 16 hexadecimal digits. */
   readonly fingerprint: string;

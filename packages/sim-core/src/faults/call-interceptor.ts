@@ -5,7 +5,14 @@ import type { SimNode } from '../engine/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import type { NodeId, Typed } from '../node-contract.ts';
 import { formatMicros, MILLISECOND, type Micros } from '../time.ts';
-import { ACTIONS_BY_MEDIUM, stopsCaller, type Call, type CallAction, type Interference } from './calls.ts';
+import {
+  ACTIONS_BY_MEDIUM,
+  stopsCaller,
+  type AffectedCall,
+  type Call,
+  type CallAction,
+  type Interference,
+} from './calls.ts';
 import type { CallFault } from './kinds/call-fault.ts';
 
 /** A held call waits this long after the start of another kind of call, so that the other one arrives first. */
@@ -20,6 +27,9 @@ interface Aim {
   /** The number of calls that have matched it, and that it has affected. */
   matched: number;
   affected: number;
+  /** The times of the last two calls that have matched it. */
+  matchedMicros?: Micros;
+  previousMicros?: Micros | undefined;
 }
 
 /** An effect that ends later: a pause, an outage, or a call that waits. */
@@ -38,11 +48,13 @@ export interface InterceptorSave {
   readonly aims: readonly Aim[];
   readonly effects: readonly Effect[];
   readonly lastId: number;
+  readonly affectedCalls: readonly AffectedCall[];
 }
 
 export class CallInterceptor {
   /** Whether calls matter now. `World.transmit` reads this for every message. */
   isActive = false;
+  affectedCalls: AffectedCall[] = [];
   readonly #world: World;
   #aims: Aim[] = [];
   #effects: Effect[] = [];
@@ -108,12 +120,16 @@ export class CallInterceptor {
       aim.made.set(call.kind, (aim.made.get(call.kind) ?? 0) + 1);
       if (!this.#matches(aim, call)) continue;
       aim.matched += 1;
+      aim.previousMicros = aim.matchedMicros;
+      aim.matchedMicros = this.#world.nowMicros;
       if (aim.matched >= occurrence && aim.affected < count && !isCompetitor) chosen ??= aim;
     }
     if (chosen === undefined) return undefined;
     chosen.affected += 1;
     this.#resolve(chosen, call);
-    return chosen.position;
+    const { position, previousMicros } = chosen;
+    this.affectedCalls.push({ position, atMicros: this.#world.nowMicros, previousMicros });
+    return position;
   }
 
   #matches({ position, made }: Aim, call: Call): boolean {
@@ -200,10 +216,16 @@ export class CallInterceptor {
   }
 
   save(): InterceptorSave {
-    return { aims: structuredClone(this.#aims), effects: [...this.#effects], lastId: this.#lastId };
+    return {
+      aims: structuredClone(this.#aims),
+      effects: [...this.#effects],
+      lastId: this.#lastId,
+      affectedCalls: [...this.affectedCalls],
+    };
   }
 
-  load({ aims, effects, lastId }: InterceptorSave): void {
+  load({ aims, effects, lastId, affectedCalls }: InterceptorSave): void {
+    this.affectedCalls = [...affectedCalls];
     this.#aims = structuredClone([...aims]);
     this.#effects = [...effects];
     this.#lastId = lastId;

@@ -32,6 +32,15 @@ export interface Call {
   readonly isCommit?: boolean;
 }
 
+/** A call that a `call-fault` has affected. */
+export interface AffectedCall {
+  /** The position of the fault in the plan. */
+  readonly position: number;
+  readonly atMicros: Micros;
+  /** The time of the previous call that matched the fault, if there is one. */
+  readonly previousMicros: Micros | undefined;
+}
+
 /** Rates of calls are counted over this time. */
 export const CALL_RATE_WINDOW: Micros = 2 * SECOND;
 

@@ -58,6 +58,8 @@ export class Tally {
   readonly checks = new Map<string, number>();
   /** Number of events of faults, deadlines and the liveness phase. */
   engineEvents = 0;
+  /** See `RunReport.extraWork`. */
+  extraWork = 0;
   readonly actions = new Map<NodeId, number>();
   readonly #requests = new Map<NodeId, Map<string, Map<string, number>>>();
 

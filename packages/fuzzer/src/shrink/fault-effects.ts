@@ -1,0 +1,58 @@
+/** Simplifies a plan by what its run shows: which faults had an effect, and when. Each stage takes at most one run. */
+import { SECOND, type Fault, type RunReport } from '@barksim/sim-core';
+import { changePlan, type FailingRun, type Stage } from './failing-run.ts';
+
+/** A fault that stops a caller waits for the reply to the call. */
+const REPLY_MICROS = SECOND;
+
+/** Removes the faults and steps that start after the violation or never, and the faults that affect no call. */
+export function* removeUnused(start: FailingRun): Stage {
+  const { plan, faultsFired, atMicros } = start;
+  const faults = plan.faults.filter((fault, position) => {
+    if (fault.kind === 'call-fault') return callsOf(start, position).length > 0;
+    return faultsFired.includes(fault) && fault.at <= atMicros;
+  });
+  const steps = plan.workload?.steps.filter((step) => step.atMicros <= atMicros);
+  if (faults.length === plan.faults.length && steps?.length === plan.workload?.steps.length) return start;
+  return (yield changePlan(start, { faults, ...(steps && { workload: { ...plan.workload!, steps } }) })) ?? start;
+}
+
+/**
+ * Replaces "the seventh call" by "the first call after this time". The fault then hits the same call although earlier
+ * faults and steps are removed.
+ */
+export function* aimByTime(start: FailingRun): Stage {
+  return yield* changeCallFaults(start, (fault, calls) => {
+    const { atMicros, previousMicros } = calls[0]!;
+    const counted = { ...fault, ...(fault.count !== undefined && { count: calls.length }) };
+    if (previousMicros === undefined || atMicros - previousMicros < 2) return counted;
+    return { ...counted, occurrence: 1, at: Math.floor((previousMicros + atMicros) / 2) };
+  });
+}
+
+/** Ends each fault on calls soon after its last effect, so that the run can end earlier. */
+export function* endAfterEffects(start: FailingRun): Stage {
+  return yield* changeCallFaults(start, (fault, calls) => {
+    const endMicros = calls.at(-1)!.atMicros + (fault.durationMicros ?? 0) + REPLY_MICROS;
+    return fault.until === undefined || fault.until <= endMicros ? fault : { ...fault, until: endMicros };
+  });
+}
+
+type AffectedCalls = RunReport['affectedCalls'];
+
+/** Changes the faults that have affected calls. */
+function* changeCallFaults(
+  start: FailingRun,
+  change: (fault: Extract<Fault, { kind: 'call-fault' }>, calls: AffectedCalls) => Fault,
+): Stage {
+  const faults = start.plan.faults.map((fault, position) => {
+    const calls = callsOf(start, position);
+    return fault.kind === 'call-fault' && calls.length > 0 ? change(fault, calls) : fault;
+  });
+  if (JSON.stringify(faults) === JSON.stringify(start.plan.faults)) return start;
+  return (yield changePlan(start, { faults })) ?? start;
+}
+
+function callsOf({ affectedCalls, atMicros }: FailingRun, position: number): AffectedCalls {
+  return affectedCalls.filter((call) => call.position === position && call.atMicros <= atMicros);
+}

@@ -1,0 +1,159 @@
+/** The two ways to shrink: by events for state machines, and by faults and steps for services. */
+import {
+  countFaults,
+  MINUTE,
+  nodeKindsOf,
+  SECOND,
+  targetsOf,
+  type Micros,
+  type Plan,
+  type RunReport,
+  type Scenario,
+} from '@barksim/sim-core';
+import { startEarlier } from './earlier-times.ts';
+import { changePlan, type Candidate, type FailingRun, type Stage, type StartStage } from './failing-run.ts';
+import { aimByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
+import { keepOneFault, removeFaults, simplifyFaults } from './fewer-faults.ts';
+import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
+import { removeSteps } from './fewer-steps.ts';
+import { replaceFaultsByTiming, tryOtherSeeds, trySamePlan } from './other-seeds.ts';
+import { leaveSchedule, removeInputs, shortenPauses } from './recorded-runs.ts';
+import { simplifySettings, simplifySettingsWithLosses } from './simpler-settings.ts';
+
+/** Yields stages, and receives the smallest run after each. */
+export type Round = (start: FailingRun) => Generator<StartStage, void, FailingRun>;
+
+export interface Strategy {
+  /** The result of each round is confirmed with the full patience of the property. */
+  readonly rounds: readonly Round[];
+  /** The patience of the property in the search. The next one applies after a result that was not confirmed. */
+  readonly patiencesMicros: readonly Micros[];
+  /** The default budget, in events. */
+  readonly maxEvents: number;
+  /** So that a rare failure leaves enough for the other stages. */
+  readonly maxShareOfStage: number;
+  /** The wall-clock limit for the default budget. */
+  readonly limitMillis: number;
+  /** Whether a candidate that has not counted is skipped the next time. */
+  readonly skipsRepeats: boolean;
+  /** Returns the part of the budget that a run has used. `report` is undefined if the run has thrown an error. */
+  costOf(report: RunReport | undefined, maxEvents: number): number;
+  /** Returns the number of events within which a candidate must fail. */
+  maxEventsOf(candidate: Candidate, smallest: FailingRun): number;
+}
+
+export function chooseStrategy(scenario: Scenario, { inputs, schedule }: Plan): Strategy {
+  const kinds = nodeKindsOf(scenario);
+  const isRecorded = (inputs ?? schedule) !== undefined;
+  if (!isRecorded && kinds.some(({ features }) => features.includes('connections'))) return FEWEST_FAULTS;
+  const eventCost = Math.max(...kinds.map((kind) => kind.eventCost));
+  return { ...FEWEST_EVENTS, maxEvents: Math.ceil(FEWEST_EVENTS.maxEvents / eventCost) };
+}
+
+// State machines.
+
+/** To draw a plan and to build its world takes about as long as this many events. */
+const EVENTS_PER_RUN = 1_000;
+
+const REPEATED_STAGES: readonly StartStage[] = [
+  removeInputs,
+  shortenPauses,
+  removeFaults,
+  removeSteps,
+  simplifySettingsWithLosses,
+  removeFaults,
+  trySamePlan,
+  silenceLinks,
+  dropMessages,
+];
+
+/** The story of state machines tells their messages. A lost message that saves events makes it shorter. */
+const FEWEST_EVENTS: Strategy = {
+  rounds: [
+    function* (start) {
+      // Other seeds would not have the inputs of a recording.
+      let smallest = yield start.plan.inputs === undefined ? tryOtherSeeds : leaveSchedule;
+      // A run that still follows its schedule allows no changes.
+      if (smallest.plan.schedule !== undefined) return;
+      for (let before = Infinity; smallest.events < before;) {
+        before = smallest.events;
+        for (const stage of REPEATED_STAGES) smallest = yield stage;
+      }
+      yield removeFaults;
+      yield (run) => simplifyFaults(run);
+      yield restoreMessages;
+    },
+  ],
+  patiencesMicros: [],
+  maxEvents: 10_000_000,
+  maxShareOfStage: 0.25,
+  limitMillis: 600_000,
+  skipsRepeats: false,
+  // Only a run that is likely to count has more than `maxEvents`: it is in overtime.
+  costOf: (report, maxEvents) => Math.min(report?.events ?? 0, maxEvents) + EVENTS_PER_RUN,
+  maxEventsOf: ({ maxEvents }) => maxEvents,
+};
+
+// Services.
+
+/** To start a process, without its modules, takes about as long as this many of its events. */
+const EVENTS_PER_BOOT = 10;
+const EVENTS_PER_BROKEN_RUN = 200;
+
+/** The story of a service tells its faults and steps. A lost packet only adds a line, because TCP sends it again. */
+const FEWEST_FAULTS: Strategy = {
+  rounds: [
+    function* () {
+      for (const stage of [removeAllFaults, removeUnused, aimByTime, removeFaults, keepOneFault, restoreMessages])
+        yield stage;
+    },
+    function* (start) {
+      for (let smallest = start, before: Plan | undefined; before === undefined || isSimpler(smallest.plan, before);) {
+        before = smallest.plan;
+        for (const stage of [removeUnused, aimByTime, removeSteps, removeFaults, replaceFaultsByTiming])
+          smallest = yield stage;
+      }
+      yield (run) => simplifyFaults(run, ({ kind }, lengthMicros) => kind !== 'call-fault' && lengthMicros > SECOND);
+      for (const stage of [startEarlier, endAfterEffects, simplifySettings, removeUnused]) yield stage;
+    },
+  ],
+  patiencesMicros: [5 * SECOND, MINUTE],
+  maxEvents: 25_000,
+  maxShareOfStage: 0.5,
+  limitMillis: 120_000,
+  skipsRepeats: true,
+  costOf(report) {
+    if (report === undefined) return EVENTS_PER_BROKEN_RUN;
+    const nodes = Object.values(report.tested.nodes).flatMap((group) => Object.values(group));
+    return nodes.reduce((sum, { boots }) => sum + boots * EVENTS_PER_BOOT, report.events + report.extraWork);
+  },
+  // A simpler plan may need many more events, for example because a node that was down now works.
+  maxEventsOf: ({ plan, maxEvents }, smallest) =>
+    isSimpler(plan!, smallest.plan) ? 3 * smallest.events + 300 : maxEvents,
+};
+
+function* removeAllFaults(start: FailingRun): Stage {
+  if (countFaults(start.plan) === 0) return start;
+  const change = { faults: [], ...(start.plan.interventions && { interventions: [] }) };
+  return (yield changePlan(start, change)) ?? start;
+}
+
+function isSimpler(plan: Plan, other: Plan): boolean {
+  const otherSizes = sizesOf(other);
+  const differences = sizesOf(plan).map((size, position) => size - otherSizes[position]!);
+  return (differences.find((difference) => difference !== 0) ?? 0) < 0;
+}
+
+/** Returns what a reader counts, the most important first: faults, steps, clients, and the nodes and calls of faults. */
+function sizesOf(plan: Plan): number[] {
+  const steps = plan.workload?.steps ?? [];
+  const affected = plan.faults.map(
+    (fault) => targetsOf(fault).length + (fault.kind === 'call-fault' ? (fault.count ?? 1) : 0),
+  );
+  return [
+    countFaults(plan),
+    steps.length,
+    new Set(steps.map(({ client }) => client)).size,
+    affected.reduce((sum, count) => sum + count, 0),
+  ];
+}
