@@ -1,8 +1,10 @@
 /** Removes the faults that a failure does not need, and makes the others shorter and smaller. */
 import { findFaultDefinition, type Fault, type Micros } from '@barksim/sim-core';
+import { timesOf } from './earlier-times.ts';
 import { changePlan, type FailingRun, type Stage } from './failing-run.ts';
 
 const SHORTEST_FAULT_MICROS = 1_000;
+const LATER_MICROS = [200_000, 1_000_000];
 
 type MayHalve = (fault: Fault, lengthMicros: Micros) => boolean;
 
@@ -20,14 +22,33 @@ export function* removeFaults(start: FailingRun): Stage {
   return smallest;
 }
 
-/** Tries each fault alone. `removeFaults` misses these runs if the other faults only work together. */
+/** Tries each fault alone, and then its variants. The other faults may only have decided what it hits. */
 export function* keepOneFault(start: FailingRun): Stage {
-  if (start.plan.faults.length < 3) return start;
-  for (const fault of start.plan.faults.toReversed()) {
-    const failing = yield changePlan(start, { faults: [fault] });
-    if (failing !== undefined) return failing;
+  if (start.plan.faults.length < 2) return start;
+  const variants = start.plan.faults.toReversed().map((fault) => [fault, ...variantsOf(fault)]);
+  for (let position = 0; variants.some((each) => position < each.length); position += 1) {
+    for (const fault of variants.flatMap((each) => each[position] ?? [])) {
+      const failing = yield changePlan(start, { faults: [fault] });
+      if (failing !== undefined) return failing;
+    }
   }
   return start;
+}
+
+/** Returns the fault on later or more calls, or with a later start. */
+function variantsOf(fault: Fault): Fault[] {
+  if (fault.kind !== 'call-fault') {
+    const [at, until = Infinity] = timesOf(fault) as [Micros, Micros?];
+    return LATER_MICROS.flatMap((micros) => (at + micros < until ? { ...fault, at: at + micros } : []));
+  }
+  const { occurrence = 1, count = 1 } = fault;
+  return [
+    { ...fault, occurrence: occurrence + 1 },
+    { ...fault, count: 2 * count },
+    { ...fault, occurrence: occurrence + 2 },
+    { ...fault, count: 8 * count },
+    { ...fault, occurrence: occurrence + 3 },
+  ];
 }
 
 /** `mayHalve` decides which faults get shorter. */

@@ -11,7 +11,7 @@ import { chooseStrategy, type Round } from './strategies.ts';
 export interface ShrinkOptions {
   /**
    * Ends the search after about this many events. Starts of processes, modules and real servers count as events too.
-   * Default: 10 million for state machines, 200,000 with WebAssembly, and 25,000 with processes.
+   * Default: 10 million for state machines, 200,000 with WebAssembly, and 30,000 with processes.
    */
   readonly maxEvents?: number;
   /**

@@ -118,7 +118,7 @@ const FEWEST_FAULTS: Strategy = {
     },
   ],
   patiencesMicros: [5 * SECOND, MINUTE],
-  maxEvents: 25_000,
+  maxEvents: 30_000,
   maxShareOfStage: 0.5,
   limitMillis: 120_000,
   skipsRepeats: true,
