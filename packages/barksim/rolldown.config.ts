@@ -209,7 +209,8 @@ const browserModules: Plugin = {
 const styles: Plugin = {
   name: 'styles',
   buildStart() {
-    const source = fs.readFileSync(fileAt('../view/src/page/page.css'), 'utf8');
+    const sheets = ['page.css', 'service/service.css'];
+    const source = sheets.map((sheet) => fs.readFileSync(fileAt(`../view/src/page/${sheet}`), 'utf8')).join('\n');
     this.emitFile({ type: 'asset', fileName: 'page.css', source });
   },
 };

@@ -1,6 +1,6 @@
 // The model of a run
 export { DebugCursor } from './cursor/debug-cursor.ts';
-export { describeDetails, type EventDetails } from './model/event-details.ts';
+export { describeDetails, listExposed, type EventDetails, type ExposedValue } from './model/event-details.ts';
 export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
 export { storyOf, withStory } from './story/tell-story.ts';
 export type { BranchChange } from './branches/change.ts';

@@ -29,6 +29,13 @@ export interface EarlierEvent {
   readonly relation: string;
 }
 
+/** A value that a node shows to the properties with `expose`. */
+export interface ExposedValue {
+  readonly node: string;
+  readonly name: string;
+  readonly value: unknown;
+}
+
 const MAX_WRITES = 8;
 const MAX_PATHS = 4;
 const DISK_WIDTH = 100;
@@ -47,6 +54,15 @@ export function describeDetails({ model, position, event: { header, change }, wo
     ),
     disk: node === undefined ? [] : describeDisk(node, { palette: PLAIN, width: DISK_WIDTH }),
     ...(node?.isUp === true && { state: toPlainJson(shownState(node)) }),
+  });
+}
+
+/** Returns the values that the running nodes expose at the cursor. */
+export function listExposed({ world }: DebugCursor): ExposedValue[] {
+  return world.nodes.flatMap((node) => {
+    const { exposed = {} } = (node.isUp ? (shownState(node) ?? {}) : {}) as { readonly exposed?: object };
+    const values = world.secrets.mask(toPlainJson(exposed)) as object;
+    return Object.entries(values).map(([name, value]) => ({ node: node.name, name, value }));
   });
 }
 

@@ -52,8 +52,8 @@ function isSecretField(name: string): boolean {
   return isSecretName(name) && !/^(fencing_?|lock_?|lease_?)?token$|^(sig|signature|auth|pass)$/i.test(name);
 }
 
-/** A name, its separator, and the quote that opens its value. Quotes may be escaped. */
-const NAMED = /(?<![\w-])([\w-]{3,64})\\?["']?(=(?![=>])|: ?| => )(\\?["'])?/g;
+/** A name, its separator, and the quote that opens its value. Quotes may be escaped. Source code has `=` or `??`. */
+const NAMED = /(?<![\w-])([\w-]{3,64})\\?["']?(\]?(?:: string)? (?:={1,3}|!==?|\?\?|\|\|)\s+(?=["'`])|=(?![=>])|: ?| => )(\\?["'`])?/g;
 const SCHEME = /^(Bearer|Basic|Digest|Token) /i;
 /** The first group of each pattern is a credential. */
 const UNNAMED = [

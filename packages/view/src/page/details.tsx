@@ -3,6 +3,9 @@ import type { JSX } from 'preact';
 import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 import { textOf } from './rows.ts';
+import { CallDetails } from './service/calls.tsx';
+import { DamagedFiles } from './service/files.tsx';
+import { SourceExcerpt } from './service/source.tsx';
 import type { PageState } from './state.ts';
 import { WhatIf } from './what-if.tsx';
 
@@ -10,8 +13,42 @@ const MAX_ENTRIES = 200;
 
 export function Details({ state }: { state: PageState }): JSX.Element {
   const event = state.event.value;
-  const { events, nodeNames } = state.run.value;
+  const { events } = state.run.value;
   if (event === undefined) return <aside aria-label="Selected event" />;
+  const isService = state.isService.value;
+  const call = state.service.call.value;
+  const internals = <Internals state={state} event={event} />;
+  return (
+    <aside aria-label="Selected event" tabIndex={0}>
+      <h2>{textOf(event, isService)}</h2>
+      <p class="meta">
+        {`Event ${event.index} of ${events.at(-1)!.index.toLocaleString('en')} at ${formatMicros(event.atMicros)}${isService ? '' : `: ${nameEvent(event)}`}`}
+      </p>
+      {state.canBranch && <WhatIf state={state} event={event} />}
+      <DamagedFiles state={state} />
+      {call !== undefined && <CallDetails state={state} call={call} />}
+      {event.output !== undefined && (
+        <>
+          <h3>Output</h3>
+          <pre>{event.output}</pre>
+        </>
+      )}
+      <SourceExcerpt state={state} />
+      {isService ? (
+        <details>
+          <summary>Packets, connections and timers</summary>
+          {internals}
+        </details>
+      ) : (
+        internals
+      )}
+    </aside>
+  );
+}
+
+/** The event as the simulator sees it. */
+function Internals({ state, event }: { state: PageState; event: OverviewEvent }): JSX.Element {
+  const { events, nodeNames } = state.run.value;
   const details = state.details.value?.index === event.index ? state.details.value : undefined;
   const name = event.node;
   const textAt = (index: number): string => {
@@ -19,18 +56,7 @@ export function Details({ state }: { state: PageState }): JSX.Element {
     return earlier === undefined ? '' : textOf(earlier);
   };
   return (
-    <aside aria-label="Selected event" tabIndex={0}>
-      <h2>{textOf(event)}</h2>
-      <p class="meta">
-        {`Event ${event.index} of ${events.at(-1)!.index.toLocaleString('en')} at ${formatMicros(event.atMicros)}: ${nameEvent(event)}`}
-      </p>
-      {state.canBranch && <WhatIf state={state} event={event} />}
-      {event.output !== undefined && (
-        <>
-          <h3>Output</h3>
-          <pre>{event.output}</pre>
-        </>
-      )}
+    <>
       {details !== undefined && details.changes.length > 0 && (
         <>
           <h3>{`Changes in ${name}`}</h3>
@@ -92,7 +118,7 @@ export function Details({ state }: { state: PageState }): JSX.Element {
           <pre>{details.disk.join('\n')}</pre>
         </>
       )}
-    </aside>
+    </>
   );
 }
 

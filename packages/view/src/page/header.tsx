@@ -20,6 +20,7 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
   const { failure, name, command } = source;
   const { violation } = state.run.value;
   const { property, expected } = violation ?? failure.violation;
+  const searchLabel = state.isService.value ? 'Find anything' : 'Find events';
   return (
     <header>
       <h1>
@@ -62,8 +63,8 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
         <input
           id="search"
           type="search"
-          placeholder="Find events ( / )"
-          aria-label="Find events"
+          placeholder={`${searchLabel} ( / )`}
+          aria-label={searchLabel}
           value={state.query.value}
           onInput={({ currentTarget }) => state.search(currentTarget.value)}
         />

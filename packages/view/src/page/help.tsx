@@ -1,5 +1,6 @@
 /** The keys of the page. */
 import type { JSX, RefObject } from 'preact';
+import { findCause } from './service/activity.ts';
 import type { PageState } from './state.ts';
 
 interface Key {
@@ -8,7 +9,7 @@ interface Key {
   readonly press: (state: PageState) => void;
 }
 
-export const KEYS: readonly Key[] = [
+const KEYS: readonly Key[] = [
   { keys: ['ArrowDown', 'j'], meaning: 'next event', press: (state) => state.step(1, true) },
   { keys: ['ArrowUp', 'k'], meaning: 'previous event', press: (state) => state.step(-1, true) },
   { keys: ['J'], meaning: 'next event, also if it is folded', press: (state) => state.step(1, false) },
@@ -20,16 +21,26 @@ export const KEYS: readonly Key[] = [
   { keys: ['2'], meaning: 'show its causes too', press: (state) => state.setLevel('causes') },
   { keys: ['3'], meaning: 'show everything', press: (state) => state.setLevel('all') },
   { keys: ['?'], meaning: 'show these keys', press: () => document.querySelector('dialog')?.showModal() },
-  { keys: ['/'], meaning: 'find events', press: () => document.getElementById('search')?.focus() },
+  { keys: ['/'], meaning: 'search', press: () => document.getElementById('search')?.focus() },
 ];
+
+const SERVICE_KEYS: readonly Key[] = [
+  { keys: ['n'], meaning: 'next request', press: (state) => state.service.stepCall(1) },
+  { keys: ['p'], meaning: 'previous request', press: (state) => state.service.stepCall(-1) },
+  { keys: ['c'], meaning: 'the first fault, or the start of the story', press: (state) => state.goTo(findCause(state.run.value)) },
+];
+
+export function keysOf(state: PageState): readonly Key[] {
+  return state.isService.value ? [...SERVICE_KEYS, ...KEYS] : KEYS;
+}
 
 const NAMES: Readonly<Record<string, string>> = { ArrowDown: '↓', ArrowUp: '↑', ArrowLeft: '←', ArrowRight: '→' };
 
-export function Help({ dialog }: { dialog: RefObject<HTMLDialogElement | null> }): JSX.Element {
+export function Help({ state, dialog }: { state: PageState; dialog: RefObject<HTMLDialogElement | null> }): JSX.Element {
   return (
     <dialog ref={dialog} aria-label="Keys">
       <dl>
-        {KEYS.map(({ keys, meaning }) => (
+        {keysOf(state).map(({ keys, meaning }) => (
           <div key={meaning}>
             <dt>
               {keys.map((key) => (

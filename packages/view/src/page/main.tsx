@@ -4,11 +4,12 @@ import { render, type JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Details } from './details.tsx';
 import { Header } from './header.tsx';
-import { Help, KEYS } from './help.tsx';
+import { Help, keysOf } from './help.tsx';
 import { APP_ID, CONTENT_ID, SIMULATOR_ID, type PageContent } from './page-content.ts';
 import { readPalette } from './palette.ts';
 import { RunList } from './run-list.tsx';
 import { RunStrip } from './run-strip.tsx';
+import { Panes } from './service/panes.tsx';
 import { showRecordings, startSimulator } from './simulator-client.ts';
 import { PageState } from './state.ts';
 import { unpack } from './unpack.ts';
@@ -35,10 +36,11 @@ function App({ state }: { state: PageState }): JSX.Element {
       />
       <main>
         <RunList state={state} palette={palette} />
+        <Panes state={state} />
       </main>
       <Details state={state} />
       <RunStrip state={state} palette={palette} />
-      <Help dialog={help} />
+      <Help state={state} dialog={help} />
     </>
   );
 }
@@ -51,7 +53,7 @@ function listenToKeys(state: PageState): void {
       if (key === 'Escape') target.blur();
       return;
     }
-    const command = KEYS.find(({ keys }) => keys.includes(key));
+    const command = keysOf(state).find(({ keys }) => keys.includes(key));
     if (command === undefined) return;
     event.preventDefault();
     command.press(state);

@@ -1,6 +1,6 @@
 /** What `barksim view` writes into the page. */
-import type { EventDetails, RunOverview } from '@barksim/debugger';
-import type { Failure } from '@barksim/sim-core';
+import type { EventDetails, ExposedValue, RunOverview } from '@barksim/debugger';
+import type { Failure, SourcePlace } from '@barksim/sim-core';
 
 export interface PageContent {
   readonly runs: readonly FailureRun[];
@@ -22,6 +22,23 @@ export interface RunRecording {
   readonly run: RunOverview;
   /** Details of the last events. */
   readonly details: readonly EventDetails[];
+  /** Ordered by event. */
+  readonly places: readonly EventPlace[];
+  /** The user's files that the places name. */
+  readonly sources: readonly SourceFile[];
+  /** At the violation. */
+  readonly exposed: readonly ExposedValue[];
+}
+
+/** A line of the user's code that belongs to an event. */
+export interface EventPlace extends SourcePlace {
+  readonly eventIndex: number;
+}
+
+export interface SourceFile {
+  readonly file: string;
+  /** Without credentials. */
+  readonly text: string;
 }
 
 /** Ids of the elements with the data of the page, which is gzipped and in base64. */

@@ -1,5 +1,5 @@
 /** The rows of a run: shown events, and gaps that stand for the events between them. */
-import type { OverviewEvent, RunOverview } from '@barksim/debugger';
+import type { OverviewEvent, RunCall, RunOverview } from '@barksim/debugger';
 
 /** `causes`: the events of the story, and those that led to them. */
 export type Level = 'story' | 'causes' | 'all';
@@ -18,17 +18,19 @@ export interface Choice {
   readonly level: Level;
   /** If not empty, only events that contain these words are shown. */
   readonly query: string;
+  /** Indexes of further events that match the query, because their calls, output or files do. */
+  readonly found?: ReadonlySet<number>;
   /** Positions of further events that are shown. */
   readonly opened: ReadonlySet<number>;
 }
 
 /** Returns for each event whether it has a row. */
-export function chooseEvents({ events, violation }: RunOverview, { level, query, opened }: Choice): readonly boolean[] {
-  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+export function chooseEvents({ events, violation }: RunOverview, { level, query, found, opened }: Choice): readonly boolean[] {
+  const words = wordsOf(query);
   const first = events[0]?.index ?? 0;
   const isShown =
     words.length > 0
-      ? events.map((event) => containsAll(event, words))
+      ? events.map((event) => found?.has(event.index) === true || containsAll(contentOf(event), words))
       : events.map(({ index, story }) => level === 'all' || story !== undefined || index === violation?.eventIndex);
   if (words.length === 0 && level === 'causes') {
     // Causes precede their effects.
@@ -46,9 +48,18 @@ export function textOf({ sentences, story }: OverviewEvent, tellsStory = false):
   return (tellsStory ? story : undefined) ?? sentences.map(({ text }) => text).join('\n');
 }
 
-function containsAll(event: OverviewEvent, words: string[]): boolean {
+function contentOf(event: OverviewEvent): string {
   const { index, kind, type = '', arrival, story = '' } = event;
-  const content = `#${index} ${kind} ${type} ${arrival?.name ?? ''} ${textOf(event)} ${story}`.toLowerCase();
+  return `#${index} ${kind} ${type} ${arrival?.name ?? ''} ${textOf(event)} ${story}`;
+}
+
+/** Returns the words of a search in lower case. */
+export function wordsOf(query: string): string[] {
+  return query.toLowerCase().split(/\s+/).filter(Boolean);
+}
+
+export function containsAll(text: string, words: readonly string[]): boolean {
+  const content = text.toLowerCase();
   return words.every((word) => content.includes(word));
 }
 
@@ -90,6 +101,14 @@ export function findLastAtMost<T>(items: readonly T[], wanted: number, keyOf: (i
 }
 
 const MAX_KINDS = 3;
+
+/** For a service, whose packets and timers mean little to the reader. Such as `11 events, 2 requests`. */
+export function describeServiceGap(events: readonly OverviewEvent[], { first, last }: Row, calls: readonly RunCall[]): string {
+  const [from, to] = [events[first]!.index, events[last]!.index];
+  const requests = calls.filter(({ start }) => start.eventIndex >= from && start.eventIndex <= to).length;
+  const counted = (count: number, noun: string): string => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
+  return counted(to - from + 1, 'event') + (requests === 0 ? '' : `, ${counted(requests, 'request')}`);
+}
 
 /** Such as `2 sync`, or `11 events: 5 heartbeat, 3 sync, 2 vote, …`. */
 export function describeGap(events: readonly OverviewEvent[], { first, last }: Row): string {

@@ -6,7 +6,7 @@ import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 import { paintLanes } from './paint-lanes.ts';
 import { prepareCanvas, type PageColors } from './palette.ts';
-import { arrangeRows, describeGap, findLastAtMost, textOf, type Row } from './rows.ts';
+import { arrangeRows, describeGap, describeServiceGap, findLastAtMost, textOf, type Row } from './rows.ts';
 import type { PageState } from './state.ts';
 import { TextMeasure } from './text-height.ts';
 
@@ -148,7 +148,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
               title="Show these events"
               onClick={() => state.openGap(row.first, row.last)}
             >
-              {describeGap(events, row)}
+              {state.isService.value ? describeServiceGap(events, row, state.service.items.value.calls) : describeGap(events, row)}
             </div>
           ) : (
             <EventRow

@@ -3,7 +3,9 @@ import { batch, computed, effect, signal } from '@preact/signals';
 import type { BranchChange, EventDetails, OverviewEvent, RiskPoint, RunOverview } from '@barksim/debugger';
 import type { OpenRun } from '../simulator/simulator.ts';
 import type { FailureRun, PageContent } from './page-content.ts';
-import { chooseEvents, type Level } from './rows.ts';
+import { chooseEvents, wordsOf, type Level } from './rows.ts';
+import { eventsOf, findCause } from './service/activity.ts';
+import { ServiceState } from './service/service-state.ts';
 import type { SimulatorClient } from './simulator-client.ts';
 
 export interface Tab {
@@ -35,8 +37,13 @@ export class PageState {
   readonly tab = computed(() => this.tabs.value[this.activeTab.value]!);
   readonly run = computed(() => this.tab.value.open?.run ?? EMPTY_RUN);
   readonly event = computed((): OverviewEvent | undefined => this.run.value.events[this.selected.value]);
+  readonly words = computed(() => wordsOf(this.query.value));
+  readonly service: ServiceState = new ServiceState(this);
+  /** Whether the run has processes, and the page has panes for them. */
+  readonly isService = computed(() => this.service.panes.value.length > 0);
+  readonly #found = computed(() => eventsOf(this.service.found.value));
   readonly isShown = computed(() =>
-    chooseEvents(this.run.value, { level: this.level.value, query: this.query.value, opened: this.opened.value }),
+    chooseEvents(this.run.value, { level: this.level.value, query: this.query.value, found: this.#found.value, opened: this.opened.value }),
   );
   readonly canBranch: boolean;
   readonly #simulator: SimulatorClient;
@@ -63,7 +70,7 @@ export class PageState {
     if (this.event.peek() === event) this.details.value = details;
   }
 
-  /** Shows a run. Selects its violation, or the event with this index. */
+  /** Shows a run. Selects the event with this index, or else the cause for a service and the violation for others. */
   async openTab(position: number, index?: number): Promise<void> {
     const tab = this.tabs.value[position]!;
     let { open } = tab;
@@ -78,7 +85,9 @@ export class PageState {
       this.activeTab.value = position;
       this.opened.value = new Set();
       this.details.value = undefined;
-      this.select(positionOf(open.run, index ?? violation?.eventIndex ?? events.at(-1)!.index));
+      const cause = this.isService.value ? findCause(open.run) : undefined;
+      this.select(positionOf(open.run, index ?? cause ?? violation?.eventIndex ?? events.at(-1)!.index));
+      if (this.service.damagedFiles.value.length > 0) this.service.showPane('crashes');
     });
   }
 

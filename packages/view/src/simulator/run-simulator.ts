@@ -68,8 +68,12 @@ export class RunSimulator implements Simulator {
     return { id: this.#open.length - 1, run: recordOverview(model, model.violation && storyOf(model, origin).lines) };
   }
 
+  cursorOf(run: number): DebugCursor {
+    return this.#open[run]!.cursor;
+  }
+
   describe(run: number, event: number): EventDetails {
-    const { cursor } = this.#open[run]!;
+    const cursor = this.cursorOf(run);
     cursor.moveTo(event);
     return describeDetails(cursor);
   }

@@ -1,0 +1,40 @@
+/** Finds the lines of the user's code that a run names, and reads their files. */
+import fs from 'node:fs';
+import path from 'node:path';
+import type { RunOverview } from '@barksim/debugger';
+import type { EventPlace, SourceFile } from '../page/page-content.ts';
+
+/** A page never contains other files, such as `.env` or a key. */
+const CODE = /\.[cm]?[jt]sx?$/;
+/** Larger files are usually generated. */
+const MAX_BYTES = 200_000;
+/** Such as `(src/shop.ts:29)`. The path does not leave the working directory. */
+const PLACE_IN_TEXT = /(?<![^\s(])((?:[\w@-][\w@.-]*\/)*[\w@-][\w@.-]*\.[cm]?[jt]sx?):(\d+)/g;
+
+/** Returns the places of calls and output, and those in the story and the violation. They are ordered by event. */
+export function listPlaces({ activity, events, violation }: RunOverview): EventPlace[] {
+  const inText = (eventIndex: number, text = ''): EventPlace[] =>
+    [...text.matchAll(PLACE_IN_TEXT)].map(([, file, line]) => ({ eventIndex, file: file!, line: Number(line) }));
+  const recorded = [...(activity?.calls ?? []).map(({ start, place }) => ({ ...start, place })), ...(activity?.output ?? [])];
+  return [
+    ...(violation === null ? [] : inText(violation.eventIndex, `${violation.seen} ${violation.expected}`)),
+    ...recorded.flatMap(({ eventIndex, place }) => (place === undefined ? [] : { eventIndex, ...place })),
+    ...events.flatMap(({ index, story }) => inText(index, story)),
+  ].sort((left, right) => left.eventIndex - right.eventIndex);
+}
+
+/** Leaves out files that are missing or large, or are not the user's code. `mask` hides their credentials. */
+export function readSources(files: readonly string[], mask: (text: string) => string): SourceFile[] {
+  return [...new Set(files)].sort().flatMap((file) => {
+    if (!fs.existsSync(file)) return [];
+    const target = fs.realpathSync(file);
+    const status = fs.statSync(target);
+    if (!isOwnCode(file) || !isOwnCode(path.relative('.', target)) || !status.isFile() || status.size > MAX_BYTES)
+      return [];
+    return { file, text: mask(fs.readFileSync(target, 'utf8')) };
+  });
+}
+
+function isOwnCode(file: string): boolean {
+  return CODE.test(file) && !file.split(/[/\\]/).some((part) => part === 'node_modules' || part.startsWith('.env'));
+}

@@ -1,0 +1,101 @@
+/** Relates the calls, output and crashes of a run to its events, and searches them. */
+import type { CrashedFile, ExposedValue, OutputLine, RunCall, RunCrash, RunOverview } from '@barksim/debugger';
+import type { SourcePlace } from '@barksim/sim-core';
+import type { RunRecording } from '../page-content.ts';
+import { containsAll } from '../rows.ts';
+
+/** What the panes list. */
+export interface PaneItems {
+  readonly calls: readonly RunCall[];
+  readonly output: readonly OutputLine[];
+  readonly source: readonly SourceLine[];
+  /** Only those of nodes with files. */
+  readonly crashes: readonly RunCrash[];
+  readonly exposed: readonly ExposedValue[];
+}
+
+export interface SourceLine extends SourcePlace {
+  readonly text: string;
+}
+
+export function listItems({ run: { activity }, sources, exposed }: RunRecording): PaneItems {
+  return {
+    calls: activity?.calls ?? [],
+    output: activity?.output ?? [],
+    source: sources.flatMap(({ file, text }) =>
+      text
+        .trimEnd()
+        .split(/\r?\n/)
+        .map((line, position) => ({ file, line: position + 1, text: line })),
+    ),
+    crashes: activity?.crashes.filter(({ files }) => files.length > 0) ?? [],
+    exposed,
+  };
+}
+
+/** Returns the items that contain all words. The words are in lower case. */
+export function searchItems(items: PaneItems, words: readonly string[]): PaneItems {
+  if (words.length === 0) return items;
+  const has = (...texts: readonly (string | null | undefined)[]): boolean => containsAll(texts.join('\n'), words);
+  return {
+    calls: items.calls.filter(({ node, target, title, request, end, fault }) =>
+      has(node, target, title, request.head, request.body, end?.outcome, end?.reply?.head, end?.reply?.body, fault),
+    ),
+    output: items.output.filter(({ node, text }) => has(node, text)),
+    source: items.source.filter(({ text }) => has(text)),
+    crashes: items.crashes
+      .map((crash) => ({ ...crash, files: crash.files.filter(({ path, before, after }) => has(path, before, after)) }))
+      .filter(({ files }) => files.length > 0),
+    exposed: items.exposed.filter(({ node, name, value }) => has(node, name, JSON.stringify(value))),
+  };
+}
+
+/** Returns the indexes of the events in which the items occur. */
+export function eventsOf({ calls, output, crashes }: PaneItems): Set<number> {
+  return new Set([...calls.map(({ start }) => start), ...output, ...crashes].map(({ eventIndex }) => eventIndex));
+}
+
+/** Returns the calls that start, end or arrive in an event. Those with a fault come first. */
+export function callsAt(calls: readonly RunCall[], index: number | undefined): RunCall[] {
+  const found = (['start', 'end', 'arrival'] as const).flatMap((moment) =>
+    calls.filter((call) => index !== undefined && call[moment]?.eventIndex === index),
+  );
+  return [...new Set([...found.filter(({ fault }) => fault !== undefined), ...found])];
+}
+
+/** Returns the first fault of the story, or else its first event. Undefined if the run has no story. */
+export function findCause({ events }: RunOverview): number | undefined {
+  const told = events.filter(({ story }) => story !== undefined);
+  return (told.find(({ kind, story }) => kind === 'fault' || /^Fault\b/m.test(story!)) ?? told[0])?.index;
+}
+
+/** Says how a call has ended, or why it has not. */
+export function outcomeOf({ node, start, end }: RunCall, { nodeNames, phases }: RunOverview): string {
+  if (end !== undefined) return end.outcome;
+  const hasEnded = phases[nodeNames.indexOf(node)]?.some(
+    ({ kind, since }) => kind === 'down' && since >= start.eventIndex,
+  );
+  return hasEnded === true ? 'caller ended' : 'still waits';
+}
+
+/** Such as `0.4 ms` or `2.50 s`. */
+export function formatDuration(micros: number): string {
+  return micros < 999_950 ? `${(micros / 1_000).toFixed(1)} ms` : `${(micros / 1_000_000).toFixed(2)} s`;
+}
+
+export function describeChange({ before, after }: CrashedFile): string {
+  if (before === after) return 'unchanged';
+  if (after === null) return 'lost';
+  if (before === null) return 'back again';
+  return after === '' ? 'emptied' : 'changed';
+}
+
+/** Splits a text into the start that it shares with another one, the part that differs, and the shared end. */
+export function splitAtDifference(text: string, other: string): [start: string, differing: string, end: string] {
+  const limit = Math.min(text.length, other.length);
+  let start = 0;
+  while (start < limit && text[start] === other[start]) start += 1;
+  let end = 0;
+  while (start + end < limit && text.at(-1 - end) === other.at(-1 - end)) end += 1;
+  return [text.slice(0, start), text.slice(start, text.length - end), text.slice(text.length - end)];
+}

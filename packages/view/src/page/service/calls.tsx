@@ -1,0 +1,122 @@
+/** Requests, queries and operations on files: a table of all, and one in detail. */
+import type { JSX } from 'preact';
+import type { RunCall, RunOverview } from '@barksim/debugger';
+import type { CallContent } from '@barksim/sim-core';
+import type { PageState } from '../state.ts';
+import { formatDuration, outcomeOf } from './activity.ts';
+import { formatJson, formatSql } from './format-body.ts';
+import { ItemTable } from './item-table.tsx';
+import { Marked } from './marked.tsx';
+
+export function CallTable({ state }: { state: PageState }): JSX.Element {
+  const { service, words, run } = state;
+  return (
+    <ItemTable
+      label="Requests"
+      columns={['Nodes', 'Request', 'Status', 'Duration']}
+      items={service.found.value.calls}
+      index={state.event.value!.index}
+      momentOf={({ start }) => start}
+      isSelected={(call) => call === service.call.value}
+      onSelect={(call) => service.selectCall(call)}
+      cellsOf={(call) => (
+        <>
+          <td class="of-nodes">{nodesOf(call)}</td>
+          <td title={call.title}>
+            <Marked text={call.title} words={words.value} />
+            {call.fault !== undefined && <em>{`Fault: ${call.fault}`}</em>}
+          </td>
+          <td>
+            <Outcome call={call} run={run.value} />
+          </td>
+          <td class="of-duration">{durationOf(call)}</td>
+        </>
+      )}
+    />
+  );
+}
+
+function nodesOf({ node, target }: RunCall): string {
+  return node === target ? node : `${node} → ${target}`;
+}
+
+function durationOf({ start, end }: RunCall): string {
+  return end === undefined ? '' : formatDuration(end.atMicros - start.atMicros);
+}
+
+function Outcome({ call, run }: { call: RunCall; run: RunOverview }): JSX.Element {
+  const text = outcomeOf(call, run);
+  return (
+    <span class={call.end === undefined ? 'busy' : call.end.isFailed ? 'bad' : undefined} title={text}>
+      {text}
+    </span>
+  );
+}
+
+export function CallDetails({ state, call }: { state: PageState; call: RunCall }): JSX.Element {
+  const { service, words, run } = state;
+  const { protocol, title, request, start, arrival, end, fault } = call;
+  const parent = service.items.value.calls.find(({ id }) => id === call.parent);
+  const moments = Object.entries({ sent: start, arrived: arrival, ended: end });
+  const body = protocol === 'sql' ? formatSql(request.body) : formatJson(request.body);
+  // The body of a query or a command has all that its title has.
+  const hasTitle = protocol === 'http' || !request.body.startsWith(title.replace(/…$/, ''));
+  return (
+    <section aria-label="Selected request">
+      <h3>{protocol === 'sql' ? 'Query' : protocol === 'file' ? 'File' : 'Request'}</h3>
+      <p class="meta">
+        {nodesOf(call)}
+        {moments.map(
+          ([name, moment]) =>
+            moment !== undefined && (
+              <span key={name}>
+                {` · ${name} `}
+                <button type="button" class="link" onClick={() => service.select(moment.eventIndex, { call })}>
+                  {`#${moment.eventIndex}`}
+                </button>
+              </span>
+            ),
+        )}
+        {parent !== undefined && (
+          <>
+            {' · for '}
+            <button type="button" class="link" onClick={() => service.selectCall(parent)}>
+              {parent.title}
+            </button>
+          </>
+        )}
+      </p>
+      {hasTitle && <pre class="title">{title}</pre>}
+      <Content content={{ ...request, body }} words={words.value} />
+      {fault !== undefined && <p class="busy">{`Fault: ${fault}`}</p>}
+      <h3>Reply</h3>
+      <pre class="title">
+        <Outcome call={call} run={run.value} /> {end !== undefined && <small>{`after ${durationOf(call)}`}</small>}
+      </pre>
+      {end?.reply !== undefined && (
+        <Content content={{ ...end.reply, body: formatJson(end.reply.body) }} words={words.value} />
+      )}
+    </section>
+  );
+}
+
+function Content({ content, words }: { content: CallContent; words: readonly string[] }): JSX.Element {
+  const { head = '', body } = content;
+  return (
+    <>
+      {body !== '' && (
+        <pre class="body">
+          <Marked text={body} words={words} />
+        </pre>
+      )}
+      {head !== '' && (
+        <details open={words.some((word) => head.toLowerCase().includes(word))}>
+          <summary>Headers</summary>
+          <pre>
+            <Marked text={head} words={words} />
+          </pre>
+        </details>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+/** The files of a node before and after each crash. */
+import type { JSX } from 'preact';
+import type { CrashedFile, RunCrash } from '@barksim/debugger';
+import { formatMicros } from '@barksim/sim-core';
+import type { PageState } from '../state.ts';
+import { describeChange, splitAtDifference } from './activity.ts';
+import { Marked } from './marked.tsx';
+
+export function FilesPane({ state }: { state: PageState }): JSX.Element {
+  const { service, words, event } = state;
+  return (
+    <>
+      {service.found.value.crashes.map((crash) => (
+        <section
+          key={`${crash.eventIndex} ${crash.node}`}
+          class={crash.eventIndex === event.value?.index ? 'crash current' : 'crash'}
+        >
+          <button type="button" onClick={() => service.select(crash.eventIndex)}>
+            <small>
+              <b>{`#${crash.eventIndex}`}</b> {formatMicros(crash.atMicros)}
+            </small>{' '}
+            {describeCrash(crash)}
+          </button>
+          {crash.files.map((file) => (
+            <FileChange key={file.path} file={file} words={words.value} />
+          ))}
+        </section>
+      ))}
+    </>
+  );
+}
+
+function describeCrash({ node, loss }: RunCrash): string {
+  return loss === 'power' ? `${node} loses power` : `${node} ends, and its writes stay in the page cache`;
+}
+
+function FileChange({ file, words }: { file: CrashedFile; words: readonly string[] }): JSX.Element {
+  const { path, before, after } = file;
+  const isChanged = before !== after;
+  const side = (title: string, text: string | null, other: string | null, Differing: 'del' | 'ins'): JSX.Element => {
+    const [start, differing, end] = splitAtDifference(text ?? '', other ?? '');
+    return (
+      <figure aria-label={title}>
+        <figcaption>{title}</figcaption>
+        <pre class="body">
+          {(text ?? '') === '' && <i>{text === null ? 'does not exist' : 'empty'}</i>}
+          <Marked text={start} words={words} />
+          {differing !== '' && (
+            <Differing>
+              <Marked text={differing} words={words} />
+            </Differing>
+          )}
+          <Marked text={end} words={words} />
+        </pre>
+      </figure>
+    );
+  };
+  return (
+    <details open={isChanged || words.length > 0}>
+      <summary>
+        <code>{path}</code> <small class={isChanged ? 'bad' : undefined}>{describeChange(file)}</small>
+      </summary>
+      <div class="sides">
+        {side(isChanged ? 'Before' : 'Before and after', before, after, 'del')}
+        {isChanged && side('After', after, before, 'ins')}
+      </div>
+    </details>
+  );
+}
+
+/** Lists the files that the selected event has damaged. */
+export function DamagedFiles({ state }: { state: PageState }): JSX.Element | null {
+  const { service } = state;
+  const files = service.damagedFiles.value;
+  if (files.length === 0) return null;
+  return (
+    <>
+      <h3>Files</h3>
+      <ul>
+        {files.map((file, position) => (
+          <li key={position}>
+            <button type="button" onClick={() => service.showPane('crashes')}>
+              <code>{file.path}</code> <span class="bad">{describeChange(file)}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+/** A table of items in the order of their events. A long table has rows only for one part of them. */
+import type { ComponentChildren, JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { EventMoment } from '@barksim/debugger';
+import { formatMicros } from '@barksim/sim-core';
+
+/** Number of rows before and after the current one. */
+const REACH = 150;
+
+interface ItemTableProps<Item> {
+  readonly label: string;
+  /** Without the column of the event. */
+  readonly columns: readonly string[];
+  readonly items: readonly Item[];
+  /** Index of the selected event. */
+  readonly index: number;
+  readonly momentOf: (item: Item) => EventMoment;
+  readonly isSelected: (item: Item) => boolean;
+  readonly onSelect: (item: Item) => void;
+  readonly cellsOf: (item: Item) => ComponentChildren;
+}
+
+export function ItemTable<Item>(props: ItemTableProps<Item>): JSX.Element {
+  const { label, columns, items, index, momentOf, isSelected, onSelect, cellsOf } = props;
+  const [reach, setReach] = useState(REACH);
+  const selected = items.findIndex(isSelected);
+  // Without a selected row, a line shows where the selected event is.
+  const current = selected >= 0 ? selected : items.findLastIndex((item) => momentOf(item).eventIndex <= index);
+  const first = Math.max(0, current - reach);
+  const shown = items.slice(first, current + 1 + reach);
+  const more = (count: number, which: string): JSX.Element | false =>
+    count > 0 && (
+      <tr>
+        <td colSpan={columns.length + 1}>
+          <button type="button" class="link" onClick={() => setReach(reach * 2)}>
+            {`${count.toLocaleString('en')} ${which}`}
+          </button>
+        </td>
+      </tr>
+    );
+  return (
+    <table class="items" role="grid" aria-label={label}>
+      <thead>
+        <tr>
+          {['Event', ...columns].map((column) => (
+            <th key={column} class={`of-${column.toLowerCase()}`}>
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {more(first, 'earlier')}
+        {shown.map((item, at) => (
+          <tr
+            key={first + at}
+            class={first + at === current ? 'current' : undefined}
+            aria-selected={isSelected(item)}
+            onClick={() => onSelect(item)}
+          >
+            <td class="moment">
+              <b>{`#${momentOf(item).eventIndex}`}</b> <time>{formatMicros(momentOf(item).atMicros)}</time>
+            </td>
+            {cellsOf(item)}
+          </tr>
+        ))}
+        {more(items.length - first - shown.length, 'later')}
+      </tbody>
+    </table>
+  );
+}

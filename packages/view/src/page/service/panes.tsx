@@ -1,0 +1,129 @@
+/** The panes below the events of a service. A run has only those for which it has items. */
+import type { JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { PageState } from '../state.ts';
+import { CallTable } from './calls.tsx';
+import { FilesPane } from './files.tsx';
+import { formatJson } from './format-body.ts';
+import { ItemTable } from './item-table.tsx';
+import { Marked } from './marked.tsx';
+import type { Pane } from './service-state.ts';
+import { SourcePane } from './source.tsx';
+
+const PANES: Readonly<Record<Pane, { title: string; Content: (props: { state: PageState }) => JSX.Element }>> = {
+  calls: { title: 'Requests', Content: CallTable },
+  output: { title: 'Console', Content: ConsolePane },
+  source: { title: 'Source', Content: SourcePane },
+  crashes: { title: 'Files', Content: FilesPane },
+  exposed: { title: 'Values', Content: ValuesPane },
+};
+
+/** Height of the choices or the head of a table, which cover the top of a pane. In pixels. */
+const COVERED = 64;
+
+export function Panes({ state }: { state: PageState }): JSX.Element | null {
+  const { service } = state;
+  const panel = useRef<HTMLDivElement>(null);
+  const shown = service.pane.value;
+  const found = service.found.value;
+  const isSearching = state.words.value.length > 0;
+  useEffect(() => {
+    // A pane may choose another file first.
+    const frame = requestAnimationFrame(() => panel.current !== null && revealCurrent(panel.current));
+    return () => cancelAnimationFrame(frame);
+  }, [shown, found, state.event.value, service.call.value, service.place.value]);
+  if (shown === undefined) return null;
+  const { title, Content } = PANES[shown];
+  return (
+    <section class="panes">
+      <div role="tablist" aria-label="Panes">
+        {service.panes.value.map((pane) => (
+          <button
+            key={pane}
+            type="button"
+            role="tab"
+            aria-selected={pane === shown}
+            disabled={found[pane].length === 0}
+            onClick={() => service.showPane(pane)}
+          >
+            {PANES[pane].title} {(isSearching || pane !== 'source') && <small>{found[pane].length}</small>}
+          </button>
+        ))}
+      </div>
+      <div key={shown} ref={panel} role="tabpanel" aria-label={title} tabIndex={0}>
+        {found[shown].length === 0 ? <p class="meta">Nothing here matches the search.</p> : <Content state={state} />}
+      </div>
+    </section>
+  );
+}
+
+/** Scrolls only the pane. `scrollIntoView` would also move a narrow page. */
+function revealCurrent(panel: HTMLElement): void {
+  const current = panel.querySelector('.current')?.getBoundingClientRect();
+  if (current === undefined) return;
+  const { top, bottom, height } = panel.getBoundingClientRect();
+  if (current.top >= top + COVERED && current.bottom <= bottom) return;
+  panel.scrollTop += current.top - top - Math.max(0, (height - current.height) / 2);
+}
+
+function ConsolePane({ state }: { state: PageState }): JSX.Element {
+  const { service, words } = state;
+  const { index } = state.event.value!;
+  const { output } = service.found.value;
+  const nodes = state.run.value.nodeNames.filter((name) => output.some(({ node }) => node === name));
+  const [chosen, choose] = useState<string | undefined>(undefined);
+  const shown = nodes.find((node) => node === chosen);
+  return (
+    <>
+      {nodes.length > 1 && (
+        <div class="choices" role="group" aria-label="Process">
+          {[undefined, ...nodes].map((node) => (
+            <button key={node ?? ''} type="button" aria-pressed={node === shown} onClick={() => choose(node)}>
+              {node ?? 'All'}
+            </button>
+          ))}
+        </div>
+      )}
+      <ItemTable
+        label="Console"
+        columns={['Process', 'Output']}
+        items={output.filter(({ node }) => shown === undefined || node === shown)}
+        index={index}
+        momentOf={(line) => line}
+        isSelected={({ eventIndex }) => eventIndex === index}
+        onSelect={({ eventIndex, place }) => service.select(eventIndex, { place })}
+        cellsOf={({ node, text }) => (
+          <>
+            <td>{node}</td>
+            <td class="text">
+              <Marked text={text} words={words.value} />
+            </td>
+          </>
+        )}
+      />
+    </>
+  );
+}
+
+function ValuesPane({ state }: { state: PageState }): JSX.Element {
+  return (
+    <div class="values">
+      <p class="meta">
+        {'The exposed values at '}
+        <button type="button" class="link" onClick={() => state.goToViolation()}>
+          the violation
+        </button>
+      </p>
+      {state.service.found.value.exposed.map(({ node, name, value }) => (
+        <figure key={`${node} ${name}`}>
+          <figcaption>
+            {node} <b>{name}</b>
+          </figcaption>
+          <pre class="body">
+            <Marked text={formatJson(JSON.stringify(value) ?? 'undefined')} words={state.words.value} />
+          </pre>
+        </figure>
+      ))}
+    </div>
+  );
+}

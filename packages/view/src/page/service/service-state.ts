@@ -1,0 +1,99 @@
+/** The state of the panes of a service. The selected event decides what each of them selects. */
+import { batch, computed, signal } from '@preact/signals';
+import type { RunCall } from '@barksim/debugger';
+import type { SourcePlace } from '@barksim/sim-core';
+import type { PageState } from '../state.ts';
+import { callsAt, listItems, searchItems, type PaneItems } from './activity.ts';
+
+export type Pane = keyof PaneItems;
+
+const NO_ITEMS: PaneItems = { calls: [], output: [], source: [], crashes: [], exposed: [] };
+
+export class ServiceState {
+  readonly #page: PageState;
+  readonly #chosenPane = signal<Pane>('calls');
+  /** An event can have several calls and places. These are the ones that the reader has chosen in it. */
+  readonly #choice = signal<{ index: number; call?: RunCall | undefined; place?: SourcePlace | undefined }>({
+    index: -1,
+  });
+  readonly items = computed(() => {
+    const { recording } = this.#page.tab.value.source;
+    return recording === undefined ? NO_ITEMS : listItems(recording);
+  });
+  /** The items that match the search. */
+  readonly found = computed(() => searchItems(this.items.value, this.#page.words.value));
+  /** The panes that have items. Empty for a run without processes. */
+  readonly panes = computed(() =>
+    (Object.keys(NO_ITEMS) as Pane[]).filter((pane) => this.items.value[pane].length > 0),
+  );
+  /** The chosen pane, unless only others have something to show. */
+  readonly pane = computed((): Pane | undefined => {
+    const panes = this.panes.value;
+    const candidates = [...panes.filter((pane) => pane === this.#chosenPane.value), ...panes];
+    return candidates.find((pane) => this.found.value[pane].length > 0) ?? candidates[0];
+  });
+  readonly #index = computed(() => this.#page.event.value?.index);
+  readonly #chosen = computed(() => (this.#choice.value.index === this.#index.value ? this.#choice.value : undefined));
+  readonly call = computed((): RunCall | undefined => {
+    const index = this.#index.value;
+    const calls = [...callsAt(this.found.value.calls, index), ...callsAt(this.items.value.calls, index)];
+    return calls.find((call) => call === this.#chosen.value?.call) ?? calls[0];
+  });
+  /** The line of the user's code at the selected event. */
+  readonly place = computed((): SourcePlace | undefined => {
+    const index = this.#index.value;
+    const named = this.#page.tab.value.source.recording?.places.find(({ eventIndex }) => eventIndex === index);
+    return this.#chosen.value?.place ?? this.call.value?.place ?? named;
+  });
+  /** The files that a crash in the selected event has changed. */
+  readonly damagedFiles = computed(() =>
+    this.items.value.crashes
+      .filter(({ eventIndex }) => eventIndex === this.#index.value)
+      .flatMap(({ files }) => files.filter(({ before, after }) => before !== after)),
+  );
+
+  constructor(page: PageState) {
+    this.#page = page;
+  }
+
+  showPane(pane: Pane): void {
+    this.#chosenPane.value = pane;
+  }
+
+  select(index: number, choice: { readonly call?: RunCall; readonly place?: SourcePlace | undefined } = {}): void {
+    batch(() => {
+      this.#choice.value = { index, ...choice };
+      this.#page.goTo(index);
+    });
+  }
+
+  selectCall(call: RunCall): void {
+    this.select(call.start.eventIndex, { call });
+  }
+
+  /** Selects the next or previous call that matches the search. */
+  stepCall(direction: 1 | -1): void {
+    const { calls } = this.found.value;
+    const index = this.#index.value ?? 0;
+    const position = this.call.value === undefined ? -1 : calls.indexOf(this.call.value);
+    const next =
+      position >= 0
+        ? calls[position + direction]
+        : direction === 1
+          ? calls.find(({ start }) => start.eventIndex >= index)
+          : calls.findLast(({ start }) => start.eventIndex <= index);
+    if (next === undefined) return;
+    this.showPane('calls');
+    this.selectCall(next);
+  }
+
+  /** Selects the next event at a line of the source, or else the first one. */
+  selectPlace(place: SourcePlace): void {
+    const isThere = (other?: SourcePlace): boolean => other?.file === place.file && other.line === place.line;
+    const visits = this.#page.tab.value.source.recording!.places.filter(isThere);
+    const visit = visits.find(({ eventIndex }) => eventIndex > this.#index.value!) ?? visits[0];
+    if (visit === undefined) return;
+    const call = callsAt(this.items.value.calls, visit.eventIndex).find((each) => isThere(each.place));
+    this.select(visit.eventIndex, { place, ...(call !== undefined && { call }) });
+  }
+}

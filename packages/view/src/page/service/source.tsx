@@ -1,0 +1,83 @@
+/** The user's code: a whole file, the lines that match the search, or the lines around the selected event. */
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { SourcePlace } from '@barksim/sim-core';
+import type { PageState } from '../state.ts';
+import type { SourceLine } from './activity.ts';
+import { Marked } from './marked.tsx';
+
+/** Number of lines before and after the line of an excerpt. */
+const CONTEXT = 2;
+
+function nameOf({ file, line }: SourcePlace): string {
+  return `${file}:${line}`;
+}
+
+export function SourcePane({ state }: { state: PageState }): JSX.Element {
+  const { source } = state.service.found.value;
+  const place = state.service.place.value;
+  const files = [...new Set(source.map(({ file }) => file))];
+  const [chosen, choose] = useState(place?.file);
+  useEffect(() => {
+    if (place !== undefined) choose(place.file);
+  }, [place]);
+  const shown = files.find((file) => file === chosen) ?? files[0];
+  return (
+    <>
+      <div class="choices" role="group" aria-label="File">
+        {files.map((file) => (
+          <button key={file} type="button" aria-pressed={file === shown} onClick={() => choose(file)}>
+            {file}
+          </button>
+        ))}
+        {place === undefined && <small>No line is known for the selected event.</small>}
+      </div>
+      <Lines state={state} lines={source.filter(({ file }) => file === shown)} />
+    </>
+  );
+}
+
+export function SourceExcerpt({ state }: { state: PageState }): JSX.Element | null {
+  const { service } = state;
+  const place = service.place.value;
+  if (place === undefined) return null;
+  const near = service.items.value.source.filter(
+    ({ file, line }) => file === place.file && Math.abs(line - place.line) <= CONTEXT,
+  );
+  if (near.length === 0) return null;
+  const indent = Math.min(...near.map(({ text }) => text.search(/\S/)).filter((column) => column >= 0));
+  return (
+    <section aria-label="Source of the event">
+      <h3>Source</h3>
+      <button type="button" class="link" onClick={() => service.showPane('source')}>
+        {nameOf(place)}
+      </button>
+      <Lines state={state} lines={near.map((line) => ({ ...line, text: line.text.slice(indent) }))} />
+    </section>
+  );
+}
+
+/** The number of a line with events leads to them. */
+function Lines({ state, lines }: { state: PageState; lines: readonly SourceLine[] }): JSX.Element {
+  const { service, words, tab } = state;
+  const visited = new Set(tab.value.source.recording!.places.map(nameOf));
+  const current = service.place.value && nameOf(service.place.value);
+  return (
+    <div class="lines">
+      {lines.map((line) => (
+        <div key={nameOf(line)} class={nameOf(line) === current ? 'current' : undefined}>
+          {visited.has(nameOf(line)) ? (
+            <button type="button" class="link" title="Next event here" onClick={() => service.selectPlace(line)}>
+              {line.line}
+            </button>
+          ) : (
+            <small>{line.line}</small>
+          )}
+          <code>
+            <Marked text={line.text} words={words.value} />
+          </code>
+        </div>
+      ))}
+    </div>
+  );
+}
