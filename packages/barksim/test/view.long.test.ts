@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type { Page } from 'playwright-core';
+import { gunzipSync } from 'node:zlib';
+import type { Locator, Page } from 'playwright-core';
 import { readFailureFile } from '@barksim/fuzzer';
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest';
 import type { Failure } from '@barksim/sim-core';
@@ -67,6 +68,10 @@ describe('the page of a failure', () => {
     expect(text).toContain(`Violation: ${failure.violation.seen}`);
   });
 
+  it('has none of the panes of a service', async (context) => {
+    expect(await (await openRun(context)).getByRole('tab').count()).toBe(0);
+  });
+
   it('shows causes and states, and finds events, with the keyboard alone', async (context) => {
     const page = await openRun(context);
     const selected = page.getByRole('option', { selected: true });
@@ -104,20 +109,162 @@ describe('the page of a failure', () => {
   });
 });
 
+const HOSTILE = '</script><img src=x onerror=alert(1)>';
+const SECRETS = { variable: 'sk-live-4f9a81', literal: 'hunter2-in-code' };
+
+/** A store that replies before its file is durable, and a client that misses its note after a power loss. */
+const NOTES = {
+  'store.mjs': `import fs from 'node:fs';
+import http from 'node:http';
+import { json } from 'node:stream/consumers';
+const adminPassword = '${SECRETS.literal}';
+if (!fs.existsSync('notes.txt')) {
+  const file = fs.openSync('notes.txt', 'w');
+  fs.writeSync(file, 'first note;');
+  fs.fsyncSync(file);
+  fs.fsyncSync(fs.openSync('.', 'r'));
+}
+console.log('store is ready');
+http.createServer(async (request, response) => {
+  if (request.method === 'POST') fs.appendFileSync('notes.txt', (await json(request)).text);
+  response.end(fs.readFileSync('notes.txt'));
+}).listen(80);`,
+  'client.mjs': `import { setTimeout as sleep } from 'node:timers/promises';
+import { expose } from 'barksim/inside';
+const notes = { missing: [] };
+expose('notes', () => notes);
+await sleep(500);
+const body = JSON.stringify({ text: 'buy milk', author: 'zebra', markup: '${HOSTILE}' });
+await fetch('http://store/notes', { method: 'POST', body, headers: { authorization: process.env.API_TOKEN } });
+console.log('saved with ${SECRETS.variable} ${HOSTILE}');
+await sleep(2000);
+const response = await fetch('http://store/notes');
+if (!(await response.text()).includes('milk')) notes.missing.push('milk');`,
+  'notes.sim.mjs': `import { defineScenario, nodeProcess } from 'barksim';
+export default defineScenario({
+  name: 'notes',
+  nodes: {
+    store: nodeProcess('./store.mjs'),
+    client: nodeProcess('./client.mjs', { env: { API_TOKEN: '${SECRETS.variable}' } }),
+  },
+  faults: [{ kind: 'crash', nodes: ['store'], at: 1_000_000, until: 1_500_000 }],
+  always: { 'no note is missing': ({ client }) => client.state.exposed.notes?.missing[0] },
+});`,
+};
+
 describe('the page of a failure of Node.js processes', () => {
-  it('shows HTTP requests and output, but cannot change the run', async (context) => {
-    const files = {
-      'server.mjs': `import http from 'node:http';
-        http.createServer((request, response) => response.end()).listen(80);`,
-      'client.mjs': `const response = await fetch('http://server/orders');
-        console.log('status ' + response.status);
-        throw new Error('no more orders');`,
-    };
-    const page = await openPage(context, findFailure(files, 'fuzz server.mjs client.mjs --faults none').page);
-    await page.getByRole('button', { name: 'Everything' }).click();
-    const text = await page.getByRole('listbox').innerText();
-    expect(text).toContain('server receives GET /orders from client');
-    expect(text).toContain('client: status 200');
-    expect(await page.getByRole('button', WHAT_IF_LOST).count()).toBe(0);
+  let file: string;
+  let shared: Page | undefined;
+
+  beforeAll(() => {
+    file = findFailure(NOTES, 'fuzz notes.sim.mjs --workers 1').page;
+  });
+
+  /** Returns the page at the cause and without a search, with this pane. */
+  async function openPane(context: TestContext, name: string): Promise<{ page: Page; pane: Locator }> {
+    const page = (shared ??= await openPage(context, file));
+    await page.getByRole('searchbox').fill('');
+    await page.getByRole('tab', { name }).click();
+    await page.keyboard.press('c');
+    return { page, pane: page.getByRole('tabpanel', { name }) };
+  }
+
+  const selectedEvent = (page: Page): Promise<string | null> =>
+    page.getByRole('option', { selected: true }).locator('b').textContent();
+
+  it('opens at the fault with the damaged file, and cannot change the run', async (context) => {
+    shared = await openPage(context, file);
+    expect(await shared.getByRole('option', { selected: true }).getAttribute('class')).toContain('fault');
+    expect(await shared.getByRole('tab', { selected: true }).innerText()).toContain('Files');
+    expect(await shared.getByRole('heading', { name: 'What if' }).count()).toBe(0);
+  });
+
+  it('lists requests with their status and duration, and formats the body of the selected one', async (context) => {
+    const { page, pane } = await openPane(context, 'Requests');
+    const row = pane.getByRole('row', { name: 'POST /notes' });
+    expect(await row.innerText()).toMatch(/client → store\s+POST \/notes\s+200 OK\s+\d+\.\d ms/);
+    await row.click();
+    expect(await selectedEvent(page)).toBe(await row.locator('b').textContent());
+    const request = await page.getByRole('region', { name: 'Selected request' }).innerText();
+    expect(request).toContain('{\n  "text": "buy milk",\n  "author": "zebra",');
+    expect(request).toContain('first note;buy milk');
+  });
+
+  it('folds packets away', async (context) => {
+    const { page, pane } = await openPane(context, 'Requests');
+    await pane.getByRole('row', { name: 'GET /notes' }).click();
+    const packets = /\b(syn|tcp|listening)\b/;
+    expect(await page.locator('#app').innerText()).not.toMatch(packets);
+    await page.getByText('Packets, connections and timers').click();
+    expect(await page.locator('#app').innerText()).toMatch(packets);
+  });
+
+  it('steps from request to request with the keyboard', async (context) => {
+    const { page, pane } = await openPane(context, 'Requests');
+    await page.getByRole('searchbox').fill('/notes client');
+    await page.getByRole('searchbox').blur();
+    const selected = pane.getByRole('row', { selected: true });
+    await page.keyboard.press('n');
+    expect(await selected.innerText()).toContain('GET /notes');
+    await page.keyboard.press('p');
+    expect(await selected.innerText()).toContain('POST /notes');
+  });
+
+  it('has a console for each process, whose lines lead to their source', async (context) => {
+    const { page, pane } = await openPane(context, 'Console');
+    expect(await pane.innerText()).toContain('store is ready');
+    await pane.getByRole('button', { name: 'client' }).click();
+    expect(await pane.innerText()).not.toContain('store is ready');
+    await pane.getByRole('row', { name: 'saved with' }).click();
+    await page.getByRole('button', { name: 'client.mjs:8' }).click();
+    await page.getByRole('tabpanel', { name: 'Source' }).locator('.current', { hasText: 'console.log' }).waitFor();
+  });
+
+  it('leads from a line of the source to its request', async (context) => {
+    const { page, pane } = await openPane(context, 'Source');
+    await pane.getByRole('button', { name: 'client.mjs' }).click();
+    await pane.getByRole('button', { name: '10', exact: true }).click();
+    expect(await page.getByRole('region', { name: 'Selected request' }).innerText()).toContain('GET /notes');
+  });
+
+  it('shows a file before and after the crash, and marks what was lost', async (context) => {
+    const { pane } = await openPane(context, 'Files');
+    const side = (name: string): Locator => pane.getByRole('figure', { name, exact: true }).locator('pre');
+    expect(await side('Before').innerText()).toBe('first note;buy milk');
+    expect(await side('Before').locator('del').innerText()).toBe('buy milk');
+    expect(await side('After').innerText()).toBe('first note;');
+  });
+
+  it('shows the values that are exposed at the violation', async (context) => {
+    const { pane } = await openPane(context, 'Values');
+    expect(await pane.getByRole('figure').innerText()).toMatch(/client notes\s+\{"missing": \["milk"\]\}/);
+  });
+
+  it('finds a word in a body, and counts the matches of each pane', async (context) => {
+    const { page } = await openPane(context, 'Values');
+    await page.getByRole('searchbox').fill('ZEBRA');
+    const tabs = await page.getByRole('tab').allTextContents();
+    expect(tabs).toEqual(['Requests 1', 'Console 0', 'Source 1', 'Files 0', 'Values 0']);
+    expect(await page.locator('.event').count()).toBe(1);
+    await page.getByRole('row', { name: 'POST /notes' }).click();
+    expect(await page.getByRole('region', { name: 'Selected request' }).locator('mark').innerText()).toBe('zebra');
+  });
+
+  it('shows markup as text', async (context) => {
+    for (const name of ['Requests', 'Console', 'Source']) {
+      const { page, pane } = await openPane(context, name);
+      await page.getByRole('searchbox').fill('onerror');
+      await pane.locator('[aria-selected], code').first().click();
+      expect(await page.locator('#app').innerText()).toContain(HOSTILE);
+      expect(await page.locator('img').count()).toBe(0);
+    }
+  });
+
+  it('contains the code that the run names, but no credentials', () => {
+    const html = fs.readFileSync(file, 'utf8');
+    const content = gunzipSync(Buffer.from(/id="content">([^<]*)/.exec(html)![1]!, 'base64')).toString();
+    expect(content).toContain("const adminPassword = '***");
+    expect(content).not.toContain('defineScenario');
+    for (const secret of Object.values(SECRETS)) expect(html + content).not.toContain(secret);
   });
 });

@@ -22,6 +22,8 @@ describe('a credential in its usual place', () => {
     "{ authorization: 'Bearer <abc>', host: 'a' }",
     'refused Bearer <abc123>, as Bearer authentication does',
     "[ '--password', '<abc>', '--token', '--verbose' ]",
+    "const apiKey: string = '<abc>', dbPassword = `<abc>`; if (password === '<abc>') return;",
+    "process.env.API_TOKEN ?? '<abc>'; process.env['JWT_SECRET'] || '<abc>'",
     'GH_PAT=<ghp_abc> SENTRY_DSN=<https://abc@host/1>',
     '{"user":"a","password":"<b\\"c>","accessToken":"<abc>"}',
     String.raw`"{\"client_secret\":\"<abc>\",\"user\":\"a\"}"`,
@@ -35,6 +37,7 @@ describe('a credential in its usual place', () => {
   it.each([
     'GET /lock?key=a&token=17 HTTP/1.1\r\nIdempotency-Key: order-7\r\nX-Fencing-Token: 3\r\n',
     '{"token":"lease-of-n1","key":"x","token_type":"bearer"}',
+    "const cookie = headers.cookie; if (typeof password === 'string') return;",
     'the token: lost; http://server:80/a@b; redis://app@cache',
   ])('is not found in %j', (text) => {
     expect(maskText(text)).toBe(text);

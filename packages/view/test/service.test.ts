@@ -1,0 +1,52 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { readSources } from '../src/html/read-sources.ts';
+import { splitAtDifference } from '../src/page/service/activity.ts';
+import { formatJson, formatSql } from '../src/page/service/format-body.ts';
+
+describe('a formatted body', () => {
+  it('has the numbers, keys and strings that were sent', () => {
+    const sent = String.raw`{"id":12345678901234567890,"id":1.0,"items":[{"name":"a,\"b\":{"},{"name":"a longer name"}],"no":{}}`;
+    expect(formatJson(sent)).toBe(String.raw`{
+  "id": 12345678901234567890,
+  "id": 1.0,
+  "items": [
+    {"name": "a,\"b\":{"},
+    {"name": "a longer name"}
+  ],
+  "no": {}
+}`);
+  });
+
+  it.each(['{"cut":[1,', 'plain text', ''])('is unchanged if it is not JSON: %j', (text) => {
+    expect(formatJson(text)).toBe(text);
+  });
+
+  it('has a line for each clause of SQL, but not inside of quotes', () => {
+    expect(formatSql("select a from t left join u on x where note = 'far from home' order by a")).toBe(
+      "select a\nfrom t\nleft join u on x\nwhere note = 'far from home'\norder by a",
+    );
+  });
+});
+
+it.each([
+  ['abcdef', 'abXef', ['ab', 'cd', 'ef']],
+  ['aaaa', 'aa', ['aa', 'aa', '']],
+  ['aa', 'aaaa', ['aa', '', '']],
+])('the difference of %j from %j is %j', (text, other, parts) => {
+  expect(splitAtDifference(text, other)).toEqual(parts);
+});
+
+it('a page gets the code of the user, but no dependency and no settings, also not through a link', () => {
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-sources-'));
+  onTestFinished(() => fs.rmSync(directory, { recursive: true }));
+  const at = (name: string): string => path.join(directory, name);
+  fs.mkdirSync(at('node_modules'));
+  const files = ['shop.ts', '.env', '.env.js', 'key.pem', 'node_modules/pg.js'].map(at);
+  for (const file of files) fs.writeFileSync(file, 'text');
+  fs.symlinkSync(at('.env'), at('link.js'));
+  const sources = readSources([...files, at('link.js'), at('missing.js')], (text) => `masked ${text}`);
+  expect(sources).toEqual([{ file: at('shop.ts'), text: 'masked text' }]);
+});
