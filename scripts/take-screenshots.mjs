@@ -23,14 +23,15 @@ function writePage(directory) {
     filter: (file) => !['node_modules', 'failures'].includes(path.basename(file)),
   });
   const modules = path.join(directory, 'node_modules');
-  fs.mkdirSync(modules);
+  fs.mkdirSync(path.join(modules, '.bin'), { recursive: true });
   fs.symlinkSync(BARKSIM, path.join(modules, 'barksim'));
   for (const name of ['drizzle-orm', 'pg'])
     fs.symlinkSync(path.join(BARKSIM, 'node_modules', name), path.join(modules, name));
-  const command = [path.join(BARKSIM, 'bundle/main.js'), ...'fuzz orders --bail --workers 1 --out sim/failures'.split(' ')];
-  // The page then names the command as a user types it.
-  const env = { ...process.env, npm_command: 'exec', npm_lifecycle_event: 'npx' };
-  spawnSync(process.execPath, command, { cwd: directory, env, stdio: 'inherit' });
+  // The page then names the command as `npx barksim`.
+  const program = path.join(modules, '.bin/barksim');
+  fs.symlinkSync(path.join(BARKSIM, 'bundle/main.js'), program);
+  const args = 'fuzz orders --bail --workers 1 --out sim/failures'.split(' ');
+  spawnSync(process.execPath, [program, ...args], { cwd: directory, stdio: 'inherit' });
   const [page] = fs.readdirSync(path.join(directory, 'sim/failures')).filter((name) => name.endsWith('.html'));
   if (page === undefined) throw new Error('the campaign has written no page');
   return path.join(directory, 'sim/failures', page);
