@@ -20,15 +20,15 @@ export interface SourceLine extends SourcePlace {
 
 export function listItems({ run: { activity }, sources, exposed }: RunRecording): PaneItems {
   return {
-    calls: activity?.calls ?? [],
-    output: activity?.output ?? [],
+    calls: activity.calls,
+    output: activity.output,
     source: sources.flatMap(({ file, text }) =>
       text
         .trimEnd()
         .split(/\r?\n/)
         .map((line, position) => ({ file, line: position + 1, text: line })),
     ),
-    crashes: activity?.crashes.filter(({ files }) => files.length > 0) ?? [],
+    crashes: activity.crashes.filter(({ files }) => files.length > 0),
     exposed,
   };
 }
@@ -38,9 +38,10 @@ export function searchItems(items: PaneItems, words: readonly string[]): PaneIte
   if (words.length === 0) return items;
   const has = (...texts: readonly (string | null | undefined)[]): boolean => containsAll(texts.join('\n'), words);
   return {
-    calls: items.calls.filter(({ node, target, title, request, end, fault }) =>
-      has(node, target, title, request.head, request.body, end?.outcome, end?.reply?.head, end?.reply?.body, fault),
-    ),
+    calls: items.calls.filter(({ node, target, title, request, end, fault, partialReply }) => {
+      const reply = end?.reply ?? partialReply;
+      return has(node, target, title, request.head, request.body, end?.outcome, reply?.head, reply?.body, fault);
+    }),
     output: items.output.filter(({ node, text }) => has(node, text)),
     source: items.source.filter(({ text }) => has(text)),
     crashes: items.crashes

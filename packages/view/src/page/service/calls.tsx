@@ -56,6 +56,7 @@ function Outcome({ call, run }: { call: RunCall; run: RunOverview }): JSX.Elemen
 export function CallDetails({ state, call }: { state: PageState; call: RunCall }): JSX.Element {
   const { service, words, run } = state;
   const { protocol, title, request, start, arrival, end, fault } = call;
+  const reply = end?.reply ?? call.partialReply;
   const parent = service.items.value.calls.find(({ id }) => id === call.parent);
   const moments = Object.entries({ sent: start, arrived: arrival, ended: end });
   const body = protocol === 'sql' ? formatSql(request.body) : formatJson(request.body);
@@ -93,9 +94,7 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
       <pre class="title">
         <Outcome call={call} run={run.value} /> {end !== undefined && <small>{`after ${durationOf(call)}`}</small>}
       </pre>
-      {end?.reply !== undefined && (
-        <Content content={{ ...end.reply, body: formatJson(end.reply.body) }} words={words.value} />
-      )}
+      {reply !== undefined && <Content content={{ ...reply, body: formatJson(reply.body) }} words={words.value} />}
     </section>
   );
 }
