@@ -25,8 +25,8 @@ describe('a formatted body', () => {
   });
 
   it('has a line for each clause of SQL, but not inside of quotes', () => {
-    expect(formatSql("select a from t left join u on x where note = 'far from home' order by a")).toBe(
-      "select a\nfrom t\nleft join u on x\nwhere note = 'far from home'\norder by a",
+    expect(formatSql("select a from t left join u on x where note = 'far from home' order by a\n-- $1 = 7")).toBe(
+      "select a\nfrom t\nleft join u on x\nwhere note = 'far from home'\norder by a\n-- $1 = 7",
     );
   });
 });

@@ -1,5 +1,5 @@
 /** An event in detail: what it changed, what it depends on, and the nodes after it. Plain JSON without credentials. */
-import { shownState, toPlainJson } from '@barksim/sim-core/internal';
+import { shownState, TEST_NODE, toPlainJson } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { describeChange, type ChangeLine } from '../rendering/changes.ts';
 import { describeDisk } from '../rendering/disk-text.ts';
@@ -58,11 +58,15 @@ export function describeDetails({ model, position, event: { header, change }, wo
 }
 
 /** Returns the values that the running nodes expose at the cursor. */
-export function listExposed({ world }: DebugCursor): ExposedValue[] {
+export function listExposed({ world, timeline }: DebugCursor): ExposedValue[] {
+  const hasTest = timeline.plan.workload !== undefined;
   return world.nodes.flatMap((node) => {
     const { exposed = {} } = (node.isUp ? (shownState(node) ?? {}) : {}) as { readonly exposed?: object };
     const values = world.secrets.mask(toPlainJson(exposed)) as object;
-    return Object.entries(values).map(([name, value]) => ({ node: node.name, name, value }));
+    // The test process exposes its progress for barksim itself.
+    return Object.entries(values)
+      .filter(([name]) => !(hasTest && node.name === TEST_NODE && name === 'progress'))
+      .map(([name, value]) => ({ node: node.name, name, value }));
   });
 }
 

@@ -53,7 +53,8 @@ function isSecretField(name: string): boolean {
 }
 
 /** A name, its separator, and the quote that opens its value. Quotes may be escaped. Source code has `=` or `??`. */
-const NAMED = /(?<![\w-])([\w-]{3,64})\\?["']?(\]?(?:: string)? (?:={1,3}|!==?|\?\?|\|\|)\s+(?=["'`](?!string\b))|=(?![=>])|: ?| => )(\\?["'`])?/g;
+const NAMED =
+  /(?<![\w-])([\w-]{3,64})\\?["']?(\]?(?:: string)? (?:={1,3}|!==?|\?\?|\|\|)\s+(?=["'`](?!string\b))|=(?![=>])|: ?| => )(\\?["'`])?/g;
 const SCHEME = /^(Bearer|Basic|Digest|Token) /i;
 /** The first group of each pattern is a credential. */
 const UNNAMED = [

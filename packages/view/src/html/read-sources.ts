@@ -1,11 +1,14 @@
 /** Finds the lines of the user's code that a run names, and reads their files. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import type { RunOverview } from '@barksim/debugger';
 import type { EventPlace, SourceFile } from '../page/page-content.ts';
 
 /** A page never contains other files, such as `.env` or a key. */
 const CODE = /\.[cm]?[jt]sx?$/;
+/** The models of servers run as processes too. A linked barksim is not in `node_modules`. */
+const BUNDLE = fileURLToPath(new URL('.', import.meta.url));
 /** Larger files are usually generated. */
 const MAX_BYTES = 200_000;
 /** Such as `(src/shop.ts:29)`. The path does not leave the working directory. */
@@ -29,8 +32,8 @@ export function readSources(files: readonly string[], mask: (text: string) => st
     if (!fs.existsSync(file)) return [];
     const target = fs.realpathSync(file);
     const status = fs.statSync(target);
-    if (!isOwnCode(file) || !isOwnCode(path.relative('.', target)) || !status.isFile() || status.size > MAX_BYTES)
-      return [];
+    const isOwn = isOwnCode(file) && isOwnCode(path.relative('.', target)) && !target.startsWith(BUNDLE);
+    if (!isOwn || !status.isFile() || status.size > MAX_BYTES) return [];
     return { file, text: mask(fs.readFileSync(target, 'utf8')) };
   });
 }

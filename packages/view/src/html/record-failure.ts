@@ -3,6 +3,7 @@ import { listExposed } from '@barksim/debugger';
 import type { Failure, Scenario } from '@barksim/sim-core';
 import type { RunRecording } from '../page/page-content.ts';
 import { RunSimulator } from '../simulator/run-simulator.ts';
+import { withCallNames } from './name-calls.ts';
 import { listPlaces, readSources } from './read-sources.ts';
 
 /** Earlier events have no details. They would make the page too large. */
@@ -16,6 +17,9 @@ export function recordFailure(scenario: Scenario, failure: Failure): RunRecordin
   const cursor = simulator.cursorOf(id);
   cursor.moveTo(run.violation?.eventIndex ?? cursor.end);
   const places = listPlaces(run);
-  const sources = readSources(places.map(({ file }) => file), cursor.world.secrets.mask);
-  return { run, details, places, sources, exposed: listExposed(cursor) };
+  const sources = readSources(
+    places.map(({ file }) => file),
+    cursor.world.secrets.mask,
+  );
+  return { run: withCallNames(run), details, places, sources, exposed: listExposed(cursor) };
 }

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 import { textOf } from './rows.ts';
-import { CallDetails } from './service/calls.tsx';
+import { CallDetails, CallsInProgress } from './service/calls.tsx';
 import { DamagedFiles } from './service/files.tsx';
 import { SourceExcerpt } from './service/source.tsx';
 import type { PageState } from './state.ts';
@@ -17,6 +17,8 @@ export function Details({ state }: { state: PageState }): JSX.Element {
   if (event === undefined) return <aside aria-label="Selected event" />;
   const isService = state.isService.value;
   const call = state.service.call.value;
+  const printed = state.service.items.value.output.filter(({ eventIndex }) => eventIndex === event.index);
+  const output = isService ? printed.map(({ text }) => text).join('\n') : (event.output ?? '');
   const internals = <Internals state={state} event={event} />;
   return (
     <aside aria-label="Selected event" tabIndex={0}>
@@ -27,13 +29,14 @@ export function Details({ state }: { state: PageState }): JSX.Element {
       {state.canBranch && <WhatIf state={state} event={event} />}
       <DamagedFiles state={state} />
       {call !== undefined && <CallDetails state={state} call={call} />}
-      {event.output !== undefined && (
+      {output !== '' && (
         <>
           <h3>Output</h3>
-          <pre>{event.output}</pre>
+          <pre>{output}</pre>
         </>
       )}
       <SourceExcerpt state={state} />
+      <CallsInProgress state={state} />
       {isService ? (
         <details>
           <summary>Packets, connections and timers</summary>

@@ -27,7 +27,11 @@ const KEYS: readonly Key[] = [
 const SERVICE_KEYS: readonly Key[] = [
   { keys: ['n'], meaning: 'next request', press: (state) => state.service.stepCall(1) },
   { keys: ['p'], meaning: 'previous request', press: (state) => state.service.stepCall(-1) },
-  { keys: ['c'], meaning: 'the first fault, or the start of the story', press: (state) => state.goTo(findCause(state.run.value)) },
+  {
+    keys: ['c'],
+    meaning: 'the first fault, or the start of the story',
+    press: (state) => state.goTo(findCause(state.run.value)),
+  },
 ];
 
 export function keysOf(state: PageState): readonly Key[] {
@@ -36,7 +40,13 @@ export function keysOf(state: PageState): readonly Key[] {
 
 const NAMES: Readonly<Record<string, string>> = { ArrowDown: '↓', ArrowUp: '↑', ArrowLeft: '←', ArrowRight: '→' };
 
-export function Help({ state, dialog }: { state: PageState; dialog: RefObject<HTMLDialogElement | null> }): JSX.Element {
+export function Help({
+  state,
+  dialog,
+}: {
+  state: PageState;
+  dialog: RefObject<HTMLDialogElement | null>;
+}): JSX.Element {
   return (
     <dialog ref={dialog} aria-label="Keys">
       <dl>

@@ -25,7 +25,10 @@ export interface Choice {
 }
 
 /** Returns for each event whether it has a row. */
-export function chooseEvents({ events, violation }: RunOverview, { level, query, found, opened }: Choice): readonly boolean[] {
+export function chooseEvents(
+  { events, violation }: RunOverview,
+  { level, query, found, opened }: Choice,
+): readonly boolean[] {
   const words = wordsOf(query);
   const first = events[0]?.index ?? 0;
   const isShown =
@@ -103,10 +106,15 @@ export function findLastAtMost<T>(items: readonly T[], wanted: number, keyOf: (i
 const MAX_KINDS = 3;
 
 /** For a service, whose packets and timers mean little to the reader. Such as `11 events, 2 requests`. */
-export function describeServiceGap(events: readonly OverviewEvent[], { first, last }: Row, calls: readonly RunCall[]): string {
+export function describeServiceGap(
+  events: readonly OverviewEvent[],
+  { first, last }: Row,
+  calls: readonly RunCall[],
+): string {
   const [from, to] = [events[first]!.index, events[last]!.index];
   const requests = calls.filter(({ start }) => start.eventIndex >= from && start.eventIndex <= to).length;
-  const counted = (count: number, noun: string): string => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
+  const counted = (count: number, noun: string): string =>
+    `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
   return counted(to - from + 1, 'event') + (requests === 0 ? '' : `, ${counted(requests, 'request')}`);
 }
 

@@ -7,6 +7,7 @@ import { formatMicros } from '@barksim/sim-core';
 import { paintLanes } from './paint-lanes.ts';
 import { prepareCanvas, type PageColors } from './palette.ts';
 import { arrangeRows, describeGap, describeServiceGap, findLastAtMost, textOf, type Row } from './rows.ts';
+import { findCause, isFault } from './service/activity.ts';
 import type { PageState } from './state.ts';
 import { TextMeasure } from './text-height.ts';
 
@@ -17,7 +18,8 @@ const GAP = 1.35;
 const TIME_WIDTH = 8.4;
 const LANE_STEP = { min: 1.9, max: 10.5 };
 /** Part of the width that the lanes may use. */
-const LANES_PART = 0.46;
+const LANES_PART = { service: 0.36, other: 0.46 };
+const MAX_NARROW_LANES = 3;
 /** Narrower lanes show only the name of the node. */
 const MIN_HEAD = 5;
 const NARROW = 40;
@@ -33,10 +35,14 @@ interface Layout {
   readonly textLeft: number;
 }
 
-function layOut(width: number, height: number, nodeCount: number, rem: number): Layout {
+function layOut(
+  { width, height, rem }: Pick<Layout, 'width' | 'height' | 'rem'>,
+  nodeCount: number,
+  part: number,
+): Layout {
   const isNarrow = width < NARROW * rem;
   const left = (isNarrow ? 0.4 : TIME_WIDTH) * rem;
-  const room = width * LANES_PART - (isNarrow ? 0 : left / 2);
+  const room = width * part - (isNarrow ? 0 : left / 2);
   const step = Math.max(LANE_STEP.min * rem, Math.min(LANE_STEP.max * rem, room / Math.max(1, nodeCount)));
   const lanes = Array.from({ length: nodeCount }, (_, node) => left + step * (node + 0.5));
   return { rem, width, height, lanes, textLeft: left + step * nodeCount + 0.6 * rem };
@@ -49,8 +55,13 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
   const scrollTop = useSignal(0);
   const measure = useComputed(() => new TextMeasure(`${size.value.rem * 0.9}px ${FONT}`));
   const layout = useComputed(() => {
-    const { width, height, rem } = size.value;
-    return layOut(width, height, state.run.value.nodeNames.length, rem);
+    const { length } = state.run.value.nodeNames;
+    // The sentences of a service are long, and its list is low.
+    return layOut(
+      size.value,
+      length,
+      state.isService.value && length <= MAX_NARROW_LANES ? LANES_PART.service : LANES_PART.other,
+    );
   });
   const rows = useComputed((): readonly Row[] => {
     const { rem, width, textLeft } = layout.value;
@@ -114,7 +125,9 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       const row = rows.peek()[findLastAtMost(rows.peek(), position, ({ first }) => first)];
       if (row === undefined || element === null || height <= 0) return;
       const margin = Math.min(height / 4, 90);
-      if (row.top < element.scrollTop + margin) element.scrollTop = row.top - margin;
+      // The page of a service opens at the cause, and its effects follow below.
+      const isCause = state.isService.peek() && state.event.peek()?.index === findCause(state.run.peek());
+      if (isCause || row.top < element.scrollTop + margin) element.scrollTop = row.top - margin;
       else if (row.top + row.height > element.scrollTop + height - margin / 2)
         element.scrollTop = row.top + row.height - height + margin / 2;
     });
@@ -148,7 +161,9 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
               title="Show these events"
               onClick={() => state.openGap(row.first, row.last)}
             >
-              {state.isService.value ? describeServiceGap(events, row, state.service.items.value.calls) : describeGap(events, row)}
+              {state.isService.value
+                ? describeServiceGap(events, row, state.service.items.value.calls)
+                : describeGap(events, row)}
             </div>
           ) : (
             <EventRow
@@ -201,12 +216,12 @@ function EventRow({
   onSelect,
   onEvent,
 }: EventRowProps): JSX.Element {
-  const { index, atMicros, story, kind } = event;
+  const { index, atMicros, story } = event;
   const isMinor = event.isMinor && story === undefined;
   return (
     <div
       id={`event-${index}`}
-      class={`event${isMinor ? ' minor' : ''}${kind === 'fault' ? ' fault' : ''}${violation === undefined ? '' : ' violation'}`}
+      class={`event${isMinor ? ' minor' : ''}${isFault(event) ? ' fault' : ''}${violation === undefined ? '' : ' violation'}`}
       role="option"
       aria-selected={isSelected}
       style={pixels({ top: row.top, height: row.height, 'padding-left': textLeft })}

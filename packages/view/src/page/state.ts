@@ -43,7 +43,12 @@ export class PageState {
   readonly isService = computed(() => this.service.panes.value.length > 0);
   readonly #found = computed(() => eventsOf(this.service.found.value));
   readonly isShown = computed(() =>
-    chooseEvents(this.run.value, { level: this.level.value, query: this.query.value, found: this.#found.value, opened: this.opened.value }),
+    chooseEvents(this.run.value, {
+      level: this.level.value,
+      query: this.query.value,
+      found: this.#found.value,
+      opened: this.opened.value,
+    }),
   );
   readonly canBranch: boolean;
   readonly #simulator: SimulatorClient;

@@ -1,5 +1,13 @@
 /** Relates the calls, output and crashes of a run to its events, and searches them. */
-import type { CrashedFile, ExposedValue, OutputLine, RunCall, RunCrash, RunOverview } from '@barksim/debugger';
+import type {
+  CrashedFile,
+  ExposedValue,
+  OutputLine,
+  OverviewEvent,
+  RunCall,
+  RunCrash,
+  RunOverview,
+} from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
 import type { RunRecording } from '../page-content.ts';
 import { containsAll } from '../rows.ts';
@@ -64,23 +72,47 @@ export function callsAt(calls: readonly RunCall[], index: number | undefined): R
   return [...new Set([...found.filter(({ fault }) => fault !== undefined), ...found])];
 }
 
+/** Returns the calls that have started before an event, and have not ended by then. */
+export function callsInProgress(run: RunOverview, index: number): RunCall[] {
+  return run.activity.calls.filter(
+    (call) => call.start.eventIndex < index && (call.end?.eventIndex ?? callerEndOf(call, run) ?? Infinity) >= index,
+  );
+}
+
+/** Returns the index of the event in which the process that made a call has ended. */
+function callerEndOf({ node, start }: RunCall, { nodeNames, phases, activity }: RunOverview): number | undefined {
+  // A process that restarts at once is never down.
+  const ends = [
+    ...phases[nodeNames.indexOf(node)]!.filter(({ kind }) => kind === 'down').map(({ since }) => since),
+    ...activity.crashes.filter((crash) => crash.node === node).map(({ eventIndex }) => eventIndex),
+  ].filter((index) => index >= start.eventIndex);
+  return ends.length === 0 ? undefined : Math.min(...ends);
+}
+
 /** Returns the first fault of the story, or else its first event. Undefined if the run has no story. */
 export function findCause({ events }: RunOverview): number | undefined {
   const told = events.filter(({ story }) => story !== undefined);
-  return (told.find(({ kind, story }) => kind === 'fault' || /^Fault\b/m.test(story!)) ?? told[0])?.index;
+  return (told.find(isFault) ?? told[0])?.index;
+}
+
+/** A fault that aims at a call has no event of its own. */
+export function isFault({ kind, story = '' }: OverviewEvent): boolean {
+  return kind === 'fault' || /^Fault\b/m.test(story);
 }
 
 /** Says how a call has ended, or why it has not. */
-export function outcomeOf({ node, start, end }: RunCall, { nodeNames, phases }: RunOverview): string {
-  if (end !== undefined) return end.outcome;
-  const hasEnded = phases[nodeNames.indexOf(node)]?.some(
-    ({ kind, since }) => kind === 'down' && since >= start.eventIndex,
-  );
-  return hasEnded === true ? 'caller ended' : 'still waits';
+export function outcomeOf(call: RunCall, run: RunOverview): string {
+  return call.end?.outcome ?? (callerEndOf(call, run) === undefined ? 'still waits' : 'caller ended');
 }
 
-/** Such as `0.4 ms` or `2.50 s`. */
-export function formatDuration(micros: number): string {
+/** Such as `0.4 ms`, or `> 2.50 s` for a call that still waits. Empty for one that took no time, or lost its caller. */
+export function durationOf(call: RunCall, run: RunOverview): string {
+  const { start, end } = call;
+  if (end !== undefined) return end.atMicros === start.atMicros ? '' : formatDuration(end.atMicros - start.atMicros);
+  return callerEndOf(call, run) === undefined ? `> ${formatDuration(run.endMicros - start.atMicros)}` : '';
+}
+
+function formatDuration(micros: number): string {
   return micros < 999_950 ? `${(micros / 1_000).toFixed(1)} ms` : `${(micros / 1_000_000).toFixed(2)} s`;
 }
 

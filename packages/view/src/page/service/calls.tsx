@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { RunCall, RunOverview } from '@barksim/debugger';
 import type { CallContent } from '@barksim/sim-core';
 import type { PageState } from '../state.ts';
-import { formatDuration, outcomeOf } from './activity.ts';
+import { durationOf, outcomeOf } from './activity.ts';
 import { formatJson, formatSql } from './format-body.ts';
 import { ItemTable } from './item-table.tsx';
 import { Marked } from './marked.tsx';
@@ -22,14 +22,14 @@ export function CallTable({ state }: { state: PageState }): JSX.Element {
       cellsOf={(call) => (
         <>
           <td class="of-nodes">{nodesOf(call)}</td>
-          <td title={call.title}>
+          <td class={call.protocol === 'file' ? 'minor' : undefined} title={call.title}>
             <Marked text={call.title} words={words.value} />
-            {call.fault !== undefined && <em>{`Fault: ${call.fault}`}</em>}
+            {call.fault !== undefined && <em>{`Fault: ${call.node} ${call.fault}`}</em>}
           </td>
-          <td>
+          <td class="of-status">
             <Outcome call={call} run={run.value} />
           </td>
-          <td class="of-duration">{durationOf(call)}</td>
+          <td class="of-duration">{durationOf(call, run.value)}</td>
         </>
       )}
     />
@@ -38,10 +38,6 @@ export function CallTable({ state }: { state: PageState }): JSX.Element {
 
 function nodesOf({ node, target }: RunCall): string {
   return node === target ? node : `${node} → ${target}`;
-}
-
-function durationOf({ start, end }: RunCall): string {
-  return end === undefined ? '' : formatDuration(end.atMicros - start.atMicros);
 }
 
 function Outcome({ call, run }: { call: RunCall; run: RunOverview }): JSX.Element {
@@ -58,10 +54,11 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
   const { protocol, title, request, start, arrival, end, fault } = call;
   const reply = end?.reply ?? call.partialReply;
   const parent = service.items.value.calls.find(({ id }) => id === call.parent);
-  const moments = Object.entries({ sent: start, arrived: arrival, ended: end });
+  const moments = protocol === 'file' ? [] : Object.entries({ sent: start, arrived: arrival, ended: end });
+  const isTold = fault !== undefined && state.event.value?.story?.includes(fault) === true;
   const body = protocol === 'sql' ? formatSql(request.body) : formatJson(request.body);
   // The body of a query or a command has all that its title has.
-  const hasTitle = protocol === 'http' || !request.body.startsWith(title.replace(/…$/, ''));
+  const hasTitle = body === '' || (protocol !== 'sql' && protocol !== 'redis');
   return (
     <section aria-label="Selected request">
       <h3>{protocol === 'sql' ? 'Query' : protocol === 'file' ? 'File' : 'Request'}</h3>
@@ -89,12 +86,36 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
       </p>
       {hasTitle && <pre class="title">{title}</pre>}
       <Content content={{ ...request, body }} words={words.value} />
-      {fault !== undefined && <p class="busy">{`Fault: ${fault}`}</p>}
-      <h3>Reply</h3>
+      {fault !== undefined && !isTold && <p class="busy">{`Fault: ${call.node} ${fault}`}</p>}
+      <h3>{protocol === 'file' ? 'Result' : 'Reply'}</h3>
       <pre class="title">
-        <Outcome call={call} run={run.value} /> {end !== undefined && <small>{`after ${durationOf(call)}`}</small>}
+        <Outcome call={call} run={run.value} /> <small>{durationOf(call, run.value)}</small>
       </pre>
       {reply !== undefined && <Content content={{ ...reply, body: formatJson(reply.body) }} words={words.value} />}
+    </section>
+  );
+}
+
+/** Number of calls in progress that an event lists. */
+const MAX_IN_PROGRESS = 8;
+
+export function CallsInProgress({ state: { service, run } }: { state: PageState }): JSX.Element | null {
+  const calls = service.callsInProgress.value.filter((call) => call !== service.call.value);
+  if (calls.length === 0) return null;
+  return (
+    <section aria-label="In progress">
+      <h3>In progress</h3>
+      <ul>
+        {calls.slice(0, MAX_IN_PROGRESS).map((call) => (
+          <li key={call.id}>
+            <button type="button" onClick={() => service.selectCall(call)}>
+              <b>{`#${call.start.eventIndex}`}</b> {call.title} <small>{nodesOf(call)}</small>{' '}
+              {call.end?.isFailed !== false && <Outcome call={call} run={run.value} />}
+            </button>
+          </li>
+        ))}
+        {calls.length > MAX_IN_PROGRESS && <li>{`and ${calls.length - MAX_IN_PROGRESS} more`}</li>}
+      </ul>
     </section>
   );
 }

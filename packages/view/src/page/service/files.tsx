@@ -4,6 +4,7 @@ import type { CrashedFile, RunCrash } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 import type { PageState } from '../state.ts';
 import { describeChange, splitAtDifference } from './activity.ts';
+import { formatJson, isJson } from './format-body.ts';
 import { Marked } from './marked.tsx';
 
 export function FilesPane({ state }: { state: PageState }): JSX.Element {
@@ -35,8 +36,11 @@ function describeCrash({ node, loss }: RunCrash): string {
 }
 
 function FileChange({ file, words }: { file: CrashedFile; words: readonly string[] }): JSX.Element {
-  const { path, before, after } = file;
-  const isChanged = before !== after;
+  // Formatting only one side would add differences.
+  const canFormat = [file.before, file.after].every((text) => text === null || text === '' || isJson(text));
+  const format = (text: string | null): string | null => (canFormat && text !== null ? formatJson(text) : text);
+  const [before, after] = [format(file.before), format(file.after)];
+  const isChanged = file.before !== file.after;
   const side = (title: string, text: string | null, other: string | null, Differing: 'del' | 'ins'): JSX.Element => {
     const [start, differing, end] = splitAtDifference(text ?? '', other ?? '');
     return (
@@ -58,7 +62,7 @@ function FileChange({ file, words }: { file: CrashedFile; words: readonly string
   return (
     <details open={isChanged || words.length > 0}>
       <summary>
-        <code>{path}</code> <small class={isChanged ? 'bad' : undefined}>{describeChange(file)}</small>
+        <code>{file.path}</code> <small class={isChanged ? 'bad' : undefined}>{describeChange(file)}</small>
       </summary>
       <div class="sides">
         {side(isChanged ? 'Before' : 'Before and after', before, after, 'del')}

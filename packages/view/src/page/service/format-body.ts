@@ -33,7 +33,7 @@ function joinEntries(entries: readonly string[], depth: number): string {
   return indent + entries.join(`,${indent}`) + indent.slice(0, -2);
 }
 
-function isJson(text: string): boolean {
+export function isJson(text: string): boolean {
   try {
     JSON.parse(text);
     return true;
@@ -48,5 +48,8 @@ const SQL_PART =
 
 /** Starts a line for each clause. A statement with several lines keeps the layout of its author. */
 export function formatSql(text: string): string {
-  return text.includes('\n') ? text : text.replaceAll(SQL_PART, (_part, quoted?: string) => quoted ?? '\n');
+  // The values of parameters follow as comments.
+  const [statement] = text.split('\n-- $', 1) as [string];
+  if (statement.includes('\n')) return text;
+  return statement.replaceAll(SQL_PART, (_part, quoted?: string) => quoted ?? '\n') + text.slice(statement.length);
 }

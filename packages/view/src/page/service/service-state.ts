@@ -3,7 +3,7 @@ import { batch, computed, signal } from '@preact/signals';
 import type { RunCall } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
 import type { PageState } from '../state.ts';
-import { callsAt, listItems, searchItems, type PaneItems } from './activity.ts';
+import { callsAt, callsInProgress, listItems, searchItems, type PaneItems } from './activity.ts';
 
 export type Pane = keyof PaneItems;
 
@@ -37,7 +37,15 @@ export class ServiceState {
   readonly call = computed((): RunCall | undefined => {
     const index = this.#index.value;
     const calls = [...callsAt(this.found.value.calls, index), ...callsAt(this.items.value.calls, index)];
-    return calls.find((call) => call === this.#chosen.value?.call) ?? calls[0];
+    return calls.find((call) => call === this.#chosen.value?.call) ?? this.#faultedCall.value ?? calls[0];
+  });
+  readonly callsInProgress = computed(() => callsInProgress(this.#page.run.value, this.#index.value ?? 0));
+  /** A fault can take effect long after its call has started. */
+  readonly #faultedCall = computed(() => {
+    const { output = '', node: affected } = this.#page.event.value ?? {};
+    return this.callsInProgress.value.find(
+      ({ node, fault }) => node === affected && fault !== undefined && output.includes(fault),
+    );
   });
   /** The line of the user's code at the selected event. */
   readonly place = computed((): SourcePlace | undefined => {
