@@ -4,7 +4,7 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
 import { readFailureFile } from '@barksim/fuzzer';
-import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, type TestContext } from 'vitest';
 import type { Failure } from '@barksim/sim-core';
 import { readTemplate } from '../src/templates.ts';
 import { openPage } from './support/open-page.ts';
@@ -66,10 +66,7 @@ describe('the page of a failure', () => {
     const text = await page.getByRole('listbox').innerText();
     for (const line of failure.story!.lines) expect(text).toContain(line.text);
     expect(text).toContain(`Violation: ${failure.violation.seen}`);
-  });
-
-  it('has none of the panes of a service', async (context) => {
-    expect(await (await openRun(context)).getByRole('tab').count()).toBe(0);
+    expect(await page.getByRole('tab').count(), 'panes of a service').toBe(0);
   });
 
   it('shows causes and states, and finds events, with the keyboard alone', async (context) => {
@@ -127,7 +124,7 @@ if (!fs.existsSync('notes.txt')) {
 console.log('store is ready');
 http.createServer(async (request, response) => {
   if (request.method === 'POST') fs.appendFileSync('notes.txt', (await json(request)).text);
-  response.end(fs.readFileSync('notes.txt'));
+  response.setHeader('connection', 'close').end(fs.readFileSync('notes.txt'));
 }).listen(80);`,
   'client.mjs': `import { setTimeout as sleep } from 'node:timers/promises';
 import { expose } from 'barksim/inside';
@@ -156,8 +153,9 @@ describe('the page of a failure of Node.js processes', () => {
   let file: string;
   let shared: Page | undefined;
 
-  beforeAll(() => {
-    file = findFailure(NOTES, 'fuzz notes.sim.mjs --workers 1').page;
+  // The shell has a working directory only during a test.
+  beforeEach(() => {
+    file ??= findFailure(NOTES, 'fuzz notes.sim.mjs --workers 1').page;
   });
 
   /** Returns the page at the cause and without a search, with this pane. */

@@ -227,7 +227,7 @@ export class Secrets {
 
   #maskText(text: string, isOpen = false): string {
     if (text.length < MIN_VALUE_LENGTH) return text;
-    const spans = /[:=]|Bearer |--/.test(text) ? findPlaces(text) : [];
+    const spans = /[:=]|Bearer |--|\?\?|\|\|/.test(text) ? findPlaces(text) : [];
     spans.push(...findBinaryHeaders(text));
     for (const value of this.#values) {
       // As with `POSTGRES_PASSWORD=postgres`. Masking these words everywhere would garble the report.
