@@ -41,6 +41,17 @@ export const tooSlow = store('too-slow', { finalCheck: allAreReady, recoversWith
 export const stuck = store('stuck', { finalCheck: allAreReady }, { DELAY_MILLIS: 'Infinity' });
 export const endless = store('endless', { finalCheck: () => new Promise(() => {}) });
 
+/** A lost reply leaves an item that the client does not know. */
+async function onlyAddedAreReady(): Promise<void> {
+  assert.deepEqual(await call('/ready'), added);
+}
+export const unconfirmed = store('unconfirmed', { finalCheck: onlyAddedAreReady, recoversWithin: '1s' });
+export const slowAndUnconfirmed = store(
+  'slow-and-unconfirmed',
+  { finalCheck: onlyAddedAreReady, recoversWithin: '50s' },
+  { DELAY_MILLIS: '30000' },
+);
+
 async function count(): Promise<void> {
   const value = await call('/count');
   assert(!counts.has(value), `${value} is given twice`);

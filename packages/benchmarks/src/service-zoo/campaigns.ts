@@ -1,10 +1,11 @@
 /** Runs the scenarios of the zoo with the command line, as a user does, so that any version of barksim can be measured. */
-import { spawnSync } from 'node:child_process';
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { NO_FAULTS } from '@barksim/sim-core';
+import { readFailureFile, shrunkFileOf } from '@barksim/fuzzer';
+import { countFaults, NO_FAULTS } from '@barksim/sim-core';
 import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
 
 /** The search for one bug. */
@@ -23,6 +24,18 @@ export interface TwinCampaign {
   readonly seeds: number;
   readonly processorSeconds: number;
   readonly alarms: readonly Alarm[];
+}
+
+/** The failure of one bug, before and after `barksim shrink`. */
+export interface Shrunk {
+  readonly seed: string;
+  readonly foundFaults: number;
+  readonly faults: number;
+  /** Null if the scenario has no workload. */
+  readonly foundSteps: number | null;
+  readonly steps: number | null;
+  readonly storyLines: number;
+  readonly processorSeconds: number;
 }
 
 export interface Alarm {
@@ -50,6 +63,8 @@ interface Report {
 }
 
 const PRINT_PROCESSOR_TIME = new URL('print-processor-time.js', import.meta.url).href;
+/** As in the configuration of the zoo. */
+const FAILURES = 'barksim-failures';
 const PG = fileURLToPath(new URL('../../node_modules/pg', import.meta.url));
 
 /** Campaigns in a copy of the zoo, in which the chosen barksim is installed. */
@@ -61,7 +76,7 @@ export class Campaigns {
   constructor(options: CampaignsOptions) {
     this.#options = options;
     this.#barksim = path.resolve(options.checkout, 'packages', 'barksim');
-    fs.cpSync(ZOO_DIRECTORY, this.#directory, { recursive: true, filter: (file) => !/barksim-failures/.test(file) });
+    fs.cpSync(ZOO_DIRECTORY, this.#directory, { recursive: true, filter: (file) => !file.includes(FAILURES) });
     for (const folder of options.omitted ?? []) fs.rmSync(path.join(this.#directory, folder), { recursive: true });
     fs.mkdirSync(path.join(this.#directory, 'node_modules'), { recursive: true });
     fs.symlinkSync(this.#barksim, path.join(this.#directory, 'node_modules', 'barksim'), 'junction');
@@ -85,6 +100,26 @@ export class Campaigns {
     return { seeds, seed: null, processorSeconds, others };
   }
 
+  /** Shrinks the failure that a search has found. Also returns the report of the command. */
+  shrink(name: string, seed: string): { shrunk: Shrunk; report: string } {
+    const folder = path.join(this.#directory, FAILURES);
+    const fileName = fs.readdirSync(folder).find((each) => each.startsWith(`${name}.seed-${seed}.`))!;
+    const { status, stdout, stderr, processorSeconds } = this.#execute(['shrink', path.join(FAILURES, fileName)]);
+    if (status !== 1) throw new Error(`${name} does not shrink: ${stdout}${stderr}`);
+    const found = readFailureFile(path.join(folder, fileName));
+    const { plan, story } = readFailureFile(shrunkFileOf(path.join(folder, fileName)));
+    const shrunk = {
+      seed,
+      foundFaults: countFaults(found.plan),
+      faults: countFaults(plan),
+      foundSteps: found.plan.workload?.steps.length ?? null,
+      steps: plan.workload?.steps.length ?? null,
+      storyLines: story!.lines.length,
+      processorSeconds,
+    };
+    return { shrunk, report: stdout };
+  }
+
   runTwin(name: string, seeds: number): TwinCampaign {
     return this.#fuzz(name, [`--seeds=${seeds}`]);
   }
@@ -95,26 +130,27 @@ export class Campaigns {
 
   /** Throws if the campaign neither passes nor finds a violation under faults. */
   #fuzz(name: string, args: readonly string[]): TwinCampaign {
-    const { faults, workers } = this.#options;
-    const command = [path.join(this.#barksim, 'bundle', 'main.js'), 'fuzz', name, ...args, `--workers=${workers}`];
-    const { status, stdout, stderr } = spawnSync(
-      process.execPath,
-      ['--import', PRINT_PROCESSOR_TIME, ...command, '--no-shrink', '--json'],
-      {
-        cwd: this.#directory,
-        env: { ...process.env, SERVICE_ZOO_FAULTS: faults },
-        encoding: 'utf8',
-        maxBuffer: 2 ** 28,
-      },
-    );
+    const options = [`--workers=${this.#options.workers}`, '--no-shrink', '--json'];
+    const { status, stdout, stderr, processorSeconds } = this.#execute(['fuzz', name, ...args, ...options]);
     if (stdout === '') throw new Error(`${name} does not run: ${stderr}`);
     const { seedsRun, failures, verdict, error, gaps }: Report = JSON.parse(stdout);
     if (status !== 0 && status !== 1) throw new Error(`${name}: ${JSON.stringify({ verdict, error, gaps })}`);
     return {
       // A campaign ends early if its run without faults fails.
       seeds: Math.max(seedsRun, 1),
-      processorSeconds: Math.round(Number(stderr.split('\n').at(-1)) / 1e5) / 10,
+      processorSeconds,
       alarms: failures.map(({ seed, property }) => ({ seed, property })),
     };
+  }
+
+  #execute(args: readonly string[]): SpawnSyncReturns<string> & { processorSeconds: number } {
+    const main = path.join(this.#barksim, 'bundle', 'main.js');
+    const result = spawnSync(process.execPath, ['--import', PRINT_PROCESSOR_TIME, main, ...args], {
+      cwd: this.#directory,
+      env: { ...process.env, SERVICE_ZOO_FAULTS: this.#options.faults },
+      encoding: 'utf8',
+      maxBuffer: 2 ** 28,
+    });
+    return { ...result, processorSeconds: Math.round(Number(result.stderr.split('\n').at(-1)) / 1e5) / 10 };
   }
 }

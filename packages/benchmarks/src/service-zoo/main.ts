@@ -1,12 +1,24 @@
 /** `npm run zoo:services`: measures how many seeds it takes to find each bug of a service, and runs the fixed twins. */
+import fs from 'node:fs';
 import os from 'node:os';
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { didYouMean } from '@barksim/sim-core';
+import { didYouMean, NO_FAULTS } from '@barksim/sim-core';
 import { parseCount, refuse } from '../script.ts';
-import { Campaigns } from './campaigns.ts';
+import { Campaigns, type Shrunk } from './campaigns.ts';
 import { readBugs, type ServiceBug } from './catalog.ts';
-import { describeSearches, describeShares, describeTwin, record, type Results } from './results.ts';
+import {
+  describeMedians,
+  describeSearches,
+  describeShares,
+  describeShrunk,
+  describeTwin,
+  record,
+  recordedSeedOf,
+  recordShrunk,
+  type Results,
+} from './results.ts';
 
 const USAGE = `usage: npm run zoo:services -- [NAME...] [options]
   --seeds N     maximum number of seeds per search; 0 runs only the twins (default: 1000)
@@ -15,6 +27,8 @@ const USAGE = `usage: npm run zoo:services -- [NAME...] [options]
   --workers N   number of threads (default: one per core)
   --before DIR  measure the built checkout in DIR, which has no default faults, for the columns "before";
                 later bugs run in this checkout, with the same kinds of faults
+  --shrink      shrink a failure of each bug that the recorded searches have found, instead of searching again
+  --reports DIR with --shrink, write the report of each shrunk failure to DIR/NAME.txt
   --write       update docs/internals/service-zoo.md`;
 
 const OPTIONS = {
@@ -23,6 +37,8 @@ const OPTIONS = {
   twins: { type: 'string', default: '0' },
   workers: { type: 'string', default: String(os.availableParallelism()) },
   before: { type: 'string' },
+  shrink: { type: 'boolean', default: false },
+  reports: { type: 'string' },
   write: { type: 'boolean', default: false },
 } as const;
 
@@ -35,10 +51,13 @@ const limit = parseCount('seeds', options.seeds, 0);
 const repeats = parseCount('repeats', options.repeats);
 const twinSeeds = parseCount('twins', options.twins, 0);
 const workers = parseCount('workers', options.workers);
+if (options.reports !== undefined && !options.shrink) refuse('--reports has no effect: expected --shrink');
+if (options.shrink && options.before !== undefined) refuse('--shrink measures this checkout: expected no --before');
 const allBugs = readBugs();
 const bugs = names.length === 0 ? allBugs : names.map(findBug);
 
 const results: Results = { searches: {}, twins: {} };
+const shrunk: Record<string, Shrunk> = {};
 const faults = options.before === undefined ? undefined : FAULTS_BEFORE;
 const current = new Campaigns({ checkout: THIS_CHECKOUT, faults, workers });
 // The old version does not know workloads.
@@ -52,6 +71,8 @@ old?.close();
 
 const searches = Object.values(results.searches);
 if (searches.length > 0) console.log(`\n${describeShares(searches)}`);
+if (Object.keys(shrunk).length > 0) console.log(`\n${describeMedians(Object.values(shrunk))}`);
+if (options.write && options.shrink) recordShrunk(allBugs, shrunk);
 if (options.write) record(allBugs, options.before === undefined ? 'after' : 'before', results);
 const hasMiss = searches.flat().some(({ seed }) => seed === null);
 const hasFalseAlarm = Object.values(results.twins).some(({ alarms }) => alarms.length > 0);
@@ -64,7 +85,9 @@ function measure(bug: ServiceBug): boolean {
   const { name, twin } = bug;
   const campaigns = hasWorkload(bug) ? current : (old ?? current);
   try {
-    if (limit > 0) {
+    if (options.shrink) {
+      shrink(bug);
+    } else if (limit > 0) {
       results.searches[name] = Array.from({ length: repeats }, (_, n) => campaigns.search(bug, n * limit, limit));
       console.log(`${name.padEnd(20)}${describeSearches(results.searches[name])}`);
     }
@@ -77,6 +100,23 @@ function measure(bug: ServiceBug): boolean {
     console.error((error as Error).message);
     return false;
   }
+}
+
+/** The search starts at the recorded seed. It goes on if runs have changed since then. */
+function shrink(bug: ServiceBug): void {
+  const { name } = bug;
+  const recorded = recordedSeedOf(name);
+  if (recorded === undefined) return console.log(`${name.padEnd(20)}no search has found it`);
+  const { seed } = current.search(bug, recorded === NO_FAULTS ? 0 : Number(recorded), limit);
+  if (seed === null) throw new Error(`${name}: no failure in ${limit} seeds from seed ${recorded}`);
+  const result = current.shrink(name, seed);
+  shrunk[name] = result.shrunk;
+  console.log(`${name.padEnd(20)}${describeShrunk(result.shrunk)}`);
+  if (options.reports === undefined) return;
+  // npm runs scripts in the root of the repository.
+  const folder = path.resolve(process.env['INIT_CWD'] ?? '', options.reports);
+  fs.mkdirSync(folder, { recursive: true });
+  fs.writeFileSync(path.join(folder, `${name}.txt`), result.report);
 }
 
 function readArguments(): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {

@@ -1,10 +1,11 @@
 /** The recorded results of the service zoo, and their tables in the docs. */
 import fs from 'node:fs';
 import { writeSection } from '../script.ts';
-import type { Alarm, Search, TwinCampaign } from './campaigns.ts';
+import type { Alarm, Search, Shrunk, TwinCampaign } from './campaigns.ts';
 import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
 
 const FILE = new URL('results.json', ZOO_DIRECTORY);
+const SHRUNK_FILE = new URL('shrunk.json', ZOO_DIRECTORY);
 const PAGE = new URL('../../../../docs/internals/service-zoo.md', import.meta.url);
 
 /** The results of one version of barksim, by the name of the scenario. */
@@ -29,6 +30,52 @@ export function record(bugs: readonly ServiceBug[], column: Column, { searches, 
   writeSection(PAGE, 'postgres', postgresTable(postgres, recorded.after));
   const mistakes = bugs.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source]);
   writeSection(PAGE, 'mistakes', table(['bug', 'mistake', 'modeled on'], mistakes));
+}
+
+/** Returns the seed of the first recorded search that has found the bug, if there is one. */
+export function recordedSeedOf(name: string): string | undefined {
+  const { after }: Recorded = JSON.parse(fs.readFileSync(FILE, 'utf8'));
+  return after.searches[name]?.find(({ seed }) => seed !== null)?.seed ?? undefined;
+}
+
+/** Adds the shrunk failures to the recorded ones, and writes their table again. */
+export function recordShrunk(bugs: readonly ServiceBug[], results: Readonly<Record<string, Shrunk>>): void {
+  const recorded: Record<string, Shrunk> = { ...JSON.parse(fs.readFileSync(SHRUNK_FILE, 'utf8')), ...results };
+  fs.writeFileSync(SHRUNK_FILE, `${JSON.stringify(recorded, null, 2)}\n`);
+  const rows = bugs.flatMap(({ name }) => {
+    const shrunk = recorded[name];
+    if (shrunk === undefined) return [];
+    const { seed, foundFaults, faults, foundSteps, steps, storyLines } = shrunk;
+    const counts = [foundFaults, faults, foundSteps, steps, storyLines].map((count) => String(count ?? ''));
+    return [[`\`${name}\``, seed, ...counts, timeOf(shrunk)]];
+  });
+  const heads = ['bug', 'seed', 'faults as found', 'faults', 'steps as found', 'steps', 'lines', 'time'];
+  writeSection(PAGE, 'shrunk', `${table(heads, rows)}\n\n${describeMedians(Object.values(recorded))}`);
+}
+
+/** Such as `faults: 1, steps: 2, lines: 9, time: 3.1 s`. */
+export function describeShrunk({
+  faults,
+  steps,
+  storyLines,
+  processorSeconds,
+}: Omit<Shrunk, 'seed' | 'foundFaults' | 'foundSteps'>): string {
+  return `faults: ${faults}, ${steps === null ? '' : `steps: ${steps}, `}lines: ${storyLines}, time: ${timeOf({ processorSeconds })}`;
+}
+
+/** Of two figures in the middle, it has the larger one. */
+export function describeMedians(results: readonly Shrunk[]): string {
+  const medianOf = (field: Exclude<keyof Shrunk, 'seed'>): number | null => {
+    const values = results.flatMap((result) => result[field] ?? []).toSorted((left, right) => left - right);
+    return values[values.length >> 1] ?? null;
+  };
+  const medians = {
+    faults: medianOf('faults')!,
+    steps: medianOf('steps'),
+    storyLines: medianOf('storyLines')!,
+    processorSeconds: medianOf('processorSeconds')!,
+  };
+  return `Medians of ${results.length} failures: ${describeShrunk(medians)}.`;
 }
 
 /** Such as `12 seeds in 3.1 s, over 1000 seeds in 40.0 s`. */
@@ -90,7 +137,7 @@ function seedsOf({ seed, seeds }: Search): string {
   return seed === null ? `over ${seeds}` : String(seeds);
 }
 
-function timeOf({ processorSeconds }: Search | TwinCampaign): string {
+function timeOf({ processorSeconds }: Pick<Search, 'processorSeconds'>): string {
   return `${processorSeconds.toFixed(1)} s`;
 }
 

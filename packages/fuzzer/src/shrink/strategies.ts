@@ -119,7 +119,7 @@ const FEWEST_FAULTS: Strategy = {
   ],
   patiencesMicros: [5 * SECOND, MINUTE],
   maxEvents: 30_000,
-  maxShareOfStage: 0.5,
+  maxShareOfStage: 0.4,
   limitMillis: 120_000,
   skipsRepeats: true,
   costOf(report) {

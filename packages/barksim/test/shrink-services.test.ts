@@ -1,0 +1,94 @@
+/** The shrinker with scenarios of processes. */
+import { describe, expect, it } from 'vitest';
+import { describeFailure } from '@barksim/debugger';
+import { shrinkFailure, type ShrinkOptions, type ShrinkProgress } from '@barksim/fuzzer';
+import {
+  callFromEventLoop,
+  failureOf,
+  NO_FAULTS,
+  runSeed,
+  SECOND,
+  type Failure,
+  type Fault,
+  type Plan,
+  type Scenario,
+} from '@barksim/sim-core';
+import * as scenarios from './workload/scenarios.ts';
+
+const [STORE, TEST] = [0, 1];
+const FAULTS_END_MICROS = 20 * SECOND;
+
+const pause = (seconds: number): Fault => ({
+  kind: 'pause',
+  nodes: [STORE],
+  at: seconds * SECOND,
+  until: seconds * SECOND + 1_000,
+});
+
+const onAdd = (action: 'fail' | 'lose-reply', occurrence: number): Fault => ({
+  kind: 'call-fault',
+  nodes: [TEST],
+  call: 'POST store/add',
+  action,
+  occurrence,
+  at: 4 * SECOND,
+  until: FAULTS_END_MICROS,
+});
+
+/** Returns the failure of a run with these faults, in which one client adds an item each second. */
+function failWith(scenario: Scenario, faults: readonly Fault[]): Promise<Failure> {
+  return callFromEventLoop(() => {
+    const { settings, workload } = runSeed(scenario, NO_FAULTS, { maxEvents: 1, checksEnd: false }).plan;
+    const steps = [5, 6, 7, 8, 9, 10].map((number) => ({
+      name: 'add',
+      number,
+      client: 1,
+      atMicros: number * SECOND,
+      seed: 0,
+    }));
+    const plan: Plan = { settings, faults, workload: { ...workload!, steps }, faultsEndMicros: FAULTS_END_MICROS };
+    return failureOf(scenario, runSeed(scenario, '1', { plan }))!;
+  });
+}
+
+async function shrink(scenario: Scenario, faults: readonly Fault[], options?: ShrinkOptions): Promise<Failure> {
+  return (await shrinkFailure(scenario, await failWith(scenario, faults), options))!;
+}
+
+describe('the shrinker of services', () => {
+  it('shows a bug that needs no fault with none, and with the verdict of the whole patience', async () => {
+    const { plan, violation } = await shrink(scenarios.stuck, [pause(6), onAdd('fail', 2), pause(8)]);
+    expect([plan.faults, plan.interventions, plan.workload!.steps.length]).toEqual([[], undefined, 1]);
+    expect(violation.seen).toContain('still so after 6m');
+  });
+
+  it('removes the steps before the call that a fault hits', async () => {
+    const { plan } = await shrink(scenarios.unconfirmed, [pause(6), onAdd('lose-reply', 5), onAdd('fail', 50)]);
+    expect(plan.faults).toMatchObject([{ action: 'lose-reply', occurrence: 1 }]);
+    expect(plan.workload!.steps).toHaveLength(1);
+  });
+
+  it('keeps a fault without which the system is only slow', async () => {
+    const { plan } = await shrink(scenarios.slowAndUnconfirmed, [onAdd('lose-reply', 1)]);
+    expect(plan.faults).toMatchObject([{ action: 'lose-reply' }]);
+  });
+
+  it('counts loaded modules in its budget', async () => {
+    const scenario = scenarios.unconfirmed;
+    const failure = await failWith(scenario, [onAdd('lose-reply', 1)]);
+    const [found, withoutFaults] = await callFromEventLoop(() =>
+      [failure.plan, { ...failure.plan, faults: [] }].map((plan) => runSeed(scenario, '1', { plan })),
+    );
+    const progress: ShrinkProgress[] = [];
+    await shrinkFailure(scenario, failure, { maxEvents: 1, onProgress: (each) => progress.push(each) });
+    expect(found!.extraWork).toBeGreaterThan(0);
+    expect(progress).toHaveLength(1);
+    expect(progress[0]!.events).toBeGreaterThan(found!.events + withoutFaults!.events + 2 * found!.extraWork);
+  });
+
+  it('says in the report that its wall-clock limit has ended the search', async () => {
+    const shrunk = await shrink(scenarios.unconfirmed, [onAdd('lose-reply', 1)], { limitMillis: 0 });
+    expect(shrunk.plan.workload!.steps).toHaveLength(6);
+    expect(describeFailure(shrunk).replaceAll(/\s+/g, ' ')).toContain('stopped at its wall-clock limit');
+  });
+});
