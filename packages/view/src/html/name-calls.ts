@@ -7,21 +7,21 @@ export function withCallNames(run: RunOverview): RunOverview {
   const sentences = new Map<number, { node: string; text: string }[]>();
   const arrows = new Map<number, string>();
   const tell = (index: number, node: string, text: string): void => {
-    sentences.set(index, [...(sentences.get(index) ?? []), { node, text: `${node} ${text}` }]);
+    sentences.set(index, [...(sentences.get(index) ?? []), { node, text }]);
   };
   for (const { protocol, node, target, title: whole, start, arrival, end } of run.activity.calls) {
     const title = shortened(whole, MAX_TITLE);
     if (protocol === 'file') {
-      tell(start.eventIndex, node, `calls ${title}`);
+      tell(start.eventIndex, node, `${node}: ${title}`);
       continue;
     }
-    tell(start.eventIndex, node, `sends ${title} to ${target}`);
+    tell(start.eventIndex, node, `${node} sends to ${target}: ${title}`);
     if (arrival !== undefined) {
-      tell(arrival.eventIndex, target, `receives ${title} from ${node}`);
+      tell(arrival.eventIndex, target, `${target} receives from ${node}: ${title}`);
       arrows.set(arrival.eventIndex, title);
     }
     if (end !== undefined) {
-      tell(end.eventIndex, node, `gets ${end.outcome} for ${title}`);
+      tell(end.eventIndex, node, `${node}: ${title} -> ${end.outcome}`);
       arrows.set(end.eventIndex, end.outcome);
     }
   }

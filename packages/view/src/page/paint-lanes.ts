@@ -17,6 +17,8 @@ export interface LaneScene {
   /** Distance of an event from the top of its row. */
   readonly anchor: number;
   readonly font: string;
+  /** Whether arrows get no label that only names the type of their packet. */
+  readonly hidesPackets: boolean;
 }
 
 /** Rows outside of the view whose messages may cross it. */
@@ -150,7 +152,14 @@ class LanePainter {
       const color = isViolation ? palette.bad : isSelected ? palette.accent : palette.soft;
       const [x1, x2] = [this.#laneOf(arrival.from), this.#laneOf(arrival.to)];
       this.#arrow(x1, Math.min(sentAt, y), x2, y, color, isSelected || isViolation ? 2 : 1.1);
-      this.#labels.push({ text: arrival.name, x: (x1 + x2) / 2, y: (sentAt + y) / 2, room: Math.abs(x2 - x1), color });
+      if (!this.#scene.hidesPackets || arrival.name !== event.type)
+        this.#labels.push({
+          text: arrival.name,
+          x: (x1 + x2) / 2,
+          y: (sentAt + y) / 2,
+          room: Math.abs(x2 - x1),
+          color,
+        });
     }
     for (const { from, to } of [...losses, ...routineLosses]) {
       const start = this.#laneOf(from);

@@ -110,6 +110,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       scrollTop: scrollTop.value,
       palette: palette.value,
       anchor: (ROW_PADDING + LINE / 2) * rem,
+      hidesPackets: state.isService.value && state.level.value !== 'all',
       font: `${rem * 0.75}px ${FONT}`,
     });
   });

@@ -39,8 +39,11 @@ export class PageState {
   readonly event = computed((): OverviewEvent | undefined => this.run.value.events[this.selected.value]);
   readonly words = computed(() => wordsOf(this.query.value));
   readonly service: ServiceState = new ServiceState(this);
-  /** Whether the run has processes, and the page has panes for them. */
-  readonly isService = computed(() => this.service.panes.value.length > 0);
+  /** Whether the run has processes that make calls or print. */
+  readonly isService = computed(() => {
+    const { calls, output } = this.service.items.value;
+    return calls.length + output.length > 0;
+  });
   readonly #found = computed(() => eventsOf(this.service.found.value));
   readonly isShown = computed(() =>
     chooseEvents(this.run.value, {

@@ -109,7 +109,8 @@ export function CallsInProgress({ state: { service, run } }: { state: PageState 
         {calls.slice(0, MAX_IN_PROGRESS).map((call) => (
           <li key={call.id}>
             <button type="button" onClick={() => service.selectCall(call)}>
-              <b>{`#${call.start.eventIndex}`}</b> {call.title} <small>{nodesOf(call)}</small>{' '}
+              <b>{`#${call.start.eventIndex}`}</b> {call.title}{' '}
+              <small>{nodesOf(call) + (call.end?.isFailed === true ? ', later' : '')}</small>{' '}
               {call.end?.isFailed !== false && <Outcome call={call} run={run.value} />}
             </button>
           </li>

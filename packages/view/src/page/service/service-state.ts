@@ -50,8 +50,15 @@ export class ServiceState {
   /** The line of the user's code at the selected event. */
   readonly place = computed((): SourcePlace | undefined => {
     const index = this.#index.value;
-    const named = this.#page.tab.value.source.recording?.places.find(({ eventIndex }) => eventIndex === index);
-    return this.#chosen.value?.place ?? this.call.value?.place ?? named;
+    const call = this.call.value;
+    // The line of another call would seem to belong to the selected one.
+    const others =
+      call === undefined
+        ? this.#page.tab.value.source.recording?.places
+        : this.items.value.output.flatMap(({ eventIndex, place }) =>
+            place === undefined ? [] : { eventIndex, ...place },
+          );
+    return this.#chosen.value?.place ?? call?.place ?? others?.find(({ eventIndex }) => eventIndex === index);
   });
   /** The files that a crash in the selected event has changed. */
   readonly damagedFiles = computed(() =>
