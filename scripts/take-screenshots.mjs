@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+// oxlint-disable-next-line eslint/no-restricted-imports -- the script must look where the tests look
 import { findBrowser } from '../packages/barksim/test/support/find-browser.mjs';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 
