@@ -114,7 +114,7 @@ describe('a final check', () => {
 
   it('fails if the system is stuck, at its first miss, and again in a replay', async () => {
     const report = await run(scenarios.stuck);
-    expect(report.violations[0]!.seen).toMatch(/id1 is not ready \(.*scenarios\.ts:\d+\) \(stuck: still so after 6m/);
+    expect(report.violations[0]!.seen).toMatch(/id1 is not ready \(.*scenarios\.ts:\d+\) \(still so after 6m/);
     expect(report.simulatedMicros - report.violations[0]!.atMicros).toBeGreaterThan(5 * MINUTE);
     const replay = await callFromEventLoop(() => replayFailure(scenarios.stuck, failureOf(scenarios.stuck, report)!));
     expect([replay.outcome, replay.isSameRun]).toEqual(['reproduced', true]);
@@ -127,7 +127,7 @@ describe('a final check', () => {
   });
 
   it('must return', async () => {
-    expect((await violationOf(scenarios.endless))!.seen).toMatch(/^it has not returned \(stuck/);
+    expect((await violationOf(scenarios.endless))!.seen).toMatch(/^it has not returned \(still/);
   });
 
   it('is skipped by a run that is told to end before it passes', async () => {

@@ -13,6 +13,8 @@ export interface Narrator<State = any, Message = any> {
   message?(message: Message): string;
   /** Whether the loss of a message does not matter, such as that of a heartbeat. */
   isRoutine?(message: Message): boolean;
+  /** Describes a message that is only a piece of what its sender wrote. A suspicious cut matters in every story. */
+  piece?(message: Message): { readonly text: string; readonly isSuspicious: boolean } | undefined;
   /** Describes an operation that the node recorded, such as `put key 1 7`. */
   operation?(operation: any): string;
   /** Describes the result of a successful operation. */

@@ -1,5 +1,6 @@
 /** Tells a part of a run with the narrators of its scenario. Records the states of all its events, which takes time. */
 import type { World } from '@barksim/sim-core/internal';
+import { describeCall, type CallSentence } from './call-sentences.ts';
 import { toRunEvent, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
 import { PlainNarrator, type PlainSentence } from './plain-narrator.ts';
@@ -15,6 +16,7 @@ export class Narration {
   readonly #nodes: RunNodes;
   /** Tell notes and operations, and changes of the state if the scenario has no narrator. */
   readonly #plain: ReadonlyMap<string, PlainNarrator>;
+  readonly #calls: ReadonlyMap<number, readonly CallSentence[]>;
   readonly #fates = new MessageFates();
   /** The latest state of each node. */
   readonly #states: Map<string, unknown>;
@@ -23,7 +25,8 @@ export class Narration {
   readonly #memory = new Map<unknown, unknown>();
 
   /** Tells the events from `first` on. `finalWorld` is the world after the last one. Throws what a narrator throws. */
-  constructor({ timeline, nodes, violation }: RunModel, first: number, finalWorld: World) {
+  constructor(model: RunModel, first: number, finalWorld: World) {
+    const { timeline, nodes, violation } = model;
     const { events, firstStates } = recordEvents(timeline, Math.max(1, first), finalWorld);
     const lines = events.flatMap((event) => event.lines);
     const clients = new Set(lines.filter(({ kind }) => kind === 'invoke').map(({ node }) => node));
@@ -32,6 +35,7 @@ export class Narration {
       nodes.names.map((name) => [name, new PlainNarrator(!hasNarrators && !clients.has(name), nodes.narratorOf(name))]),
     );
     this.#nodes = nodes;
+    this.#calls = groupByEvent(model.activity.calls.flatMap(describeCall));
     for (const event of events) this.#fates.add(event);
     this.#states = new Map(firstStates);
     this.#mask = finalWorld.secrets.mask;
@@ -51,13 +55,15 @@ export class Narration {
       this.#states.set(node, change.after);
       const narrated = { ...event, ...change, nodeNames: nodes.names, stateOf, memory: this.#memory };
       const sentences: PlainSentence[] = [
-        ...(nodes.narratorOf(node).event?.(narrated) ?? []),
+        ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({ ...sentence, isNarrated: true })),
+        ...(this.#calls.get(eventIndex) ?? []).filter((sentence) => sentence.node === node),
         ...this.#plain.get(node)!.event(narrated),
       ];
       const lost = nodes.listSent(node, losses);
       // A message that waits for a sync is sent later than its reason is told.
       if (lost !== '' && sentences.length === 0) sentences.push({ text: `${node} sends ${lost}`, importance: 1 });
-      const arrival = this.#fates.describeArrival(eventIndex);
+      // A process reads the segments of a stream in order, however they arrive.
+      const arrival = nodes.narratorOf(node).piece === undefined ? this.#fates.describeArrival(eventIndex) : '';
       const loss = sentences[0]?.text === `${node} sends ${lost}` ? 'lost' : `lost: ${lost}`;
       const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost === '' ? [] : [loss])];
       return sentences.map((sentence, place) => ({

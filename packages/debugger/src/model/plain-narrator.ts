@@ -23,6 +23,8 @@ const MAX_CHANGES = 3;
 const MAX_CONTENT_LENGTH = 24;
 
 export interface PlainSentence extends Sentence {
+  /** Whether a narrator of the scenario has said it. */
+  readonly isNarrated?: boolean;
   /** The operation that the sentence is about. */
   readonly startOf?: OperationId;
   readonly endOf?: OperationId;

@@ -2,11 +2,12 @@
 import { formatDuration, type Failure } from '@barksim/sim-core';
 
 export type NamedRun = Pick<Failure, 'scenario' | 'failingSeed' | 'foundIn'> & {
+  readonly events?: number;
   readonly options: Pick<Failure['options'], 'bug' | 'strict'>;
 };
 
 /** Such as `counter, seed 19 with --until 20s, bug R1 planted`, or `counter, shrunk from seed 19`. */
-export function nameRun({ scenario, failingSeed, foundIn, options: { bug, strict } }: NamedRun): string {
+export function nameRun({ scenario, failingSeed, foundIn, events, options: { bug, strict } }: NamedRun): string {
   const parts = [scenario];
   if (failingSeed !== undefined) {
     const { seed, untilMicros, liveness } = failingSeed;
@@ -16,7 +17,8 @@ export function nameRun({ scenario, failingSeed, foundIn, options: { bug, strict
       ...(strict ? ['--strict'] : []),
     ];
     const needs = flags.length === 0 ? '' : ` with ${flags.join(' ')}`;
-    parts.push(`${foundIn === undefined ? '' : 'shrunk from '}seed ${seed}${needs}`);
+    const hasShrunk = foundIn !== undefined && foundIn.events !== events;
+    parts.push(`${hasShrunk ? 'shrunk from ' : ''}seed ${seed}${needs}`);
   }
   if (bug !== null) parts.push(`bug ${bug} planted`);
   return parts.join(', ');

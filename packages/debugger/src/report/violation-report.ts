@@ -2,7 +2,7 @@
 import { countFaults, formatMicros, type Failure } from '@barksim/sim-core';
 import { PLAIN, type Style } from '../rendering/palette.ts';
 import { formatTraceLines } from '../rendering/trace-lines.ts';
-import { withPrintableTexts } from './printable.ts';
+import { printable, withPrintableTexts } from './printable.ts';
 import { nameRun } from './run-name.ts';
 import { describeStarvation } from './starvation-text.ts';
 import { formatStory } from './story-text.ts';
@@ -40,8 +40,9 @@ export function describeFailure(
   const at = `event ${violation.eventIndex}, at ${formatMicros(violation.atMicros)} of virtual time`;
   const lines = [
     `${style.bad('Violation')} ${style.strong(violation.property)}`,
-    labelled('expected', violation.expected, width),
-    labelled('seen', violation.seen, width),
+    ...(violation.expected === violation.property ? [] : [labelled('expected', violation.expected, width)]),
+    // The diff of an assertion has several lines.
+    ...given.violation.seen.split('\n').map((line, place) => labelled(place === 0 ? 'seen' : '', printable(line), width)),
     labelled('at', at, width),
     ...(violation.nodes.length === 0 ? [] : [labelled('nodes', violation.nodes.join(', '), width)]),
     labelled('run', `${nameRun(failure)}, fingerprint ${failure.fingerprint}`, width),

@@ -1,5 +1,5 @@
 /** Merges sentences that repeat, so that a story needs fewer lines. */
-import { withRemark, type NodeSentence } from '../model/run-event.ts';
+import { withRemark, type NodeSentence, type PlacedSentence } from '../model/run-event.ts';
 
 /** Sentences further apart are not merged. */
 const MAX_DISTANCE = 20;
@@ -7,6 +7,8 @@ const MAX_DISTANCE = 20;
 export interface MergedSentence extends NodeSentence {
   /** Number of equal sentences that were merged into this one. Default: 1. */
   readonly count?: number;
+  /** The event of the last of these. */
+  readonly lastIndex?: number;
   /** The sentences of single nodes that were merged into this one. */
   readonly members?: readonly NodeSentence[];
 }
@@ -25,19 +27,20 @@ export function mergeSentences(events: readonly MergedSentence[], last: number):
 
 /** Merges equal sentences about the same node, if there is no other one between them: `c1 repeats get "x", 3 times`. */
 function mergeRepeated(events: readonly MergedSentence[]): MergedSentence[] {
-  const runs: { readonly first: MergedSentence; count: number }[] = [];
+  const runs: { readonly first: MergedSentence; count: number; lastIndex: number }[] = [];
   const lastOfNode = new Map<string, (typeof runs)[number]>();
   for (const event of events) {
     const last = lastOfNode.get(event.node);
     if (last?.first.text === event.text) {
       last.count += 1;
+      last.lastIndex = event.eventIndex;
       continue;
     }
-    const run = { first: event, count: 1 };
+    const run = { first: event, count: 1, lastIndex: event.eventIndex };
     runs.push(run);
     lastOfNode.set(event.node, run);
   }
-  return runs.map(({ first, count }) => (count === 1 ? first : { ...first, count }));
+  return runs.map(({ first, ...repeats }) => (repeats.count === 1 ? first : { ...first, ...repeats }));
 }
 
 /** Merges sentences that differ only in the node: `each of n1 and n2 votes for n3`. */
@@ -60,10 +63,36 @@ function mergeNodes(events: readonly MergedSentence[]): MergedSentence[] {
   }
   return groups.map(({ members }) => {
     const first = members[0] as MergedSentence;
-    if (members.length === 1) return first;
-    const nodes = members.map(({ node }) => node).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-    const names = `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
-    return { ...first, text: `each of ${names}${predicateOf(first)}`, members };
+    return members.length === 1 ? first : { ...first, text: `${subjectOf(members)}${predicateOf(first)}`, members };
+  });
+}
+
+/** Such as `each of n1 and n2`. */
+function subjectOf(members: readonly NodeSentence[]): string {
+  const nodes = members.map(({ node }) => node).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  return nodes.length === 1 ? nodes[0]! : `each of ${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
+}
+
+/**
+ * Makes the order of a story true. A sentence about several nodes is split where another line lies between them. A
+ * sentence that repeats beyond the next line says until when.
+ */
+export function keepOrder<Line extends PlacedSentence & Partial<MergedSentence>>(lines: readonly Line[]): Line[] {
+  const parts = lines.flatMap((line) => (line.members ?? [line]).map((member) => ({ line, member })));
+  const runs: { readonly line: Line; readonly members: PlacedSentence[] }[] = [];
+  for (const { line, member } of parts.sort((a, b) => a.member.eventIndex - b.member.eventIndex)) {
+    if (runs.at(-1)?.line === line) runs.at(-1)!.members.push(member);
+    else runs.push({ line, members: [member] });
+  }
+  return runs.map(({ line, members: all }, place): Line => {
+    const members = all as MergedSentence[];
+    const { eventIndex, atMicros, node } = members[0]!;
+    const lastIndex = Math.max(...members.map((member) => member.lastIndex ?? 0));
+    const goesOn = lastIndex > (runs[place + 1]?.members[0]!.eventIndex ?? Infinity);
+    const ending = (text: string): string => (goesOn ? text.replace(/ times\]$/, ` times until #${lastIndex}]`) : text);
+    if (line.members === undefined) return { ...line, text: ending(line.text) };
+    const text = ending(subjectOf(members) + line.text.slice(subjectOf(line.members).length));
+    return { ...line, eventIndex, atMicros, node, text, members };
   });
 }
 

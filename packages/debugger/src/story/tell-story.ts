@@ -1,5 +1,6 @@
 /** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
-import { idOfStep, type Failure, type ReportedViolation, type Scenario, type Story } from '@barksim/sim-core';
+import { idOfStep, TEST_NODE, type Failure, type ReportedViolation, type Scenario, type Story } from '@barksim/sim-core';
+import type { World } from '@barksim/sim-core/internal';
 import { describeInGeneral } from '../model/describe-event.ts';
 import { Narration } from '../model/narration.ts';
 import type { PlacedSentence, TracedEvent } from '../model/run-event.ts';
@@ -7,10 +8,15 @@ import { RunModel } from '../model/run-model.ts';
 import { chooseSentences } from './choose-sentences.ts';
 import { describeCallFaults, describeFaults, describeInterventions } from './describe-faults.ts';
 import { describeSilence } from './describe-silence.ts';
-import { mergeSentences, type MergedSentence } from './merge-sentences.ts';
+import { keepOrder, mergeSentences, type MergedSentence } from './merge-sentences.ts';
+import { excerpt } from './services/excerpts.ts';
+import { listFacts } from './services/facts.ts';
+import { findHealthyCalls } from './services/first-difference.ts';
+import { tellServices } from './services/service-story.ts';
 
 /** Number of events before the violation that a story covers. Recording them takes less than a second. */
 const MAX_EVENTS = 10_000;
+const STATE_WIDTH = 170;
 
 /** Adds the story to a failure, unless there is nothing to tell. */
 export function withStory(scenario: Scenario, failure: Failure): Failure {
@@ -49,13 +55,83 @@ type StorySentence = PlacedSentence & Pick<MergedSentence, 'members'>;
 
 /** The run must have a violation. Throws what a narrator throws. */
 export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: StoryOptions = {}): ToldStory {
+  const { eventIndex } = model.violation!;
+  const world = model.timeline.worldAt(eventIndex);
+  const narration = new Narration(model, eventIndex - maxEvents, world);
+  const tell = isAboutServices(model, narration) ? tellOfServices : tellOfProtocol;
+  const { lines, involved, shorten = (text) => text } = tell({ model, narration, world, isShrunk: foundIn !== undefined });
+  const story: Story = {
+    lines: lines.map(({ eventIndex: index, atMicros, text }) => ({ eventIndex: index, atMicros, text })),
+    nodes: involved
+      .map((id) => {
+        const name = model.nodes.names[id] as string;
+        const text = world.view.isUp(id) ? narration.describeNode(name, world.view.stateOf(id)) : 'down';
+        return { name, text: shorten(text) };
+      })
+      .filter(({ text }) => text !== ''),
+  };
+  world.dispose();
+  const sentences = lines.flatMap((line): readonly PlacedSentence[] => line.members ?? [line]);
+  return {
+    story,
+    narration,
+    chosenEvents: () => narration.describeEvents(sentences).filter(({ isMinor }) => !isMinor),
+  };
+}
+
+/** A run at its violation. */
+interface FailedRun {
+  readonly model: RunModel;
+  readonly narration: Narration;
+  readonly world: World;
+  readonly isShrunk: boolean;
+}
+
+interface Telling {
+  readonly lines: readonly StorySentence[];
+  /** The ids of the nodes whose states are told. */
+  readonly involved: readonly number[];
+  readonly shorten?: (state: string) => string;
+}
+
+/** False if a narrator tells the turning points of a protocol, such as elections, even if processes run it. */
+function isAboutServices({ activity }: RunModel, { sentences }: Narration): boolean {
+  return (
+    activity.calls.length + activity.output.length > 0 &&
+    !sentences.some(({ node, text, importance }) => importance === 3 && !text.startsWith(`${node} restarts`))
+  );
+}
+
+function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
+  const { timeline, nodes, activity } = model;
+  const { plan } = timeline;
+  const violation = model.violation!;
+  const facts = listFacts(narration, activity, nodes);
+  const faultCount = facts.filter(({ kind }) => kind === 'fault').length;
+  // Among many faults, the first difference is rarely the cause. A real server has no tape for another run.
+  const compares = faultCount > 0 && (isShrunk || faultCount === 1) && !activity.calls.some(({ protocol }) => protocol === 'sql');
+  const { lines, followed } = tellServices({
+    facts,
+    violation,
+    isShrunk,
+    nodeNames: nodes.names,
+    tester: plan.workload && TEST_NODE,
+    healthyCalls: compares ? findHealthyCalls(timeline, violation.atMicros) : undefined,
+  });
+  const interventions = describeInterventions(plan.interventions ?? [], narration.events);
+  return {
+    lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex),
+    involved: [...nodes.names.keys()],
+    shorten: (state) => excerpt(state, STATE_WIDTH, followed),
+  };
+}
+
+function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telling {
   const { timeline, nodes } = model;
   const { plan } = timeline;
   const nodeNames = nodes.names;
   const violation = model.violation!;
   const { eventIndex, atMicros, expected, seen, evidence } = violation;
-  const world = timeline.worldAt(eventIndex);
-  const narration = new Narration(model, eventIndex - maxEvents, world);
   const { events } = narration;
   const merged = mergeSentences(narration.sentences, eventIndex);
   const last = events.at(-1);
@@ -80,7 +156,7 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
   // The first sentences are often about the background.
   const sinceMicros = chosen[(chosen.length - 1) >> 1]?.atMicros ?? 0;
   // A shrunk failure needs all its faults. A single fault is worth a line, even if it has long ended.
-  const tellsAll = foundIn !== undefined || plan.faults.length === 1;
+  const tellsAll = isShrunk || plan.faults.length === 1;
   const faults = [
     ...describeFaults(world, events, tellsAll ? undefined : { nodes: involved, sinceMicros }),
     ...describeCallFaults(events).filter((line) => !chosen.some(({ text }) => text.startsWith(line.text))),
@@ -88,25 +164,6 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
   ];
   const running = involved.filter((id) => world.view.isUp(id)).map((id) => nodeNames[id] as string);
   const silence = isDeadline ? describeSilence(events, running, atMicros) : [];
-  const lines: StorySentence[] = [
-    ...faults,
-    ...chosen,
-    ...silence.map((text) => ({ eventIndex, atMicros, text })),
-  ].sort((a, b) => a.eventIndex - b.eventIndex);
-  const story: Story = {
-    lines: lines.map(({ eventIndex: index, atMicros: at, text }) => ({ eventIndex: index, atMicros: at, text })),
-    nodes: involved
-      .map((id) => {
-        const name = nodeNames[id] as string;
-        return { name, text: world.view.isUp(id) ? narration.describeNode(name, world.view.stateOf(id)) : 'down' };
-      })
-      .filter(({ text }) => text !== ''),
-  };
-  world.dispose();
-  const sentences = lines.flatMap((line): readonly PlacedSentence[] => line.members ?? [line]);
-  return {
-    story,
-    narration,
-    chosenEvents: () => narration.describeEvents(sentences).filter(({ isMinor }) => !isMinor),
-  };
+  const ending = silence.map((text) => ({ eventIndex, atMicros, text }));
+  return { lines: keepOrder<StorySentence>([...faults, ...chosen, ...ending]), involved };
 }

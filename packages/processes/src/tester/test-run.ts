@@ -15,7 +15,7 @@ import {
 import { Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import { withPlace } from '../loader/source-positions.ts';
-import { findIgnoredStatus, isBug, isThrownBy, mayComeFromFault, problemIn } from './step-errors.ts';
+import { findIgnoredStatus, isBug, isThrownBy, mayComeFromFault, problemIn, shortenMessage } from './step-errors.ts';
 
 /** The pause before the final check is tried again: at least this, and a share of the time so far. */
 const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
@@ -167,7 +167,7 @@ export class TestRun {
   #describe(error: unknown): string {
     if (!(error instanceof Error)) return String(error);
     const { name, message } = withPlace(error, (file) => this.#guest.project.toHost(file));
-    return `${name}: ${message.replaceAll(/\s*\n\s*/g, ' ')}`;
+    return `${name}: ${shortenMessage(message)}`;
   }
 
   #noteDuration(step: string, startMicros: Micros): void {

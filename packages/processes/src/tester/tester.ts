@@ -32,7 +32,8 @@ export function createTester(definition: TestDefinition, describeProcess: Descri
   const tester: PlacedProgram = {
     nodeKind: NODE_PROCESS,
     messageTypes: MESSAGE_TYPES,
-    narrator: processNarrator,
+    // The process exposes only the progress of the test.
+    narrator: { ...processNarrator, node: () => '' },
     createProgram: (group, cluster, rules) => createProgram(group, createOptions(group, cluster, rules), definition),
   };
   testers.set(definition, tester);

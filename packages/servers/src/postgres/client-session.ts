@@ -167,7 +167,12 @@ export function describeBatch({ statements, results, error }: SqlBatch): string 
   return outcome === '' ? text : `${text} -> ${outcome}`;
 }
 
+const READS_CATALOG =
+  /^\s*(?:select|with)\b.*\b(?:(?:from|join)\s+"?(?:pg_catalog|information_schema|pg_(?:type|class|namespace|range))\b|version\(\))/is;
+
 /** Stories leave out what drivers send by themselves. */
-function isSessionSetup({ results, error }: SqlBatch): boolean {
-  return error === undefined && results.every(({ tag }) => /^(?:SHOW|DEALLOCATE|DISCARD|RESET|$)/.test(tag));
+function isSessionSetup({ statements, results, error }: SqlBatch): boolean {
+  if (error !== undefined) return false;
+  if (statements.every(({ text }) => READS_CATALOG.test(text))) return true;
+  return results.every(({ tag }) => /^(?:SHOW|DEALLOCATE|DISCARD|RESET|$)/.test(tag));
 }

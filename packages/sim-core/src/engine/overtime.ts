@@ -100,7 +100,7 @@ export class Overtime {
     const leftMicros = patience!.limitMicros - waitedMicros;
     const pauseMicros = Math.max(MIN_PAUSE_MICROS, Math.floor(waitedMicros / PAUSE_DIVISOR));
     if (leftMicros > 0) return nowMicros + Math.min(pauseMicros, leftMicros);
-    const verdict = `${patience!.isBound ? 'too slow or stuck' : 'stuck'}: still so after ${formatDuration(patience!.limitMicros)}`;
+    const verdict = `${patience!.isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(patience!.limitMicros)}`;
     // The cause is before the first miss, and the events since then only repeat themselves.
     world.violation(property, expected, `${seen} (${verdict} without faults)`, [], {
       at: failingSince.get(position)!.at,

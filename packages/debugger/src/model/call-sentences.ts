@@ -1,0 +1,25 @@
+/** Describes the events in which an HTTP request arrives or ends. */
+import type { Sentence } from '@barksim/sim-core';
+import type { RunCall } from './run-activity.ts';
+
+export interface CallSentence extends Sentence {
+  readonly eventIndex: number;
+  readonly node: string;
+}
+
+export function describeCall({ protocol, node, target, title, arrival, end }: RunCall): CallSentence[] {
+  if (protocol !== 'http') return [];
+  const sentences: CallSentence[] = [];
+  if (arrival !== undefined) {
+    const text = `${target} receives ${title} from ${node}`;
+    sentences.push({ eventIndex: arrival.eventIndex, node: target, text, importance: 2 });
+  }
+  if (end !== undefined) {
+    const text =
+      end.reply === undefined
+        ? `${node} gets no response to ${title} from ${target}: ${end.outcome}`
+        : `${node} receives ${end.outcome} from ${target} for ${title}`;
+    sentences.push({ eventIndex: end.eventIndex, node, text, importance: 2 });
+  }
+  return sentences;
+}

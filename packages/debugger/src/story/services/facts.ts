@@ -1,0 +1,128 @@
+/** Lists everything that the story of a service may tell: calls, output, faults, crashes and restarts. */
+import { findFaultDefinition, type Fault, type TraceLine } from '@barksim/sim-core';
+import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
+import type { Narration } from '../../model/narration.ts';
+import type { EventMoment, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
+import type { RunNodes } from '../../model/run-nodes.ts';
+import { describeLoss } from './excerpts.ts';
+
+export interface Moment extends EventMoment {
+  /** The index of the event, plus a fraction that orders what happens within it. */
+  readonly order: number;
+}
+
+interface FactBase {
+  readonly at: Moment;
+  /** Empty for a fault of the plan. */
+  readonly node: string;
+}
+
+/** `at` is the start. The other moments are missing if they are not before the violation. */
+export interface CallFact extends FactBase {
+  readonly kind: 'call';
+  readonly call: RunCall;
+  readonly arrival: Moment | undefined;
+  readonly end: Moment | undefined;
+  /** When the caller has ended, if the call was in progress then. */
+  readonly orphaned: Moment | undefined;
+  /** Remarks about a request or a reply that arrives in pieces. */
+  readonly cuts: readonly string[];
+}
+
+/** A `life` is a crash, an exit or a restart. A `note` is from barksim, and `output` from the program. */
+export interface TextFact extends FactBase {
+  readonly kind: 'fault' | 'life' | 'note' | 'output' | 'statement' | 'operation';
+  readonly text: string;
+  /** The nodes that a fault affects. Empty: all. */
+  readonly targets?: readonly string[];
+}
+
+export type Fact = CallFact | TextFact;
+
+/** The lines of an event are less than one apart in `order`. */
+const LINE_STEP = 1e-6;
+const END_OF_EVENT = 0.9;
+
+/** Returns the facts of the narrated events, in order. */
+export function listFacts(narration: Narration, activity: RunActivity, nodes: RunNodes): Fact[] {
+  const lastIndex = narration.events.at(-1)?.index ?? 0;
+  const databases = new Set(activity.calls.filter(({ protocol }) => protocol === 'sql').map(({ target }) => target));
+  const printers = new Set(activity.output.map(({ eventIndex, node }) => `${eventIndex} ${node}`));
+  const facts: Fact[] = [];
+  for (const { index: eventIndex, atMicros, header, lines } of narration.events) {
+    for (const [place, line] of [header, ...lines].entries()) {
+      const at = { eventIndex, atMicros, order: eventIndex + (place + 1) * LINE_STEP };
+      const { kind, type, node = '', data } = line;
+      if (kind === 'note' && type !== 'detail' && type !== 'fault') {
+        const noteKind = databases.has(node) ? 'statement' : printers.has(`${eventIndex} ${node}`) ? 'output' : 'note';
+        facts.push({ kind: noteKind, at, node, text: `${node}: ${String(data).split('\n', 1)[0]}` });
+      } else {
+        const fact = describeLine(line, nodes);
+        if (fact !== undefined) facts.push({ ...fact, at, node });
+      }
+    }
+  }
+  for (const { eventIndex, atMicros, node, text, isNarrated, endOf } of narration.sentences) {
+    const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
+    if (endOf !== undefined) facts.push({ kind: 'operation', at, node, text });
+    else if (isNarrated === true && !text.startsWith(`${node} restarts`)) facts.push({ kind: 'note', at, node, text });
+  }
+  const pieces = narration.events.flatMap(({ index, header: { kind, from, node, data } }) => {
+    const piece = kind === 'message' ? nodes.narratorOf(from).piece?.(data) : undefined;
+    return piece === undefined ? [] : [{ ...piece, index, from, to: node }];
+  });
+  const hasFaults = facts.some(({ kind }) => kind === 'fault');
+  const notable = pieces.filter(({ isSuspicious }) => isSuspicious || !hasFaults);
+  notable.sort((a, b) => Number(b.isSuspicious) - Number(a.isSuspicious));
+  const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex <= lastIndex);
+  facts.push(...crashes.flatMap(describeCrash));
+  const momentOf = (moment: EventMoment | undefined): Moment | undefined =>
+    moment === undefined || moment.eventIndex > lastIndex
+      ? undefined
+      : { eventIndex: moment.eventIndex, atMicros: moment.atMicros, order: moment.eventIndex + (moment.position ?? 0) * LINE_STEP };
+  const endsOfLives = [...crashes, ...facts.filter(({ kind }) => kind === 'life').map(({ at, node }) => ({ ...at, node }))];
+  endsOfLives.sort((a, b) => a.eventIndex - b.eventIndex);
+  for (const call of activity.calls) {
+    const { node, start } = call;
+    const at = momentOf(start);
+    if (at === undefined) continue;
+    const end = momentOf(call.end);
+    const arrival = call.arrival?.eventIndex === start.eventIndex ? at : momentOf(call.arrival);
+    const death = end ? undefined : endsOfLives.find((each) => each.node === node && each.eventIndex > start.eventIndex);
+    const during = notable.filter(({ index }) => index > at.eventIndex && index <= (end?.eventIndex ?? 0));
+    const cuts = [
+      ['request', during.find(({ from, to }) => from === node && to === call.target)] as const,
+      // The outcome of a call counts the pieces of its reply.
+      ['reply', during.find(({ from, to, isSuspicious }) => isSuspicious && from === call.target && to === node)] as const,
+    ].flatMap(([part, piece]) => (piece === undefined ? [] : [`${piece.to} gets the ${part} ${piece.text}`]));
+    facts.push({ kind: 'call', call, node, at, arrival, end, orphaned: momentOf(death), cuts });
+  }
+  return facts.sort((a, b) => a.at.order - b.at.order);
+}
+
+function describeLine(line: TraceLine, nodes: RunNodes): Pick<TextFact, 'kind' | 'text' | 'targets'> | undefined {
+  const { kind, type, node = '', data } = line;
+  if (kind === 'note' && type === 'fault') return { kind: 'fault', text: callFaultInWords(node, data), targets: [node] };
+  if (kind === 'boot') return { kind: 'life', text: `${node} restarts` };
+  if (kind === 'exit') return { kind: 'life', text: `${node} ${String(data)}` };
+  // A `call-fault` is told when it affects a call.
+  if (kind !== 'fault' || type === 'call-fault') return undefined;
+  const fault = data as Fault;
+  const definition = findFaultDefinition(fault.kind);
+  const meaning = definition === undefined || definition.inWords !== undefined ? '' : ` [${definition.summary}]`;
+  return { kind: 'fault', text: faultInWords(fault, nodes.names) + meaning, targets: nodes.targetsOf(fault) };
+}
+
+function describeCrash({ eventIndex, atMicros, node, files }: RunCrash): Fact[] {
+  const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
+  const changed = files.filter(({ before, after }) => before !== after);
+  return changed.length === 0 ? [] : [{ kind: 'life', at, node, text: `${node} ${describeLoss(changed)}` }];
+}
+
+export function isCall(fact: Fact): fact is CallFact {
+  return fact.kind === 'call';
+}
+
+export function isFileCall(fact: Fact): boolean {
+  return isCall(fact) && fact.call.protocol === 'file';
+}

@@ -1,0 +1,103 @@
+/** Follows identifiers, such as `job1`, through calls and output, and on to the identifiers that appear with them. */
+import { isCall, type Fact } from './facts.ts';
+
+const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
+/** Places in the code, times, and the keys of JSON. */
+const NO_VALUE = /\([^()\s]+:\d+\)|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|\bstatus \d{3}\b|^[A-Z]+ /g;
+/** Numbers of three or more digits, and names with a digit. */
+const IDENTIFIER = /^(?=.*\d).{3,}$/;
+/** A fact with more identifiers is a list. They are not related to each other. */
+const MAX_RELATED = 4;
+/** The share of its weight that an identifier passes on. */
+const INHERITED = 0.7;
+/** A small number or a plain word may be in a fact by chance. */
+const WEAK = 0.6;
+/** A word loses weight if more different facts contain it. */
+const FEW_MENTIONS = 8;
+
+function wordsIn(text: string): string[] {
+  return text.replaceAll(NO_VALUE, ' ').match(WORD) ?? [];
+}
+
+function textsOf(fact: Fact): string[] {
+  if (!isCall(fact)) return [fact.text.slice(fact.text.indexOf(' '))];
+  const { title, request, end } = fact.call;
+  return [title, request.body, (fact.end && end?.reply?.body) ?? ''];
+}
+
+export class Identifiers {
+  readonly #words = new Map<Fact, ReadonlySet<string>>();
+  /** The different facts that contain a word. Polling counts once. */
+  readonly #mentions = new Map<string, Set<string>>();
+  readonly #weights = new Map<string, number>();
+  readonly #nodeNames: readonly string[];
+
+  constructor(facts: readonly Fact[], nodeNames: readonly string[]) {
+    this.#nodeNames = nodeNames;
+    for (const fact of facts.filter(({ kind }) => kind !== 'fault')) {
+      const texts = textsOf(fact);
+      const words = texts.flatMap(wordsIn);
+      // The plain words of a sentence are prose, and those of a call are data.
+      const values = new Set(isCall(fact) || fact.kind === 'statement' ? words : words.filter(isName));
+      this.#words.set(fact, values);
+      for (const word of values) this.#mentions.set(word, (this.#mentions.get(word) ?? new Set()).add(texts.join()));
+    }
+  }
+
+  /** Follows the words of a violation. */
+  followText(text: string): void {
+    for (const word of wordsIn(text)) this.#follow(word, this.#isIdentifier(word) ? 1 : WEAK);
+    this.#followRelated();
+  }
+
+  /** Follows the identifiers of a fact that is known to matter. */
+  followFact(fact: Fact, weight: number): void {
+    for (const word of this.#relatedIn(fact)) this.#follow(word, weight);
+    this.#followRelated();
+  }
+
+  /** Returns a number from 0 to 1. */
+  weightOf(fact: Fact): number {
+    const [best = 0, second = 0] = this.#weightsIn(fact).sort((a, b) => b - a);
+    return best + (1 - best) * second * WEAK;
+  }
+
+  /** The followed words, the most important first. */
+  get followed(): string[] {
+    return [...this.#weights].sort(([, a], [, b]) => b - a).map(([word]) => word);
+  }
+
+  #weightsIn(fact: Fact): number[] {
+    return [...(this.#words.get(fact) ?? [])].flatMap((word) => this.#weights.get(word) ?? []);
+  }
+
+  #follow(word: string, weight: number): void {
+    const mentions = this.#mentions.get(word)?.size;
+    if (mentions === undefined) return;
+    const rarity = Math.min(1, FEW_MENTIONS / mentions) ** (this.#isIdentifier(word) ? 0.25 : 0.75);
+    this.#weights.set(word, Math.max(this.#weights.get(word) ?? 0, weight * rarity));
+  }
+
+  #followRelated(): void {
+    const leads = [...this.#words.keys()].map((fact) => {
+      const related = this.#relatedIn(fact);
+      return { related, weight: Math.max(0, ...related.map((word) => this.#weights.get(word) ?? 0)) };
+    });
+    for (const { related, weight } of leads.filter((lead) => lead.weight > INHERITED))
+      for (const word of related) this.#follow(word, weight * INHERITED);
+  }
+
+  #relatedIn(fact: Fact): string[] {
+    const identifiers = [...(this.#words.get(fact) ?? [])].filter((word) => this.#isIdentifier(word));
+    return identifiers.length > MAX_RELATED ? [] : identifiers;
+  }
+
+  #isIdentifier(word: string): boolean {
+    return IDENTIFIER.test(word) && !this.#nodeNames.includes(word);
+  }
+}
+
+/** Whether a word is an identifier or the name of a file. */
+function isName(word: string): boolean {
+  return IDENTIFIER.test(word) || word.includes('.');
+}

@@ -1,0 +1,93 @@
+import { expect, it } from 'vitest';
+import { SeededStreams } from '@barksim/sim-core';
+import type { RunCall } from '../src/model/run-activity.ts';
+import { describeLoss } from '../src/story/services/excerpts.ts';
+import type { CallFact, Fact, Moment } from '../src/story/services/facts.ts';
+import { tellServices } from '../src/story/services/service-story.ts';
+
+/** Events are 30 ms apart. */
+const at = (eventIndex: number): Moment => ({ eventIndex, atMicros: eventIndex * 30_000, order: eventIndex });
+
+/** A call of `worker` to `queue`. Without a reply, it still waits. */
+function call(start: number, title: string, reply?: string, end = start + 1): CallFact {
+  const ended = reply === undefined ? {} : { end: { ...at(end), outcome: '200', isFailed: false, reply: { body: reply } } };
+  const kind = title.replaceAll(/\w*\d/g, '*');
+  const common = { node: 'worker', arrival: at(start) };
+  const made: RunCall = { ...common, ...ended, id: `${start}`, protocol: 'http', target: 'queue', title, kind, request: { body: '' }, start: at(start) };
+  return { ...common, kind: 'call', call: made, at: at(start), end: made.end && at(end), orphaned: undefined, cuts: [] };
+}
+
+const fault = (index: number, text: string): Fact => ({ kind: 'fault', at: at(index), node: '', text, targets: ['queue'] });
+const others = (first: number): Fact[] => Array.from({ length: 30 }, (_, n) => call(first + 2 * n, `GET /users/${first + n}`, ''));
+
+function storyOf(seen: string, facts: readonly Fact[], { isShrunk = true, healthyCalls = undefined as RunCall[] | undefined } = {}): string[] {
+  const violation = { property: 'p', expected: 'e', seen, nodes: [], ...at(1000) };
+  const run = { facts, violation, isShrunk, healthyCalls, nodeNames: ['worker', 'queue'], tester: undefined };
+  return tellServices(run).lines.map(({ eventIndex, text }) => `#${eventIndex} ${text}`);
+}
+
+it('follows an identifier of the violation, and the identifiers that it leads to', () => {
+  const facts = [call(1, 'POST /leases', '{"id":"job1","token":"t77"}'), call(3, 'PUT /renewals/t77', 'late'), ...others(100)];
+  expect(storyOf('job1 is not done', facts).slice(0, 2)).toEqual([
+    '#1 worker calls queue: POST /leases -> 200 {"id":"job1","token":"t77"}',
+    '#3 worker calls queue: PUT /renewals/t77 -> 200 late',
+  ]);
+});
+
+it('tells polling in one line', () => {
+  const polls = Array.from({ length: 40 }, (_, n) => call(2 * n + 1, 'GET /jobs/job1', 'leased'));
+  expect(storyOf('job1 is not done', polls)).toEqual([
+    '#1 worker calls queue: GET /jobs/job1 -> 200 leased [again 39 times until 2.370000s]',
+  ]);
+});
+
+it('tells a reply apart from its request if a fault lies between them', () => {
+  expect(storyOf('job1', [call(1, 'GET /jobs/job1', 'done', 11), fault(5, 'Fault pause')])).toEqual([
+    '#1 worker calls queue: GET /jobs/job1',
+    '#5 Fault pause',
+    '#11 worker: GET /jobs/job1 of #1 -> 200 done [after 0.3s]',
+  ]);
+});
+
+it('tells the call that still waits', () => {
+  expect(storyOf('nothing happens', [call(1, 'GET /rates'), ...others(100)])[0]).toBe(
+    '#1 worker calls queue: GET /rates -> no reply: still waits after 29.97s',
+  );
+});
+
+it('tells every fault of a shrunk run, and only counts the unrelated ones of another run', () => {
+  const faults = [1, 2, 3, 4, 5, 6].map((n) => fault(n, `Fault ${n}`));
+  const facts = [...faults, ...others(100)];
+  expect(storyOf('wrong', facts).filter((line) => line.includes('Fault'))).toHaveLength(6);
+  const story = storyOf('wrong', facts, { isShrunk: false });
+  expect(story.filter((line) => /fault/i.test(line))).toEqual([expect.stringContaining('6 more faults are not told')]);
+});
+
+it('names the first call that the run without faults has, and this one lacks', () => {
+  const [count, expire] = [call(1, 'INCR hits', '1'), call(4, 'EXPIRE hits', '1')];
+  expect(storyOf('wrong', [count, fault(3, 'Fault kill')], { healthyCalls: [count.call, expire.call] }).at(-1)).toMatch(
+    /^#3 First difference: .*worker calls queue: EXPIRE hits$/,
+  );
+});
+
+it('shows where a file differs after a crash', () => {
+  const before = `${'old\n'.repeat(50)}{"id":"job1"}\n`;
+  expect(describeLoss([{ path: 'log', before, after: before.slice(0, -6) }])).toMatch(
+    /log had `….*\{"id":"job1"\}\\n`, and now has `….*\{"id":"j`$/,
+  );
+});
+
+it('never tells a slow reply before a call that started earlier', () => {
+  for (let seed = 0; seed < 100; seed += 1) {
+    const random = new SeededStreams(String(seed)).stream('calls');
+    const calls = Array.from({ length: 8 }, (_, n) => call(10 * n, `GET /job1/step${n}`, `reply${n}`, 10 * n + random.int(1, 4) * 11));
+    const story = storyOf('job1', calls).join('\n');
+    const told = calls.flatMap(({ at: start, end }, n) => [
+      { order: start.order, place: story.indexOf(`queue: GET /job1/step${n}`) },
+      { order: end!.order, place: story.indexOf(`reply${n}`) },
+    ]);
+    for (const reply of told.filter((_, n) => n % 2 === 1))
+      for (const request of told.filter(({ order, place }, n) => n % 2 === 0 && place >= 0 && order < reply.order))
+        if (reply.place >= 0) expect(request.place, `seed ${seed}`).toBeLessThan(reply.place);
+  }
+});
