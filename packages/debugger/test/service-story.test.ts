@@ -10,24 +10,58 @@ const at = (eventIndex: number): Moment => ({ eventIndex, atMicros: eventIndex *
 
 /** A call of `worker` to `queue`. Without a reply, it still waits. */
 function call(start: number, title: string, reply?: string, end = start + 1): CallFact {
-  const ended = reply === undefined ? {} : { end: { ...at(end), outcome: '200', isFailed: false, reply: { body: reply } } };
+  const ended =
+    reply === undefined ? {} : { end: { ...at(end), outcome: '200', isFailed: false, reply: { body: reply } } };
   const kind = title.replaceAll(/\w*\d/g, '*');
   const common = { node: 'worker', arrival: at(start) };
-  const made: RunCall = { ...common, ...ended, id: `${start}`, protocol: 'http', target: 'queue', title, kind, request: { body: '' }, start: at(start) };
-  return { ...common, kind: 'call', call: made, at: at(start), end: made.end && at(end), orphaned: undefined, cuts: [] };
+  const made: RunCall = {
+    ...common,
+    ...ended,
+    id: `${start}`,
+    protocol: 'http',
+    target: 'queue',
+    title,
+    kind,
+    request: { body: '' },
+    start: at(start),
+  };
+  return {
+    ...common,
+    kind: 'call',
+    call: made,
+    at: at(start),
+    end: made.end && at(end),
+    orphaned: undefined,
+    cuts: [],
+  };
 }
 
-const fault = (index: number, text: string): Fact => ({ kind: 'fault', at: at(index), node: '', text, targets: ['queue'] });
-const others = (first: number): Fact[] => Array.from({ length: 30 }, (_, n) => call(first + 2 * n, `GET /users/${first + n}`, ''));
+const fault = (index: number, text: string): Fact => ({
+  kind: 'fault',
+  at: at(index),
+  node: '',
+  text,
+  targets: ['queue'],
+});
+const others = (first: number): Fact[] =>
+  Array.from({ length: 30 }, (_, n) => call(first + 2 * n, `GET /users/${first + n}`, ''));
 
-function storyOf(seen: string, facts: readonly Fact[], { isShrunk = true, healthyCalls = undefined as RunCall[] | undefined } = {}): string[] {
+function storyOf(
+  seen: string,
+  facts: readonly Fact[],
+  { isShrunk = true, healthyCalls = undefined as RunCall[] | undefined } = {},
+): string[] {
   const violation = { property: 'p', expected: 'e', seen, nodes: [], ...at(1000) };
   const run = { facts, violation, isShrunk, healthyCalls, nodeNames: ['worker', 'queue'], tester: undefined };
   return tellServices(run).lines.map(({ eventIndex, text }) => `#${eventIndex} ${text}`);
 }
 
 it('follows an identifier of the violation, and the identifiers that it leads to', () => {
-  const facts = [call(1, 'POST /leases', '{"id":"job1","token":"t77"}'), call(3, 'PUT /renewals/t77', 'late'), ...others(100)];
+  const facts = [
+    call(1, 'POST /leases', '{"id":"job1","token":"t77"}'),
+    call(3, 'PUT /renewals/t77', 'late'),
+    ...others(100),
+  ];
   expect(storyOf('job1 is not done', facts).slice(0, 2)).toEqual([
     '#1 worker calls queue: POST /leases -> 200 {"id":"job1","token":"t77"}',
     '#3 worker calls queue: PUT /renewals/t77 -> 200 late',
@@ -80,7 +114,9 @@ it('shows where a file differs after a crash', () => {
 it('never tells a slow reply before a call that started earlier', () => {
   for (let seed = 0; seed < 100; seed += 1) {
     const random = new SeededStreams(String(seed)).stream('calls');
-    const calls = Array.from({ length: 8 }, (_, n) => call(10 * n, `GET /job1/step${n}`, `reply${n}`, 10 * n + random.int(1, 4) * 11));
+    const calls = Array.from({ length: 8 }, (_, n) =>
+      call(10 * n, `GET /job1/step${n}`, `reply${n}`, 10 * n + random.int(1, 4) * 11),
+    );
     const story = storyOf('job1', calls).join('\n');
     const told = calls.flatMap(({ at: start, end }, n) => [
       { order: start.order, place: story.indexOf(`queue: GET /job1/step${n}`) },

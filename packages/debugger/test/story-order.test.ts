@@ -17,7 +17,11 @@ function sentencesOf(texts: readonly string[]): NodeSentence[] {
 
 it('merges the sentences of several nodes only if they are neighbors', () => {
   const told = tell(sentencesOf(['n1 completes job1', 'n2 completes job1', 'n1 leases job2', 'n3 completes job1']));
-  expect(told.map(({ text }) => text)).toEqual(['each of n1 and n2 completes job1', 'n1 leases job2', 'n3 completes job1']);
+  expect(told.map(({ text }) => text)).toEqual([
+    'each of n1 and n2 completes job1',
+    'n1 leases job2',
+    'n3 completes job1',
+  ]);
 });
 
 it('tells any sentences in their true order', () => {

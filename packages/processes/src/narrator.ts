@@ -8,8 +8,7 @@ import type { Datagram } from './udp/udp-stack.ts';
 
 const MAX_SHOWN_BYTES = 140;
 /** Bytes without control characters that end with the first bytes of a character. */
-const ENDS_INSIDE_CHARACTER =
-  /^[\t\n\r -~\x80-\xF4]*(?:[\xC2-\xF4]|[\xE0-\xF4][\x80-\xBF]|[\xF0-\xF4][\x80-\xBF]{2})$/;
+const ENDS_INSIDE_CHARACTER = /^[\t\n\r -~\x80-\xF4]*(?:[\xC2-\xF4]|[\xE0-\xF4][\x80-\xBF]|[\xF0-\xF4][\x80-\xBF]{2})$/;
 
 export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {
   event: ({ node, hasBooted }) => (hasBooted ? [{ text: `${node} restarts`, importance: 3 }] : []),

@@ -2,13 +2,19 @@
 import type { CallEnd, CallStart, CallUpdate, OutputRecord, Timeline } from '@barksim/sim-core';
 import type { CrashedFile, OutputLine, RunActivity, RunCall, RunCrash } from './run-activity.ts';
 
+const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'output', 'crash']);
+const ACTIVITY_STEP = 2 ** -14;
+
 /** Executes the run once more. A run of state machines has no activity. */
 export function recordActivity(timeline: Timeline): RunActivity {
   const calls = new Map<string, RunCall>();
   const output: OutputLine[] = [];
   const crashes: RunCrash[] = [];
+  let [lastIndex, position] = [0, 0];
   timeline.traceActivity(({ i: eventIndex, atMicros, kind, type, node = '', data }) => {
-    const moment = { eventIndex, atMicros };
+    if (eventIndex !== lastIndex) [lastIndex, position] = [eventIndex, 0];
+    position = ACTIVITY_KINDS.has(kind) ? position + ACTIVITY_STEP : Math.floor(position) + 1;
+    const moment = { eventIndex, atMicros, position };
     if (kind === 'output') output.push({ ...moment, node, ...(data as OutputRecord) });
     if (kind === 'crash')
       crashes.push({ ...moment, node, loss: type as RunCrash['loss'], files: data as CrashedFile[] });

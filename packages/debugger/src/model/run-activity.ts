@@ -12,6 +12,8 @@ export interface RunActivity {
 export interface EventMoment {
   readonly eventIndex: number;
   readonly atMicros: Micros;
+  /** Orders the moments of an event: the number of its ordinary trace lines so far, plus a fraction. */
+  readonly position?: number;
 }
 
 export interface RunCall extends CallStart {

@@ -42,7 +42,9 @@ export function describeFailure(
     `${style.bad('Violation')} ${style.strong(violation.property)}`,
     ...(violation.expected === violation.property ? [] : [labelled('expected', violation.expected, width)]),
     // The diff of an assertion has several lines.
-    ...given.violation.seen.split('\n').map((line, place) => labelled(place === 0 ? 'seen' : '', printable(line), width)),
+    ...given.violation.seen
+      .split('\n')
+      .map((line, place) => labelled(place === 0 ? 'seen' : '', printable(line), width)),
     labelled('at', at, width),
     ...(violation.nodes.length === 0 ? [] : [labelled('nodes', violation.nodes.join(', '), width)]),
     labelled('run', `${nameRun(failure)}, fingerprint ${failure.fingerprint}`, width),

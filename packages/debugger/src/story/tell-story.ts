@@ -1,5 +1,12 @@
 /** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
-import { idOfStep, TEST_NODE, type Failure, type ReportedViolation, type Scenario, type Story } from '@barksim/sim-core';
+import {
+  idOfStep,
+  TEST_NODE,
+  type Failure,
+  type ReportedViolation,
+  type Scenario,
+  type Story,
+} from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
 import { describeInGeneral } from '../model/describe-event.ts';
 import { Narration } from '../model/narration.ts';
@@ -59,7 +66,11 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
   const world = model.timeline.worldAt(eventIndex);
   const narration = new Narration(model, eventIndex - maxEvents, world);
   const tell = isAboutServices(model, narration) ? tellOfServices : tellOfProtocol;
-  const { lines, involved, shorten = (text) => text } = tell({ model, narration, world, isShrunk: foundIn !== undefined });
+  const {
+    lines,
+    involved,
+    shorten = (text) => text,
+  } = tell({ model, narration, world, isShrunk: foundIn !== undefined });
   const story: Story = {
     lines: lines.map(({ eventIndex: index, atMicros, text }) => ({ eventIndex: index, atMicros, text })),
     nodes: involved
@@ -102,14 +113,15 @@ function isAboutServices({ activity }: RunModel, { sentences }: Narration): bool
   );
 }
 
-function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
+function tellOfServices({ model, narration, world, isShrunk }: FailedRun): Telling {
   const { timeline, nodes, activity } = model;
   const { plan } = timeline;
   const violation = model.violation!;
   const facts = listFacts(narration, activity, nodes);
   const faultCount = facts.filter(({ kind }) => kind === 'fault').length;
   // Among many faults, the first difference is rarely the cause. A real server has no tape for another run.
-  const compares = faultCount > 0 && (isShrunk || faultCount === 1) && !activity.calls.some(({ protocol }) => protocol === 'sql');
+  const compares =
+    faultCount > 0 && (isShrunk || faultCount === 1) && !activity.calls.some(({ protocol }) => protocol === 'sql');
   const { lines, followed } = tellServices({
     facts,
     violation,
@@ -121,7 +133,8 @@ function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
   const interventions = describeInterventions(plan.interventions ?? [], narration.events);
   return {
     lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex),
-    involved: [...nodes.names.keys()],
+    // The story tells crashes, and a client that has finished is not worth a line.
+    involved: [...nodes.names.keys()].filter((id) => world.view.isUp(id)),
     shorten: (state) => excerpt(state, STATE_WIDTH, followed),
   };
 }

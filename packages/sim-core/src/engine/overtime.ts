@@ -102,7 +102,7 @@ export class Overtime {
     if (leftMicros > 0) return nowMicros + Math.min(pauseMicros, leftMicros);
     const verdict = `${patience!.isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(patience!.limitMicros)}`;
     // The cause is before the first miss, and the events since then only repeat themselves.
-    world.violation(property, expected, `${seen} (${verdict} without faults)`, [], {
+    world.violation(property, expected, `${seen}${seen.includes('\n') ? '\n' : ' '}(${verdict} without faults)`, [], {
       at: failingSince.get(position)!.at,
     });
     return undefined;

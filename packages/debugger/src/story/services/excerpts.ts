@@ -5,13 +5,21 @@ const MAX_FILES = 3;
 const FILE_WIDTH = 90;
 /** Characters before the part that matters. */
 const LEAD = 12;
+const UUID = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
+/** A decoder writes it in place of invalid bytes. */
+const BROKEN_CHARACTER = '\uFFFD';
 
 /** Returns one line of about `width` characters. It shows the first of `wanted` that the text contains. */
 export function excerpt(text: string, width: number, wanted: readonly string[] = []): string {
-  const line = text.trim().replaceAll(/\r?\n/g, '\\n');
+  const line = inOneLine(text.trim());
   if (line.length <= width) return line;
-  const found = wanted.map((word) => indexOfWord(line, word)).find((index) => index >= 0) ?? 0;
+  const found =
+    [BROKEN_CHARACTER, ...wanted].map((word) => indexOfWord(line, inOneLine(word))).find((index) => index >= 0) ?? 0;
   return cutAround(line, found < width / 2 ? 0 : found, width);
+}
+
+function inOneLine(text: string): string {
+  return text.replaceAll(/\r?\n/g, '\\n').replaceAll(UUID, '$1…');
 }
 
 function indexOfWord(text: string, word: string): number {
@@ -29,14 +37,27 @@ export function describeLoss(files: readonly CrashedFile[]): string {
   return `loses writes that were not synced: ${files.slice(0, MAX_FILES).map(describeChange).join('; ')}${more}`;
 }
 
+/** Continues a sentence that starts with the name of the node. */
+export function describeFiles(files: readonly CrashedFile[]): string {
+  const named = files
+    .slice(0, 2 * MAX_FILES)
+    .map(({ path, after }) => `${nameOf(path)} with ${quote(after!, 0, FILE_WIDTH / 3)}`);
+  return `leaves on its disk: ${named.join('; ')}${files.length > named.length ? '; and more' : ''}`;
+}
+
+/** Calls name a file relative to the working directory of a process. */
+export function nameOf(path: string): string {
+  return path.replace(/^\/app\//, '');
+}
+
 function describeChange({ path, before, after }: CrashedFile): string {
   let same = 0;
   while (same < (before?.length ?? 0) && before![same] === after?.[same]) same += 1;
-  const show = (content: string): string => {
-    if (content === '') return 'nothing';
-    if (/[^\P{Cc}\s\0]/u.test(content)) return `${content.length} bytes`;
-    return `\`${cutAround(content, same, FILE_WIDTH).replaceAll('\n', '\\n').replaceAll(/\0+/g, '<zeros>')}\``;
-  };
-  if (before === null) return `${path} is back, with ${show(after!)}`;
-  return `${path} had ${show(before)}, and ${after === null ? 'is gone' : `now has ${show(after)}`}`;
+  const show = (content: string): string => quote(content, same, FILE_WIDTH);
+  if (before === null) return `${nameOf(path)} is back, with ${show(after!)}`;
+  return `${nameOf(path)} had ${show(before)}, and ${after === null ? 'is gone' : `now has ${show(after)}`}`;
+}
+
+function quote(content: string, index: number, width: number): string {
+  return content === '' ? 'no content' : `\`${inOneLine(cutAround(content, index, width))}\``;
 }

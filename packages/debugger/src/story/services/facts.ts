@@ -4,7 +4,7 @@ import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { EventMoment, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
-import { describeLoss } from './excerpts.ts';
+import { describeFiles, describeLoss } from './excerpts.ts';
 
 export interface Moment extends EventMoment {
   /** The index of the event, plus a fraction that orders what happens within it. */
@@ -40,7 +40,7 @@ export interface TextFact extends FactBase {
 export type Fact = CallFact | TextFact;
 
 /** The lines of an event are less than one apart in `order`. */
-const LINE_STEP = 1e-6;
+const LINE_STEP = 2 ** -14;
 const END_OF_EVENT = 0.9;
 
 /** Returns the facts of the narrated events, in order. */
@@ -75,12 +75,29 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
   const notable = pieces.filter(({ isSuspicious }) => isSuspicious || !hasFaults);
   notable.sort((a, b) => Number(b.isSuspicious) - Number(a.isSuspicious));
   const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex <= lastIndex);
-  facts.push(...crashes.flatMap(describeCrash));
+  // A program that cannot start again may stumble over a file of its last life.
+  const failsAtBoot = (node: string): boolean =>
+    narration.events.some(({ index, lines }) => {
+      const has = (kind: string): boolean => lines.some((line) => line.kind === kind && line.node === node);
+      return has('boot') && (has('exit') || index === lastIndex);
+    });
+  facts.push(
+    ...crashes.flatMap((crash) =>
+      describeCrash(crash, crash === crashes.find(({ node }) => node === crash.node) && failsAtBoot(crash.node)),
+    ),
+  );
   const momentOf = (moment: EventMoment | undefined): Moment | undefined =>
     moment === undefined || moment.eventIndex > lastIndex
       ? undefined
-      : { eventIndex: moment.eventIndex, atMicros: moment.atMicros, order: moment.eventIndex + (moment.position ?? 0) * LINE_STEP };
-  const endsOfLives = [...crashes, ...facts.filter(({ kind }) => kind === 'life').map(({ at, node }) => ({ ...at, node }))];
+      : {
+          eventIndex: moment.eventIndex,
+          atMicros: moment.atMicros,
+          order: moment.eventIndex + (moment.position ?? 0) * LINE_STEP,
+        };
+  const endsOfLives = [
+    ...crashes,
+    ...facts.filter(({ kind }) => kind === 'life').map(({ at, node }) => ({ ...at, node })),
+  ];
   endsOfLives.sort((a, b) => a.eventIndex - b.eventIndex);
   for (const call of activity.calls) {
     const { node, start } = call;
@@ -88,21 +105,27 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
     if (at === undefined) continue;
     const end = momentOf(call.end);
     const arrival = call.arrival?.eventIndex === start.eventIndex ? at : momentOf(call.arrival);
-    const death = end ? undefined : endsOfLives.find((each) => each.node === node && each.eventIndex > start.eventIndex);
+    const death = end
+      ? undefined
+      : endsOfLives.find((each) => each.node === node && each.eventIndex > start.eventIndex);
     const during = notable.filter(({ index }) => index > at.eventIndex && index <= (end?.eventIndex ?? 0));
     const cuts = [
       ['request', during.find(({ from, to }) => from === node && to === call.target)] as const,
       // The outcome of a call counts the pieces of its reply.
-      ['reply', during.find(({ from, to, isSuspicious }) => isSuspicious && from === call.target && to === node)] as const,
+      [
+        'reply',
+        during.find(({ from, to, isSuspicious }) => isSuspicious && from === call.target && to === node),
+      ] as const,
     ].flatMap(([part, piece]) => (piece === undefined ? [] : [`${piece.to} gets the ${part} ${piece.text}`]));
     facts.push({ kind: 'call', call, node, at, arrival, end, orphaned: momentOf(death), cuts });
   }
-  return facts.sort((a, b) => a.at.order - b.at.order);
+  return addPlaces(facts.sort((a, b) => a.at.order - b.at.order));
 }
 
 function describeLine(line: TraceLine, nodes: RunNodes): Pick<TextFact, 'kind' | 'text' | 'targets'> | undefined {
   const { kind, type, node = '', data } = line;
-  if (kind === 'note' && type === 'fault') return { kind: 'fault', text: callFaultInWords(node, data), targets: [node] };
+  if (kind === 'note' && type === 'fault')
+    return { kind: 'fault', text: callFaultInWords(node, data), targets: [node] };
   if (kind === 'boot') return { kind: 'life', text: `${node} restarts` };
   if (kind === 'exit') return { kind: 'life', text: `${node} ${String(data)}` };
   // A `call-fault` is told when it affects a call.
@@ -113,10 +136,39 @@ function describeLine(line: TraceLine, nodes: RunNodes): Pick<TextFact, 'kind' |
   return { kind: 'fault', text: faultInWords(fault, nodes.names) + meaning, targets: nodes.targetsOf(fault) };
 }
 
-function describeCrash({ eventIndex, atMicros, node, files }: RunCrash): Fact[] {
+function describeCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): Fact[] {
   const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
   const changed = files.filter(({ before, after }) => before !== after);
-  return changed.length === 0 ? [] : [{ kind: 'life', at, node, text: `${node} ${describeLoss(changed)}` }];
+  const left = listsFiles ? files.filter(({ after }) => after !== null) : [];
+  const texts = [
+    ...(changed.length > 0 ? [describeLoss(changed)] : []),
+    ...(left.length > 0 ? [describeFiles(left)] : []),
+  ];
+  return texts.map((text) => ({ kind: 'life', at, node, text: `${node} ${text}` }));
+}
+
+/** Returns ` (src/shop.ts:12)`, or nothing if no line of the user is known. */
+export function placeOf({ place }: RunCall): string {
+  return place === undefined || /\bbarksim\/bundle\//.test(place.file) ? '' : ` (${place.file}:${place.line})`;
+}
+
+/** Adds the line of the client to each statement that a database tells. */
+function addPlaces(facts: readonly Fact[]): Fact[] {
+  let sent: RunCall[] = [];
+  return facts.map((fact) => {
+    if (isCall(fact) && fact.call.protocol === 'sql') sent.push(fact.call);
+    if (fact.kind !== 'statement') return fact;
+    const { text, at } = fact;
+    sent = sent.filter(({ end }) => (end?.eventIndex ?? Infinity) >= at.eventIndex);
+    const places = new Set(sent.filter(({ title }) => text.includes(`: ${title}`)).map(placeOf));
+    return places.size === 1
+      ? { ...fact, text: text.replace(/(?: \[after \w+\])?$/, (took) => [...places][0] + took) }
+      : fact;
+  });
+}
+
+export function isNetworkCall(fact: Fact): fact is CallFact {
+  return isCall(fact) && !isFileCall(fact);
 }
 
 export function isCall(fact: Fact): fact is CallFact {

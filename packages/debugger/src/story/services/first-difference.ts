@@ -2,7 +2,7 @@
 import type { Micros, Timeline } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
 import { RunModel } from '../../model/run-model.ts';
-import { isCall, type CallFact, type Fact } from './facts.ts';
+import { isNetworkCall, placeOf, type CallFact, type Fact } from './facts.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
 
 export interface Difference {
@@ -19,30 +19,33 @@ export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): reado
   return new RunModel(timeline.withPlan({ ...plan, faults: [] }, untilMicros)).activity.calls;
 }
 
-/** Compares the calls of each node in their order. Other times alone are no difference. */
+/** Pairs the calls that have the same caller and title, in their order. Other times alone are no difference. */
 export function findFirstDifference(facts: readonly Fact[], healthy: readonly RunCall[]): Difference | undefined {
   const faultMicros = facts.find(({ kind }) => kind === 'fault')?.at.atMicros ?? 0;
-  const calls = facts.filter(isCall);
-  const differences = [...new Set(healthy.map(({ node }) => node))].flatMap((node) => {
-    const isCompared = (call: RunCall): boolean => call.node === node && call.protocol !== 'file';
-    const own = calls.filter(({ call }) => isCompared(call));
-    for (const [place, usual] of healthy.filter(isCompared).entries()) {
-      const difference = compare(own[place], usual);
-      if (difference !== undefined) return difference.atMicros < faultMicros ? [] : [difference];
-    }
-    return [];
-  });
-  return differences.sort((a, b) => a.atMicros - b.atMicros)[0];
+  const keyOf = ({ node, title }: RunCall): string => `${node} ${title}`;
+  const unpaired = new Map<string, CallFact[]>();
+  for (const fact of facts.filter(isNetworkCall)) {
+    if (!unpaired.has(keyOf(fact.call))) unpaired.set(keyOf(fact.call), []);
+    unpaired.get(keyOf(fact.call))!.push(fact);
+  }
+  const differences = healthy
+    .filter(({ protocol }) => protocol !== 'file')
+    .flatMap((usual) => compare(unpaired.get(keyOf(usual))?.shift(), usual) ?? []);
+  return differences.filter(({ atMicros }) => atMicros >= faultMicros).sort((a, b) => a.atMicros - b.atMicros)[0];
 }
 
 function compare(fact: CallFact | undefined, usual: RunCall): Difference | undefined {
-  if (fact?.call.kind !== usual.kind) {
-    const place = usual.place === undefined ? '' : ` (${usual.place.file}:${usual.place.line})`;
-    return { atMicros: usual.start.atMicros, text: `${describeRequest(usual, [])}${place}` };
-  }
+  if (fact === undefined) return { atMicros: usual.start.atMicros, text: describeRequest(usual, []) + placeOf(usual) };
   if (usual.end === undefined) return undefined;
-  const { title, end } = fact.call;
-  const isSameReply = title !== usual.title || end?.reply?.body === usual.end.reply?.body;
-  if (fact.end !== undefined && end!.isFailed === usual.end.isFailed && isSameReply) return undefined;
-  return { atMicros: Math.max(usual.end.atMicros, fact.at.atMicros), text: describeReply(usual, []), fact };
+  const { end } = fact.call;
+  const statusOf = (outcome: string): string => outcome.split(',', 1)[0]!;
+  const isSame =
+    end !== undefined &&
+    statusOf(end.outcome) === statusOf(usual.end.outcome) &&
+    end.reply?.body === usual.end.reply?.body;
+  if (isSame && fact.end !== undefined) return undefined;
+  // A call that is in flight at the end may still get the same reply.
+  if (fact.end === undefined && fact.call.fault === undefined && fact.at.atMicros > usual.end.atMicros)
+    return undefined;
+  return { atMicros: Math.max(usual.end.atMicros, fact.at.atMicros), text: describeReply(usual, []) || 'sent', fact };
 }

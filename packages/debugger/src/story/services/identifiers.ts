@@ -1,5 +1,5 @@
 /** Follows identifiers, such as `job1`, through calls and output, and on to the identifiers that appear with them. */
-import { isCall, type Fact } from './facts.ts';
+import { isCall, isFileCall, type Fact } from './facts.ts';
 
 const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
 /** Places in the code, times, and the keys of JSON. */
@@ -12,6 +12,7 @@ const MAX_RELATED = 4;
 const INHERITED = 0.7;
 /** A small number or a plain word may be in a fact by chance. */
 const WEAK = 0.6;
+const IN_LIST = 0.6;
 /** A word loses weight if more different facts contain it. */
 const FEW_MENTIONS = 8;
 
@@ -40,7 +41,9 @@ export class Identifiers {
       // The plain words of a sentence are prose, and those of a call are data.
       const values = new Set(isCall(fact) || fact.kind === 'statement' ? words : words.filter(isName));
       this.#words.set(fact, values);
-      for (const word of values) this.#mentions.set(word, (this.#mentions.get(word) ?? new Set()).add(texts.join()));
+      // Lists and files repeat what other calls have said.
+      const key = isFileCall(fact) || this.#isList(fact) ? '' : texts.join();
+      for (const word of values) this.#mentions.set(word, (this.#mentions.get(word) ?? new Set()).add(key));
     }
   }
 
@@ -59,7 +62,14 @@ export class Identifiers {
   /** Returns a number from 0 to 1. */
   weightOf(fact: Fact): number {
     const [best = 0, second = 0] = this.#weightsIn(fact).sort((a, b) => b - a);
-    return best + (1 - best) * second * WEAK;
+    return (best + (1 - best) * second * WEAK) * (this.#isList(fact) ? IN_LIST : 1);
+  }
+
+  /** Returns the identifiers of a text that other facts have, and this one lacks. */
+  findMissing(text: string, fact: Fact): string[] {
+    return wordsIn(text).filter(
+      (word) => this.#isIdentifier(word) && this.#mentions.has(word) && !this.#words.get(fact)?.has(word),
+    );
   }
 
   /** The followed words, the most important first. */
@@ -74,7 +84,7 @@ export class Identifiers {
   #follow(word: string, weight: number): void {
     const mentions = this.#mentions.get(word)?.size;
     if (mentions === undefined) return;
-    const rarity = Math.min(1, FEW_MENTIONS / mentions) ** (this.#isIdentifier(word) ? 0.25 : 0.75);
+    const rarity = Math.min(1, FEW_MENTIONS / mentions) ** (weight === 1 ? 0.25 : 0.75);
     this.#weights.set(word, Math.max(this.#weights.get(word) ?? 0, weight * rarity));
   }
 
@@ -88,8 +98,15 @@ export class Identifiers {
   }
 
   #relatedIn(fact: Fact): string[] {
-    const identifiers = [...(this.#words.get(fact) ?? [])].filter((word) => this.#isIdentifier(word));
-    return identifiers.length > MAX_RELATED ? [] : identifiers;
+    return this.#isList(fact) || isFileCall(fact) ? [] : this.#identifiersIn(fact);
+  }
+
+  #isList(fact: Fact): boolean {
+    return this.#identifiersIn(fact).length > MAX_RELATED;
+  }
+
+  #identifiersIn(fact: Fact): string[] {
+    return [...(this.#words.get(fact) ?? [])].filter((word) => this.#isIdentifier(word));
   }
 
   #isIdentifier(word: string): boolean {

@@ -1,6 +1,6 @@
 /** Rates how much each fact explains a violation, from 0 to 1. */
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
-import { isCall, isFileCall, type CallFact, type Fact } from './facts.ts';
+import { isCall, isFileCall, isNetworkCall, type CallFact, type Fact, type TextFact } from './facts.ts';
 import type { Identifiers } from './identifiers.ts';
 
 /** The rating of a fact that every story tells. */
@@ -18,10 +18,15 @@ const BY_KIND: Readonly<Record<Fact['kind'], number>> = {
 const FAILED_CALL = 0.55;
 const LAST_OF_NODE = 0.4;
 /** For the calls of a node before and after a fault, the nearest first. */
-const BEFORE_FAULT = [0.65, 0.5, 0.4];
-const AFTER_FAULT = [0.65, 0.45];
-/** The share of its rating that a call passes to the request that caused it, and to the calls that it causes. */
-const FAMILY = 0.85;
+const BEFORE_FAULT = [0.5, 0.3];
+const AFTER_FAULT = [0.5, 0.3];
+/** The share of its rating that a call passes to the calls and output that it causes, and to the request that caused it. */
+const TO_CHILD = 0.85;
+const TO_PARENT = 0.7;
+/** For the calls of two nodes that compete while a fault delays one of them. */
+const COMPETING = 0.8;
+const CALLS_OF_COMPETITOR = 4;
+const FAILED_FILE_CALL = 0.9;
 /** In a run that is not shrunk, a fault matters if it hits a call with this rating. */
 const RELATED = 0.6;
 /** A run with more faults tells only this many, unless it is shrunk. */
@@ -36,43 +41,53 @@ export interface Rated {
 }
 
 export class Ratings {
+  /** The calls that still wait, and what the violation is a reaction to. */
+  readonly ending: readonly Fact[];
   readonly #facts: readonly Fact[];
   readonly #calls: readonly CallFact[];
+  readonly #lives: readonly TextFact[];
   readonly #ratings = new Map<Fact, number>();
 
   constructor(facts: readonly Fact[], identifiers: Identifiers, { violation, isShrunk, tester }: Rated) {
     this.#facts = facts;
     this.#calls = facts.filter(isCall);
+    this.#lives = facts.filter((fact): fact is TextFact => fact.kind === 'life');
     const rateSubjects = (): void => {
       for (const fact of facts) {
-        const isFrame = fact.node === tester && fact.kind === 'note';
-        const basis = isCall(fact) && fact.end && fact.call.end!.isFailed ? FAILED_CALL : BY_KIND[fact.kind];
+        const basis = hasFailed(fact) ? FAILED_CALL : BY_KIND[fact.kind];
         const rating = basis + (1 - basis) * identifiers.weightOf(fact);
-        this.#raise(fact, isFrame || (isFileCall(fact) && !this.#mayBeLost(fact)) ? rating / 4 : rating);
+        const isFrame = fact.node === tester && fact.kind === 'note';
+        this.#raise(
+          fact,
+          isFrame || (isFileCall(fact) && !this.#touchesDamage(fact as CallFact)) ? rating / 11 : rating,
+        );
       }
     };
     identifiers.followText(violation.seen);
-    const ending = this.#findEnding(violation);
-    for (const fact of ending) identifiers.followFact(fact, 0.6);
+    this.ending = this.#findEnding(violation);
+    for (const fact of this.ending) identifiers.followFact(fact, 0.6);
     rateSubjects();
-    for (const fact of ending) this.#raise(fact, ESSENTIAL);
+    for (const fact of this.ending) this.#raise(fact, ESSENTIAL);
     this.#rateFamilies();
+    this.#rateFailedWrites();
     for (const fault of this.#chooseFaults(isShrunk)) {
       this.#raise(fault, ESSENTIAL);
       const hit = this.#findHit(fault);
       for (const call of hit) {
-        this.#raise(call, 1);
-        identifiers.followFact(call, 0.75);
+        // The fault names a file call itself.
+        if (!isFileCall(call)) this.#raise(call, call.call.fault === undefined ? COMPETING : 1);
+        identifiers.followFact(call, hasFailed(call) || isSlow(call) ? 0.75 : 0.4);
+        this.#rateCompetitor(call);
       }
-      this.#rateSurroundings(fault, hit[0]);
+      for (const delayed of this.#rateSurroundings(fault, hit[0])) identifiers.followFact(delayed, 0.9);
     }
     rateSubjects();
     for (const node of new Set(facts.map((fact) => fact.node))) {
       const last = facts.findLast((fact) => fact.node === node && (fact.kind === 'output' || isNetworkCall(fact)));
       if (last !== undefined) this.#raise(last, LAST_OF_NODE);
     }
-    // An exit without a fault before it is a turning point too.
-    for (const life of facts.filter(({ kind }) => kind === 'life')) this.#raise(life, isShrunk ? 1 : LAST_OF_NODE);
+    for (const life of facts.filter((fact) => fact.kind === 'life' && !fact.text.endsWith('exits with code 0')))
+      this.#raise(life, isShrunk ? 1 : LAST_OF_NODE);
     this.#rateFamilies();
   }
 
@@ -84,12 +99,42 @@ export class Ratings {
     this.#ratings.set(fact, Math.max(this.of(fact), rating));
   }
 
-  /** Files explain a failure only if their node ends or has a fault at some time. */
-  #mayBeLost({ node }: Fact): boolean {
-    return this.#facts.some((fact) => fact.node === node && (fact.kind === 'life' || fact.kind === 'fault'));
+  /** Whether a call writes a file that a crash then changes, or reads a file while its node restarts. */
+  #touchesDamage({ node, at, call }: CallFact): boolean {
+    const [action, file] = call.title.split(' ');
+    return this.#lives.some(
+      (life) =>
+        life.node === node &&
+        (action === 'read'
+          ? life.at.eventIndex === at.eventIndex
+          : life.at.order > at.order && life.text.includes(` ${file} had `)),
+    );
   }
 
-  /** Returns the calls that still wait, and what the violation is a reaction to. */
+  /** Rates each write that fails, and the next one to the same file. */
+  #rateFailedWrites(): void {
+    const writes = this.#calls.filter((fact) => isFileCall(fact) && fact.call.request.body !== '');
+    for (const failed of writes.filter((fact) => hasFailed(fact) && fact.call.fault === undefined).slice(0, 1)) {
+      const isNext = (fact: CallFact): boolean =>
+        fact.at.order > failed.at.order && fact.call.title === failed.call.title && !hasFailed(fact);
+      for (const fact of [failed, ...writes.filter(isNext).slice(0, 1)]) this.#raise(fact, FAILED_FILE_CALL);
+    }
+  }
+
+  /** If a call arrives late, rates what led to it, and to the next call of its kind from another node. */
+  #rateCompetitor(late: CallFact): void {
+    if (late.arrival === undefined || late.arrival.atMicros - late.at.atMicros < SECOND / 2) return;
+    const other = this.#calls.find(
+      ({ at, node, call }) => at.order > late.at.order && node !== late.node && call.kind === late.call.kind,
+    );
+    for (const last of other === undefined ? [] : [late, other]) {
+      const earlier = this.#calls.filter(
+        (fact) => isNetworkCall(fact) && fact.node === last.node && fact.at.order <= last.at.order,
+      );
+      for (const fact of earlier.slice(-CALLS_OF_COMPETITOR)) this.#raise(fact, fact === last ? 1 : COMPETING);
+    }
+  }
+
   #findEnding({ eventIndex, atMicros, evidence, nodes, seen }: ReportedViolation): Fact[] {
     const waiting = this.#calls.filter(({ at, end, orphaned }) => !end && !orphaned && atMicros - at.atMicros > SECOND);
     const isAt = (fact: Fact, index: number | undefined): boolean =>
@@ -99,68 +144,84 @@ export class Ratings {
     const causes = [eventIndex, evidence, report?.at.eventIndex].flatMap(
       (index) => this.#facts.findLast((fact) => isNetworkCall(fact) && isAt(fact, index)) ?? [],
     );
-    const last = this.#calls.findLast((fact) => isNetworkCall(fact) && nodes.includes(fact.node));
-    return [...waiting.slice(0, MAX_WAITING), ...(causes.length === 0 && last ? [last] : causes)];
+    const last = this.#calls.findLast(
+      (fact) => isNetworkCall(fact) && nodes.includes(fact.node) && fact.end !== undefined,
+    );
+    return [
+      ...waiting.slice(0, nodes.length === 0 ? MAX_WAITING : 0),
+      ...(causes.length === 0 && last ? [last] : causes),
+    ];
   }
 
-  #chooseFaults(isShrunk: boolean): Fact[] {
-    const faults = this.#facts.filter(({ kind }) => kind === 'fault');
+  #chooseFaults(isShrunk: boolean): TextFact[] {
+    const faults = this.#facts.filter((fact): fact is TextFact => fact.kind === 'fault');
     if (isShrunk || faults.length <= MAX_FAULTS) return faults;
-    const relevanceOf = (fault: Fact): number => Math.max(0, ...this.#findHit(fault).map((call) => this.of(call)));
+    const relevanceOf = (fault: TextFact): number => Math.max(0, ...this.#findHit(fault).map((call) => this.of(call)));
     const related = faults.filter((fault) => relevanceOf(fault) >= RELATED);
     return related.sort((a, b) => relevanceOf(b) - relevanceOf(a) || b.at.order - a.at.order).slice(0, MAX_FAULTS);
   }
 
   /** Returns the call at which a fault aims, and then the calls of its nodes that are in progress if it stops them. */
-  #findHit({ at, node, ...fault }: Fact): CallFact[] {
-    const { targets = [] } = fault as { readonly targets?: readonly string[] };
-    const ofEvent = this.#calls.filter(
-      (fact) => fact.node === node && [fact.at, fact.end].some((moment) => moment?.eventIndex === at.eventIndex),
+  #findHit({ at, node, text, targets = [] }: TextFact): CallFact[] {
+    const aimed = this.#calls.findLast(
+      (fact) =>
+        fact.node === node &&
+        fact.at.eventIndex <= at.eventIndex &&
+        text.includes(fact.call.kind) &&
+        fact.call.fault !== undefined,
     );
-    const distanceOf = (fact: CallFact): number =>
-      Math.min(...[fact.at, fact.end].map((moment) => Math.abs((moment?.order ?? Infinity) - at.order)));
-    const named = ofEvent.filter(({ call }) => call.fault !== undefined);
-    const aimed = named.sort((a, b) => distanceOf(a) - distanceOf(b)).slice(0, 1);
     const interrupted = this.#calls.filter((fact) => {
       const { call, end, orphaned } = fact;
       const isInProgress = fact.at.order < at.order && ((end ?? orphaned)?.eventIndex ?? Infinity) >= at.eventIndex;
       const isTarget = targets.includes(call.target) || (node === '' && targets.includes(call.node));
       return isInProgress && isTarget && (end === undefined || call.end!.isFailed);
     });
-    return [...aimed, ...interrupted.slice(-MAX_WAITING)];
+    return [...(aimed === undefined ? [] : [aimed]), ...interrupted.slice(-MAX_WAITING)];
   }
 
-  /** Rates what the nodes of a fault do right before it, and how they go on. */
-  #rateSurroundings(fault: Fact, hit: CallFact | undefined): void {
-    const nodes = 'targets' in fault && fault.targets!.length > 0 ? fault.targets! : [];
-    for (const node of nodes) {
-      const own = this.#calls.filter((fact) => fact !== hit && isNetworkCall(fact));
-      const before = own.filter(({ at, call }) => at.order < fault.at.order && [call.node, call.target].includes(node));
-      const after = own.filter(({ at, call }) => at.order > fault.at.order && [call.node, call.target].includes(node));
-      for (const [place, rating] of BEFORE_FAULT.entries())
-        if (place < before.length) this.#raise(before.at(-1 - place)!, rating);
-      for (const [place, rating] of AFTER_FAULT.entries()) if (place < after.length) this.#raise(after[place]!, rating);
-      const lives = this.#facts.filter((fact) => fact.kind === 'life' && fact.node === node);
-      const next = lives.filter(({ at }) => at.eventIndex >= fault.at.eventIndex);
-      const restart = next.findIndex((fact) => 'text' in fact && fact.text.endsWith(' restarts'));
-      for (const life of next.slice(0, restart + 1 || undefined)) this.#raise(life, 1);
-    }
+  /** Rates what the nodes of a fault do right before it, and how they go on. Returns their next calls that are slow. */
+  #rateSurroundings(fault: TextFact, hit: CallFact | undefined): CallFact[] {
+    return (fault.targets ?? []).flatMap((node) => {
+      const own = this.#calls.filter(
+        (fact) => fact !== hit && isNetworkCall(fact) && [fact.node, fact.call.target].includes(node),
+      );
+      const before = own.filter(({ at }) => at.order < fault.at.order).reverse();
+      const after = own.filter(({ at }) => at.order > fault.at.order);
+      for (const [place, fact] of before.slice(0, BEFORE_FAULT.length).entries())
+        this.#raise(fact, BEFORE_FAULT[place]!);
+      for (const [place, fact] of after.slice(0, AFTER_FAULT.length).entries()) this.#raise(fact, AFTER_FAULT[place]!);
+      const lives = this.#lives.filter((life) => life.node === node && life.at.eventIndex >= fault.at.eventIndex);
+      const restart = lives.findIndex(({ text }) => text.endsWith(' restarts'));
+      for (const life of lives.slice(0, restart + 1)) this.#raise(life, 1);
+      return after.slice(0, 1).filter((fact) => fact.node === node && isSlow(fact));
+    });
   }
 
   #rateFamilies(): void {
     const byId = new Map(this.#calls.map((fact) => [fact.call.id, fact]));
-    const pairs = this.#calls.flatMap((child) => {
+    const pairs = this.#calls.filter(isNetworkCall).flatMap((child) => {
       const parent = byId.get(child.call.parent ?? '');
       return parent === undefined ? [] : [{ parent, child }];
     });
-    const pass = (from: Fact, to: Fact): void => this.#raise(to, Math.min(1, this.of(from)) * FAMILY);
-    for (const { parent, child } of pairs.toReversed()) pass(child, parent);
-    for (const { parent, child } of pairs) if (!isFileCall(child)) pass(parent, child);
+    for (const { parent, child } of pairs.toReversed()) this.#raise(parent, Math.min(1, this.of(child)) * TO_PARENT);
+    for (const { parent, child } of pairs) this.#raise(child, Math.min(1, this.of(parent)) * TO_CHILD);
+    // The last output before an error often gives its reason.
+    for (const { call, arrival, end } of this.#calls.filter((fact) => hasFailed(fact) && this.of(fact) >= ESSENTIAL)) {
+      const isDuring = ({ at }: Fact): boolean => at.order >= (arrival?.order ?? Infinity) && at.order < end!.order;
+      const output = this.#facts.findLast(
+        (fact) => fact.kind === 'output' && fact.node === call.target && isDuring(fact),
+      );
+      if (output !== undefined) this.#raise(output, ESSENTIAL);
+    }
   }
 }
 
-function isNetworkCall(fact: Fact): fact is CallFact {
-  return isCall(fact) && !isFileCall(fact);
+function hasFailed(fact: Fact): boolean {
+  return isCall(fact) && fact.end !== undefined && fact.call.end!.isFailed;
+}
+
+function isSlow({ at, end }: CallFact): boolean {
+  return end === undefined || end.atMicros - at.atMicros > SECOND / 2;
 }
 
 /** Whether a note ends with the start of what the violation has seen. */

@@ -1,28 +1,24 @@
 /** Tells the failure of services from their calls, their output and their crashes. */
-import { formatMicros, MILLISECOND, type ReportedViolation, type StoryLine } from '@barksim/sim-core';
+import { formatMicros, SECOND, type ReportedViolation, type StoryLine } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
-import { withRemark } from '../../model/run-event.ts';
 import { tellTransactions, transactionsIn } from '../transactions.ts';
-import { excerpt } from './excerpts.ts';
-import { isCall, isFileCall, type CallFact, type Fact, type Moment, type TextFact } from './facts.ts';
+import { isCall, type Fact, type TextFact } from './facts.ts';
 import { findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
-import { ESSENTIAL, isEchoOf, Ratings, type Rated } from './rate-facts.ts';
-import { momentOf, tellCall, type ToldLine } from './tell-calls.ts';
+import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
+import type { ToldLine } from './tell-calls.ts';
+import { patternOf, Teller } from './teller.ts';
 
-/** A fact is told if it has this rating, and the story does not get longer than this. */
+/** A fact with this rating is told if the story then has at most `lines`, or `more` than its essential lines. */
 const LIMITS = [
-  { rating: ESSENTIAL, lines: Infinity },
-  { rating: 1, lines: 22 },
-  { rating: 0.75, lines: 16 },
-  { rating: 0.35, lines: 12 },
-  { rating: 0.1, lines: 6 },
+  { rating: 1, lines: 18, more: 16 },
+  { rating: 0.75, lines: 14, more: 13 },
+  { rating: 0.5, lines: 12, more: 4 },
+  { rating: 0.35, lines: 9, more: 0 },
+  { rating: 0.1, lines: 4, more: 0 },
 ];
 /** Maximum number of told facts that differ only in their data. */
 const MAX_ALIKE = 3;
-const NOTE_WIDTH = 240;
-/** A shorter call is split only by what its target does meanwhile. */
-const BRIEF_MICROS = 20 * MILLISECOND;
 
 export interface ServiceRun extends Rated {
   /** In order. */
@@ -46,18 +42,25 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls);
   const chosen = new Set(chooseTransactions(facts, ratings, violation, teller));
   const extra: ToldLine[] = [];
-  if (difference?.fact !== undefined && isTellable(difference.fact)) {
+  if (difference?.fact !== undefined) {
     chosen.add(difference.fact);
-    teller.addRemark(difference.fact, `first difference: without faults -> ${difference.text}`);
-  } else if (difference !== undefined && difference.fact === undefined) {
+    teller.addResultRemark(difference.fact, `first difference: without faults -> ${difference.text}`);
+  } else if (difference !== undefined) {
     const { atMicros, text } = difference;
     const { at } = facts.findLast((fact) => fact.at.atMicros <= atMicros) ?? facts[0]!;
     extra.push({
       at: { ...at, order: at.eventIndex + 0.99 },
-      text: `First difference: this run lacks the call that is next without faults, at ${formatMicros(atMicros)}: ${text}`,
+      text: `First difference: only the run without faults has this call, at ${formatMicros(atMicros)}: ${text}`,
     });
   }
-  addBestFacts(chosen, facts, ratings, (told) => teller.tell(told).length + extra.length);
+  for (const fact of ratings.ending.filter(isCall)) {
+    const [missing] = identifiers.findMissing(violation.seen, fact);
+    // A reply that was shortened may have it further on.
+    if (missing !== undefined && /^[[{].*[\]}]$/s.test(fact.call.end?.reply?.body ?? ''))
+      teller.addResultRemark(fact, `without ${missing}`);
+  }
+  const tellable = facts.filter((fact) => isTellable(fact, facts, violation));
+  addBestFacts(chosen, tellable, ratings, (told) => teller.tell(told).length + extra.length);
   const lines = [...teller.tell(chosen), ...extra].sort((a, b) => a.at.order - b.at.order);
   const toldFaults = new Set([...chosen].map(patternOf));
   const untold = facts.filter((fact) => fact.kind === 'fault' && !toldFaults.has(patternOf(fact))).length;
@@ -72,14 +75,22 @@ export function tellServices(run: ServiceRun): ServiceStory {
   };
 }
 
-/** The database tells each statement that it gets, so the story tells only what the client alone knows. */
-function isTellable(fact: Fact): boolean {
+/** A database tells each statement that it gets, so the client's side is told only if it waits for long in vain. */
+function isTellable(fact: Fact, facts: readonly Fact[], { atMicros }: ReportedViolation): boolean {
   if (!isCall(fact)) return fact.kind !== 'statement' || transactionsIn(fact.text).length === 0;
-  return fact.call.protocol !== 'sql' || (fact.end === undefined && fact.orphaned === undefined);
+  if (fact.call.protocol !== 'sql') return true;
+  const isTold = (other: Fact): boolean =>
+    other.kind === 'statement' && other.at.order > fact.at.order && other.text.includes(fact.call.title);
+  return !fact.end && !fact.orphaned && atMicros - fact.at.atMicros > SECOND && !facts.some(isTold);
 }
 
 /** Returns the statements of the transactions that the violation names, or else of those with the best ratings. */
-function chooseTransactions(facts: readonly Fact[], ratings: Ratings, { seen }: ReportedViolation, teller: Teller): Fact[] {
+function chooseTransactions(
+  facts: readonly Fact[],
+  ratings: Ratings,
+  { seen }: ReportedViolation,
+  teller: Teller,
+): Fact[] {
   const statements = facts.filter((fact): fact is TextFact => fact.kind === 'statement');
   const named = transactionsIn(seen);
   const ranked = statements.toReversed().sort((a, b) => ratings.of(b) - ratings.of(a));
@@ -104,14 +115,18 @@ function addBestFacts(
   ratings: Ratings,
   countLines: (told: ReadonlySet<Fact>) => number,
 ): void {
-  const ranked = facts.filter(isTellable).reverse().sort((a, b) => ratings.of(b) - ratings.of(a));
+  const ranked = facts.toReversed().sort((a, b) => ratings.of(b) - ratings.of(a));
   const firstRepeats = findFirstRepeats(facts);
-  let lines = countLines(chosen);
+  for (const fact of ranked) if (ratings.of(fact) >= ESSENTIAL) chosen.add(fact);
+  const essential = countLines(chosen);
+  let lines = essential;
   for (const candidate of ranked) {
     const rating = ratings.of(candidate);
-    const limit = LIMITS.find((each) => rating >= each.rating)?.lines ?? 0;
+    const tier = LIMITS.find((each) => rating >= each.rating);
+    const limit = tier === undefined ? 0 : Math.max(tier.lines, essential + tier.more);
     if (lines >= limit) return;
-    const fact = rating >= 1 && candidate.kind !== 'life' ? candidate : firstRepeats.get(candidate)!;
+    const isHit = isCall(candidate) && candidate.call.fault !== undefined;
+    const fact = isHit || chosen.has(candidate) ? candidate : firstRepeats.get(candidate)!;
     if (chosen.has(fact)) continue;
     const alike = [...chosen].filter((each) => kindOf(each) === kindOf(fact));
     if (rating < 1 && alike.length >= MAX_ALIKE) continue;
@@ -121,123 +136,22 @@ function addBestFacts(
   }
 }
 
-/** Returns for each fact the first equal one since the last fault. That one stands for all of them. */
+/** Returns for each fact the one that stands for it: the first equal one since the last fault, unless they are a pair. */
 function findFirstRepeats(facts: readonly Fact[]): Map<Fact, Fact> {
-  const firsts = new Map<string, Fact>();
-  const found = new Map<Fact, Fact>();
+  const groups = new Map<string, Fact[]>();
+  const groupOf = new Map<Fact, Fact[]>();
   for (const fact of facts) {
-    if (fact.kind === 'fault') firsts.clear();
-    const pattern = patternOf(fact);
-    if (!firsts.has(pattern)) firsts.set(pattern, fact);
-    found.set(fact, firsts.get(pattern)!);
+    if (fact.kind === 'fault') groups.clear();
+    const group = groups.get(patternOf(fact)) ?? [];
+    group.push(fact);
+    groups.set(patternOf(fact), group);
+    groupOf.set(fact, group);
   }
-  return found;
-}
-
-/** Equal for facts that are told in the same words. */
-function patternOf(fact: Fact): string {
-  if (!isCall(fact)) return fact.text;
-  const { node, target, title, request, end } = fact.call;
-  return [node, target, title, request.body, fact.end && end!.outcome, fact.end && end!.reply?.body].join('\n');
+  return new Map([...groupOf].map(([fact, group]) => [fact, group.length > 2 ? group[0]! : fact]));
 }
 
 /** Equal for facts that differ only in their data. */
 function kindOf(fact: Fact): string {
   if (!isCall(fact)) return fact.text.replaceAll(/\d+/g, '#');
   return `${fact.node} ${fact.call.kind} ${fact.end && fact.call.end!.isFailed}`;
-}
-
-/** Turns chosen facts into lines. */
-class Teller {
-  readonly #violation: ReportedViolation;
-  readonly #wanted: readonly string[];
-  /** For each fact, all equal facts in their order. */
-  readonly #repeats = new Map<Fact, Fact[]>();
-  readonly #remarks = new Map<Fact, string[]>();
-  readonly #texts = new Map<Fact, string>();
-
-  constructor(facts: readonly Fact[], violation: ReportedViolation, wanted: readonly string[]) {
-    this.#violation = violation;
-    this.#wanted = wanted;
-    const byPattern = new Map<string, Fact[]>();
-    for (const fact of facts) {
-      const equal = byPattern.get(patternOf(fact)) ?? [];
-      equal.push(fact);
-      byPattern.set(patternOf(fact), equal);
-      this.#repeats.set(fact, equal);
-    }
-    for (const [fact, remark] of findShortcuts(facts)) this.addRemark(fact, remark);
-  }
-
-  addRemark(fact: Fact, remark: string): void {
-    this.#remarks.set(fact, [...(this.#remarks.get(fact) ?? []), remark]);
-  }
-
-  replaceText(fact: Fact, text: string): void {
-    this.#texts.set(fact, text);
-  }
-
-  tell(chosen: ReadonlySet<Fact>): ToldLine[] {
-    const placeOf = (fact: Fact): Moment => (isCall(fact) ? momentOf(fact) : fact.at);
-    const sorted = [...chosen].sort((a, b) => placeOf(a).order - placeOf(b).order);
-    // Equal neighbors are one line.
-    const told = sorted.filter((fact, place) => place === 0 || !this.#isSame(fact, sorted[place - 1]!));
-    return told.flatMap((fact) => {
-      const remarks = [...(this.#remarks.get(fact) ?? []), ...this.#describeRepeats(fact, told)];
-      if (!isCall(fact)) return { at: fact.at, text: remarks.reduce(withRemark, this.#textOf(fact)) };
-      const isInterrupted = (from: Moment, to: Moment): boolean =>
-        told.some((other) => {
-          const isBetween = (moment: Moment | undefined): boolean =>
-            moment !== undefined && moment.order > from.order && moment.order < to.order;
-          if (other === fact || !(isBetween(placeOf(other)) || (isCall(other) && isBetween(other.arrival)))) return false;
-          return to.atMicros - from.atMicros > BRIEF_MICROS || other.node === fact.call.target;
-        });
-      return tellCall(fact, { wanted: this.#wanted, remarks, endMicros: this.#violation.atMicros, isInterrupted });
-    });
-  }
-
-  #isSame(fact: Fact, other: Fact): boolean {
-    const remarksOf = (each: Fact): string => String(this.#remarks.get(each) ?? '');
-    return this.#repeats.get(fact) === this.#repeats.get(other) && remarksOf(fact) === remarksOf(other);
-  }
-
-  #textOf(fact: TextFact): string {
-    const text = this.#texts.get(fact) ?? fact.text;
-    if (fact.kind === 'fault' || fact.kind === 'life' || fact.kind === 'statement') return text;
-    const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#violation.seen, text);
-    return excerpt(text, isLongEcho ? NOTE_WIDTH / 2 : NOTE_WIDTH);
-  }
-
-  /** Counts the equal facts up to the next one that is told. */
-  #describeRepeats(fact: Fact, told: readonly Fact[]): string[] {
-    const equal = this.#repeats.get(fact)!;
-    const place = equal.indexOf(fact);
-    const next = equal.findIndex((each, index) => index > place && told.includes(each));
-    const later = equal.slice(place + 1, next === -1 ? undefined : next);
-    const isFirstTold = !equal.slice(0, place).some((each) => told.includes(each));
-    const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
-    return [
-      ...(isFirstTold && place > 0 ? [`also ${times(place)} before, since ${formatMicros(equal[0]!.at.atMicros)}`] : []),
-      ...(later.length > 0 ? [`again ${times(later.length)} until ${formatMicros(later.at(-1)!.at.atMicros)}`] : []),
-    ];
-  }
-}
-
-/** Finds the requests that a node answers by itself, although it has called another node for one of the same kind. */
-function findShortcuts(facts: readonly Fact[]): Map<Fact, string> {
-  const calls = facts.filter((fact): fact is CallFact => isCall(fact) && !isFileCall(fact));
-  const usual = new Map<string, string>();
-  const found = new Map<Fact, string>();
-  for (const [place, fact] of calls.entries()) {
-    const { call, arrival, end } = fact;
-    if (arrival === undefined || end === undefined) continue;
-    const during: CallFact[] = [];
-    for (let next = place + 1; (calls[next]?.at.order ?? Infinity) < end.order; next += 1)
-      if (calls[next]!.node === call.target && calls[next]!.at.order >= arrival.order) during.push(calls[next]!);
-    const own = during.find((other) => other.call.parent === call.id || other.at.eventIndex === arrival.eventIndex);
-    if (own !== undefined) usual.set(call.kind, own.call.target);
-    else if (during.length === 0 && usual.has(call.kind) && call.end!.reply !== undefined)
-      found.set(fact, `${call.target} does not call ${usual.get(call.kind)} this time`);
-  }
-  return found;
 }

@@ -1,9 +1,8 @@
 /** Tells a call: in one line, or in two or three if something that the story tells happens while it is in progress. */
 import { formatMicros, MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
-import { withRemark } from '../../model/run-event.ts';
 import { excerpt } from './excerpts.ts';
-import type { CallFact, Moment } from './facts.ts';
+import { placeOf, type CallFact, type Moment } from './facts.ts';
 
 export interface ToldLine {
   readonly at: Moment;
@@ -24,46 +23,48 @@ export interface CallContext {
   /** The words that a shortened body should show. */
   readonly wanted: readonly string[];
   readonly remarks: readonly string[];
+  readonly resultRemarks: readonly string[];
   readonly endMicros: Micros;
   /** Whether the story tells something between two moments that the reader must see in order. */
   isInterrupted(from: Moment, to: Moment): boolean;
 }
 
-export function tellCall(fact: CallFact, { wanted, remarks, endMicros, isInterrupted }: CallContext): ToldLine[] {
+export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
+  const { wanted, remarks, resultRemarks, endMicros, isInterrupted } = context;
   const { call, arrival, end } = fact;
   const { node, target } = call;
   const at = momentOf(fact);
-  const title = excerpt(call.title, TITLE_WIDTH, wanted);
-  const place = call.place === undefined ? '' : ` (${call.place.file}:${call.place.line})`;
-  const request = `${describeRequest(call, wanted)}${place}`;
-  if (isPushed(call)) return [{ at, text: remarks.reduce(withRemark, request) }];
+  const request = describeRequest(call, wanted) + placeOf(call);
+  if (isPushed(call)) return [lineOf(at, request, remarks)];
+  const name = `${excerpt(call.title, TITLE_WIDTH, wanted)} of #${at.eventIndex}`;
   const lines: ToldLine[] = [];
-  const notes = [...fact.cuts, ...remarks];
-  if (arrival !== undefined && arrival !== at) {
+  const ofRequest = [...fact.cuts, ...remarks];
+  if (arrival !== undefined && arrival.order !== at.order) {
     const late = `${describeDuration(arrival.atMicros - at.atMicros)} after it was sent`;
-    const isAfterEnd = end !== undefined && end.order < arrival.order;
-    if (isAfterEnd || isInterrupted(at, arrival))
-      lines.push({ at: arrival, text: `${target} receives ${title} of #${at.eventIndex} from ${node}, ${late}` });
-    else notes.push(`arrives ${late}`);
+    if (isInterrupted(at, arrival) || (end !== undefined && end.order < arrival.order))
+      lines.push({ at: arrival, text: `${target} receives ${name} from ${node}, ${late}` });
+    else ofRequest.push(`arrives ${late}`);
   }
-  let result = '';
-  if (end === undefined) result = ` -> ${describeWait(fact, endMicros)}`;
-  else {
-    const reply = describeReply(call, wanted);
-    const tookMicros = end.atMicros - fact.at.atMicros;
-    const took = tookMicros < SLOW_MICROS ? [] : [`after ${describeDuration(tookMicros)}`];
-    if ((reply !== '' && isInterrupted(at, end)) || lines.some((line) => line.at.order < end.order)) {
-      const text = `${node}: ${title} of #${at.eventIndex} -> ${reply}`;
-      lines.push({ at: end, text: took.reduce(withRemark, text) });
-    } else {
-      result = reply === '' ? '' : ` -> ${reply}`;
-      notes.unshift(...took);
-    }
-  }
-  const hasFailed = end === undefined || call.end!.isFailed;
-  if (arrival === undefined && hasFailed && call.protocol !== 'file') notes.unshift(`${target} does not get it`);
-  const text = request + result;
-  return [{ at, text: notes.length === 0 ? text : `${text} [${notes.join('; ')}]` }, ...lines];
+  const tookMicros = (end?.atMicros ?? endMicros) - fact.at.atMicros;
+  const result = end === undefined ? describeWait(fact, tookMicros) : describeReply(call, wanted);
+  const isUndelivered = arrival === undefined && (end === undefined || call.end!.isFailed) && call.protocol !== 'file';
+  const ofResult = [
+    ...(end !== undefined && tookMicros >= SLOW_MICROS ? [`after ${describeDuration(tookMicros)}`] : []),
+    ...(isUndelivered && result !== '' && result !== 'ECONNREFUSED' ? [`has not reached ${target}`] : []),
+    ...resultRemarks,
+  ];
+  const isApart =
+    end !== undefined &&
+    result !== '' &&
+    end.eventIndex !== at.eventIndex &&
+    (isInterrupted(at, end) || lines.some((line) => line.at.order < end.order));
+  if (isApart)
+    return [lineOf(at, request, ofRequest), ...lines, lineOf(end, `${node}: ${name} -> ${result}`, ofResult)];
+  return [lineOf(at, result === '' ? request : `${request} -> ${result}`, [...ofResult, ...ofRequest]), ...lines];
+}
+
+function lineOf(at: Moment, text: string, remarks: readonly string[]): ToldLine {
+  return { at, text: remarks.length === 0 ? text : `${text} [${remarks.join('; ')}]` };
 }
 
 /** Such as `shop calls bank: POST /refunds {"order":7}`. */
@@ -91,11 +92,11 @@ export function describeReply({ end }: RunCall, wanted: readonly string[]): stri
   return body.startsWith(outcome.replace(/…$/, '')) ? body : `${outcome} ${body}`;
 }
 
-function describeWait({ node, at, orphaned, call }: CallFact, endMicros: Micros): string {
-  if (call.partialReply !== undefined) return `a reply that has not ended: ${excerpt(call.partialReply.body, BODY_WIDTH)}`;
-  if (orphaned !== undefined) return `no reply before ${node} ends`;
-  const waitedMicros = endMicros - at.atMicros;
-  return waitedMicros < SLOW_MICROS ? 'no reply yet' : `no reply: still waits after ${describeDuration(waitedMicros)}`;
+function describeWait({ node, orphaned, call }: CallFact, waitedMicros: Micros): string {
+  if (call.partialReply !== undefined)
+    return `a reply that has not ended: ${excerpt(call.partialReply.body, BODY_WIDTH)}`;
+  if (orphaned !== undefined) return call.protocol === 'file' ? '' : `${node} ends before it handles a reply`;
+  return waitedMicros < 5 * SLOW_MICROS ? '' : `no reply: still waits after ${describeDuration(waitedMicros)}`;
 }
 
 function describeDuration(micros: Micros): string {

@@ -1,0 +1,166 @@
+/** Turns the chosen facts into the lines of a story. */
+import { formatMicros, MILLISECOND, type ReportedViolation } from '@barksim/sim-core';
+import { withRemark } from '../../model/run-event.ts';
+import { excerpt } from './excerpts.ts';
+import { isCall, isNetworkCall, type CallFact, type Fact, type Moment, type TextFact } from './facts.ts';
+import { isEchoOf } from './rate-facts.ts';
+import { momentOf, tellCall, type ToldLine } from './tell-calls.ts';
+
+const NOTE_WIDTH = 240;
+const MAX_FAILURES = 6;
+/** A shorter call is split only by what its target does meanwhile. */
+const BRIEF_MICROS = 20 * MILLISECOND;
+
+/** Equal for facts that are told in the same words. */
+function patternOf(fact: Fact): string {
+  if (!isCall(fact)) return fact.text;
+  const { node, target, title, request, end } = fact.call;
+  return [node, target, title, request.body, fact.end && end!.outcome, fact.end && end!.reply?.body].join('\n');
+}
+
+const whenOf = (fact: Fact): Moment => (isCall(fact) ? momentOf(fact) : fact.at);
+
+export class Teller {
+  readonly #violation: ReportedViolation;
+  readonly #wanted: readonly string[];
+  /** For each fact, all equal facts in their order. */
+  readonly #repeats = new Map<Fact, Fact[]>();
+  readonly #resultRemarks = new Map<Fact, string[]>();
+  readonly #texts = new Map<Fact, string>();
+
+  constructor(facts: readonly Fact[], violation: ReportedViolation, wanted: readonly string[]) {
+    this.#violation = violation;
+    this.#wanted = wanted;
+    const byPattern = new Map<string, Fact[]>();
+    for (const fact of facts.toSorted((a, b) => whenOf(a).order - whenOf(b).order)) {
+      const equal = byPattern.get(patternOf(fact)) ?? [];
+      equal.push(fact);
+      byPattern.set(patternOf(fact), equal);
+      this.#repeats.set(fact, equal);
+    }
+    for (const [fact, remark] of findShortcuts(facts)) this.addResultRemark(fact, remark);
+  }
+
+  addResultRemark(fact: Fact, remark: string): void {
+    this.#resultRemarks.set(fact, [...(this.#resultRemarks.get(fact) ?? []), remark]);
+  }
+
+  replaceText(fact: Fact, text: string): void {
+    this.#texts.set(fact, text);
+  }
+
+  tell(chosen: ReadonlySet<Fact>): ToldLine[] {
+    const sorted = [...chosen].sort((a, b) => whenOf(a).order - whenOf(b).order);
+    // Equal neighbors are one line.
+    const told = sorted.filter((fact, place) => place === 0 || !this.#isSame(fact, sorted[place - 1]!));
+    return told.flatMap((fact) => {
+      const remarks = [...describeParent(fact, told), ...this.#describeRepeats(fact, told)];
+      if (!isCall(fact)) return { at: fact.at, text: remarks.reduce(withRemark, this.#textOf(fact)) };
+      const isInterrupted = (from: Moment, to: Moment): boolean =>
+        told.some((other) => {
+          const isBetween = (moment: Moment | undefined): boolean =>
+            moment !== undefined && moment.order > from.order && moment.order < to.order;
+          if (other === fact || !(isBetween(whenOf(other)) || (isCall(other) && isBetween(other.arrival))))
+            return false;
+          return to.atMicros - from.atMicros > BRIEF_MICROS || other.node === fact.call.target;
+        });
+      return tellCall(fact, {
+        wanted: this.#wanted,
+        remarks,
+        resultRemarks: this.#resultRemarks.get(fact) ?? [],
+        endMicros: this.#violation.atMicros,
+        isInterrupted,
+      });
+    });
+  }
+
+  #isSame(fact: Fact, other: Fact): boolean {
+    const remarksOf = (each: Fact): string => String(this.#resultRemarks.get(each) ?? '');
+    // Calls that overlap are a race, and not polling.
+    const overlaps = isCall(other) && (other.end?.order ?? Infinity) > fact.at.order;
+    return (
+      this.#repeats.get(fact) === this.#repeats.get(other) &&
+      remarksOf(fact) === remarksOf(other) &&
+      !overlaps &&
+      fact.kind !== 'statement' &&
+      fact.kind !== 'life'
+    );
+  }
+
+  #textOf(fact: TextFact): string {
+    const text = this.#texts.get(fact) ?? fact.text;
+    if (fact.kind === 'fault' || fact.kind === 'life' || fact.kind === 'statement') return text;
+    const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#violation.seen, text);
+    return excerpt(text, isLongEcho ? NOTE_WIDTH / 2 : NOTE_WIDTH);
+  }
+
+  /** Counts the equal facts up to the next one that is told. */
+  #describeRepeats(fact: Fact, told: readonly Fact[]): string[] {
+    if (fact.kind === 'life' || fact.kind === 'statement') return [];
+    const equal = this.#repeats.get(fact)!;
+    const place = equal.indexOf(fact);
+    const next = equal.findIndex((each, index) => index > place && told.includes(each));
+    const later = equal.slice(place + 1, next === -1 ? undefined : next);
+    const isFirstTold = !equal.slice(0, place).some((each) => told.includes(each));
+    const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
+    return [
+      ...(isFirstTold && place > 0
+        ? [`also ${times(place)} before, since ${formatMicros(whenOf(equal[0]!).atMicros)}`]
+        : []),
+      ...(later.length > 0
+        ? [`again ${times(later.length)} until ${formatMicros(whenOf(later.at(-1)!).atMicros)}`]
+        : []),
+    ];
+  }
+}
+
+/** Finds the requests that a node answers by itself, although it has called another node for one of the same kind. */
+function findShortcuts(facts: readonly Fact[]): Map<Fact, string> {
+  const calls = facts.filter(isNetworkCall);
+  const usual = new Map<string, string>();
+  const found = new Map<Fact, string>();
+  for (const [place, fact] of calls.entries()) {
+    const { call, arrival, end } = fact;
+    if (arrival === undefined || end === undefined) continue;
+    const during: CallFact[] = [];
+    for (let next = place + 1; (calls[next]?.at.order ?? Infinity) < end.order; next += 1)
+      if (calls[next]!.node === call.target && calls[next]!.at.order >= arrival.order) during.push(calls[next]!);
+    const own = during.find((other) => other.call.parent === call.id || other.at.eventIndex === arrival.eventIndex);
+    if (own !== undefined) usual.set(call.kind, own.call.target);
+    else if (
+      during.every((other) => other.call.parent !== undefined) &&
+      usual.has(call.kind) &&
+      call.end!.reply !== undefined
+    ) {
+      const skipped = usual.get(call.kind)!;
+      const failures = call.end!.isFailed ? describeFailures(calls.slice(0, place), call.target, skipped) : '';
+      found.set(fact, `${call.target} does not call ${skipped} this time${failures}`);
+    }
+  }
+  return found;
+}
+
+/** Failed calls may have left a pool, a cache or a circuit breaker in a bad state. */
+function describeFailures(earlier: readonly CallFact[], node: string, target: string): string {
+  const own = earlier.filter(({ call }) => call.node === node && call.target === target);
+  const failed = own.filter(({ call }) => call.end?.isFailed === true);
+  if (failed.length === 0) return '';
+  const indices = failed.slice(-MAX_FAILURES).map((fact) => `#${momentOf(fact).eventIndex}`);
+  const since = `it has made none since #${momentOf(own.at(-1)!).eventIndex}`;
+  return `; ${failed.length} of its ${own.length} calls there have failed (${failed.length > MAX_FAILURES ? '… ' : ''}${indices.join(', ')}), and ${since}`;
+}
+
+/** Names the request that a call serves, if the story has another one in progress at the same node. */
+function describeParent(fact: Fact, told: readonly Fact[]): string[] {
+  if (!isCall(fact)) return [];
+  const open = told
+    .filter(isNetworkCall)
+    .filter(
+      ({ call, arrival, end }) =>
+        call.target === fact.node &&
+        (arrival?.order ?? Infinity) <= fact.at.order &&
+        (end?.order ?? Infinity) > fact.at.order,
+    );
+  const parent = open.find(({ call }) => call.id === fact.call.parent);
+  return parent !== undefined && open.length > 1 ? [`for #${momentOf(parent).eventIndex}`] : [];
+}
