@@ -52,7 +52,15 @@ function storyOf(
   { isShrunk = true, healthyCalls = undefined as RunCall[] | undefined } = {},
 ): string[] {
   const violation = { property: 'p', expected: 'e', seen, nodes: [], ...at(1000) };
-  const run = { facts, violation, isShrunk, healthyCalls, nodeNames: ['worker', 'queue'], tester: undefined };
+  const run = {
+    facts,
+    violation,
+    isShrunk,
+    healthyCalls,
+    nodeNames: ['worker', 'queue'],
+    tester: undefined,
+    activity: { calls: [], output: [], crashes: [] },
+  };
   return tellServices(run).lines.map(({ eventIndex, text }) => `#${eventIndex} ${text}`);
 }
 

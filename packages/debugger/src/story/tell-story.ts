@@ -124,6 +124,7 @@ function tellOfServices({ model, narration, world, isShrunk }: FailedRun): Telli
     faultCount > 0 && (isShrunk || faultCount === 1) && !activity.calls.some(({ protocol }) => protocol === 'sql');
   const { lines, followed } = tellServices({
     facts,
+    activity,
     violation,
     isShrunk,
     nodeNames: nodes.names,

@@ -7,5 +7,8 @@ const MAX_BINARY_SHARE = 0.25;
 export function shownBytes(bytes: Uint8Array): string {
   const text = new TextDecoder().decode(bytes);
   const others = text.length - text.replace(NOT_TEXT, '').length;
-  return others > text.length * MAX_BINARY_SHARE ? `(${bytes.length} bytes, not text)` : text.replace(NOT_TEXT, '·');
+  if (others > text.length * MAX_BINARY_SHARE) return `(${bytes.length} bytes, not text)`;
+  // A replacement character that is in the bytes themselves shows that a program has decoded something wrongly.
+  const isValid = new TextEncoder().encode(text).length === bytes.length;
+  return text.replace(NOT_TEXT, (other) => (isValid && other === '\ufffd' ? other : '·'));
 }

@@ -79,7 +79,7 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
   const failsAtBoot = (node: string): boolean =>
     narration.events.some(({ index, lines }) => {
       const has = (kind: string): boolean => lines.some((line) => line.kind === kind && line.node === node);
-      return has('boot') && (has('exit') || index === lastIndex);
+      return has('boot') && (has('exit') || index === lastIndex) && !lines.some(({ type }) => type === 'fault');
     });
   facts.push(
     ...crashes.flatMap((crash) =>

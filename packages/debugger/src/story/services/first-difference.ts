@@ -2,8 +2,11 @@
 import type { Micros, Timeline } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
 import { RunModel } from '../../model/run-model.ts';
+import { excerpt } from './excerpts.ts';
 import { isNetworkCall, placeOf, type CallFact, type Fact } from './facts.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
+
+const REPLY_WIDTH = 60;
 
 export interface Difference {
   readonly atMicros: Micros;
@@ -47,5 +50,9 @@ function compare(fact: CallFact | undefined, usual: RunCall): Difference | undef
   // A call that is in flight at the end may still get the same reply.
   if (fact.end === undefined && fact.call.fault === undefined && fact.at.atMicros > usual.end.atMicros)
     return undefined;
-  return { atMicros: Math.max(usual.end.atMicros, fact.at.atMicros), text: describeReply(usual, []) || 'sent', fact };
+  return {
+    atMicros: Math.max(usual.end.atMicros, fact.at.atMicros),
+    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || 'sent',
+    fact,
+  };
 }

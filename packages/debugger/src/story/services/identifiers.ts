@@ -32,6 +32,7 @@ export class Identifiers {
   readonly #mentions = new Map<string, Set<string>>();
   readonly #weights = new Map<string, number>();
   readonly #nodeNames: readonly string[];
+  #ofViolation: readonly string[] = [];
 
   constructor(facts: readonly Fact[], nodeNames: readonly string[]) {
     this.#nodeNames = nodeNames;
@@ -49,6 +50,7 @@ export class Identifiers {
 
   /** Follows the words of a violation. */
   followText(text: string): void {
+    this.#ofViolation = wordsIn(text).filter((word) => this.#isIdentifier(word));
     for (const word of wordsIn(text)) this.#follow(word, this.#isIdentifier(word) ? 1 : WEAK);
     this.#followRelated();
   }
@@ -65,11 +67,13 @@ export class Identifiers {
     return (best + (1 - best) * second * WEAK) * (this.#isList(fact) ? IN_LIST : 1);
   }
 
-  /** Returns the identifiers of a text that other facts have, and this one lacks. */
-  findMissing(text: string, fact: Fact): string[] {
-    return wordsIn(text).filter(
-      (word) => this.#isIdentifier(word) && this.#mentions.has(word) && !this.#words.get(fact)?.has(word),
-    );
+  isAboutViolation(fact: Fact): boolean {
+    return this.#ofViolation.some((word) => this.#words.get(fact)?.has(word));
+  }
+
+  /** Returns the identifiers of the violation that other facts have, and this one lacks. */
+  findMissing(fact: Fact): string[] {
+    return this.#ofViolation.filter((word) => this.#mentions.has(word) && !this.#words.get(fact)?.has(word));
   }
 
   /** The followed words, the most important first. */

@@ -17,6 +17,11 @@ const BY_KIND: Readonly<Record<Fact['kind'], number>> = {
 };
 const FAILED_CALL = 0.55;
 const LAST_OF_NODE = 0.4;
+/** For the last call about the subject of the violation, and for the last call of the same kind as one about it. */
+const LAST_OF_SUBJECT = 0.9;
+const LAST_OF_KIND = 0.6;
+/** The share of its rating that remains for a note of the workload, or for a file call that no crash undoes. */
+const BACKGROUND = 0.09;
 /** For the calls of a node before and after a fault, the nearest first. */
 const BEFORE_FAULT = [0.5, 0.3];
 const AFTER_FAULT = [0.5, 0.3];
@@ -24,7 +29,7 @@ const AFTER_FAULT = [0.5, 0.3];
 const TO_CHILD = 0.85;
 const TO_PARENT = 0.7;
 /** For the calls of two nodes that compete while a fault delays one of them. */
-const COMPETING = 0.8;
+const COMPETING = 0.95;
 const CALLS_OF_COMPETITOR = 4;
 const FAILED_FILE_CALL = 0.9;
 /** In a run that is not shrunk, a fault matters if it hits a call with this rating. */
@@ -59,24 +64,34 @@ export class Ratings {
         const isFrame = fact.node === tester && fact.kind === 'note';
         this.#raise(
           fact,
-          isFrame || (isFileCall(fact) && !this.#touchesDamage(fact as CallFact)) ? rating / 11 : rating,
+          isFrame || (isFileCall(fact) && !this.#touchesDamage(fact as CallFact)) ? rating * BACKGROUND : rating,
         );
       }
     };
     identifiers.followText(violation.seen);
+    const ofSubject = this.#calls.filter((fact) => isNetworkCall(fact) && identifiers.isAboutViolation(fact));
+    // Without a subject, the calls that a fault hits lead to one.
+    const ofHit = ofSubject.length === 0 ? 0.7 : 0.4;
+    if (violation.nodes.length === 0) this.#rateLastCalls(ofSubject);
     this.ending = this.#findEnding(violation);
     for (const fact of this.ending) identifiers.followFact(fact, 0.6);
     rateSubjects();
     for (const fact of this.ending) this.#raise(fact, ESSENTIAL);
+    for (const fact of facts
+      .filter(({ at, kind }) => kind === 'output' && at.eventIndex === violation.eventIndex)
+      .slice(-1))
+      this.#raise(fact, LAST_OF_SUBJECT);
     this.#rateFamilies();
     this.#rateFailedWrites();
-    for (const fault of this.#chooseFaults(isShrunk)) {
+    const faults = this.#chooseFaults(isShrunk);
+    // The first of equal faults says how often it repeats.
+    for (const fault of faults.filter((each) => each === faults.find(({ text }) => text === each.text))) {
       this.#raise(fault, ESSENTIAL);
       const hit = this.#findHit(fault);
       for (const call of hit) {
         // The fault names a file call itself.
-        if (!isFileCall(call)) this.#raise(call, call.call.fault === undefined ? COMPETING : 1);
-        identifiers.followFact(call, hasFailed(call) || isSlow(call) ? 0.75 : 0.4);
+        if (!isFileCall(call)) this.#raise(call, call.call.fault === undefined ? ofHit : 1);
+        identifiers.followFact(call, hasFailed(call) || isSlow(call) ? ofHit - 0.2 : 0.2);
         this.#rateCompetitor(call);
       }
       for (const delayed of this.#rateSurroundings(fault, hit[0])) identifiers.followFact(delayed, 0.9);
@@ -97,6 +112,15 @@ export class Ratings {
 
   #raise(fact: Fact, rating: number): void {
     this.#ratings.set(fact, Math.max(this.of(fact), rating));
+  }
+
+  /** At a deadline, shows how the calls about the subject have ended up. */
+  #rateLastCalls(ofSubject: readonly CallFact[]): void {
+    for (const last of ofSubject.slice(-1)) this.#raise(last, LAST_OF_SUBJECT);
+    const kinds = new Set(ofSubject.map(({ call }) => call.kind));
+    const lasts = [...kinds].map((kind) => this.#calls.findLast(({ call }) => call.kind === kind)!);
+    // A call that names something else says nothing about the subject.
+    for (const last of lasts.filter(({ call }) => !call.kind.includes('*'))) this.#raise(last, LAST_OF_KIND);
   }
 
   /** Whether a call writes a file that a crash then changes, or reads a file while its node restarts. */
@@ -204,7 +228,7 @@ export class Ratings {
       return parent === undefined ? [] : [{ parent, child }];
     });
     for (const { parent, child } of pairs.toReversed()) this.#raise(parent, Math.min(1, this.of(child)) * TO_PARENT);
-    for (const { parent, child } of pairs) this.#raise(child, Math.min(1, this.of(parent)) * TO_CHILD);
+    for (const { parent, child } of pairs) this.#raise(child, Math.min(1, this.of(parent) * TO_CHILD));
     // The last output before an error often gives its reason.
     for (const { call, arrival, end } of this.#calls.filter((fact) => hasFailed(fact) && this.of(fact) >= ESSENTIAL)) {
       const isDuring = ({ at }: Fact): boolean => at.order >= (arrival?.order ?? Infinity) && at.order < end!.order;

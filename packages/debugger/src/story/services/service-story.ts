@@ -1,7 +1,8 @@
 /** Tells the failure of services from their calls, their output and their crashes. */
 import { formatMicros, SECOND, type ReportedViolation, type StoryLine } from '@barksim/sim-core';
-import type { RunCall } from '../../model/run-activity.ts';
+import type { RunActivity, RunCall } from '../../model/run-activity.ts';
 import { tellTransactions, transactionsIn } from '../transactions.ts';
+import { describeAftermath } from './aftermath.ts';
 import { isCall, type Fact, type TextFact } from './facts.ts';
 import { findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
@@ -11,7 +12,7 @@ import { patternOf, Teller } from './teller.ts';
 
 /** A fact with this rating is told if the story then has at most `lines`, or `more` than its essential lines. */
 const LIMITS = [
-  { rating: 1, lines: 18, more: 16 },
+  { rating: 0.9, lines: 18, more: 16 },
   { rating: 0.75, lines: 14, more: 13 },
   { rating: 0.5, lines: 12, more: 4 },
   { rating: 0.35, lines: 9, more: 0 },
@@ -24,6 +25,8 @@ export interface ServiceRun extends Rated {
   /** In order. */
   readonly facts: readonly Fact[];
   readonly nodeNames: readonly string[];
+  /** Also has what happens after the violation, if the run has waited for a deadline to hold. */
+  readonly activity: RunActivity;
   /** The calls of the same run without faults, if they are known. */
   readonly healthyCalls: readonly RunCall[] | undefined;
 }
@@ -54,7 +57,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
     });
   }
   for (const fact of ratings.ending.filter(isCall)) {
-    const [missing] = identifiers.findMissing(violation.seen, fact);
+    const [missing] = identifiers.findMissing(fact);
     // A reply that was shortened may have it further on.
     if (missing !== undefined && /^[[{].*[\]}]$/s.test(fact.call.end?.reply?.body ?? ''))
       teller.addResultRemark(fact, `without ${missing}`);
@@ -69,6 +72,11 @@ export function tellServices(run: ServiceRun): ServiceStory {
   return {
     lines: [
       ...lines.map(({ at, text }) => ({ eventIndex: at.eventIndex, atMicros: at.atMicros, text })),
+      ...describeAftermath(ratings.ending, run.activity, violation, identifiers.followed).map((text) => ({
+        eventIndex,
+        atMicros,
+        text,
+      })),
       ...(untold === 0 ? [] : [{ eventIndex, atMicros, text: rest }]),
     ],
     followed: identifiers.followed,
@@ -129,19 +137,19 @@ function addBestFacts(
     const fact = isHit || chosen.has(candidate) ? candidate : firstRepeats.get(candidate)!;
     if (chosen.has(fact)) continue;
     const alike = [...chosen].filter((each) => kindOf(each) === kindOf(fact));
-    if (rating < 1 && alike.length >= MAX_ALIKE) continue;
+    if (tier !== LIMITS[0] && alike.length >= MAX_ALIKE) continue;
     const count = countLines(chosen.add(fact));
     if (count > limit) chosen.delete(fact);
     else lines = count;
   }
 }
 
-/** Returns for each fact the one that stands for it: the first equal one since the last fault, unless they are a pair. */
+/** Returns for each fact the one that stands for it: the first equal one since the last new fault, unless they are a pair. */
 function findFirstRepeats(facts: readonly Fact[]): Map<Fact, Fact> {
   const groups = new Map<string, Fact[]>();
   const groupOf = new Map<Fact, Fact[]>();
   for (const fact of facts) {
-    if (fact.kind === 'fault') groups.clear();
+    if (fact.kind === 'fault' && !groups.has(patternOf(fact))) groups.clear();
     const group = groups.get(patternOf(fact)) ?? [];
     group.push(fact);
     groups.set(patternOf(fact), group);

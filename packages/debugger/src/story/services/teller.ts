@@ -12,7 +12,7 @@ const MAX_FAILURES = 6;
 const BRIEF_MICROS = 20 * MILLISECOND;
 
 /** Equal for facts that are told in the same words. */
-function patternOf(fact: Fact): string {
+export function patternOf(fact: Fact): string {
   if (!isCall(fact)) return fact.text;
   const { node, target, title, request, end } = fact.call;
   return [node, target, title, request.body, fact.end && end!.outcome, fact.end && end!.reply?.body].join('\n');
@@ -96,7 +96,7 @@ export class Teller {
 
   /** Counts the equal facts up to the next one that is told. */
   #describeRepeats(fact: Fact, told: readonly Fact[]): string[] {
-    if (fact.kind === 'life' || fact.kind === 'statement') return [];
+    if (fact.kind === 'statement') return [];
     const equal = this.#repeats.get(fact)!;
     const place = equal.indexOf(fact);
     const next = equal.findIndex((each, index) => index > place && told.includes(each));
@@ -147,12 +147,16 @@ function describeFailures(earlier: readonly CallFact[], node: string, target: st
   if (failed.length === 0) return '';
   const indices = failed.slice(-MAX_FAILURES).map((fact) => `#${momentOf(fact).eventIndex}`);
   const since = `it has made none since #${momentOf(own.at(-1)!).eventIndex}`;
-  return `; ${failed.length} of its ${own.length} calls there have failed (${failed.length > MAX_FAILURES ? '… ' : ''}${indices.join(', ')}), and ${since}`;
+  const share =
+    own.length === 1
+      ? 'its only call there has'
+      : `${failed.length} of its ${own.length} calls there ${failed.length === 1 ? 'has' : 'have'}`;
+  return `; ${share} failed (${failed.length > MAX_FAILURES ? '… ' : ''}${indices.join(', ')}), and ${since}`;
 }
 
 /** Names the request that a call serves, if the story has another one in progress at the same node. */
 function describeParent(fact: Fact, told: readonly Fact[]): string[] {
-  if (!isCall(fact)) return [];
+  if (!isNetworkCall(fact)) return [];
   const open = told
     .filter(isNetworkCall)
     .filter(
