@@ -106,7 +106,7 @@ describe('the story of a failure', () => {
       node: ({ rumors }) => `knows ${rumors.length} rumors`,
     };
     const story = storyOf(relayWith(narrator));
-    expect(story).toContain('#179 each of n1, n2 and n3 learns rumor 17 [17 times like this since #4]');
+    expect(story).toContain('#179 n2 learns rumor 17 [17 times like this since #4]');
     expect(story).toContain('n2: knows 20 rumors');
   });
 

@@ -54,9 +54,14 @@ export class RunModel {
     this.violation = violation;
   }
 
-  /** Executes a failure up to its violation, although a check may have found it only later. */
-  static ofFailure(scenario: Scenario, { seed, plan, options: { bug }, violation }: Failure): RunModel {
-    const options = { plan, untilMicros: violation.atMicros, ...(bug !== null && { bug }) };
+  /** Executes a failure up to its violation, although a check may have found it only later. A final check goes on. */
+  static ofFailure(scenario: Scenario, { seed, plan, options: { bug, untilMicros }, violation }: Failure): RunModel {
+    const hasLaterTries = violation.property === 'finalCheck';
+    const options = {
+      plan,
+      untilMicros: hasLaterTries ? untilMicros : violation.atMicros,
+      ...(bug !== null && { bug }),
+    };
     return new RunModel(new Timeline(scenario, seed, options), violation);
   }
 

@@ -56,3 +56,14 @@ function compare(fact: CallFact | undefined, usual: RunCall): Difference | undef
     fact,
   };
 }
+
+/** Describes the first call about the subject that the run without faults makes, and this run never does. */
+export function describeOmission(
+  facts: readonly Fact[],
+  healthy: readonly RunCall[],
+  namesSubject: (title: string) => boolean,
+): string | undefined {
+  const made = new Set(facts.filter(isNetworkCall).map(({ call }) => call.title));
+  const omitted = healthy.find(({ protocol, title }) => protocol !== 'file' && !made.has(title) && namesSubject(title));
+  return omitted && describeRequest(omitted, []) + placeOf(omitted);
+}

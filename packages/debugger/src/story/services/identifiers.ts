@@ -51,7 +51,8 @@ export class Identifiers {
   /** Follows the words of a violation. */
   followText(text: string): void {
     this.#ofViolation = wordsIn(text).filter((word) => this.#isIdentifier(word));
-    for (const word of wordsIn(text)) this.#follow(word, this.#isIdentifier(word) ? 1 : WEAK);
+    for (const word of wordsIn(text).filter((each) => !this.#nodeNames.includes(each)))
+      this.#follow(word, this.#isIdentifier(word) ? 1 : WEAK);
     this.#followRelated();
   }
 
@@ -69,6 +70,11 @@ export class Identifiers {
 
   isAboutViolation(fact: Fact): boolean {
     return this.#ofViolation.some((word) => this.#words.get(fact)?.has(word));
+  }
+
+  /** Whether a text has an identifier of the violation. */
+  namesSubject(text: string): boolean {
+    return wordsIn(text).some((word) => this.#ofViolation.includes(word));
   }
 
   /** Returns the identifiers of the violation that other facts have, and this one lacks. */

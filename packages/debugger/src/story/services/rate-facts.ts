@@ -19,7 +19,7 @@ const FAILED_CALL = 0.55;
 const LAST_OF_NODE = 0.4;
 /** For the last call about the subject of the violation, and for the last call of the same kind as one about it. */
 const LAST_OF_SUBJECT = 0.9;
-const LAST_OF_KIND = 0.6;
+const LAST_OF_KIND = 0.75;
 /** The share of its rating that remains for a note of the workload, or for a file call that no crash undoes. */
 const BACKGROUND = 0.09;
 /** For the calls of a node before and after a fault, the nearest first. */

@@ -4,7 +4,7 @@ import type { RunActivity, RunCall } from '../../model/run-activity.ts';
 import { tellTransactions, transactionsIn } from '../transactions.ts';
 import { describeAftermath } from './aftermath.ts';
 import { isCall, type Fact, type TextFact } from './facts.ts';
-import { findFirstDifference } from './first-difference.ts';
+import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
 import type { ToldLine } from './tell-calls.ts';
@@ -68,16 +68,20 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const toldFaults = new Set([...chosen].map(patternOf));
   const untold = facts.filter((fact) => fact.kind === 'fault' && !toldFaults.has(patternOf(fact))).length;
   const { eventIndex, atMicros } = violation;
-  const rest = `${untold} more ${untold === 1 ? 'fault is' : 'faults are'} not told; shrinking shows which faults matter`;
+  const omission = healthyCalls && describeOmission(facts, healthyCalls, (title) => identifiers.namesSubject(title));
+  const isNew = omission !== undefined && omission !== difference?.text;
+  const closing = [
+    ...(isNew ? [`Only the run without faults has this call: ${omission}`] : []),
+    ...describeAftermath(ratings.ending, run.activity, violation, identifiers.followed),
+  ];
+  if (untold > 0)
+    closing.push(
+      `${untold} more ${untold === 1 ? 'fault is' : 'faults are'} not told; shrinking shows which faults matter`,
+    );
   return {
     lines: [
       ...lines.map(({ at, text }) => ({ eventIndex: at.eventIndex, atMicros: at.atMicros, text })),
-      ...describeAftermath(ratings.ending, run.activity, violation, identifiers.followed).map((text) => ({
-        eventIndex,
-        atMicros,
-        text,
-      })),
-      ...(untold === 0 ? [] : [{ eventIndex, atMicros, text: rest }]),
+      ...closing.map((text) => ({ eventIndex, atMicros, text })),
     ],
     followed: identifiers.followed,
   };

@@ -62,7 +62,9 @@ export class Teller {
             moment !== undefined && moment.order > from.order && moment.order < to.order;
           if (other === fact || !(isBetween(whenOf(other)) || (isCall(other) && isBetween(other.arrival))))
             return false;
-          return to.atMicros - from.atMicros > BRIEF_MICROS || other.node === fact.call.target;
+          return (
+            to.atMicros - from.atMicros > BRIEF_MICROS || other.node === fact.call.target || other.kind === 'statement'
+          );
         });
       return tellCall(fact, {
         wanted: this.#wanted,
