@@ -10,9 +10,9 @@ import {
 import type { GuestTimers } from './guest/guest-timers.ts';
 import type { Guest } from './guest/guest.ts';
 import type { Life, ProcessTimer } from './guest/life.ts';
-import { summarizeText } from './http-text.ts';
 import type { Machine } from './machine/machine.ts';
 import type { Table } from './modules/fs/volume.ts';
+import { summarizePacket } from './packet-text.ts';
 import type { ProcessState } from './process-program.ts';
 import type { Segment } from './tcp/segment.ts';
 import type { TcpConnection } from './tcp/tcp-connection.ts';
@@ -31,7 +31,10 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
       });
     },
     describe: (payload) => describe(payload as Segment | Datagram | ProcessTimer),
-    textOf: (payload) => (payload as Partial<Datagram>).bytes,
+    textOf(payload) {
+      const { bytes } = payload as Partial<Datagram>;
+      return bytes?.includes('\0') === true ? describe(payload as Segment | Datagram) : bytes;
+    },
     isRoutine: ({ type }) => type !== 'data' && type !== 'udp' && type !== 'setTimeout',
     whenSet: (state, timer) =>
       timer.type === 'setTimeout' && !('task' in timer)
@@ -96,8 +99,9 @@ function describe(payload: Segment | Datagram | ProcessTimer): string {
     case 'rst':
       return payload.isRefused ? 'refuses the connection' : 'resets the connection';
     case 'data':
+      return summarizePacket(payload.bytes, payload.to);
     case 'udp':
-      return summarizeText(payload.bytes);
+      return summarizePacket(payload.bytes);
     case 'tcp':
       return payload.purpose;
     default:
@@ -112,8 +116,8 @@ function describeConnection(connection: TcpConnection, hostNames: readonly strin
     [side === 'client' ? 'to' : 'from']: `${hostNames[peer]}:${remotePort}`,
     port: localPort,
     ...(!isOpen && { status: 'connecting' }),
-    ...(lastSent && { sent: summarizeText(mask(lastSent).bytes) }),
-    ...(lastReceived && { received: summarizeText(mask(lastReceived).bytes) }),
+    ...(lastSent && { sent: describe(mask(lastSent)) }),
+    ...(lastReceived && { received: describe(mask(lastReceived)) }),
   };
 }
 

@@ -87,6 +87,8 @@ it('the scenario and the test never see a change, and keep their own global vari
       import { expose } from 'barksim/inside';
       EventEmitter.prototype.mark = globalThis.mark = 1;
       expose('mark', () => mark + new EventEmitter().mark + process.pid);
+      // A batch of the trace ends in the middle of this event.
+      for (let i = 0; i < 300; i += 1) console.log(i);
       setInterval(() => {}, 1_000);`,
   });
   const variables = globalThis as { checks?: number };
@@ -98,7 +100,7 @@ it('the scenario and the test never see a change, and keep their own global vari
   };
   const observer = (): Observer => ({ afterEvent, save: () => null, load() {} });
   const build: typeof scenario.build = (...args) => ({ ...scenario.build(...args), observer });
-  const report = await callFromEventLoop(() => runSeed({ ...scenario, build }, '1', { trace: look, traceBatch: 1 }));
+  const report = await callFromEventLoop(() => runSeed({ ...scenario, build }, '1', { trace: look }));
   look();
   expect(report.violations).toEqual([]);
   expect([...seen]).toEqual([false]);

@@ -28,10 +28,10 @@ export interface RunOptions {
   readonly strict?: boolean;
   /** Whether handlers run directly or through Immer, which is slow. Both give the same run. */
   readonly handlers?: 'direct' | 'immer';
-  /** Receives each line of the trace. */
+  /** Receives each line of the trace, in batches. A run that hangs loses the last batch. */
   readonly trace?: (line: TraceLine) => void;
-  /** Number of lines that `trace` receives at once. A run that hangs loses the rest. Default: 256. */
-  readonly traceBatch?: number;
+  /** Receives each line at once, also in a run that hangs. It runs under the guards, so it should only keep the line. */
+  readonly peek?: (line: TraceLine) => void;
   /** Number of events whose trace lines the report contains: those up to the violation or the end. Default: 0. */
   readonly lastEvents?: number;
   /** Counts the lines and error handlers that processes reach. The run stays the same. */

@@ -32,7 +32,7 @@ import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
-import { describeRun, describeForNarration } from '../output/run-text.ts';
+import { describeRun, describeForNarration, NARRATED_KINDS } from '../output/run-text.ts';
 import { describeUnexpected, unexpectedProperties } from '../output/unexpected-text.ts';
 import { defineCommand } from './command.ts';
 import { runLimited, type LimitedRun } from './limited-run.ts';
@@ -122,9 +122,13 @@ interface RunOutcome {
 async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   const { scenario, seed, options, isJson, codeCoverage } = plan;
   const startedAt = performance.now();
-  const narration: string[] = [];
-  const work = (): RunReport =>
-    runSeed(scenario, seed, { ...options, codeCoverage, ...traceOptions(terminal, plan, narration) });
+  const narration: TraceLine[] = [];
+  // Runs without a trace are faster.
+  const tracing = {
+    ...(plan.trace && { trace: plan.trace.add }),
+    ...(plan.isNarrated && { peek: (line: TraceLine) => void (NARRATED_KINDS.has(line.kind) && narration.push(line)) }),
+  };
+  const work = (): RunReport => runSeed(scenario, seed, { ...options, codeCoverage, ...tracing });
   const report = await runLimited(plan, work)
     .catch(
       asHarnessError(`cannot run ${scenario.name}, seed ${seed}`, {
@@ -134,7 +138,7 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
       }),
     )
     // Not during the run, because a reader such as `less` could block it until its time limit.
-    .finally(() => narration.forEach((text) => print(terminal, text)));
+    .finally(() => narrate(terminal, plan, narration));
   const wallMillis = Math.round(performance.now() - startedAt);
   const outcome = await callFromEventLoop(() => examine(terminal, plan, report, wallMillis));
   const saved = report.codeCoverage && saveCodeCoverage(scenario.name, report.codeCoverage);
@@ -153,24 +157,11 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   return plan.trace?.report(terminal, status) ?? status;
 }
 
-/** Returns no options if there is neither a trace nor a narration, because runs without a trace are faster. */
-function traceOptions(
-  terminal: Terminal,
-  { scenario, seed, options, trace, isNarrated }: RunPlan,
-  narration: string[],
-): { trace?: (line: TraceLine) => void; traceBatch?: number } {
-  if (!isNarrated) return trace === undefined ? {} : { trace: trace.add };
-  const { plan } = new WorldSource(scenario, seed, options);
-  const nodeNames = nodeNamesOf(scenario, plan, options.bug);
-  return {
-    // An infinite loop would hide an incomplete batch.
-    traceBatch: 1,
-    trace(line) {
-      trace?.add(line);
-      const text = describeForNarration(terminal, line, nodeNames);
-      if (text !== undefined) narration.push(text);
-    },
-  };
+/** Prints the notes and faults of a narrated run. */
+function narrate(terminal: Terminal, { scenario, seed, options }: RunPlan, lines: readonly TraceLine[]): void {
+  if (lines.length === 0) return;
+  const nodeNames = nodeNamesOf(scenario, new WorldSource(scenario, seed, options).plan, options.bug);
+  for (const line of lines) print(terminal, describeForNarration(terminal, line, nodeNames));
 }
 
 /** Runs the seed again if it failed or if the run is strict. Saves the failure. */

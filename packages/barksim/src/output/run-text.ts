@@ -43,18 +43,20 @@ export function describeRun(
 const TIME_WIDTH = 12;
 const NODE_WIDTH = 8;
 
-/** Returns text for notes of nodes, and for the start and end of faults. Returns undefined for all other lines. */
+/** The notes of nodes, and the start and end of faults. */
+export const NARRATED_KINDS: ReadonlySet<string> = new Set(['note', 'fault', 'heal']);
+
+/** Describes a line of these kinds. */
 export function describeForNarration(
   { style, width }: Terminal,
   line: TraceLine,
   nodeNames: readonly string[],
-): string | undefined {
+): string {
   const time = style.faint(formatMicros(line.atMicros).padStart(TIME_WIDTH));
   const margin = ' '.repeat(TIME_WIDTH + NODE_WIDTH + 4);
   if (line.kind === 'note') {
     const text = wrapped(printable(String(line.data)), width, margin).trimStart();
     return `${time}  ${style.strong((line.node ?? '').padEnd(NODE_WIDTH))}  ${text}`;
   }
-  if (line.kind !== 'fault' && line.kind !== 'heal') return undefined;
   return `${time}  ${style.bad(describeTraceLine(line, nodeNames))}`;
 }

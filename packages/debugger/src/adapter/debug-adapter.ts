@@ -3,6 +3,7 @@
  *
  * - Nodes are threads. The last thread has the events without a node, such as faults.
  * - The current event is the top frame of its thread. Below it are the events that led to it.
+ * - If the event has a call of a process, frames at the user's lines come first, and steps go from request to request.
  * - The source is a text with a line for each event.
  */
 import type { Readable, Writable } from 'node:stream';

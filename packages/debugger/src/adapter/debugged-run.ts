@@ -3,6 +3,7 @@ import { findCause, nodeStatuses, shownState, type TraceLine } from '@barksim/si
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { EventCriterion } from '../cursor/event-criterion.ts';
+import { findMainCall, searchCalls } from '../model/find-calls.ts';
 import { summaryOf } from '../model/run-event.ts';
 import { describeBeforeAndAfter, describeChange, type ChangeLine } from '../rendering/changes.ts';
 import { PLAIN } from '../rendering/palette.ts';
@@ -12,6 +13,15 @@ import type { DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
 import type { DebugTarget } from '../target.ts';
 import { Breakpoints, type Stop } from './breakpoints.ts';
+import {
+  addCall,
+  addCalls,
+  addConsole,
+  findEventsOfLine,
+  listCallFrames,
+  sourceOf,
+  type CallFrame,
+} from './call-frames.ts';
 import type { ProtocolStream } from './protocol-stream.ts';
 import { RunDocument } from './run-document.ts';
 import { Variables, type StatePlace } from './variables.ts';
@@ -20,7 +30,7 @@ import { Variables, type StatePlace } from './variables.ts';
 const WIDTH = 120;
 /** An event and the events that led to it. */
 const MAX_FRAMES = 20;
-/** Reference of the only source, `RunDocument`. */
+/** Reference of the source `RunDocument`. */
 const DOCUMENT = 1;
 
 /** Gets the arguments of a request, and returns the body of the response. */
@@ -73,14 +83,14 @@ export class DebuggedRun {
     },
     threads: () => ({ threads: this.#listThreads() }),
     stackTrace: (request: DebugProtocol.StackTraceArguments) => this.#describeStack(request),
-    scopes: ({ frameId }: DebugProtocol.ScopesArguments) => ({ scopes: this.#describeScopes(frameId - 1) }),
+    scopes: ({ frameId }: DebugProtocol.ScopesArguments) => ({ scopes: this.#describeScopes(frameId) }),
     variables: ({ variablesReference }: DebugProtocol.VariablesArguments) => ({
       variables: this.#variables.childrenOf(variablesReference),
     }),
     source: () => ({ content: this.#document.text }),
 
-    next: () => this.#goTo(this.#cursor.position + 1, 'step'),
-    stepBack: () => this.#goTo(this.#cursor.position - 1, 'step'),
+    next: () => this.#goTo(this.#findStep('next'), 'step'),
+    stepBack: () => this.#goTo(this.#findStep('previous'), 'step'),
     stepIn: () => this.#goTo(this.#cursor.model.findEffect(this.#cursor.position) ?? this.#cursor.position + 1, 'step'),
     stepOut: () => this.#goTo(this.#findNextOfNode() ?? this.#cursor.end, 'step'),
     continue: () => {
@@ -88,17 +98,19 @@ export class DebuggedRun {
       return { allThreadsContinued: true };
     },
     reverseContinue: () => this.#stopAt(this.#breakpoints.findPrevious(this.#cursor), 0),
-    restartFrame: ({ frameId }: DebugProtocol.RestartFrameArguments) => this.#goTo(frameId - 1, 'goto'),
-    gotoTargets: ({ line }: DebugProtocol.GotoTargetsArguments) => {
-      const event = this.#document.eventAt(line);
-      return { targets: event === undefined ? [] : [{ id: event, label: `event ${event}`, line }] };
+    restartFrame: ({ frameId }: DebugProtocol.RestartFrameArguments) => {
+      const { event, frame } = this.#findFrame(frameId);
+      this.#goTo(frame?.call.start.eventIndex ?? event, 'goto');
     },
+    gotoTargets: ({ source, line }: DebugProtocol.GotoTargetsArguments) => ({
+      targets: this.#eventsAt(source, line).map((event) => ({ id: event, label: `event ${event}`, line })),
+    }),
     goto: ({ targetId }: DebugProtocol.GotoArguments) => this.#goTo(targetId, 'goto'),
 
-    setBreakpoints: ({ breakpoints = [] }: DebugProtocol.SetBreakpointsArguments) => {
-      const events = breakpoints.map(({ line }) => this.#document.eventAt(line));
-      this.#breakpoints.events = events.filter((event) => event !== undefined);
-      return { breakpoints: breakpoints.map(({ line }, at) => ({ verified: events[at] !== undefined, line })) };
+    setBreakpoints: ({ source, breakpoints = [] }: DebugProtocol.SetBreakpointsArguments) => {
+      const events = breakpoints.map(({ line }) => this.#eventsAt(source, line));
+      this.#breakpoints.eventsByFile.set(fileOf(source), events.flat());
+      return { breakpoints: breakpoints.map(({ line }, at) => ({ verified: events[at]!.length > 0, line })) };
     },
     setFunctionBreakpoints: ({ breakpoints }: DebugProtocol.SetFunctionBreakpointsArguments) => {
       const parsed = breakpoints.map(({ name }) => this.#parseCriterion(name));
@@ -158,6 +170,23 @@ export class DebuggedRun {
     else this.#stopped = { reason };
   }
 
+  /** Returns the neighboring event, or in a run with requests the start of the neighboring one. No step skips the violation. */
+  #findStep(direction: 'next' | 'previous'): number {
+    const { position, end, model } = this.#cursor;
+    if (searchCalls(model.activity, []).length === 0) return position + (direction === 'next' ? 1 : -1);
+    const event = this.#cursor.findCall(direction) ?? (direction === 'next' ? end : 0);
+    const violation = model.violation?.eventIndex ?? position;
+    return (violation - position) * (event - violation) > 0 ? violation : event;
+  }
+
+  /** Returns the events at a line of the document or of a user's file. */
+  #eventsAt(source: DebugProtocol.Source | undefined, line: number): number[] {
+    const file = fileOf(source);
+    if (file !== undefined) return [...new Set(findEventsOfLine(this.#cursor.model.activity, file, line))];
+    const event = this.#document.eventAt(line);
+    return event === undefined ? [] : [event];
+  }
+
   #stopAt(stop: Stop | undefined, otherwise: number): void {
     this.#goTo(stop?.event ?? otherwise, stop?.reason ?? 'pause');
   }
@@ -193,17 +222,35 @@ export class DebuggedRun {
     return [...nodes, { id: nodes.length + 1, name: 'simulator' }];
   }
 
-  /** The id of a frame is the index of its event plus 1. */
+  /** The id of a frame is the index of its event plus 1. Each frame of its calls adds the number of events. */
+  #findFrame(id: number): { readonly event: number; readonly frame: CallFrame | undefined } {
+    const count = this.#cursor.end + 1;
+    const event = (id - 1) % count;
+    return { event, frame: listCallFrames(this.#cursor.model.activity, event)[Math.floor((id - 1) / count) - 1] };
+  }
+
+  #describeCallFrames(event: number): DebugProtocol.StackFrame[] {
+    return listCallFrames(this.#cursor.model.activity, event).map(({ name, place }, at) => ({
+      id: event + 1 + (at + 1) * (this.#cursor.end + 1),
+      name,
+      source: sourceOf(place),
+      line: place.line,
+      column: 1,
+      canRestart: true,
+    }));
+  }
+
   #describeStack({ threadId, startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments): object {
-    const end = startFrame + (levels === 0 ? MAX_FRAMES : levels);
-    const frames: DebugProtocol.StackFrame[] = [];
     let event = this.#lastEventOf(threadId);
-    while (event !== undefined && event > 0 && frames.length < Math.min(end, MAX_FRAMES)) {
+    const frames = event === undefined ? [] : this.#describeCallFrames(event);
+    const maxFrames = frames.length + MAX_FRAMES;
+    const end = levels === 0 ? maxFrames : startFrame + levels;
+    while (event !== undefined && event > 0 && frames.length < Math.min(end, maxFrames)) {
       frames.push(this.#describeFrame(event));
       event = findCause(this.#cursor.timeline, event)?.index;
     }
-    const hasMore = event !== undefined && event > 0 && frames.length < MAX_FRAMES;
-    return { stackFrames: frames.slice(startFrame), totalFrames: frames.length + Number(hasMore) };
+    const hasMore = event !== undefined && event > 0 && frames.length < maxFrames;
+    return { stackFrames: frames.slice(startFrame, end), totalFrames: frames.length + Number(hasMore) };
   }
 
   #lastEventOf(threadId: number): number | undefined {
@@ -220,12 +267,18 @@ export class DebuggedRun {
     return { ...frame, source: { name: `${this.#cursor.timeline.scenario.name}.barksim`, sourceReference: DOCUMENT } };
   }
 
-  #describeScopes(event: number): DebugProtocol.Scope[] {
+  #describeScopes(frameId: number): DebugProtocol.Scope[] {
+    const { event, frame } = this.#findFrame(frameId);
+    const { activity } = this.#cursor.model;
+    const call = frame?.call ?? findMainCall(activity, event);
     const { header, change } = this.#cursor.timeline.eventAt(event);
     const scope = (name: string, variablesReference: number, expensive = false): DebugProtocol.Scope[] =>
       variablesReference === 0 ? [] : [{ name, variablesReference, expensive }];
     const { data } = header;
     return [
+      ...scope('Call', call === undefined ? 0 : addCall(this.#variables, call)),
+      ...scope('Console', addConsole(this.#variables, activity, event, frame?.call.node ?? header.node)),
+      ...scope('Calls', addCalls(this.#variables, activity, event)),
       ...scope('Changed', change === undefined ? 0 : this.#variables.add(() => describeChange(change).map(toVariable))),
       ...scope('State', this.#addState(event, header.node)),
       ...scope('Message', typeof data === 'object' && data !== null ? this.#variables.addValue(data) : 0),
@@ -255,6 +308,11 @@ export class DebuggedRun {
       ...origins.map((index) => describe(index, 'led to it')),
     ];
   }
+}
+
+/** Returns undefined for the document. */
+function fileOf(source: DebugProtocol.Source | undefined): string | undefined {
+  return source?.sourceReference === DOCUMENT ? undefined : source?.path;
 }
 
 function toVariable(line: ChangeLine): DebugProtocol.Variable {

@@ -3,6 +3,7 @@
  * booted. The cursor prints nothing, so that other front ends than the terminal can use it.
  */
 import type { Timeline, TimelineEvent, TraceLine, World } from '@barksim/sim-core/internal';
+import { searchCalls } from '../model/find-calls.ts';
 import { RunModel } from '../model/run-model.ts';
 import { matches, vocabularyOf, type EventCriterion, type EventVocabulary } from './event-criterion.ts';
 
@@ -76,6 +77,13 @@ export class DebugCursor {
   /** Goes to an event, or to the nearest end of the run if there is no such event. */
   moveTo(event: number): void {
     this.#position = Math.max(0, Math.min(event, this.end));
+  }
+
+  /** Returns the nearest later or earlier event that starts a call with all these words (`searchCalls`). */
+  findCall(direction: 'next' | 'previous', words: readonly string[] = []): number | undefined {
+    const events = searchCalls(this.model.activity, words).map(({ start }) => start.eventIndex);
+    if (direction === 'next') return events.find((event) => event > this.#position);
+    return events.findLast((event) => event < this.#position);
   }
 
   /** Returns the index of the first later event that matches the criterion. */

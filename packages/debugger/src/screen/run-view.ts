@@ -6,12 +6,15 @@
 import { formatMicros } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
+import { findMainCall } from '../model/find-calls.ts';
 import { nodesIn, summaryOf, withoutLosses, type RunEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
+import { describeActivity } from '../session/commands/show-position.ts';
 import type { DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
 import { tellStory } from '../story/tell-story.ts';
 import type { DebugTarget } from '../target.ts';
+import { CallList } from './call-list.ts';
 import { CommandPrompt } from './command-prompt.ts';
 import { cut, wrap } from './fit.ts';
 import type { Key } from './key.ts';
@@ -46,6 +49,9 @@ const KEYS = [
   'left, right  go to the cause of this event, or to its next effect',
   'home, end    go to the first or last event',
   'tab          switch between the story and all events',
+  'c            switch between events and the calls of processes',
+  'n, p         go to the next or previous request',
+  'o            show the console of the node',
   'v            go to the violation',
   'w            show why this event happened',
   'space, b     scroll the lines below the events',
@@ -55,6 +61,8 @@ const KEYS = [
   'q            quit',
   '',
 ];
+
+const ROWS_BY_KEY = new Map(Object.entries({ up: -1, k: -1, down: 1, j: 1, home: -Infinity, end: Infinity }));
 
 export class RunView {
   readonly #cursor: DebugCursor;
@@ -67,6 +75,8 @@ export class RunView {
   readonly #story: EventRows | undefined;
   readonly #storyNodes: readonly string[] = [];
   #rows: EventRows;
+  /** Set while the screen shows calls in place of events. */
+  #calls: CallList | undefined;
   #size: ScreenSize = { columns: 80, rows: 24 };
   /** The answer to a command. Undefined: the details of the selected event. */
   #answer: readonly string[] | undefined;
@@ -103,6 +113,7 @@ export class RunView {
   press(key: Key): ViewRequest | undefined {
     if (key.ctrl && (key.name === 'c' || key.name === 'd')) return 'quit';
     if (this.#prompt.isOpen) return this.#type(key);
+    if (this.#calls !== undefined && this.#pressInCalls(this.#calls, key)) return undefined;
     const row = this.#rows.rowOf(this.#cursor.position);
     switch (key.name ?? key.sequence) {
       case 'q':
@@ -135,6 +146,16 @@ export class RunView {
       case 'w':
         this.#show(this.#session.execute('why').lines);
         break;
+      case 'c':
+        this.#toggleCalls();
+        break;
+      case 'n':
+      case 'p':
+        this.#goTo(this.#cursor.findCall(key.name === 'n' ? 'next' : 'previous'));
+        break;
+      case 'o':
+        this.#show(this.#session.execute(`output ${this.#calls?.selected.node ?? ''}`).lines);
+        break;
       case 'tab':
         this.#rows = this.#rows === this.#all ? (this.#story ?? this.#all) : this.#all;
         this.#select(this.#rows.rowOf(this.#cursor.position));
@@ -162,6 +183,25 @@ export class RunView {
     return undefined;
   }
 
+  /** Returns whether the key has a meaning of its own in the table of calls. */
+  #pressInCalls(calls: CallList, { name = '' }: Key): boolean {
+    const rows = ROWS_BY_KEY.get(name);
+    if (rows !== undefined) calls.moveBy(rows);
+    else if (name === 'left' || name === 'right') calls.follow(name === 'left' ? 'parent' : 'child');
+    else if (name === 'tab') this.#toggleCalls();
+    else return false;
+    if (this.#calls !== undefined) this.#cursor.moveTo(calls.selected.start.eventIndex);
+    this.#show(undefined);
+    return true;
+  }
+
+  #toggleCalls(): void {
+    const { position, model } = this.#cursor;
+    if (model.activity.calls.length === 0) return this.#show(this.#session.execute('calls').lines);
+    this.#calls = this.#calls === undefined ? new CallList(model.activity, position) : undefined;
+    this.#goTo(position);
+  }
+
   #type(key: Key): ViewRequest | undefined {
     const { command, candidates = [] } = this.#prompt.press(key);
     if (candidates.length > 0) this.#show([candidates.join('  ')]);
@@ -173,7 +213,7 @@ export class RunView {
     return answer.isEnd ? 'quit' : undefined;
   }
 
-  #show(lines: readonly string[]): void {
+  #show(lines: readonly string[] | undefined): void {
     this.#answer = lines;
     this.#scrolled = 0;
   }
@@ -181,8 +221,8 @@ export class RunView {
   #select(row: number): void {
     const last = this.#rows.count - 1;
     this.#cursor.moveTo(this.#rows.at(Math.max(0, Math.min(row, last))).index);
-    this.#answer = undefined;
-    this.#scrolled = 0;
+    this.#calls?.selectAt(this.#cursor.position);
+    this.#show(undefined);
   }
 
   /** Goes to an event. Shows all events if it does not belong to the story. */
@@ -194,7 +234,7 @@ export class RunView {
 
   get #detailsHeight(): number {
     const free = this.#size.rows - HEADER_HEIGHT - OTHER_HEIGHT;
-    return Math.max(MIN_DETAILS_HEIGHT, free - this.#rows.count, Math.floor(0.45 * free));
+    return Math.max(MIN_DETAILS_HEIGHT, free - (this.#calls ?? this.#rows).count, Math.floor(0.45 * free));
   }
 
   /** Returns a line of text for each row of the screen. */
@@ -202,9 +242,10 @@ export class RunView {
     this.#size = size;
     const { columns, rows } = size;
     const detailsHeight = this.#detailsHeight;
+    const height = Math.max(1, rows - HEADER_HEIGHT - OTHER_HEIGHT - detailsHeight);
     const lines = [
       ...this.#drawHeader(),
-      ...this.#drawEvents(Math.max(1, rows - HEADER_HEIGHT - OTHER_HEIGHT - detailsHeight)),
+      ...(this.#calls?.draw(height, columns, this.#palette) ?? this.#drawEvents(height)),
       ...this.#drawDetails(detailsHeight),
     ].slice(0, rows - 1);
     while (lines.length < rows - 1) lines.push('');
@@ -215,7 +256,7 @@ export class RunView {
     const { strong, error, faint } = this.#palette;
     const { timeline, position, end } = this.#cursor;
     const { violation } = timeline;
-    const what = this.#rows === this.#all ? 'all events' : 'story';
+    const what = this.#calls !== undefined ? 'calls' : this.#rows === this.#all ? 'all events' : 'story';
     return [
       `${strong(this.#description)}  ${faint(`${what}, event ${position} of ${end}`)}`,
       violation === undefined ? 'No property was violated in this run.' : error(`✗ ${violation.seen}`),
@@ -257,11 +298,18 @@ export class RunView {
   }
 
   #describeEvent(): readonly string[] {
-    const { position, timeline } = this.#cursor;
+    const { position, timeline, model } = this.#cursor;
+    if (this.#calls !== undefined) return this.#session.execute(`call ${this.#calls.selected.id}`).lines;
     if (this.#details?.event === position) return this.#details.lines;
     const { node, sentences, losses } = this.#rows.at(this.#rows.rowOf(position));
     const { violation } = timeline;
-    const commands = timeline.hasCheckpoints ? ['changed', 'why', 'state'] : ['why', 'message', 'state'];
+    const hasCall = findMainCall(model.activity, position) !== undefined;
+    const commands = timeline.hasCheckpoints
+      ? ['changed', 'why', 'state']
+      : hasCall
+        ? ['call', 'why']
+        : ['why', 'message', 'state'];
+    const style = { palette: this.#palette, width: this.#size.columns };
     const answerTo = (command: string): readonly string[] =>
       command === 'why' && position > LAST_EVENT_WITH_WHY && timeline.hasCheckpoints
         ? [this.#palette.faint('w: why this event happened')]
@@ -270,6 +318,7 @@ export class RunView {
       ...sentences.map((sentence) => this.#palette.strong(withoutLosses(sentence))),
       ...losses.map(({ name, to }) => `lost: ${name} to ${to}`),
       ...(violation?.eventIndex === position ? [`expected: ${violation.expected}`, `seen: ${violation.seen}`] : []),
+      ...describeActivity(this.#cursor, style),
       ...(node === undefined ? [] : commands.flatMap(answerTo)),
     ];
     this.#details = { event: position, lines };
@@ -278,7 +327,11 @@ export class RunView {
 
   #drawFooter(): string {
     if (this.#prompt.isOpen) return `:${this.#prompt.text}█`;
+    const { faint } = this.#palette;
+    if (this.#calls !== undefined)
+      return faint('↑↓ call  ← its request  → its calls  o console  c events  ? help  q quit');
     const other = this.#story === undefined ? '' : `  tab ${this.#rows === this.#all ? 'story' : 'all events'}`;
-    return this.#palette.faint(`↑↓ event  ← cause  → effect${other}  : command  ? help  q quit`);
+    const more = this.#cursor.model.activity.calls.length === 0 ? ': command' : 'c calls';
+    return faint(`↑↓ event  ← cause  → effect${other}  ${more}  ? help  q quit`);
   }
 }

@@ -1,6 +1,7 @@
 /** Runs commands in a debug session. */
 import { PassThrough, Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { callFromEventLoop } from '@barksim/sim-core';
 import { startDebugSession, type DebugTarget } from '../../src/index.ts';
 
 export interface ScriptResult {
@@ -16,7 +17,7 @@ export async function runScript(
   const output = new PassThrough();
   const transcript = text(output);
   const input = Readable.from(commands.map((command) => `${command}\n`));
-  const status = await startDebugSession({ target, input, output, hasColor });
+  const status = await callFromEventLoop(() => startDebugSession({ target, input, output, hasColor }));
   output.end();
   return { status, transcript: await transcript };
 }

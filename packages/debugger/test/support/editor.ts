@@ -1,5 +1,6 @@
 /** Talks to the debug adapter like an editor, and keeps a transcript. */
 import { PassThrough } from 'node:stream';
+import { callFromEventLoop } from '@barksim/sim-core';
 import { startDebugAdapter, type DebugTarget } from '../../src/index.ts';
 
 interface Message {
@@ -40,7 +41,7 @@ export class Editor {
     const bytes = Buffer.from(`Content-Length: ${Buffer.byteLength(text)}\r\n\r\n${text}`);
     // Messages can arrive in pieces.
     this.#input.write(bytes.subarray(0, 30));
-    this.#input.write(bytes.subarray(30));
+    await callFromEventLoop(() => this.#input.write(bytes.subarray(30)));
     const response = await this.#next((message) => message.request_seq === seq);
     const result = response.success === true ? response.body : `refused: ${response.message}`;
     this.transcript.push(`${command} ${JSON.stringify(args)}`, ...indent(result));

@@ -1,6 +1,7 @@
 /** A terminal in memory, whose screen can be read. */
 import { PassThrough } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { callFromEventLoop } from '@barksim/sim-core';
 import xterm from '@xterm/headless';
 import { startScreen, type ScreenRun } from '../../src/index.ts';
 
@@ -43,7 +44,7 @@ export class EmulatedTerminal {
   /** Names such as `up`, or text. */
   async press(...keys: readonly string[]): Promise<void> {
     for (const key of keys) {
-      this.#input.write(KEYS[key] ?? key);
+      await callFromEventLoop(() => this.#input.write(KEYS[key] ?? key));
       await nextTurn();
       await nextTurn();
     }

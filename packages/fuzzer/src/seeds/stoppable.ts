@@ -85,11 +85,11 @@ export function runSeedWithin(limitMillis: number, describeTrace?: DescribeTrace
 /** Runs the seed again with a trace, and returns the last lines before it hangs. Undefined if the run ends. */
 function traceInfiniteLoop({ scenario, seed, options }: RunToLimit, limitMillis: number): TraceLine[] | undefined {
   const lines: TraceLine[] = [];
-  const trace = (line: TraceLine): void => {
+  const peek = (line: TraceLine): void => {
     lines.push(line);
     if (lines.length > SHOWN_LINES) lines.shift();
   };
-  const traced = { ...options, trace, traceBatch: 1 };
+  const traced = { ...options, peek };
   const { end } = runStoppable(() => runSeed(scenario, seed, traced), Math.min(limitMillis, SECOND_RUN_MILLIS));
   return end === 'done' ? undefined : lines;
 }

@@ -3,7 +3,7 @@ import type { ActivityTrace, CallStart, NodeId } from '@barksim/sim-core';
 import { httpKind, streamKind } from '../calls/call-kinds.ts';
 import type { IncomingRequest } from '../checks/incoming-requests.ts';
 import type { Guest } from '../guest/guest.ts';
-import { withProgramFrames } from '../loader/source-positions.ts';
+import { placeOfCall, withProgramFrames } from '../loader/source-positions.ts';
 import { FileRecorder } from './file-recorder.ts';
 import {
   currentContext,
@@ -160,7 +160,7 @@ export class GuestActivity {
     const { origin, isOnStack } = currentContext();
     this.trace.addOutput(this.node, {
       text: withProgramFrames(text),
-      ...(isOnStack === true && { place: origin!.place }),
+      ...(isOnStack === true && { place: placeOfCall(origin!.calls[0]!) }),
     });
   }
 }

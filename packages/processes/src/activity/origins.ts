@@ -7,9 +7,9 @@
  */
 import { createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
-import type { SourcePlace } from '@barksim/sim-core';
 import { findCurrentGuest } from '../guest/current-guest.ts';
-import { currentCalls, ownerOfCall, placeOfCall } from '../loader/source-positions.ts';
+import { currentCalls, lineOfCall, ownerOfCall } from '../loader/source-positions.ts';
+import { isOfPromiseHooks, isOfWritableStreams } from '../node-internals/ticks.ts';
 
 /** A request that a process handles. */
 export interface HandledRequest {
@@ -19,7 +19,8 @@ export interface HandledRequest {
 
 /** One execution of a line of the user's code. */
 export interface Origin {
-  readonly place: SourcePlace;
+  /** The line, and then its callers in the user's code. */
+  readonly calls: readonly NodeJS.CallSite[];
   readonly request: HandledRequest | undefined;
   /** Number of promises that were created during it, and are not settled. */
   pendingPromises: number;
@@ -44,25 +45,37 @@ function inheritedContext(): Context {
   return contexts.get(executionAsyncResource()) ?? {};
 }
 
-export function currentContext(): Context {
+export function currentContext(calls: readonly NodeJS.CallSite[] = currentCalls()): Context {
   const inherited = inheritedContext();
   let [hasPackage, hasStream] = [false, false];
-  for (const call of currentCalls()) {
+  for (const call of calls) {
+    if (call.isAsync()) break;
     const owner = ownerOfCall(call);
     if (owner === 'user') {
       const { request } = inherited;
-      return { origin: originAt(placeOfCall(call), request), request, isOnStack: true, isCertain: !hasPackage };
+      return {
+        origin: originAt(usersCalls(calls), request),
+        request,
+        isOnStack: true,
+        isCertain: !hasPackage,
+      };
     }
     hasPackage ||= owner === 'package';
-    hasStream ||= call.getFileName() === 'node:internal/streams/writable';
+    hasStream ||= isOfWritableStreams(call.getFileName() ?? '');
   }
   return { ...inherited, isOnStack: false, isCertain: inherited.isCertain === true && !hasPackage && !hasStream };
 }
 
-function originAt(place: SourcePlace, request: HandledRequest | undefined): Origin {
+/** Leaves out each `new Promise` whose executor is among them. */
+function usersCalls(calls: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
+  const isOfUser = (at: number): boolean => at >= 0 && ownerOfCall(calls[at]!) === 'user';
+  return calls.filter((_, at) => isOfUser(at) && !(isOfUser(at - 2) && calls[at - 1]!.getFunctionName() === 'Promise'));
+}
+
+function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | undefined): Origin {
   if (running.id !== executionAsyncId()) forgetRunningOrigins();
-  const key = `${place.file}:${place.line} ${request?.id}`;
-  if (!running.origins.has(key)) running.origins.set(key, { place, request, pendingPromises: 0 });
+  const key = `${calls.map((call) => `${call.getFileName()}:${lineOfCall(call)}`).join()} ${request?.id}`;
+  if (!running.origins.has(key)) running.origins.set(key, { calls, request, pendingPromises: 0 });
   return running.origins.get(key)!;
 }
 
@@ -78,10 +91,20 @@ export function enterRequest(request: HandledRequest | undefined): void {
   if (contexts.has(resource)) contexts.set(resource, { request });
 }
 
+/**
+ * An async function creates its promise in its first line. A query that it returns starts in the context of that promise,
+ * and so belongs to the line that has called the function.
+ */
+function withoutEntry(calls: readonly NodeJS.CallSite[]): readonly NodeJS.CallSite[] {
+  const creator = calls.findLastIndex((call) => isOfPromiseHooks(call.getFileName() ?? '')) + 1;
+  return calls[creator] !== undefined && ownerOfCall(calls[creator]) === 'user' ? calls.toSpliced(creator, 1) : calls;
+}
+
 const hook = createHook({
-  init(_id, type, _trigger, resource) {
+  init(_id, type, triggerId, resource) {
     if (findCurrentGuest()?.activity === undefined) return;
-    const context = currentContext();
+    const isUnchained = type === 'PROMISE' && triggerId === executionAsyncId();
+    const context = currentContext(isUnchained ? withoutEntry(currentCalls()) : currentCalls());
     contexts.set(resource, context);
     if (type !== 'PROMISE' || context.isOnStack !== true) return;
     creators.set(resource, context.origin!);

@@ -1,8 +1,10 @@
 /** A call in the trace of a run's activity. */
 import { shownBytes, type CallContent, type CallStart, type CallUpdate } from '@barksim/sim-core';
+import { placeOfCall } from '../loader/source-positions.ts';
 import type { GuestActivity } from './guest-activity.ts';
 import type { Origin } from './origins.ts';
 
+const MAX_CALLERS = 4;
 const MAX_TITLE_LENGTH = 400;
 const MAX_CONTENT_LENGTH = 8_000;
 /** Recorders keep this many bytes of a request or a reply. It leaves room for compression and for masking. */
@@ -39,9 +41,12 @@ export class RecordedCall {
     });
   }
 
-  setOrigin({ place, request }: Origin): void {
+  setOrigin({ calls, request }: Origin): void {
+    // A line with a callback is on the stack twice.
+    const places = new Map(calls.map(placeOfCall).map((each) => [`${each.file}:${each.line}`, each]));
+    const [place, ...callers] = [...places.values()].slice(0, 1 + MAX_CALLERS);
     this.hasOrigin = true;
-    this.update({ place, ...(request?.isOpen() === true && { parent: request.id }) });
+    this.update({ place: place!, callers, ...(request?.isOpen() === true && { parent: request.id }) });
   }
 
   arrive(): void {

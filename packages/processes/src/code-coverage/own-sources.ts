@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 /** Processes see another working directory. */
 const PROJECT_DIRECTORY = process.cwd();
 /** Has the programs of simulated servers. It is not in `node_modules` if the package is linked. */
-const BARKSIM_DIRECTORY = path.dirname(fileURLToPath(import.meta.url)) + path.sep;
+export const BARKSIM_DIRECTORY = path.dirname(fileURLToPath(import.meta.url)) + path.sep;
 
 const PACKAGE_OR_TEST = /[\\/]node_modules[\\/]|\.(?:sim|test|spec)\.\w+$/;
 const MAP_COMMENT = /^\/\/[#@] sourceMappingURL=(\S+)\s*$/gm;

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { SourcePlace } from '@barksim/sim-core';
 import { columnWithoutCounters, isCounting } from '../code-coverage/counting.ts';
+import { BARKSIM_DIRECTORY } from '../code-coverage/own-sources.ts';
 import { isOfPromiseHooks } from '../node-internals/ticks.ts';
 
 /** The source maps of each loaded file. The first one belongs to the code that runs. Empty for unchanged files. */
@@ -84,7 +85,7 @@ export function currentStack(callee: Function = currentStack): string {
 
 const listCalls = (_error: Error, calls: NodeJS.CallSite[]): NodeJS.CallSite[] => calls;
 
-/** Returns the calls of the running process that are on the stack, innermost first. */
+/** Returns the calls of the running process that are on the stack, innermost first, and then those that await them. */
 export function currentCalls(): NodeJS.CallSite[] {
   const { stackTraceLimit, prepareStackTrace } = Error;
   Object.assign(Error, { stackTraceLimit: MAX_FRAMES, prepareStackTrace: listCalls });
@@ -93,8 +94,8 @@ export function currentCalls(): NodeJS.CallSite[] {
   const { stack } = trace;
   Object.assign(Error, { stackTraceLimit, prepareStackTrace });
   // `Guest.enter` starts all code of a process.
-  const end = stack.findIndex((call) => call.isAsync() || (call.getFunctionName() === 'enter' && !ownerOfCall(call)));
-  return end < 0 ? stack : stack.slice(0, end);
+  const entry = stack.findIndex((call) => call.getFunctionName() === 'enter' && ownerOfCall(call) === undefined);
+  return stack.filter((call, at) => entry < 0 || at < entry || call.isAsync());
 }
 
 function fileOfCall(call: NodeJS.CallSite): string {
@@ -105,13 +106,21 @@ function fileOfCall(call: NodeJS.CallSite): string {
 /** Returns undefined for code of Node.js and barksim. */
 export function ownerOfCall(call: NodeJS.CallSite): 'user' | 'package' | undefined {
   const file = fileOfCall(call);
-  return !mapsByFile.has(file) ? undefined : isInPackage(file) ? 'package' : 'user';
+  return !mapsByFile.has(file)
+    ? undefined
+    : isInPackage(file) || file.startsWith(BARKSIM_DIRECTORY)
+      ? 'package'
+      : 'user';
+}
+
+/** Returns the line in the original file, from 1. */
+export function lineOfCall(call: NodeJS.CallSite): number {
+  const compiled = { line: call.getLineNumber()! - 1, column: call.getColumnNumber()! - 1 };
+  return locateOriginal(fileOfCall(call), compiled).line + 1;
 }
 
 export function placeOfCall(call: NodeJS.CallSite): SourcePlace {
-  const file = fileOfCall(call);
-  const { line } = locateOriginal(file, { line: call.getLineNumber()! - 1, column: call.getColumnNumber()! - 1 });
-  return { file: path.relative(PROJECT_DIRECTORY, file).replaceAll(path.sep, '/'), line: line + 1 };
+  return { file: path.relative(PROJECT_DIRECTORY, fileOfCall(call)).replaceAll(path.sep, '/'), line: lineOfCall(call) };
 }
 
 /** Shortens a text that a program has printed. Omits the frames of Node.js and barksim in the stack traces of errors. */

@@ -19,6 +19,11 @@ function takeMethod(name: string): any {
   return required(`process.${name}`, Reflect.get(process, name)).bind(process);
 }
 
+/** Whether a file is that of Node's writable streams. Assumes the name of its module. */
+export function isOfWritableStreams(file: string): boolean {
+  return file === 'node:internal/streams/writable';
+}
+
 /** Whether a line of a stack trace is from Node's call of a promise hook. Assumes the name of its module. */
 export function isOfPromiseHooks(line: string): boolean {
   return line.includes('node:internal/promise_hooks');

@@ -31,6 +31,8 @@ export interface CallStart {
   readonly request: CallContent;
   /** Missing if it is not known for certain. */
   readonly place?: SourcePlace;
+  /** The user's lines that have called `place`, innermost first. Helpful if `place` is in a function that makes all calls. */
+  readonly callers?: readonly SourcePlace[];
 }
 
 /** The data of a line of the type `end`. It has what the caller has got, which after a fault is not what the server sent. */

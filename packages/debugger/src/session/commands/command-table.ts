@@ -2,6 +2,7 @@
 import { didYouMean } from '@barksim/sim-core';
 import { CommandError, type Command } from '../command.ts';
 import { BRANCHES } from './branches.ts';
+import { CALLS } from './calls.ts';
 import { CAUSES } from './causes.ts';
 import { explain } from './explain.ts';
 import { history } from './history.ts';
@@ -57,6 +58,7 @@ export const COMMANDS: readonly Command[] = [
   ...NAVIGATION,
   ...INSPECTION,
   ...CAUSES,
+  ...CALLS,
   ...TEXT,
   disk,
   query,

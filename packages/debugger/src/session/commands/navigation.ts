@@ -2,6 +2,7 @@
 import { didYouMean, SECOND } from '@barksim/sim-core';
 import type { EventCriterion } from '../../cursor/event-criterion.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
+import { parseCall } from './calls.ts';
 import { showPosition } from './show-position.ts';
 
 const step: Command = {
@@ -42,7 +43,7 @@ const goto: Command = {
   maxWords: 1,
   group: 'navigation',
   summary: 'go to an event, or to the last event at a time such as 12.5s',
-  details: [],
+  details: ['The id of a call, such as c12, stands for the event in which it starts.'],
   examples: ['goto 4711', 'goto 12.5s', 'g end'],
   run(context, words) {
     const { cursor } = context;
@@ -53,10 +54,12 @@ const goto: Command = {
 };
 
 /** Returns the index of the event that a word names. */
-export function parseDestination({ cursor }: CommandContext, word: string | undefined): number {
+export function parseDestination(context: CommandContext, word: string | undefined): number {
+  const { cursor } = context;
   if (word === undefined) throw new CommandError(`missing destination; usage: ${goto.usage}`);
   if (word === 'start') return 0;
   if (word === 'end') return cursor.end;
+  if (/^c\d+$/.test(word)) return parseCall(context, word).start.eventIndex;
   const time = /^(\d+)(?:\.(\d{1,6}))?s$/.exec(word);
   if (time !== null) {
     const [, seconds, fraction = ''] = time;
@@ -75,6 +78,7 @@ export function parseDestination({ cursor }: CommandContext, word: string | unde
 const SEARCH_DETAILS = [
   'A node matches the events that it handles and the faults that target it. A type is a message, timer or fault type.',
   'An event must match all words.',
+  '`next call` goes to the next request or statement of a process. Further words search as for calls: `p call job1`.',
 ];
 
 const next: Command = {
@@ -85,7 +89,9 @@ const next: Command = {
   details: SEARCH_DETAILS,
   examples: ['next n2', 'next fault', 'n n2 message'],
   run(context, words) {
-    const found = context.cursor.findNext(parseCriterion(context, words, this.usage));
+    const found = isCallSearch(context, words)
+      ? context.cursor.findCall('next', words.slice(1))
+      : context.cursor.findNext(parseCriterion(context, words, this.usage));
     if (found === undefined) return [`No later event matches: ${words.join(' ')}.`];
     context.cursor.moveTo(found);
     return showPosition(context);
@@ -101,13 +107,20 @@ const previous: Command = {
   details: SEARCH_DETAILS,
   examples: ['previous n2', 'p crash'],
   run(context, words) {
-    const found = context.cursor.findPrevious(parseCriterion(context, words, this.usage));
+    const found = isCallSearch(context, words)
+      ? context.cursor.findCall('previous', words.slice(1))
+      : context.cursor.findPrevious(parseCriterion(context, words, this.usage));
     if (found === undefined) return [`No earlier event matches: ${words.join(' ')}.`];
     context.cursor.moveTo(found);
     return showPosition(context);
   },
   complete: completeCriterion,
 };
+
+/** A state machine may have a message of the type `call`. */
+function isCallSearch({ cursor }: CommandContext, words: readonly string[]): boolean {
+  return words[0] === 'call' && cursor.model.activity.calls.length > 0;
+}
 
 export function parseCriterion(
   { cursor }: Pick<CommandContext, 'cursor'>,

@@ -1,6 +1,10 @@
-import { formatMicros, type ReportedViolation } from '@barksim/sim-core';
+import { formatMicros, type ReportedViolation, type TraceLine } from '@barksim/sim-core';
+import type { DebugCursor } from '../../cursor/debug-cursor.ts';
+import { findSteps } from '../../model/find-calls.ts';
+import { describeStep, type CallStyle } from '../../rendering/call-text.ts';
 import { changedFields } from '../../rendering/changes.ts';
 import { describeEffect, describeEvent } from '../../rendering/trace-lines.ts';
+import { printable } from '../../report/printable.ts';
 import type { CommandContext } from '../command.ts';
 
 const DETAIL_LINES = 12;
@@ -14,7 +18,12 @@ export function showPosition(context: CommandContext): string[] {
     cursor.position === 0 ? `${palette.strong('#0')}  start: all nodes have booted` : describeEvent(header, style),
   ];
   // The violation is described in full at the end.
-  const within = cursor.position === 0 ? [] : lines.filter(({ kind }) => kind !== 'violation');
+  const activity = describeActivity(cursor, style);
+  // Calls replace their packets, and the notes that name them.
+  const isReplaced = ({ kind, type }: TraceLine): boolean =>
+    activity.length > 0 && (kind === 'send' || type === 'detail');
+  const within = cursor.position === 0 ? [] : lines.filter((line) => line.kind !== 'violation' && !isReplaced(line));
+  for (const line of activity) shown.push(`       ${line}`);
   for (const line of within.slice(0, DETAIL_LINES)) shown.push(describeEffect(line, style));
   if (within.length > DETAIL_LINES)
     shown.push(palette.faint(`       and ${within.length - DETAIL_LINES} more (see list 0)`));
@@ -24,6 +33,30 @@ export function showPosition(context: CommandContext): string[] {
   const { violation } = cursor.timeline;
   if (violation?.eventIndex === cursor.position) shown.push(...describeViolation(violation, context));
   return shown;
+}
+
+/** Describes what happens to calls in the current event, and the files that its crashes change. */
+export function describeActivity(cursor: DebugCursor, style: CallStyle): string[] {
+  const { activity } = cursor.model;
+  const steps = findSteps(activity, cursor.position);
+  const sizeOf = (content: string | null): string => (content === null ? 'no file' : `${content.length} characters`);
+  const losses = activity.crashes
+    .filter(({ eventIndex }) => eventIndex === cursor.position)
+    .flatMap(({ node, files }) =>
+      files
+        .filter(({ before, after }) => before !== after)
+        .map(
+          ({ path, before, after }) =>
+            `${node} loses writes to ${printable(path)}: ${sizeOf(before)} -> ${sizeOf(after)}`,
+        ),
+    );
+  return [
+    ...steps.slice(0, DETAIL_LINES).map((step) => describeStep(step, style)),
+    ...(steps.length > DETAIL_LINES
+      ? [style.palette.faint(`and ${steps.length - DETAIL_LINES} more (see calls)`)]
+      : []),
+    ...losses.slice(0, DETAIL_LINES).map(style.palette.bad),
+  ];
 }
 
 export function describeViolation(violation: ReportedViolation, { cursor, style }: CommandContext): string[] {

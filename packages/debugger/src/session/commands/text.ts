@@ -1,5 +1,8 @@
 /** Commands that show text: the whole message of an event, and the output of nodes. */
 import { formatMicros, type TraceLine, type Typed } from '@barksim/sim-core';
+import type { OutputLine } from '../../model/run-activity.ts';
+import { describePlace, linesOf } from '../../rendering/call-text.ts';
+import type { Palette } from '../../rendering/palette.ts';
 import { inFull } from '../../rendering/values.ts';
 import { parseCount, type Command } from '../command.ts';
 import { parseNode } from './inspection.ts';
@@ -10,7 +13,7 @@ const message: Command = {
   maxWords: 0,
   group: 'inspection',
   summary: 'show the whole message or timer of the current event',
-  details: ['Of a Node.js process, shows the text of the HTTP message, with its headers.'],
+  details: ['Of a Node.js process, shows the text of the packet. `call` shows whole requests and replies.'],
   examples: ['message'],
   run({ cursor, style }) {
     const { data, type, node = '' } = cursor.event.header;
@@ -21,6 +24,15 @@ const message: Command = {
     return [`${style.palette.type(type ?? '')}: ${first}`, ...rest];
   },
 };
+
+function describeOutput({ eventIndex, atMicros, text, place }: OutputLine, palette: Palette): string[] {
+  const [first = '', ...rest] = linesOf(text);
+  const where = place === undefined ? '' : palette.faint(` (${describePlace(place)})`);
+  return [
+    `  #${eventIndex}  ${palette.time(formatMicros(atMicros))}  ${first}${where}`,
+    ...rest.map((line) => `      ${line}`),
+  ];
+}
 
 const output: Command = {
   names: ['output', 'o'],
@@ -34,13 +46,22 @@ const output: Command = {
     const { cursor, style } = context;
     const node = parseNode(context, words[0]);
     const count = parseCount(words[1], 20, 1, 'number of notes');
+    const { palette } = style;
+    const printed = cursor.model.activity.output.filter(
+      (line) => line.node === node.name && line.eventIndex <= cursor.position,
+    );
+    // Servers such as PostgreSQL have only notes.
+    if (printed.length > 0) return printed.slice(-count).flatMap((line) => describeOutput(line, palette));
     let notes: TraceLine[] = [];
     // Search from one checkpoint to the next.
     for (let end = cursor.position; notes.length < count;) {
       const start = cursor.timeline.checkpointBefore(end);
       const events = end === 0 ? [cursor.timeline.eventAt(0)] : [...cursor.timeline.headers(start + 1, end)];
       const found = events.flatMap(({ lines }) =>
-        lines.filter((line) => line.kind === 'note' && line.node === node.name),
+        lines.filter(
+          (line) =>
+            line.kind === 'note' && line.node === node.name && (line.type !== 'detail' || node.nodeKind.canCheckpoint),
+        ),
       );
       notes = [...found, ...notes];
       if (end === 0) break;

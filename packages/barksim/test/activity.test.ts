@@ -1,0 +1,199 @@
+/** The calls of processes: what is recorded, and how the terminal and editors show it. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { DebugCursor, type RunActivity } from '@barksim/debugger';
+import { callFromEventLoop, SECOND, Timeline, type Fault } from '@barksim/sim-core';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { answerTo } from '../../debugger/test/support/debug-script.ts';
+import { Editor } from '../../debugger/test/support/editor.ts';
+import { EmulatedTerminal } from '../../debugger/test/support/emulated-terminal.ts';
+import { scenarioOf } from '../../processes/test/support/run-programs.ts';
+
+type Arguments = Parameters<typeof scenarioOf>;
+
+/** Recording compares each event with the run without it, and throws if one differs. */
+const record = (...args: Arguments): Promise<RunActivity> =>
+  callFromEventLoop(() => new DebugCursor(new Timeline(scenarioOf(...args), '1')).model.activity);
+
+/** Each call in a line, with the comment at the end of its line of source. */
+const listCalls = ({ calls }: RunActivity): string[] =>
+  calls.map(({ title, end, place }) => {
+    const line = place && fs.readFileSync(place.file, 'utf8').split('\n')[place.line - 1]!;
+    return `${title} -> ${end?.outcome} @${line === undefined ? 'unknown' : /\/\/ (.*)/.exec(line)?.[1]}`;
+  });
+
+const SHOP = `
+  import { writeFile } from 'node:fs/promises';
+  import { createServer } from 'node:http';
+  import { json } from 'node:stream/consumers';
+  import { gzipSync } from 'node:zlib';
+  createServer(async (request, response) => {
+    const order = await json(request);
+    await writeFile('orders.json', JSON.stringify(order)); // save
+    console.log('saved', order.item);
+    response.writeHead(201, { 'content-encoding': 'gzip' }).end(gzipSync('{"id":7,"remark":"delivery within the next three days"}'));
+  }).listen(80);`;
+const CUSTOMER = `
+  const order = (item) => fetch('http://shop/orders', { method: 'POST', headers: { authorization: 'Bearer s3cr3t-value' }, body: JSON.stringify({ item }) }); // order
+  for (const item of ['book', 'pen']) await order(item).then((response) => response.text()).catch(() => {});`;
+const PROGRAMS = { shop: SHOP, customer: CUSTOMER };
+
+describe('a request', () => {
+  let activity: RunActivity;
+  beforeAll(async () => {
+    const crash: Fault = { kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND };
+    activity = await record(PROGRAMS, { faults: [crash] });
+  });
+
+  it('has its line, as have the files that its handler writes', () => {
+    expect(listCalls(activity)).toEqual([
+      'POST /orders -> 201 Created @order',
+      'write orders.json -> 15 bytes @save',
+      'POST /orders -> 201 Created @order',
+      'truncate orders.json -> done @save',
+      'write orders.json -> 14 bytes @save',
+    ]);
+    expect(activity.calls.map(({ parent }) => parent)).toEqual([undefined, 'c1', undefined, 'c3', 'c3']);
+  });
+
+  it('has decoded bodies, and no credentials', () => {
+    const [{ request, end }] = activity.calls as [RunActivity['calls'][number]];
+    expect(request).toEqual({ head: expect.stringContaining('Bearer ************'), body: '{"item":"book"}' });
+    expect(end?.reply?.body).toContain('{"id":7,');
+    expect(JSON.stringify(activity)).not.toContain('s3cr3t');
+  });
+
+  it('comes with the output, and with the files before and after a power loss', () => {
+    expect(activity.output[0]).toMatchObject({ node: 'shop', text: 'saved book', place: { line: 9 } });
+    const files = [{ path: '/app/orders.json', before: '{"item":"pen"}', after: null }];
+    expect(activity.crashes).toMatchObject([{ node: 'shop', loss: 'power', atMicros: SECOND, files }]);
+  });
+});
+
+it.each([
+  ['lose-reply', /^ECONNRESET$/, true],
+  ['cut-reply', /^201 Created, cut after \d+ bytes: /, true],
+  ['answer-503', /^503 Service Unavailable$/, false],
+])('the fault %s shows as the caller sees it', async (action, outcome, arrives) => {
+  const fault = { kind: 'call-fault', nodes: [1], action, at: 0, until: SECOND } as Fault;
+  const [call] = (await record(PROGRAMS, { faults: [fault] })).calls;
+  expect(call).toMatchObject({ fault: expect.stringContaining('POST shop/orders'), end: { isFailed: true } });
+  expect(call!.end!.outcome).toMatch(outcome);
+  expect(call!.arrival !== undefined).toBe(arrives);
+});
+
+it('a request may be refused, be given up, or wait', async () => {
+  const server = `
+    import http from 'node:http';
+    import http2 from 'node:http2';
+    http.createServer((request, response) => request.url === '/events' && response.write('news')).listen(80);
+    http2.createServer((request, response) => response.end('two')).listen(82);`;
+  const client = `
+    import http from 'node:http';
+    import http2 from 'node:http2';
+    await fetch('http://server:81/closed').catch(() => {}); // closed
+    await fetch('http://server/slow', { signal: AbortSignal.timeout(100) }).catch(() => {}); // slow
+    http.get('http://server/events'); // events
+    http2.connect('http://server:82').request({ ':path': '/two' }).resume(); // two`;
+  const activity = await record({ server, client });
+  expect(listCalls(activity)).toEqual([
+    'GET /closed -> ECONNREFUSED @closed',
+    'GET /slow -> given up @slow',
+    'GET /events -> undefined @events',
+    'GET /two -> 200 @two',
+  ]);
+  expect([activity.calls[2]!.partialReply?.body, activity.calls[3]!.end?.reply?.body]).toEqual(['news', 'two']);
+});
+
+it('a command that waits in the pool of a package has its own line, not that of the release', async () => {
+  const pool = `
+    import net from 'node:net';
+    const socket = net.connect(6379, 'redis');
+    const queue = [];
+    const send = () => socket.write('*2\\r\\n$3\\r\\nGET\\r\\n$1\\r\\n' + queue[0].key + '\\r\\n');
+    socket.on('data', () => queue[0].resolve());
+    export const get = (key) => new Promise((resolve) => queue.push({ key, resolve }) === 1 && send());
+    export const release = () => void (queue.shift(), queue.length > 0 && send());`;
+  const redis = `
+    import net from 'node:net';
+    const replies = ['$-1\\r\\n', '-ERR no\\r\\n>2\\r\\n+message\\r\\n+hello\\r\\n'];
+    net.createServer((socket) => socket.on('data', () => replies.length > 0 && socket.write(replies.shift()))).listen(6379);`;
+  const app = `
+    import { get, release } from 'pool';
+    const a = get('a'); // a
+    const b = get('b'); // b
+    get('c'); // c
+    await a;
+    release(); // release
+    await b;
+    release(); // release`;
+  const files = { 'node_modules/pool/index.js': pool, 'node_modules/pool/package.json': '{"type":"module"}' };
+  expect(listCalls(await record({ redis, app }, { files }))).toEqual([
+    'GET a -> nil @a',
+    'GET b -> ERR no @b',
+    'receives [message, hello] -> pushed @unknown',
+    'GET c -> undefined @unknown',
+  ]);
+});
+
+it('a lazy query has the line that awaits it, or the one that has called the function that returns it', async () => {
+  const orm = `
+    import { writeFile } from 'node:fs/promises';
+    export const query = (name) => ({ then: (resolve) => writeFile(name, '1').then(resolve) });`;
+  const app = `
+    import { query } from 'orm';
+    async function returned() {
+      return query('b');
+    }
+    async function main() {
+      await query('a'); // a
+      await returned(); // b
+    }
+    await main();`;
+  const files = { 'node_modules/orm/index.js': orm, 'node_modules/orm/package.json': '{"type":"module"}' };
+  expect(listCalls(await record({ app }, { files }))).toEqual(['write a -> 1 bytes @a', 'write b -> 1 bytes @b']);
+});
+
+describe('the debugger', () => {
+  const target = { scenario: scenarioOf(PROGRAMS), seed: '1' };
+
+  it('lists calls, steps between requests, and shows one with its body and its source', async () => {
+    expect(await answerTo(target, 'calls pen')).toMatch(/^ {2}id .*\n {2}c3 .* customer -> shop +POST \/orders +201/);
+    expect(await answerTo(target, 'next call')).toContain('c3  customer calls shop: POST /orders (');
+    expect(await answerTo(target, 'goto end', 'previous call', 'call')).toMatch(/^c3 [^]*reply\n {2}\{\n {4}"id": 7,/);
+    expect(await answerTo(target, 'call c2')).toMatch(/handling +c1 [^]*shop\.ts:8 +await writeFile\(/);
+    expect(await answerTo(target, 'goto end', 'output shop 1')).toMatch(/^ {2}#\d+ .* saved pen \(.*shop\.ts:9\)$/);
+  });
+
+  it('has a screen with the calls', async () => {
+    const terminal = await callFromEventLoop(() => new EmulatedTerminal([{ target, description: 'shop' }], 80, 24));
+    await terminal.press('c', 'right');
+    const screen = (await terminal.lines()).join('\n');
+    expect(screen).toMatch(/›c2 .* write orders\.json[^]*\{"item": "book"\}/);
+    await terminal.press('q');
+  });
+
+  it("stops an editor at the user's lines", async () => {
+    const editor = new Editor(target);
+    await editor.request('launch');
+    await editor.request('configurationDone');
+    await editor.event('stopped');
+    const stackAfter = async (command: string): Promise<any[]> => {
+      await editor.request(command);
+      const { threadId } = await editor.event('stopped');
+      return (await editor.request('stackTrace', { threadId })).stackFrames;
+    };
+    const [request] = await stackAfter('next');
+    expect(request).toMatchObject({ name: 'c3 customer: POST /orders', line: 2, source: { name: 'customer.ts' } });
+
+    const source = { path: path.join(path.dirname(request.source.path), 'shop.ts') };
+    const set = await editor.request('setBreakpoints', { source, breakpoints: [{ line: 8 }, { line: 2 }] });
+    expect(set.breakpoints).toMatchObject([{ verified: true }, { verified: false }]);
+    const [write, parent] = await stackAfter('reverseContinue');
+    expect([write, parent]).toMatchObject([{ name: 'c2 shop: write orders.json', line: 8, source }, { line: 2 }]);
+    const { scopes } = await editor.request('scopes', { frameId: parent.id });
+    const { variables } = await editor.request('variables', scopes[0]);
+    expect(variables).toContainEqual(expect.objectContaining({ name: 'request', value: '{"item": "book"}' }));
+    await editor.request('disconnect');
+  });
+});

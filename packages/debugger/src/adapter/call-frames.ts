@@ -1,0 +1,90 @@
+/** Shows the calls of processes in an editor: as stack frames at the user's lines, and as variables. */
+import path from 'node:path';
+import type { CallContent, SourcePlace } from '@barksim/sim-core';
+import type { DebugProtocol } from '@vscode/debugprotocol';
+import { findMainCall } from '../model/find-calls.ts';
+import type { RunActivity, RunCall } from '../model/run-activity.ts';
+import { describeDuration, formatBody, linesOf } from '../rendering/call-text.ts';
+import type { Variables } from './variables.ts';
+
+/** A line of the user's code, and the call that it has made. */
+export interface CallFrame {
+  readonly call: RunCall;
+  readonly place: SourcePlace;
+  readonly name: string;
+}
+
+/** Lists show this many of the latest calls, or of the latest output. */
+const MAX_ITEMS = 100;
+
+/** Returns the lines that have made the call of an event, and then those of the requests that led to it. */
+export function listCallFrames(activity: RunActivity, event: number): CallFrame[] {
+  const frames: CallFrame[] = [];
+  for (let call = findMainCall(activity, event); call !== undefined;) {
+    const { id, node, title, place, callers = [], parent } = call;
+    for (const each of place === undefined ? [] : [place, ...callers])
+      frames.push({ call, place: each, name: each === place ? `${id} ${node}: ${title}` : `caller of ${id}` });
+    call = activity.calls.find((each) => each.id === parent);
+  }
+  return frames;
+}
+
+export function sourceOf({ file }: SourcePlace): DebugProtocol.Source {
+  return { name: path.basename(file), path: path.resolve(file) };
+}
+
+/** Returns the events in which a line of a file makes a call or prints. */
+export function findEventsOfLine({ calls, output }: RunActivity, file: string, line: number): number[] {
+  const isHere = (place: SourcePlace | undefined): boolean =>
+    place?.line === line && path.resolve(place.file) === path.resolve(file);
+  return [
+    ...calls.filter(({ place, callers = [] }) => [place, ...callers].some(isHere)).map(({ start }) => start.eventIndex),
+    ...output.filter(({ place }) => isHere(place)).map(({ eventIndex }) => eventIndex),
+  ];
+}
+
+const leaf = (name: string, value: string): DebugProtocol.Variable => ({ name, value, variablesReference: 0 });
+
+/** Returns the reference of the facts, the request and the reply of a call. */
+export function addCall(variables: Variables, call: RunCall): number {
+  const { title, node, target, end, fault, parent, request, partialReply } = call;
+  const text = (name: string, lines: readonly string[]): DebugProtocol.Variable => ({
+    name,
+    value: lines.map((line) => line.trim()).join(' '),
+    variablesReference: lines.length < 2 ? 0 : variables.add(() => lines.map((line, at) => leaf(String(at + 1), line))),
+  });
+  const content = (name: string, shown: CallContent | undefined): DebugProtocol.Variable[] => [
+    text(`${name} headers`, linesOf(shown?.head ?? '')),
+    text(name, shown === undefined ? [] : linesOf(formatBody(call, shown, name === 'request'))),
+  ];
+  return variables.add(() =>
+    [
+      leaf('call', title),
+      leaf('nodes', `${node} -> ${target}`),
+      leaf('outcome', end?.outcome ?? 'no reply'),
+      leaf('took', describeDuration(call)),
+      leaf('fault', fault === undefined ? '' : `${node} ${fault}`),
+      leaf('handling', parent ?? ''),
+      ...content('request', request),
+      ...content('reply', end?.reply ?? partialReply),
+    ].filter(({ value }) => value !== ''),
+  );
+}
+
+/** Returns the reference of the calls that have started up to an event, latest first. 0 if there are none. */
+export function addCalls(variables: Variables, { calls }: RunActivity, event: number): number {
+  const started = calls.filter(({ start }) => start.eventIndex <= event).slice(-MAX_ITEMS);
+  const describe = (call: RunCall): DebugProtocol.Variable => ({
+    name: call.id,
+    value: `${call.node} -> ${call.target}  ${call.title}  ${call.end?.outcome ?? 'no reply'}`,
+    variablesReference: addCall(variables, call),
+  });
+  return started.length === 0 ? 0 : variables.add(() => started.toReversed().map(describe));
+}
+
+/** The same for what a node has printed. */
+export function addConsole(variables: Variables, { output }: RunActivity, event: number, node?: string): number {
+  const printed = output.filter((line) => line.node === node && line.eventIndex <= event).slice(-MAX_ITEMS);
+  if (printed.length === 0) return 0;
+  return variables.add(() => printed.toReversed().map(({ eventIndex, text }) => leaf(`#${eventIndex}`, text)));
+}

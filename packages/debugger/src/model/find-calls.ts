@@ -1,0 +1,36 @@
+/** Finds calls in the activity of a run. */
+import type { RunActivity, RunCall } from './run-activity.ts';
+
+/** What happens to a call in an event. */
+export interface CallStep {
+  readonly call: RunCall;
+  /** `whole`: it starts and ends, as most calls on files do. */
+  readonly phase: 'start' | 'arrival' | 'end' | 'whole';
+}
+
+/** Returns the steps of an event: what has arrived, and then what starts. */
+export function findSteps({ calls }: RunActivity, event: number): CallStep[] {
+  return calls.flatMap((call): CallStep[] => {
+    const [starts, arrives, ends] = [call.start, call.arrival, call.end].map((moment) => moment?.eventIndex === event);
+    if (starts) return [{ call, phase: ends ? 'whole' : 'start' }];
+    return ends ? [{ call, phase: 'end' }] : arrives ? [{ call, phase: 'arrival' }] : [];
+  });
+}
+
+/** Returns the call that an event is about: the first request that it starts, or else any call that it affects. */
+export function findMainCall(activity: RunActivity, event: number): RunCall | undefined {
+  const steps = findSteps(activity, event);
+  const starting = steps.filter(({ call }) => call.start.eventIndex === event);
+  return (starting.find(({ call }) => call.protocol !== 'file') ?? starting[0] ?? steps[0])?.call;
+}
+
+/** Returns the calls that contain all words, in any case. Without words, returns all but those on files. */
+export function searchCalls({ calls }: RunActivity, words: readonly string[]): RunCall[] {
+  if (words.length === 0) return calls.filter(({ protocol }) => protocol !== 'file');
+  return calls.filter(({ node, target, protocol, title, request, end, partialReply, fault }) => {
+    const status = end === undefined ? 'no reply' : `${end.outcome} ${end.isFailed ? 'failed' : ''}`;
+    const bodies = [request.body, (end?.reply ?? partialReply)?.body];
+    const text = [node, target, protocol, title, status, fault && `fault ${fault}`, ...bodies].join('\n').toLowerCase();
+    return words.every((word) => text.includes(word.toLowerCase()));
+  });
+}

@@ -1,0 +1,142 @@
+/** Formats the calls of processes for the terminal and for editors. */
+import fs from 'node:fs';
+import { formatMicros, maskText, MILLISECOND, SECOND, type CallContent, type SourcePlace } from '@barksim/sim-core';
+import type { CallStep } from '../model/find-calls.ts';
+import type { RunActivity, RunCall } from '../model/run-activity.ts';
+import { printable } from '../report/printable.ts';
+import { inColumns, visibleLength } from './columns.ts';
+import { formatJson, formatSql } from './format-body.ts';
+import type { Palette } from './palette.ts';
+import { shortened } from './values.ts';
+
+export interface CallStyle {
+  readonly palette: Palette;
+  readonly width: number;
+}
+
+const MAX_OUTCOME_WIDTH = 28;
+const MIN_TITLE_WIDTH = 20;
+/** Narrower tables have no times. */
+const MIN_WIDTH_WITH_TIMES = 96;
+/** The indentation and the names of the facts about a call. */
+const LABELS_WIDTH = 12;
+const INDENT = '  ';
+
+export const describePlace = ({ file, line }: SourcePlace): string => `${printable(file)}:${line}`;
+
+/** Returns the lines of a text that a program has made. */
+export function linesOf(text: string): string[] {
+  return text === ''
+    ? []
+    : text
+        .trimEnd()
+        .split(/\r?\n/)
+        .map((line) => printable(line.replaceAll('\t', '  ')));
+}
+
+export function formatBody({ protocol }: RunCall, { body }: CallContent, isRequest: boolean): string {
+  if (protocol !== 'sql' || !isRequest) return formatJson(body);
+  // The values follow the statement as comments.
+  const [statement = '', ...values] = body.split(/\n(?=-- \$\d+ = )/);
+  return [formatSql(statement), ...values].join('\n');
+}
+
+export function describeDuration({ start, end }: RunCall): string {
+  const micros = end === undefined ? 0 : end.atMicros - start.atMicros;
+  if (micros === 0) return '';
+  return micros < SECOND ? `${(micros / MILLISECOND).toFixed(1)} ms` : `${(micros / SECOND).toFixed(2)} s`;
+}
+
+function describeOutcome({ end }: RunCall, palette: Palette, width = Infinity): string {
+  const text = shortened(printable(end?.outcome ?? 'no reply'), width);
+  return end?.isFailed === false ? text : palette.bad(text);
+}
+
+function describeRoute({ node, target, protocol, end }: RunCall, palette: Palette): string {
+  if (protocol === 'file') return palette.node(node);
+  return `${palette.node(node)} ${end?.outcome === 'pushed' ? '<-' : '->'} ${palette.node(printable(target))}`;
+}
+
+/** Returns a heading, and a row for each call. `!` marks a call that a fault has affected. */
+export function tabulateCalls(calls: readonly RunCall[], { palette, width }: CallStyle): string[] {
+  const hasTimes = width >= MIN_WIDTH_WITH_TIMES;
+  const tabulate = (titleOf: (call: RunCall) => string): string[] => {
+    const heading = ['id', 'event', ...(hasTimes ? ['time'] : []), 'nodes', 'call', 'outcome', 'took'];
+    const rows = calls.map((call) => [
+      call.fault === undefined ? call.id : palette.bad(`${call.id}!`),
+      `#${call.start.eventIndex}`,
+      ...(hasTimes ? [palette.time(formatMicros(call.start.atMicros))] : []),
+      describeRoute(call, palette),
+      titleOf(call),
+      describeOutcome(call, palette, Math.min(MAX_OUTCOME_WIDTH, width / 5)),
+      describeDuration(call),
+    ]);
+    return inColumns([heading.map(palette.faint), ...rows], '');
+  };
+  const room = width - Math.max(...tabulate(() => '').map(visibleLength)) + 'call'.length;
+  return tabulate(({ title }) => shortened(printable(title), Math.max(MIN_TITLE_WIDTH, room)));
+}
+
+/** Such as `c7  shop calls db: begin (src/shop.ts:9)`. */
+export function describeStep({ call, phase }: CallStep, { palette, width }: CallStyle): string {
+  const { id, node, target, protocol, place, end } = call;
+  const title = shortened(printable(call.title), Math.max(MIN_TITLE_WIDTH, width / 2));
+  const [caller, outcome] = [`${id}  ${palette.node(node)}`, describeOutcome(call, palette, width / 2)];
+  if (phase === 'arrival') return `${id}  ${palette.node(target)} receives ${title}`;
+  if (phase === 'end') return `${caller}: ${title} -> ${outcome}`;
+  if (end?.outcome === 'pushed') return `${caller} ${title}`;
+  const start = protocol === 'file' ? caller : `${caller} calls ${palette.node(printable(target))}`;
+  const where = place === undefined ? '' : palette.faint(` (${describePlace(place)})`);
+  return `${start}: ${title}${phase === 'whole' ? ` -> ${outcome}` : ''}${where}`;
+}
+
+/** Describes a call in full: its course, its lines of source, its request and its reply. */
+export function describeCall(call: RunCall, activity: RunActivity, { palette, width }: CallStyle): string[] {
+  const { id, start, arrival, end, fault, place, callers = [] } = call;
+  const at = (moment: RunCall['start']): string =>
+    `#${moment.eventIndex}  ${palette.time(formatMicros(moment.atMicros))}`;
+  const parent = activity.calls.find((each) => each.id === call.parent);
+  const [took, isRemote] = [describeDuration(call), call.protocol !== 'file' && end?.outcome !== 'pushed'];
+  const showLine = (each: SourcePlace, room: number): string => {
+    const name = describePlace(each);
+    return `${name}  ${palette.faint(shortened(readLine(each), Math.max(MIN_TITLE_WIDTH, room - name.length - 2)))}`;
+  };
+  const facts = [
+    ['start', at(start)],
+    isRemote && ['arrival', arrival === undefined ? 'none' : at(arrival)],
+    [
+      'end',
+      end === undefined
+        ? palette.bad('none')
+        : `${at(end)}  ${describeOutcome(call, palette)}${took && `, after ${took}`}`,
+    ],
+    fault !== undefined && ['fault', palette.bad(printable(`${call.node} ${fault}`))],
+    parent !== undefined && ['handling', `${parent.id}  ${printable(parent.title)} from ${palette.node(parent.node)}`],
+    place !== undefined && ['source', showLine(place, width - LABELS_WIDTH)],
+  ];
+  const section = (name: string, content: CallContent | undefined): string[] => {
+    const body = content === undefined ? '' : formatBody(call, content, name === 'request');
+    // The body comes first, because a small screen has room for few lines.
+    const lines = [...linesOf(body), ...linesOf(content?.head ?? '').map(palette.faint)];
+    return lines.length === 0 ? [] : [palette.strong(name), ...lines.map((line) => INDENT + line)];
+  };
+  return [
+    `${palette.strong(id)}  ${describeRoute(call, palette)}  ${palette.strong(printable(call.title))}`,
+    ...inColumns(facts.filter((fact) => fact !== false)),
+    ...section('request', call.request),
+    ...section('reply', end?.reply),
+    ...section('reply so far', call.partialReply),
+    ...(callers.length === 0 ? [] : [palette.strong('callers')]),
+    ...callers.map((each) => INDENT + showLine(each, width - INDENT.length)),
+  ];
+}
+
+/** Returns an empty text if the file cannot be read. A process may have written it to its simulated disk. */
+function readLine({ file, line }: SourcePlace): string {
+  try {
+    const text = fs.readFileSync(file, 'utf8').split('\n')[line - 1] ?? '';
+    return printable(maskText(text.trim()));
+  } catch {
+    return '';
+  }
+}

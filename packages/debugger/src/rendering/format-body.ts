@@ -1,0 +1,55 @@
+/** Lays out JSON and SQL. Only white space changes, so large numbers and repeated keys stay as they were sent. */
+
+/** An object or array up to this length stays on one line. */
+const MAX_INLINE = 40;
+/** Deeper levels get no further indentation. */
+const MAX_DEPTH = 20;
+const JSON_TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s"{}[\],:]+/g;
+
+/** Returns other texts unchanged. */
+export function formatJson(text: string): string {
+  if (!isJson(text)) return text;
+  const open: { readonly bracket: string; readonly entries: string[] }[] = [{ bracket: '', entries: [''] }];
+  for (const [token] of text.matchAll(JSON_TOKEN)) {
+    if (token === '{' || token === '[') open.push({ bracket: token, entries: [''] });
+    else if (token === ',') open.at(-1)!.entries.push('');
+    else {
+      let part = token === ':' ? ': ' : token;
+      if (token === '}' || token === ']') {
+        const { bracket, entries } = open.pop()!;
+        part = bracket + joinEntries(entries, Math.min(open.length, MAX_DEPTH)) + token;
+      }
+      const { entries } = open.at(-1)!;
+      entries.push(entries.pop()! + part);
+    }
+  }
+  return open[0]!.entries[0]!;
+}
+
+function joinEntries(entries: readonly string[], depth: number): string {
+  const inline = entries.join(', ');
+  if (inline.length <= MAX_INLINE) return inline;
+  const indent = `\n${'  '.repeat(depth)}`;
+  return indent + entries.join(`,${indent}`) + indent.slice(0, -2);
+}
+
+export function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** A quoted text, or the space before a clause. */
+const SQL_PART =
+  /('[^']*'|"[^"]*")|(?<!\b(?:delete|distinct|left|right|inner|outer|cross|full)) (?=(?:from|where|values|set|returning|having|limit|union|on conflict|for update|(?:group|order) by|(?:(?:left|right|inner|cross|full) )?(?:outer )?join)\b)/gi;
+
+/** Starts a line for each clause. A statement with several lines keeps the layout of its author. */
+export function formatSql(text: string): string {
+  // The values of parameters follow as comments.
+  const [statement] = text.split('\n-- $', 1) as [string];
+  if (statement.includes('\n')) return text;
+  return statement.replaceAll(SQL_PART, (_part, quoted?: string) => quoted ?? '\n') + text.slice(statement.length);
+}

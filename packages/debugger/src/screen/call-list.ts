@@ -1,0 +1,55 @@
+/** The table of calls, which the screen shows in place of the events. */
+import { findMainCall } from '../model/find-calls.ts';
+import type { RunActivity, RunCall } from '../model/run-activity.ts';
+import { tabulateCalls } from '../rendering/call-text.ts';
+import type { Palette } from '../rendering/palette.ts';
+
+export class CallList {
+  readonly #activity: RunActivity;
+  #row = 0;
+
+  /** The run has at least one call. */
+  constructor(activity: RunActivity, event: number) {
+    this.#activity = activity;
+    this.selectAt(event);
+  }
+
+  get count(): number {
+    return this.#activity.calls.length;
+  }
+
+  get selected(): RunCall {
+    return this.#activity.calls[this.#row]!;
+  }
+
+  /** Selects the call of an event, or else the last one that has started. */
+  selectAt(event: number): void {
+    const { calls } = this.#activity;
+    const call = findMainCall(this.#activity, event) ?? calls.findLast(({ start }) => start.eventIndex <= event);
+    this.#row = call === undefined ? 0 : calls.indexOf(call);
+  }
+
+  moveBy(rows: number): void {
+    this.#row = Math.max(0, Math.min(this.#row + rows, this.count - 1));
+  }
+
+  /** Selects the request whose handler has made the call, or the first call that its own handler makes. */
+  follow(direction: 'parent' | 'child'): void {
+    const { id, parent } = this.selected;
+    const row = this.#activity.calls.findIndex((call) =>
+      direction === 'parent' ? call.id === parent : call.parent === id,
+    );
+    if (row >= 0) this.#row = row;
+  }
+
+  /** Returns a heading and `height` rows. */
+  draw(height: number, columns: number, palette: Palette): string[] {
+    const first = Math.max(0, Math.min(this.#row - (height >> 1), this.count - height));
+    const rows = tabulateCalls(this.#activity.calls.slice(first, first + height), { palette, width: columns - 1 });
+    const lines = rows.map((row, at) =>
+      at > 0 && first + at - 1 === this.#row ? palette.strong(`›${row}`) : ` ${row}`,
+    );
+    while (lines.length <= height) lines.push('');
+    return lines;
+  }
+}

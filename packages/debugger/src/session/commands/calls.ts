@@ -1,0 +1,67 @@
+/** Commands that show the requests, statements and file operations of processes. */
+import { findMainCall, searchCalls } from '../../model/find-calls.ts';
+import type { RunCall } from '../../model/run-activity.ts';
+import { describeCall, tabulateCalls } from '../../rendering/call-text.ts';
+import { CommandError, type Command, type CommandContext } from '../command.ts';
+
+const ROWS_SHOWN = 30;
+const NO_CALLS = 'This run has no calls. Only Node.js processes make them.';
+
+const calls: Command = {
+  names: ['calls'],
+  usage: 'calls [word] ...',
+  group: 'inspection',
+  summary: 'show the requests, statements and file operations around the current event',
+  details: [
+    'Words search the nodes, titles, outcomes and bodies. `failed`, `fault`, `http`, `sql`, `redis` and `file` also match.',
+    '> marks the last call that has started, and ! a call that a fault affects. Outcomes may lie in the future.',
+  ],
+  examples: ['calls', 'calls job1', 'calls shop failed'],
+  run({ cursor, style }, words) {
+    const { activity } = cursor.model;
+    if (activity.calls.length === 0) return [NO_CALLS];
+    const found = words.length === 0 ? activity.calls : searchCalls(activity, words);
+    if (found.length === 0) return [`No call matches: ${words.join(' ')}.`];
+    const current = found.findLastIndex(({ start }) => start.eventIndex <= cursor.position);
+    const first = Math.max(0, Math.min(current - ROWS_SHOWN / 2, found.length - ROWS_SHOWN));
+    const later = found.length - first - ROWS_SHOWN;
+    const rows = tabulateCalls(found.slice(first, first + ROWS_SHOWN), { ...style, width: style.width - 2 });
+    const others = [...(first > 0 ? [`${first} earlier`] : []), ...(later > 0 ? [`${later} later`] : [])];
+    return [
+      ...rows.map((row, at) => (at > 0 && first + at - 1 === current ? style.palette.strong('> ') : '  ') + row),
+      ...(others.length === 0 ? [] : [`  and ${others.join(' and ')} calls`]),
+    ];
+  },
+  complete: ({ cursor }) => cursor.vocabulary.nodes,
+};
+
+const call: Command = {
+  names: ['call'],
+  usage: 'call [id]',
+  maxWords: 1,
+  group: 'inspection',
+  summary: 'show a call with its request, its reply and its line of source',
+  details: ['Default: the call of the current event, or else the last one that has started.'],
+  examples: ['call', 'call c12'],
+  run(context, [id]) {
+    const { cursor, style } = context;
+    const { activity } = cursor.model;
+    if (activity.calls.length === 0) return [NO_CALLS];
+    const shown =
+      id === undefined
+        ? (findMainCall(activity, cursor.position) ??
+          activity.calls.findLast(({ start }) => start.eventIndex <= cursor.position))
+        : parseCall(context, id);
+    return shown === undefined ? ['No call has started yet.'] : describeCall(shown, activity, style);
+  },
+};
+
+export function parseCall({ cursor }: CommandContext, id: string): RunCall {
+  const { calls: all } = cursor.model.activity;
+  const found = all.find((each) => each.id === id);
+  if (found !== undefined) return found;
+  const expected = all.length === 0 ? 'this run has no calls' : `expected ${all[0]!.id} to ${all.at(-1)!.id}`;
+  throw new CommandError(`unknown call '${id}': ${expected}`);
+}
+
+export const CALLS: readonly Command[] = [calls, call];
