@@ -4,10 +4,12 @@ import path from 'node:path';
 import { DebugCursor, type RunActivity } from '@barksim/debugger';
 import { callFromEventLoop, SECOND, Timeline, type Fault } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
+/* oxlint-disable no-restricted-imports -- test support has no entry */
 import { answerTo } from '../../debugger/test/support/debug-script.ts';
 import { Editor } from '../../debugger/test/support/editor.ts';
 import { EmulatedTerminal } from '../../debugger/test/support/emulated-terminal.ts';
 import { scenarioOf } from '../../processes/test/support/run-programs.ts';
+/* oxlint-enable no-restricted-imports */
 
 type Arguments = Parameters<typeof scenarioOf>;
 

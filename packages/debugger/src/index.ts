@@ -11,6 +11,7 @@ export type { DecisionProgress, RiskPoint } from './decision/risk-meter.ts';
 export { failureIn } from './failure-in.ts';
 
 // Text
+export { formatJson, formatSql, isJson } from './rendering/format-body.ts';
 export { escapeMarkup } from './rendering/markup.ts';
 export { createPalette, PLAIN, type Style } from './rendering/palette.ts';
 export { describeTraceLine, formatTraceLines } from './rendering/trace-lines.ts';

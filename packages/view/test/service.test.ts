@@ -1,10 +1,10 @@
+import { formatJson, formatSql } from '@barksim/debugger';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readSources } from '../src/html/read-sources.ts';
 import { splitAtDifference } from '../src/page/service/activity.ts';
-import { formatJson, formatSql } from '../src/page/service/format-body.ts';
 
 describe('a formatted body', () => {
   it('has the numbers, keys and strings that were sent', () => {

@@ -98,7 +98,10 @@ export class FileRecorder {
       kind: fileKind(syscall, name),
       request,
     } as const;
-    const call = this.#activity.start(start, this.#context);
+    const { isCertain, isOnStack, origin } = this.#context!;
+    // An asynchronous call runs in a later event than its function, so a line that has a promise now has waited for it.
+    const isItsOwn = isCertain === true || isOnStack === true || (origin?.pendingPromises ?? 0) > 0;
+    const call = this.#activity.start(start, isItsOwn ? { origin, isCertain: true } : {});
     call.arrive();
     return call;
   }

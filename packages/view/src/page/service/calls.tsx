@@ -1,10 +1,9 @@
 /** Requests, queries and operations on files: a table of all, and one in detail. */
 import type { JSX } from 'preact';
-import type { RunCall, RunOverview } from '@barksim/debugger';
+import { formatJson, formatSql, type RunCall, type RunOverview } from '@barksim/debugger';
 import type { CallContent } from '@barksim/sim-core';
 import type { PageState } from '../state.ts';
 import { durationOf, outcomeOf } from './activity.ts';
-import { formatJson, formatSql } from './format-body.ts';
 import { ItemTable } from './item-table.tsx';
 import { Marked } from './marked.tsx';
 

@@ -1,10 +1,9 @@
 /** The files of a node before and after each crash. */
 import type { JSX } from 'preact';
-import type { CrashedFile, RunCrash } from '@barksim/debugger';
+import { formatJson, isJson, type CrashedFile, type RunCrash } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 import type { PageState } from '../state.ts';
 import { describeChange, splitAtDifference } from './activity.ts';
-import { formatJson, isJson } from './format-body.ts';
 import { Marked } from './marked.tsx';
 
 export function FilesPane({ state }: { state: PageState }): JSX.Element {

@@ -1,10 +1,10 @@
 /** The panes below the events of a service. A run has only those for which it has items. */
+import { formatJson } from '@barksim/debugger';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { PageState } from '../state.ts';
 import { CallTable } from './calls.tsx';
 import { FilesPane } from './files.tsx';
-import { formatJson } from './format-body.ts';
 import { ItemTable } from './item-table.tsx';
 import { Marked } from './marked.tsx';
 import type { Pane } from './service-state.ts';
