@@ -59,7 +59,7 @@ Violation dice/fair
   seen      a roll of 7
   at        event 1, at 0.001000s of virtual time
   nodes     player
-  run       dice, shrunk from seed 0, bug loaded planted, fingerprint F
+  run       dice, seed 0, bug loaded planted, fingerprint F
   size      1 events, 0 faults; 1 events before shrinking
 
 What happened

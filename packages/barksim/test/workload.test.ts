@@ -123,7 +123,9 @@ describe('a final check', () => {
   it('has a story that tells the step which the assertion names', async () => {
     const failure = failureOf(scenarios.tooSlow, await run(scenarios.tooSlow))!;
     const { story } = await callFromEventLoop(() => withStory(scenarios.tooSlow, failure));
-    expect(story!.lines.map(({ text }) => text).join('\n')).toMatch(/client \d starts add \(id1\)/);
+    expect(story!.lines.map(({ text }) => text).join('\n')).toMatch(
+      /test calls store: POST \/add id1 \(.*scenarios\.ts:\d+\) -> 200 OK/,
+    );
   });
 
   it('must return', async () => {

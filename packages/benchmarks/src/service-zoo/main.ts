@@ -28,7 +28,7 @@ const USAGE = `usage: npm run zoo:services -- [NAME...] [options]
   --before DIR  measure the built checkout in DIR, which has no default faults, for the columns "before";
                 later bugs run in this checkout, with the same kinds of faults
   --shrink      shrink a failure of each bug that the recorded searches have found, instead of searching again
-  --reports DIR with --shrink, write the report of each shrunk failure to DIR/NAME.txt
+  --reports DIR with --shrink, write the report of each shrunk failure to DIR/NAME.txt, anonymized
   --write       update docs/internals/service-zoo.md`;
 
 const OPTIONS = {
@@ -116,7 +116,18 @@ function shrink(bug: ServiceBug): void {
   // npm runs scripts in the root of the repository.
   const folder = path.resolve(process.env['INIT_CWD'] ?? '', options.reports);
   fs.mkdirSync(folder, { recursive: true });
-  fs.writeFileSync(path.join(folder, `${name}.txt`), result.report);
+  fs.writeFileSync(path.join(folder, `${name}.txt`), anonymize(result.report, name));
+}
+
+/** Keeps the violation and its story, without the names of the scenario and of its folder. */
+function anonymize(output: string, name: string): string {
+  const folder = name.replace(/-\d+$/, '');
+  return output
+    .slice(output.indexOf('Violation'))
+    .replace(/\nReplay:.*/s, '')
+    .replace(/^ {2}run .*\n(?: {12}.*\n)*/m, '')
+    .replaceAll(`${folder}/${folder}.sim.mjs`, 'scenario.sim.mjs')
+    .replaceAll(new RegExp(`\\b${folder}/([\\w.]+?)(?:-\\d+)?\\.mjs`, 'g'), '$1.mjs');
 }
 
 function readArguments(): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {

@@ -6,7 +6,7 @@ const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'output', 'crash'])
 const ACTIVITY_STEP = 2 ** -14;
 
 /** Executes the run once more. A run of state machines has no activity. */
-export function recordActivity(timeline: Timeline): RunActivity {
+export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>): RunActivity {
   const calls = new Map<string, RunCall>();
   const output: OutputLine[] = [];
   const crashes: RunCrash[] = [];

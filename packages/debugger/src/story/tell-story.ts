@@ -120,8 +120,8 @@ function tellOfServices({ model, narration, world, isShrunk }: FailedRun): Telli
   const facts = listFacts(narration, activity, nodes);
   const faultCount = facts.filter(({ kind }) => kind === 'fault').length;
   // Among many faults, the first difference is rarely the cause. A real server has no tape for another run.
-  const compares =
-    faultCount > 0 && (isShrunk || faultCount === 1) && !activity.calls.some(({ protocol }) => protocol === 'sql');
+  const hasRealServer = plan.tapes !== undefined || activity.calls.some(({ protocol }) => protocol === 'sql');
+  const compares = faultCount > 0 && (isShrunk || faultCount === 1) && !hasRealServer;
   const { lines, followed } = tellServices({
     facts,
     activity,

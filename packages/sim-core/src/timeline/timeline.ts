@@ -170,6 +170,21 @@ export class Timeline {
     }
   }
 
+  /** Like `traceActivity`, for the same seed with another plan. Checks no properties. */
+  traceActivityOf(plan: Plan, untilMicros: Micros, trace: (line: TraceLine) => void): void {
+    const bug = this.bug === undefined ? {} : { bug: this.bug };
+    const source = new WorldSource(this.scenario, this.seed, { ...bug, plan, untilMicros });
+    const world = source.create({ isObserved: false, countsOccurrences: true, trace, tracesActivity: true });
+    try {
+      execute(world, () => {
+        world.bootAll();
+        while (world.step(untilMicros));
+      });
+    } finally {
+      world.dispose();
+    }
+  }
+
   /** Returns the timeline of the same seed with another plan. */
   withPlan(plan: Plan, untilMicros: Micros = this.untilMicros): Timeline {
     const bug = this.bug === undefined ? {} : { bug: this.bug };

@@ -1,7 +1,7 @@
 /** Finds where the calls of a run first differ from those of the same run without faults. */
 import type { Micros, Timeline } from '@barksim/sim-core';
+import { recordActivity } from '../../model/record-activity.ts';
 import type { RunCall } from '../../model/run-activity.ts';
-import { RunModel } from '../../model/run-model.ts';
 import { excerpt } from './excerpts.ts';
 import { isNetworkCall, placeOf, type CallFact, type Fact } from './facts.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
@@ -19,7 +19,9 @@ export interface Difference {
 /** Runs the seed of a timeline without its faults and interventions. */
 export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] {
   const { interventions: _interventions, ...plan } = timeline.plan;
-  return new RunModel(timeline.withPlan({ ...plan, faults: [] }, untilMicros)).activity.calls;
+  return recordActivity({
+    traceActivity: (trace) => timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, trace),
+  }).calls;
 }
 
 /** Pairs the calls that have the same caller and title, in their order. Other times alone are no difference. */

@@ -34,8 +34,9 @@ const CALLS_OF_COMPETITOR = 4;
 const FAILED_FILE_CALL = 0.9;
 /** In a run that is not shrunk, a fault matters if it hits a call with this rating. */
 const RELATED = 0.6;
-/** A run with more faults tells only this many, unless it is shrunk. */
+/** Such a run tells this many related faults at most, or a few others if none is related. */
 const MAX_FAULTS = 4;
+const MAX_GUESSES = 3;
 const MAX_WAITING = 2;
 
 export interface Rated {
@@ -61,7 +62,9 @@ export class Ratings {
       for (const fact of facts) {
         const basis = hasFailed(fact) ? FAILED_CALL : BY_KIND[fact.kind];
         const rating = basis + (1 - basis) * identifiers.weightOf(fact);
-        const isFrame = fact.node === tester && fact.kind === 'note';
+        // If no call shows the subject, the step that has it is the only trace.
+        const isOnlyTrace = ofSubject.length === 0 && identifiers.isAboutViolation(fact);
+        const isFrame = fact.node === tester && fact.kind === 'note' && !isOnlyTrace;
         this.#raise(
           fact,
           isFrame || (isFileCall(fact) && !this.#touchesDamage(fact as CallFact)) ? rating * BACKGROUND : rating,
@@ -83,7 +86,7 @@ export class Ratings {
       this.#raise(fact, LAST_OF_SUBJECT);
     this.#rateFamilies();
     this.#rateFailedWrites();
-    const faults = this.#chooseFaults(isShrunk);
+    const faults = this.#chooseFaults(isShrunk, violation);
     // The first of equal faults says how often it repeats.
     for (const fault of faults.filter((each) => each === faults.find(({ text }) => text === each.text))) {
       this.#raise(fault, ESSENTIAL);
@@ -177,12 +180,25 @@ export class Ratings {
     ];
   }
 
-  #chooseFaults(isShrunk: boolean): TextFact[] {
+  #chooseFaults(isShrunk: boolean, { nodes }: ReportedViolation): TextFact[] {
     const faults = this.#facts.filter((fact): fact is TextFact => fact.kind === 'fault');
-    if (isShrunk || faults.length <= MAX_FAULTS) return faults;
-    const relevanceOf = (fault: TextFact): number => Math.max(0, ...this.#findHit(fault).map((call) => this.of(call)));
-    const related = faults.filter((fault) => relevanceOf(fault) >= RELATED);
-    return related.sort((a, b) => relevanceOf(b) - relevanceOf(a) || b.at.order - a.at.order).slice(0, MAX_FAULTS);
+    if (isShrunk) return faults;
+    const lastOfViolator = faults.findLast(({ targets = [] }) => targets.some((target) => nodes.includes(target)));
+    const relevanceOf = (fault: TextFact): number => {
+      const losses = this.#lives.filter(({ at }) => at.eventIndex === fault.at.eventIndex);
+      const effects = [...this.#findHit(fault), ...losses].map((effect) => this.of(effect));
+      const stopsViolator = fault === lastOfViolator && losses.length > 0;
+      return Math.max(stopsViolator ? RELATED : 0, ...effects);
+    };
+    const ranked = faults
+      .map((fault) => ({ fault, relevance: relevanceOf(fault) }))
+      .sort((a, b) => b.relevance - a.relevance || b.fault.at.order - a.fault.at.order);
+    const related = ranked.filter(({ relevance }) => relevance >= RELATED).slice(0, MAX_FAULTS);
+    // A fault may matter without touching a call, as a clock step does.
+    const guesses = faults.length <= MAX_GUESSES ? ranked : ranked.filter(({ relevance }) => relevance > 0);
+    return (related.length > 0 && faults.length > 1 ? related : guesses.slice(0, MAX_GUESSES)).map(
+      ({ fault }) => fault,
+    );
   }
 
   /** Returns the call at which a fault aims, and then the calls of its nodes that are in progress if it stops them. */

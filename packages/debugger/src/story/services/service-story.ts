@@ -12,7 +12,7 @@ import { patternOf, Teller } from './teller.ts';
 
 /** A fact with this rating is told if the story then has at most `lines`, or `more` than its essential lines. */
 const LIMITS = [
-  { rating: 0.9, lines: 18, more: 16 },
+  { rating: 0.9, lines: 18, more: 14 },
   { rating: 0.75, lines: 14, more: 13 },
   { rating: 0.5, lines: 12, more: 4 },
   { rating: 0.35, lines: 9, more: 0 },

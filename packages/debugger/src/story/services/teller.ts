@@ -26,6 +26,7 @@ export class Teller {
   /** For each fact, all equal facts in their order. */
   readonly #repeats = new Map<Fact, Fact[]>();
   readonly #resultRemarks = new Map<Fact, string[]>();
+  readonly #shortcuts: ReadonlyMap<Fact, Shortcut>;
   readonly #texts = new Map<Fact, string>();
 
   constructor(facts: readonly Fact[], violation: ReportedViolation, wanted: readonly string[]) {
@@ -38,7 +39,7 @@ export class Teller {
       byPattern.set(patternOf(fact), equal);
       this.#repeats.set(fact, equal);
     }
-    for (const [fact, remark] of findShortcuts(facts)) this.addResultRemark(fact, remark);
+    this.#shortcuts = findShortcuts(facts);
   }
 
   addResultRemark(fact: Fact, remark: string): void {
@@ -69,15 +70,24 @@ export class Teller {
       return tellCall(fact, {
         wanted: this.#wanted,
         remarks,
-        resultRemarks: this.#resultRemarks.get(fact) ?? [],
+        resultRemarks: [...this.#describeShortcut(fact, told), ...(this.#resultRemarks.get(fact) ?? [])],
         endMicros: this.#violation.atMicros,
         isInterrupted,
       });
     });
   }
 
+  /** Only the last of several lines names the same failed calls. */
+  #describeShortcut(fact: Fact, told: readonly Fact[]): string[] {
+    const shortcut = this.#shortcuts.get(fact);
+    if (shortcut === undefined) return [];
+    const isLast = told.findLast((each) => this.#shortcuts.get(each)?.failures === shortcut.failures) === fact;
+    return [shortcut.text + (isLast ? shortcut.failures : '')];
+  }
+
   #isSame(fact: Fact, other: Fact): boolean {
-    const remarksOf = (each: Fact): string => String(this.#resultRemarks.get(each) ?? '');
+    const remarksOf = (each: Fact): string =>
+      `${this.#resultRemarks.get(each)?.join()} ${this.#shortcuts.get(each)?.text}`;
     // Calls that overlap are a race, and not polling.
     const overlaps = isCall(other) && (other.end?.order ?? Infinity) > fact.at.order;
     return (
@@ -116,11 +126,17 @@ export class Teller {
   }
 }
 
+interface Shortcut {
+  readonly text: string;
+  /** Continues the text. May be empty. */
+  readonly failures: string;
+}
+
 /** Finds the requests that a node answers by itself, although it has called another node for one of the same kind. */
-function findShortcuts(facts: readonly Fact[]): Map<Fact, string> {
+function findShortcuts(facts: readonly Fact[]): Map<Fact, Shortcut> {
   const calls = facts.filter(isNetworkCall);
   const usual = new Map<string, string>();
-  const found = new Map<Fact, string>();
+  const found = new Map<Fact, Shortcut>();
   for (const [place, fact] of calls.entries()) {
     const { call, arrival, end } = fact;
     if (arrival === undefined || end === undefined) continue;
@@ -136,7 +152,7 @@ function findShortcuts(facts: readonly Fact[]): Map<Fact, string> {
     ) {
       const skipped = usual.get(call.kind)!;
       const failures = call.end!.isFailed ? describeFailures(calls.slice(0, place), call.target, skipped) : '';
-      found.set(fact, `${call.target} does not call ${skipped} this time${failures}`);
+      found.set(fact, { text: `${call.target} does not call ${skipped} this time`, failures });
     }
   }
   return found;
