@@ -75,6 +75,11 @@ export class GuestActivity {
     return this.#announcements.length > 0;
   }
 
+  /** Returns the requests that the process is handling. */
+  listUnfinished(): IncomingRequest[] {
+    return [...this.#guest.requests.unfinished];
+  }
+
   mask(text: string): string {
     return this.#guest.mask(text);
   }
@@ -147,7 +152,7 @@ export class GuestActivity {
   noteRequest(request: IncomingRequest): void {
     const connection = request.connection?.connection?.endpoints.id;
     const id = this.deliveries.get(connection ?? -1)?.takeRequest(request.name);
-    enterRequest(id === undefined ? undefined : { id, isOpen: () => this.#guest.requests.unfinished.has(request) });
+    enterRequest(id === undefined ? undefined : { id, record: request });
   }
 
   noteDatagram(to: NodeId, bytes: string): void {

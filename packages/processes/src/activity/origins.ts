@@ -7,6 +7,7 @@
  */
 import { createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
+import type { IncomingRequest } from '../checks/incoming-requests.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import { currentCalls, lineOfCall, ownerOfCall } from '../loader/source-positions.ts';
 import { isOfPromiseHooks, isOfWritableStreams } from '../node-internals/ticks.ts';
@@ -14,7 +15,7 @@ import { isOfPromiseHooks, isOfWritableStreams } from '../node-internals/ticks.t
 /** A request that a process handles. */
 export interface HandledRequest {
   readonly id: string;
-  isOpen(): boolean;
+  readonly record: IncomingRequest;
 }
 
 /** One execution of a line of the user's code. */
@@ -74,7 +75,11 @@ function usersCalls(calls: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
 
 function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | undefined): Origin {
   if (running.id !== executionAsyncId()) forgetRunningOrigins();
-  const key = `${calls.map((call) => `${call.getFileName()}:${lineOfCall(call)}`).join()} ${request?.id}`;
+  // A deep stack has no room for the callers that await it.
+  const key = `${calls
+    .filter((call) => !call.isAsync())
+    .map((call) => `${call.getFileName()}:${lineOfCall(call)}`)
+    .join()} ${request?.id}`;
   if (!running.origins.has(key)) running.origins.set(key, { calls, request, pendingPromises: 0 });
   return running.origins.get(key)!;
 }

@@ -1,5 +1,6 @@
 /** A call in the trace of a run's activity. */
 import { shownBytes, type CallContent, type CallStart, type CallUpdate } from '@barksim/sim-core';
+import type { IncomingRequest } from '../checks/incoming-requests.ts';
 import { placeOfCall } from '../loader/source-positions.ts';
 import type { GuestActivity } from './guest-activity.ts';
 import type { Origin } from './origins.ts';
@@ -20,10 +21,13 @@ export class RecordedCall {
   hasOrigin = false;
   hasEnded = false;
   readonly #activity: GuestActivity;
+  /** The requests that the process was handling at the start. A timer may outlive the request that has set it. */
+  readonly #unfinished: readonly IncomingRequest[];
 
   constructor(activity: GuestActivity, id: string, { title, request, ...start }: Omit<CallStart, 'id'>) {
     this.id = id;
     this.#activity = activity;
+    this.#unfinished = activity.listUnfinished();
     activity.trace.addCall(activity.node, 'start', {
       id,
       ...start,
@@ -46,7 +50,11 @@ export class RecordedCall {
     const places = new Map(calls.map(placeOfCall).map((each) => [`${each.file}:${each.line}`, each]));
     const [place, ...callers] = [...places.values()].slice(0, 1 + MAX_CALLERS);
     this.hasOrigin = true;
-    this.update({ place: place!, callers, ...(request?.isOpen() === true && { parent: request.id }) });
+    this.update({
+      place: place!,
+      callers,
+      ...(request !== undefined && this.#unfinished.includes(request.record) && { parent: request.id }),
+    });
   }
 
   arrive(): void {

@@ -83,12 +83,15 @@ export function currentStack(callee: Function = currentStack): string {
   return hideCounters(stack ?? '');
 }
 
+/** The frames of barksim come before those of asynchronous callers. */
+const MAX_CALLS = 100;
+
 const listCalls = (_error: Error, calls: NodeJS.CallSite[]): NodeJS.CallSite[] => calls;
 
 /** Returns the calls of the running process that are on the stack, innermost first, and then those that await them. */
 export function currentCalls(): NodeJS.CallSite[] {
   const { stackTraceLimit, prepareStackTrace } = Error;
-  Object.assign(Error, { stackTraceLimit: MAX_FRAMES, prepareStackTrace: listCalls });
+  Object.assign(Error, { stackTraceLimit: MAX_CALLS, prepareStackTrace: listCalls });
   const trace = { stack: [] as NodeJS.CallSite[] };
   Error.captureStackTrace(trace, currentCalls);
   const { stack } = trace;
