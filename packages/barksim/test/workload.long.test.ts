@@ -63,7 +63,10 @@ it('can be verified, shrunk, replayed, debugged and viewed', async () => {
   expect(await barksim(['shrink', failure!, '--max-events', '10000'])).toMatchObject({
     status: 1,
   });
-  expect(await barksim(['replay', failure!])).toMatchObject({ status: 1, stdout: expect.stringContaining('stuck') });
+  expect(await barksim(['replay', failure!])).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('still so after'),
+  });
   expect(await barksim(['debug', failure!])).toMatchObject({
     status: 0,
     stdout: expect.stringContaining('finalCheck'),

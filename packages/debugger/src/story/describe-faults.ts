@@ -65,7 +65,11 @@ export function describeCallFaults(events: readonly TimelineEvent[]): StoryLine[
  * Returns a line for each action among the interventions of a plan. The line of `drop` stands at the first message that an
  * intervention loses, and the others at the start.
  */
-export function describeInterventions(all: readonly Intervention[], events: readonly TimelineEvent[]): StoryLine[] {
+export function describeInterventions(
+  all: readonly Intervention[],
+  events: readonly TimelineEvent[],
+  limit = MAX_INTERVENTIONS,
+): StoryLine[] {
   const firstDrop = events.find(({ lines }) =>
     lines.some(({ kind, data }) => kind === 'drop' && (data as { readonly reason: string }).reason === 'intervention'),
   );
@@ -73,12 +77,12 @@ export function describeInterventions(all: readonly Intervention[], events: read
   const actions = new Set(all.map(({ action }) => action).filter((action) => action !== 'at' && action !== 'never'));
   return [...actions].map((action) => {
     const names = all.filter((each) => each.action === action).map(({ on }) => targetInWords(on));
-    const more = names.length > MAX_INTERVENTIONS ? `; and ${names.length - MAX_INTERVENTIONS} more` : '';
+    const more = names.length > limit ? `; and ${names.length - limit} more` : '';
     const { index = 0, atMicros = 0 } = (action === 'drop' && firstDrop) || {};
     return {
       eventIndex: index,
       atMicros,
-      text: `Fault ${action}: ${names.slice(0, MAX_INTERVENTIONS).join('; ')}${more}`,
+      text: `Fault ${action}: ${names.slice(0, limit).join('; ')}${more}`,
     };
   });
 }

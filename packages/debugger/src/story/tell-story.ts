@@ -131,7 +131,7 @@ function tellOfServices({ model, narration, world, isShrunk }: FailedRun): Telli
     tester: plan.workload && TEST_NODE,
     healthyCalls: compares ? findHealthyCalls(timeline, violation.atMicros) : undefined,
   });
-  const interventions = describeInterventions(plan.interventions ?? [], narration.events);
+  const interventions = describeInterventions(plan.interventions ?? [], narration.events, Infinity);
   return {
     lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex),
     // The story tells crashes, and a client that has finished is not worth a line.

@@ -139,7 +139,7 @@ function describeLine(line: TraceLine, nodes: RunNodes): Pick<TextFact, 'kind' |
 function describeCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): Fact[] {
   const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
   const changed = files.filter(({ before, after }) => before !== after);
-  const left = listsFiles ? files.filter(({ after }) => after !== null) : [];
+  const left = listsFiles ? files.filter(({ before, after }) => after !== null && after === before) : [];
   const texts = [
     ...(changed.length > 0 ? [describeLoss(changed)] : []),
     ...(left.length > 0 ? [describeFiles(left)] : []),

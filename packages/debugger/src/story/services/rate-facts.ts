@@ -32,6 +32,10 @@ const TO_PARENT = 0.7;
 const COMPETING = 0.95;
 const CALLS_OF_COMPETITOR = 4;
 const FAILED_FILE_CALL = 0.9;
+const LOST_WRITE = 0.75;
+const LOST_WRITES = 2;
+/** Clients of Redis send these by themselves when they connect. */
+const HANDSHAKE = /^(?:CLIENT|HELLO|INFO|AUTH|SELECT)\b/i;
 /** In a run that is not shrunk, a fault matters if it hits a call with this rating. */
 const RELATED = 0.6;
 /** Such a run tells this many related faults at most, or a few others if none is related. */
@@ -86,6 +90,7 @@ export class Ratings {
       this.#raise(fact, LAST_OF_SUBJECT);
     this.#rateFamilies();
     this.#rateFailedWrites();
+    this.#rateLostWrites();
     const faults = this.#chooseFaults(isShrunk, violation);
     // The first of equal faults says how often it repeats.
     for (const fault of faults.filter((each) => each === faults.find(({ text }) => text === each.text))) {
@@ -114,6 +119,7 @@ export class Ratings {
   }
 
   #raise(fact: Fact, rating: number): void {
+    if (rating < 1 && isCall(fact) && fact.call.protocol === 'redis' && HANDSHAKE.test(fact.call.title)) return;
     this.#ratings.set(fact, Math.max(this.of(fact), rating));
   }
 
@@ -138,7 +144,21 @@ export class Ratings {
     );
   }
 
-  /** Rates each write that fails, and the next one to the same file. */
+  /** Rates the last calls that have changed a file which the last loss affects, also under an earlier name. */
+  #rateLostWrites(): void {
+    const loss = this.#lives.findLast(({ text }) => text.includes(' loses writes '));
+    if (loss === undefined) return;
+    const changes = this.#calls
+      .filter((fact) => isFileCall(fact) && fact.node === loss.node && fact.at.order < loss.at.order)
+      .map((fact) => ({ fact, words: fact.call.title.split(' ') }))
+      .filter(({ words }) => words[0] !== 'read');
+    const renamed = changes.filter(({ words }) => words[0] === 'rename' && loss.text.includes(` ${words[3]} had `));
+    const names = new Set(renamed.map(({ words }) => words[1]));
+    const lost = changes.filter(({ words: [, file] }) => names.has(file) || loss.text.includes(` ${file} had `));
+    for (const { fact } of lost.slice(-LOST_WRITES)) this.#raise(fact, LOST_WRITE);
+  }
+
+  /** Rates the first write that fails by itself, and the next one to the same file. */
   #rateFailedWrites(): void {
     const writes = this.#calls.filter((fact) => isFileCall(fact) && fact.call.request.body !== '');
     for (const failed of writes.filter((fact) => hasFailed(fact) && fact.call.fault === undefined).slice(0, 1)) {

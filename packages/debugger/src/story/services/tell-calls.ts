@@ -36,7 +36,7 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
   const at = momentOf(fact);
   const request = describeRequest(call, wanted) + placeOf(call);
   if (isPushed(call)) return [lineOf(at, request, remarks)];
-  const name = `${excerpt(call.title, TITLE_WIDTH, wanted)} of #${at.eventIndex}`;
+  const name = `${describeTitle(call, wanted)} of #${at.eventIndex}`;
   const lines: ToldLine[] = [];
   const ofRequest = [...fact.cuts, ...remarks];
   if (arrival !== undefined && arrival.order !== at.order) {
@@ -70,12 +70,19 @@ function lineOf(at: Moment, text: string, remarks: readonly string[]): ToldLine 
 /** Such as `shop calls bank: POST /refunds {"order":7}`. */
 export function describeRequest(call: RunCall, wanted: readonly string[]): string {
   const { node, target, protocol, title, request } = call;
-  if (isPushed(call)) return `${node} ${excerpt(title, TITLE_WIDTH, wanted)} from ${target}`;
+  if (isPushed(call)) return `${node} ${describeTitle(call, wanted)} from ${target}`;
   const caller = protocol === 'file' ? node : `${node} ${protocol === 'other' ? 'to' : 'calls'} ${target}`;
   // The title of a command or a statement is its text.
   const isInTitle = protocol === 'redis' || protocol === 'sql' || title.includes(request.body.trim());
   const body = isInTitle ? '' : ` ${excerpt(request.body, BODY_WIDTH, wanted)}`;
-  return `${caller}: ${excerpt(title, TITLE_WIDTH, wanted)}${body}`;
+  return `${caller}: ${describeTitle(call, wanted)}${body}`;
+}
+
+/** The arguments of a Redis script matter more than its text. */
+function describeTitle({ protocol, title, request }: RunCall, wanted: readonly string[]): string {
+  if (protocol !== 'redis' || !/^EVAL /i.test(title) || title.length <= TITLE_WIDTH)
+    return excerpt(title, TITLE_WIDTH, wanted);
+  return `EVAL …${request.body.replaceAll(/\s+/g, ' ').slice(-TITLE_WIDTH)}`;
 }
 
 /** Whether this is a message of the target that replies to no call. */
