@@ -135,7 +135,8 @@ const body = JSON.stringify({ text: 'buy milk', author: 'zebra', markup: '${HOST
 await fetch('http://store/notes', { method: 'POST', body, headers: { authorization: process.env.API_TOKEN } });
 console.log('saved with ${SECRETS.variable} ${HOSTILE}');
 await sleep(2000);
-const response = await fetch('http://store/notes');
+const load = () => fetch('http://store/notes');
+const response = await load();
 if (!(await response.text()).includes('milk')) notes.missing.push('milk');`,
   'notes.sim.mjs': `import { defineScenario, nodeProcess } from 'barksim';
 export default defineScenario({
@@ -218,11 +219,13 @@ describe('the page of a failure of Node.js processes', () => {
     await page.getByRole('tabpanel', { name: 'Source' }).locator('.current', { hasText: 'console.log' }).waitFor();
   });
 
-  it('leads from a line of the source to its request', async (context) => {
+  it('leads from a line of the source to its request, and on to the line that made the call', async (context) => {
     const { page, pane } = await openPane(context, 'Source');
     await pane.getByRole('button', { name: 'client.mjs' }).click();
-    await pane.getByRole('button', { name: '10', exact: true }).click();
+    await pane.getByRole('button', { name: '11', exact: true }).click();
     expect(await page.getByRole('region', { name: 'Selected request' }).innerText()).toContain('GET /notes');
+    await page.getByRole('group', { name: 'Callers' }).getByRole('button').first().click();
+    await pane.locator('.current', { hasText: 'const load' }).waitFor();
   });
 
   it('shows a file before and after the crash, and marks what was lost', async (context) => {

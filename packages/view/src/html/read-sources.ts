@@ -18,7 +18,12 @@ const PLACE_IN_TEXT = /(?<![^\s(])((?:[\w@-][\w@.-]*\/)*[\w@-][\w@.-]*\.[cm]?[jt
 export function listPlaces({ activity, events, violation }: RunOverview): EventPlace[] {
   const inText = (eventIndex: number, text = ''): EventPlace[] =>
     [...text.matchAll(PLACE_IN_TEXT)].map(([, file, line]) => ({ eventIndex, file: file!, line: Number(line) }));
-  const recorded = [...activity.calls.map(({ start, place }) => ({ ...start, place })), ...activity.output];
+  const recorded = [
+    ...activity.calls.flatMap(({ start, place, callers = [] }) =>
+      [place, ...callers].map((each) => ({ ...start, place: each })),
+    ),
+    ...activity.output,
+  ];
   return [
     ...(violation === null ? [] : inText(violation.eventIndex, `${violation.seen} ${violation.expected}`)),
     ...recorded.flatMap(({ eventIndex, place }) => (place === undefined ? [] : { eventIndex, ...place })),

@@ -268,7 +268,7 @@ function NodeHeads({ state, lanes, rem }: { state: PageState; lanes: readonly nu
   const step = lanes.length < 2 ? LANE_STEP.max * rem : lanes[1]! - lanes[0]!;
   const hasRoom = step >= MIN_HEAD * rem;
   return (
-    <div class="heads" aria-hidden="true">
+    <div class={hasRoom ? 'heads' : 'heads crowded'} aria-hidden="true">
       {nodeNames.map((name, node) => {
         const phase = phases[node]![findLastAtMost(phases[node]!, index, ({ since }) => since)];
         const text = state.details.value?.nodes[node]?.split(/[,;]/, 1)[0] ?? '';

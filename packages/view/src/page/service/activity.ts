@@ -72,10 +72,12 @@ export function callsAt(calls: readonly RunCall[], index: number | undefined): R
   return [...new Set([...found.filter(({ fault }) => fault !== undefined), ...found])];
 }
 
-/** Returns the calls that have started before an event, and have not ended by then. */
+/** Returns the calls that have started before an event, and have no end yet. The event may end their caller. */
 export function callsInProgress(run: RunOverview, index: number): RunCall[] {
   return run.activity.calls.filter(
-    (call) => call.start.eventIndex < index && (call.end?.eventIndex ?? callerEndOf(call, run) ?? Infinity) >= index,
+    (call) =>
+      call.start.eventIndex < index &&
+      (call.end === undefined ? (callerEndOf(call, run) ?? index) >= index : call.end.eventIndex > index),
   );
 }
 

@@ -35,8 +35,8 @@ export function CallTable({ state }: { state: PageState }): JSX.Element {
   );
 }
 
-function nodesOf({ node, target }: RunCall): string {
-  return node === target ? node : `${node} → ${target}`;
+function nodesOf({ node, target, end }: RunCall): string {
+  return node === target ? node : `${node} ${end?.outcome === 'pushed' ? '←' : '→'} ${target}`;
 }
 
 function Outcome({ call, run }: { call: RunCall; run: RunOverview }): JSX.Element {

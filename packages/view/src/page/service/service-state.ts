@@ -108,7 +108,9 @@ export class ServiceState {
     const visits = this.#page.tab.value.source.recording!.places.filter(isThere);
     const visit = visits.find(({ eventIndex }) => eventIndex > this.#index.value!) ?? visits[0];
     if (visit === undefined) return;
-    const call = callsAt(this.items.value.calls, visit.eventIndex).find((each) => isThere(each.place));
+    const call = callsAt(this.items.value.calls, visit.eventIndex).find((each) =>
+      [each.place, ...(each.callers ?? [])].some(isThere),
+    );
     this.select(visit.eventIndex, { place, ...(call !== undefined && { call }) });
   }
 }

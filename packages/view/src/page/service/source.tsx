@@ -45,6 +45,8 @@ export function SourceExcerpt({ state }: { state: PageState }): JSX.Element | nu
     ({ file, line }) => file === place.file && Math.abs(line - place.line) <= CONTEXT,
   );
   if (near.length === 0) return null;
+  const call = service.call.value;
+  const stack = call?.place === undefined || call.callers === undefined ? [] : [call.place, ...call.callers];
   const indent = Math.min(...near.map(({ text }) => text.search(/\S/)).filter((column) => column >= 0));
   return (
     <section aria-label="Source of the event">
@@ -53,6 +55,22 @@ export function SourceExcerpt({ state }: { state: PageState }): JSX.Element | nu
         {nameOf(place)}
       </button>
       <Lines state={state} lines={near.map((line) => ({ ...line, text: line.text.slice(indent) }))} />
+      {call !== undefined && stack.length > 1 && (
+        <p class="meta" role="group" aria-label="Callers">
+          {stack.map((each, depth) => (
+            <span key={depth}>
+              {depth > 0 && ' ← '}
+              <button
+                type="button"
+                class="link"
+                onClick={() => service.select(state.event.value!.index, { call, place: each })}
+              >
+                {nameOf(each)}
+              </button>
+            </span>
+          ))}
+        </p>
+      )}
     </section>
   );
 }
