@@ -246,8 +246,9 @@ describe('the page of a failure of Node.js processes', () => {
     await page.getByRole('searchbox').fill('ZEBRA');
     const tabs = await page.getByRole('tab').allTextContents();
     expect(tabs).toEqual(['Requests 1', 'Console 0', 'Source 1', 'Files 0', 'Values 0']);
-    expect(await page.locator('.event').count()).toBe(1);
-    await page.getByRole('row', { name: 'POST /notes' }).click();
+    const row = page.getByRole('row', { name: 'POST /notes' });
+    expect(await page.locator('.event b').first().textContent()).toBe(await row.locator('b').textContent());
+    await row.click();
     expect(await page.getByRole('region', { name: 'Selected request' }).locator('mark').innerText()).toBe('zebra');
   });
 

@@ -33,6 +33,8 @@ interface Layout {
   readonly lanes: readonly number[];
   /** Where the sentences begin. */
   readonly textLeft: number;
+  /** Width of the sentences. */
+  readonly room: number;
 }
 
 function layOut(
@@ -45,7 +47,8 @@ function layOut(
   const room = width * part - (isNarrow ? 0 : left / 2);
   const step = Math.max(LANE_STEP.min * rem, Math.min(LANE_STEP.max * rem, room / Math.max(1, nodeCount)));
   const lanes = Array.from({ length: nodeCount }, (_, node) => left + step * (node + 0.5));
-  return { rem, width, height, lanes, textLeft: left + step * nodeCount + 0.6 * rem };
+  const textLeft = left + step * nodeCount + 0.6 * rem;
+  return { rem, width, height, lanes, textLeft, room: width - textLeft - 1.2 * rem };
 }
 
 export function RunList({ state, palette }: { state: PageState; palette: ReadonlySignal<PageColors> }): JSX.Element {
@@ -64,9 +67,8 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     );
   });
   const rows = useComputed((): readonly Row[] => {
-    const { rem, width, textLeft } = layout.value;
+    const { rem, room } = layout.value;
     const { events, violation } = state.run.value;
-    const room = width - textLeft - 1.2 * rem;
     const heightOf = (position: number): number => {
       const event = events[position]!;
       const text = textOf(event, state.query.value === '' && state.level.value === 'story');
@@ -175,6 +177,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
               tellsStory={state.query.value === '' && state.level.value === 'story'}
               violation={events[row.first]!.index === violation?.eventIndex ? violation.seen : undefined}
               textLeft={layout.value.textLeft}
+              isTooLong={(word) => measure.value.widthOf(word) > layout.value.room}
               onSelect={() => state.select(row.first)}
               onEvent={(index) => state.goTo(index)}
             />
@@ -203,6 +206,8 @@ interface EventRowProps {
   readonly tellsStory: boolean;
   readonly violation: string | undefined;
   readonly textLeft: number;
+  /** Whether a word is longer than a line. */
+  readonly isTooLong: (word: string) => boolean;
   readonly onSelect: () => void;
   readonly onEvent: (index: number) => void;
 }
@@ -214,6 +219,7 @@ function EventRow({
   tellsStory,
   violation,
   textLeft,
+  isTooLong,
   onSelect,
   onEvent,
 }: EventRowProps): JSX.Element {
@@ -231,7 +237,14 @@ function EventRow({
       <small>
         <b>{`#${index}`}</b> {formatMicros(atMicros)}
       </small>
-      <LinkedText text={textOf(event, tellsStory)} onEvent={onEvent} />
+      {textOf(event, tellsStory)
+        .split(/(\S{16,})/)
+        .map((part, at) => (
+          // A browser would break JSON at its brackets, and need more lines than `TextMeasure` has counted.
+          <span key={at} class={at % 2 === 1 && isTooLong(part) ? 'broken' : undefined}>
+            <LinkedText text={part} onEvent={onEvent} />
+          </span>
+        ))}
       {violation !== undefined && <strong>{`Violation: ${violation}`}</strong>}
     </div>
   );

@@ -19,19 +19,19 @@ export class TextMeasure {
     let count = 1;
     let used = 0;
     for (const word of line.split(' ')) {
-      const needed = this.#widthOf(word);
+      const needed = this.widthOf(word);
       if (used > 0 && used + this.#spaceWidth + needed > width) {
         count += 1;
         used = 0;
       }
       used += (used > 0 ? this.#spaceWidth : 0) + needed;
-      // A word that is longer than the line is broken.
-      for (; used > width && width > 0; used -= width) count += 1;
+      // A word that is longer than the line is broken. Its lines are not quite full.
+      for (; used > width && width > 0; used -= width * 0.95) count += 1;
     }
     return count;
   }
 
-  #widthOf(word: string): number {
+  widthOf(word: string): number {
     let width = this.#widths.get(word);
     if (width === undefined) {
       width = this.#context.measureText(word).width;
