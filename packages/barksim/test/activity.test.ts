@@ -1,15 +1,40 @@
 /** The calls of processes: what is recorded, and how the terminal and editors show it. */
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import { DebugCursor, type RunActivity } from '@barksim/debugger';
-import { callFromEventLoop, SECOND, Timeline, type Fault } from '@barksim/sim-core';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { callFromEventLoop, SECOND, Timeline, type Fault, type Scenario } from '@barksim/sim-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 /* oxlint-disable no-restricted-imports -- test support has no entry */
 import { answerTo } from '../../debugger/test/support/debug-script.ts';
 import { Editor } from '../../debugger/test/support/editor.ts';
 import { EmulatedTerminal } from '../../debugger/test/support/emulated-terminal.ts';
-import { scenarioOf } from '../../processes/test/support/run-programs.ts';
 /* oxlint-enable no-restricted-imports */
+import { defineScenario, nodeProcess } from '../src/index.ts';
+
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-activity-'));
+afterAll(() => fs.rmSync(directory, { recursive: true }));
+
+interface Options {
+  readonly faults?: readonly Fault[];
+  /** Further files that the programs import, by name. */
+  readonly files?: Readonly<Record<string, string>>;
+}
+
+/** Runs each program on a node of its own. */
+function scenarioOf(programs: Readonly<Record<string, string>>, { faults = [], files = {} }: Options = {}): Scenario {
+  const folder = fs.mkdtempSync(path.join(directory, 'programs-'));
+  const write = (name: string, text: string): string => {
+    const file = path.join(folder, name);
+    fs.mkdirSync(path.dirname(file), { recursive: true });
+    fs.writeFileSync(file, text);
+    return file;
+  };
+  for (const [name, text] of Object.entries(files)) write(name, text);
+  const nodes = Object.entries(programs).map(([name, text]) => [name, nodeProcess(write(`${name}.ts`, text))]);
+  const scenario = defineScenario({ name: 'calls', nodes: Object.fromEntries(nodes), faults: [] });
+  return { ...scenario, draw: (...args) => ({ ...scenario.draw(...args), faults }) };
+}
 
 type Arguments = Parameters<typeof scenarioOf>;
 
