@@ -72,7 +72,6 @@ old?.close();
 const searches = Object.values(results.searches);
 if (searches.length > 0) console.log(`\n${describeShares(searches)}`);
 if (Object.keys(shrunk).length > 0) console.log(`\n${describeMedians(Object.values(shrunk))}`);
-if (options.write && options.shrink) recordShrunk(allBugs, shrunk);
 if (options.write) record(allBugs, options.before === undefined ? 'after' : 'before', results);
 const hasMiss = searches.flat().some(({ seed }) => seed === null);
 const hasFalseAlarm = Object.values(results.twins).some(({ alarms }) => alarms.length > 0);
@@ -111,6 +110,8 @@ function shrink(bug: ServiceBug): void {
   if (seed === null) throw new Error(`${name}: no failure in ${limit} seeds from seed ${recorded}`);
   const result = current.shrink(name, seed);
   shrunk[name] = result.shrunk;
+  // An interrupted measurement keeps its results.
+  if (options.write) recordShrunk(allBugs, shrunk);
   console.log(`${name.padEnd(20)}${describeShrunk(result.shrunk)}`);
   if (options.reports === undefined) return;
   // npm runs scripts in the root of the repository.
