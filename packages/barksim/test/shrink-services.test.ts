@@ -89,6 +89,6 @@ describe('the shrinker of services', () => {
   it('says in the report that its wall-clock limit has ended the search', async () => {
     const shrunk = await shrink(scenarios.unconfirmed, [onAdd('lose-reply', 1)], { limitMillis: 0 });
     expect(shrunk.plan.workload!.steps).toHaveLength(6);
-    expect(describeFailure(shrunk).replaceAll(/\s+/g, ' ')).toContain('stopped at its wall-clock limit');
+    expect(describeFailure(shrunk, undefined).replaceAll(/\s+/g, ' ')).toContain('stopped at its wall-clock limit');
   });
 });
