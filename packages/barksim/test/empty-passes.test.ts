@@ -353,7 +353,7 @@ describe('a check', () => {
     ['assert.deepEqual', () => assert.deepEqual({ paid: 1 }, { paid: 2 })],
     ['expect', () => expect({ paid: 1 }).toEqual({ paid: 2 })],
   ])('is violated if %s throws', async (_name, rule) => {
-    const report = /Violation rule .* seen AssertionError: .* \(empty-passes\.test\.ts:\d+\) .* What happened/;
+    const report = /Violation rule seen AssertionError: .* \(empty-passes\.test\.ts:\d+\) .* What happened/;
     const ticks = program({ start: (node) => node.after('1s', 'tick'), timers: { tick() {} } });
     expect(await verdictOf({ duration: '10s', atTheEnd: { rule } })).toMatch(report);
     expect(await verdictOf({ nodes: { ticks }, atTheEnd: { rule } })).toContain('seen AssertionError');

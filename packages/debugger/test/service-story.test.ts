@@ -130,8 +130,11 @@ it('never tells a slow reply before a call that started earlier', () => {
       { order: start.order, place: story.indexOf(`queue: GET /job1/step${n}`) },
       { order: end!.order, place: story.indexOf(`reply${n}`) },
     ]);
-    for (const reply of told.filter((_, n) => n % 2 === 1))
-      for (const request of told.filter(({ order, place }, n) => n % 2 === 0 && place >= 0 && order < reply.order))
-        if (reply.place >= 0) expect(request.place, `seed ${seed}`).toBeLessThan(reply.place);
+    const shown = (parity: number) => told.filter(({ place }, n) => n % 2 === parity && place >= 0);
+    const early = shown(1).filter((reply) =>
+      shown(0).some((request) => request.order < reply.order && request.place > reply.place),
+    );
+    expect(shown(1)).not.toEqual([]);
+    expect(early, `seed ${seed}`).toEqual([]);
   }
 });
