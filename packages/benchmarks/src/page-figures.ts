@@ -11,7 +11,7 @@ import { findScenario } from '@barksim/scenarios';
 import { failureOf, nodeNamesOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 
 const PROGRAM = fileURLToPath(new URL('../../barksim/bundle/main.js', import.meta.url));
-const INSTALL_BROWSER = fileURLToPath(new URL('../../../scripts/install-browser.mjs', import.meta.url));
+const FIND_BROWSER = new URL('../../barksim/test/support/find-browser.mjs', import.meta.url).href;
 
 const EVENTS = 100_000;
 const FRAMES = 200;
@@ -26,7 +26,8 @@ export interface PageFigures {
 
 export async function measurePage(): Promise<PageFigures> {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-page-'));
-  const executablePath = execFileSync(process.execPath, [INSTALL_BROWSER], { encoding: 'utf8' }).trim();
+  const executablePath = ((await import(FIND_BROWSER)) as { findBrowser(): string | undefined }).findBrowser();
+  if (executablePath === undefined) throw new Error('no browser is installed: run `npm run install-test-tools`');
   const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] });
   try {
     const file = execFileSync(process.execPath, [PROGRAM, 'view', writeLongRun(directory)], {

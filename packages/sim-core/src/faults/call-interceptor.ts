@@ -252,7 +252,7 @@ function describeAction(action: CallAction, { kind, medium }: Call, duration: st
     case 'delay-reply':
       return `sends ${kind}, and gets the reply ${duration} late`;
     case 'hold':
-      return `sends ${kind}, which waits up to ${duration} for ${awaits === kind ? 'another one' : awaits}`;
+      return `sends ${kind}, which is delayed until ${awaits === kind ? 'another one' : awaits} is sent, at most ${duration}`;
     case 'pause':
       return `pauses for ${duration} ${after}`;
     case 'kill':

@@ -1,10 +1,11 @@
 /** Lists everything that the story of a service may tell: calls, output, faults, crashes and restarts. */
-import { findFaultDefinition, type Fault, type TraceLine } from '@barksim/sim-core';
+import { findFaultDefinition, formatMicros, type Fault, type TraceLine } from '@barksim/sim-core';
 import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { EventMoment, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
 import { describeFiles, describeLoss } from './excerpts.ts';
+import { withOwnPlaces } from './own-places.ts';
 
 export interface Moment extends EventMoment {
   /** The index of the event, plus a fraction that orders what happens within it. */
@@ -99,7 +100,7 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
     ...facts.filter(({ kind }) => kind === 'life').map(({ at, node }) => ({ ...at, node })),
   ];
   endsOfLives.sort((a, b) => a.eventIndex - b.eventIndex);
-  for (const call of activity.calls) {
+  for (const call of withOwnPlaces(activity.calls)) {
     const { node, start } = call;
     const at = momentOf(start);
     if (at === undefined) continue;
@@ -131,9 +132,25 @@ function describeLine(line: TraceLine, nodes: RunNodes): Pick<TextFact, 'kind' |
   // A `call-fault` is told when it affects a call.
   if (kind !== 'fault' || type === 'call-fault') return undefined;
   const fault = data as Fault;
+  return { kind: 'fault', text: describeFault(fault, nodes), targets: nodes.targetsOf(fault) };
+}
+
+/** What the most common faults do to one node, and to several. */
+const OUTAGES: Partial<Record<Fault['kind'], readonly [string, string]>> = {
+  crash: ['loses power', 'lose power'],
+  kill: ['is killed, and stays down', 'are killed, and stay down'],
+  pause: ['pauses', 'pause'],
+};
+
+function describeFault(fault: Fault, nodes: RunNodes): string {
+  const [targets, verbs] = [nodes.targetsOf(fault), OUTAGES[fault.kind]];
+  if (verbs !== undefined) {
+    const until = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
+    return `Fault: ${targets.join(' and ')} ${verbs[targets.length === 1 ? 0 : 1]} until ${until}`;
+  }
   const definition = findFaultDefinition(fault.kind);
   const meaning = definition === undefined || definition.inWords !== undefined ? '' : ` [${definition.summary}]`;
-  return { kind: 'fault', text: faultInWords(fault, nodes.names) + meaning, targets: nodes.targetsOf(fault) };
+  return faultInWords(fault, nodes.names) + meaning;
 }
 
 function describeCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): Fact[] {

@@ -4,6 +4,7 @@ import { recordActivity } from '../../model/record-activity.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import { excerpt } from './excerpts.ts';
 import { isNetworkCall, placeOf, type CallFact, type Fact } from './facts.ts';
+import { withOwnPlaces } from './own-places.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
 
 const REPLY_WIDTH = 60;
@@ -19,9 +20,10 @@ export interface Difference {
 /** Runs the seed of a timeline without its faults and interventions. */
 export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] {
   const { interventions: _interventions, ...plan } = timeline.plan;
-  return recordActivity({
+  const { calls } = recordActivity({
     traceActivity: (trace) => timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, trace),
-  }).calls;
+  });
+  return withOwnPlaces(calls);
 }
 
 /** Pairs the calls that have the same caller and title, in their order. Other times alone are no difference. */

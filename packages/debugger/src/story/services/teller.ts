@@ -8,7 +8,7 @@ import { momentOf, tellCall, type ToldLine } from './tell-calls.ts';
 
 const NOTE_WIDTH = 240;
 const MAX_FAILURES = 6;
-/** A shorter call is split only by what its target does meanwhile. */
+/** A shorter call is split only by a fault, or by what its target does meanwhile. */
 const BRIEF_MICROS = 20 * MILLISECOND;
 
 /** Equal for facts that are told in the same words. */
@@ -63,9 +63,9 @@ export class Teller {
             moment !== undefined && moment.order > from.order && moment.order < to.order;
           if (other === fact || !(isBetween(whenOf(other)) || (isCall(other) && isBetween(other.arrival))))
             return false;
-          return (
-            to.atMicros - from.atMicros > BRIEF_MICROS || other.node === fact.call.target || other.kind === 'statement'
-          );
+          // A result must not stand before the fault that causes it.
+          const matters = other.node === fact.call.target || other.kind === 'statement' || other.kind === 'fault';
+          return matters || to.atMicros - from.atMicros > BRIEF_MICROS;
         });
       return tellCall(fact, {
         wanted: this.#wanted,
