@@ -119,9 +119,8 @@ function tellOfServices({ model, narration, world, isShrunk }: FailedRun): Telli
   const violation = model.violation!;
   const facts = listFacts(narration, activity, nodes);
   const faultCount = facts.filter(({ kind }) => kind === 'fault').length;
-  // Among many faults, the first difference is rarely the cause. A real server has no tape for another run.
-  const hasRealServer = plan.tapes !== undefined || activity.calls.some(({ protocol }) => protocol === 'sql');
-  const compares = faultCount > 0 && (isShrunk || faultCount === 1) && !hasRealServer;
+  // Among many faults, the first difference is rarely the cause.
+  const compares = faultCount > 0 && (isShrunk || faultCount === 1);
   const { lines, followed } = tellServices({
     facts,
     activity,

@@ -1,5 +1,5 @@
 /** Finds where the calls of a run first differ from those of the same run without faults. */
-import type { Micros, Timeline } from '@barksim/sim-core';
+import { ScenarioError, type Micros, type Timeline } from '@barksim/sim-core';
 import { recordActivity } from '../../model/record-activity.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import { excerpt } from './excerpts.ts';
@@ -17,13 +17,18 @@ export interface Difference {
   readonly fact?: CallFact;
 }
 
-/** Runs the seed of a timeline without its faults and interventions. */
-export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] {
-  const { interventions: _interventions, ...plan } = timeline.plan;
-  const { calls } = recordActivity({
-    traceActivity: (trace) => timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, trace),
-  });
-  return withOwnPlaces(calls);
+/** Runs the seed of a timeline without its faults and interventions. Returns undefined if a real server is missing for that. */
+export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] | undefined {
+  const { interventions: _interventions, tapes, ...plan } = timeline.plan;
+  try {
+    const { calls } = recordActivity({
+      traceActivity: (trace) => timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, trace),
+    });
+    return withOwnPlaces(calls);
+  } catch (error) {
+    if (tapes !== undefined && error instanceof ScenarioError) return undefined;
+    throw error;
+  }
 }
 
 /** Pairs the calls that have the same caller and title, in their order. Other times alone are no difference. */
@@ -56,7 +61,7 @@ function compare(fact: CallFact | undefined, usual: RunCall): Difference | undef
     return undefined;
   return {
     atMicros: Math.max(usual.end.atMicros, fact.at.atMicros),
-    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || 'sent',
+    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || (usual.protocol === 'sql' ? 'success' : 'sent'),
     fact,
   };
 }

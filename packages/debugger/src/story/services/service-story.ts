@@ -7,7 +7,7 @@ import { isCall, type Fact, type TextFact } from './facts.ts';
 import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
-import type { ToldLine } from './tell-calls.ts';
+import { describeReply, type ToldLine } from './tell-calls.ts';
 import { patternOf, Teller } from './teller.ts';
 
 /** A fact with this rating is told if the story then has at most `lines`, or `more` than its essential lines. */
@@ -45,7 +45,13 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls);
   const chosen = new Set(chooseTransactions(facts, ratings, violation, teller));
   const extra: ToldLine[] = [];
-  if (difference?.fact !== undefined) {
+  if (difference?.fact?.call.protocol === 'sql') {
+    // The database tells the statement itself.
+    const { call, at, end } = difference.fact;
+    const result = end === undefined ? 'no reply' : describeReply(call, []) || 'success';
+    const text = `First difference: ${call.node} gets ${result} for ${call.kind}; without faults: ${difference.text}`;
+    extra.push({ at: end ?? at, text });
+  } else if (difference?.fact !== undefined) {
     chosen.add(difference.fact);
     teller.addResultRemark(difference.fact, `first difference: without faults -> ${difference.text}`);
   } else if (difference !== undefined) {
