@@ -1,10 +1,10 @@
-import { formatJson, formatSql } from '@barksim/debugger';
+import { formatJson, formatSql, type RunCall } from '@barksim/debugger';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readSources } from '../src/html/read-sources.ts';
-import { splitAtDifference } from '../src/page/service/activity.ts';
+import { callsAt, splitAtDifference } from '../src/page/service/activity.ts';
 
 describe('a formatted body', () => {
   it('has the numbers, keys and strings that were sent', () => {
@@ -37,6 +37,14 @@ it.each([
   ['aa', 'aaaa', ['aa', '', '']],
 ])('the difference of %j from %j is %j', (text, other, parts) => {
   expect(splitAtDifference(text, other)).toEqual(parts);
+});
+
+it('an event shows the call that its heading names, not another one that starts in it', () => {
+  const calls = [
+    { title: 'POST /reserve', start: { eventIndex: 1 }, arrival: { eventIndex: 2 } },
+    { title: 'GET /ping', start: { eventIndex: 2 } },
+  ] as RunCall[];
+  expect(callsAt(calls, 2, 'test calls service: POST /reserve {}')).toEqual(calls);
 });
 
 it('a page gets the code of the user, but no dependency and no settings, also not through a link', () => {

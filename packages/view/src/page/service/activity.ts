@@ -12,6 +12,9 @@ import type { SourcePlace } from '@barksim/sim-core';
 import type { RunRecording } from '../page-content.ts';
 import { containsAll } from '../rows.ts';
 
+/** A heading may shorten the title of a call, but has this many of its characters. */
+const NAMING_LENGTH = 24;
+
 /** What the panes list. */
 export interface PaneItems {
   readonly calls: readonly RunCall[];
@@ -64,12 +67,14 @@ export function eventsOf({ calls, output, crashes }: PaneItems): Set<number> {
   return new Set([...calls.map(({ start }) => start), ...output, ...crashes].map(({ eventIndex }) => eventIndex));
 }
 
-/** Returns the calls that start, end or arrive in an event. Those with a fault come first. */
-export function callsAt(calls: readonly RunCall[], index: number | undefined): RunCall[] {
+/** Returns the calls that start, end or arrive in an event: first those in its heading, then those with a fault. */
+export function callsAt(calls: readonly RunCall[], index: number | undefined, heading = ''): RunCall[] {
   const found = (['start', 'end', 'arrival'] as const).flatMap((moment) =>
     calls.filter((call) => index !== undefined && call[moment]?.eventIndex === index),
   );
-  return [...new Set([...found.filter(({ fault }) => fault !== undefined), ...found])];
+  const ordered = [...found.filter(({ fault }) => fault !== undefined), ...found];
+  const named = ordered.filter(({ title }) => heading.includes(title.slice(0, NAMING_LENGTH)));
+  return [...new Set([...named, ...ordered])];
 }
 
 /** Returns the calls that have started before an event, and have no end yet. The event may end their caller. */

@@ -2,6 +2,7 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { RunCall } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
+import { textOf } from '../rows.ts';
 import type { PageState } from '../state.ts';
 import { callsAt, callsInProgress, listItems, searchItems, type PaneItems } from './activity.ts';
 
@@ -35,8 +36,9 @@ export class ServiceState {
   readonly #index = computed(() => this.#page.event.value?.index);
   readonly #chosen = computed(() => (this.#choice.value.index === this.#index.value ? this.#choice.value : undefined));
   readonly call = computed((): RunCall | undefined => {
-    const index = this.#index.value;
-    const calls = [...callsAt(this.found.value.calls, index), ...callsAt(this.items.value.calls, index)];
+    const event = this.#page.event.value;
+    const heading = event && textOf(event, true);
+    const calls = [this.found, this.items].flatMap(({ value }) => callsAt(value.calls, event?.index, heading));
     return calls.find((call) => call === this.#chosen.value?.call) ?? this.#faultedCall.value ?? calls[0];
   });
   readonly callsInProgress = computed(() => callsInProgress(this.#page.run.value, this.#index.value ?? 0));
