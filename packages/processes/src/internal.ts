@@ -6,6 +6,7 @@ export { DEFAULT_START_MILLIS } from './guest/guest-clock.ts';
 export { deviceProcess } from './node-process.ts';
 export * from './postgres/conversation.ts';
 export * from './postgres/messages.ts';
+export { maskRow } from './postgres/secret-values.ts';
 export * from './postgres/statement-text.ts';
 export { emitInProcess, findDevice } from './process-program.ts';
 export { baseDirectoryOf, findFile } from './program-files.ts';

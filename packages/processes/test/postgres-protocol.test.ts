@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { SqlCalls } from '../src/calls/sql-calls.ts';
 import { PostgresConversation, type SqlBatch } from '../src/postgres/conversation.ts';
 import { encodeLogin, encodeMessage, isPostgresStart } from '../src/postgres/messages.ts';
+import { secretsOfStatement } from '../src/postgres/secret-values.ts';
 import { describeStatement, kindOfStatement } from '../src/postgres/statement-text.ts';
 
 const LOGIN = encodeLogin({ user: 'postgres' });
@@ -29,6 +30,31 @@ function batchesOf(...exchanges: readonly Exchange[]): SqlBatch[] {
   expect(conversation.pending).toEqual([]);
   return batches.slice(1);
 }
+
+describe('the value of a secret column', () => {
+  it.each([
+    ['update "a" set "name" = $1, "api_key" = $2 where a.password = crypt($3, salt)', ['b', 'c']],
+    ['select 1 from a where api_key in ($1, $3) and password_changed_at = $2', ['a', 'c']],
+    ['insert into "a" ("name", "password") values (f($1, 1), $2), (\'x,)\', \'y\') returning ($1, $3)', ['b', 'y']],
+  ])('is found in %s', (text, secrets) => {
+    expect([...new Set(secretsOfStatement({ text, values: ['a', 'b', 'c'] }))]).toEqual(secrets);
+  });
+
+  it('is reported with the bytes of its statement or row', () => {
+    const secrets: string[] = [];
+    const conversation = new PostgresConversation({ onSecret: (value) => void secrets.push(value) });
+    conversation.fromClient(LOGIN + parse('select api_key from a where password = $1') + execute('sent'));
+    expect(secrets).toEqual(['sent']);
+    const columns = encodeMessage('T', `\0\x01api_key\0${'\0'.repeat(18)}`);
+    conversation.fromServer(ready('I') + columns + encodeMessage('D', oneValue('returned')));
+    expect(secrets).toEqual(['sent', 'returned']);
+  });
+
+  it('is masked in its statement, however short it is', () => {
+    const statement = { text: 'insert into a (id, password) values ($1, $2)', values: ['1', 'abc'] };
+    expect(describeStatement(statement)).toBe("insert into a (id, password) values (1, '***')");
+  });
+});
 
 describe('a conversation', () => {
   it('is recognized by its first bytes', () => {

@@ -83,7 +83,7 @@ export { parseTaggedJson, toTaggedJson, type Tagged } from './tagged-json.ts';
 export { setTraps, trapModules } from './engine/traps.ts';
 
 // Credentials
-export { maskText, maskVariable, STREAM_PIECES } from './trace/secrets.ts';
+export { isSecretColumn, maskText, maskVariable, STREAM_PIECES } from './trace/secrets.ts';
 
 // Recordings of real clusters
 export * from './recording/recording.ts';

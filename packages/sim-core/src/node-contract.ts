@@ -261,6 +261,8 @@ export interface RuntimeProbe extends Probe {
   openTape<T extends Tape>(create: (recorded: string | undefined) => T): T;
   /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
   maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
+  /** Masks the value of a secret column in all reports, from now on. */
+  noteSecret(value: string): void;
 }
 
 /** The effect of the faults `slow-commits` and `too-many-connections`. */

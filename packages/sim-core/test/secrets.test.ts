@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { maskText, maskVariable, Secrets, STREAM_PIECES } from '../src/trace/secrets.ts';
+import { isSecretColumn, maskText, maskVariable, Secrets, STREAM_PIECES } from '../src/trace/secrets.ts';
 
 /** Each `<…>` is a credential. Returns the text, and the text with its masks. */
 function marked(text: string): [string, string] {
@@ -24,6 +24,8 @@ describe('a credential in its usual place', () => {
     "[ '--password', '<abc>', '--token', '--verbose' ]",
     "const apiKey: string = '<abc>', dbPassword = `<abc>`; if (password === '<abc>') return;",
     "process.env.API_TOKEN ?? '<abc>'; process.env['JWT_SECRET'] || '<abc>'",
+    "new Stripe('sk_live_<51Habcdefghijklmnop>')",
+    'fetch(url, { headers: { authorization: <header> } }).then(read)',
     'GH_PAT=<ghp_abc> SENTRY_DSN=<https://abc@host/1>',
     '{"user":"a","password":"<b\\"c>","accessToken":"<abc>"}',
     String.raw`"{\"client_secret\":\"<abc>\",\"user\":\"a\"}"`,
@@ -38,6 +40,7 @@ describe('a credential in its usual place', () => {
     'GET /lock?key=a&token=17 HTTP/1.1\r\nIdempotency-Key: order-7\r\nX-Fencing-Token: 3\r\n',
     '{"token":"lease-of-n1","key":"x","token_type":"bearer"}',
     "const cookie = headers.cookie; if (typeof password === 'string') return;",
+    "fetch(url, { headers: { 'x-sig': SIGNING_KEY } }).then(read)",
     'the token: lost; http://server:80/a@b; redis://app@cache',
   ])('is not found in %j', (text) => {
     expect(maskText(text)).toBe(text);
@@ -104,6 +107,21 @@ describe('an environment variable', () => {
     const error = Object.assign(new Error(SECRET, { cause: new Error(SECRET) }), { actual: [SECRET] });
     secretsOf({ API_TOKEN: SECRET }).maskError(error);
     expect([error.message, error.stack, error.actual, (error.cause as Error).stack].join()).not.toContain('zq7');
+  });
+});
+
+describe('a column', () => {
+  it('is secret unless it only describes a secret', () => {
+    const names = ['password', 'password_hash', 'apiKey', 'token_expires_at', 'password_state', 'token', 'sort_key'];
+    expect(names.filter(isSecretColumn)).toEqual(['password', 'password_hash', 'apiKey']);
+  });
+
+  it.each([0, 300])('has its values masked everywhere, unless they are short or common (%i others)', (count) => {
+    const secrets = new Secrets();
+    for (let i = 0; i < count; i += 1) secrets.add(`other-${i}`);
+    secrets.mask('earlier');
+    for (const value of ['hunter2', '1', 'admin', 'postgres']) secrets.add(value);
+    expect(secrets.mask('1 admin of postgres has hunter2')).toBe('1 admin of postgres has *******');
   });
 });
 

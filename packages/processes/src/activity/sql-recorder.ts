@@ -1,6 +1,7 @@
 /** Records the statements on a connection to PostgreSQL, with their values and rows. */
 import { StatementKinds } from '../calls/sql-calls.ts';
 import { PostgresConversation, type SqlBatch, type SqlResult, type SqlStatement } from '../postgres/conversation.ts';
+import { maskParameters, maskRow } from '../postgres/secret-values.ts';
 import { describeResult, describeSqlError, describeStatement, quoteValue } from '../postgres/statement-text.ts';
 import type { ConnectionRecorder, ProtocolRecorder } from './connection-recorder.ts';
 import type { RecordedCall } from './recorded-call.ts';
@@ -44,7 +45,7 @@ export class SqlRecorder implements ProtocolRecorder {
   }
 
   #onStatement(statement: SqlStatement, batch: SqlBatch): void {
-    const { text, values } = statement;
+    const { text, values } = maskParameters(statement);
     const { kind } = this.#kinds.next(text, this.#conversation);
     const body = [text.trim(), ...values.map((value, at) => `-- $${at + 1} = ${quoteValue(value)}`)].join('\n');
     const call = this.#connection.begin({
@@ -86,7 +87,9 @@ function outcomeOf(results: readonly SqlResult[]): string {
 function listRows({ columns, rows }: SqlResult): string[] {
   const lines = rows.slice(0, MAX_ROWS).map((row) => {
     const names = row.map((_, at) => (columns[at]?.startsWith('?') === false ? `${columns[at]} ` : ''));
-    return `(${row.map((value, at) => names[at] + quoteValue(value)).join(', ')})`;
+    return `(${maskRow(columns, row)
+      .map((value, at) => names[at] + quoteValue(value))
+      .join(', ')})`;
   });
   return rows.length > MAX_ROWS ? [...lines, `… ${rows.length - MAX_ROWS} more rows`] : lines;
 }

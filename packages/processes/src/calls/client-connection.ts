@@ -52,6 +52,7 @@ export class ClientConnection implements ConnectionEvents {
       now: () => guest.clock.eventMicros,
       countRequest: () => guest.probe.countRequest(peer),
       onReply: (call) => guest.callHistory.noteReply(record, call),
+      onSecret: (value) => guest.probe.noteSecret(value),
     });
     guest.callHistory.noteConnect(record);
     this.#record = record;

@@ -51,6 +51,8 @@ export interface Caller {
   now(): Micros;
   countRequest(): Settle;
   onReply(call: OpenCall): void;
+  /** Gets the values of secret columns. Those of a statement come before its bytes are sent. */
+  readonly onSecret?: (value: string) => void;
 }
 
 export class OutgoingCalls {
@@ -121,7 +123,7 @@ export class OutgoingCalls {
       return [this.#begin({ kind: httpKind(server, start), medium: 'http', settle: this.#startRequest() })];
     }
     if (this.protocol === 'http') return [];
-    if (this.protocol === undefined && isPostgresStart(bytes)) this.#sql = new SqlCalls(server);
+    if (this.protocol === undefined && isPostgresStart(bytes)) this.#sql = new SqlCalls(server, this.#caller.onSecret);
     if (this.protocol === undefined) this.#beginOther()('one-way');
     const named = this.#nameOther(bytes);
     if (named === undefined) return [];

@@ -8,14 +8,17 @@ type SqlCall = Pick<Call, 'kind' | 'isCommit'>;
 export class SqlCalls {
   readonly #server: string;
   readonly #kinds: StatementKinds;
+  readonly #onSecret: ((value: string) => void) | undefined;
   readonly #conversation: PostgresConversation = new PostgresConversation({
     onStatement: ({ text }) => this.#calls.push(this.#kinds.next(text, this.#conversation)),
+    onSecret: (value) => this.#onSecret?.(value),
   });
   /** The calls in the bytes that are being read. */
   #calls: SqlCall[] = [];
 
-  constructor(server: string) {
+  constructor(server: string, onSecret?: (value: string) => void) {
     this.#server = server;
+    this.#onSecret = onSecret;
     this.#kinds = new StatementKinds(server);
   }
 

@@ -1,5 +1,6 @@
 /** Follows a connection to PostgreSQL: the statements that its client sends, and their results. */
 import { BodyReader, isLogin, MessageSplitter, type PostgresMessage } from './messages.ts';
+import { secretsOfRow, secretsOfStatement } from './secret-values.ts';
 
 /** A parameter or a column, in the text form of PostgreSQL. */
 export type SqlValue = string | null;
@@ -47,6 +48,8 @@ export interface ConversationEvents {
   /** The server has ended a batch. `status` of the conversation is the one after it. */
   onBatch?(batch: SqlBatch): void;
   onNotification?(channel: string, payload: string): void;
+  /** A statement or a row has this value for a column with a secret name. */
+  onSecret?(value: string): void;
 }
 
 export class PostgresConversation {
@@ -98,12 +101,13 @@ export class PostgresConversation {
         this.#awaitsEncryption = true;
         return;
       case 'Q':
-        this.#addStatement({ text: body.text(), values: [] });
+        this.#addStatement(this.#noteSecrets({ text: body.text(), values: [] }));
         this.#unfinished = undefined;
         return;
       case 'P':
         this.#openBatch();
         this.#prepared.set(body.text(), (this.#lastPrepared = body.text()));
+        this.#noteSecrets({ text: this.#lastPrepared, values: [] });
         return;
       case 'B':
         return this.#bind(body);
@@ -134,7 +138,13 @@ export class PostgresConversation {
     const [portal, name] = [body.text(), body.text()];
     const formats = body.list(() => body.integer(2));
     const values = body.list((position) => body.value((formats[position] ?? formats[0]) === 1));
-    this.#portals.set(portal, { text: this.#prepared.get(name) ?? `EXECUTE ${name}`, values });
+    this.#portals.set(portal, this.#noteSecrets({ text: this.#prepared.get(name) ?? `EXECUTE ${name}`, values }));
+  }
+
+  #noteSecrets(statement: SqlStatement): SqlStatement {
+    if (this.#events.onSecret !== undefined)
+      for (const value of secretsOfStatement(statement)) this.#events.onSecret(value);
+    return statement;
   }
 
   #openBatch(): SqlBatch {
@@ -167,8 +177,10 @@ export class PostgresConversation {
         this.#columnsByText.set(text, this.#columns);
         return;
       case 'D':
-        this.#rows.push(body.list(() => body.value(false)));
-        return;
+        return this.#addRow(
+          text,
+          body.list(() => body.value(false)),
+        );
       case 'C':
       case 'I':
       case 's': {
@@ -187,6 +199,13 @@ export class PostgresConversation {
         this.#forgetRows();
         this.#events.onBatch?.(batch);
     }
+  }
+
+  #addRow(text: string, row: SqlValue[]): void {
+    this.#rows.push(row);
+    if (this.#events.onSecret === undefined) return;
+    const columns = this.#columns ?? this.#columnsByText.get(text) ?? [];
+    for (const value of secretsOfRow(columns, row)) this.#events.onSecret(value);
   }
 
   #forgetRows(): void {

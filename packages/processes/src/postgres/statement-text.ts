@@ -1,5 +1,6 @@
 /** Puts SQL statements and their results into one line. It does not parse SQL: the texts are only names and stories. */
 import type { SqlError, SqlResult, SqlStatement, SqlValue } from './conversation.ts';
+import { maskParameters, maskRow } from './secret-values.ts';
 
 /** Comments and literals, in which keywords mean nothing. */
 const COMMENT_OR_LITERAL = /--.*|\/\*[^]*?\*\/|'[^']*'/g;
@@ -63,7 +64,8 @@ function omitParentheses(code: string): string {
 }
 
 /** Returns such as `update account set balance = 101 where id = 1`. Leaves out what ORMs add, such as quotes. */
-export function describeStatement({ text, values }: SqlStatement): string {
+export function describeStatement(statement: SqlStatement): string {
+  const { text, values } = maskParameters(statement);
   const plain = text
     .replace(COMMENT_OR_LITERAL, (match) => (match.startsWith("'") ? match : ' '))
     .replace(
@@ -119,7 +121,7 @@ export function describeRows(columns: SqlResult['columns'], rows: SqlResult['row
     return name.startsWith('?') ? describeValue(value) : `${name} ${describeValue(value)}`;
   };
   const shown = rows.slice(0, MAX_ROWS).map((row) => {
-    const fields = row.slice(0, MAX_COLUMNS).map(describeColumn);
+    const fields = maskRow(columns, row).slice(0, MAX_COLUMNS).map(describeColumn);
     return `(${fields.join(', ')}${row.length > MAX_COLUMNS ? ', …' : ''})`;
   });
   return `${shown.join(', ')}${rows.length > MAX_ROWS ? ` and ${rows.length - MAX_ROWS} more rows` : ''}`;

@@ -54,6 +54,8 @@ export class ClientSession implements Session {
   readonly #conversation = new PostgresConversation({
     onStatement: ({ text }, batch) => this.#onStatement(text, batch),
     onBatch: (batch) => this.#onBatch(batch),
+    // The packet with a row is traced before the client reads it.
+    onSecret: (value) => this.#host.probe.noteSecret(value),
   });
 
   constructor(client: string, host: DeviceHost, events: SessionEvents) {

@@ -1,6 +1,6 @@
 /** Watches one life of a PostgreSQL server: its sessions, who waits for whom, and the checks of the scenario. */
 import { MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
-import { describeSqlError, encodeMessage, type DeviceHost, type SqlBatch } from '@barksim/processes/internal';
+import { describeSqlError, encodeMessage, maskRow, type DeviceHost, type SqlBatch } from '@barksim/processes/internal';
 import type { Protocol } from '../real/relay.ts';
 import type { ServerLink } from '../real/server-link.ts';
 import { ClientSession, describeBatch, type SessionEvents } from './client-session.ts';
@@ -153,7 +153,7 @@ function formatBatch({ results, error }: SqlBatch): string[] {
   if (error !== undefined) return [describeSqlError(error)];
   return results.flatMap(({ tag, columns, rows }) => {
     if (columns.length === 0) return [tag];
-    const cells = [columns, ...rows].map((row) => row.map((value) => value ?? 'NULL'));
+    const cells = [columns, ...rows.map((row) => maskRow(columns, row).map((value) => value ?? 'NULL'))];
     const widths = columns.map((_, column) => cells.reduce((width, row) => Math.max(width, row[column]!.length), 0));
     const [head, ...body] = cells.map((row) =>
       row

@@ -302,6 +302,10 @@ class HostProbe implements RuntimeProbe {
     secrets.watch(this.#node.name, variables);
     return secrets.mask;
   }
+
+  noteSecret(value: string): void {
+    this.#world.secrets.add(value);
+  }
 }
 
 class HostHistory implements OperationRecorder {

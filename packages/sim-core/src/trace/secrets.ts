@@ -2,8 +2,8 @@
  * Masks credentials in what a run shows: its trace, its violation, and the states in stories and pages. Programs and
  * properties see the real values, so masking never changes a run. A mask has one `*` for each character.
  *
- * A credential is found by its place, such as a header or a URL, or because it is the value of an environment variable with
- * a secret name. docs/guides/failures.md lists what is masked.
+ * A credential is found by its place, such as a header or a URL, or because it is the value of an environment variable or
+ * of a column with a secret name. docs/guides/failures.md lists what is masked.
  */
 import { containerOf } from '../plain-data.ts';
 
@@ -16,6 +16,10 @@ type Span = readonly [start: number, end: number];
 const MIN_VALUE_LENGTH = 4;
 /** For variables of the real environment, which most runs never see. */
 const MIN_REAL_VALUE_LENGTH = 8;
+/** For values of columns, among which are ordinary words. */
+const MIN_COLUMN_VALUE_LENGTH = 6;
+/** With more values, a text is searched only for those whose start it contains. */
+const MAX_UNINDEXED_VALUES = 200;
 /** This many characters identify a value, even if the rest is missing. */
 const PREFIX_LENGTH = 12;
 const MAX_DEPTH = 64;
@@ -52,6 +56,14 @@ function isSecretField(name: string): boolean {
   return isSecretName(name) && !/^(fencing_?|lock_?|lease_?)?token$|^(sig|signature|auth|pass)$/i.test(name);
 }
 
+/** Columns such as `token_expires_at` and `password_state` have values that are common elsewhere. */
+export function isSecretColumn(name: string): boolean {
+  return (
+    isSecretField(name) &&
+    /(token|secret|passw(or)?d|passphrase|pwd|credentials?|keys?|cookie|jwt|dsn|hash|digest)$/i.test(name)
+  );
+}
+
 /** A name, its separator, and the quote that opens its value. Quotes may be escaped. Source code has `=` or `??`. */
 const NAMED =
   /(?<![\w-])([\w-]{3,64})\\?["']?(\]?(?:: string)? (?:={1,3}|!==?|\?\?|\|\|)\s+(?=["'`](?!string\b))|=(?![=>])|: ?| => )(\\?["'`])?/g;
@@ -63,6 +75,12 @@ const UNNAMED = [
   /\bBearer ([\w.~+/=-]{16,}|(?=[\w.~+/=-]*\d)[\w.~+/=-]{6,})/dg,
   /--(?:password|token|secret|api-key)[\s,'"]+([^\s,'"-][^\s,'"]*)/dg,
 ];
+
+/** The keys of Stripe, GitHub, GitLab, Slack, OpenAI, Anthropic and AWS. The prefix stays visible. */
+const KNOWN_TOKEN =
+  /\b(?:[sr]k_(?:live|test)_|whsec_|gh[pousr]_|github_pat_|glpat-|xox[abprs]-|sk-(?:proj|ant)-|AKIA)([\w-]{16,})/dg;
+/** A variable or a call, as the value of a field in source code. */
+const EXPRESSION = /^[a-z_$][\w$.]*(?=[,([]| ?\})/i;
 
 /** The start of a header of HTTP/2: its kind and the length of its name, before the name (RFC 7541, section 6.2.2). */
 // oxlint-disable-next-line no-control-regex -- The format is binary.
@@ -93,7 +111,12 @@ function findPlaces(text: string): Span[] {
     if (!isParameter && !isHeader(name!) && (quote === undefined || !isSecretField(name!))) continue;
     const start = index + opening.length;
     const rest = text.slice(start);
-    const length = rest.search(endOfValue(quote, isParameter));
+    const isUnquoted = quote === undefined && !isParameter;
+    // Only source code has a quoted name before a variable, as in `'x-api-key': key`.
+    if (isUnquoted && /["']/.test(opening) && /^[a-z_$]/i.test(rest)) continue;
+    const isInObject = isUnquoted && /[{,] ?$/.test(text.slice(Math.max(0, index - 2), index));
+    const expression = isInObject ? EXPRESSION.exec(rest)?.[0] : undefined;
+    const length = expression?.length ?? rest.search(endOfValue(quote, isParameter));
     const value = length < 0 ? rest : rest.slice(0, length);
     if (!isTrivial(value)) spans.push([start + (SCHEME.exec(value)?.[0].length ?? 0), start + value.length]);
   }
@@ -195,6 +218,10 @@ export class Secrets {
   /** The live environment of each process, and its content when it was last searched. */
   readonly #environments = new Map<string, { readonly variables: Variables; searched: string }>();
   readonly #values = new Set(REAL_VALUES);
+  /** The values by their first characters. Undefined until there are many. */
+  #valuesByStart: Map<string, string[]> | undefined;
+  /** Values of columns. They are spelled only when something is masked, which most runs never do. */
+  readonly #unspelled = new Set<string>();
   /** A message has the same masked copy in all lines of a trace, because readers compare messages by identity. */
   #copies: WeakMap<object, object> | undefined;
 
@@ -203,13 +230,22 @@ export class Secrets {
     this.#environments.set(node, { variables, searched: '' });
   }
 
+  /** Masks the value of a secret column from now on, wherever it occurs. Ignores short and common values. */
+  add(value: string): void {
+    if (value.length >= MIN_COLUMN_VALUE_LENGTH && !this.#isCommon(value)) this.#unspelled.add(value);
+  }
+
   /** Returns a text or plain data with its credentials masked. Parts without credentials keep their identity. */
   readonly mask = <T>(value: T): T => {
     for (const environment of this.#environments.values()) {
       const content = Object.values(environment.variables).join('\0');
       if (content === environment.searched) continue;
       environment.searched = content;
-      for (const spelling of spellingsIn(environment.variables, MIN_VALUE_LENGTH)) this.#values.add(spelling);
+      this.#addSpellings(spellingsIn(environment.variables, MIN_VALUE_LENGTH));
+    }
+    for (const value of this.#unspelled) {
+      this.#addSpellings(spellingsOf(value).filter(({ length }) => length >= MIN_COLUMN_VALUE_LENGTH));
+      this.#unspelled.delete(value);
     }
     return this.#mask(value, 0) as T;
   };
@@ -225,15 +261,42 @@ export class Secrets {
     this.maskError((error as Error).cause, depth + 1);
   }
 
+  #addSpellings(spellings: readonly string[]): void {
+    for (const spelling of spellings) {
+      if (this.#values.has(spelling)) continue;
+      this.#values.add(spelling);
+      this.#index(spelling);
+    }
+  }
+
+  #index(value: string): void {
+    const start = value.slice(0, MIN_VALUE_LENGTH);
+    if (this.#valuesByStart?.get(start)?.push(value) === undefined) this.#valuesByStart?.set(start, [value]);
+  }
+
+  /** Returns the values that may occur in a text. */
+  #candidatesFor(text: string): Iterable<string> {
+    if (this.#values.size <= MAX_UNINDEXED_VALUES) return this.#values;
+    if (this.#valuesByStart === undefined) {
+      this.#valuesByStart = new Map();
+      for (const value of this.#values) this.#index(value);
+    }
+    const starts = new Set(Array.from({ length: text.length }, (_, at) => text.slice(at, at + MIN_VALUE_LENGTH)));
+    return [...starts].flatMap((start) => this.#valuesByStart!.get(start) ?? []);
+  }
+
+  /** As with `POSTGRES_PASSWORD=postgres`. Masking these words everywhere would garble the report. */
+  #isCommon(value: string): boolean {
+    return PLACEHOLDER.test(value) || this.#environments.has(value);
+  }
+
   #maskText(text: string, isOpen = false): string {
     if (text.length < MIN_VALUE_LENGTH) return text;
     const spans = /[:=]|Bearer |--|\?\?|\|\|/.test(text) ? findPlaces(text) : [];
     spans.push(...findBinaryHeaders(text));
-    for (const value of this.#values) {
-      // As with `POSTGRES_PASSWORD=postgres`. Masking these words everywhere would garble the report.
-      if (PLACEHOLDER.test(value) || this.#environments.has(value)) continue;
-      spans.push(...findValue(text, value, isOpen));
-    }
+    for (const { indices } of text.matchAll(KNOWN_TOKEN)) spans.push(indices![1]!);
+    for (const value of this.#candidatesFor(text))
+      if (!this.#isCommon(value)) spans.push(...findValue(text, value, isOpen));
     return spans.length === 0 ? text : withStars(text, spans);
   }
 

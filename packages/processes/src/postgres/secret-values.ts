@@ -1,0 +1,81 @@
+/** Finds the values that a statement or a row has for columns with secret names, such as `password`. */
+import { isSecretColumn } from '@barksim/sim-core';
+import type { SqlStatement, SqlValue } from './conversation.ts';
+
+/** A fast test for the many statements without a secret column. */
+const HINT = /token|secret|pass|pwd|credential|cookie|jwt|dsn|key/i;
+/** A parameter or a literal. */
+const OPERAND = String.raw`\$\d+|'(?:[^']|'')*'`;
+/** A column and its operands, as in `password = $1`, `password = crypt($1, …)` and `api_key in ($1, $2)`. */
+const COMPARISON = new RegExp(
+  String.raw`\b(\w+)"?\s*(?:(?:=|<>|!=)\s*(?:\w*\s*\(\s*)?(${OPERAND})|\bin\s*\(((?:\s*(?:${OPERAND})\s*,?)+))`,
+  'gi',
+);
+const INSERT = /\binsert\s+into\s[^(]*\(([^()]*)\)\s*values\s*/gi;
+const OPERANDS = new RegExp(OPERAND, 'g');
+const TOKENS = new RegExp(String.raw`${OPERAND}|\w+|\S`, 'g');
+
+/** Returns the parameters and literals of secret columns, as the text spells them. */
+function findOperands(text: string): string[] {
+  if (!HINT.test(text)) return [];
+  const compared = [...text.matchAll(COMPARISON)].flatMap(([, column, operand, list]) =>
+    isSecretColumn(column!) ? ((operand ?? list!).match(OPERANDS) ?? []) : [],
+  );
+  const inserted = [...text.matchAll(INSERT)].flatMap(({ 0: start, 1: columns, index }) => {
+    const isSecret = columns!.split(',').map((column) => isSecretColumn(column.trim().replaceAll('"', '')));
+    return isSecret.includes(true) ? findInserted(text.slice(index + start.length), isSecret) : [];
+  });
+  return [...compared, ...inserted];
+}
+
+/** `rows` starts after VALUES. */
+function findInserted(rows: string, isSecret: readonly boolean[]): string[] {
+  const operands: string[] = [];
+  let [depth, position] = [0, 0];
+  for (const [token] of rows.matchAll(TOKENS)) {
+    if (token === '(' || token === '[') depth += 1;
+    else if (token === ')' || token === ']') depth -= 1;
+    else if (depth <= 0 && token !== ',') break;
+    else if (token === ',' && depth <= 1) position = depth === 0 ? 0 : position + 1;
+    else if (isSecret[position] === true && /^[$']./s.test(token)) operands.push(token);
+  }
+  return operands;
+}
+
+/** A binary value is written like a `bytea`, but a packet has its bytes. */
+function spellingsOf(value: SqlValue | undefined): string[] {
+  if (value === undefined || value === null) return [];
+  return value.startsWith('\\x') ? [value, Buffer.from(value.slice(2), 'hex').toString('latin1')] : [value];
+}
+
+export function secretsOfStatement({ text, values }: SqlStatement): string[] {
+  return findOperands(text).flatMap((operand) =>
+    operand.startsWith('$')
+      ? spellingsOf(values[Number(operand.slice(1)) - 1])
+      : [operand.slice(1, -1), operand.slice(1, -1).replaceAll("''", "'")],
+  );
+}
+
+/** The positions of the secret columns. All rows of a result share its list of columns. */
+const positionsByColumns = new WeakMap<readonly string[], number[]>();
+
+export function secretsOfRow(columns: readonly string[], row: readonly SqlValue[]): string[] {
+  let positions = positionsByColumns.get(columns);
+  if (positions === undefined) {
+    positions = columns.flatMap((name, at) => (isSecretColumn(name) ? at : []));
+    positionsByColumns.set(columns, positions);
+  }
+  return positions.flatMap((at) => spellingsOf(row[at]));
+}
+
+const starsFor = (value: SqlValue): SqlValue => value && '*'.repeat(value.length);
+
+/** Masks the parameters of secret columns, also those that are too short or common to be masked elsewhere. */
+export function maskParameters({ text, values }: SqlStatement): SqlStatement {
+  const operands = new Set(findOperands(text));
+  return { text, values: values.map((value, at) => (operands.has(`$${at + 1}`) ? starsFor(value) : value)) };
+}
+
+export function maskRow(columns: readonly string[], row: readonly SqlValue[]): SqlValue[] {
+  return row.map((value, at) => (isSecretColumn(columns[at] ?? '') ? starsFor(value) : value));
+}
