@@ -81,6 +81,13 @@ export class ClientSession implements Session {
       : this.client;
   }
 
+  /** The name, with the running statement if no transaction identifies it. */
+  get nameAsHolder(): string {
+    const { name, running, transaction } = this;
+    if (running === undefined || transaction?.isExplicit === true) return name;
+    return `${name} (which runs \`${running.statements.map(describeStatement).join('; ')}\`)`;
+  }
+
   onInput(bytes: string): void {
     this.#conversation.fromClient(bytes);
   }

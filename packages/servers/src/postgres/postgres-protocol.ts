@@ -120,7 +120,7 @@ export class PostgresProtocol implements Protocol {
       session.blockers = blockers;
       const { running } = session;
       if (added.length === 0 || running === undefined) continue;
-      const names = [...new Set(added.map(({ name }) => name))].join(' and ');
+      const names = [...new Set(added.map(({ nameAsHolder }) => nameAsHolder))].join(' and ');
       this.#host.probe.note(
         () => `${session.name} waits for a lock of ${names}: ${describeBatch({ ...running, results: [] })}`,
       );

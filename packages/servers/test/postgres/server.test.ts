@@ -64,6 +64,15 @@ describe('the server', () => {
     expect(told).toContainEqual(expect.stringMatching(/^transaction 1 of app: .* error 40P01: deadlock detected/));
   });
 
+  it('names the statement that holds a lock outside of a transaction', async () => {
+    const holder = 'select pg_advisory_xact_lock(7), pg_sleep(1)';
+    const { told } = await run(
+      scenarioOf(`${TWO_SESSIONS}
+      await Promise.all([ask(a, '${holder}'), sleep(100).then(() => ask(b, 'select pg_advisory_xact_lock(7)'))]);`),
+    );
+    expect(told).toContain(`app waits for a lock of app (which runs \`${holder}\`): select pg_advisory_xact_lock(7)`);
+  });
+
   it('cancels statements, terminates sessions and delivers notifications', async () => {
     const printed = await printedBy(`${TWO_SESSIONS}
       const request = new a.connection.constructor();
