@@ -6,7 +6,7 @@
 import { endOutage, killProcess } from '../../engine/node-life.ts';
 import type { SimNode } from '../../engine/sim-node.ts';
 import type { World } from '../../engine/world.ts';
-import { formatDuration, MILLISECOND, SECOND, type Micros } from '../../time.ts';
+import { MILLISECOND, SECOND, type Micros } from '../../time.ts';
 import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
 import { NODES_FIELD } from '../fault-definition.ts';
 import { findUnknownVersion } from './restart-as.ts';
@@ -67,9 +67,10 @@ export const deploy: FaultDefinition<DeployFault> = {
     version === undefined ? undefined : findUnknownVersion(nodes, version, world),
   inWords(fault, namesOf) {
     const { nodes, changesAddress = false, version } = fault;
-    const stop = `SIGTERM to ${namesOf(nodes)}${nodes.length > 1 ? ' in turn' : ''}`;
+    const begin = `a deploy of ${namesOf(nodes)}${nodes.length > 1 ? ' in turn' : ''} begins`;
+    const graceSeconds = Math.round(graceOf(fault) / MILLISECOND) / (SECOND / MILLISECOND);
     const start = `${version === undefined ? '' : ` as version ${version}`}${changesAddress ? ' with a new address' : ''}`;
-    return `${stop}, SIGKILL after ${formatDuration(graceOf(fault))}, then a new start${start}`;
+    return `${begin}; SIGTERM will follow, SIGKILL ${graceSeconds}s after it, then a new start${start}`;
   },
   begin: (fault, nodes, world) => takeStep(fault, 0, nodes, world),
   step: takeStep,
