@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
 import { SeededStreams } from '@barksim/sim-core';
+import { faultInWords } from '../src/model/describe-event.ts';
 import type { RunCall } from '../src/model/run-activity.ts';
-import { describeLoss } from '../src/story/services/excerpts.ts';
+import { describeLoss, excerpt } from '../src/story/services/excerpts.ts';
 import type { CallFact, Fact, Moment } from '../src/story/services/facts.ts';
+import { readLogRecord } from '../src/story/services/log-records.ts';
 import { tellServices } from '../src/story/services/service-story.ts';
 
 /** Events are 30 ms apart. */
@@ -74,6 +76,48 @@ it('follows an identifier of the violation, and the identifiers that it leads to
     '#1 worker calls queue: POST /leases -> 200 {"id":"job1","token":"t77"}',
     '#3 worker calls queue: PUT /renewals/t77 -> 200 late',
   ]);
+});
+
+it('tells the read on which a request bases its write, although it has no identifier', () => {
+  const sql = (start: number, title: string): Fact[] => {
+    const fact = call(start, title, '');
+    const sentAs = { ...fact.call, protocol: 'sql', node: 'queue', target: 'db', parent: '1' } as const;
+    return [
+      { ...fact, node: 'queue', call: sentAs },
+      { kind: 'statement', at: at(start + 1), node: 'db', text: `db: queue: ${title}`, sentAs },
+    ];
+  };
+  const request = call(1, 'POST /leases/job1', 'ok', 9);
+  const facts = [request, ...sql(2, 'select holder from lease'), ...sql(5, 'update lease'), ...others(100)];
+  expect(storyOf('job1 is leased twice', facts)).toContain('#3 db: queue: select holder from lease');
+});
+
+it('tells a JSON log line by its message', () => {
+  expect(readLogRecord('{"level":30,"time":1,"pid":2,"id":7,"msg":"done"} (a.ts:3)')).toEqual({
+    text: 'done {"id":7}',
+    place: ' (a.ts:3)',
+    isRoutine: true,
+  });
+  expect(readLogRecord('{"level":"error","message":"lost"}')).toMatchObject({ text: 'lost', isRoutine: false });
+  expect(readLogRecord('{"id":7}')).toBeUndefined();
+});
+
+it('says that a reply lacks an identifier, unless the reply is empty', () => {
+  const lastLine = (reply: string): string | undefined =>
+    storyOf('job1', [call(1, 'PUT /jobs/job1', ''), call(999, 'GET /jobs', reply)]).at(-1);
+  expect(lastLine('["job2"]')).toMatch(/\[without job1\]$/);
+  expect(lastLine('{}')).toMatch(/200 \{\}$/);
+});
+
+it('tells a deploy as its start, because the signal comes later', () => {
+  expect(faultInWords({ kind: 'deploy', nodes: [0], at: 0, graceMicros: 2_651_006 }, ['shop'])).toContain(
+    'a deploy of shop begins; SIGTERM will follow, SIGKILL 2.651s after it',
+  );
+});
+
+it('never cuts a line number', () => {
+  expect(excerpt('a long message (parser.js:306)', 6)).toBe('a long… (parser.js:306)');
+  expect(excerpt('at parser.js:306 and more', 14)).toBe('at parser.js:306…');
 });
 
 it('tells polling in one line', () => {

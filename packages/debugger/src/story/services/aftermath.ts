@@ -3,6 +3,7 @@ import { formatMicros, type ReportedViolation } from '@barksim/sim-core';
 import type { EventMoment, RunActivity } from '../../model/run-activity.ts';
 import { excerpt } from './excerpts.ts';
 import { isCall, type Fact } from './facts.ts';
+import { readLogRecord } from './log-records.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
 
 const OUTPUT_WIDTH = 160;
@@ -25,9 +26,12 @@ export function describeAftermath(
   const [before, after] = [first, last].map((call) => {
     const isDuring = (moment: EventMoment): boolean =>
       moment.eventIndex >= call.start.eventIndex && moment.eventIndex <= call.end!.eventIndex;
-    const printed = output.findLast((line) => line.node === target && isDuring(line));
+    const printed = output.findLast(
+      (line) => line.node === target && isDuring(line) && readLogRecord(line.text)?.isRoutine !== true,
+    );
     const reply = describeReply(call, wanted);
-    return printed === undefined ? reply : `${reply}; ${target} prints: ${excerpt(printed.text, OUTPUT_WIDTH)}`;
+    if (printed === undefined) return reply;
+    return `${reply}; ${target} prints: ${excerpt(readLogRecord(printed.text)?.text ?? printed.text, OUTPUT_WIDTH)}`;
   });
   if (before === after) return [];
   const own = calls.filter((call) => call.node === target && call.protocol !== 'file');

@@ -6,16 +6,19 @@ const FILE_WIDTH = 90;
 /** Characters before the part that matters. */
 const LEAD = 12;
 const UUID = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
+const FINAL_PLACE = / \([^()\s]+:\d+\)$/;
 /** A decoder writes it in place of invalid bytes. */
 const BROKEN_CHARACTER = '\uFFFD';
 
-/** Returns one line of about `width` characters. It shows the first of `wanted` that the text contains. */
+/** Returns one line of about `width` characters. It shows the first of `wanted` that the text contains, and a final place. */
 export function excerpt(text: string, width: number, wanted: readonly string[] = []): string {
-  const line = inOneLine(text.trim());
-  if (line.length <= width) return line;
+  const whole = inOneLine(text.trim());
+  const place = FINAL_PLACE.exec(whole)?.[0] ?? '';
+  const line = whole.slice(0, whole.length - place.length);
+  if (line.length <= width) return whole;
   const found =
     [BROKEN_CHARACTER, ...wanted].map((word) => indexOfWord(line, inOneLine(word))).find((index) => index >= 0) ?? 0;
-  return cutAround(line, found < width / 2 ? 0 : found, width);
+  return cutAround(line, found < width / 2 ? 0 : found, width) + place;
 }
 
 function inOneLine(text: string): string {
@@ -28,7 +31,10 @@ function indexOfWord(text: string, word: string): number {
 
 function cutAround(text: string, index: number, width: number): string {
   const start = Math.max(0, Math.min(index - LEAD, text.length - width));
-  return `${start > 0 ? '…' : ''}${text.slice(start, start + width)}${start + width < text.length ? '…' : ''}`;
+  // A part of a line number would name another line.
+  const isInPlace = /\.\w+:\d+$/.test(text.slice(start, start + width));
+  const end = start + width + (isInPlace ? text.slice(start + width).search(/\D|$/) : 0);
+  return `${start > 0 ? '…' : ''}${text.slice(start, end)}${end < text.length ? '…' : ''}`;
 }
 
 /** Continues a sentence that starts with the name of the node. */

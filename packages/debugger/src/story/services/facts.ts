@@ -2,9 +2,10 @@
 import { findFaultDefinition, formatMicros, type Fault, type TraceLine } from '@barksim/sim-core';
 import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { Narration } from '../../model/narration.ts';
-import type { EventMoment, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
+import type { EventMoment, OutputLine, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
 import { describeFiles, describeLoss } from './excerpts.ts';
+import { readLogRecord } from './log-records.ts';
 import { withOwnPlaces } from './own-places.ts';
 
 export interface Moment extends EventMoment {
@@ -36,6 +37,12 @@ export interface TextFact extends FactBase {
   readonly text: string;
   /** The nodes that a fault affects. Empty: all. */
   readonly targets?: readonly string[];
+  /** The client's side of a statement, if it is known. */
+  readonly sentAs?: RunCall;
+  /** Whether an equal call may have sent the statement instead. */
+  readonly isAmbiguous?: boolean;
+  /** Whether this is a log record below the level of a warning. */
+  readonly isRoutine?: boolean;
 }
 
 export type Fact = CallFact | TextFact;
@@ -48,7 +55,9 @@ const END_OF_EVENT = 0.9;
 export function listFacts(narration: Narration, activity: RunActivity, nodes: RunNodes): Fact[] {
   const lastIndex = narration.events.at(-1)?.index ?? 0;
   const databases = new Set(activity.calls.filter(({ protocol }) => protocol === 'sql').map(({ target }) => target));
-  const printers = new Set(activity.output.map(({ eventIndex, node }) => `${eventIndex} ${node}`));
+  const printerOf = ({ eventIndex, node }: OutputLine): string => `${eventIndex} ${node}`;
+  const printers = new Set(activity.output.map(printerOf));
+  const ownPrinters = new Set(activity.output.filter(({ place }) => place !== undefined).map(printerOf));
   const facts: Fact[] = [];
   for (const { index: eventIndex, atMicros, header, lines } of narration.events) {
     for (const [place, line] of [header, ...lines].entries()) {
@@ -56,7 +65,11 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
       const { kind, type, node = '', data } = line;
       if (kind === 'note' && type !== 'detail' && type !== 'fault') {
         const noteKind = databases.has(node) ? 'statement' : printers.has(`${eventIndex} ${node}`) ? 'output' : 'note';
-        facts.push({ kind: noteKind, at, node, text: `${node}: ${String(data).split('\n', 1)[0]}` });
+        const printed = String(data).split('\n', 1)[0]!;
+        const record = readLogRecord(printed);
+        // The line of a logging package says nothing.
+        const text = record ? record.text + (ownPrinters.has(`${eventIndex} ${node}`) ? record.place : '') : printed;
+        facts.push({ kind: noteKind, at, node, text: `${node}: ${text}`, isRoutine: record?.isRoutine === true });
       } else {
         const fact = describeLine(line, nodes);
         if (fact !== undefined) facts.push({ ...fact, at, node });
@@ -120,7 +133,7 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
     ].flatMap(([part, piece]) => (piece === undefined ? [] : [`${piece.to} gets the ${part} ${piece.text}`]));
     facts.push({ kind: 'call', call, node, at, arrival, end, orphaned: momentOf(death), cuts });
   }
-  return addPlaces(facts.sort((a, b) => a.at.order - b.at.order));
+  return linkStatements(facts.sort((a, b) => a.at.order - b.at.order));
 }
 
 function describeLine(line: TraceLine, nodes: RunNodes): Pick<TextFact, 'kind' | 'text' | 'targets'> | undefined {
@@ -169,18 +182,28 @@ export function placeOf({ place }: RunCall): string {
   return place === undefined || /\bbarksim\/bundle\//.test(place.file) ? '' : ` (${place.file}:${place.line})`;
 }
 
-/** Adds the line of the client to each statement that a database tells. */
-function addPlaces(facts: readonly Fact[]): Fact[] {
+/** Adds the call and the line of the client to each statement that a database tells. */
+function linkStatements(facts: readonly Fact[]): Fact[] {
   let sent: RunCall[] = [];
+  const [executed, ambiguous] = [new Set<RunCall>(), new Set<RunCall>()];
   return facts.map((fact) => {
     if (isCall(fact) && fact.call.protocol === 'sql') sent.push(fact.call);
     if (fact.kind !== 'statement') return fact;
     const { text, at } = fact;
     sent = sent.filter(({ end }) => (end?.eventIndex ?? Infinity) >= at.eventIndex);
-    const places = new Set(sent.filter(({ title }) => text.includes(`: ${title}`)).map(placeOf));
-    return places.size === 1
-      ? { ...fact, text: text.replace(/(?: \[after \w+\])?$/, (took) => [...places][0] + took) }
-      : fact;
+    const matching = sent.filter(({ title }) => text.includes(`: ${title}`));
+    const places = new Set(matching.map(placeOf));
+    const place = places.size === 1 ? [...places][0]! : '';
+    const placed = { ...fact, text: text.replace(/(?: \[after \w+\])?$/, (took) => place + took) };
+    // Equal statements that run at the same time are paired in the order of their arrival.
+    const running = matching
+      .filter((call) => !executed.has(call) && (call.arrival?.eventIndex ?? Infinity) <= at.eventIndex)
+      .sort((a, b) => a.arrival!.eventIndex - b.arrival!.eventIndex);
+    const [sentAs] = running;
+    if (sentAs === undefined || text.includes(' waits for a lock of ')) return placed;
+    executed.add(sentAs);
+    if (running.length > 1) for (const call of running) ambiguous.add(call);
+    return { ...placed, sentAs, isAmbiguous: ambiguous.has(sentAs) };
   });
 }
 

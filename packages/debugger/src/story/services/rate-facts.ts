@@ -1,5 +1,6 @@
 /** Rates how much each fact explains a violation, from 0 to 1. */
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
+import { transactionsIn } from '../transactions.ts';
 import { isCall, isFileCall, isNetworkCall, type CallFact, type Fact, type TextFact } from './facts.ts';
 import type { Identifiers } from './identifiers.ts';
 
@@ -28,6 +29,9 @@ const AFTER_FAULT = [0.5, 0.3];
 /** The share of its rating that a call passes to the calls and output that it causes, and to the request that caused it. */
 const TO_CHILD = 0.85;
 const TO_PARENT = 0.7;
+/** The share of its rating that a request passes to a read on which it bases a write. A race makes such a read stale. */
+const TO_CHECK = 0.95;
+const READ = /^(?:select|[hm]?get|hgetall|exists)\b/i;
 /** For the calls of two nodes that compete while a fault delays one of them. */
 const COMPETING = 0.95;
 const CALLS_OF_COMPETITOR = 4;
@@ -64,7 +68,7 @@ export class Ratings {
     this.#lives = facts.filter((fact): fact is TextFact => fact.kind === 'life');
     const rateSubjects = (): void => {
       for (const fact of facts) {
-        const basis = hasFailed(fact) ? FAILED_CALL : BY_KIND[fact.kind];
+        const basis = hasFailed(fact) ? FAILED_CALL : isRoutine(fact) ? 0 : BY_KIND[fact.kind];
         const rating = basis + (1 - basis) * identifiers.weightOf(fact);
         // If no call shows the subject, the step that has it is the only trace.
         const isOnlyTrace = ofSubject.length === 0 && identifiers.isAboutViolation(fact);
@@ -106,12 +110,13 @@ export class Ratings {
     }
     rateSubjects();
     for (const node of new Set(facts.map((fact) => fact.node))) {
-      const last = facts.findLast((fact) => fact.node === node && (fact.kind === 'output' || isNetworkCall(fact)));
+      const last = facts.findLast((fact) => fact.node === node && (isNotableOutput(fact) || isNetworkCall(fact)));
       if (last !== undefined) this.#raise(last, LAST_OF_NODE);
     }
     for (const life of facts.filter((fact) => fact.kind === 'life' && !fact.text.endsWith('exits with code 0')))
       this.#raise(life, isShrunk ? 1 : LAST_OF_NODE);
     this.#rateFamilies();
+    this.#rateChecks();
   }
 
   of(fact: Fact): number {
@@ -257,6 +262,27 @@ export class Ratings {
     });
   }
 
+  /** Rates the last read of a request before each write to the same target, unless a transaction tells it. */
+  #rateChecks(): void {
+    const byId = new Map(this.#calls.map((fact) => [fact.call.id, fact]));
+    const statements = new Map(
+      this.#facts.flatMap((fact) => (fact.kind === 'statement' && fact.sentAs ? [[fact.sentAs.id, fact]] : [])),
+    );
+    const lastReads = new Map<string, CallFact>();
+    for (const fact of this.#calls.filter(isNetworkCall)) {
+      const parent = byId.get(fact.call.parent ?? '');
+      if (parent === undefined) continue;
+      const key = `${parent.call.id} ${fact.call.target}`;
+      const read = lastReads.get(key);
+      if (READ.test(fact.call.title)) lastReads.set(key, fact);
+      else if (read !== undefined) {
+        const statement = statements.get(read.call.id);
+        if (statement !== undefined && transactionsIn(statement.text).length > 0) continue;
+        this.#raise(statement ?? read, Math.min(1, this.of(parent)) * TO_CHECK);
+      }
+    }
+  }
+
   #rateFamilies(): void {
     const byId = new Map(this.#calls.map((fact) => [fact.call.id, fact]));
     const pairs = this.#calls.filter(isNetworkCall).flatMap((child) => {
@@ -269,7 +295,7 @@ export class Ratings {
     for (const { call, arrival, end } of this.#calls.filter((fact) => hasFailed(fact) && this.of(fact) >= ESSENTIAL)) {
       const isDuring = ({ at }: Fact): boolean => at.order >= (arrival?.order ?? Infinity) && at.order < end!.order;
       const output = this.#facts.findLast(
-        (fact) => fact.kind === 'output' && fact.node === call.target && isDuring(fact),
+        (fact) => isNotableOutput(fact) && fact.node === call.target && isDuring(fact),
       );
       if (output !== undefined) this.#raise(output, ESSENTIAL);
     }
@@ -278,6 +304,14 @@ export class Ratings {
 
 function hasFailed(fact: Fact): boolean {
   return isCall(fact) && fact.end !== undefined && fact.call.end!.isFailed;
+}
+
+function isRoutine(fact: Fact): boolean {
+  return !isCall(fact) && fact.isRoutine === true;
+}
+
+function isNotableOutput(fact: Fact): boolean {
+  return fact.kind === 'output' && !isRoutine(fact);
 }
 
 function isSlow({ at, end }: CallFact): boolean {

@@ -64,8 +64,8 @@ export function tellServices(run: ServiceRun): ServiceStory {
   }
   for (const fact of ratings.ending.filter(isCall)) {
     const [missing] = identifiers.findMissing(fact);
-    // A reply that was shortened may have it further on.
-    if (missing !== undefined && /^[[{].*[\]}]$/s.test(fact.call.end?.reply?.body ?? ''))
+    // A reply that was shortened may have it further on. An empty one needs no remark.
+    if (missing !== undefined && /^[[{]\s*\S.*[\]}]$/s.test(fact.call.end?.reply?.body ?? ''))
       teller.addResultRemark(fact, `without ${missing}`);
   }
   const tellable = facts.filter((fact) => isTellable(fact, facts, violation));

@@ -1,6 +1,7 @@
 /** Turns the chosen facts into the lines of a story. */
 import { formatMicros, MILLISECOND, type ReportedViolation } from '@barksim/sim-core';
 import { withRemark } from '../../model/run-event.ts';
+import { transactionsIn } from '../transactions.ts';
 import { excerpt } from './excerpts.ts';
 import { isCall, isNetworkCall, type CallFact, type Fact, type Moment, type TextFact } from './facts.ts';
 import { isEchoOf } from './rate-facts.ts';
@@ -172,17 +173,23 @@ function describeFailures(earlier: readonly CallFact[], node: string, target: st
   return `; ${share} failed (${failed.length > MAX_FAILURES ? '… ' : ''}${indices.join(', ')}), and ${since}`;
 }
 
-/** Names the request that a call serves, if the story has another one in progress at the same node. */
+/** Names the request that a call or a statement serves, if the story has another one in progress at the same node. */
 function describeParent(fact: Fact, told: readonly Fact[]): string[] {
-  if (!isNetworkCall(fact)) return [];
+  const made = isNetworkCall(fact)
+    ? fact.call
+    : fact.kind === 'statement' && !fact.isAmbiguous
+      ? fact.sentAs
+      : undefined;
+  // The name of a transaction already groups its statements.
+  if (made === undefined || (!isCall(fact) && transactionsIn(fact.text).length > 0)) return [];
   const open = told
     .filter(isNetworkCall)
     .filter(
       ({ call, arrival, end }) =>
-        call.target === fact.node &&
+        call.target === made.node &&
         (arrival?.order ?? Infinity) <= fact.at.order &&
         (end?.order ?? Infinity) > fact.at.order,
     );
-  const parent = open.find(({ call }) => call.id === fact.call.parent);
+  const parent = open.find(({ call }) => call.id === made.parent);
   return parent !== undefined && open.length > 1 ? [`for #${momentOf(parent).eventIndex}`] : [];
 }
