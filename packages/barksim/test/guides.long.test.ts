@@ -145,7 +145,6 @@ function followBlock(block: string, language: string, file: string | undefined, 
 /** Pages that continue with files of the guide about services. */
 const SERVICE_FILES: Readonly<Record<string, readonly string[]>> = {
   'README.md': ['src/notes.ts', 'sim/notes.sim.ts'],
-  'docs/guides/reproduce.md': ['src/notes.ts', 'sim/notes.sim.ts'],
   'docs/guides/debugging.md': ['src/shop.ts', 'sim/bank.ts', 'sim/customer.ts', 'sim/shop.sim.ts'],
 };
 

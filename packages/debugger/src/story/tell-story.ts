@@ -105,11 +105,14 @@ interface Telling {
   readonly shorten?: (state: string) => string;
 }
 
-/** False if a narrator tells the turning points of a protocol, such as elections, even if processes run it. */
+/** False if a narrator tells the steps of a protocol, such as elections, even if processes run it. */
 function isAboutServices({ activity }: RunModel, { sentences }: Narration): boolean {
   return (
     activity.calls.length + activity.output.length > 0 &&
-    !sentences.some(({ node, text, importance }) => importance === 3 && !text.startsWith(`${node} restarts`))
+    !sentences.some(
+      ({ node, text, importance, isNarrated }) =>
+        isNarrated === true && importance >= 2 && !text.startsWith(`${node} restarts`),
+    )
   );
 }
 

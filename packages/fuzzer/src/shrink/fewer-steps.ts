@@ -20,6 +20,19 @@ export function* removeSteps(start: FailingRun): Stage {
   return smallest;
 }
 
+/**
+ * Removes all steps of one name at once, such as the reads. They may see the bug first, and violate another property. The
+ * faults that only keep them from it could otherwise not be removed.
+ */
+export function* removeKindsOfSteps(start: FailingRun): Stage {
+  let smallest = start;
+  for (const name of new Set(stepsOf(start).map((step) => step.name))) {
+    const steps = stepsOf(smallest).filter((step) => step.name !== name);
+    if (steps.length > 0) smallest = (yield withSteps(smallest, steps)) ?? smallest;
+  }
+  return smallest;
+}
+
 export function stepsOf({ plan }: FailingRun): readonly PlannedStep[] {
   return plan.workload?.steps ?? [];
 }

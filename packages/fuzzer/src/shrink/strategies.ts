@@ -15,7 +15,7 @@ import { changePlan, type Candidate, type FailingRun, type Stage, type StartStag
 import { aimByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
 import { keepOneFault, removeFaults, simplifyFaults } from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
-import { removeSteps } from './fewer-steps.ts';
+import { removeKindsOfSteps, removeSteps } from './fewer-steps.ts';
 import { replaceFaultsByTiming, tryOtherSeeds, trySamePlan } from './other-seeds.ts';
 import { leaveSchedule, removeInputs, shortenPauses } from './recorded-runs.ts';
 import { simplifySettings, simplifySettingsWithLosses } from './simpler-settings.ts';
@@ -104,8 +104,8 @@ const EVENTS_PER_BROKEN_RUN = 200;
 const FEWEST_FAULTS: Strategy = {
   rounds: [
     function* () {
-      for (const stage of [removeAllFaults, removeUnused, aimByTime, removeFaults, keepOneFault, restoreMessages])
-        yield stage;
+      for (const stage of [removeAllFaults, removeUnused, aimByTime, removeKindsOfSteps]) yield stage;
+      for (const stage of [removeFaults, keepOneFault, restoreMessages]) yield stage;
     },
     function* (start) {
       for (let smallest = start, before: Plan | undefined; before === undefined || isSimpler(smallest.plan, before);) {

@@ -102,6 +102,8 @@ function isTellable(fact: Fact, facts: readonly Fact[], { atMicros }: ReportedVi
   return !fact.end && !fact.orphaned && atMicros - fact.at.atMicros > SECOND && !facts.some(isTold);
 }
 
+const WITHOUT_EFFECT = /: (?:begin|commit)\b(?!.* -> )|: select .* -> no rows/i;
+
 /** Returns the statements of the transactions that the violation names, or else of those with the best ratings. */
 function chooseTransactions(
   facts: readonly Fact[],
@@ -112,7 +114,11 @@ function chooseTransactions(
   const statements = facts.filter((fact): fact is TextFact => fact.kind === 'statement');
   const named = transactionsIn(seen);
   const ranked = statements.toReversed().sort((a, b) => ratings.of(b) - ratings.of(a));
-  const related = ranked.filter((fact) => ratings.of(fact) > 0.7).flatMap(({ text }) => transactionsIn(text));
+  // A worker that polls an empty queue explains nothing.
+  const busy = new Set(statements.flatMap(({ text }) => (WITHOUT_EFFECT.test(text) ? [] : transactionsIn(text))));
+  const related = ranked
+    .flatMap((fact) => (ratings.of(fact) > 0.7 ? transactionsIn(fact.text) : []))
+    .filter((name) => busy.has(name));
   const last = statements.flatMap(({ text }) => transactionsIn(text).slice(0, 1)).slice(-1);
   // Other transactions on the same rows do not explain a race that the violation names.
   const names = named.length > 1 ? named : [...named, ...related];

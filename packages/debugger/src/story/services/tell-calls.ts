@@ -95,7 +95,8 @@ export function describeReply({ end }: RunCall, wanted: readonly string[]): stri
   const { outcome, reply } = end!;
   const body = excerpt(reply?.body ?? '', BODY_WIDTH, wanted);
   if (outcome === 'done' || outcome === 'sent') return '';
-  if (body === '' || outcome === body) return outcome;
+  // Express sends the name of a status as its body.
+  if (body === '' || outcome === body || outcome.replace(/^\d{3} /, '') === body) return outcome;
   return body.startsWith(outcome.replace(/…$/, '')) ? body : `${outcome} ${body}`;
 }
 
