@@ -13,7 +13,8 @@
  * | `mermaid` | must be what the last command printed |
  * | `text` | nothing: a picture, or an excerpt |
  *
- * `npm test` follows only the quick start. `.ci/run` follows all, with `npm run test:long -- guides`.
+ * `npm test` follows only the quick start. `.ci/run` leaves out the three slowest pages, and
+ * `npm run test:long -- guides` follows all.
  *
  * To update the output on the pages: BARKSIM_LONG_TESTS=1 npx vitest run guides -u
  */
