@@ -38,7 +38,7 @@ export class ConnectionRecorder implements Delivery {
   /** The calls that start in the last write. */
   #newest: { readonly call: RecordedCall; readonly kind: string }[] = [];
   #awaitsHello = false;
-  /** What the server has sent before the protocol is known. */
+  /** The bytes that the server has sent before the protocol is known. */
   #greeting = '';
   #isBroken = false;
 

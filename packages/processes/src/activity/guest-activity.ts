@@ -15,7 +15,7 @@ import {
 } from './origins.ts';
 import { decode, GIVEN_UP, RecordedCall } from './recorded-call.ts';
 
-/** What the server of a connection can learn about its calls. */
+/** The facts that the server of a connection can learn about its calls. */
 export interface Delivery {
   /** The server has got this many more bytes. */
   noteArrival(length: number): void;

@@ -62,7 +62,7 @@ function endRule(rule: Rule, expected: string, findOpen: FindOpen): Property {
     patienceMicros: PATIENCE,
     check(groups: Groups, { view }, { durationMicros, isOn }) {
       for (const { group, node, protocol } of listServers(groups)) {
-        // What begins later does not count. Otherwise, a client that polls would keep the run going.
+        // Later transactions and locks do not count. Otherwise, a client that polls would keep the run going.
         const plannedEndMicros = durationMicros + node.clockMicros - view.nowMicros;
         const seen =
           node.isUp && isOn(rule, group) ? findOpen(protocol, plannedEndMicros, node.clockMicros) : undefined;

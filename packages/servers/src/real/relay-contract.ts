@@ -1,4 +1,4 @@
-/** What the simulated process of a real server and its relay tell each other. */
+/** The messages between the simulated process of a real server and its relay. */
 import type { Micros } from '@barksim/sim-core';
 
 /** The event of `process` that starts the fault `terminated-sessions`. */

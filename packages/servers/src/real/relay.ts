@@ -10,7 +10,7 @@ export interface Session extends Receiver {
   onInput(bytes: string): void;
 }
 
-/** What differs between the servers. */
+/** The part of a relay that differs between the servers. */
 export interface Protocol {
   /** A sync of the log takes up to this long. */
   readonly maxSyncMicros: Micros;

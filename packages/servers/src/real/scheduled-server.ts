@@ -36,14 +36,14 @@ export interface ServerRequest {
   readonly syncMicros: Micros;
 }
 
-/** What the server has sent on one connection. */
+/** The bytes that the server has sent on one connection. */
 export interface ServerOutput {
   readonly connection: number;
   bytes: string;
   isClosed: boolean;
 }
 
-/** What the server has done until all its processes sleep. */
+/** The effects of a request, until all processes of the server sleep. */
 export interface ServerReply {
   /** In the order of the connections. */
   readonly outputs: readonly ServerOutput[];
