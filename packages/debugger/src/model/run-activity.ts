@@ -24,15 +24,15 @@ export interface RunCall extends CallStart {
   readonly arrival?: EventMoment;
   /** Missing if the call still waits at the end of the run, or if its caller has ended. */
   readonly end?: EventMoment & Omit<CallEnd, 'id'>;
-  /** What has arrived of the reply to a call without an end, such as a stream of events. */
+  /** The start of a reply that has not ended, such as a stream of events. */
   readonly partialReply?: CallContent;
   /** The id of the request that the caller was handling, if that is known. */
   readonly parent?: string;
-  /** What a fault has done to the call, in words. */
+  /** The effect of a fault on the call, in words. */
   readonly fault?: string;
 }
 
-/** What a process has printed with one call. */
+/** The text that a process has printed with one call. */
 export interface OutputLine extends EventMoment {
   readonly node: string;
   readonly text: string;

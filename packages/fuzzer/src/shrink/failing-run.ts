@@ -29,7 +29,7 @@ export interface FailingRun {
  */
 export type Stage = Generator<Candidate, FailingRun, FailingRun | undefined>;
 
-/** What stages may use besides the smallest run. */
+/** The inputs of a stage, besides the smallest run. */
 export interface StageContext {
   readonly scenario: Scenario;
   /** The run that the shrinker started with. */

@@ -1,6 +1,6 @@
 /**
  * The requests that one node has made to its real server during a run, and the replies. The state of a server follows from
- * its requests. So a recorded tape can stand in for it, and it can be brought to any point of any run.
+ * its requests. So a recorded tape can replace the server, and repeating the requests restores any of its states.
  */
 import zlib from 'node:zlib';
 import { ScenarioError, shortHash, StaleTapeError, withoutGuards, type Tape } from '@barksim/sim-core/internal';

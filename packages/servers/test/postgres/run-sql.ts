@@ -51,9 +51,9 @@ export function scenarioOf(code: string, { nodes, ...options }: Options = {}): S
 
 export interface SqlRun {
   readonly report: RunReport;
-  /** What the clients have printed. */
+  /** The lines that the clients have printed. */
   readonly printed: readonly string[];
-  /** What the node `db` tells in a story. */
+  /** The notes of the node `db`, which a story tells. */
   readonly told: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** What clients of the real PostgreSQL see in runs without faults. */
+/** The real PostgreSQL as its clients see it, in runs without faults. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';

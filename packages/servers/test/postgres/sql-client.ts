@@ -1,4 +1,4 @@
-/** What the programs of the tests use. It runs inside the simulation. */
+/** Functions for the programs of the tests. They run inside the simulation. */
 import pg from 'pg';
 
 export { setTimeout as sleep } from 'node:timers/promises';

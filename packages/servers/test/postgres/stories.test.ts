@@ -1,4 +1,4 @@
-/** What the real PostgreSQL tells about its transactions. */
+/** The notes of the real PostgreSQL about its transactions. */
 import { beforeEach, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { needPostgres } from '../installed-servers.ts';

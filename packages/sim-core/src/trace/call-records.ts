@@ -1,4 +1,4 @@
-/** What a node tells the trace about its calls and its output. Plain JSON. Only `Timeline.traceActivity` records it. */
+/** The trace lines about calls and output. Plain JSON. Only `Timeline.traceActivity` records them. */
 
 /** A line of the user's code. */
 export interface SourcePlace {
@@ -49,7 +49,7 @@ export interface CallUpdate extends Partial<CallStart> {
   readonly id: string;
   /** The id of the request that the caller was handling. */
   readonly parent?: string;
-  /** What a fault has done to the call, in words. */
+  /** The effect of a fault on the call, in words. */
   readonly fault?: string;
   /** The part of a reply that has arrived. */
   readonly partialReply?: CallContent;

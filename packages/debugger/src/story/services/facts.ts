@@ -148,7 +148,7 @@ function describeLine(line: TraceLine, nodes: RunNodes): Pick<TextFact, 'kind' |
   return { kind: 'fault', text: describeFault(fault, nodes), targets: nodes.targetsOf(fault) };
 }
 
-/** What the most common faults do to one node, and to several. */
+/** The verbs of the most common faults, for one node and for several. */
 const OUTAGES: Partial<Record<Fault['kind'], readonly [string, string]>> = {
   crash: ['loses power', 'lose power'],
   kill: ['is killed, and stays down', 'are killed, and stay down'],

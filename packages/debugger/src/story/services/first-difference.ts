@@ -11,7 +11,7 @@ const REPLY_WIDTH = 60;
 
 export interface Difference {
   readonly atMicros: Micros;
-  /** What happens without the faults. */
+  /** The call or the result in the run without faults. */
   readonly text: string;
   /** The call whose result differs. Undefined if a call is missing or added. */
   readonly fact?: CallFact;

@@ -15,7 +15,7 @@ import { containsAll } from '../rows.ts';
 /** A heading may shorten the title of a call, but has this many of its characters. */
 const NAMING_LENGTH = 24;
 
-/** What the panes list. */
+/** The items that the panes list. */
 export interface PaneItems {
   readonly calls: readonly RunCall[];
   readonly output: readonly OutputLine[];
