@@ -13,8 +13,9 @@
  * | `mermaid` | must be what the last command printed |
  * | `text` | nothing: a picture, or an excerpt |
  *
- * `npm test` follows only the quick start. `.ci/run` leaves out the three slowest pages, and
- * `npm run test:long -- guides` follows all.
+ * The name of a failure file, such as `shop.seed-4.json`, must have the seed of the last report.
+ *
+ * `.ci/run` leaves out the three slowest pages, and `npm run test:long -- guides` follows all.
  *
  * To update the output on the pages: BARKSIM_LONG_TESTS=1 npx vitest run guides -u
  */
@@ -37,6 +38,7 @@ const FAKE_TERMINAL = fileURLToPath(new URL('support/fake-terminal.mjs', import.
 // oxlint-disable-next-line eslint/no-control-regex -- escape codes are control characters
 const DRAWN_LINE = /\u001B\[\d+;1H(.*?)\u001B\[K/g;
 const PROMPT = /^\(\d+\) (.*\n)/gm;
+const SEED_OF_FILE = /(?<=failures\/[\w-]+\.seed-)[\w-]+/g;
 const PAGES = [
   'README.md',
   ...['docs/start', 'docs/guides'].flatMap((folder) =>
@@ -62,6 +64,14 @@ function runInShell(line: string): Ended {
   return { status: ended.status, output: ended.stdout || ended.stderr };
 }
 
+/** The seed of the last failure that a command has reported. */
+let lastSeed: string | undefined;
+
+/** Lets a block name the last failure, whichever seed has found it. */
+function withLastSeed(block: string): string {
+  return block.replace(SEED_OF_FILE, (seed) => lastSeed ?? seed);
+}
+
 function run(line: string, input = '', nodeOptions: readonly string[] = []): Ended {
   if (/^npm (install|init) /.test(line)) return { status: 0, output: '' };
   if (/^(node|kill) /.test(line)) return runInShell(line);
@@ -74,6 +84,7 @@ function run(line: string, input = '', nodeOptions: readonly string[] = []): End
     input,
     encoding: 'utf8',
   });
+  lastSeed = /^Replay: .*/m.exec(ended.stdout)?.[0].match(SEED_OF_FILE)?.[0] ?? lastSeed;
   return { status: ended.status, output: ended.stdout || ended.stderr };
 }
 
@@ -143,11 +154,13 @@ function followBlock(block: string, language: string, file: string | undefined, 
   return block;
 }
 
-/** Pages that continue with files of the guide about services. */
-const SERVICE_FILES: Readonly<Record<string, readonly string[]>> = {
-  'README.md': ['src/notes.ts', 'sim/notes.sim.ts'],
-  'docs/guides/debugging.md': ['src/shop.ts', 'sim/bank.ts', 'sim/customer.ts', 'sim/shop.sim.ts'],
-};
+/** The readers of these pages have the shop of the guide about services, with its bug. */
+const FAILURES_PAGE = 'docs/guides/failures.md';
+const DEBUGGING_PAGE = 'docs/guides/debugging.md';
+
+function copyShop(): void {
+  writeFilesOf('docs/guides/node-services.md', ['src/shop.ts', 'sim/bank.ts', 'sim/shop.sim.ts']);
+}
 
 function writeFilesOf(page: string, files: readonly string[]): void {
   const guide = fs.readFileSync(path.join(ROOT, page), 'utf8');
@@ -186,13 +199,17 @@ describe('each block works as written', () => {
     if (name === DATABASES_PAGE) needPostgres(context);
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
-    writeFilesOf('docs/guides/node-services.md', SERVICE_FILES[name] ?? []);
+    lastSeed = undefined;
+    // The front page shows the report before its files.
+    if (name === 'README.md') writeFilesOf(name, ['src/notes.ts', 'sim/notes.sim.ts']);
+    if (name === FAILURES_PAGE || name === DEBUGGING_PAGE) copyShop();
+    if (name === DEBUGGING_PAGE) run('npx barksim fuzz shop --bail');
     if (name === EXAMPLES_PAGE) copyProtocols();
     if (name === RAFT_PAGE) copyRaft();
     if (name === DATABASES_PAGE) copyOrders();
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
-    const followed = text.replace(BLOCK, followBlock);
+    const followed = text.replace(BLOCK, (block) => withLastSeed(block).replace(BLOCK, followBlock));
     // A fingerprint depends on the build of the server.
     await expect(
       name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,

@@ -3,7 +3,7 @@
  * properties see the real values, so masking never changes a run. A mask has one `*` for each character.
  *
  * A credential is found by its place, such as a header or a URL, or because it is the value of an environment variable or
- * of a column with a secret name. docs/guides/failures.md lists what is masked.
+ * of a column with a secret name. docs/reference/reports.md lists what is masked.
  */
 import { containerOf } from '../plain-data.ts';
 
