@@ -46,7 +46,7 @@ import { demandOf, drawsPhase, withPhase } from './liveness.ts';
 import { deadlinesOf, observeProperties } from './properties/observe-properties.ts';
 import { checkingReporter, checkObserver, combineObservers, readDeadline } from './properties/observers.ts';
 import type { Property, RunRules } from './properties/property.ts';
-import { Recovery } from './recovery.ts';
+import { canRecover, Recovery } from './recovery.ts';
 import { rehearse, REHEARSAL_SEED, withStartAt, type Rehearsal } from './rehearsal.ts';
 import { forRun, type CreateObserver, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, moveFaults, startPhaseEarlier } from './simplifications.ts';
@@ -207,7 +207,7 @@ class Definition {
     const plan = {
       ...this.#withDrawn(run, this.#drawKinds(run, streams)),
       ...this.#recovery?.planFor(timeouts),
-      ...this.#usualCalls(),
+      ...this.#usualBehavior(),
     };
     const liveness = forRun(this.#options.liveness, plan.settings);
     return liveness !== undefined && drawsPhase(liveness, streams) ? this.#withPhase(plan, streams) : plan;
@@ -225,11 +225,14 @@ class Definition {
   }
 
   /** The rehearsal stands for all runs only if they have the same settings. */
-  #usualCalls(): Pick<Plan, 'usualCalls'> {
+  #usualBehavior(): Pick<Plan, 'usualCalls' | 'usualRoutes'> {
     const { settings, draw } = this.#options;
     if (!this.#faults.isDrawn || (settings ?? draw) !== undefined) return {};
-    const { usualCalls } = this.#rehearse();
-    return Object.keys(usualCalls).length === 0 ? {} : { usualCalls };
+    const { usualCalls, usualRoutes } = this.#rehearse();
+    return {
+      ...(Object.keys(usualCalls).length > 0 && { usualCalls }),
+      ...(Object.keys(usualRoutes).length > 0 && { usualRoutes }),
+    };
   }
 
   /** Draws the kinds of faults that the option `faults` names. */
@@ -367,6 +370,7 @@ class Definition {
       durationMicros: this.#durationOf(plan),
       patience,
       usualCalls: plan.usualCalls,
+      usualRoutes: isOn('process/recovers') && canRecover(plan, quietFromMicros) ? plan.usualRoutes : undefined,
     };
     const allObservers = [
       ...this.#observeKit(plan, cluster),
@@ -391,7 +395,7 @@ class Definition {
       ...(liveness && { liveness: demandOf(liveness, servers, this.#locate) }),
       quietFromMicros,
     };
-    return this.#test?.addTo(spec, plan, cluster.roster, patience!) ?? spec;
+    return this.#test?.addTo(spec, plan, cluster.roster, run) ?? spec;
   }
 
   #observeKit(plan: Plan, { roster }: Cluster): CreateObserver[] {

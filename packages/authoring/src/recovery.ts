@@ -1,5 +1,14 @@
 /** Decides how long the checks at the end of a run wait for the system to recover. */
-import { ContractError, HOUR, MINUTE, type Micros, type NodeKind, type Patience, type Plan } from '@barksim/sim-core';
+import {
+  ContractError,
+  findFaultDefinition,
+  HOUR,
+  MINUTE,
+  type Micros,
+  type NodeKind,
+  type Patience,
+  type Plan,
+} from '@barksim/sim-core';
 import { toMicros } from './duration.ts';
 import type { Groups } from './groups.ts';
 import type { Property } from './properties/property.ts';
@@ -11,6 +20,15 @@ const LONG_PATIENCE_MICROS: Micros = 6 * MINUTE;
 /** A system may need several timeouts in a row, with backoff. */
 const TIMEOUTS_IN_A_ROW = 5;
 const MAX_PATIENCE_MICROS: Micros = HOUR;
+
+/** Whether all faults of a run end in time, and leave no damaged data behind. */
+export function canRecover({ faults, liveness }: Plan, faultsEndMicros: Micros | null): boolean {
+  if (faultsEndMicros === null || liveness !== undefined) return false;
+  return faults.every((fault) => {
+    const endMicros = 'until' in fault ? fault.until : fault.at;
+    return endMicros <= faultsEndMicros && findFaultDefinition(fault.kind)?.damagesDurable?.(fault) !== true;
+  });
+}
 
 export class Recovery {
   /** The option `recoversWithin`. */

@@ -33,6 +33,8 @@ export interface Rehearsal {
   readonly calls: readonly RehearsedCall[];
   /** By group of processes: its most calls on connections within `CALL_RATE_WINDOW`. */
   readonly usualCalls: Readonly<Record<string, number>>;
+  /** By group of processes: the routes that each of its nodes serves, and that never fail once they have worked. */
+  readonly usualRoutes: Readonly<Record<string, readonly string[]>>;
   /** The groups of processes that change files, and of state machines that touch their disks. */
   readonly diskUsers: readonly string[];
   readonly readsWallClock: boolean;
@@ -85,6 +87,7 @@ export function rehearse(
     timeouts: notes.timeouts(),
     calls,
     usualCalls: countUsualCalls(calls),
+    usualRoutes: notes.usualRoutes(),
     diskUsers: [...diskUsers],
     readsWallClock,
     usesNetwork,
@@ -107,11 +110,19 @@ class Notes {
   readonly #calls = new Map<string, Call & { readonly group: string; readonly times: Micros[] }>();
   /** For each node, in order. */
   readonly #moments: Moment[][] = [];
+  /** By group, for each of its nodes: the routes that have worked, and whether they have not failed since. */
+  readonly #routes = new Map<string, Map<string, boolean>[]>();
 
   /** Returns the node with a program that reports what it does. */
   observe(node: NodeSpec, group: string): NodeSpec {
     const moments: Moment[] = [];
     this.#moments.push(moments);
+    const routes = new Map<string, boolean>();
+    this.#routes.set(group, [...(this.#routes.get(group) ?? []), routes]);
+    const watchAnswer = (route: string, isError: boolean): void => {
+      // A server may fail while it starts.
+      if (isError ? routes.has(route) : !routes.has(route)) routes.set(route, !isError);
+    };
     const program = withWrappedHost(node.program, (host) => {
       const noteCall = ({ kind, medium, isCommit = false }: Call): undefined => {
         const [callKey, atMicros] = [`${group} ${kind}`, host.clock.monotonic()];
@@ -128,7 +139,7 @@ class Notes {
         moments.push({ atMicros: host.clock.monotonic(), timer });
         return () => void (timer.isTimeout = true);
       };
-      const ofProbe: Partial<RuntimeProbe> = { beginCall: noteCall, watchTimer };
+      const ofProbe: Partial<RuntimeProbe> = { beginCall: noteCall, watchTimer, watchAnswer };
       const { reportsCalls = false } = nodeKindOf(node.program);
       return {
         ...(reportsCalls
@@ -164,6 +175,15 @@ class Notes {
     const timeouts = all.filter(({ isTimeout }) => isTimeout);
     const lengths = lengthsOf(timeouts.length > 0 ? timeouts : all);
     return lengths.length > 0 ? lengths : [DEFAULT_TIMEOUT];
+  }
+
+  /** If only some nodes of a group serve a route, the others may refuse it, as followers do. */
+  usualRoutes(): Record<string, string[]> {
+    const groups = [...this.#routes].flatMap(([group, nodes]) => {
+      const routes = [...nodes[0]!.keys()].filter((route) => nodes.every((each) => each.get(route) === true));
+      return routes.length === 0 ? [] : [[group, routes] as const];
+    });
+    return Object.fromEntries(groups);
   }
 
   calls(): RehearsedCall[] {

@@ -81,6 +81,26 @@ describe('a workload', () => {
     expect(calm.violations[0]!.property).toBe('step read');
   });
 
+  it('counts the error of a helper by its line once a fault has started, unless it follows an error status', async () => {
+    const { plan } = await run(scenarios.inHelper, NO_FAULTS);
+    const faults = [{ kind: 'pause', nodes: [0], at: 2 * SECOND, until: 2.1 * SECOND }] as const;
+    const { verdict, coverage } = await run(scenarios.inHelper, NO_FAULTS, { plan: { ...plan, faults } });
+    expect([verdict, ...Object.keys(coverage).filter((name) => name.startsWith('step/'))].toSorted()).toEqual([
+      'pass',
+      expect.stringMatching(/^step\/Error at scenarios\.ts:\d+\/read$/),
+      'step/failed/ask',
+    ]);
+  });
+
+  it('repeats a step that has failed, to show that the service does not recover', async () => {
+    const { plan } = await run(scenarios.fragile);
+    const faults = [{ kind: 'kill', nodes: [0], at: 3.2 * SECOND, until: 3.3 * SECOND }] as const;
+    expect((await run(scenarios.fragile, '1', { plan: { ...plan, faults } })).violations[0]).toMatchObject({
+      property: 'process/recovers',
+      seen: expect.stringContaining('store answers each request POST /add with status 500'),
+    });
+  });
+
   it.each([
     [
       'a programming error',
@@ -89,6 +109,7 @@ describe('a workload', () => {
       /^TypeError: Cannot read properties of undefined .*scenarios\.ts:\d+\)$/,
     ],
     ['an error that a step throws', scenarios.byHand, 'step read', /^Error: it is empty/],
+    ['an error of a helper before any fault', scenarios.inHelper, 'step read', /^Error: it is empty .* No fault or/],
     ['a step that returns false', scenarios.falseStep, 'step read', /^it returns false/],
     ['false among the results of a final check', scenarios.falseInList, 'finalCheck', /list that contains false/],
     ['an error in the setup', scenarios.badSetup, 'setup', /^TypeError: fetch failed: .*ECONNREFUSED/],

@@ -146,6 +146,7 @@ const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'resta
 /** Users cannot change a ready-made server. */
 const RULES_FOR_OWN_CODE: readonly Rule[] = [
   'process/answers',
+  'process/recovers',
   'process/calls-end',
   'process/no-leak',
   'process/no-cut-response',

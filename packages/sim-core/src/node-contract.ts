@@ -245,6 +245,8 @@ export interface RuntimeProbe extends Probe {
    * the result if the timer turns out to be a timeout.
    */
   watchTimer?(site: string, delay: Micros): () => void;
+  /** Only set at the same time. Reports a response of the program to a route such as `GET /orders/*`. */
+  watchAnswer?(route: string, isError: boolean): void;
   /** Returns where the program records its calls and its output, or undefined if nobody reads them. */
   activityTrace(): ActivityTrace | undefined;
   /** Counts that the process has done something that others can see. */

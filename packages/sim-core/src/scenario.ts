@@ -35,6 +35,8 @@ export interface Plan<Settings = any> {
   readonly patienceMicros?: Micros;
   /** By group of processes: its most calls within two seconds of a run without faults. */
   readonly usualCalls?: Readonly<Record<string, number>>;
+  /** By group of processes: the routes that it serves without errors in a run without faults. */
+  readonly usualRoutes?: Readonly<Record<string, readonly string[]>>;
   /** Set for the seed `no-faults`. */
   readonly drawsNoFaults?: boolean;
   /** Set for `barksim explore`, whose checks see states in no order. */

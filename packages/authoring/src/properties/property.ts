@@ -60,6 +60,8 @@ export interface RunFacts extends RunRules {
   readonly patience?: Patience | undefined;
   /** By group of processes: its most calls within two seconds of a run without faults. */
   readonly usualCalls?: Readonly<Record<string, number>> | undefined;
+  /** By group of processes: the routes that must work again after the faults. */
+  readonly usualRoutes?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
 /** A violation that a property has found. */

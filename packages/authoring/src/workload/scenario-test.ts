@@ -30,6 +30,7 @@ import {
 import { toMicros } from '../duration.ts';
 import type { Groups } from '../groups.ts';
 import type { Roster } from '../program.ts';
+import type { RunFacts } from '../properties/property.ts';
 import type { ScenarioOptions } from '../scenario-options.ts';
 import { lastFaultEndMicros } from '../simplifications.ts';
 import { checkSharedVariables } from './shared-variables.ts';
@@ -136,7 +137,8 @@ export class ScenarioTest {
   }
 
   /** Gives the test process its part of the plan, and lets the run wait for it. */
-  addTo(spec: WorldSpec, plan: Plan, { names, groups }: Roster, patience: Patience): WorldSpec {
+  addTo(spec: WorldSpec, plan: Plan, { names, groups }: Roster, run: RunFacts): WorldSpec {
+    const patience = run.patience!;
     const { settings, faults, interventions = [], faultsEndMicros = 0 } = plan;
     const { ports, ...workload } = plan.workload ?? NO_WORKLOAD;
     const starts = interventions.length > 0 ? [0] : faults.map(({ at }) => at);
@@ -151,6 +153,7 @@ export class ScenarioTest {
       faultsStartMicros: starts.length === 0 ? null : Math.min(...starts),
       faultsEndMicros,
       patienceMicros: patience.limitMicros,
+      repeatsFailedSteps: run.usualRoutes !== undefined,
     };
     const sinceMicros: Patience['sinceMicros'] = (view) => {
       const { readyMicros, checkingSinceMicros } = progressOf(view) ?? {};

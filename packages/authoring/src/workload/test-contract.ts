@@ -55,6 +55,8 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
   readonly faultsEndMicros: Micros;
   /** The time within which the final check must pass. */
   readonly patienceMicros: Micros;
+  /** Whether the rule `process/recovers` needs requests after the workload. */
+  readonly repeatsFailedSteps: boolean;
 }
 
 /** How far the test process has come. It exposes this as `progress`. */

@@ -79,6 +79,14 @@ export const byHand = store('by-hand', {
     },
   },
 });
+async function checkNotEmpty(): Promise<void> {
+  if ((await call('/ready')).length === 0) throw new Error('it is empty');
+}
+async function checkStatus(): Promise<void> {
+  if ((await request('/missing')).statusCode !== 200) throw new Error('it is missing');
+}
+export const inHelper = store('in-helper', { workload: { ask: () => checkStatus(), read: () => checkNotEmpty() } });
+export const fragile = store('fragile', { faults: ['kill'], load: { steps: 10 } }, { FRAGILE: '1' });
 export const errorPage = store('error-page', {
   faults: [{ kind: 'pause', nodes: ['store'], at: 2_000_000, until: 2_100_000 }],
   workload: { add, read: async () => assert.equal((await request('/unknown')).statusCode, 200) },

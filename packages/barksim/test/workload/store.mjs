@@ -1,10 +1,14 @@
 // A list of items. An item is ready DELAY_MILLIS after it was added. With RACE, the counter loses concurrent updates.
+// With FRAGILE, it answers only with errors after a restart.
+import fs from 'node:fs';
 import http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const readyAt = new Map();
 let count = 0;
+const isBroken = fs.existsSync('lock');
+if (process.env.FRAGILE) fs.writeFileSync('lock', '');
 
 const routes = {
   '/add': (id) => void readyAt.set(id, Date.now() + Number(process.env.DELAY_MILLIS ?? 0)),
@@ -18,7 +22,8 @@ const routes = {
 
 async function answer(request, response) {
   const body = await text(request).catch(() => '');
-  if (request.url in routes) response.end(JSON.stringify((await routes[request.url](body)) ?? null));
+  if (isBroken) response.writeHead(500).end();
+  else if (request.url in routes) response.end(JSON.stringify((await routes[request.url](body)) ?? null));
   else response.writeHead(request.url === '/missing' ? 404 : 503).end();
 }
 

@@ -47,6 +47,7 @@ const failure = fields(
         workload,
         patienceMicros: count,
         usualCalls: recordOf(count),
+        usualRoutes: recordOf(listOf(text)),
         drawsNoFaults: trueOrFalse,
         isExplored: trueOrFalse,
         liveness,

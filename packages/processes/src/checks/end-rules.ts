@@ -4,6 +4,7 @@ import type { Rule } from '@barksim/sim-core';
 import { findMachine, type ProcessState } from '../process-program.ts';
 import type { TcpConnection } from '../tcp/tcp-connection.ts';
 import { findUnanswered } from './answers.ts';
+import { findLastingErrors, TIME_TO_RECOVER } from './lasting-errors.ts';
 import { findLeaks } from './leaks.ts';
 import { findLastingRetries } from './lasting-retries.ts';
 import { findStuckCalls } from './stuck-calls.ts';
@@ -17,6 +18,10 @@ export const END_RULES: readonly Property[] = [
   endRule('process/answers', 'when all faults are over, each HTTP request gets a complete response', findUnanswered),
   endRule('process/no-leak', 'files, sockets, timers and write queues do not pile up', findLeaks),
   endRule('process/retries-subside', 'when all faults are over, calls return to their usual rate', findLastingRetries),
+  {
+    ...endRule('process/recovers', 'when all faults are over, each route works again', findLastingErrors),
+    patienceMicros: TIME_TO_RECOVER,
+  },
 ];
 
 function endRule(rule: Rule, expected: string, find: FindSuspicions): Property {
@@ -25,7 +30,7 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): Property {
     expected,
     isChecked: 'eventually',
     patienceMicros: PATIENCE,
-    check(groups: Groups, { view }, { faultsEndMicros, durationMicros, isOn, usualCalls }) {
+    check(groups: Groups, { view }, { faultsEndMicros, durationMicros, isOn, usualCalls, usualRoutes }) {
       const livesOf = (id: number) => (view.isUp(id) ? (findMachine(view.stateOf(id))?.lives ?? []) : []);
       for (const [group, members] of Object.entries(groups)) {
         const nodes = isOn(rule, group) ? [members].flat() : [];
@@ -40,6 +45,7 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): Property {
             faultsEndMicros: faultsEndMicros + aheadMicros,
             group: guests,
             usualCalls: usualCalls?.[group],
+            usualRoutes: usualRoutes?.[group] ?? [],
             isHalfOpen,
           });
           // Otherwise, new requests would keep the run going.

@@ -15,6 +15,18 @@ const SHORTEST_TIMEOUT: Micros = 5 * SECOND;
 
 type ReadHeader = (name: string) => string | undefined;
 
+/** Whether a server says that it is broken. Other statuses from 500 on, such as 501 and 507, refuse a request. */
+export function isServerError(status: number): boolean {
+  return status === 500 || (status >= 502 && status <= 504);
+}
+
+/** The responses to a route since the last one that was no server error. */
+interface ErrorsInARow {
+  readonly sinceMicros: Micros;
+  readonly lastMicros: Micros;
+  readonly last: IncomingRequest;
+}
+
 export class IncomingRequest {
   /** Such as `GET /orders/7`. */
   readonly name: string;
@@ -62,6 +74,8 @@ export class IncomingRequests {
   readonly unfinished = new Set<IncomingRequest>();
   /** The requests that have got an error status, or no complete response. */
   readonly failed: { readonly request: IncomingRequest; readonly atMicros: Micros }[] = [];
+  /** By route. */
+  readonly errorsInARow = new Map<string, ErrorsInARow>();
   lastReceivedMicros: Micros = -1;
   lastAnswerMicros: Micros = -1;
   slowestAnswerMicros: Micros = 0;
@@ -106,6 +120,15 @@ export class IncomingRequests {
     request.hasStreamType = STREAM_TYPE.test(header('content-type') ?? '');
     request.writtenMicros = this.lastAnswerMicros = this.#nowMicros;
     this.slowestAnswerMicros = Math.max(this.slowestAnswerMicros, this.#nowMicros - request.receivedMicros);
+    this.#noteOutcome(request, isServerError(status));
+  }
+
+  #noteOutcome(request: IncomingRequest, isError: boolean): void {
+    const [{ route }, lastMicros] = [request, this.#nowMicros];
+    const sinceMicros = this.errorsInARow.get(route)?.sinceMicros ?? lastMicros;
+    if (isError) this.errorsInARow.set(route, { sinceMicros, lastMicros, last: request });
+    else this.errorsInARow.delete(route);
+    this.#guest.probe.watchAnswer?.(route, isError);
   }
 
   noteWrite(request: IncomingRequest, chunk: string | Uint8Array, isLast = false): void {

@@ -22,6 +22,8 @@ export interface Surroundings {
   readonly group: readonly Guest[];
   /** The most calls of the group within `CALL_RATE_WINDOW` of a run without faults, if that is known. */
   readonly usualCalls: number | undefined;
+  /** The routes of the group that must work again after the faults. */
+  readonly usualRoutes: readonly string[];
   /** Whether the other end has lost the connection, and this end has sent nothing that would show it. */
   isHalfOpen(connection: TcpConnection): boolean;
 }

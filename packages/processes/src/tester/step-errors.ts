@@ -1,4 +1,5 @@
 /** Tells the errors that faults cause in a step from those that show a bug. */
+import { findCallingPackage, locateCall, mapFiles } from '../loader/source-positions.ts';
 
 const PROGRAMMING_ERRORS = ['TypeError', 'ReferenceError', 'RangeError', 'SyntaxError'];
 
@@ -18,8 +19,23 @@ export function isBug(error: unknown): boolean {
 export function isThrownBy(step: Function, error: unknown): boolean {
   if (!(error instanceof Error)) return typeof error === 'string' && /\bthrow\b/.test(String(step));
   const [, caller = ''] = /^ +at (?:\w+\.)?(.*?) \(/m.exec(String(error.stack)) ?? [];
-  const isPlain = error.cause === undefined && !('code' in error);
-  return isPlain && caller === step.name && /\bthrow new\b/.test(String(step));
+  return isPlain(error) && caller === step.name && /\bthrow new\b/.test(String(step));
+}
+
+/**
+ * Returns the line that has created a plain `Error`, if it is in the user's own code. Such an error is a check in a helper
+ * function, or the error of a client that the user has written. Only the circumstances tell which.
+ */
+export function locateOwnError(error: unknown, toHost: (file: string) => string): string | undefined {
+  if (!(error instanceof Error) || Object.getPrototypeOf(error) !== Error.prototype || !isPlain(error))
+    return undefined;
+  if (/timed? ?out/i.test(error.message)) return undefined;
+  const frame = mapFiles(/^ +at .*/m.exec(String(error.stack))?.[0] ?? '', toHost);
+  return findCallingPackage(frame) === undefined ? locateCall(frame) : undefined;
+}
+
+function isPlain(error: Error): boolean {
+  return error.cause === undefined && !('code' in error);
 }
 
 /** Node.js answers a request that is cut off with 400, and one that arrives too slowly with 408. */

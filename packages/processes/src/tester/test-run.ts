@@ -1,4 +1,5 @@
 /** Runs the setup, the steps and the final check of one run, as code of the test process. */
+import path from 'node:path';
 import type { StepContext, TestFunctions } from '@barksim/authoring';
 import type { TesterOptions, TestProgress } from '@barksim/authoring/internal';
 import {
@@ -6,16 +7,26 @@ import {
   idOfStep,
   MILLISECOND,
   MINUTE,
+  SECOND,
   SeededStreams,
   STEP_OUTCOME,
   type Micros,
   type PlannedStep,
   type RandomStream,
 } from '@barksim/sim-core';
+import { isServerError } from '../checks/incoming-requests.ts';
 import { Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import { withPlace } from '../loader/source-positions.ts';
-import { findIgnoredStatus, isBug, isThrownBy, mayComeFromFault, problemIn, shortenMessage } from './step-errors.ts';
+import {
+  findIgnoredStatus,
+  isBug,
+  isThrownBy,
+  locateOwnError,
+  mayComeFromFault,
+  problemIn,
+  shortenMessage,
+} from './step-errors.ts';
 
 /** The pause before the final check is tried again: at least this, and a share of the time so far. */
 const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
@@ -25,6 +36,10 @@ const MIN_TRIES = 20;
 /** A try that takes longer stays in progress beside the next one. */
 const TRY_LIMIT_MICROS: Micros = MINUTE;
 const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
+/** The longest pause before failed steps run again. `process/recovers` needs a request every 30 s. */
+const MAX_REPEAT_MICROS: Micros = 10 * SECOND;
+
+type Steps = NonNullable<TestFunctions['workload']>;
 
 /** Thrown by `random.pick` in a step that has nothing to work on yet. */
 const NOTHING_TO_PICK = new Error('there is nothing to pick');
@@ -34,6 +49,8 @@ export class TestRun {
   readonly statuses: number[] = [];
   readonly #guest: Guest;
   readonly #options: TesterOptions;
+  /** The steps that got a server error when they last ran, or failed without a response. */
+  readonly #failing = new Set<string>();
   #progress: TestProgress = { stepMicros: {}, problem: 'the setup has not finished' };
 
   constructor(guest: Guest, options: TesterOptions) {
@@ -59,6 +76,7 @@ export class TestRun {
     await this.sleep(faultsEndMicros - this.#nowMicros);
     this.#update({ checkingSinceMicros: this.#nowMicros, problem: finalCheck ? 'it has not returned' : null });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck({ settings }));
+    if (this.#options.repeatsFailedSteps && this.#progress.problem === null) await this.#repeat(workload, settings);
   }
 
   async #setUp(setup: () => unknown): Promise<void> {
@@ -72,11 +90,11 @@ export class TestRun {
     if (problem !== undefined) await new Promise(() => {});
   }
 
-  async #runClient(client: number, workload: NonNullable<TestFunctions['workload']>, settings: unknown): Promise<void> {
+  async #runClient(client: number, workload: Steps, settings: unknown): Promise<void> {
     const { steps, stepLimitMicros } = this.#options;
     for (const planned of steps.filter((each) => each.client === client)) {
       await this.sleep(planned.atMicros - this.#nowMicros);
-      const context = { settings, client, id: idOfStep(planned), random: randomOf(planned) };
+      const context = contextOf(planned, settings);
       let isGivenUp = false;
       const ended = this.#runStep(planned.name, workload, context).then((outcome) => {
         if (!isGivenUp) this.#count(planned.name, outcome);
@@ -89,35 +107,74 @@ export class TestRun {
   }
 
   /** Returns the outcome. */
-  async #runStep(
-    name: string,
-    workload: NonNullable<TestFunctions['workload']>,
-    context: StepContext,
-  ): Promise<string> {
+  async #runStep(name: string, workload: Steps, context: StepContext): Promise<string> {
     const [startMicros, responsesBefore] = [this.#nowMicros, this.statuses.length];
     const check = (problem?: string): void => this.#check(`step ${name}`, 'the assertions of the step hold', problem);
-    const fail = (reason: string): string => {
+    const fail = (reason: string, outcome = 'failed'): string => {
       this.#guest.note(() => `${name} fails (${context.id}): ${reason}`);
-      return 'failed';
+      return outcome;
     };
+    const statuses = (): number[] => this.statuses.slice(responsesBefore);
+    const hasFaultStarted = (): boolean => this.#nowMicros >= (this.#options.faultsStartMicros ?? Infinity);
     // The step has then mistaken an error page for a result.
-    const isExcused = (): boolean =>
-      this.#nowMicros >= (this.#options.faultsStartMicros ?? Infinity) &&
-      this.statuses.slice(responsesBefore).some(mayComeFromFault);
+    const isExcused = (): boolean => hasFaultStarted() && statuses().some(mayComeFromFault);
     this.#guest.note(() => `client ${context.client} starts ${name} (${context.id})`);
     try {
-      const result = await workload[name]!(context);
+      const result = await this.#call(name, workload, context);
       if (result === false && isExcused()) return fail('it returns false');
       check(result === false ? 'it returns false' : undefined);
-      const status = findIgnoredStatus(workload[name]!, result, this.statuses.slice(responsesBefore));
+      const status = findIgnoredStatus(workload[name]!, result, statuses());
       if (status !== undefined) return fail(`status ${status}`);
       this.#noteDuration(name, startMicros);
       return 'ok';
     } catch (error) {
       if (error === NOTHING_TO_PICK) return 'skipped';
-      if (isExcused() || !(isBug(error) || isThrownBy(workload[name]!, error))) return fail(this.#describe(error));
-      check(this.#describe(error));
+      const problem = this.#describe(error);
+      if (isExcused()) return fail(problem);
+      const hasErrorStatus = statuses().some((status) => status >= 400);
+      const place = hasErrorStatus ? undefined : locateOwnError(error, (file) => this.#guest.project.toHost(file));
+      if (isBug(error) || isThrownBy(workload[name]!, error)) check(problem);
+      else if (place === undefined) return fail(problem);
+      // After a fault, a helper may have read an error in the body, or have given up waiting.
+      else if (hasFaultStarted()) return fail(problem, `Error at ${path.basename(place)}`);
+      else check(`${problem}. No fault or error status explains it. If it is expected, catch it in the step`);
       return 'failed';
+    }
+  }
+
+  /** Calls a step, and notes whether it is failing. */
+  async #call(name: string, workload: Steps, context: StepContext): Promise<unknown> {
+    const responsesBefore = this.statuses.length;
+    let hasThrown = false;
+    try {
+      return await workload[name]!(context);
+    } catch (error) {
+      hasThrown = error !== NOTHING_TO_PICK;
+      throw error;
+    } finally {
+      const statuses = this.statuses.slice(responsesBefore);
+      if (statuses.length === 0 ? hasThrown : statuses.some(isServerError)) this.#failing.add(name);
+      else this.#failing.delete(name);
+    }
+  }
+
+  /**
+   * Runs the failing steps again until they work, so that `process/recovers` has responses to judge. Their
+   * results do not count, because the final check may have closed their clients.
+   */
+  async #repeat(workload: Steps, settings: unknown): Promise<void> {
+    const sinceMicros = this.#nowMicros;
+    let number = Math.max(0, ...this.#options.steps.map((step) => step.number));
+    while (this.#failing.size > 0) {
+      for (const name of this.#failing) {
+        number += 1;
+        const planned = { name, number, client: 1, atMicros: this.#nowMicros, seed: number };
+        const context = contextOf(planned, settings);
+        this.#guest.note(() => `client 1 tries ${name} again (${context.id})`);
+        const ended = this.#call(name, workload, context).catch(() => {});
+        await this.#waitAtMost(ended, this.#options.stepLimitMicros);
+      }
+      await this.sleep(Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
     }
   }
 
@@ -202,6 +259,10 @@ export class TestRun {
       });
     });
   }
+}
+
+function contextOf(planned: PlannedStep, settings: unknown): StepContext {
+  return { settings, client: planned.client, id: idOfStep(planned), random: randomOf(planned) };
 }
 
 function randomOf({ seed }: PlannedStep): RandomStream {

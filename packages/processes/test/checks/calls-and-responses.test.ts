@@ -99,6 +99,54 @@ describe('process/answers', () => {
   });
 });
 
+describe('process/recovers', () => {
+  /** The server starts again while the origin is down. */
+  const faults: Fault[] = [
+    { kind: 'kill', nodes: [0], at: SECOND, until: 4 * SECOND },
+    { kind: 'kill', nodes: [1], at: SECOND, until: 2 * SECOND },
+  ];
+  const LOAD = `const load = () => once(http.get('http://origin', { agent: false }), 'response').then(([reply]) => reply.resume());`;
+  const cached = (status: number): string =>
+    `await sleep(100); const loaded = load().then(() => 200, () => ${status}); serve(async (_, response) => response.writeHead(await loaded).end());`;
+  const asking = (count: number): string =>
+    `for (let at = 0; at < ${count}; at += 1) { await sleep(at < 5 ? 1500 : 9000); await get('/orders/' + at); }`;
+  const verdictWith = (server: string, client = asking(Infinity), planned = faults): Promise<string> =>
+    verdictOf(
+      { origin: 'serve((_, response) => response.end());', server: LOAD + server, client },
+      { faults: planned, isRehearsed: true },
+    );
+
+  it('reports a route that only fails since a failed start', async () => {
+    expect(await verdictWith(cached(503))).toMatch(
+      /^process\/recovers: server answers each request GET \/orders\/\* with status 503 .*still so after 6m/,
+    );
+  });
+
+  it.each([
+    ['refuses with a status 4xx', cached(409)],
+    [
+      'also fails without faults',
+      `let left = 2; serve((_, response) => response.writeHead(left-- > 0 ? 200 : 500).end());`,
+    ],
+    [
+      'tries again after two minutes',
+      `let status = 503; serve((_, response) => response.writeHead(status).end()); await sleep(100);
+       while (!(await load().catch(() => false))) await repeat(400, () => {}); status = 200;`,
+    ],
+  ])('passes a route that %s', async (_what, server) => {
+    expect(await verdictWith(server)).toBe('pass');
+  });
+
+  it('passes a route that nobody asks any longer', async () => {
+    expect(await verdictWith(cached(503), asking(6))).toBe('pass');
+  });
+
+  it('passes if a fault does not end', async () => {
+    const forever: Fault = { kind: 'kill', nodes: [0], at: SECOND, until: 9999 * SECOND };
+    expect(await verdictWith(cached(503), undefined, [forever, faults[1]!])).toBe('pass');
+  });
+});
+
 describe('process/no-cut-response', () => {
   it.each([
     `response.end((await read()).text);`,

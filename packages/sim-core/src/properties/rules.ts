@@ -4,6 +4,7 @@ export const RULES = [
   'process/no-crash',
   'process/no-busy-loop',
   'process/answers',
+  'process/recovers',
   'process/calls-end',
   'process/no-leak',
   'process/no-cut-response',
