@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { SECOND, SeededStreams, type Scenario } from '@barksim/sim-core';
+import { nodeKindsOf, SECOND, SeededStreams, type Scenario } from '@barksim/sim-core';
 import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
 import { verdictOf, type CampaignResult } from '../src/campaign/campaign-result.ts';
 import {
   firstSeeds,
-  isSampled,
+  isAmongFirst,
   sampledEventsOf,
   seedsAt,
   seedsOfShard,
@@ -307,11 +307,21 @@ describe('a campaign', () => {
 });
 
 describe('the sample of a campaign', () => {
+  const STATE_MACHINES = nodeKindsOf(tokenRing);
+
+  it('has more whole runs of processes, with each mix of faults', () => {
+    const kinds = [...STATE_MACHINES, { ...STATE_MACHINES[0]!, eventCost: 50 }];
+    const whole = seedsAt(firstSeeds(1_000), 0, 1_000).filter(
+      (seed) => sampledEventsOf(kinds, seed, false) === Infinity,
+    );
+    expect([0, 1, 2].map((mix) => whole.filter((seed) => Number(seed) % 3 === mix).length)).toEqual([5, 6, 5]);
+  });
+
   it('has its first three seeds and every 500th, in one piece and in shards', () => {
     const all = { first: 480n, count: 600 };
     const sampleOf = (seeds: SeedSequence): number[] =>
       seedsAt(seeds, 0, seeds.count!)
-        .filter((seed) => isSampled(seeds, seed))
+        .filter((seed) => sampledEventsOf(STATE_MACHINES, seed, isAmongFirst(seeds, seed)) > 0)
         .map(Number);
     expect(sampleOf(all)).toEqual([480, 481, 482, 500, 1_000]);
     const shards = [1, 2, 3].flatMap((number) => sampleOf(seedsOfShard(all, { number, count: 3 })));
@@ -340,7 +350,7 @@ describe('the sample of a campaign', () => {
       }),
     };
     const result = await runCampaign({ scenario, seeds: firstSeeds(1) });
-    expect(result.events).toBeGreaterThan(sampledEventsOf('0'));
+    expect(result.events).toBeGreaterThan(sampledEventsOf(STATE_MACHINES, '0', true));
     expect(result.failures).toEqual([]);
   });
 

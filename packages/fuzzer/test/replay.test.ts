@@ -111,16 +111,16 @@ describe('the runs after a change', () => {
 });
 
 describe('a divergence', () => {
-  it('contains the last common events, and the first one that differs', () => {
+  it.each([2, 7])('has the last common events and the first different one, if one of %d runs differs', (period) => {
     let run = 0;
     const leaky: Scenario = {
       ...tokenRing,
       durationMicros: 30_000,
       build(plan) {
         const spec = tokenRing.build({ ...plan, faults: [] });
-        const isSecond = run++ % 2 === 1;
+        const isOdd = (run += 1) % period === 0;
         const slow = { ...spec.network.defaults, delay: { kind: 'constant', micros: 900 } as const };
-        return { ...spec, network: { defaults: isSecond ? slow : spec.network.defaults } };
+        return { ...spec, network: { defaults: isOdd ? slow : spec.network.defaults } };
       },
     };
     const { common, first, second } = findDivergence(leaky, '3', {});
@@ -129,7 +129,7 @@ describe('a divergence', () => {
     expect(first!.i).toBe(second!.i);
   });
 
-  it('says so if two traced runs are equal', () => {
-    expect(findDivergence(tokenRing, '0', {}).summary).toMatch(/two traced runs matched/);
+  it('says so if all traced runs are equal', () => {
+    expect(findDivergence(tokenRing, '0', {}).summary).toMatch(/16 traced runs matched/);
   });
 });

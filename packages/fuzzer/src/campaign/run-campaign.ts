@@ -14,7 +14,7 @@ import { examineFailure } from '../failure/examine-failure.ts';
 import { withCampaignGaps } from '../rules/campaign-gaps.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
 import { rejectBrokenSeed, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
-import { checkSeeds, isSampled, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
+import { checkSeeds, isAmongFirst, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
 import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
 import { Verifier, type VerifyOptions } from '../verify/verifier.ts';
 import { BatchSize } from './batch-size.ts';
@@ -161,7 +161,7 @@ class Campaign {
   async #runBatch(seeds: readonly string[], throughImmer?: readonly string[]): Promise<BatchResult | undefined> {
     const { scenario, run = {}, bail = false, checksSample = true, codeCoverage = false } = this.#options;
     const sample = checksSample
-      ? { sample: seeds.filter((seed) => seed === NO_FAULTS || isSampled(this.#options.seeds, seed)) }
+      ? { sample: { first: seeds.filter((seed) => isAmongFirst(this.#options.seeds, seed)) } }
       : {};
     try {
       const task = { scenario: scenario.name, seeds, options: run, bail, codeCoverage, ...sample };

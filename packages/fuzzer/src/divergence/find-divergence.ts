@@ -26,8 +26,10 @@ export type TrailPair = readonly [
 
 /** Number of events to show before the first one that differs. */
 const COMMON_EVENTS = 5;
-/** Maximum number of attempts. Each pair of runs may diverge at a different event. */
+/** Maximum number of attempts. Each pair of runs may diverge at a different event, or not at all. */
 const MAX_ATTEMPTS = 6;
+/** Number of pairs of runs that look for a mismatch which is known to exist, but may be rare. */
+const PAIRS_FOR_KNOWN_MISMATCH = 8;
 
 /**
  * Runs the seed in this thread. Always returns a divergence, because the caller has already seen different
@@ -36,8 +38,8 @@ const MAX_ATTEMPTS = 6;
 export function findDivergence(scenario: Scenario, seed: string, options: DivergenceOptions): Divergence {
   const again = (window?: EventWindow): EventTrail => recordTrail(scenario, seed, options, window);
   const runs = comparedRuns(scenario, seed, options, ['one run', 'the other']);
-  const none = `seed ${seed} gave different fingerprints, but two traced runs matched: the mismatch is intermittent, or only the first run leaves state behind`;
-  return divergenceOf([again, again], runs) ?? unrecordedDivergence(none, runs);
+  const none = `seed ${seed} gave different fingerprints, but ${2 * PAIRS_FOR_KNOWN_MISMATCH} traced runs matched: the mismatch is rare, or only the first run leaves state behind`;
+  return divergenceOf([again, again], runs, PAIRS_FOR_KNOWN_MISMATCH) ?? unrecordedDivergence(none, runs);
 }
 
 export function comparedRuns(
@@ -56,22 +58,22 @@ export function comparedRuns(
   return { seed, between, nodeNames };
 }
 
-/** Returns undefined if the runs are equal. */
-export function divergenceOf([first, second]: TrailPair, runs: ComparedRuns): Divergence | undefined {
-  let [left, right] = [first(), second()];
-  let at = firstDifference(left, right);
-  for (let attempt = 0; attempt < MAX_ATTEMPTS && at !== undefined; attempt += 1) {
+/** Returns undefined if `pairs` pairs of runs are equal. */
+export function divergenceOf([first, second]: TrailPair, runs: ComparedRuns, pairs = 1): Divergence | undefined {
+  let at: number | undefined;
+  for (let pair = 0; pair < pairs && at === undefined; pair += 1) at = firstDifference(first(), second());
+  if (at === undefined) return undefined;
+  for (let attempt = 0; attempt < MAX_ATTEMPTS + pairs - 1; attempt += 1) {
     const window = windowAround(at);
-    [left, right] = [first(window), second(window)];
-    at = firstDifference(left, right);
-    if (at !== undefined && isWithin(window, at)) return compareTrails(left, right, at, runs);
+    const [left, right] = [first(window), second(window)];
+    const next = firstDifference(left, right);
+    if (next !== undefined && isWithin(window, next)) return compareTrails(left, right, next, runs);
+    at = next ?? at;
   }
-  return at === undefined
-    ? undefined
-    : unrecordedDivergence(
-        `two runs of seed ${runs.seed} differ from about event ${at} on; the event changes from run to run`,
-        runs,
-      );
+  return unrecordedDivergence(
+    `two runs of seed ${runs.seed} differ from about event ${at} on; the event changes from run to run, or most runs match`,
+    runs,
+  );
 }
 
 function windowAround(at: number): EventWindow {

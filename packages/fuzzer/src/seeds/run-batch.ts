@@ -6,6 +6,7 @@ import {
   addCounts,
   ContractError,
   NO_FAULTS,
+  nodeKindsOf,
   NOTHING_TESTED,
   runSeed,
   ScenarioError,
@@ -35,8 +36,8 @@ export interface BatchTask {
   /** Stop at the first failing seed. */
   readonly bail: boolean;
   readonly codeCoverage?: boolean;
-  /** The seeds that also run twice in strict mode. These runs do not count in the totals. */
-  readonly sample?: readonly string[];
+  /** Runs a sample twice in strict mode, which does not count in the totals. `first` has the first seeds of the campaign. */
+  readonly sample?: { readonly first: readonly string[] };
   /** Verifies the batch (`verify-batch.ts`), and runs these seeds through Immer. The options must be strict. */
   readonly throughImmer?: readonly string[];
 }
@@ -133,7 +134,7 @@ export function runBatch(
       runs = runChecked(
         runWith,
         codeCoverage ? { ...options, codeCoverage: true } : options,
-        strictEventsOf(seed, task),
+        strictEventsOf(scenario, seed, task),
       );
       if (seed === NO_FAULTS && runs.judged.verdict !== 'violation' && !runs.isMismatch)
         gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
@@ -197,10 +198,11 @@ interface RunsOfSeed {
 }
 
 /** Returns how many events of the seed run twice in strict mode. */
-function strictEventsOf(seed: string, { options, sample, throughImmer }: Omit<BatchTask, 'scenario'>): number {
+function strictEventsOf(scenario: Scenario, seed: string, task: Omit<BatchTask, 'scenario'>): number {
+  const { options, sample, throughImmer } = task;
   if (throughImmer !== undefined) return 0;
   if (options.strict === true) return Infinity;
-  return sample?.includes(seed) === true ? sampledEventsOf(seed) : 0;
+  return sample === undefined ? 0 : sampledEventsOf(nodeKindsOf(scenario), seed, sample.first.includes(seed));
 }
 
 function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions, strictEvents: number): RunsOfSeed {

@@ -1,5 +1,5 @@
 /** The seeds of a campaign are numbers with equal distances, stored as strings. */
-import { NO_FAULTS } from '@barksim/sim-core';
+import { NO_FAULTS, type NodeKind } from '@barksim/sim-core';
 
 export interface SeedSequence {
   /** A bigint, because seeds may be larger than `Number.MAX_SAFE_INTEGER`. */
@@ -32,21 +32,24 @@ export function seedsOfShard({ first, count, step = 1 }: SeedSequence, shard: Sh
 
 /** Number of seeds at the start of a campaign that are in its sample. */
 const FIRST_SAMPLED = 3n;
-/** Multiples of this number are in the sample too. */
-const SAMPLE_STEP = 500n;
+/** A strict run of state machines takes five times as long. Whole ones would take the first seconds of every campaign. */
+const FIRST_SAMPLED_EVENTS = 3_000;
+/**
+ * Multiples of these numbers are in the sample too, as whole runs. That adds 2 to 4 % to a campaign: a strict run of
+ * processes takes little longer than a plain one. Neither number is a multiple of 3, so the sample has each mix of faults.
+ */
+const SAMPLE_STEPS = { stateMachines: 500n, processes: 61n };
 
-/** Whether a seed also runs twice in strict mode. All shards of a campaign agree on this. */
-export function isSampled({ first, firstOfAll = first }: SeedSequence, seed: string): boolean {
-  return BigInt(seed) - firstOfAll < FIRST_SAMPLED || BigInt(seed) % SAMPLE_STEP === 0n;
+/** Whether this is the run without faults, or one of the first seeds. All shards of a campaign agree on this. */
+export function isAmongFirst({ first, firstOfAll = first }: SeedSequence, seed: string): boolean {
+  return seed === NO_FAULTS || BigInt(seed) - firstOfAll < FIRST_SAMPLED;
 }
 
-/** A strict run takes five times as long. Whole ones would take the first seconds of every campaign. */
-const FIRST_SAMPLED_EVENTS = 3_000;
-
-/** Returns how many events of a sampled seed run in strict mode. */
-export function sampledEventsOf(seed: string): number {
-  const isWhole = seed !== NO_FAULTS && seed !== '0' && BigInt(seed) % SAMPLE_STEP === 0n;
-  return isWhole ? Infinity : FIRST_SAMPLED_EVENTS;
+/** Returns how many events of a seed also run twice in strict mode. It is 0 unless the seed is in the sample. */
+export function sampledEventsOf(kinds: readonly NodeKind[], seed: string, isFirst: boolean): number {
+  const step = kinds.some(({ eventCost }) => eventCost > 1) ? SAMPLE_STEPS.processes : SAMPLE_STEPS.stateMachines;
+  if (seed !== NO_FAULTS && seed !== '0' && BigInt(seed) % step === 0n) return Infinity;
+  return isFirst ? FIRST_SAMPLED_EVENTS : 0;
 }
 
 /**
