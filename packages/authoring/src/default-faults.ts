@@ -12,6 +12,7 @@ export const DEFAULT_FAULTS: readonly FaultKind[] = [
   'pause',
   'partition',
   'connection-reset',
+  'refused-connections',
   'slow-link',
   'deploy',
   'idle-drop',

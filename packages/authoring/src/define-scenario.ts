@@ -50,6 +50,7 @@ import { canRecover, Recovery } from './recovery.ts';
 import { rehearse, REHEARSAL_SEED, withStartAt, type Rehearsal } from './rehearsal.ts';
 import { forRun, type CreateObserver, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, moveFaults, startPhaseEarlier } from './simplifications.ts';
+import type { FaultNeeds } from './workload/draw-workload.ts';
 import { ScenarioTest } from './workload/scenario-test.ts';
 
 type Options = ScenarioOptions<Groups, any>;
@@ -203,7 +204,9 @@ class Definition {
     this.#sample();
     const { requiresFaults: _requiresFaults, ...drawn } = this.#drawRun(streams);
     const timeouts = this.#faults.isDrawn ? this.#faults.timeoutsOf(this.#rehearse()) : [];
-    const run = this.#withWorkload({ ...drawn, faults: [...this.#faults.fixed, ...drawn.faults] }, streams, timeouts);
+    const load = this.#faults.isDrawn ? this.#faults.loadFor(streams, this.#targetsOf(drawn)) : 'usual';
+    const faults = [...this.#faults.fixed, ...drawn.faults];
+    const run = this.#withWorkload({ ...drawn, faults }, streams, { timeouts, load });
     const plan = {
       ...this.#withDrawn(run, this.#drawKinds(run, streams)),
       ...this.#recovery?.planFor(timeouts),
@@ -258,11 +261,11 @@ class Definition {
     return moveFaults([...faults.draw(streams, targets, rehearsal), ...situations], startMicros);
   }
 
-  /** Without timeouts, the workload is that of a run without faults. */
-  #withWorkload(plan: Plan, streams: RandomStreams, timeouts?: readonly Micros[]): Plan {
+  /** Without `needs`, the workload is that of a run without faults. */
+  #withWorkload(plan: Plan, streams: RandomStreams, needs?: FaultNeeds): Plan {
     if (this.#test === undefined) return plan;
     this.#test.learn(this.scenario, this.#sample().plan.settings);
-    return this.#test.addWorkload(plan, streams, timeouts);
+    return this.#test.addWorkload(plan, streams, needs);
   }
 
   /** State machines set their timers early. Programs take their time. */

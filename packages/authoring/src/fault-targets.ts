@@ -1,12 +1,13 @@
 /** Decides which nodes the drawn faults affect, from the options of a scenario and from a run without faults. */
-import type { FaultKind, NodeFeature, RunOptions, RunReport } from '@barksim/sim-core';
+import { TEST_NODE, type FaultKind, type NodeFeature, type RunOptions, type RunReport } from '@barksim/sim-core';
 import { findSparedGroups } from './default-faults.ts';
 import type { FaultPlan, FaultTargets } from './faults.ts';
 import type { Cluster } from './groups.ts';
 import { findIdlePaths, type GroupPath } from './idle-paths.ts';
+import type { Dependency } from './swarm/focused-runs.ts';
 
 type Targets = ReturnType<Cluster['faultTargets']> &
-  Pick<FaultTargets, 'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'usesLocalTime'>;
+  Pick<FaultTargets, 'deployed' | 'dependencies' | 'paths' | 'dateReaders' | 'dateChanges' | 'usesLocalTime'>;
 
 /** A run without faults, and a way to repeat it with other options. */
 interface QuietRun {
@@ -14,7 +15,13 @@ interface QuietRun {
   readonly runAgain: (options: RunOptions) => RunReport;
 }
 
-const OBSERVED_KINDS: readonly FaultKind[] = ['deploy', 'idle-drop', 'clock-correction', 'start-date'];
+const OBSERVED_KINDS: readonly FaultKind[] = [
+  'deploy',
+  'idle-drop',
+  'refused-connections',
+  'clock-correction',
+  'start-date',
+];
 
 /** Whether the targets of the faults depend on what the nodes do. */
 export function needsQuietRun(faults: FaultPlan, cluster: Cluster): boolean {
@@ -50,10 +57,30 @@ export class TargetFinder {
       ...cluster.faultTargets(isDefault ? services : on),
       deployed: cluster.deployedGroups(own),
       paths: this.#faults.allows('idle-drop') ? this.#findPaths(cluster) : [],
+      dependencies: this.#faults.allows('refused-connections') ? this.#findDependencies(cluster) : [],
       dateReaders: readers.flatMap((group) => cluster.roster.groups[group] ?? []),
       dateChanges: (this.#dateChanges ??= this.#findDateChanges(cluster)),
       usesLocalTime: this.#zones.some((zone) => zone !== 'UTC'),
     };
+  }
+
+  /** Only the user's programs count as callers. An outage that only the test or a load balancer meets tests nothing. */
+  #findDependencies(cluster: Cluster): Dependency[] {
+    const { roster, readyMadeGroups } = cluster;
+    const groups = groupsWith('connections', cluster);
+    const own = groups.filter((name) => name !== TEST_NODE && !readyMadeGroups.includes(name));
+    return groups.flatMap((to) => {
+      const callers = own.filter((from) => this.#connects(from, to, cluster)).flatMap((from) => roster.groups[from]!);
+      return callers.length === 0 ? [] : [{ nodes: roster.groups[to]!, callers }];
+    });
+  }
+
+  #connects(from: string, to: string, { roster }: Cluster): boolean {
+    const isUsed = Object.values(this.#run.report.tested.nodes[from] ?? {}).some(({ requests }) => to in requests);
+    const isOpen = this.#statusesOf(from).some(({ idleMicros }) =>
+      roster.groups[to]!.some((peer) => roster.names[peer]! in idleMicros),
+    );
+    return isUsed || isOpen;
   }
 
   /** Leaves out servers such as Redis. Their originals send probes or pings, or close idle connections. */
@@ -65,11 +92,7 @@ export class TargetFinder {
     const idle = (this.#idlePaths ??= findIdlePaths(candidates, report, runAgain));
     return candidates.flatMap(([from, to]) => {
       const staysIdle = idle.some((path) => path[0] === from && path[1] === to);
-      const isUsed = Object.values(report.tested.nodes[from] ?? {}).some(({ requests }) => to in requests);
-      const isOpen = this.#statusesOf(from).some(({ idleMicros }) =>
-        roster.groups[to]!.some((peer) => roster.names[peer]! in idleMicros),
-      );
-      return isUsed || isOpen
+      return this.#connects(from, to, cluster)
         ? roster.groups[from]!.map((node) => ({ node, peers: roster.groups[to]!, staysIdle }))
         : [];
     });

@@ -22,7 +22,10 @@ import { toMicros, type Duration } from './duration.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { CallAimer } from './swarm/aim-at-calls.ts';
 import { drawSwarmFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
+import { drawOutage, drawSlowCalls, type Dependency, type FocusOptions } from './swarm/focused-runs.ts';
 import { isFutile } from './swarm/futile-kinds.ts';
+import { mixOf } from './swarm/run-mix.ts';
+import type { FaultNeeds } from './workload/draw-workload.ts';
 
 /** Kinds of faults to draw, faults that every run has, or `all` for the whole swarm. */
 export type FaultChoice<Name extends string = string> = 'all' | readonly (FaultKind | Fault)[] | FaultOptions<Name>;
@@ -74,6 +77,8 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly hasCapacity: boolean;
   /** Whether `dateChanges` has those of another time zone than UTC. */
   readonly usesLocalTime?: boolean;
+  /** The groups to which the user's programs connect. */
+  readonly dependencies?: readonly Dependency[];
   /** The nodes of each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
   /** The duration of a run. No timeout counts as longer. */
@@ -161,22 +166,45 @@ export class FaultPlan {
   }
 
   draw(streams: RandomStreams, targets: FaultTargets, rehearsal: Rehearsal): Fault[] {
-    const timeouts = this.timeoutsOf(rehearsal);
-    const aimer = this.#isDrawn('call-fault') ? this.#aimAt(targets, { ...rehearsal, timeouts }) : undefined;
+    const options = this.#aimOptions(targets, rehearsal);
+    const aimer = this.#isDrawn('call-fault') ? new CallAimer(options) : undefined;
+    const mix = mixOf(streams.seed);
+    const random = streams.stream('faults/aims');
+    let aimed: Fault[] = [];
+    if (mix.sort === 'aims' || mix.sort === 'aims-and-swarm') aimed = aimer?.drawRun(random, mix.turn) ?? [];
+    else if (mix.sort === 'focus' && mix.focus === 'slow-calls') aimed = aimer ? drawSlowCalls(random, options) : [];
+    else if (mix.sort === 'focus') aimed = drawOutage(random, mix, options);
+    if (aimed.length > 0 && mix.sort !== 'aims-and-swarm') return aimed;
+    return [...aimed, ...this.#drawSwarm(streams, targets, rehearsal, aimer)];
+  }
+
+  /** Returns the workload that suits the faults of this run. */
+  loadFor({ seed }: RandomStreams, targets: Pick<FaultTargets, 'dependencies'>): FaultNeeds['load'] {
+    const mix = mixOf(seed);
+    const focus = mix.sort === 'focus' ? mix.focus : undefined;
+    if (focus === 'slow-calls' && this.#isDrawn('call-fault')) return 'busy';
+    return focus === 'long-outage' && this.#dependenciesOf(targets).length > 0 ? 'long' : 'usual';
+  }
+
+  #dependenciesOf({ dependencies = [] }: Pick<FaultTargets, 'dependencies'>): readonly Dependency[] {
+    return this.#isDrawn('refused-connections') ? dependencies : [];
+  }
+
+  #drawSwarm(streams: RandomStreams, targets: FaultTargets, rehearsal: Rehearsal, aimer?: CallAimer): Fault[] {
     const exceptionFor = (definition: FaultDefinition): SwarmException | false => {
       const exception = this.#exceptionFor(definition, targets, rehearsal);
       if (exception === false || definition.kind !== 'call-fault') return exception;
       return { ...exception, draw: ({ random, at }) => aimer!.drawOne(random, at) };
     };
-    const drawSwarm = (): Fault[] =>
+    return (
       this.#drawOnlyDate(streams, targets) ??
       drawSwarmFaults(streams, {
         ...targets,
         decisiveMicros: this.decisiveMicros(targets, rehearsal),
         trustsMonotonicClocks: false,
         exceptions: Object.fromEntries(FAULT_DEFINITIONS.map((each) => [each.kind, exceptionFor(each)])),
-      });
-    return aimer?.drawRun(streams, drawSwarm) ?? drawSwarm();
+      })
+    );
   }
 
   /** The timeouts that the scenario names, or else the learned ones. */
@@ -202,12 +230,18 @@ export class FaultPlan {
     return !this.#except.includes(kind) && (this.#named?.includes(kind) ?? true);
   }
 
-  #aimAt(targets: FaultTargets, rehearsal: Rehearsal): CallAimer {
+  #aimOptions(targets: FaultTargets, rehearsal: Rehearsal): FocusOptions {
     // A program that survives a crash survives a kill too.
     const allows = (stop: 'pause' | 'kill' | 'crash'): boolean =>
       this.#isDrawn(stop) || (stop === 'kill' && this.#isDrawn('crash') && !this.#except.includes('kill'));
     const stops = (['pause', 'kill', 'crash'] as const).filter(allows);
-    return new CallAimer({ ...targets, rehearsal, stops, stopsKnownNodes: this.#limits.impaired !== undefined });
+    return {
+      ...targets,
+      rehearsal: { ...rehearsal, timeouts: this.timeoutsOf(rehearsal) },
+      dependencies: this.#dependenciesOf(targets),
+      stops,
+      stopsKnownNodes: this.#limits.impaired !== undefined,
+    };
   }
 
   budget(servers: readonly NodeId[]): FaultBudget {
@@ -231,7 +265,8 @@ export class FaultPlan {
   #exceptionFor(definition: FaultDefinition, targets: FaultTargets, rehearsal: Rehearsal): SwarmException | false {
     const { servers, groups, versions, hasCapacity } = targets;
     const kind = definition.kind as FaultKind;
-    if (!this.#isDrawn(kind)) return false;
+    // The default faults have outages in runs of their own.
+    if (!this.#isDrawn(kind) || (this.isDefault && kind === 'refused-connections')) return false;
     const writers = rehearsal.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => servers.includes(id));
     if (!this.#namesKinds && isFutile(definition, rehearsal, writers)) return false;
     if (this.#named !== undefined) return { frequency: 'often' };

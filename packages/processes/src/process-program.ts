@@ -52,6 +52,10 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
     if (reply !== undefined) host.send(from, reply);
   },
   breakConnection: (state, how) => machines.get(state)?.lives.forEach(({ tcp }) => tcp.breakNextTransfer(how)),
+  resetAcceptedConnections(state) {
+    const machine = machines.get(state);
+    for (const { guest, tcp } of machine?.lives ?? []) machine!.tasks.wake(guest, () => tcp.resetAccepted());
+  },
   dropIdleConnections: (state, idle) =>
     (machines.get(state)?.lives ?? []).map(({ tcp }) => tcp.dropIdleConnections(idle)).includes(true),
   findDateChanges,

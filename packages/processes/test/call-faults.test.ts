@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND, type CallFault } from '@barksim/sim-core';
+import { defineScenario } from '@barksim/authoring';
+import { callFromEventLoop, MILLISECOND, runSeed, SECOND, type CallFault } from '@barksim/sim-core';
 import { fileKind, httpKind, streamKind } from '../src/calls/call-kinds.ts';
 import { MessageReader } from '../src/calls/message-reader.ts';
-import { runPrograms } from './support/run-programs.ts';
+import { processOf, runPrograms } from './support/run-programs.ts';
 
 const server = `
   import http from 'node:http';
@@ -25,7 +26,7 @@ async function run(programs: Readonly<Record<string, string>>, aim: Aim): Promis
   const fault = { kind: 'call-fault', nodes: [0], at: 0, until: 5 * SECOND, ...aim } as const;
   const { output, report } = await runPrograms(programs, { faults: [fault], durationMicros: 6 * SECOND });
   expect(report.violations).toEqual([]);
-  const isOwn = (line: string): boolean => !/^(?:gets|sends|pauses|is killed|loses power) /.test(line);
+  const isOwn = (line: string): boolean => !/^(?:gets|sends|pauses|is killed|loses power|runs out) /.test(line);
   return Object.fromEntries(Object.entries(output).map(([name, lines]) => [name, lines.filter(isOwn)]));
 }
 
@@ -89,6 +90,35 @@ describe('a fault that aims at a file operation', () => {
   ] as const)('%s: %s', async (call, action, expected) => {
     expect(await run({ writer }, { call, action })).toEqual({ writer: expected });
   });
+
+  it('leaves the start of a cut write in the file, and lets later writes succeed', async () => {
+    const appender = `
+      import fs from 'node:fs';
+      setTimeout(() => {
+        try { fs.appendFileSync('log', 'aaaa'); } catch (error) { console.log(error.code); }
+        fs.appendFileSync('log', 'b');
+        console.log(fs.readFileSync('log', 'utf8'));
+      }, 100);`;
+    expect(await run({ appender }, { call: 'write log', action: 'cut-write' })).toEqual({
+      appender: ['ENOSPC', expect.stringMatching(/^a{1,3}b$/)],
+    });
+  });
+});
+
+it('delays many calls in a run of their own, each within its timeout', async () => {
+  const worker = `
+    import { always } from 'barksim/inside';
+    setInterval(() => {
+      const controller = new AbortController();
+      const timeout = setTimeout(() => controller.abort(), 300);
+      fetch('http://server/', controller).catch(() => always(false, 'no call fails')).finally(() => clearTimeout(timeout));
+    }, 200);`;
+  const nodes = { server: processOf('server', server), worker: processOf('worker', worker) };
+  const scenario = defineScenario({ name: 'slow', nodes });
+  const { plan, affectedCalls, violations } = await callFromEventLoop(() => runSeed(scenario, '9'));
+  expect(plan.faults.every((fault) => fault.kind === 'call-fault' && fault.action.startsWith('delay'))).toBe(true);
+  expect(affectedCalls.length).toBeGreaterThan(3);
+  expect(violations).toEqual([]);
 });
 
 it('names kinds of calls without their ids and secrets', () => {

@@ -50,7 +50,7 @@ export type {
 } from './faults/fault-definition.ts';
 export { hasFeature, shuffled, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
 export {
-  ACTIONS_BY_MEDIUM,
+  canAffect,
   stopsCaller,
   type Call,
   type CallAction,

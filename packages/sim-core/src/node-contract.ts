@@ -257,6 +257,8 @@ export interface RuntimeProbe extends Probe {
   stall(delay: Micros): void;
   /** Returns what the name service knows about a node. Deploys change it. */
   lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
+  /** Returns false while a fault keeps other nodes from connecting to this one. */
+  acceptsConnections(): boolean;
   /** Returns what faults do to the database of this node now. */
   databaseLoad(): DatabaseLoad;
   /** Returns the tape of this node. `create` runs in its first life, and gets the tape of the plan, if there is one. */

@@ -45,6 +45,8 @@ export interface NodeKind<State = any> {
   onMessageDuringPause?(state: State, message: Typed, from: NodeId, host: Host): void;
   /** Cuts off the next data that the node sends, and closes or resets the connection. For the feature `connections`. */
   breakConnection?(state: State, how: 'close' | 'reset'): void;
+  /** Resets the connections that other nodes have opened, in a later event. For `connections`. */
+  resetAcceptedConnections?(state: State): void;
   /** Makes idle connections that the node has opened useless. Returns whether there were any. For `connections`. */
   dropIdleConnections?(state: State, idle: IdleConnections): boolean;
   /** Returns midnights and changes of summer time in a zone such as `Europe/Paris`. For the feature `dates`. */

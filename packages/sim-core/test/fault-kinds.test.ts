@@ -57,6 +57,8 @@ const SHOWN_ELSEWHERE: readonly string[] = [
   // In `processes`: network.test.ts
   'connection-reset',
   'dns-failure',
+  // In `processes`: outages.test.ts
+  'refused-connections',
   // In `processes`: deploy.test.ts
   'deploy',
   // In `processes`: idle-connections.test.ts

@@ -3,11 +3,10 @@
  * windows of one round trip, which faults at random times seldom hit.
  *
  * An aim is a kind of call with one thing that can happen to it. Consecutive seeds work through all aims in rounds, a few
- * in each run. Every other round adds pairs: a second fault, on a call that follows the first. Only the seed decides which
- * aims a run has, so campaigns share nothing between runs.
+ * in each run. Every other round adds pairs: a second fault, on a call that follows the first.
  */
 import {
-  ACTIONS_BY_MEDIUM,
+  canAffect,
   MILLISECOND,
   SECOND,
   SeededStreams,
@@ -15,16 +14,12 @@ import {
   stopsCaller,
   type CallAction,
   type CallFault,
-  type Fault,
   type Micros,
   type NodeId,
   type RandomStream,
-  type RandomStreams,
 } from '@barksim/sim-core';
 import type { Rehearsal, RehearsedCall } from '../rehearsal.ts';
 
-/** Consecutive seeds take these in turn. */
-const MIXES = ['swarm', 'aims', 'both'] as const;
 /** A round takes about this many runs, unless that needs more aims in each run than the maximum. */
 const RUNS_OF_ROUND = 16;
 const MAX_AIMS_OF_RUN = 4;
@@ -47,7 +42,7 @@ const VARIANTS: readonly Variant[] = [
   { actions: ['fail'], isEarly: true },
   { actions: ['lose-reply'], isEarly: true },
   { actions: ['fail'], failsNext: true },
-  { actions: ['cut-reply'] },
+  { actions: ['cut-reply', 'cut-write'] },
   { actions: ['answer-503', 'answer-429'] },
   { actions: ['delay'] },
   { actions: ['delay'], isLong: true },
@@ -104,18 +99,9 @@ export class CallAimer {
     );
   }
 
-  /** Returns the faults of a run: aimed ones, those of the random swarm, or both. */
-  drawRun(streams: RandomStreams, drawSwarm: () => Fault[]): Fault[] {
-    const random = streams.stream('faults/aims');
-    const number = /^\d+$/.test(streams.seed) ? BigInt(streams.seed) : BigInt(random.next() >>> 0);
-    const mix = MIXES[Number(number % 3n)];
-    if (this.#aims.length === 0 || mix === 'swarm') return drawSwarm();
-    const aimed = this.#drawAimed(random, number - number / 3n - 1n);
-    return mix === 'aims' ? aimed : [...aimed, ...drawSwarm()];
-  }
-
-  /** `aimedRun` counts the runs with aims, from 0. */
-  #drawAimed(random: RandomStream, aimedRun: bigint): CallFault[] {
+  /** Returns the aimed faults of a run, or none if there are no calls. `aimedRun` counts the runs with aims, from 0. */
+  drawRun(random: RandomStream, aimedRun: bigint): CallFault[] {
+    if (this.#aims.length === 0) return [];
     const size = Math.min(Math.ceil(this.#aims.length / RUNS_OF_ROUND), MAX_AIMS_OF_RUN);
     const runs = Math.ceil(this.#aims.length / size);
     const [round, place] = [aimedRun / BigInt(runs), Number(aimedRun % BigInt(runs))];
@@ -147,7 +133,7 @@ export class CallAimer {
   #isPossible(call: RehearsedCall, action: CallAction): boolean {
     const { servers, stops } = this.#options;
     const isServer = servers.includes(this.#callersOf(call)[0]!);
-    if (!ACTIONS_BY_MEDIUM[call.medium].includes(action)) return false;
+    if (!canAffect(action, call)) return false;
     if (stopsCaller(action)) return isServer && stops.includes(action);
     return isServer || !(call.medium === 'file' || action.startsWith('answer'));
   }

@@ -23,7 +23,16 @@ export interface WorkloadShape {
   readonly stepMicros: Readonly<Record<string, Micros>>;
 }
 
+/** The faults of a run, as far as its workload depends on them. */
+export interface FaultNeeds {
+  /** Many faults last about as long as one of these. */
+  readonly timeouts: readonly Micros[];
+  /** `long`: the longest pauses, so that a fault can last. `busy`: all clients and steps, with short pauses, so that many overlap. */
+  readonly load: 'usual' | 'long' | 'busy';
+}
+
 const DEFAULT_PAUSE_MICROS: Micros = SECOND;
+const BUSY_PAUSE_MICROS: Micros = 400 * MILLISECOND;
 const MAX_PAUSE_MICROS: Micros = 15 * SECOND;
 /** Probability that the pauses of a run follow a timeout, in parts per million. */
 const STRETCHED_PPM = 250_000;
@@ -35,14 +44,16 @@ const SAME_STEP_PPM = 500_000;
 const WEIGHTS = [1, 1, 2, 4];
 
 /**
- * `timeouts` is undefined for the run without faults. That run starts and ends with each step once, in their order.
+ * `needs` is undefined for the run without faults. That run starts and ends with each step once, in their order.
  * Its steps do not overlap, so each response belongs to one of them.
  */
-export function drawSteps(random: RandomStream, shape: WorkloadShape, timeouts?: readonly Micros[]): PlannedStep[] {
+export function drawSteps(random: RandomStream, shape: WorkloadShape, needs?: FaultNeeds): PlannedStep[] {
   const { names, maxClients, maxSteps, stepMicros } = shape;
   if (names.length === 0) return [];
-  const clientCount = timeouts === undefined ? 1 : Math.max(random.int(1, maxClients), random.int(1, maxClients));
-  const maxPauseMicros = shape.maxPauseMicros ?? drawMaxPause(random, timeouts ?? []);
+  const isBusy = needs?.load === 'busy';
+  const drawCount = (least: number, most: number): number => (isBusy ? most : random.int(least, most));
+  const clientCount = needs === undefined ? 1 : Math.max(drawCount(1, maxClients), drawCount(1, maxClients));
+  const maxPauseMicros = shape.maxPauseMicros ?? drawMaxPause(random, needs);
   const weighted = names.flatMap((name) => Array.from({ length: random.pick(WEIGHTS) }, () => name));
   const steps: PlannedStep[] = [];
   const add = (name: string, client: number, afterMicros: Micros): void => {
@@ -52,10 +63,10 @@ export function drawSteps(random: RandomStream, shape: WorkloadShape, timeouts?:
   const lengthOfLast = (): Micros => stepMicros[steps.at(-1)?.name ?? ''] ?? 0;
   const addAlone = (name: string): void =>
     add(name, random.int(1, clientCount), lengthOfLast() + random.int(0, random.int(0, maxPauseMicros)));
-  const required = timeouts === undefined ? names : [];
+  const required = needs === undefined ? names : [];
 
   required.forEach(addAlone);
-  for (let left = random.int(Math.ceil(maxSteps / 2), maxSteps) - 2 * required.length; left > 0; left -= 1) {
+  for (let left = drawCount(Math.ceil(maxSteps / 2), maxSteps) - 2 * required.length; left > 0; left -= 1) {
     const [before, name] = [steps.at(-1), random.pick(weighted)];
     if (before === undefined || clientCount === 1 || !random.chance(OVERLAP_PPM)) addAlone(name);
     else {
@@ -68,7 +79,9 @@ export function drawSteps(random: RandomStream, shape: WorkloadShape, timeouts?:
 }
 
 /** The faults of a run end with its workload. A fault can outlast a long timeout only if the workload does. */
-function drawMaxPause(random: RandomStream, timeouts: readonly Micros[]): Micros {
+function drawMaxPause(random: RandomStream, needs: FaultNeeds | undefined): Micros {
+  const { timeouts = [], load = 'usual' } = needs ?? {};
+  if (load !== 'usual') return load === 'long' ? MAX_PAUSE_MICROS : BUSY_PAUSE_MICROS;
   if (timeouts.length === 0 || !random.chance(STRETCHED_PPM)) return DEFAULT_PAUSE_MICROS;
   return Math.min(Math.max(random.pick(timeouts), DEFAULT_PAUSE_MICROS), MAX_PAUSE_MICROS);
 }

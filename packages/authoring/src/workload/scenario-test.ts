@@ -34,7 +34,7 @@ import type { RunFacts } from '../properties/property.ts';
 import type { ScenarioOptions } from '../scenario-options.ts';
 import { lastFaultEndMicros } from '../simplifications.ts';
 import { checkSharedVariables } from './shared-variables.ts';
-import { drawSteps, type WorkloadShape } from './draw-workload.ts';
+import { drawSteps, type FaultNeeds, type WorkloadShape } from './draw-workload.ts';
 import { learnPorts, learnProgress, progressOf } from './learn-pace.ts';
 import type { TestDefinition, TesterOptions } from './test-contract.ts';
 
@@ -107,14 +107,14 @@ export class ScenarioTest {
     };
   }
 
-  /** Draws the steps, and sets the end of the faults. `timeouts` is undefined for a run without faults. */
-  addWorkload(plan: Plan, streams: RandomStreams, timeouts?: readonly Micros[]): Plan {
-    return this.#withSteps(plan, this.#pace, streams, timeouts);
+  /** Draws the steps, and sets the end of the faults. `needs` is undefined for a run without faults. */
+  addWorkload(plan: Plan, streams: RandomStreams, needs?: FaultNeeds): Plan {
+    return this.#withSteps(plan, this.#pace, streams, needs);
   }
 
-  #withSteps(plan: Plan, pace: Pace, streams: RandomStreams, timeouts?: readonly Micros[]): Plan {
+  #withSteps(plan: Plan, pace: Pace, streams: RandomStreams, needs?: FaultNeeds): Plan {
     const { ports, stepLimitMicros, startMicros, stepMicros } = pace;
-    const steps = drawSteps(streams.stream('plan/workload'), { ...this.#shape, ...pace }, timeouts);
+    const steps = drawSteps(streams.stream('plan/workload'), { ...this.#shape, ...pace }, needs);
     const last = steps.at(-1);
     const endMicros =
       last === undefined

@@ -1,5 +1,5 @@
 /** Reports the system calls that change files to the engine, and carries out what a `call-fault` does to them. */
-import type { Interference } from '@barksim/sim-core';
+import { stopsCaller, type Interference } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
 import type { FileCall, FileCallFault } from '../node-internals/fs/system-calls.ts';
 import { fileKind } from './call-kinds.ts';
@@ -11,6 +11,8 @@ export class FileCalls {
   readonly #guest: Guest;
   /** The fault that stops the process after its last system call. */
   #stopping: Interference | undefined = undefined;
+  /** The file whose last write was cut. The write of the rest fails. */
+  #cutPath: string | undefined = undefined;
 
   constructor(guest: Guest) {
     this.#guest = guest;
@@ -23,14 +25,25 @@ export class FileCalls {
     this.stopIfDue();
     recorder?.begin(call, written);
     if (!(isWriting || CHANGING.has(syscall)) || path.startsWith('/dev/')) return undefined;
+    const isRest = syscall === 'write' && path === this.#cutPath;
+    this.#cutPath = undefined;
+    if (isRest) return { code: 'ENOSPC' };
     const interference = this.#guest.probe.beginCall({ kind: fileKind(syscall, path), medium: 'file' });
-    if (interference !== undefined) recorder?.findRunning()?.update({ fault: interference.describe() });
-    if (interference?.action !== 'fail') {
+    if (interference === undefined) return undefined;
+    recorder?.findRunning()?.update({ fault: interference.describe() });
+    if (stopsCaller(interference.action)) {
       this.#stopping = interference;
       return undefined;
     }
     this.#guest.machine.hasDiskFault = true;
-    return { code: 'EIO' };
+    return interference.action === 'cut-write' ? this.#cut(call) : { code: 'EIO' };
+  }
+
+  /** As on Linux, the call reports the bytes that fit, and only the next one fails. */
+  #cut({ path, bytes = 0 }: FileCall): FileCallFault {
+    if (bytes < 2) return { code: 'ENOSPC' };
+    this.#cutPath = path;
+    return { code: 'ENOSPC', fittingBytes: 1 + (this.#guest.randomUint32() % (bytes - 1)) };
   }
 
   /** Call this before the process has any other effect, and at the end of each event. */

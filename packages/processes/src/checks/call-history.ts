@@ -11,6 +11,8 @@ const SHORTEST_TIMEOUT: Micros = 100 * MILLISECOND;
 const NEAR: Micros = 50 * MILLISECOND;
 
 export class CallHistory {
+  /** Whether a server has refused a connection. */
+  wasRefused = false;
   readonly #guest: Guest;
   readonly #tightLoops: TightLoops;
   /** How often each kind of call has got a complete reply at once. */
@@ -85,6 +87,7 @@ export class CallHistory {
   noteBreak(socket: Resource, code: string): void {
     const { isOpen, client } = socket.connection!;
     const [call] = client!.calls.open;
+    this.wasRefused ||= code === 'ECONNREFUSED';
     if (call !== undefined) this.#guest.cutResponses.noteCut(call);
     if (call !== undefined || !isOpen) this.#noteFailure(socket, code);
   }

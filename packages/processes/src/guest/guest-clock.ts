@@ -10,16 +10,17 @@ export const DEFAULT_START_MILLIS = 1_700_000_000_000;
 export class GuestClock {
   /** The date at which the run starts, without the skew of this clock. */
   readonly startMillis: number;
+  /** The monotonic clock of the node when the process started. */
+  readonly bootMicros: number;
   readonly #clock: NodeClock;
   readonly #startMicros: number;
-  readonly #bootMicros: number;
   #lastReadingMicros = 0;
 
   constructor(clock: NodeClock, startMillis = DEFAULT_START_MILLIS) {
     this.startMillis = startMillis;
     this.#clock = clock;
     this.#startMicros = startMillis * 1_000;
-    this.#bootMicros = clock.monotonic();
+    this.bootMicros = clock.monotonic();
   }
 
   /** The monotonic clock of the node at the current event. For barksim itself: no program notices this reading. */
@@ -50,6 +51,6 @@ export class GuestClock {
   }
 
   get uptimeMicros(): number {
-    return this.monotonicMicros() - this.#bootMicros;
+    return this.monotonicMicros() - this.bootMicros;
   }
 }

@@ -1,5 +1,5 @@
 /** Decides whether the end of a process is a violation. */
-import { DiskError, type Rule } from '@barksim/sim-core';
+import { DiskError, SECOND, type Micros, type Rule } from '@barksim/sim-core';
 import { UNSETTLED_AWAIT, type Guest } from '../guest/guest.ts';
 
 /**
@@ -16,6 +16,9 @@ const EXPECTED = {
   'process/stays-up': 'without faults, no error ends the process',
 } satisfies Partial<Record<Rule, string>>;
 
+/** The start of a process lasts at most this long. */
+const START_MICROS: Micros = 5 * SECOND;
+
 /** Reports the violation, if there is one. Then throws the error that has ended the process, if there is one. */
 export function checkEnd(guest: Guest): void {
   const { uncaught, exitCode } = guest;
@@ -23,7 +26,8 @@ export function checkEnd(guest: Guest): void {
   const isFromDiskFault = uncaught === undefined ? guest.machine.hasDiskFault : isDiskFault(uncaught.error);
   // A process that was asked to stop may end with any code, such as 143.
   const isStopping = guest.machine.stopMicros !== undefined;
-  const hasFailed = (uncaught !== undefined || (exitCode !== 0 && !isStopping)) && !isFromDiskFault;
+  const hasFailed =
+    (uncaught !== undefined || (exitCode !== 0 && !isStopping)) && !isFromDiskFault && !failsFast(guest);
   const rule = hasFailed ? guest.options.judgeEnd?.(uncaught !== undefined, guest) : undefined;
   if (rule !== undefined) {
     guest.probe.always(false, rule, EXPECTED[rule], uncaught?.description ?? describeExit(guest));
@@ -40,6 +44,11 @@ export function checkEnd(guest: Guest): void {
       seen,
     );
   }
+}
+
+/** A restarted process may give up at its start because a server is down. It starts again, as under a supervisor. */
+function failsFast({ clock, callHistory }: Guest): boolean {
+  return clock.bootMicros > 0 && clock.eventMicros - clock.bootMicros < START_MICROS && callHistory.wasRefused;
 }
 
 function describeExit({ hostName, exitCode, isLoading, lastOutput }: Guest): string {

@@ -411,7 +411,7 @@ export class TcpConnection {
     this.#timers.delete(purpose);
     if (purpose === 'connect') this.#onConnectTimeout();
     else if (purpose === 'retransmit') this.#onRetransmitTimeout();
-    else if (purpose === 'break') this.#break();
+    else if (purpose === 'break') this.breakBothEnds();
     else if (purpose === 'keepalive') this.#onKeepAliveDue();
     else if (purpose === 'call') this.client?.onTimer();
     else this.#onAckDue();
@@ -523,7 +523,7 @@ export class TcpConnection {
   }
 
   /** Both ends get an error, as when a device between them gives up the connection. */
-  #break(): void {
+  breakBothEnds(): void {
     this.#send({ type: 'rst', ...this.#address, isRefused: false });
     this.#fail('ECONNRESET');
   }

@@ -135,7 +135,8 @@ export class TcpStack {
 
   accepts(from: NodeId, port: Port): boolean {
     const listener = this.#listeners.get(port);
-    return listener !== undefined && (!listener.isLocal || from === this.#guest.nodeId);
+    if (listener === undefined) return false;
+    return from === this.#guest.nodeId || (!listener.isLocal && this.#guest.probe.acceptsConnections());
   }
 
   #accept(from: NodeId, { connection: id, port, clientPort }: Syn): void {
@@ -158,6 +159,14 @@ export class TcpStack {
 
   breakNextTransfer(how: 'close' | 'reset'): void {
     this.#nextBreak = how;
+  }
+
+  /** Resets the connections that other machines have opened. */
+  resetAccepted(): void {
+    for (const connection of this.connections) {
+      const { side, peer } = connection.endpoints;
+      if (side === 'server' && peer !== this.#guest.nodeId && !connection.isClosed) connection.breakBothEnds();
+    }
   }
 
   /** For each connection to another machine that this end has opened: the peer, and the time since the last segment. */

@@ -272,6 +272,10 @@ class HostProbe implements RuntimeProbe {
     return { addressChanges, isInRotation: replacement === undefined };
   }
 
+  acceptsConnections(): boolean {
+    return this.#node.acceptsConnections;
+  }
+
   databaseLoad(): DatabaseLoad {
     return this.#node.databaseLoad;
   }

@@ -5,14 +5,7 @@ import type { SimNode } from '../engine/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import type { NodeId, Typed } from '../node-contract.ts';
 import { formatMicros, MILLISECOND, type Micros } from '../time.ts';
-import {
-  ACTIONS_BY_MEDIUM,
-  stopsCaller,
-  type AffectedCall,
-  type Call,
-  type CallAction,
-  type Interference,
-} from './calls.ts';
+import { canAffect, stopsCaller, type AffectedCall, type Call, type CallAction, type Interference } from './calls.ts';
 import type { CallFault } from './kinds/call-fault.ts';
 
 /** A held call waits this long after the start of another kind of call, so that the other one arrives first. */
@@ -116,7 +109,7 @@ export class CallInterceptor {
     let chosen: Aim | undefined;
     for (const aim of this.#aims) {
       const { nodes, action, occurrence = 1, count = 1 } = this.#faultAt(aim.position);
-      if (!nodes.includes(node.id) || !ACTIONS_BY_MEDIUM[call.medium].includes(action)) continue;
+      if (!nodes.includes(node.id) || !canAffect(action, call)) continue;
       aim.made.set(call.kind, (aim.made.get(call.kind) ?? 0) + 1);
       if (!this.#matches(aim, call)) continue;
       aim.matched += 1;
@@ -244,6 +237,8 @@ function describeAction(action: CallAction, { kind, medium }: Call, duration: st
       return `sends ${kind}, and gets a reset in place of the reply`;
     case 'cut-reply':
       return `sends ${kind}, and gets only a part of the reply`;
+    case 'cut-write':
+      return `runs out of disk space in the middle of ${kind}`;
     case 'answer-503':
     case 'answer-429':
       return `gets ${action.slice('answer-'.length)} for ${kind}, which does not reach the server`;

@@ -8,6 +8,7 @@ export const CALL_ACTIONS = [
   'fail',
   'lose-reply',
   'cut-reply',
+  'cut-write',
   'answer-503',
   'answer-429',
   'delay',
@@ -44,13 +45,19 @@ export interface AffectedCall {
 /** Rates of calls are counted over this time. */
 export const CALL_RATE_WINDOW: Micros = 2 * SECOND;
 
-/** The actions that can affect a call. */
+const ON_CONNECTIONS = CALL_ACTIONS.filter((action) => action !== 'cut-write');
+
+/** The actions that can affect some calls of a medium. */
 export const ACTIONS_BY_MEDIUM: Readonly<Record<CallMedium, readonly CallAction[]>> = {
-  http: CALL_ACTIONS,
-  stream: CALL_ACTIONS.filter((action) => !action.startsWith('answer')),
-  file: ['fail', 'kill', 'crash'],
+  http: ON_CONNECTIONS,
+  stream: ON_CONNECTIONS.filter((action) => !action.startsWith('answer')),
+  file: ['fail', 'cut-write', 'kill', 'crash'],
   message: ['fail', 'delay', 'hold', 'pause', 'kill', 'crash'],
 };
+
+export function canAffect(action: CallAction, { kind, medium }: Call): boolean {
+  return ACTIONS_BY_MEDIUM[medium].includes(action) && (action !== 'cut-write' || kind.startsWith('write '));
+}
 
 /** Whether the action affects the caller instead of the call. */
 export function stopsCaller(action: CallAction): action is 'pause' | 'kill' | 'crash' {

@@ -44,6 +44,7 @@ export { partialSync } from './partial-sync.ts';
 export { partition } from './partition.ts';
 export { pause } from './pause.ts';
 export { readErrors } from './read-errors.ts';
+export { refusedConnections } from './refused-connections.ts';
 export { reorder } from './reorder.ts';
 export { reorderedWrites } from './reordered-writes.ts';
 export { replay } from './replay.ts';

@@ -1,0 +1,99 @@
+/**
+ * Draws runs with one kind of trouble, and no other fault. Some bugs need more than a fault at one call, and a swarm hides
+ * them, because its crashes and deploys erase the state that has gone wrong.
+ *
+ * | focus | finds mistakes in |
+ * |---|---|
+ * | `outage` | reconnects, and retries that give up |
+ * | `slow-calls` | the order of concurrent work (Node.fz: Davis et al., EuroSys 2017) |
+ * | `long-outage` | circuit breakers, backoff, and queues that fill |
+ * | `start-in-outage` | the start of a program |
+ */
+import {
+  MILLISECOND,
+  SECOND,
+  shuffled,
+  TEST_NODE,
+  type CallFault,
+  type Fault,
+  type Micros,
+  type NodeId,
+  type RandomStream,
+} from '@barksim/sim-core';
+import type { RehearsedCall } from '../rehearsal.ts';
+import type { AimOptions } from './aim-at-calls.ts';
+
+export type Focus = 'outage' | 'slow-calls' | 'long-outage' | 'start-in-outage';
+
+/** The runs with a focus take these in turn. */
+export const FOCUSES: readonly Focus[] = ['outage', 'slow-calls', 'long-outage', 'slow-calls', 'start-in-outage'];
+
+const MAX_SLOW_CALLS = 24;
+/** A slow call takes at most this long, so that it seldom reaches a timeout that the rehearsal has not shown. */
+const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
+const RESTART_MICROS: Micros = 50 * MILLISECOND;
+
+/** A group of processes to which others connect. */
+export interface Dependency {
+  readonly nodes: readonly NodeId[];
+  readonly callers: readonly NodeId[];
+}
+
+export interface FocusOptions extends AimOptions {
+  readonly dependencies: readonly Dependency[];
+}
+
+/** Returns the faults of an outage. `turn` counts the runs with this focus, which take the dependencies in turn. */
+export function drawOutage(
+  random: RandomStream,
+  { focus, turn }: { readonly focus: Focus; readonly turn: number },
+  { dependencies, servers, stops, endMicros }: FocusOptions,
+): Fault[] {
+  if (dependencies.length === 0) return [];
+  const dependency = dependencies[turn % dependencies.length]!;
+  const nodes = random.chance(500_000) ? dependency.nodes : [random.pick(dependency.nodes)];
+  const percent = (least: number, most: number): Micros => Math.ceil((endMicros * random.int(least, most)) / 100);
+  const at = percent(5, focus === 'long-outage' ? 20 : 40);
+  const until = focus === 'long-outage' ? percent(70, 90) : Math.min(at + random.int(SECOND, 3 * SECOND), endMicros);
+  const outage: Fault = { kind: 'refused-connections', nodes, at, until };
+  const restartable = dependency.callers.filter((node) => servers.includes(node) && !nodes.includes(node));
+  if (focus !== 'start-in-outage' || restartable.length === 0 || !stops.includes('kill')) return [outage];
+  return [outage, { kind: 'kill', nodes: [random.pick(restartable)], at, until: Math.min(at + RESTART_MICROS, until) }];
+}
+
+/** Returns delays of many requests and replies, each within its timeout. No call fails, but calls overtake each other. */
+export function drawSlowCalls(random: RandomStream, { rehearsal, groups, endMicros }: AimOptions): CallFault[] {
+  const sharePpm = random.pick([200_000, 400_000]);
+  const calls = rehearsal.calls.filter(
+    ({ medium, group }) => (medium === 'http' || medium === 'stream') && (groups[group] ?? []).length > 0,
+  );
+  // A client of the test waits for its slow call, and starts no step that could overtake it.
+  const ofServices = calls.filter(({ group }) => group !== TEST_NODE);
+  const slow = (ofServices.length > 0 ? ofServices : calls).flatMap((call) =>
+    // A frequent call, such as a poll, must not crowd out the others.
+    shuffled(random, occurrencesOf(call, call.times.filter((time) => time > 0).length))
+      .filter(() => random.chance(sharePpm))
+      .slice(0, MAX_SLOW_CALLS / 2),
+  );
+  return shuffled(random, slow)
+    .slice(0, MAX_SLOW_CALLS)
+    .map(({ call, occurrence }) => ({
+      kind: 'call-fault',
+      nodes: groups[call.group]!,
+      call: call.kind,
+      action: random.pick(['delay', 'delay-reply', 'delay-reply'] as const),
+      occurrence,
+      durationMicros: drawDelay(random, call),
+      at: 0,
+      until: endMicros,
+    }));
+}
+
+function occurrencesOf(call: RehearsedCall, count: number): { call: RehearsedCall; occurrence: number }[] {
+  return Array.from({ length: count }, (_, index) => ({ call, occurrence: index + 1 }));
+}
+
+function drawDelay(random: RandomStream, { timeouts }: RehearsedCall): Micros {
+  const most = Math.min(MAX_DELAY_MICROS, ...timeouts.map((timeout) => Math.ceil(0.9 * timeout)));
+  return random.int(Math.ceil(most / 4), most);
+}

@@ -1,0 +1,22 @@
+/** Decides from the seed alone which sources of faults a run has. Campaigns therefore share nothing between runs. */
+import { SeededStreams } from '@barksim/sim-core';
+import { FOCUSES, type Focus } from './focused-runs.ts';
+
+/** `turn` counts the runs of the same sort, from 0. */
+export type RunMix =
+  | { readonly sort: 'swarm' }
+  | { readonly sort: 'aims' | 'aims-and-swarm'; readonly turn: bigint }
+  | { readonly sort: 'focus'; readonly focus: Focus; readonly turn: number };
+
+/** Consecutive seeds take these in turn. */
+const SORTS = ['swarm', 'aims', 'aims-and-swarm', 'focus', 'aims', 'aims-and-swarm'] as const;
+
+export function mixOf(seed: string): RunMix {
+  const number = BigInt(/^\d+$/.test(seed) ? seed : new SeededStreams(seed).stream('faults/mix').next() >>> 0);
+  const sort = SORTS[Number(number % 6n)]!;
+  if (sort === 'swarm') return { sort };
+  // Both sorts with aims work through the same rounds.
+  if (sort !== 'focus') return { sort, turn: number - number / 3n - 1n };
+  const place = Number((number / 6n) % 2n ** 32n);
+  return { sort, focus: FOCUSES[place % FOCUSES.length]!, turn: Math.floor(place / FOCUSES.length) };
+}
