@@ -1,6 +1,7 @@
 /** Decides whether the end of a process is a violation. */
 import { DiskError, SECOND, type Micros, type Rule } from '@barksim/sim-core';
 import { UNSETTLED_AWAIT, type Guest } from '../guest/guest.ts';
+import { adviseErrorListener } from '../node-internals/error-events.ts';
 
 /**
  * Which ends of a process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
@@ -30,7 +31,9 @@ export function checkEnd(guest: Guest): void {
     (uncaught !== undefined || (exitCode !== 0 && !isStopping)) && !isFromDiskFault && !failsFast(guest);
   const rule = hasFailed ? guest.options.judgeEnd?.(uncaught !== undefined, guest) : undefined;
   if (rule !== undefined) {
-    guest.probe.always(false, rule, EXPECTED[rule], uncaught?.description ?? describeExit(guest));
+    const seen =
+      uncaught === undefined ? describeExit(guest) : uncaught.description + adviseErrorListener(uncaught.thrown);
+    guest.probe.always(false, rule, EXPECTED[rule], seen);
     // Test runners show its stack.
     if (uncaught !== undefined) throw uncaught.error;
   }
