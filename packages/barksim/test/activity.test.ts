@@ -1,9 +1,19 @@
 /** The calls of processes: what is recorded, and how the terminal and editors show it. */
 import fs from 'node:fs';
+import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
-import { DebugCursor, type RunActivity } from '@barksim/debugger';
-import { callFromEventLoop, SECOND, Timeline, type Fault, type Scenario } from '@barksim/sim-core';
+import { DebugCursor, describeFailure, payloadDescriberOf, withStory, type RunActivity } from '@barksim/debugger';
+import {
+  callFromEventLoop,
+  failureOf,
+  runSeed,
+  SECOND,
+  Timeline,
+  type Failure,
+  type Fault,
+  type Scenario,
+} from '@barksim/sim-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 /* oxlint-disable no-restricted-imports -- test support has no entry */
 import { answerTo } from '../../debugger/test/support/debug-script.ts';
@@ -179,6 +189,102 @@ it('a lazy query has the line that awaits it, or the one that has called the fun
     await main();`;
   const files = { 'node_modules/orm/index.js': orm, 'node_modules/orm/package.json': '{"type":"module"}' };
   expect(listCalls(await record({ app }, { files }))).toEqual(['write a -> 1 bytes @a', 'write b -> 1 bytes @b']);
+});
+
+/** Returns the failure of a run, with its story. */
+const failureIn = (scenario: Scenario): Promise<Failure> =>
+  callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1', { lastEvents: 20 }))!));
+
+/** Places have only the name of their file. */
+const storyIn = ({ story }: Failure): string[] =>
+  story!.lines.map(({ text }) => text.replaceAll(/[^\s(]*\/programs-\w+\//g, ''));
+
+describe('a statement of SQLite', () => {
+  const sqlite = createRequire(new URL('../../processes/package.json', import.meta.url)).resolve('better-sqlite3');
+  const OPEN = `
+    import Database from ${JSON.stringify(sqlite)};
+    const db = new Database('shop.db');
+    db.exec('create table user (name unique, password)'); // create`;
+
+  it('is a call with its values, rows and line, and without secrets', async () => {
+    const app = `${OPEN}
+      const insert = db.prepare('insert or abort into user (name, \`password\`) values (?, :word)');
+      insert.run('a?', { word: 'hunter2-value' }); // insert
+      try { insert.run('a?', { word: 'abc' }) } catch {} // again
+      db.prepare("select * from user where name <> '?' and password = ?").get('hunter2-value'); // select`;
+    const activity = await record({ app });
+    const calls = activity.calls.filter(({ protocol }) => protocol === 'sqlite');
+    expect(listCalls({ ...activity, calls })).toEqual([
+      'create table user (name unique, password) -> done @create',
+      "insert or abort into user (name, password) values ('a?', '*************') -> 1 row @insert",
+      "insert or abort into user (name, password) values ('a?', '***') -> error: UNIQUE constraint failed: user.name @again",
+      "select * from user where name <> '?' and password = '*************' -> 1 row @select",
+    ]);
+    expect(calls[3]).toMatchObject({
+      target: 'shop.db',
+      end: { reply: { body: "(name 'a?', password '*************')" } },
+    });
+    expect(JSON.stringify(activity)).not.toContain('hunter2');
+  });
+
+  it('is told if it has an identifier of the violation', async () => {
+    const app = `${OPEN}
+      db.exec('begin');
+      for (let n = 100; n < 130; n += 1) db.prepare('insert into user (name) values (?)').run('user' + n);
+      setTimeout(() => { throw new Error('user107 is wrong') }, 10);`;
+    expect(storyIn(await failureIn(scenarioOf({ app })))).toContain(
+      "app calls shop.db: insert into user (name) values ('user107') (app.ts:6) -> 1 row",
+    );
+  });
+});
+
+describe('a failure', () => {
+  const server = `
+    import http from 'node:http';
+    setInterval(() => {}, 30_000);
+    http.createServer(async (request, response) => {
+      await new Promise(() => {});
+    }).listen(80);`;
+  const client = `
+    import http from 'node:http';
+    http.request('http://server/orders', { method: 'PUT', agent: false }).on('error', () => {}).end();`;
+
+  it('with a hang tells how far the handler has come, and what its node holds', async () => {
+    const failure = await failureIn(scenarioOf({ server, client }));
+    expect(failure.violation.seen).toMatch(/^server has not answered PUT \/orders for [\d.]+s\. /);
+    expect(storyIn(failure)).toEqual([
+      expect.stringMatching(/PUT \/orders .* still waits .*\[its handler has come as far as server\.ts:5\]$/),
+      expect.stringMatching(/^server then has an interval of 30s \(server\.ts:3\); a connection from client, idle for/),
+    ]);
+  });
+
+  it('with a connection that a crash has left behind tells that no timer ends the wait', async () => {
+    const faults = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
+    const story = storyIn(await failureIn(scenarioOf({ server, client }, { faults })));
+    expect(story.at(-1)).toMatch(
+      /^client then has a connection to server \(client\.ts:3\) whose other end is gone, .*; no timer$/,
+    );
+    expect(story.join()).not.toContain('its handler');
+  });
+
+  it('with a dropped request names the handler, and shows packets in words', async () => {
+    const faults = [{ kind: 'deploy', nodes: [0], at: SECOND, until: 5 * SECOND }] as const;
+    const scenario = scenarioOf({ server, client }, { faults });
+    const failure = await failureIn(scenario);
+    expect(failure.violation.seen).toContain('drops the request PUT /orders. ');
+    expect(storyIn(failure).join()).toContain('its handler has come as far as server.ts:5');
+    const options = { events: 20, describe: payloadDescriberOf(scenario, failure) };
+    expect(describeFailure(failure, undefined, options)).toMatch(/server <- client {2}data {2}PUT \/orders$/m);
+  });
+
+  it.each([
+    ["new Pool().emit('error', new Error('lost'))", true],
+    ["throw new Error('lost')", false],
+  ])('by %s says whether a listener is missing', async (code, isMissing) => {
+    const app = `import { EventEmitter } from 'node:events'; class Pool extends EventEmitter {}; setTimeout(() => { ${code} }, 10);`;
+    const { seen } = (await failureIn(scenarioOf({ app }))).violation;
+    expect(seen.includes("an 'error' event of Pool, which has no listener")).toBe(isMissing);
+  });
 });
 
 describe('the debugger', () => {

@@ -16,6 +16,8 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { runScript } from '../../debugger/test/support/debug-script.ts';
 import * as scenarios from './workload/scenarios.ts';
 
 const run = (scenario: Scenario, seed = '1', options: RunOptions = {}): Promise<RunReport> =>
@@ -147,6 +149,14 @@ describe('a final check', () => {
     expect(story!.lines.map(({ text }) => text).join('\n')).toMatch(
       /test calls store: POST \/add id1 \(.*scenarios\.ts:\d+\) -> 200 OK/,
     );
+  });
+
+  it('is explained in the debugger, which leaves out the later tries', async () => {
+    const { transcript } = await runScript({ scenario: scenarios.stuck, seed: '1' }, ['violation', 'why', 'calls']);
+    expect(transcript).toMatch(
+      /deadline finalCheck\nthe events that led to it\n.* test <- store [^]*\nWhat happened\n/,
+    );
+    expect(transcript).toMatch(/\n> c\d+ .*\n {2}and \d\d+ after the violation/);
   });
 
   it('must return', async () => {

@@ -14,6 +14,7 @@ export { failureIn } from './failure-in.ts';
 export { formatJson, formatSql, isJson } from './rendering/format-body.ts';
 export { escapeMarkup } from './rendering/markup.ts';
 export { createPalette, PLAIN, type Style } from './rendering/palette.ts';
+export { payloadDescriberOf } from './model/run-nodes.ts';
 export { describeTraceLine, formatTraceLines } from './rendering/trace-lines.ts';
 export { shortened } from './rendering/values.ts';
 export { printable, withPrintableTexts } from './report/printable.ts';

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { SeededStreams } from '@barksim/sim-core';
+import { findFaultDefinition, SeededStreams, type Fault } from '@barksim/sim-core';
 import { faultInWords } from '../src/model/describe-event.ts';
 import type { RunCall } from '../src/model/run-activity.ts';
+import { explainFault } from '../src/rendering/fault-text.ts';
 import { describeLoss, excerpt } from '../src/story/services/excerpts.ts';
 import type { CallFact, Fact, Moment } from '../src/story/services/facts.ts';
 import { readLogRecord } from '../src/story/services/log-records.ts';
@@ -181,4 +182,17 @@ it('never tells a slow reply before a call that started earlier', () => {
     expect(shown(1)).not.toEqual([]);
     expect(early, `seed ${seed}`).toEqual([]);
   }
+});
+
+it.each<[Fault, string]>([
+  [
+    { kind: 'slow-link', extraMicros: 125_673, microsPerKilobyte: 0, to: [0, 1], at: 0, until: 2_000_000 },
+    'Fault slow-link to worker, queue until 2.000000s: every message takes longer [extra delay of each message: 126ms]',
+  ],
+  [
+    { kind: 'write-errors', nodes: [1], ppm: 25_000, at: 0 },
+    'Fault write-errors on queue: some writes fail with EIO and change nothing [probability for each write: 2.5 %]',
+  ],
+])('tells a fault in words and units, without its defaults', (told, text) => {
+  expect(explainFault(told, findFaultDefinition(told.kind)!, ['worker', 'queue'])).toBe(text);
 });

@@ -7,6 +7,7 @@ import {
   type NodeInspector,
   type ProcessStatus,
 } from '@barksim/sim-core/internal';
+import { listHoldings } from './activity/holdings.ts';
 import type { GuestTimers } from './guest/guest-timers.ts';
 import type { Guest } from './guest/guest.ts';
 import type { Life, ProcessTimer } from './guest/life.ts';
@@ -41,6 +42,10 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
         ? machineOf(state)?.main.guest.timers.list()[0]?.setAtMicros
         : undefined,
     filesOf,
+    holdingsOf(state, nowMicros, stateOf) {
+      const machine = machineOf(state);
+      return machine ? listHoldings(machine, nowMicros, (node) => machineOf(stateOf(node) as ProcessState)) : [];
+    },
     statusOf(state) {
       const machine = machineOf(state)!;
       const { main, lives } = machine;

@@ -8,6 +8,7 @@ import type { DiskSave } from './disk/disk-save.ts';
 import type { Host, NodeId, Typed } from './node-contract.ts';
 import type { CodeCoverage } from './properties/tested.ts';
 import type { Micros } from './time.ts';
+import type { Holding } from './trace/call-records.ts';
 
 /** The abilities and needs that all nodes of one kind share. */
 export interface NodeKind<State = any> {
@@ -126,6 +127,11 @@ export interface NodeInspector<State = any> {
   /** Returns the files that the program sees on this disk. */
   filesOf?(disk: DiskSave): readonly NamedFile[];
   statusOf?(state: State): ProcessStatus;
+  /**
+   * Returns the timers, connections and files of the program, the most notable first. `nowMicros` is on the monotonic
+   * clock of the node. `stateOf` returns undefined for a node that is down.
+   */
+  holdingsOf?(state: State, nowMicros: Micros, stateOf: (node: NodeId) => unknown): readonly Holding[];
   /** Runs a query in a copy of the node's database, and returns the lines of its result. The run stays the same. */
   query?(state: State, text: string): readonly string[];
 }

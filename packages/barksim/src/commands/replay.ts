@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
-import { replayWithBreak, targetOfFailure } from '@barksim/debugger';
+import { payloadDescriberOf, replayWithBreak, targetOfFailure } from '@barksim/debugger';
 import type { ReplayOutcome } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
@@ -98,7 +98,11 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   const other = similar && { failure: similar.failure, file: saveFailure(terminal, directory, similar.failure) };
   const report = { recorded: failure, file, replay: replayed, other };
   if (args.json === true) printJson(terminal, replayAsJson(report, Math.round(performance.now() - startedAt)));
-  else print(terminal, describeReplay({ ...terminal, events: args.events }, report));
+  else
+    print(
+      terminal,
+      describeReplay({ ...terminal, events: args.events, describe: payloadDescriberOf(scenario, failure) }, report),
+    );
   if (replayed.divergence !== undefined) printError(terminal, describeDivergence(terminal, replayed.divergence));
   const status = STATUS[outcomeOf(report)];
   return trace?.report(terminal, status) ?? status;

@@ -1,6 +1,6 @@
 /** `barksim run`: runs one seed of a scenario, or of program files. */
 import { performance } from 'node:perf_hooks';
-import { describeFailure, storyInLines, withStory } from '@barksim/debugger';
+import { describeFailure, payloadDescriberOf, storyInLines, withStory } from '@barksim/debugger';
 import {
   callFromEventLoop,
   failureOf,
@@ -201,7 +201,8 @@ function printOutcome(terminal: Terminal, plan: RunPlan, outcome: RunOutcome): v
   if (report.verdict !== 'violation') print(terminal, describeRun(terminal, outcome, showsDetails));
   if (failure === undefined) return;
   const reproduce = file === undefined ? runLine(terminal, scenario.name, seed, options) : replayLine(terminal, file);
-  print(terminal, describeFailure(failure, reproduce, { ...terminal, events: shownEvents }));
+  const describe = payloadDescriberOf(scenario, failure);
+  print(terminal, describeFailure(failure, reproduce, { ...terminal, events: shownEvents, describe }));
   const unexpected = describeUnexpected(terminal, bugOf(scenario, options.bug), report.violations);
   if (unexpected !== '') print(terminal, unexpected);
 }

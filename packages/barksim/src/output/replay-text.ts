@@ -18,7 +18,10 @@ export function outcomeOf({ replay, other }: ReplayReport): ReplayOutcome {
   return other === undefined ? replay.outcome : 'reproduced';
 }
 
-export function describeReplay(terminal: Terminal & Pick<ReportOptions, 'events'>, report: ReplayReport): string {
+export function describeReplay(
+  terminal: Terminal & Pick<ReportOptions, 'events' | 'describe'>,
+  report: ReplayReport,
+): string {
   const { replay, file, other } = report;
   const shown = other?.failure ?? replay.failure;
   const verdict = wrapped(printable(`${verdictOf(report)}${describeUnmatched(replay)}`), terminal.width);

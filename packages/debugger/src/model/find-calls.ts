@@ -34,3 +34,8 @@ export function searchCalls({ calls }: RunActivity, words: readonly string[]): R
     return words.every((word) => text.includes(word.toLowerCase()));
   });
 }
+
+/** Whether a call stays within its node. */
+export function isLocal({ protocol }: RunCall): boolean {
+  return protocol === 'file' || protocol === 'sqlite';
+}

@@ -1,17 +1,27 @@
 /** Builds the activity of a run from its trace. */
-import type { CallEnd, CallStart, CallUpdate, OutputRecord, Timeline } from '@barksim/sim-core';
+import type {
+  CallEnd,
+  CallStart,
+  CallUpdate,
+  OutputRecord,
+  ReportedViolation,
+  Timeline,
+  TraceLine,
+} from '@barksim/sim-core';
+import type { World } from '@barksim/sim-core/internal';
 import type { CrashedFile, OutputLine, RunActivity, RunCall, RunCrash } from './run-activity.ts';
 
 const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'output', 'crash']);
 const ACTIVITY_STEP = 2 ** -14;
 
 /** Executes the run once more. A run of state machines has no activity. */
-export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>): RunActivity {
+export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>, violation?: ReportedViolation): RunActivity {
   const calls = new Map<string, RunCall>();
   const output: OutputLine[] = [];
   const crashes: RunCrash[] = [];
   let [lastIndex, position] = [0, 0];
-  timeline.traceActivity(({ i: eventIndex, atMicros, kind, type, node = '', data }) => {
+  let holdings: RunActivity['holdings'];
+  const trace = ({ i: eventIndex, atMicros, kind, type, node = '', data }: TraceLine): void => {
     if (eventIndex !== lastIndex) [lastIndex, position] = [eventIndex, 0];
     position = ACTIVITY_KINDS.has(kind) ? position + ACTIVITY_STEP : Math.floor(position) + 1;
     const moment = { eventIndex, atMicros, position };
@@ -20,6 +30,7 @@ export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>): RunAc
       crashes.push({ ...moment, node, loss: type as RunCrash['loss'], files: data as CrashedFile[] });
     if (kind !== 'call') return;
     const { id, ...facts } = data as CallUpdate;
+    if (facts.handlerPlaces !== undefined && eventIndex > (violation?.eventIndex ?? Infinity)) return;
     if (type === 'start') return void calls.set(id, { ...(data as CallStart), node, start: moment });
     const { partialReply, ...call } = calls.get(id)!;
     if (type === 'end') calls.set(id, { ...call, end: { ...moment, ...(facts as Omit<CallEnd, 'id'>) } });
@@ -30,6 +41,20 @@ export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>): RunAc
         ...facts,
         ...(type === 'arrival' && { arrival: moment }),
       });
+  };
+  timeline.traceActivity(trace, (world) => {
+    if (world.eventCount === violation?.eventIndex) holdings = listHoldings(world, violation);
   });
-  return { calls: [...calls.values()], output, crashes };
+  return { calls: [...calls.values()], output, crashes, ...(holdings && { holdings }) };
+}
+
+function listHoldings({ nodes, view, secrets }: World, { atMicros }: ReportedViolation): RunActivity['holdings'] {
+  const stateOf = (id: number): unknown => (view.isUp(id) ? view.stateOf(id) : undefined);
+  const entries = nodes.flatMap(({ id, name, isUp, nodeKind: { inspector } }) => {
+    // A check at the end of the run is later than the last event.
+    const nowMicros = view.monotonicClockOf(id) + atMicros - view.nowMicros;
+    const holdings = isUp ? inspector.holdingsOf?.(view.stateOf(id), nowMicros, stateOf) : undefined;
+    return holdings === undefined ? [] : [[name, holdings] as const];
+  });
+  return secrets.mask(Object.fromEntries(entries));
 }

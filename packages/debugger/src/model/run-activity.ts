@@ -1,11 +1,13 @@
 /** What the services of a run do, in their own terms: calls, output and files. Plain JSON. */
-import type { CallContent, CallEnd, CallStart, Micros, SourcePlace } from '@barksim/sim-core';
+import type { CallContent, CallEnd, CallStart, Holding, Micros, SourcePlace } from '@barksim/sim-core';
 
 export interface RunActivity {
   /** In the order of their start. */
   readonly calls: readonly RunCall[];
   readonly output: readonly OutputLine[];
   readonly crashes: readonly RunCrash[];
+  /** What each running node holds at the violation, by its name. Missing without a violation. */
+  readonly holdings?: Readonly<Record<string, readonly Holding[]>>;
 }
 
 /** An event, and its virtual time. */
@@ -28,6 +30,8 @@ export interface RunCall extends CallStart {
   readonly partialReply?: CallContent;
   /** The id of the request that the caller was handling, if that is known. */
   readonly parent?: string;
+  /** The user's line that the handler of the request has reached up to the violation, and then its callers. */
+  readonly handlerPlaces?: readonly SourcePlace[];
   /** The effect of a fault on the call, in words. */
   readonly fault?: string;
 }

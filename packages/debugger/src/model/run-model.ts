@@ -6,12 +6,14 @@
  */
 import {
   explainEvent,
+  TEST_NODE,
   Timeline,
   type Cause,
   type Failure,
   type ReportedViolation,
   type Scenario,
   type StateWrite,
+  type TimelineEvent,
   type Typed,
 } from '@barksim/sim-core/internal';
 import { START, toRunEvent } from './describe-event.ts';
@@ -20,6 +22,7 @@ import { recordActivity } from './record-activity.ts';
 import type { RunActivity } from './run-activity.ts';
 import type { TracedEvent } from './run-event.ts';
 import { RunNodes } from './run-nodes.ts';
+import { isEchoOf } from './short-texts.ts';
 
 /** The earlier events that an event depends on. Lists have the latest event first. */
 export interface EventReasons {
@@ -29,6 +32,16 @@ export interface EventReasons {
   readonly writes: readonly StateWrite[];
   /** Replaces both if the reads are unknown: the chain of causes, without acknowledgements and other routine. */
   readonly origins: readonly number[];
+}
+
+/** An event in the chains of causes. */
+interface Link {
+  /** The latest event that has led to it, and is not routine. */
+  readonly origin: number | undefined;
+  readonly isRoutine: boolean;
+  readonly node: string | undefined;
+  /** Whether its node notes the problem that the violation reports. */
+  readonly notesProblem: boolean;
 }
 
 /** Number of events that `eventAt` describes at once. A run can have millions. */
@@ -44,8 +57,8 @@ export class RunModel {
   readonly violation: ReportedViolation | undefined;
   /** By their first event. */
   readonly #chunks = new Map<number, readonly TracedEvent[]>();
-  /** Indexed by event: its latest origin, and whether it is routine. */
-  readonly #chain: { readonly origin: number | undefined; readonly isRoutine: boolean }[] = [];
+  /** Indexed by event. */
+  readonly #chain: Link[] = [];
   #activity: RunActivity | undefined = undefined;
 
   constructor(timeline: Timeline, violation = timeline.violation) {
@@ -67,7 +80,7 @@ export class RunModel {
 
   /** The calls, output and crashes of all processes. The first use executes the run again. */
   get activity(): RunActivity {
-    return (this.#activity ??= recordActivity(this.timeline));
+    return (this.#activity ??= recordActivity(this.timeline, this.violation));
   }
 
   /** Tells the events from `first` to `last`. Throws what a narrator throws. */
@@ -103,7 +116,7 @@ export class RunModel {
 
   findReasons(index: number): EventReasons {
     const { cause, reads } = explainEvent(this.timeline, index);
-    if (reads === undefined) return { writes: [], origins: this.#findOrigins(index) };
+    if (reads === undefined || this.#isFailedCheck(index)) return { writes: [], origins: this.#findOrigins(index) };
     // State that has not changed for long explains nothing.
     return { cause, writes: reads.filter((write) => write.index > 0), origins: [] };
   }
@@ -111,17 +124,36 @@ export class RunModel {
   #findOrigins(index: number): number[] {
     const chain = this.#chain;
     // One pass forward, because each step back may execute the run from its start.
-    while (chain.length <= index) {
-      const { header, cause } = this.timeline.eventAt(chain.length);
-      const { node, data } = header;
-      chain.push({
-        origin: cause && (chain[cause.index]!.isRoutine ? chain[cause.index]!.origin : cause.index),
-        isRoutine: data !== undefined && this.nodes.inspectorOf(node).isRoutine?.(data as Typed) === true,
-      });
-    }
+    while (chain.length <= index) chain.push(this.#linkOf(this.timeline.eventAt(chain.length)));
     const origins: number[] = [];
     for (let at = chain[index]!.origin; at !== undefined && origins.length < MAX_ORIGINS; at = chain[at]!.origin)
       origins.push(at);
     return origins;
+  }
+
+  #linkOf({ index, header: { node, data }, lines, cause }: TimelineEvent): Link {
+    const earlier = cause && this.#chain[cause.index]!;
+    const seen = this.violation?.seen ?? '';
+    return {
+      origin: this.#isFailedCheck(index) ? this.#findLastTry() : earlier?.isRoutine ? earlier.origin : cause?.index,
+      isRoutine: data !== undefined && this.nodes.inspectorOf(node).isRoutine?.(data as Typed) === true,
+      node,
+      notesProblem: lines.some((line) => line.kind === 'note' && isEchoOf(seen, String(line.data))),
+    };
+  }
+
+  /** Whether an event is the deadline that reports a failed final check. It has no cause of its own. */
+  #isFailedCheck(index: number): boolean {
+    const { property, eventIndex } = this.violation ?? {};
+    return property === 'finalCheck' && eventIndex === index && this.timeline.eventAt(index).header.kind === 'deadline';
+  }
+
+  /** Returns the event of the chain so far in which the final check has failed, or else the last one of the test. */
+  #findLastTry(): number | undefined {
+    const ofTest = [...this.#chain.keys()].filter((index) => this.#chain[index]!.node === TEST_NODE);
+    return (
+      ofTest.findLast((index) => this.#chain[index]!.notesProblem) ??
+      ofTest.findLast((index) => !this.#chain[index]!.isRoutine)
+    );
   }
 }

@@ -2,11 +2,14 @@
 import {
   nodeKindOf,
   targetsOf,
+  type Failure,
   type Fault,
   type Narrator,
   type NodeInspector,
   type NodeSpec,
+  type Scenario,
   type TraceLine,
+  type Typed,
 } from '@barksim/sim-core/internal';
 
 export class RunNodes {
@@ -52,4 +55,13 @@ export class RunNodes {
   isRoutine({ from, data }: TraceLine): boolean {
     return this.narratorOf(from).isRoutine?.(data) === true;
   }
+}
+
+/** Returns a function that describes the messages and timers of a failed run in the words of their nodes. */
+export function payloadDescriberOf(
+  scenario: Scenario,
+  { plan, options }: Failure,
+): (payload: unknown, node: string) => string | undefined {
+  const nodes = new RunNodes(scenario.build(plan, options.bug ?? undefined).nodes);
+  return (payload, node) => nodes.inspectorOf(node).describe?.(payload as Typed);
 }

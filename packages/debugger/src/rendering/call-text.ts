@@ -1,7 +1,7 @@
 /** Formats the calls of processes for the terminal and for editors. */
 import fs from 'node:fs';
 import { formatMicros, maskText, MILLISECOND, SECOND, type CallContent, type SourcePlace } from '@barksim/sim-core';
-import type { CallStep } from '../model/find-calls.ts';
+import { isLocal, type CallStep } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
 import { printable } from '../report/printable.ts';
 import { inColumns, visibleLength } from './columns.ts';
@@ -35,7 +35,7 @@ export function linesOf(text: string): string[] {
 }
 
 export function formatBody({ protocol }: RunCall, { body }: CallContent, isRequest: boolean): string {
-  if (protocol !== 'sql' || !isRequest) return formatJson(body);
+  if (!protocol.startsWith('sql') || !isRequest) return formatJson(body);
   // The values follow the statement as comments.
   const [statement = '', ...values] = body.split(/\n(?=-- \$\d+ = )/);
   return [formatSql(statement), ...values].join('\n');
@@ -96,7 +96,7 @@ export function describeCall(call: RunCall, activity: RunActivity, { palette, wi
   const at = (moment: RunCall['start']): string =>
     `#${moment.eventIndex}  ${palette.time(formatMicros(moment.atMicros))}`;
   const parent = activity.calls.find((each) => each.id === call.parent);
-  const [took, isRemote] = [describeDuration(call), call.protocol !== 'file' && end?.outcome !== 'pushed'];
+  const [took, isRemote] = [describeDuration(call), !isLocal(call) && end?.outcome !== 'pushed'];
   const showLine = (each: SourcePlace, room: number): string => {
     const name = describePlace(each);
     return `${name}  ${palette.faint(shortened(readLine(each), Math.max(MIN_TITLE_WIDTH, room - name.length - 2)))}`;

@@ -13,7 +13,7 @@ export interface LineStyle {
   /** Indexed by node. Faults refer to nodes by index. */
   readonly nodeNames: readonly string[];
   /** Describes a message or timer in the words of its node. Returns undefined to show its fields. */
-  readonly describe?: (payload: unknown, node: string) => string | undefined;
+  readonly describe?: ((payload: unknown, node: string) => string | undefined) | undefined;
 }
 
 const GAP = '  ';
@@ -33,14 +33,23 @@ export function describeEffect(line: TraceLine, style: LineStyle): string {
 }
 
 /** Describes a line without its index and time. The result has no control characters. */
-export function describeTraceLine(line: TraceLine, nodeNames: readonly string[]): string {
-  return printable(describeAfter('', line, { palette: PLAIN, width: Infinity, nodeNames }));
+export function describeTraceLine(
+  line: TraceLine,
+  nodeNames: readonly string[],
+  describe?: LineStyle['describe'],
+): string {
+  return printable(describeAfter('', line, { palette: PLAIN, width: Infinity, nodeNames, describe }));
 }
 
 /** Aligns the indexes and times of the events, and cuts each line to the width. */
 export function formatTraceLines(
   lines: readonly TraceLine[],
-  { style, width, nodeNames }: Pick<LineStyle, 'width' | 'nodeNames'> & { readonly style: Style },
+  {
+    style,
+    width,
+    nodeNames,
+    describe,
+  }: Pick<LineStyle, 'width' | 'nodeNames' | 'describe'> & { readonly style: Style },
 ): string[] {
   const indexWidth = Math.max(0, ...lines.map((line) => String(line.i).length));
   const timeWidth = Math.max(0, ...lines.map((line) => formatMicros(line.atMicros).length));
@@ -49,7 +58,7 @@ export function formatTraceLines(
     const index = `#${line.i}`.padStart(indexWidth + 1);
     const position = `${GAP}${index}${GAP}${formatMicros(line.atMicros).padStart(timeWidth)}${GAP}`;
     const margin = isEvent ? position : ' '.repeat(position.length) + GAP;
-    const whole = describeTraceLine(line, nodeNames);
+    const whole = describeTraceLine(line, nodeNames, describe);
     const room = width - margin.length;
     const text = whole.length <= room ? whole : `${whole.slice(0, Math.max(0, room - 3))}...`;
     if (line.kind === 'violation') return margin + style.bad(text);

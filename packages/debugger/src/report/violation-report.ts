@@ -15,6 +15,8 @@ export interface ReportOptions {
   readonly width?: number;
   /** Number of events to show, with all their details. Default: 8 if the failure has no story, otherwise none. */
   readonly events?: number | undefined;
+  /** Describes a message or timer of a node in these events. Default: its fields. */
+  readonly describe?: ((payload: unknown, node: string) => string | undefined) | undefined;
 }
 
 const DEFAULT_WIDTH = 100;
@@ -51,7 +53,7 @@ export function describeFailure(
     ...(failure.foundIn === undefined ? [] : [labelled('size', describeSize(failure, failure.foundIn), width)]),
     ...starvationLines(failure, style, width),
     ...(story === undefined ? [] : ['', ...formatStory(story, style, width)]),
-    ...lastEvents(failure, events, style, width),
+    ...lastEvents(given, events, { style, width, describe: options.describe }),
     ...(replayCommand === undefined ? [] : ['', `${style.strong('Replay:')} ${replayCommand}`]),
   ];
   return lines.join('\n');
@@ -72,11 +74,16 @@ function describeSize({ events, plan }: Failure, found: NonNullable<Failure['fou
   return `${events} events, ${faults} ${faults === 1 ? 'fault' : 'faults'}; ${found.events} events before shrinking${limit}`;
 }
 
-function lastEvents({ lastEvents: lines, nodeNames }: Failure, count: number, style: Style, width: number): string[] {
+/** Needs the bytes of packets as they are, and makes each line printable itself. */
+function lastEvents(
+  { lastEvents: lines, nodeNames }: Failure,
+  count: number,
+  options: Pick<ReportOptions, 'describe'> & { readonly style: Style; readonly width: number },
+): string[] {
   if (count === 0) return [];
   const last = lines.at(-1)?.i ?? 0;
   const shown = lines.filter((line) => line.i > last - count);
-  return ['', style.strong('The last events'), ...formatTraceLines(shown, { style, width, nodeNames })];
+  return ['', options.style.strong('The last events'), ...formatTraceLines(shown, { ...options, nodeNames })];
 }
 
 /** Wraps the text to the right of its label. */

@@ -2,11 +2,13 @@
 import type { BranchList } from '../branches/branch-list.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
+import type { StoryOptions } from '../story/tell-story.ts';
 
 export interface CommandContext {
   readonly cursor: DebugCursor;
   readonly branches: BranchList;
   readonly style: LineStyle;
+  readonly storyOptions: StoryOptions;
 }
 
 export interface Command {

@@ -6,6 +6,7 @@ import { BranchList } from '../branches/branch-list.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
 import { printable } from '../report/printable.ts';
+import type { StoryOptions } from '../story/tell-story.ts';
 import { nameTarget, type DebugTarget } from '../target.ts';
 import { CommandError, type CommandContext } from './command.ts';
 import { COMMANDS, findCommand, quit } from './commands/command-table.ts';
@@ -24,8 +25,8 @@ export class DebugSession {
   /** The last command line if it was a navigation command, otherwise empty. */
   #lastNavigation = '';
 
-  constructor(cursor: DebugCursor, style: LineStyle) {
-    this.#context = { cursor, style, branches: new BranchList(cursor.timeline) };
+  constructor(cursor: DebugCursor, style: LineStyle, storyOptions: StoryOptions) {
+    this.#context = { cursor, style, storyOptions, branches: new BranchList(cursor.timeline) };
   }
 
   /** Returns the lines to print before the first command. */

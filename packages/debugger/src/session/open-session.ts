@@ -2,6 +2,7 @@
 import { Timeline, type Typed } from '@barksim/sim-core';
 import { DebugCursor } from '../cursor/debug-cursor.ts';
 import { createPalette, type Palette } from '../rendering/palette.ts';
+import type { LineStyle } from '../rendering/trace-lines.ts';
 import type { DebugTarget } from '../target.ts';
 import { DebugSession } from './debug-session.ts';
 
@@ -16,13 +17,13 @@ export function openSession(target: DebugTarget, hasColor: boolean, width: () =>
   const { scenario, seed, recorded: _recorded, ...options } = target;
   const cursor = new DebugCursor(new Timeline(scenario, seed, options));
   const palette = createPalette(hasColor);
-  const session = new DebugSession(cursor, {
+  const style: LineStyle = {
     palette,
     get width() {
       return width();
     },
     nodeNames: cursor.vocabulary.nodes,
     describe: (payload, node) => cursor.model.nodes.inspectorOf(node).describe?.(payload as Typed),
-  });
-  return { cursor, session, palette };
+  };
+  return { cursor, session: new DebugSession(cursor, style, target), palette };
 }

@@ -13,7 +13,7 @@ import {
   type Context,
   type Origin,
 } from './origins.ts';
-import { decode, GIVEN_UP, RecordedCall } from './recorded-call.ts';
+import { decode, GIVEN_UP, placesOf, RecordedCall } from './recorded-call.ts';
 
 /** The facts that the server of a connection can learn about its calls. */
 export interface Delivery {
@@ -57,6 +57,8 @@ export class GuestActivity {
   #answered: RecordedCall[] = [];
   /** The origins of the promises that these replies have settled. */
   #woken: Origin[] = [];
+  /** The lines that have run for a request. */
+  #handling: Origin[] = [];
 
   constructor(guest: Guest, trace: ActivityTrace) {
     this.#guest = guest;
@@ -111,14 +113,36 @@ export class GuestActivity {
     if (this.#answered.length > 0) this.#woken.push(origin);
   }
 
+  noteHandling(origin: Origin): void {
+    this.#handling.push(origin);
+  }
+
   /** Takes a line for the origin of a call if it still waits after the call has started, or if the reply has woken it. */
   endEvent(): void {
     for (const { call, origin } of this.#candidates) if (origin.pendingPromises > 0) call.setOrigin(origin);
     const woken = this.#answered.length === 1 ? [...new Set(this.#woken)] : this.#woken;
     if (woken.length === this.#answered.length)
       for (const [at, call] of this.#answered.entries()) if (!call.hasOrigin) call.setOrigin(woken[at]!);
-    [this.#candidates, this.#answered, this.#woken] = [[], [], []];
+    this.#recordHandlers();
+    [this.#candidates, this.#answered, this.#woken, this.#handling] = [[], [], [], []];
     forgetRunningOrigins();
+  }
+
+  /** A handler has reached the deepest of its lines that still wait, or else the deepest one that has run. */
+  #recordHandlers(): void {
+    const waits = ({ pendingPromises }: Origin): number => Number(pendingPromises > 0);
+    const ranked = this.#handling.toSorted((a, b) => waits(a) - waits(b) || a.calls.length - b.calls.length);
+    for (const [request, { calls }] of new Map(ranked.map((origin) => [origin.request!, origin])))
+      if (this.#guest.requests.unfinished.has(request.record))
+        this.trace.addCall(this.node, 'update', { id: request.id, handlerPlaces: placesOf(calls) });
+  }
+
+  /** Returns the innermost line of the user's code on the stack, such as `src/server.ts:12`. */
+  locateCaller(): string | undefined {
+    const { origin, isOnStack } = currentContext();
+    if (isOnStack !== true) return undefined;
+    const { file, line } = placeOfCall(origin!.calls[0]!);
+    return `${file}:${line}`;
   }
 
   /** Starts an HTTP request before it has a connection. Call the result if the request fails. */

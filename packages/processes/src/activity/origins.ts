@@ -80,8 +80,12 @@ function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | u
     .filter((call) => !call.isAsync())
     .map((call) => `${call.getFileName()}:${lineOfCall(call)}`)
     .join()} ${request?.id}`;
-  if (!running.origins.has(key)) running.origins.set(key, { calls, request, pendingPromises: 0 });
-  return running.origins.get(key)!;
+  const known = running.origins.get(key);
+  if (known !== undefined) return known;
+  const origin = { calls, request, pendingPromises: 0 };
+  running.origins.set(key, origin);
+  if (request !== undefined) findCurrentGuest()?.activity?.noteHandling(origin);
+  return origin;
 }
 
 /** Call this after each event, because all events start in the same callback of Node.js. */

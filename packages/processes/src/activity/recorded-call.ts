@@ -1,5 +1,5 @@
 /** A call in the trace of a run's activity. */
-import { shownBytes, type CallContent, type CallStart, type CallUpdate } from '@barksim/sim-core';
+import { shownBytes, type CallContent, type CallStart, type CallUpdate, type SourcePlace } from '@barksim/sim-core';
 import type { IncomingRequest } from '../checks/incoming-requests.ts';
 import { placeOfCall } from '../loader/source-positions.ts';
 import type { GuestActivity } from './guest-activity.ts';
@@ -14,6 +14,13 @@ export const MAX_KEPT_BYTES = 64 * 1_024;
 /** Decodes bytes as connections carry them: one character for each. */
 export function decode(bytes: string): string {
   return shownBytes(Buffer.from(bytes, 'latin1'));
+}
+
+/** Returns the line of an origin, and then its nearest callers. */
+export function placesOf(calls: Origin['calls']): SourcePlace[] {
+  // A line with a callback is on the stack twice.
+  const places = new Map(calls.map(placeOfCall).map((each) => [`${each.file}:${each.line}`, each]));
+  return [...places.values()].slice(0, 1 + MAX_CALLERS);
 }
 
 export class RecordedCall {
@@ -46,9 +53,7 @@ export class RecordedCall {
   }
 
   setOrigin({ calls, request }: Origin): void {
-    // A line with a callback is on the stack twice.
-    const places = new Map(calls.map(placeOfCall).map((each) => [`${each.file}:${each.line}`, each]));
-    const [place, ...callers] = [...places.values()].slice(0, 1 + MAX_CALLERS);
+    const [place, ...callers] = placesOf(calls);
     this.hasOrigin = true;
     this.update({
       place: place!,

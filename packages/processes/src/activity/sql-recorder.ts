@@ -1,4 +1,5 @@
 /** Records the statements on a connection to PostgreSQL, with their values and rows. */
+import type { CallContent } from '@barksim/sim-core';
 import { StatementKinds } from '../calls/sql-calls.ts';
 import { PostgresConversation, type SqlBatch, type SqlResult, type SqlStatement } from '../postgres/conversation.ts';
 import { maskParameters, maskRow } from '../postgres/secret-values.ts';
@@ -45,14 +46,12 @@ export class SqlRecorder implements ProtocolRecorder {
   }
 
   #onStatement(statement: SqlStatement, batch: SqlBatch): void {
-    const { text, values } = maskParameters(statement);
-    const { kind } = this.#kinds.next(text, this.#conversation);
-    const body = [text.trim(), ...values.map((value, at) => `-- $${at + 1} = ${quoteValue(value)}`)].join('\n');
+    const { kind } = this.#kinds.next(statement.text, this.#conversation);
     const call = this.#connection.begin({
       protocol: 'sql',
       title: describeStatement(statement),
       kind,
-      request: { body },
+      request: describeRequest(statement),
     });
     this.#open.set(batch, [...(this.#open.get(batch) ?? []), call]);
   }
@@ -78,13 +77,19 @@ export class SqlRecorder implements ProtocolRecorder {
   }
 }
 
-function outcomeOf(results: readonly SqlResult[]): string {
+/** Returns the text of a statement, and a comment for each parameter. */
+export function describeRequest(statement: SqlStatement): CallContent {
+  const { text, values } = maskParameters(statement);
+  return { body: [text.trim(), ...values.map((value, at) => `-- $${at + 1} = ${quoteValue(value)}`)].join('\n') };
+}
+
+export function outcomeOf(results: readonly SqlResult[]): string {
   const counts = results.map(({ tag }) => describeResult({ tag, columns: [], rows: [] }));
   return counts.findLast((count) => count !== '') ?? 'done';
 }
 
 /** Returns a line such as `(id 1, balance 100)` for each row. */
-function listRows({ columns, rows }: SqlResult): string[] {
+export function listRows({ columns, rows }: SqlResult): string[] {
   const lines = rows.slice(0, MAX_ROWS).map((row) => {
     const names = row.map((_, at) => (columns[at]?.startsWith('?') === false ? `${columns[at]} ` : ''));
     return `(${maskRow(columns, row)

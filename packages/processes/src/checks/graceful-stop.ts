@@ -25,8 +25,8 @@ export function checkStop({ main: { guest: main }, lives, stopMicros, hasDiskFau
   if (hasDiskFault && main.signal === undefined && main.exitCode !== 0) return;
   const dropped = lives.flatMap(({ guest }) => findDropped(guest, stopMicros));
   if (dropped.length === 0) return;
-  const { name, connection } = dropped[0]!;
-  const what = `${name}${dropped.length > 1 ? ` and ${dropped.length - 1} more` : ''}${at(connection?.site.place)}`;
+  const { name, place } = dropped[0]!;
+  const what = `${name}${dropped.length > 1 ? ` and ${dropped.length - 1} more` : ''}${at(place)}`;
   const waited = formatMicros(main.clock.eventMicros - stopMicros);
   const seen =
     main.signal === 'SIGTERM' && main.clock.eventMicros === stopMicros

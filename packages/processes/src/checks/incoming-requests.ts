@@ -55,15 +55,14 @@ export class IncomingRequest {
   isBlocked = (): boolean => false;
   /** Whether the process has room for more of the body of the request, and the client has not sent it yet. */
   awaitsBody = (): boolean => false;
-  /** The line that has written a part of the response, or else the one that listens. */
-  place: string | undefined;
+  /** The line that has written a part of the response. */
+  place: string | undefined = undefined;
 
   constructor(name: string, header: ReadHeader, connection: Resource | undefined, nowMicros: Micros) {
     this.name = name;
     this.route = httpKind('', name);
     this.receivedMicros = this.writtenMicros = nowMicros;
     this.connection = connection;
-    this.place = connection?.site.place;
     this.isGrpc = header('content-type')?.startsWith('application/grpc') === true;
     this.asksToWait = POLLING_WORD.test(`${name} ${header('prefer')}`) || header('accept') === 'text/event-stream';
   }

@@ -48,6 +48,8 @@ export class Timeout {
   markTimeout: (() => void) | undefined = undefined;
   /** Only of an interval that the program has set. */
   resource: Resource | undefined = undefined;
+  /** The user's line that has set it. Only known while a run records its activity. */
+  place: string | undefined = undefined;
   readonly #timers: GuestTimers;
   #isReferenced = true;
 
@@ -176,6 +178,7 @@ export class GuestTimers {
     const run = (): void => inScope(callback, timer, args);
     const timer: Timeout = new Timeout(this, run, Number(delayMillis), isInterval);
     if (this.#guest.probe.watchTimer !== undefined) this.#watch(timer);
+    timer.place = this.#guest.activity?.locateCaller();
     this.arm(timer);
     this.#guest.requests.noteWork(timer.delayMicros);
     return timer;

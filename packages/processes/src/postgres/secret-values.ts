@@ -11,7 +11,7 @@ const COMPARISON = new RegExp(
   String.raw`\b(\w+)"?\s*(?:(?:=|<>|!=)\s*(?:\w*\s*\(\s*)?(${OPERAND})|\bin\s*\(((?:\s*(?:${OPERAND})\s*,?)+))`,
   'gi',
 );
-const INSERT = /\binsert\s+into\s[^(]*\(([^()]*)\)\s*values\s*/gi;
+const INSERT = /\b(?:insert|replace)\s+(?:or\s+\w+\s+)?into\s[^(]*\(([^()]*)\)\s*values\s*/gi;
 const OPERANDS = new RegExp(OPERAND, 'g');
 const TOKENS = new RegExp(String.raw`${OPERAND}|\w+|\S`, 'g');
 

@@ -1,4 +1,5 @@
 /** A connection to a database on the simulated disk. The interfaces of `node:sqlite` and of packages are built on it. */
+import { SqliteRecorder } from '../activity/sqlite-recorder.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { Machine } from '../machine/machine.ts';
 import * as code from './codes.ts';
@@ -41,6 +42,8 @@ export class Connection {
   /** The statements that are not finalized. */
   readonly statements = new Set<Statement>();
   isOpen = true;
+  /** Set only while the run records calls, and not for the statements of barksim itself. */
+  recorder: SqliteRecorder | undefined = undefined;
   readonly #system: VirtualFileSystem;
   readonly #options: ConnectionOptions;
   /** Undefined for a database in memory. */
@@ -62,6 +65,7 @@ export class Connection {
     });
     // The default of native builds.
     this.execute('PRAGMA page_size = 4096');
+    this.recorder = guest.activity && new SqliteRecorder(guest, this, name);
   }
 
   /** Throws if the result code of a call is an error, or if JavaScript has thrown during the call. */
@@ -122,7 +126,13 @@ export class Connection {
     if (level === undefined || file?.locks.usesIndex !== true) return;
     if (file.hasSynchronousSetting || this.isInTransaction) return;
     file.hasSynchronousSetting = true;
-    this.execute(`PRAGMA synchronous = ${level}`);
+    const { recorder } = this;
+    this.recorder = undefined;
+    try {
+      this.execute(`PRAGMA synchronous = ${level}`);
+    } finally {
+      this.recorder = recorder;
+    }
   }
 
   /** Compiles the first statement, if the text has one. Also returns the text after it. */

@@ -18,6 +18,8 @@ export class Statement {
   readonly #wasm: SqliteWasm;
   /** The `sqlite3_stmt`. SQLite treats 0 as a statement that is finalized. */
   #handle: Pointer;
+  /** The bound parameters. Only kept for the recorder. */
+  #values: SqlValue[] = [];
 
   constructor(connection: Connection, handle: Pointer) {
     this.#connection = connection;
@@ -68,14 +70,20 @@ export class Statement {
   /** Parameters count from 0. */
   bind(parameter: number, value: SqlValue): void {
     this.#connection.check(writeValue(this.#wasm, 'bind', [this.#handle, parameter + 1], value));
+    if (this.#connection.recorder !== undefined) this.#values[parameter] = value;
   }
 
   clearBindings(): void {
     this.#wasm.c.sqlite3_clear_bindings(this.#handle);
+    this.#values = [];
   }
 
   /** Runs the statement, and yields its rows. It is reset when the iteration ends. */
-  *rows(): Generator<SqlValue[], undefined> {
+  rows(): Generator<SqlValue[], undefined> {
+    return this.#connection.recorder?.follow(this, this.#values, this.#step()) ?? this.#step();
+  }
+
+  *#step(): Generator<SqlValue[], undefined> {
     const [connection, wasm] = [this.#connection, this.#wasm];
     connection.applyWalDefault();
     let isFailing = false;

@@ -62,7 +62,7 @@ describe('process/answers', () => {
   it('reports a response that never ends after its source has failed', async () => {
     const head = `response.setHeader('content-length', 40);`;
     expect(await viaProxy(`${head} ask((source) => source.pipe(response));`)).toContain(
-      'process/answers: server has begun the response to GET /page (server.ts:1)',
+      'process/answers: server has begun the response to GET /page, and has added nothing',
     );
     expect(await viaProxy(`${head} ask((source) => pipeline(source, response, () => {}));`)).toBe('pass');
   });

@@ -12,7 +12,7 @@ const onStop = (text: string): string => `${SLOW} process.on('SIGTERM', () => { 
 it('tells a server without a handler what to add, and how to turn the rule off', async () => {
   const programs = { server: SLOW, client: asking('/orders') };
   const verdict = await verdictOf(programs, { faults });
-  expect(verdict).toContain('server has no handler for SIGTERM, and drops the request GET /orders (server.ts:1)');
+  expect(verdict).toContain('server has no handler for SIGTERM, and drops the request GET /orders. ');
   const [fix] = /process\.on\(.*\)\)\)/.exec(verdict)!;
   expect(await verdictOf({ ...programs, server: SLOW + fix }, { faults })).toBe('pass');
   expect(verdict).toContain('disable the rule "process/stops-gracefully"');

@@ -158,13 +158,13 @@ export class Timeline {
   }
 
   /** Executes the run with a trace that also has the lines `call`, `output` and `crash`. State machines have none. */
-  traceActivity(trace: (line: TraceLine) => void): void {
+  traceActivity(trace: (line: TraceLine) => void, afterEvent?: (world: World) => void): void {
     if (this.hasCheckpoints) return;
     const world = this.#source.create({ isObserved: false, countsOccurrences: true, trace, tracesActivity: true });
     try {
       execute(world, () => world.bootAll());
       this.#repeatViolation(world);
-      this.advance(world, this.totalEvents);
+      this.advance(world, this.totalEvents, () => afterEvent?.(world));
     } finally {
       world.dispose();
     }

@@ -7,7 +7,7 @@ export interface SourcePlace {
   readonly line: number;
 }
 
-export type CallProtocol = 'http' | 'sql' | 'redis' | 'file' | 'other';
+export type CallProtocol = 'http' | 'sql' | 'sqlite' | 'redis' | 'file' | 'other';
 
 /** A request or a reply as text. Long parts are cut. */
 export interface CallContent {
@@ -22,7 +22,7 @@ export interface CallStart {
   /** Unique in the run. */
   readonly id: string;
   readonly protocol: CallProtocol;
-  /** The node that is called. For a file, it is the caller. */
+  /** The node that is called. For a file, it is the caller. For SQLite, it is the name of the database. */
   readonly target: string;
   /** One line, such as `POST /orders`, `SET lock:7 a NX` or `rename jobs.tmp to jobs.json`. */
   readonly title: string;
@@ -53,6 +53,15 @@ export interface CallUpdate extends Partial<CallStart> {
   readonly fault?: string;
   /** The part of a reply that has arrived. */
   readonly partialReply?: CallContent;
+  /** The user's line that the handler of the request has reached at its target, and then the callers of that line. */
+  readonly handlerPlaces?: readonly SourcePlace[];
+}
+
+/** Timers, connections or files of one kind that a node holds. */
+export interface Holding {
+  /** Such as `a connection to db (src/pool.ts:4), idle for 70s`. */
+  readonly text: string;
+  readonly kind: 'timer' | 'file' | 'connection' | 'lost connection';
 }
 
 /** The data of a line of the kind `output`. */

@@ -11,7 +11,7 @@ export function withCallNames(run: RunOverview): RunOverview {
   };
   for (const { protocol, node, target, title: whole, start, arrival, end } of run.activity.calls) {
     const title = shortened(whole, MAX_TITLE);
-    if (protocol === 'file') {
+    if (protocol === 'file' || protocol === 'sqlite') {
       tell(start.eventIndex, node, `${node}: ${title}`);
       continue;
     }

@@ -15,13 +15,19 @@ const calls: Command = {
   details: [
     'Words search the nodes, titles, outcomes and bodies. `failed`, `fault`, `http`, `sql`, `redis` and `file` also match.',
     '> marks the last call that has started, and ! a call that a fault affects. Outcomes may lie in the future.',
+    'Calls after the violation, such as further tries of a final check, are only shown from there on.',
   ],
   examples: ['calls', 'calls job1', 'calls shop failed'],
   run({ cursor, style }, words) {
     const { activity } = cursor.model;
     if (activity.calls.length === 0) return [NO_CALLS];
-    const found = words.length === 0 ? activity.calls : searchCalls(activity, words);
-    if (found.length === 0) return [`No call matches: ${words.join(' ')}.`];
+    const matching = words.length === 0 ? activity.calls : searchCalls(activity, words);
+    if (matching.length === 0) return [`No call matches: ${words.join(' ')}.`];
+    // A run goes on after a missed deadline, and a final check then repeats its calls many times.
+    const violationIndex = cursor.model.violation?.eventIndex ?? Infinity;
+    const lastIndex = cursor.position <= violationIndex ? violationIndex : Infinity;
+    const found = matching.filter(({ start }) => start.eventIndex <= lastIndex);
+    const hidden = matching.length - found.length;
     const current = found.findLastIndex(({ start }) => start.eventIndex <= cursor.position);
     const first = Math.max(0, Math.min(current - ROWS_SHOWN / 2, found.length - ROWS_SHOWN));
     const later = found.length - first - ROWS_SHOWN;
@@ -30,6 +36,7 @@ const calls: Command = {
     return [
       ...rows.map((row, at) => (at > 0 && first + at - 1 === current ? style.palette.strong('> ') : '  ') + row),
       ...(others.length === 0 ? [] : [`  and ${others.join(' and ')} calls`]),
+      ...(hidden === 0 ? [] : [`  and ${hidden} after the violation, while the run waits: \`goto end\` shows them`]),
     ];
   },
   complete: ({ cursor }) => cursor.vocabulary.nodes,

@@ -3,6 +3,9 @@ import { findLastWrite } from '@barksim/sim-core/internal';
 import { formatPath, listPaths } from '../../rendering/paths.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
 import { inOneLine } from '../../rendering/values.ts';
+import { withPrintableTexts } from '../../report/printable.ts';
+import { formatStory } from '../../report/story-text.ts';
+import { storyOf } from '../../story/tell-story.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { completePath, findValue, parseNode } from './inspection.ts';
 import { parseDestination } from './navigation.ts';
@@ -20,10 +23,11 @@ const why: Command = {
   details: [
     'Default: the current event. Leaves out state that has not changed for 100,000 events.',
     'In runs with Node.js processes, shows the requests and timers that led to the event.',
+    'At a deadline that is the violation, also tells the story of the failure.',
   ],
   examples: ['why', 'why 4711'],
   run(context, words) {
-    const { cursor, style } = context;
+    const { cursor, style, storyOptions } = context;
     const event = words[0] === undefined ? cursor.position : parseDestination(context, words[0]);
     const { cause, writes, origins } = cursor.model.findReasons(event);
     const { strong, faint } = style.palette;
@@ -35,7 +39,10 @@ const why: Command = {
     for (const { index, paths } of writes.slice(0, WRITES_SHOWN))
       shown.push(earlier(index), `       ${faint(listPaths(paths, PATHS_SHOWN))}`);
     if (writes.length > WRITES_SHOWN) shown.push(`  and ${writes.length - WRITES_SHOWN} earlier events`);
-    return shown;
+    // No handler runs at a deadline, so its cause may be anywhere in the run.
+    if (event === cursor.model.violation?.eventIndex && cursor.headerAt(event)?.kind === 'deadline')
+      shown.push(...formatStory(withPrintableTexts(storyOf(cursor.model, storyOptions)), style.palette, style.width));
+    return shown.flatMap((text) => text.split('\n'));
   },
 };
 

@@ -4,6 +4,7 @@ import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { EventMoment, OutputLine, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
+import { explainFault } from '../../rendering/fault-text.ts';
 import { describeFiles, describeLoss } from './excerpts.ts';
 import { readLogRecord } from './log-records.ts';
 import { withOwnPlaces } from './own-places.ts';
@@ -162,8 +163,8 @@ function describeFault(fault: Fault, nodes: RunNodes): string {
     return `Fault: ${targets.join(' and ')} ${verbs[targets.length === 1 ? 0 : 1]} until ${until}`;
   }
   const definition = findFaultDefinition(fault.kind);
-  const meaning = definition === undefined || definition.inWords !== undefined ? '' : ` [${definition.summary}]`;
-  return faultInWords(fault, nodes.names) + meaning;
+  if (definition === undefined || definition.inWords !== undefined) return faultInWords(fault, nodes.names);
+  return explainFault(fault, definition, nodes.names);
 }
 
 function describeCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): Fact[] {

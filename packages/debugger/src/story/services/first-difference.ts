@@ -15,6 +15,8 @@ export interface Difference {
   readonly text: string;
   /** The call whose result differs. Undefined if a call is missing or added. */
   readonly fact?: CallFact;
+  /** The node that does not make the call, if it is missing. */
+  readonly omittedBy?: string;
 }
 
 /** Runs the seed of a timeline without its faults and interventions. Returns undefined if a real server is missing for that. */
@@ -47,7 +49,8 @@ export function findFirstDifference(facts: readonly Fact[], healthy: readonly Ru
 }
 
 function compare(fact: CallFact | undefined, usual: RunCall): Difference | undefined {
-  if (fact === undefined) return { atMicros: usual.start.atMicros, text: describeRequest(usual, []) + placeOf(usual) };
+  if (fact === undefined)
+    return { atMicros: usual.start.atMicros, text: describeRequest(usual, []) + placeOf(usual), omittedBy: usual.node };
   if (usual.end === undefined) return undefined;
   const { end } = fact.call;
   const statusOf = (outcome: string): string => outcome.split(',', 1)[0]!;
@@ -61,7 +64,7 @@ function compare(fact: CallFact | undefined, usual: RunCall): Difference | undef
     return undefined;
   return {
     atMicros: Math.max(usual.end.atMicros, fact.at.atMicros),
-    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || (usual.protocol === 'sql' ? 'success' : 'sent'),
+    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || (usual.protocol.startsWith('sql') ? 'success' : 'sent'),
     fact,
   };
 }

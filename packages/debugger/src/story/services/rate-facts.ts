@@ -1,5 +1,6 @@
 /** Rates how much each fact explains a violation, from 0 to 1. */
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
+import { isEchoOf } from '../../model/short-texts.ts';
 import { transactionsIn } from '../transactions.ts';
 import { isCall, isFileCall, isNetworkCall, type CallFact, type Fact, type TextFact } from './facts.ts';
 import type { Identifiers } from './identifiers.ts';
@@ -199,7 +200,12 @@ export class Ratings {
     const last = this.#calls.findLast(
       (fact) => isNetworkCall(fact) && nodes.includes(fact.node) && fact.end !== undefined,
     );
+    const named = this.#calls.findLast(
+      ({ arrival, end, call }) =>
+        arrival && !end && seen.startsWith(`${call.target} `) && seen.includes(` ${call.title}`),
+    );
     return [
+      ...(named === undefined ? [] : [named]),
       ...waiting.slice(0, nodes.length === 0 ? MAX_WAITING : 0),
       ...(causes.length === 0 && last ? [last] : causes),
     ];
@@ -316,10 +322,4 @@ function isNotableOutput(fact: Fact): boolean {
 
 function isSlow({ at, end }: CallFact): boolean {
   return end === undefined || end.atMicros - at.atMicros > SECOND / 2;
-}
-
-/** Whether a note ends with the start of what the violation has seen. */
-export function isEchoOf(seen: string, note: string): boolean {
-  const start = seen.split('\n', 1)[0]!.replace(/ \([^()]*still so after[^()]*\)$/, '');
-  return start.length > 10 && note.includes(start);
 }

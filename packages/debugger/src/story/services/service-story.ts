@@ -7,6 +7,7 @@ import { isCall, type Fact, type TextFact } from './facts.ts';
 import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
+import { describeHandler, describeHoldings, findUnanswered } from './stuck-nodes.ts';
 import { describeReply, type ToldLine } from './tell-calls.ts';
 import { patternOf, Teller } from './teller.ts';
 
@@ -68,6 +69,11 @@ export function tellServices(run: ServiceRun): ServiceStory {
     if (missing !== undefined && /^[[{]\s*\S.*[\]}]$/s.test(fact.call.end?.reply?.body ?? ''))
       teller.addResultRemark(fact, `without ${missing}`);
   }
+  const symptoms = { violation, facts, ending: ratings.ending, difference };
+  for (const fact of new Set(findUnanswered(symptoms))) {
+    const handler = describeHandler(fact.call);
+    if (handler !== undefined) teller.addResultRemark(fact, handler);
+  }
   const tellable = facts.filter((fact) => isTellable(fact, facts, violation));
   addBestFacts(chosen, tellable, ratings, (told) => teller.tell(told).length + extra.length);
   const lines = [...teller.tell(chosen), ...extra].sort((a, b) => a.at.order - b.at.order);
@@ -78,6 +84,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const isNew = omission !== undefined && omission !== difference?.text;
   const closing = [
     ...(isNew ? [`Only the run without faults has this call: ${omission}`] : []),
+    ...describeHoldings(symptoms, run.activity.holdings),
     ...describeAftermath(ratings.ending, run.activity, violation, identifiers.followed),
   ];
   if (untold > 0)

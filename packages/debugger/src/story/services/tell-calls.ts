@@ -73,7 +73,7 @@ export function describeRequest(call: RunCall, wanted: readonly string[]): strin
   if (isPushed(call)) return `${node} ${describeTitle(call, wanted)} from ${target}`;
   const caller = protocol === 'file' ? node : `${node} ${protocol === 'other' ? 'to' : 'calls'} ${target}`;
   // The title of a command or a statement is its text.
-  const isInTitle = protocol === 'redis' || protocol === 'sql' || title.includes(request.body.trim());
+  const isInTitle = protocol === 'redis' || protocol.startsWith('sql') || title.includes(request.body.trim());
   const body = isInTitle ? '' : ` ${excerpt(request.body, BODY_WIDTH, wanted)}`;
   return `${caller}: ${describeTitle(call, wanted)}${body}`;
 }

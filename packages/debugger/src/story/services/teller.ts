@@ -1,10 +1,10 @@
 /** Turns the chosen facts into the lines of a story. */
 import { formatMicros, MILLISECOND, type ReportedViolation } from '@barksim/sim-core';
 import { withRemark } from '../../model/run-event.ts';
+import { isEchoOf } from '../../model/short-texts.ts';
 import { transactionsIn } from '../transactions.ts';
 import { excerpt } from './excerpts.ts';
 import { isCall, isNetworkCall, type CallFact, type Fact, type Moment, type TextFact } from './facts.ts';
-import { isEchoOf } from './rate-facts.ts';
 import { momentOf, tellCall, type ToldLine } from './tell-calls.ts';
 
 const NOTE_WIDTH = 240;

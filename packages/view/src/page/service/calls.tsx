@@ -53,14 +53,15 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
   const { protocol, title, request, start, arrival, end, fault } = call;
   const reply = end?.reply ?? call.partialReply;
   const parent = service.items.value.calls.find(({ id }) => id === call.parent);
-  const moments = protocol === 'file' ? [] : Object.entries({ sent: start, arrived: arrival, ended: end });
+  const moments =
+    protocol === 'file' || protocol === 'sqlite' ? [] : Object.entries({ sent: start, arrived: arrival, ended: end });
   const isTold = fault !== undefined && state.event.value?.story?.includes(fault) === true;
-  const body = protocol === 'sql' ? formatSql(request.body) : formatJson(request.body);
+  const body = protocol.startsWith('sql') ? formatSql(request.body) : formatJson(request.body);
   // The body of a query or a command has all that its title has.
-  const hasTitle = body === '' || (protocol !== 'sql' && protocol !== 'redis');
+  const hasTitle = body === '' || (!protocol.startsWith('sql') && protocol !== 'redis');
   return (
     <section aria-label="Selected request">
-      <h3>{protocol === 'sql' ? 'Query' : protocol === 'file' ? 'File' : 'Request'}</h3>
+      <h3>{protocol.startsWith('sql') ? 'Query' : protocol === 'file' ? 'File' : 'Request'}</h3>
       <p class="meta">
         {nodesOf(call)}
         {moments.map(

@@ -1,0 +1,73 @@
+/** Tells the state of the nodes that explain a hang or a leak: how far a handler has come, and what a node still holds. */
+import { SECOND, type Holding, type ReportedViolation } from '@barksim/sim-core';
+import type { RunActivity, RunCall } from '../../model/run-activity.ts';
+import { isCall, type CallFact, type Fact } from './facts.ts';
+import type { Difference } from './first-difference.ts';
+
+const MAX_NODES = 2;
+const MAX_HOLDINGS = 3;
+/** A little less than the usual timeout of one second, which starts before the request arrives. */
+const HANG_MICROS = 0.9 * SECOND;
+/** The built-in rules for hangs and leaks. What they have seen starts with the name of the node. */
+const ABOUT_HOLDINGS = /^process\/(?:calls-end|answers|no-leak|retries-subside)$/;
+
+export interface Symptoms {
+  readonly violation: ReportedViolation;
+  readonly facts: readonly Fact[];
+  /** The calls that still wait, and what the violation is a reaction to. */
+  readonly ending: readonly Fact[];
+  readonly difference: Difference | undefined;
+}
+
+/** Returns the calls of the ending that their target has got, and has neither answered nor lost in a crash. */
+export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact[] {
+  const lives = facts.filter(({ kind, at }) => kind === 'life' && at.eventIndex < violation.eventIndex);
+  return ending.filter(isCall).filter(({ arrival, end, call }) => {
+    if (arrival === undefined || arrival.eventIndex === violation.eventIndex) return false;
+    // A stream may stay open on purpose.
+    const isStream = call.partialReply !== undefined && !violation.seen.includes(call.title);
+    const hasReply = end === undefined ? isStream : call.end!.reply !== undefined;
+    return !hasReply && !lives.some(({ node, at }) => node === call.target && at.order > arrival.order);
+  });
+}
+
+/** Names the line that the handler of a request has reached, and its first caller in another file. */
+export function describeHandler({ handlerPlaces = [] }: RunCall): string | undefined {
+  const [place] = handlerPlaces;
+  if (place === undefined) return undefined;
+  const caller = handlerPlaces.find(({ file }) => file !== place.file);
+  const from = caller === undefined ? '' : `, called by ${caller.file}:${caller.line}`;
+  return `its handler has come as far as ${place.file}:${place.line}${from}`;
+}
+
+/** Returns a line for each node that is stuck, or none if the violation is neither a hang nor a leak. */
+export function describeHoldings(symptoms: Symptoms, holdings: RunActivity['holdings'] = {}): string[] {
+  const nodes = new Set(findStuckNodes(symptoms, holdings).filter((node) => Object.hasOwn(holdings, node)));
+  return [...nodes].slice(0, MAX_NODES).map((node) => `${node} then has ${listHoldings(holdings[node]!)}`);
+}
+
+function findStuckNodes(symptoms: Symptoms, holdings: NonNullable<RunActivity['holdings']>): string[] {
+  const { violation, facts, ending, difference } = symptoms;
+  if (violation.property.startsWith('process/'))
+    return ABOUT_HOLDINGS.test(violation.property) ? violation.seen.split(' ', 1) : [];
+  if (ending.length > 0 || violation.nodes.length > 0)
+    return findUnanswered(symptoms)
+      .filter(({ arrival, end }) => (end ?? violation).atMicros - arrival!.atMicros >= HANG_MICROS)
+      .map(({ call }) => call.target);
+  // No call leads to the violation, so a node may wait in vain, or may have fallen silent.
+  const waiting = Object.keys(holdings).filter((node) =>
+    holdings[node]!.some(({ kind }) => kind === 'lost connection'),
+  );
+  const { omittedBy, atMicros = 0 } = difference ?? {};
+  const actsLater = facts.some(({ node, at }) => node === omittedBy && at.atMicros >= atMicros);
+  return omittedBy === undefined || actsLater ? waiting : [...waiting, omittedBy];
+}
+
+function listHoldings(holdings: readonly Holding[]): string {
+  const more = holdings.length - MAX_HOLDINGS;
+  return [
+    ...holdings.slice(0, MAX_HOLDINGS).map(({ text }) => text),
+    ...(more > 0 ? [`${more} more`] : []),
+    ...(holdings.some(({ kind }) => kind === 'timer') ? [] : ['no timer']),
+  ].join('; ');
+}

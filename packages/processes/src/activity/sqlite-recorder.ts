@@ -1,0 +1,102 @@
+/** Records the statements on a connection to SQLite, in the same form as those of PostgreSQL. */
+import path from 'node:path/posix';
+import type { Guest } from '../guest/guest.ts';
+import type { SqlValue as SqlText } from '../postgres/conversation.ts';
+import { secretsOfRow, secretsOfStatement } from '../postgres/secret-values.ts';
+import { describeStatement, kindOfStatement } from '../postgres/statement-text.ts';
+import type { Connection } from '../sqlite/connection.ts';
+import type { Statement } from '../sqlite/statement.ts';
+import type { SqlValue } from '../sqlite/values.ts';
+import { currentContext } from './origins.ts';
+import { describeRequest, listRows, outcomeOf } from './sql-recorder.ts';
+
+/** A literal, a quoted name, a comment or a parameter. */
+const TOKEN = /'[^']*'|"[^"]*"|`[^`]*`|--.*|\/\*[^]*?\*\/|\?\d*|[:@$][\p{L}\p{N}_$]+/gu;
+const CHANGE = /^(?:INSERT|REPLACE|UPDATE|DELETE)\b/;
+
+export class SqliteRecorder {
+  readonly #guest: Guest;
+  readonly #connection: Connection;
+  /** The name of the file, without its folder. */
+  readonly #target: string;
+
+  constructor(guest: Guest, connection: Connection, name: string) {
+    this.#guest = guest;
+    this.#connection = connection;
+    this.#target = name === '' || name === ':memory:' ? 'SQLite' : path.basename(name);
+  }
+
+  /** Yields the rows of one execution of a statement, and records it as a call. */
+  *follow(
+    statement: Statement,
+    values: readonly SqlValue[],
+    rows: Iterable<SqlValue[]>,
+  ): Generator<SqlValue[], undefined> {
+    const text = withNumberedParameters(statement);
+    const sent = { text, values: Array.from(values, toText) };
+    this.#noteSecrets(secretsOfStatement(sent));
+    const { name } = kindOfStatement(text);
+    const start = {
+      title: describeStatement(sent),
+      kind: `${name} to ${this.#target}`,
+      request: describeRequest(sent),
+    };
+    // No queue lies between the user's line and SQLite if that line is on the stack.
+    const context = currentContext();
+    const isCertain = context.isCertain === true || context.isOnStack === true;
+    const call = this.#guest.activity!.start(
+      { protocol: 'sqlite', target: this.#target, ...start },
+      { ...context, isCertain },
+    );
+    call.arrive();
+    const result = { columns: statement.columns.map((column) => column.name), rows: [] as SqlText[][] };
+    try {
+      for (const row of rows) {
+        result.rows.push(row.map(toText));
+        this.#noteSecrets(secretsOfRow(result.columns, result.rows.at(-1)!));
+        yield row;
+      }
+    } catch (error) {
+      if (!this.#guest.isDead)
+        call.end(`error: ${error instanceof Error ? error.message : 'thrown by a function'}`, true);
+      throw error;
+    } finally {
+      // The program may stop reading at any row.
+      if (!call.hasEnded && !this.#guest.isDead) {
+        const tag = this.#tagOf(name, result.columns.length > 0 ? result.rows.length : undefined);
+        call.end(outcomeOf([{ tag, ...result }]), false, { body: listRows({ tag, ...result }).join('\n') });
+      }
+    }
+  }
+
+  /** Returns a tag like that of PostgreSQL. `rowCount` is undefined if the statement has no columns. */
+  #tagOf(kind: string, rowCount: number | undefined): string {
+    if (rowCount !== undefined) return `SELECT ${rowCount}`;
+    return CHANGE.test(kind) ? `UPDATE ${this.#connection.changes}` : kind;
+  }
+
+  #noteSecrets(values: readonly string[]): void {
+    for (const value of values) this.#guest.probe.noteSecret(value);
+  }
+}
+
+/** Writes parameters as `$1`, and names in double quotes. */
+function withNumberedParameters({ sql, parameters }: Statement): string {
+  let highest = 0;
+  return sql
+    .trim()
+    .replace(/;$/, '')
+    .replace(TOKEN, (token) => {
+      if (token.startsWith('`')) return `"${token.slice(1, -1)}"`;
+      const isNumbered = token.startsWith('?');
+      const number = isNumbered ? Number(token.slice(1)) || highest + 1 : parameters.indexOf(token) + 1;
+      highest = Math.max(highest, number);
+      return number === 0 ? token : `$${number}`;
+    });
+}
+
+/** A parameter that the program has not bound is null. */
+function toText(value: SqlValue | undefined): SqlText {
+  if (value === undefined || value === null) return null;
+  return typeof value === 'object' ? `\\x${Buffer.from(value).toString('hex')}` : String(value);
+}
