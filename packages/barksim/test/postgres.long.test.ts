@@ -28,6 +28,12 @@ export const atTheEnd = defineScenario({
   nodes: { db: db({ atTheEnd: LOST }), app: program('insert into deposit default values') },
   duration: '2s',
 });
+export const login = defineScenario({
+  name: 'login',
+  nodes: { db: db({ atTheEnd: { fails: 'select 1' } }), app: program("select md5('a') as password") },
+  duration: '1s',
+  faults: [],
+});
 export const idle = defineScenario({ name: 'idle', nodes: { db: db(), app: program('select 1') }, faults: [] });
 export const hanging = defineScenario({
   name: 'hanging',
@@ -120,6 +126,16 @@ describe('a failure file', () => {
     });
     expect(stdout.match(/no deposit is lost/g)!.length).toBeGreaterThan(1);
     expect(stdout + stderr).toContain('the real PostgreSQL runs only on Linux');
+  });
+
+  it('with a credential in its tape causes one warning, and its page has no tape', async () => {
+    const { stderr } = await barksim(['fuzz', 'login', '--seeds', '2', '--workers', '1', '--out', 'out']);
+    expect(stderr.match(/has a credential that db has sent/g)).toHaveLength(1);
+    const page = fs.readdirSync(inProject('out')).find((name) => name.endsWith('.html'));
+    const [, packed] = /id="content">([^<]*)/.exec(fs.readFileSync(inProject(`out/${page}`), 'utf8'))!;
+    const content = zlib.gunzipSync(Buffer.from(packed!, 'base64')).toString();
+    expect(content).toContain('as password');
+    expect(content).not.toMatch(/"tapes"|0cc175b9c0f1/);
   });
 
   it('fails a test without a server', async () => {

@@ -118,6 +118,8 @@ export interface RunReport {
   readonly plan: Plan;
   /** The replies of real servers, by node. Only if there is a violation. */
   readonly tapes?: Readonly<Record<string, string>>;
+  /** The nodes whose tapes have a credential. Tapes are not masked. */
+  readonly tapesWithCredentials?: readonly string[];
   readonly faultsFired: readonly Fault[];
   /** The calls that faults of the kind `call-fault` have affected, in order. */
   readonly affectedCalls: readonly AffectedCall[];

@@ -1,7 +1,7 @@
 /** The HTML page of a failure. */
 import { nameRun, withStory } from '@barksim/debugger';
 import { adaptFailure, readFailureFile, withUsableTapes } from '@barksim/fuzzer';
-import { callFromEventLoop } from '@barksim/sim-core';
+import { callFromEventLoop, withoutTapes } from '@barksim/sim-core';
 import { recordFailure, renderPage, type FailureRun } from '@barksim/view';
 import type { FoundScenario } from '../catalog.ts';
 import { findSimulator } from '../page/find-simulator.ts';
@@ -30,8 +30,8 @@ export async function renderFailurePage(
     runs.push({
       title: failure.foundIn === undefined ? 'Run as found' : 'Smallest run',
       name: nameRun(failure),
-      // The page shows all events.
-      failure: { ...told, lastEvents: [] },
+      // The page shows all events. It has no use for tapes, which are not masked.
+      failure: { ...told, plan: withoutTapes(told.plan), lastEvents: [] },
       command: replayLine(terminal, files[position]!),
       ...(simulator === undefined && {
         recording: await callFromEventLoop(() => recordFailure(scenario, failure)),

@@ -10,6 +10,9 @@ import { printError, type Terminal } from './terminal.ts';
 
 export const DEFAULT_OUT_DIRECTORY = 'barksim-failures';
 
+/** A campaign writes many files, and one warning is enough. */
+const warnedTerminals = new WeakSet<Terminal>();
+
 /** Throws UsageError if files cannot be created in `directory`. Leaves nothing behind. */
 export function checkOutDirectory(directory: string, option = '--out'): void {
   const trial = path.join(directory, `.${randomUUID()}.trial`);
@@ -42,7 +45,13 @@ export function checkWritable(option: string, file: string): void {
  */
 export function saveFailure(terminal: Terminal, directory: string, failure: Failure): string | undefined {
   try {
-    return writeFailureFile(directory, failure);
+    const file = writeFailureFile(directory, failure);
+    const warning = describeCredentials(failure, file);
+    if (warning !== undefined && !warnedTerminals.has(terminal)) {
+      warnedTerminals.add(terminal);
+      printError(terminal, `barksim: ${printable(warning)}`);
+    }
+    return file;
   } catch (error) {
     printError(
       terminal,
@@ -50,6 +59,13 @@ export function saveFailure(terminal: Terminal, directory: string, failure: Fail
     );
     return undefined;
   }
+}
+
+/** Returns a warning if the file of a failure has credentials. */
+export function describeCredentials({ tapesWithCredentials: nodes }: Failure, file: string): string | undefined {
+  if (nodes === undefined) return undefined;
+  const problem = `${file} has a credential that ${nodes.join(' or ')} has sent, and a replay needs it unmasked`;
+  return `${problem}. Unless it is a dummy value, do not commit or upload the failure files of this scenario`;
 }
 
 function removeEmpty(directories: readonly string[]): void {

@@ -3,7 +3,7 @@ import { describeFailure } from '@barksim/debugger';
 import { writeFailureFile, writeShrunkFailure } from '@barksim/fuzzer';
 import type { Failure, Scenario } from '@barksim/sim-core';
 import { quoted } from '../output/command-lines.ts';
-import { describeFileError } from '../output/out-directory.ts';
+import { describeCredentials, describeFileError } from '../output/out-directory.ts';
 import { shrinkFailure } from '../runs.ts';
 import type { SimulationTest } from './options.ts';
 
@@ -33,11 +33,12 @@ export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Fai
   const directory = test.options.failures;
   try {
     const file = writeFailureFile(directory, failure);
-    if (shrunk === undefined) return debugLine(scenario, file);
-    const lines = [debugLine(scenario, writeShrunkFailure(file, shrunk))];
+    const lines = [debugLine(scenario, shrunk === undefined ? file : writeShrunkFailure(file, shrunk))];
     // A planted bug is never fixed.
-    if (replaysFailures && failure.options.bug === null)
+    if (shrunk !== undefined && replaysFailures && failure.options.bug === null)
       lines.push('This file is a test from now on. Commit it with the fix.');
+    const warning = describeCredentials(failure, file);
+    if (warning !== undefined) lines.push(`${warning}.`);
     return lines.join('\n');
   } catch (error) {
     return `Cannot write a failure file to ${directory}: ${describeFileError(error)}`;

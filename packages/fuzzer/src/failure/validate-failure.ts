@@ -67,6 +67,7 @@ const failure = fields(
   {
     failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse }),
     foundIn: fields({ events: count }, { isTimedOut: trueOrFalse }),
+    tapesWithCredentials: listOf(text),
     starvation: anything,
     story,
   },

@@ -5,11 +5,14 @@ import type { ServerLink } from '../real/server-link.ts';
 export class Monitor {
   readonly #link: ServerLink;
   readonly #login: string;
+  readonly #onSecret: (value: string) => void;
   /** Undefined until the first query, and after the server has ended the session. */
   #session: { readonly connection: number; readonly conversation: PostgresConversation } | undefined = undefined;
 
-  constructor(link: ServerLink, database: string) {
+  /** `onSecret` gets the values of secret columns. */
+  constructor(link: ServerLink, database: string, onSecret: (value: string) => void = () => {}) {
     this.#link = link;
+    this.#onSecret = onSecret;
     this.#login = encodeLogin({
       user: 'postgres',
       database,
@@ -31,7 +34,7 @@ export class Monitor {
   }
 
   #open(): { readonly connection: number; readonly conversation: PostgresConversation } {
-    const conversation = new PostgresConversation({});
+    const conversation = new PostgresConversation({ onSecret: this.#onSecret });
     let isClosed = false;
     const connection = this.#link.connect({
       onData: (bytes) => conversation.fromServer(bytes),

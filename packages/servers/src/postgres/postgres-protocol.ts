@@ -60,7 +60,7 @@ export class PostgresProtocol implements Protocol {
     this.server = server;
     this.#link = link;
     this.#host = host;
-    this.#monitor = new Monitor(link, server.database);
+    this.#monitor = new Monitor(link, server.database, (value) => host.probe.noteSecret(value));
     this.checks = new SqlChecks(server, this.#monitor, host);
     if (!(previous instanceof PostgresProtocol)) return;
     this.#transactionCount = previous.#transactionCount;

@@ -66,6 +66,10 @@ export class ServerTape implements Tape {
     return zlib.gzipSync(JSON.stringify({ digest: this.#setup.digest, entries } satisfies Recorded)).toString('base64');
   }
 
+  listOutputs(): string[] {
+    return this.#entries.flatMap(({ reply }) => reply.outputs.map(({ bytes }) => bytes));
+  }
+
   #play(request: ServerRequest): ServerReply | undefined {
     const [hash, reply] = this.#recorded[this.#entries.length] ?? [];
     if (hash !== undefined && hash === hashOf(request)) this.#playedCount += 1;

@@ -72,6 +72,18 @@ it('lets neither a query nor a migration reach a server of this machine', async 
   expect([connectionCount, fs.existsSync(`${folder}/escaped`)]).toEqual([0, false]);
 });
 
+it.each([
+  ['a row for a client', "select 'hunter2-3-4' as password", 'select 1', ['db']],
+  ['a row for a check', 'select 1', "select 'hunter2-3-4' as password", ['db']],
+  ['no credential', "select 'hunter2-3-4' as name", 'select 1', undefined],
+])('says whether the tape of a failure has a credential: %s', async (_name, query, check, nodes) => {
+  const db = bank({ atTheEnd: { fails: check } });
+  const code = `await ask(await connect(), ${JSON.stringify(query)})`;
+  const { report } = await run(scenarioOf(code, { nodes: { db }, duration: '1s' }));
+  expect(report).toMatchObject({ verdict: 'violation', tapes: { db: expect.any(String) } });
+  expect(report.tapesWithCredentials).toEqual(nodes);
+});
+
 it('is an error if a query reads the real machine, and so two runs differ', async () => {
   const scenario = scenarioOf(
     `await ask(await connect(), "select pg_read_file('/proc/sys/kernel/random/uuid', 0, 36)")`,

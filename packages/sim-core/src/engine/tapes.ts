@@ -8,6 +8,8 @@ import { ContractError } from './contract-error.ts';
 export interface Tape {
   /** Returns the text for a failure file. */
   save(): string;
+  /** Returns what the program has sent, as plain text. */
+  listOutputs(): Iterable<string>;
 }
 
 /** The run has left its tape, and the installed program does not give the replies that the tape has up to there. */
@@ -35,5 +37,11 @@ export class Tapes {
   save(): Record<string, string> | undefined {
     if (this.#open.size === 0) return undefined;
     return Object.fromEntries([...this.#open].map(([node, tape]) => [node, tape.save()]));
+  }
+
+  /** Returns the nodes whose tapes have something that `mask` hides. A masked tape would not replay. */
+  findCredentials(mask: (text: string) => string): string[] {
+    const hasCredential = (tape: Tape): boolean => [...new Set(tape.listOutputs())].some((text) => mask(text) !== text);
+    return [...this.#open].flatMap(([node, tape]) => (hasCredential(tape) ? [node] : []));
   }
 }

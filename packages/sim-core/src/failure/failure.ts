@@ -19,6 +19,8 @@ export interface Failure {
   readonly nodeNames: readonly string[];
   /** Settings, faults and interventions. Roles are replaced by the nodes that had them. */
   readonly plan: Plan;
+  /** The nodes whose tapes in `plan` have a credential. Tapes are not masked. */
+  readonly tapesWithCredentials?: readonly string[];
   readonly violation: ReportedViolation;
   readonly events: number;
   /** The run that the shrinker started with. `isTimedOut`: its wall-clock limit has ended the search. */
@@ -65,6 +67,7 @@ export function failureOf(scenario: Scenario, report: RunReport, options?: RunOp
     options: { untilMicros: report.untilMicros, bug: report.bug ?? null, strict: report.strict },
     nodeNames: nodeNamesOf(scenario, report.plan, report.bug),
     plan: report.tapes === undefined ? report.plan : { ...report.plan, tapes: report.tapes },
+    ...(report.tapesWithCredentials && { tapesWithCredentials: report.tapesWithCredentials }),
     violation,
     events: report.events,
     simulatedMicros: report.simulatedMicros,
