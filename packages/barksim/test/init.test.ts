@@ -183,6 +183,27 @@ describe('init in a project with a database', () => {
     expect(await barksim(['run', 'service', '--seed', 'no-faults'])).toMatchObject({ status: 0 });
   });
 
+  it('runs the migration once, and the scenario uses its result', async (context) => {
+    skipUnlessLongRun(context);
+    needPostgres(context);
+    writeFiles({
+      'package.json': JSON.stringify({
+        dependencies: { barksim: '*', pg: '*', knex: '*' },
+        scripts: { start: 'node server.js' },
+      }),
+      'server.js': SERVICE.replace('HOST', 'undefined'),
+      'migrations/1.cjs': `const client = new (require('pg').Client)();
+        client.connect().then(() => client.query('create table item (id int)')).then(() => client.end());`,
+    });
+    installPackages();
+    fs.symlinkSync(fs.realpathSync(new URL('../../servers/node_modules/pg', import.meta.url)), at('node_modules/pg'));
+    fs.mkdirSync(at('node_modules/.bin'), { recursive: true });
+    fs.writeFileSync(at('node_modules/.bin/knex'), '#!/bin/sh\nnode migrations/1.cjs', { mode: 0o755 });
+    const env = { BARKSIM_CACHE: at('cache') };
+    expect((await barksim(['init'], { env })).stderr).toContain('Running `knex migrate:latest`');
+    expect(await barksim(['run', 'service', '--seed', 'no-faults'], { env })).toMatchObject({ status: 0, stderr: '' });
+  });
+
   it.each([
     ['express', 'schema.sql', undefined],
     ['pg', 'migrations/1.js', {}],

@@ -3,7 +3,8 @@ import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
-import { postgresServer, redisServer } from '@barksim/servers';
+import { redisServer } from '@barksim/servers';
+import { postgresServerIn } from '@barksim/servers/internal';
 import { callFromEventLoop, NO_FAULTS, runSeed, ScenarioError, type RunReport, type Scenario } from '@barksim/sim-core';
 import { PACKAGE } from '../templates.ts';
 import { guessRoutes } from './find-routes.ts';
@@ -58,23 +59,11 @@ async function tryCommands(directory: string, start: StartCommand & Servers): Pr
 
 function nodesOf(directory: string, command: StartCommand & Servers): Record<string, NodeProcess> {
   const { file, args, nodeOptions, postgres, redis } = command;
-  const absolute = (name: string): string => path.join(directory, name);
-  const { sql, migrate } = postgres ?? {};
-  // Paths and commands would otherwise be relative to the package of barksim.
-  const schema = {
-    ...(sql && { sql: absolute(sql) }),
-    ...(migrate && {
-      migrate: {
-        command: `cd '${directory.replaceAll("'", "'\\''")}' && PATH="$PWD/node_modules/.bin:$PATH" ${migrate.command}`,
-        inputs: migrate.inputs.map(absolute),
-      },
-    }),
-  };
   const sidecars = redis === 'model' ? [redisServer()] : [];
   return {
-    ...(postgres && { db: postgresServer(schema) }),
+    ...(postgres && { db: postgresServerIn(directory, postgres) }),
     ...(redis === 'real' && { redis: redisServer({ real: true }) }),
-    service: nodeProcess(absolute(file), { ...connectionOptions(command), args, nodeOptions, sidecars }),
+    service: nodeProcess(path.join(directory, file), { ...connectionOptions(command), args, nodeOptions, sidecars }),
   };
 }
 

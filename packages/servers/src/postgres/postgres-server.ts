@@ -24,8 +24,15 @@ import type { CheckedServer } from './sql-checks.ts';
  * });
  */
 export function postgresServer(options: PostgresOptions = {}): NodeProcess {
-  const locate = rememberCaller(postgresServer);
-  const base = baseDirectoryOf(postgresServer);
+  return postgresServerIn(baseDirectoryOf(postgresServer), options, rememberCaller(postgresServer));
+}
+
+/** Like `postgresServer`, with paths and commands that are relative to `base`. */
+export function postgresServerIn(
+  base: string,
+  options: PostgresOptions,
+  locate: CheckedServer['locate'] = () => undefined,
+): NodeProcess {
   checkArguments(locate, () => {
     checkPostgresOptions(options);
     checkInstallationOptions(POSTGRES, options);

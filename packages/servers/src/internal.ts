@@ -1,0 +1,2 @@
+/** For `barksim init`. Not public. */
+export { postgresServerIn } from './postgres/postgres-server.ts';
