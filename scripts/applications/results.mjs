@@ -47,7 +47,8 @@ out the processes of the server.
 - The queues on PostgreSQL commit an order together with its job. No job may be lost, or given to two workers.
 - BullMQ runs a job after its three children. Its Redis syncs each write.
 - A command in the table creates the schema, as the option \`migrate\` of \`postgresServer\`.
-- \`prisma migrate\` has not run, because its engine is not on npm.
+- No case runs \`prisma migrate deploy\`, because its native engine is not on npm. It has run once by hand, with the engine
+  in WebAssembly of Prisma 6.19. So has \`node-pg-migrate up\`.
 `;
 
 /** @returns {Results} */

@@ -127,10 +127,18 @@ async function runStep(
   const details = describeFailure(lastFailure, output) + describeOutput(output);
   if (stall !== undefined) throw new Error(`${name} ${stall}.${details}`);
   const outcome = status === 0 ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
-  const advice =
-    ' without connecting to the database. It must use DATABASE_URL or port 5432, and cannot use the network. ' +
-    'Programs in Go, such as dbmate, cannot connect at all: give their files to the option `sql`';
-  throw new Error(`${name} ${outcome}${hasConnected || status === NOT_FOUND ? '' : advice}.${details}`);
+  const advice = hasConnected || status === NOT_FOUND ? '' : ` without connecting to the database. ${adviseOn(output)}`;
+  throw new Error(`${name} ${outcome}${advice}.${details}`);
+}
+
+/** Returns what may help a command that has not connected. */
+function adviseOn(output: string): string {
+  if (/https:\/\/[^]*\b(?:EAI_AGAIN|ENOTFOUND|EACCES)\b/.test(output))
+    return 'It cannot use the network. If it downloads a part of itself, install that first, as with `npx prisma --version`';
+  return (
+    'It must use DATABASE_URL or port 5432, and cannot use the network. ' +
+    'Programs in Go, such as dbmate, cannot connect at all: give their files to the option `sql`'
+  );
 }
 
 /** Returns why a command that prints nothing and gets no reply has to be killed, or undefined. */

@@ -32,6 +32,14 @@ it('names the option that creates a missing user', () => {
   );
 });
 
+it('says that a command cannot download a part of itself', () => {
+  const command = 'echo request to https://tool.example/engine.gz failed: getaddrinfo EAI_AGAIN; exit 1';
+  const db = postgresServer({ migrate: { command, inputs: ['test/postgres/schema.sql'] } });
+  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(
+    'If it downloads a part of itself, install that first',
+  );
+});
+
 it('runs numbered files in their order, without the parts that undo them', () => {
   const sql = writeFiles({
     'V2.sql': '-- migrate:up\ncreate table item ();\n-- migrate:down\ndrop table item;',
