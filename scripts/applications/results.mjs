@@ -45,6 +45,8 @@ out the processes of the server.
 
 - The SQL clients make concurrent transfers. After each commit, each balance must follow from the transfers.
 - The queues on PostgreSQL commit an order together with its job. No job may be lost, or given to two workers.
+- graphile-worker often gives no right answer. It caches the failure of its first query for tasks, and then runs no job
+  until its restart, also in plain Node.js. After late faults, the 3 s before its retry also outlast the run.
 - BullMQ runs a job after its three children. Its Redis syncs each write.
 - A command in the table creates the schema, as the option \`migrate\` of \`postgresServer\`.
 - No case runs \`prisma migrate deploy\`, because its native engine is not on npm. It has run once by hand, with the engine
