@@ -1,8 +1,8 @@
 /** The faults of the real PostgreSQL, as its clients see them. */
 import { beforeEach, expect, it } from 'vitest';
-import { MILLISECOND, SECOND, type Fault } from '@barksim/sim-core';
+import { callFromEventLoop, MILLISECOND, SECOND, WorldSource, type Fault } from '@barksim/sim-core/internal';
 import { needPostgres } from '../installed-servers.ts';
-import { bank, printedBy } from './run-sql.ts';
+import { bank, printedBy, scenarioOf } from './run-sql.ts';
 
 beforeEach(needPostgres);
 
@@ -44,6 +44,30 @@ it.each([
     { faults: [{ kind: 'crash', ...DURING }] },
   );
   expect(printed).toEqual(['ok', `1 ${count}`]);
+});
+
+it('gets all its kinds of faults in a scenario that names none', async () => {
+  const code = `for (;; await sleep(300)) {
+    const a = await connect().catch(() => {});
+    if (a) await ask(a, 'insert into payment default values; select pg_sleep(0.2)').then(() => a.end());
+  }`;
+  const scenario = scenarioOf(code, { faults: undefined });
+  const hitsServer = (fault: Fault): boolean =>
+    fault.kind === 'call-fault' ? fault.call?.endsWith(' to db') === true : 'nodes' in fault && fault.nodes.includes(0);
+  const plans = await callFromEventLoop(() =>
+    Array.from({ length: 200 }, (_, seed) => new WorldSource(scenario, String(seed), {}).plan),
+  );
+  const kinds = new Set(plans.flatMap(({ faults }) => faults.filter(hitsServer).map(({ kind }) => kind)));
+  expect([...kinds]).toEqual(
+    expect.arrayContaining([
+      'crash',
+      'pause',
+      'slow-commits',
+      'terminated-sessions',
+      'too-many-connections',
+      'call-fault',
+    ]),
+  );
 });
 
 it('replies after a pause', async () => {
