@@ -18,6 +18,8 @@ export interface Protocol {
   readonly refusal: string;
   /** Follows a connection of the node `client`. */
   openSession?(client: string): Session;
+  /** Replaces commands of a client that would leave the simulation. */
+  adaptInput?(bytes: string): string;
   terminateSession(connection: number): void;
   /** Runs after each input, and may use the link. Returns the monotonic time at which it must run again. */
   afterInput?(isTick: boolean): Micros | undefined;
@@ -100,7 +102,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
         const client = this.#clients.get(input.client) ?? this.#connect(input.client, input.address);
         if (client === 'refused') return;
         client.session?.onInput(input.bytes);
-        return link.send(client.connection, input.bytes);
+        return link.send(client.connection, this.protocol.adaptInput?.(input.bytes) ?? input.bytes);
       }
       case 'close': {
         const client = this.#clients.get(input.client);

@@ -33,6 +33,9 @@ const KEEP_ALIVE_MILLIS = 300_000;
 const SELF_TEST =
   'TIME\r\nSADD set a b c d e f g h\r\nSPOP set 4\r\nSET key 1 EX 25\r\nBLPOP none 20\r\nPTTL key\r\nECHO awake\r\n';
 
+/** At these commands, Redis 8 waits for another thread. A client cannot tell ASYNC from SYNC. */
+const SYNC_FLUSH = /(?<=(?:^|\r\n)\*2\r\n\$[78]\r\nflush(?:all|db)\r\n)\$4\r\nsync\r\n/gi;
+
 /** The reply to INFO, up to its first section. */
 const INFO_START = /([$=])(\d+)\r\n(txt:|)(?=# [A-Z]\w+\r\n\w+:)/;
 /** The other fields tell about the real machine, such as its memory. */
@@ -86,6 +89,7 @@ function createProtocol(link: ServerLink): Protocol {
     // Redis does nothing else during a sync.
     maxSyncMicros: MILLISECOND,
     refusal: '-ERR max number of clients reached\r\n',
+    adaptInput: (bytes) => bytes.replace(SYNC_FLUSH, () => '$5\r\nASYNC\r\n'),
     terminateSession: (connection) => link.close(connection),
     query,
   };

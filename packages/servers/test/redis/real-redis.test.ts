@@ -73,8 +73,9 @@ describe('the real Redis', () => {
   it('replies to FLUSHALL without waiting for a timer', async () => {
     const program = `
       for (let round = 0; round < 30; round += 1) await ask('SET key a', 'FLUSHALL', 'FLUSHDB');
-      console.log(performance.now() < 400 || performance.now());`;
-    expect(await run(program, [], { persistence: 'never' })).toEqual(['true']);
+      for (let round = 0; round < 30; round += 1) await ask('SET key a', '*2', '$8', 'flushall', '$4', 'SYNC');
+      console.log(await ask('DBSIZE'), performance.now() < 800 || performance.now());`;
+    expect(await run(program, [], { persistence: 'never' })).toEqual([':0 true']);
   });
 
   it.each([
