@@ -11,6 +11,7 @@
 
 #include <dlfcn.h>
 #include <errno.h>
+#include <pwd.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -196,6 +197,14 @@ void *shmat(int id, const void *address, int flags) {
   if (is_scheduled && shmctl(id, IPC_STAT, &segment) == 0 && segment.shm_cpid == syscall(SYS_getpid))
     shmctl(id, IPC_RMID, NULL);
   return memory;
+}
+
+/* A container may run with a user id that has no name. `initdb` insists on one. */
+struct passwd *getpwuid(uid_t id) {
+  static struct passwd nameless = {.pw_name = "barksim", .pw_passwd = "", .pw_gecos = "", .pw_dir = "/", .pw_shell = ""};
+  struct passwd *entry = REAL(getpwuid)(id);
+  nameless.pw_uid = id;
+  return entry != NULL ? entry : &nameless;
 }
 
 /* ---- Sockets ---- */

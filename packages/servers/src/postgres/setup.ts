@@ -8,7 +8,7 @@ import { encodeLogin, encodeMessage } from '@barksim/processes/internal';
 import { cachedFile, digestOf } from '../real/cache.ts';
 import { captureImage, IMAGE_FORMAT, readImage, writeImage } from '../real/image.ts';
 import { findInstallation, type Installation } from '../real/installation.ts';
-import { findLibrary } from '../real/library.ts';
+import { copyLibrary } from '../real/library.ts';
 import { runSelfTest } from '../real/self-test.ts';
 import { createServerDirectory, SERVER_ENVIRONMENT, SERVER_USER } from '../real/server-directory.ts';
 import type { ServerSetup } from '../real/server-tape.ts';
@@ -93,10 +93,11 @@ function toolOf({ binary }: Installation, name: string): string {
 }
 
 function initialize(installation: Installation, imageFile: string): void {
-  // A missing compiler should not be reported only after `initdb`.
-  findLibrary();
   const directory = createServerDirectory();
   try {
+    // The library gives a name to a user who has none.
+    copyLibrary(path.join(directory, 'lockstep.so'));
+    const env = { ...SERVER_ENVIRONMENT, LD_PRELOAD: './lockstep.so' };
     const initdb = toolOf(installation, 'initdb');
     // Each run restores the first segment of the log, so it is small.
     const args = [
@@ -112,7 +113,7 @@ function initialize(installation: Installation, imageFile: string): void {
       '--no-sync',
       '--wal-segsize=1',
     ];
-    const options = { ...SERVER_USER, cwd: directory, env: SERVER_ENVIRONMENT, encoding: 'utf8' } as const;
+    const options = { ...SERVER_USER, cwd: directory, env, encoding: 'utf8' } as const;
     const { status, error, stderr } = spawnSync(initdb, args, options);
     const asNobody = error !== undefined && 'uid' in SERVER_USER ? '. For root, it runs as the user nobody' : '';
     if (status !== 0)

@@ -12,13 +12,19 @@ const SOURCES = ['lockstep.h', 'scheduler.c', 'interpose.c', 'migration.c'];
 let library: string | undefined;
 
 /** Returns the path of the library. Throws ScenarioError if it is not shipped for this system and cannot be compiled. */
-export function findLibrary(): string {
+function findLibrary(): string {
   if (library !== undefined) return library;
   const directory = fileURLToPath(new URL('../../native/', import.meta.url));
   const name = nameOfLibrary(directory);
   const shipped = path.join(directory, name);
   library = fs.existsSync(shipped) && canLoad(shipped) ? shipped : cachedFile(name, (file) => compile(directory, file));
   return library;
+}
+
+/** Copies the library into the directory of a server, whose user may be unable to read the original. */
+export function copyLibrary(file: string): void {
+  fs.copyFileSync(findLibrary(), file);
+  fs.chmodSync(file, 0o755);
 }
 
 /** Compiles the library beside its sources, where `findLibrary` looks first. Throws ScenarioError if that fails. */

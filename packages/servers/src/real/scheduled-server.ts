@@ -8,7 +8,7 @@ import path from 'node:path';
 import { ContractError, ScenarioError, type Micros } from '@barksim/sim-core';
 import { captureImage, restoreImage, type Image } from './image.ts';
 import type { Installation } from './installation.ts';
-import { findLibrary } from './library.ts';
+import { copyLibrary } from './library.ts';
 import { createServerDirectory, REQUESTS, SERVER_ENVIRONMENT, SERVER_USER } from './server-directory.ts';
 
 /** In the order of `enum operation`. `boot` first kills a server that still runs. */
@@ -89,8 +89,7 @@ export class ScheduledServer {
     const env = { ...SERVER_ENVIRONMENT, LD_PRELOAD: '../lockstep.so' };
     const options = { ...SERVER_USER, cwd: this.#data };
     try {
-      fs.copyFileSync(findLibrary(), this.library);
-      fs.chmodSync(this.library, 0o755);
+      copyLibrary(this.library);
       restoreImage(this.#data, image);
       // A server that ignores the library would start for real.
       checkPreloading(installation, { ...options, env });

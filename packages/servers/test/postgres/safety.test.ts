@@ -1,4 +1,5 @@
 /** The real PostgreSQL stays inside the simulation, and its own failures are errors of the harness. */
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -7,9 +8,10 @@ import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { SECOND, withoutGuards } from '@barksim/sim-core/internal';
 import { postgresServer } from '../../src/index.ts';
+import { copyLibrary } from '../../src/real/library.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { listServerProcesses, type ServerProcess } from '../server-processes.ts';
-import { bank, printedBy, run, scenarioOf } from './run-sql.ts';
+import { bank, printedBy, run, scenarioOf, writeFiles } from './run-sql.ts';
 
 beforeEach(needPostgres);
 
@@ -82,6 +84,13 @@ it.each([
   const { report } = await run(scenarioOf(code, { nodes: { db }, duration: '1s' }));
   expect(report).toMatchObject({ verdict: 'violation', tapes: { db: expect.any(String) } });
   expect(report.tapesWithCredentials).toEqual(nodes);
+});
+
+it('gives a name to a user id that has none, which initdb needs', () => {
+  const folder = writeFiles({ 'name.c': '#include <pwd.h>\nint main(void) { return getpwuid(1987654321) == 0; }' });
+  copyLibrary(`${folder}/lockstep.so`);
+  const statusOf = (command: string): number | null => spawnSync(command, { cwd: folder, shell: true }).status;
+  expect(['cc name.c', './a.out', 'LD_PRELOAD=./lockstep.so ./a.out'].map(statusOf)).toEqual([0, 1, 0]);
 });
 
 it('is an error if a query reads the real machine, and so two runs differ', async () => {
