@@ -164,6 +164,10 @@ describe('a failure file', () => {
       return JSON.stringify(failure);
     });
     expect(await replay(small)).toMatchObject({ outcome: 'reproduced' });
+    const refused = await barksim(['debug', small], { input: 'violation\nquery select 1\n' });
+    expect(refused.stdout + refused.stderr).toMatch(
+      /replies of PostgreSQL 1\d.* for db, and the installed .* remove `tapes`/s,
+    );
     edit('bank.js', (text) => text.replace('select balance', 'SELECT balance'));
     expect(await replay(small)).toMatchObject({ outcome: 'reproduced' });
     expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({ status: 0, stderr: '' });

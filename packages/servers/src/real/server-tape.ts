@@ -26,6 +26,8 @@ interface Entry {
 /** A tape in a failure file, as compressed JSON. Of each request, it has only a hash. */
 interface Recorded {
   readonly digest: string;
+  /** Such as `PostgreSQL 16.4`. */
+  readonly server: string | undefined;
   readonly entries: readonly (readonly [request: string, reply: ServerReply])[];
 }
 
@@ -40,12 +42,15 @@ export class ServerTape implements Tape {
   #recorded: Recorded['entries'];
   /** The number of entries that come from the recorded tape. */
   #playedCount = 0;
+  /** The name of the server that has given the replies. */
+  #server: string | undefined;
 
   constructor(setup: ServerSetup, node: string, recorded: string | undefined) {
     this.#setup = setup;
     this.#node = node;
-    const { digest, entries = [] } = recorded === undefined ? {} : withoutGuards(() => decode(recorded, node));
+    const { digest, server, entries = [] } = recorded === undefined ? {} : withoutGuards(() => decode(recorded, node));
     this.#recorded = digest === setup.digest ? entries : [];
+    this.#server = server;
   }
 
   readonly exchange: Exchange = (request) => {
@@ -63,7 +68,8 @@ export class ServerTape implements Tape {
 
   save(): string {
     const entries = this.#entries.map(({ request, reply }) => [hashOf(request), reply] as const);
-    return zlib.gzipSync(JSON.stringify({ digest: this.#setup.digest, entries } satisfies Recorded)).toString('base64');
+    const recorded: Recorded = { digest: this.#setup.digest, server: this.#server, entries };
+    return zlib.gzipSync(JSON.stringify(recorded)).toString('base64');
   }
 
   listOutputs(): string[] {
@@ -86,9 +92,11 @@ export class ServerTape implements Tape {
     for (const [position, { request, reply }] of this.#entries.entries()) {
       if (isSame(instance.exchange(request), reply)) continue;
       if (position >= this.#playedCount) throw instance.nondeterministic();
-      const problem = `the installed ${instance.name} does not give the replies that the failure file has for ${this.#node}`;
-      throw new StaleTapeError(`${problem}. Remove \`tapes\` from the file, to run its plan with this server`);
+      const problem = `the failure file has the replies of ${this.#server ?? 'another server'} for ${this.#node}`;
+      const remedy = 'Use the same build, or remove `tapes` from the file to run its plan with this one';
+      throw new StaleTapeError(`${problem}, and the installed ${instance.name} replies differently. ${remedy}`);
     }
+    this.#server = instance.name;
     instance.owner = this;
     return instance;
   }
