@@ -18,7 +18,7 @@ export interface PostgresOptions extends Partial<PortOptions>, InstallationOptio
   readonly sql?: string | readonly string[];
   /** Settings of `postgresql.conf`, such as `{ max_connections: 20 }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
-  /** Queries that must return no rows after each commit. */
+  /** Queries that must return no rows after each commit. One cannot run while a client has locked its whole table. */
   readonly always?: SqlChecks;
   /** Queries that must return no rows at the end of a run. Without `duration`, the run waits for them. */
   readonly atTheEnd?: SqlChecks;
