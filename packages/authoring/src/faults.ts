@@ -22,7 +22,7 @@ import { toMicros, type Duration } from './duration.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { CallAimer } from './swarm/aim-at-calls.ts';
 import { drawSwarmFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
-import { drawOutage, drawSlowCalls, type Dependency, type FocusOptions } from './swarm/focused-runs.ts';
+import { drawFocusedRun, type Dependency, type FocusOptions } from './swarm/focused-runs.ts';
 import { isFutile } from './swarm/futile-kinds.ts';
 import { mixOf } from './swarm/run-mix.ts';
 import type { FaultNeeds } from './workload/draw-workload.ts';
@@ -172,8 +172,7 @@ export class FaultPlan {
     const random = streams.stream('faults/aims');
     let aimed: Fault[] = [];
     if (mix.sort === 'aims' || mix.sort === 'aims-and-swarm') aimed = aimer?.drawRun(random, mix.turn) ?? [];
-    else if (mix.sort === 'focus' && mix.focus === 'slow-calls') aimed = aimer ? drawSlowCalls(random, options) : [];
-    else if (mix.sort === 'focus') aimed = drawOutage(random, mix, options);
+    if (mix.sort === 'focus') aimed = drawFocusedRun(random, mix, options);
     if (aimed.length > 0 && mix.sort !== 'aims-and-swarm') return aimed;
     return [...aimed, ...this.#drawSwarm(streams, targets, rehearsal, aimer)];
   }
@@ -182,7 +181,7 @@ export class FaultPlan {
   loadFor({ seed }: RandomStreams, targets: Pick<FaultTargets, 'dependencies'>): FaultNeeds['load'] {
     const mix = mixOf(seed);
     const focus = mix.sort === 'focus' ? mix.focus : undefined;
-    if (focus === 'slow-calls' && this.#isDrawn('call-fault')) return 'busy';
+    if ((focus === 'slow-calls' || focus === 'busy-deploy') && this.#isDrawn('call-fault')) return 'busy';
     return focus === 'long-outage' && this.#dependenciesOf(targets).length > 0 ? 'long' : 'usual';
   }
 
@@ -239,6 +238,9 @@ export class FaultPlan {
       ...targets,
       rehearsal: { ...rehearsal, timeouts: this.timeoutsOf(rehearsal) },
       dependencies: this.#dependenciesOf(targets),
+      deployed: this.#isDrawn('deploy') ? (targets.deployed ?? []) : [],
+      delaysCalls: this.#isDrawn('call-fault'),
+      trustsMonotonicClocks: false,
       stops,
       stopsKnownNodes: this.#limits.impaired !== undefined,
     };

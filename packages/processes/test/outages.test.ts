@@ -66,10 +66,10 @@ describe('the default faults', () => {
     expect(violatedIn(await runsWith('refused-connections', subscribing('Infinity'), 3))).toEqual([]);
   });
 
-  it('have short and long outages, and a start during one, within 30 seeds', async () => {
+  it('have short and long outages, and a start during one, within 36 seeds', async () => {
     const scenario = subscribing('3');
     const plans = await callFromEventLoop(() =>
-      Array.from({ length: 30 }, (_, seed) => scenario.draw(new SeededStreams(String(seed))).faults),
+      Array.from({ length: 36 }, (_, seed) => scenario.draw(new SeededStreams(String(seed))).faults),
     );
     const outages = plans.filter((faults) => faults.some(({ kind }) => kind === 'refused-connections'));
     expect(outages.map((faults) => faults.map(({ kind }) => kind))).toEqual([

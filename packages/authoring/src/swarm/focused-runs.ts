@@ -6,10 +6,12 @@
  * |---|---|
  * | `outage` | reconnects, and retries that give up |
  * | `slow-calls` | the order of concurrent work (Node.fz: Davis et al., EuroSys 2017) |
+ * | `busy-deploy` | the handler of SIGTERM |
  * | `long-outage` | circuit breakers, backoff, and queues that fill |
  * | `start-in-outage` | the start of a program |
  */
 import {
+  findFaultDefinition,
   MILLISECOND,
   SECOND,
   shuffled,
@@ -19,14 +21,22 @@ import {
   type Micros,
   type NodeId,
   type RandomStream,
+  type SwarmCluster,
 } from '@barksim/sim-core';
 import type { RehearsedCall } from '../rehearsal.ts';
 import type { AimOptions } from './aim-at-calls.ts';
 
-export type Focus = 'outage' | 'slow-calls' | 'long-outage' | 'start-in-outage';
+export type Focus = 'outage' | 'slow-calls' | 'busy-deploy' | 'long-outage' | 'start-in-outage';
 
 /** The runs with a focus take these in turn. */
-export const FOCUSES: readonly Focus[] = ['outage', 'slow-calls', 'long-outage', 'slow-calls', 'start-in-outage'];
+export const FOCUSES: readonly Focus[] = [
+  'outage',
+  'slow-calls',
+  'busy-deploy',
+  'long-outage',
+  'slow-calls',
+  'start-in-outage',
+];
 
 const MAX_SLOW_CALLS = 24;
 /** A slow call takes at most this long, so that it seldom reaches a timeout that the rehearsal has not shown. */
@@ -39,14 +49,28 @@ export interface Dependency {
   readonly callers: readonly NodeId[];
 }
 
-export interface FocusOptions extends AimOptions {
+/** The lists are empty, and the flag is false, if the scenario does not draw that kind of fault. */
+export interface FocusOptions extends AimOptions, SwarmCluster {
   readonly dependencies: readonly Dependency[];
+  readonly deployed: NonNullable<SwarmCluster['deployed']>;
+  readonly delaysCalls: boolean;
 }
 
-/** Returns the faults of an outage. `turn` counts the runs with this focus, which take the dependencies in turn. */
-export function drawOutage(
+/** `turn` counts the runs with this focus. They take the dependencies, or the deployed groups, in turn. */
+export interface FocusedRun {
+  readonly focus: Focus;
+  readonly turn: number;
+}
+
+/** Returns the faults of a run, or none if the scenario cannot have that trouble. */
+export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
+  if (run.focus === 'slow-calls') return drawSlowCalls(random, options);
+  return run.focus === 'busy-deploy' ? drawBusyDeploy(random, run, options) : drawOutage(random, run, options);
+}
+
+function drawOutage(
   random: RandomStream,
-  { focus, turn }: { readonly focus: Focus; readonly turn: number },
+  { focus, turn }: FocusedRun,
   { dependencies, servers, stops, endMicros }: FocusOptions,
 ): Fault[] {
   if (dependencies.length === 0) return [];
@@ -62,7 +86,8 @@ export function drawOutage(
 }
 
 /** Returns delays of many requests and replies, each within its timeout. No call fails, but calls overtake each other. */
-export function drawSlowCalls(random: RandomStream, { rehearsal, groups, endMicros }: AimOptions): CallFault[] {
+function drawSlowCalls(random: RandomStream, { rehearsal, groups, endMicros, delaysCalls }: FocusOptions): CallFault[] {
+  if (!delaysCalls) return [];
   const sharePpm = random.pick([200_000, 400_000]);
   const calls = rehearsal.calls.filter(
     ({ medium, group }) => (medium === 'http' || medium === 'stream') && (groups[group] ?? []).length > 0,
@@ -87,6 +112,16 @@ export function drawSlowCalls(random: RandomStream, { rehearsal, groups, endMicr
       at: 0,
       until: endMicros,
     }));
+}
+
+/** A request takes milliseconds, so a deploy at a random time seldom meets one. Slow calls keep requests in progress. */
+function drawBusyDeploy(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): Fault[] {
+  const { deployed, endMicros } = options;
+  const slowCalls = drawSlowCalls(random, options);
+  if (deployed.length === 0 || slowCalls.length === 0) return [];
+  const cluster = { ...options, deployed: [deployed[turn % deployed.length]!] };
+  const at = random.int(Math.ceil(endMicros / 20), Math.ceil(endMicros / 3));
+  return [...slowCalls, ...findFaultDefinition('deploy')!.draw({ random, cluster, at, until: endMicros })];
 }
 
 function occurrencesOf(call: RehearsedCall, count: number): { call: RehearsedCall; occurrence: number }[] {

@@ -1,12 +1,12 @@
 /** Decides from the seed alone which sources of faults a run has. Campaigns therefore share nothing between runs. */
 import { SeededStreams } from '@barksim/sim-core';
-import { FOCUSES, type Focus } from './focused-runs.ts';
+import { FOCUSES, type FocusedRun } from './focused-runs.ts';
 
-/** `turn` counts the runs of the same sort, from 0. */
+/** `turn` counts the runs with aims, from 0. */
 export type RunMix =
   | { readonly sort: 'swarm' }
   | { readonly sort: 'aims' | 'aims-and-swarm'; readonly turn: bigint }
-  | { readonly sort: 'focus'; readonly focus: Focus; readonly turn: number };
+  | ({ readonly sort: 'focus' } & FocusedRun);
 
 /** Consecutive seeds take these in turn. */
 const SORTS = ['swarm', 'aims', 'aims-and-swarm', 'focus', 'aims', 'aims-and-swarm'] as const;
