@@ -26,6 +26,8 @@ export function resolve(
   nextResolve: (specifier: string, context?: Partial<ResolveHookContext>) => Awaitable<ResolveFnOutput>,
 ): Awaitable<ResolveFnOutput> {
   if (/^barksim(\/|$)/.test(specifier)) return nextResolve(specifier, { ...context, parentURL: import.meta.url });
+  // Hooks in this thread also get `require`, which finds its files by itself and accepts no URL.
+  if (context.conditions.includes('require')) return nextResolve(specifier, context);
   const { parentURL } = context;
   if (parentURL?.startsWith('file:') !== true || parentURL.includes('/node_modules/'))
     return nextResolve(specifier, context);

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import { resolve } from '../src/config/typescript-hooks.ts';
+
+it.each([
+  ['import', new URL('../package.json', import.meta.url).href],
+  ['require', '../package.json'],
+])('a relative %s gets a specifier that Node.js accepts', (condition, passed) => {
+  const context = { conditions: [condition, 'node'], importAttributes: {}, parentURL: import.meta.url };
+  expect(resolve('../package.json', context, (url) => ({ url }))).toEqual({ url: passed });
+});
