@@ -210,7 +210,7 @@ describe('a statement of SQLite', () => {
     const app = `${OPEN}
       const insert = db.prepare('insert or abort into user (name, \`password\`) values (?, :word)');
       insert.run('a?', { word: 'hunter2-value' }); // insert
-      try { insert.run('a?', { word: 'abc' }) } catch {} // again
+      try { insert.run('a?', { word: 'abc' }) } catch (error) { setTimeout(() => {}, error.stack.length) } // again
       db.prepare("select * from user where name <> '?' and password = ?").get('hunter2-value'); // select`;
     const activity = await record({ app });
     const calls = activity.calls.filter(({ protocol }) => protocol === 'sqlite');

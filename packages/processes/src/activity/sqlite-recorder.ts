@@ -14,6 +14,14 @@ import { describeRequest, listRows, outcomeOf } from './sql-recorder.ts';
 const TOKEN = /'[^']*'|"[^"]*"|`[^`]*`|--.*|\/\*[^]*?\*\/|\?\d*|[:@$][\p{L}\p{N}_$]+/gu;
 const CHANGE = /^(?:INSERT|REPLACE|UPDATE|DELETE)\b/;
 
+/** It does not wrap the execution, because the stack traces of errors must be the same without a recorder. */
+export interface RecordedExecution {
+  addRow(row: readonly SqlValue[]): void;
+  fail(error: unknown): void;
+  /** Does nothing after `fail`. */
+  end(): void;
+}
+
 export class SqliteRecorder {
   readonly #guest: Guest;
   readonly #connection: Connection;
@@ -26,12 +34,8 @@ export class SqliteRecorder {
     this.#target = name === '' || name === ':memory:' ? 'SQLite' : path.basename(name);
   }
 
-  /** Yields the rows of one execution of a statement, and records it as a call. */
-  *follow(
-    statement: Statement,
-    values: readonly SqlValue[],
-    rows: Iterable<SqlValue[]>,
-  ): Generator<SqlValue[], undefined> {
+  /** Starts the call for one execution of a statement. */
+  begin(statement: Statement, values: readonly SqlValue[]): RecordedExecution {
     const text = withNumberedParameters(statement);
     const sent = { text, values: Array.from(values, toText) };
     this.#noteSecrets(secretsOfStatement(sent));
@@ -50,23 +54,21 @@ export class SqliteRecorder {
     );
     call.arrive();
     const result = { columns: statement.columns.map((column) => column.name), rows: [] as SqlText[][] };
-    try {
-      for (const row of rows) {
+    const isOpen = (): boolean => !call.hasEnded && !this.#guest.isDead;
+    return {
+      addRow: (row) => {
         result.rows.push(row.map(toText));
         this.#noteSecrets(secretsOfRow(result.columns, result.rows.at(-1)!));
-        yield row;
-      }
-    } catch (error) {
-      if (!this.#guest.isDead)
-        call.end(`error: ${error instanceof Error ? error.message : 'thrown by a function'}`, true);
-      throw error;
-    } finally {
-      // The program may stop reading at any row.
-      if (!call.hasEnded && !this.#guest.isDead) {
+      },
+      fail(error) {
+        if (isOpen()) call.end(`error: ${error instanceof Error ? error.message : 'thrown by a function'}`, true);
+      },
+      end: () => {
+        if (!isOpen()) return;
         const tag = this.#tagOf(name, result.columns.length > 0 ? result.rows.length : undefined);
         call.end(outcomeOf([{ tag, ...result }]), false, { body: listRows({ tag, ...result }).join('\n') });
-      }
-    }
+      },
+    };
   }
 
   /** Returns a tag like that of PostgreSQL. `rowCount` is undefined if the statement has no columns. */

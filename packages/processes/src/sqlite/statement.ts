@@ -79,26 +79,35 @@ export class Statement {
   }
 
   /** Runs the statement, and yields its rows. It is reset when the iteration ends. */
-  rows(): Generator<SqlValue[], undefined> {
-    return this.#connection.recorder?.follow(this, this.#values, this.#step()) ?? this.#step();
-  }
-
-  *#step(): Generator<SqlValue[], undefined> {
+  *rows(): Generator<SqlValue[], undefined> {
     const [connection, wasm] = [this.#connection, this.#wasm];
     connection.applyWalDefault();
+    const recorded = connection.recorder?.begin(this, this.#values);
+    const check = (status: number): number => {
+      try {
+        return connection.check(status);
+      } catch (error) {
+        recorded?.fail(error);
+        throw error;
+      }
+    };
     let isFailing = false;
     try {
-      while (connection.check(wasm.c.sqlite3_step(this.#handle)) === code.ROW)
-        yield Array.from({ length: wasm.c.sqlite3_column_count(this.#handle) }, (_, at) =>
+      while (check(wasm.c.sqlite3_step(this.#handle)) === code.ROW) {
+        const row = Array.from({ length: wasm.c.sqlite3_column_count(this.#handle) }, (_, at) =>
           readValue(wasm, wasm.c.sqlite3_column_value(this.#handle, at)),
         );
+        recorded?.addRow(row);
+        yield row;
+      }
     } catch (error) {
       isFailing = true;
       throw error;
     } finally {
       // A reset commits a write whose rows were not all read, which can fail.
       const status = this.reset();
-      if (!isFailing) connection.check(status);
+      if (!isFailing) check(status);
+      recorded?.end();
     }
   }
 
