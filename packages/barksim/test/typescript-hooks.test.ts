@@ -5,6 +5,11 @@ it.each([
   ['import', new URL('../package.json', import.meta.url).href],
   ['require', '../package.json'],
 ])('a relative %s gets a specifier that Node.js accepts', (condition, passed) => {
-  const context = { conditions: [condition, 'node'], importAttributes: {}, parentURL: import.meta.url };
+  const context = {
+    conditions: [condition, 'node'],
+    importAttributes: {},
+    importAssertions: {},
+    parentURL: import.meta.url,
+  };
   expect(resolve('../package.json', context, (url) => ({ url }))).toEqual({ url: passed });
 });
