@@ -73,6 +73,9 @@ const UNNAMED = [
   /:\/\/[^\s:/?#@]{0,256}:([^\s/?#]{1,256})@/dg,
   /:\/\/([^\s:/?#@]{16,256})@/dg,
   /\bBearer ([\w.~+/=-]{16,}|(?=[\w.~+/=-]*\d)[\w.~+/=-]{6,})/dg,
+  // The last argument of AUTH, also as a part of HELLO, in the protocol of Redis.
+  /\*2\r\n\$4\r\nAUTH\r\n\$\d+\r\n([^\r]+)/dgi,
+  /(?:\*3|HELLO\r\n\$1\r\n\d)\r\n\$4\r\nAUTH\r\n\$\d+\r\n[^\r]*\r\n\$\d+\r\n([^\r]+)/dgi,
   /--(?:password|token|secret|api-key)[\s,'"]+([^\s,'"-][^\s,'"]*)/dg,
 ];
 
@@ -292,7 +295,7 @@ export class Secrets {
 
   #maskText(text: string, isOpen = false): string {
     if (text.length < MIN_VALUE_LENGTH) return text;
-    const spans = /[:=]|Bearer |--|\?\?|\|\|/.test(text) ? findPlaces(text) : [];
+    const spans = /[:=]|Bearer |--|\?\?|\|\||\n\$4\r/.test(text) ? findPlaces(text) : [];
     spans.push(...findBinaryHeaders(text));
     for (const { indices } of text.matchAll(KNOWN_TOKEN)) spans.push(indices![1]!);
     for (const value of this.#candidatesFor(text))
