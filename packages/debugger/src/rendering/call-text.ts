@@ -116,8 +116,9 @@ export function describeCall(call: RunCall, activity: RunActivity, { palette, wi
   ];
   const section = (name: string, content: CallContent | undefined): string[] => {
     const body = content === undefined ? '' : formatBody(call, content, name === 'request');
+    const cut = content?.wholeBytes === undefined ? '' : `Cut here. The whole body has ${content.wholeBytes} bytes.`;
     // The body comes first, because a small screen has room for few lines.
-    const lines = [...linesOf(body), ...linesOf(content?.head ?? '').map(palette.faint)];
+    const lines = [...linesOf(body), ...[cut, content?.head ?? ''].flatMap(linesOf).map(palette.faint)];
     return lines.length === 0 ? [] : [palette.strong(name), ...lines.map((line) => INDENT + line)];
   };
   return [

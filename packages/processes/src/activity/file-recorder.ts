@@ -6,7 +6,7 @@ import { WORKING_DIRECTORY } from '../modules/fs/project.ts';
 import type { FileCall } from '../node-internals/fs/system-calls.ts';
 import type { GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
-import { MAX_KEPT_BYTES, type RecordedCall } from './recorded-call.ts';
+import { keptContent, MAX_KEPT_BYTES, type RecordedCall } from './recorded-call.ts';
 
 /** Other calls, such as `open`, are only recorded if they fail. */
 const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'rename', 'link', 'unlink', 'rmdir']);
@@ -17,7 +17,8 @@ const NOT_DATA = /^\/(?:dev|proc|sys)\/|(?:^|\/)node_modules\//;
 const shortPath = (name: string): string =>
   name.startsWith(`${WORKING_DIRECTORY}/`) ? path.relative(WORKING_DIRECTORY, name) : name;
 
-const contentOf = (bytes: Uint8Array): CallContent => ({ body: shownBytes(bytes.subarray(0, MAX_KEPT_BYTES)) });
+const contentOf = (bytes: Uint8Array): CallContent =>
+  keptContent(shownBytes(bytes.subarray(0, MAX_KEPT_BYTES)), bytes.length);
 
 export class FileRecorder {
   readonly #activity: GuestActivity;

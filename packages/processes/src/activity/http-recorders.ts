@@ -7,7 +7,7 @@ import { readHeader, readStartLine } from '../http-text.ts';
 import { FLAG, FRAME, FrameReader, ProtocolViolation, unpad, type Frame } from '../http2/frames.ts';
 import { FieldDecoder } from '../http2/hpack.ts';
 import type { ConnectionRecorder, ProtocolRecorder } from './connection-recorder.ts';
-import { CLOSED, GIVEN_UP, MAX_KEPT_BYTES, type RecordedCall } from './recorded-call.ts';
+import { CLOSED, GIVEN_UP, keptContent, MAX_KEPT_BYTES, type RecordedCall } from './recorded-call.ts';
 import { TextRecorder, WebSocketRecorder } from './text-recorders.ts';
 
 /** A request or a response, as far as it has been seen. */
@@ -25,13 +25,13 @@ class Message {
   add(bytes: string): boolean {
     this.length += bytes.length;
     if (this.#body.length >= MAX_KEPT_BYTES) return false;
-    this.#body += bytes.slice(0, MAX_KEPT_BYTES);
+    this.#body += bytes.slice(0, MAX_KEPT_BYTES - this.#body.length);
     return true;
   }
 
   get content(): CallContent {
     const bytes = decompress(Buffer.from(this.#body, 'latin1'), readHeader(this.head, 'content-encoding'));
-    return { head: this.head.split('\r\n').slice(1).join('\n'), body: shownBytes(bytes) };
+    return { head: this.head.split('\r\n').slice(1).join('\n'), ...keptContent(shownBytes(bytes), this.length) };
   }
 }
 
@@ -67,7 +67,8 @@ class Exchange {
   }
 
   addToRequest(bytes: string): void {
-    if (this.#request.add(bytes)) this.#call.update({ request: this.#request.content });
+    this.#request.add(bytes);
+    this.#call.update({ request: this.#request.content });
   }
 
   beginResponse(status: string, head: string): void {

@@ -7,9 +7,9 @@ import type { Origin } from './origins.ts';
 
 const MAX_CALLERS = 4;
 const MAX_TITLE_LENGTH = 400;
-const MAX_CONTENT_LENGTH = 8_000;
+const MAX_CONTENT_LENGTH = 32_000;
 /** Recorders keep this many bytes of a request or a reply. It leaves room for compression and for masking. */
-export const MAX_KEPT_BYTES = 64 * 1_024;
+export const MAX_KEPT_BYTES = 128 * 1_024;
 
 /** Decodes bytes as connections carry them: one character for each. */
 export function decode(bytes: string): string {
@@ -21,6 +21,11 @@ export function placesOf(calls: Origin['calls']): SourcePlace[] {
   // A line with a callback is on the stack twice.
   const places = new Map(calls.map(placeOfCall).map((each) => [`${each.file}:${each.line}`, each]));
   return [...places.values()].slice(0, 1 + MAX_CALLERS);
+}
+
+/** Returns the content of a body of `wholeBytes` bytes, of which a recorder may have kept only the start. */
+export function keptContent(body: string, wholeBytes: number): CallContent {
+  return wholeBytes > MAX_KEPT_BYTES ? { body, wholeBytes } : { body };
 }
 
 export class RecordedCall {
@@ -76,8 +81,9 @@ export class RecordedCall {
     });
   }
 
-  #shorten({ head, body }: CallContent): CallContent {
-    const content = { body: this.#cut(body, MAX_CONTENT_LENGTH) };
+  #shorten({ head, body, wholeBytes }: CallContent): CallContent {
+    const size = wholeBytes ?? (body.length > MAX_CONTENT_LENGTH ? Buffer.byteLength(body) : undefined);
+    const content = { body: this.#cut(body, MAX_CONTENT_LENGTH), ...(size !== undefined && { wholeBytes: size }) };
     return head === undefined ? content : { head: this.#cut(head, MAX_CONTENT_LENGTH), ...content };
   }
 

@@ -1,7 +1,7 @@
 /** Records the messages of WebSockets, and of protocols that barksim does not know. */
 import { streamKind } from '../calls/call-kinds.ts';
 import type { ConnectionRecorder, ProtocolRecorder } from './connection-recorder.ts';
-import { decode, GIVEN_UP, MAX_KEPT_BYTES, type RecordedCall } from './recorded-call.ts';
+import { decode, GIVEN_UP, keptContent, MAX_KEPT_BYTES, type RecordedCall } from './recorded-call.ts';
 
 /** Longer replies are only counted in the outcome. */
 const MAX_OUTCOME_LENGTH = 80;
@@ -17,7 +17,8 @@ export class TextRecorder implements ProtocolRecorder {
 
   onSent(bytes: string): void {
     const [body, kind] = [decode(bytes.slice(0, MAX_KEPT_BYTES)), streamKind(this.#connection.server, bytes)];
-    this.#unanswered = this.#connection.begin({ protocol: 'other', title: body.trim(), kind, request: { body } });
+    const request = keptContent(body, bytes.length);
+    this.#unanswered = this.#connection.begin({ protocol: 'other', title: body.trim(), kind, request });
     this.#unanswered.end('sent', false);
   }
 
@@ -25,7 +26,12 @@ export class TextRecorder implements ProtocolRecorder {
     const [call, body] = [this.#unanswered, decode(bytes.slice(0, MAX_KEPT_BYTES))];
     this.#unanswered = undefined;
     if (call === undefined) this.#connection.notePushed('other', body.trim());
-    else call.end(body.length <= MAX_OUTCOME_LENGTH ? body.trim() : `${bytes.length} bytes`, false, { body });
+    else
+      call.end(
+        body.length <= MAX_OUTCOME_LENGTH ? body.trim() : `${bytes.length} bytes`,
+        false,
+        keptContent(body, bytes.length),
+      );
   }
 
   onBreak(outcome: string): void {

@@ -7,7 +7,7 @@ import { shownBytes } from './shown-bytes.ts';
 import type { Tracer } from './tracer.ts';
 
 /** A file has this many characters at most. The start and the end of a longer one remain. */
-const MAX_FILE_LENGTH = 8_000;
+const MAX_FILE_LENGTH = { changed: 64_000, kept: 8_000 };
 const MAX_FILES = 100;
 
 export class ActivityTracer implements ActivityTrace {
@@ -43,18 +43,25 @@ export class ActivityTracer implements ActivityTrace {
       const files = paths
         .toSorted((left, right) => isKept(left) - isKept(right))
         .slice(0, MAX_FILES)
-        .map((path) => ({ path, before: this.#shorten(before.get(path)), after: this.#shorten(after.get(path)) }));
+        .map((path) => {
+          const length = isKept(path) === 1 ? MAX_FILE_LENGTH.kept : MAX_FILE_LENGTH.changed;
+          return {
+            path,
+            before: this.#shorten(before.get(path), length),
+            after: this.#shorten(after.get(path), length),
+          };
+        });
       this.#tracer.within('crash', { node: node.name, type: loss, data: files });
     };
   }
 
-  #shorten(content: string | undefined): string | null {
+  #shorten(content: string | undefined, length: number): string | null {
     if (content === undefined) return null;
     // A credential is only recognized while it is whole.
     const text = this.#mask(content);
-    if (text.length <= MAX_FILE_LENGTH) return text;
-    const half = MAX_FILE_LENGTH / 2;
-    return `${text.slice(0, half)}\n… ${text.length - MAX_FILE_LENGTH} more characters …\n${text.slice(-half)}`;
+    if (text.length <= length) return text;
+    const note = `… ${text.length - length} of ${text.length} characters are left out here …`;
+    return `${text.slice(0, length / 2)}\n${note}\n${text.slice(-length / 2)}`;
   }
 }
 

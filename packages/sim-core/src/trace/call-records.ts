@@ -15,6 +15,8 @@ export interface CallContent {
   readonly head?: string;
   /** Without the framing of its protocol: a body of HTTP, SQL with its values, rows, or the bytes of a file. */
   readonly body: string;
+  /** The size of the whole body. Only set if `body` is cut. */
+  readonly wholeBytes?: number;
 }
 
 /** The data of a trace line of the kind `call` and the type `start`. */
