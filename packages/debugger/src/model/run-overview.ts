@@ -41,6 +41,7 @@ export interface NodePhase {
   readonly kind: 'up' | 'down' | 'paused' | 'leader' | 'candidate';
 }
 
+/** A fault that aims at calls has one span for each call that it affects. */
 export interface FaultSpan {
   readonly kind: string;
   /** Position in the plan. */
@@ -84,7 +85,7 @@ export function recordOverview(model: RunModel, story: readonly StoryLine[] | un
 
 /** Executes the run, and passes its events to `visit`. Keeps neither states nor messages, because a run may be long. */
 function traceRun(
-  { timeline, nodes }: RunModel,
+  { timeline, nodes, activity }: RunModel,
   visit: (event: TimelineEvent) => void,
 ): Pick<RunOverview, 'phases' | 'faults'> {
   const first = Math.max(0, timeline.totalEvents + 1 - MAX_EVENTS);
@@ -116,17 +117,24 @@ function traceRun(
     else notePhase(world.nodes[world.queue.node]!);
   });
   visit(current);
-  const faults = findFaultSpans(world);
+  const faults = findFaultSpans(world, activity);
   world.dispose();
   return { phases, faults };
 }
 
-function findFaultSpans(world: World): FaultSpan[] {
+function findFaultSpans(world: World, { calls }: RunActivity): FaultSpan[] {
+  const faulted = calls.filter(({ fault }) => fault !== undefined);
   return faultStatuses(world).flatMap(({ fault, status }, position) => {
     if (status !== 'active' && status !== 'over') return [];
     const { until = null } = fault as { readonly until?: number };
-    const nodes = targetsOf(fault).filter((target) => typeof target === 'number');
-    return [{ kind: fault.kind, position, atMicros: fault.at, untilMicros: until, nodes: [...new Set(nodes)] }];
+    const nodes = [...new Set(targetsOf(fault).filter((target) => typeof target === 'number'))];
+    const span = { kind: fault.kind, position, atMicros: fault.at, untilMicros: until, nodes };
+    if (fault.kind !== 'call-fault') return [span];
+    const affected = world.faults.calls.affectedCalls.filter((call) => call.position === position);
+    return affected.map(({ node, atMicros }) => {
+      const call = faulted.find((each) => each.node === world.nodes[node]!.name && each.start.atMicros === atMicros);
+      return { ...span, atMicros, untilMicros: call?.end?.atMicros ?? atMicros, nodes: [node] };
+    });
   });
 }
 

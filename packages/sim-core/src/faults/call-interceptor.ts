@@ -121,7 +121,7 @@ export class CallInterceptor {
     chosen.affected += 1;
     this.#resolve(chosen, call);
     const { position, previousMicros } = chosen;
-    this.affectedCalls.push({ position, atMicros: this.#world.nowMicros, previousMicros });
+    this.affectedCalls.push({ position, node: node.id, atMicros: this.#world.nowMicros, previousMicros });
     return position;
   }
 

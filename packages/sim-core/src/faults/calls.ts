@@ -2,6 +2,7 @@
  * Calls: what a node asks of the world outside it. A process makes requests and file operations, and a state machine sends
  * messages. A `call-fault` affects the calls of one kind.
  */
+import type { NodeId } from '../node-contract.ts';
 import { SECOND, type Micros } from '../time.ts';
 
 export const CALL_ACTIONS = [
@@ -37,6 +38,8 @@ export interface Call {
 export interface AffectedCall {
   /** The position of the fault in the plan. */
   readonly position: number;
+  /** The caller. */
+  readonly node: NodeId;
   readonly atMicros: Micros;
   /** The time of the previous call that matched the fault, if there is one. */
   readonly previousMicros: Micros | undefined;
