@@ -73,6 +73,7 @@ const edit = (name: string, change: (text: string) => string): void =>
 /** Neither a server, a compiler nor a cache. */
 const NOTHING = { PATH: '', BARKSIM_POSTGRES: '/none', CC: '/none', BARKSIM_CACHE: '/dev/null/none' };
 const OTHER_SYSTEM = { ...NOTHING, NODE_OPTIONS: '--require ./other-system.cjs' };
+const ONLY_PROGRESS = expect.stringMatching(/^(?:writing the page: .*\n)*$/);
 
 beforeEach((context) => {
   needPostgres(context);
@@ -118,7 +119,10 @@ describe('a failure file', () => {
       const { outcome, fingerprint, recorded } = await replay(file, env);
       expect([outcome, fingerprint]).toEqual(['reproduced', recorded.fingerprint]);
     }
-    expect(await barksim(['view', small, '--out', 'page.html'], { env })).toMatchObject({ status: 0, stderr: '' });
+    expect(await barksim(['view', small, '--out', 'page.html'], { env })).toMatchObject({
+      status: 0,
+      stderr: ONLY_PROGRESS,
+    });
     expect(fs.readFileSync(inProject('page.html'), 'utf8')).toContain('no deposit is lost');
     const { stdout, stderr } = await barksim(['debug', small], {
       env,
@@ -170,7 +174,7 @@ describe('a failure file', () => {
     );
     edit('bank.js', (text) => text.replace('select balance', 'SELECT balance'));
     expect(await replay(small)).toMatchObject({ outcome: 'reproduced' });
-    expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({ status: 0, stderr: '' });
+    expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({ status: 0, stderr: ONLY_PROGRESS });
     expect((await barksim(['debug', small], { input: 'violation\nquery select 6 * 7\n' })).stdout).toMatch(/^42$/m);
   });
 

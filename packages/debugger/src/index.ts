@@ -1,6 +1,13 @@
 // The model of a run
 export { DebugCursor } from './cursor/debug-cursor.ts';
-export { describeDetails, listExposed, type EventDetails, type ExposedValue } from './model/event-details.ts';
+export {
+  describeDetails,
+  describeEventsFrom,
+  listExposed,
+  type EventDetails,
+  type ExposedValue,
+} from './model/event-details.ts';
+export { RunModel } from './model/run-model.ts';
 export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
 export { storyOf, withStory } from './story/tell-story.ts';
 export type { BranchChange } from './branches/change.ts';

@@ -11,6 +11,7 @@ import { listHoldings } from './activity/holdings.ts';
 import type { GuestTimers } from './guest/guest-timers.ts';
 import type { Guest } from './guest/guest.ts';
 import type { Life, ProcessTimer } from './guest/life.ts';
+import { PROJECT_DIRECTORY } from './loader/source-positions.ts';
 import type { Machine } from './machine/machine.ts';
 import type { Table } from './modules/fs/volume.ts';
 import { summarizePacket } from './packet-text.ts';
@@ -86,7 +87,7 @@ function timeZonesOf({ lives, dates }: Machine): string[] {
 function describeLife({ guest, tcp }: Life): object {
   const { file, args, env, hostNames, child } = guest.options;
   return {
-    program: [child?.entry.path ?? path.relative(process.cwd(), file), ...args].join(' '),
+    program: [child?.entry.path ?? path.relative(PROJECT_DIRECTORY, file), ...args].join(' '),
     ...(child?.thread && { thread: child.thread.id }),
     env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, maskVariable(name, value)])),
     listening: tcp.listeningPorts,

@@ -2,4 +2,4 @@
 export { renderHistoryPage } from './history/render-history.ts';
 export { renderPage, type PageParts } from './html/render-page.ts';
 export type { FailureRun, PageContent, RunRecording } from './page/page-content.ts';
-export { recordFailure } from './html/record-failure.ts';
+export { recordFailure, RECORDING_STEPS } from './html/record-failure.ts';

@@ -2,11 +2,12 @@
 import { nameRun, withStory } from '@barksim/debugger';
 import { adaptFailure, readFailureFile, withUsableTapes } from '@barksim/fuzzer';
 import { callFromEventLoop, withoutTapes } from '@barksim/sim-core';
-import { recordFailure, renderPage, type FailureRun } from '@barksim/view';
+import { recordFailure, RECORDING_STEPS, renderPage, type FailureRun } from '@barksim/view';
 import type { FoundScenario } from '../catalog.ts';
 import { findSimulator } from '../page/find-simulator.ts';
 import { readPagePart } from '../page/page-parts.ts';
 import { replayLine } from './command-lines.ts';
+import { createPageProgress, withProgress } from './progress.ts';
 import type { Terminal } from './terminal.ts';
 
 /** Returns the path of the page beside a failure file. */
@@ -21,23 +22,29 @@ export async function renderFailurePage(
   files: readonly [string, ...string[]],
 ): Promise<string> {
   const adapted = files.map((file) => adaptFailure(scenario, readFailureFile(file)));
-  const failures = await callFromEventLoop(() => adapted.map((failure) => withUsableTapes(scenario, failure)));
-  const simulator = await findSimulator({ scenario, catalogUrl }, failures[0]!);
   const runs: FailureRun[] = [];
-  for (const [position, failure] of failures.entries()) {
-    const needsStory = position === 0 && failure.story === undefined;
-    const told = needsStory ? await callFromEventLoop(() => withStory(scenario, failure)) : failure;
-    runs.push({
-      title: failure.foundIn === undefined ? 'Run as found' : 'Smallest run',
-      name: nameRun(failure),
-      // The page shows all events. It has no use for tapes, which are not masked.
-      failure: { ...told, plan: withoutTapes(told.plan), lastEvents: [] },
-      command: replayLine(terminal, files[position]!),
-      ...(simulator === undefined && {
-        recording: await callFromEventLoop(() => recordFailure(scenario, failure)),
-      }),
-    });
-  }
+  let simulator: string | undefined;
+  await withProgress(createPageProgress(terminal, files.length * (1 + RECORDING_STEPS.length)), async (onProgress) => {
+    for (const [position, saved] of adapted.entries()) {
+      const title = saved.foundIn === undefined ? 'Run as found' : 'Smallest run';
+      const onStep = (step: string): void => onProgress({ run: title, step });
+      onStep('loading');
+      const failure = await callFromEventLoop(() => withUsableTapes(scenario, saved));
+      if (position === 0) simulator = await findSimulator({ scenario, catalogUrl }, failure);
+      const needsStory = position === 0 && failure.story === undefined;
+      const told = needsStory ? await callFromEventLoop(() => withStory(scenario, failure)) : failure;
+      runs.push({
+        title,
+        name: nameRun(failure),
+        // The page shows all events. It has no use for tapes, which are not masked.
+        failure: { ...told, plan: withoutTapes(told.plan), lastEvents: [] },
+        command: replayLine(terminal, files[position]!),
+        ...(simulator === undefined && {
+          recording: await callFromEventLoop(() => recordFailure(scenario, failure, onStep)),
+        }),
+      });
+    }
+  });
   const parts = {
     styles: readPagePart('page.css'),
     program: readPagePart('program.js'),

@@ -30,7 +30,8 @@ interface Stage {
   readonly fraction: number;
   readonly done: string;
   readonly found: string;
-  readonly events: number;
+  /** Missing for work that has no rate. */
+  readonly events?: number;
   /** The unit of the rate. Default: events. */
   readonly unit?: string;
   readonly wallMillis: number;
@@ -84,6 +85,27 @@ export function createDecisionProgress(terminal: Terminal): ProgressDisplay<Deci
   }));
 }
 
+/** The step that begins, of the work on a page. */
+export interface PageProgress {
+  /** Such as `Smallest run`. */
+  readonly run: string;
+  readonly step: string;
+}
+
+export function createPageProgress(terminal: Terminal, steps: number): ProgressDisplay<PageProgress> {
+  const startedAt = performance.now();
+  let begun = 0;
+  return display(terminal, ({ run, step }) => {
+    begun += 1;
+    return {
+      fraction: (begun - 1) / steps,
+      done: `writing the page: ${run.toLowerCase()}`,
+      found: step,
+      wallMillis: performance.now() - startedAt,
+    };
+  });
+}
+
 /** Runs `work`, which gets the function that shows its progress. */
 export async function withProgress<Progress, Result>(
   shown: ProgressDisplay<Progress>,
@@ -117,11 +139,12 @@ function progressBar(terminal: Terminal): ProgressDisplay<Stage> {
   });
   bar.start(1_000, 0, { done: '', found: '', rate: '', left: '' });
   return {
-    update({ fraction, done, found, events, unit = 'events', wallMillis }) {
+    update(stage) {
+      const { fraction, done, found, wallMillis } = stage;
       bar.update(Math.floor(fraction * 1_000), {
         done,
         found,
-        rate: `${rate((1_000 * events) / wallMillis)} ${unit}/s`,
+        rate: rateOf(stage) ?? '',
         left: timeLeft(fraction, wallMillis),
       });
     },
@@ -134,16 +157,18 @@ function progressBar(terminal: Terminal): ProgressDisplay<Stage> {
 function progressLines(terminal: Terminal): ProgressDisplay<Stage> {
   let nextLineAt = FIRST_LINE_AFTER_MILLIS;
   return {
-    update({ done, found, events, unit = 'events', wallMillis }) {
+    update(stage) {
+      const { done, found, wallMillis } = stage;
       if (wallMillis < nextLineAt) return;
       nextLineAt = wallMillis + LINE_EVERY_MILLIS;
-      printError(
-        terminal,
-        `${done}, ${found}, ${rate((1_000 * events) / wallMillis)} ${unit}/s, ${Math.round(wallMillis / 1_000)}s`,
-      );
+      printError(terminal, [done, found, rateOf(stage) ?? [], `${Math.round(wallMillis / 1_000)}s`].flat().join(', '));
     },
     end() {},
   };
+}
+
+function rateOf({ events, unit = 'events', wallMillis }: Stage): string | undefined {
+  return events === undefined ? undefined : `${rate((1_000 * events) / wallMillis)} ${unit}/s`;
 }
 
 function fractionDone(progress: CampaignProgress, goal: ProgressGoal): number {

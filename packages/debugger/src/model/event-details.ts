@@ -1,11 +1,11 @@
 /** An event in detail: what it changed, what it depends on, and the nodes after it. Plain JSON without credentials. */
-import { shownState, TEST_NODE, toPlainJson } from '@barksim/sim-core/internal';
+import { shownState, TEST_NODE, toPlainJson, type TimelineEvent, type World } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { describeChange, type ChangeLine } from '../rendering/changes.ts';
 import { describeDisk } from '../rendering/disk-text.ts';
 import { PLAIN } from '../rendering/palette.ts';
 import { listPaths } from '../rendering/paths.ts';
-import type { EventReasons } from './run-model.ts';
+import type { EventReasons, RunModel } from './run-model.ts';
 import { isWorthTelling } from './short-texts.ts';
 
 export interface EventDetails {
@@ -41,13 +41,38 @@ const MAX_PATHS = 4;
 const DISK_WIDTH = 100;
 
 /** Describes the event at the cursor. */
-export function describeDetails({ model, position, event: { header, change }, world }: DebugCursor): EventDetails {
-  const { nodes } = model;
+export function describeDetails({ model, position, event, world }: DebugCursor): EventDetails {
+  return detailsOf(model, event, model.findReasons(position), world);
+}
+
+/** Describes all events from `first` on. Much faster than a cursor, whose every step sets up the realm of processes. */
+export function describeEventsFrom(model: RunModel, first: number): EventDetails[] {
+  const { timeline } = model;
+  // Both may execute the run, which must not happen during another execution.
+  const events = Array.from({ length: timeline.totalEvents + 1 - first }, (_, at) => ({
+    event: timeline.eventAt(first + at),
+    reasons: model.findReasons(first + at),
+  }));
+  const world = timeline.worldAt(first);
+  const details: EventDetails[] = [];
+  const describeLast = (): void => {
+    const { event, reasons } = events[world.eventCount - first]!;
+    details.push(detailsOf(model, event, reasons, world));
+  };
+  describeLast();
+  timeline.advance(world, timeline.totalEvents, describeLast);
+  world.dispose();
+  return details;
+}
+
+/** `world` is the world after the event. */
+function detailsOf({ nodes }: RunModel, event: TimelineEvent, reasons: EventReasons, world: World): EventDetails {
+  const { index, header, change } = event;
   const node = world.nodes.find(({ name }) => name === header.node);
   return world.secrets.mask({
-    index: position,
+    index,
     changes: change === undefined ? [] : describeChange(change).filter(isWorthTelling),
-    reasons: listReasons(model.findReasons(position)),
+    reasons: listReasons(reasons),
     payload: toPlainJson(header.data),
     nodes: world.nodes.map(({ name, isUp, state }) =>
       isUp ? (nodes.narratorOf(name).node?.(state, nodes.names) ?? '') : 'down',
@@ -58,7 +83,7 @@ export function describeDetails({ model, position, event: { header, change }, wo
 }
 
 /** Returns the values that the running nodes expose at the cursor. */
-export function listExposed({ world, timeline }: DebugCursor): ExposedValue[] {
+export function listExposed({ world, timeline }: Pick<DebugCursor, 'world' | 'timeline'>): ExposedValue[] {
   const hasTest = timeline.plan.workload !== undefined;
   return world.nodes.flatMap((node) => {
     const { exposed = {} } = (node.isUp ? (shownState(node) ?? {}) : {}) as { readonly exposed?: object };

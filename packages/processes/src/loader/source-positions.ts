@@ -43,7 +43,7 @@ export function locateOriginal(file: string, compiled: Position): Position {
 const PLACE = /(?<=\(|at |async )(?:file:\/\/)?(\/[^():]+):(\d+):(\d+)/g;
 
 /** Processes see another working directory. */
-const PROJECT_DIRECTORY = process.cwd();
+export const PROJECT_DIRECTORY = process.cwd();
 
 /** Replaces the positions in a stack trace by those in the original files. */
 export function mapStack(stack: string): string {

@@ -1,25 +1,40 @@
 /** Records a failure that a page cannot execute, for example because it runs Node.js processes. */
-import { listExposed } from '@barksim/debugger';
+import { describeEventsFrom, listExposed, recordOverview, RunModel, storyOf } from '@barksim/debugger';
 import type { Failure, Scenario } from '@barksim/sim-core';
 import type { RunRecording } from '../page/page-content.ts';
-import { RunSimulator } from '../simulator/run-simulator.ts';
+import { timelineOf } from '../simulator/run-simulator.ts';
+import { withShortBodies } from './cut-bodies.ts';
 import { withCallNames } from './name-calls.ts';
 import { listPlaces, readSources } from './read-sources.ts';
 
 /** Earlier events have no details. They would make the page too large. */
 const MAX_DETAILS = 2_000;
 
-/** Call this from the event loop if the scenario has processes. */
-export function recordFailure(scenario: Scenario, failure: Failure): RunRecording {
-  const simulator = new RunSimulator(scenario);
-  const { id, run } = simulator.open(failure);
-  const details = run.events.slice(-MAX_DETAILS).map(({ index }) => simulator.describe(id, index));
-  const cursor = simulator.cursorOf(id);
-  cursor.moveTo(run.violation?.eventIndex ?? cursor.end);
+/** Each step executes the run at least once. */
+export const RECORDING_STEPS = ['running', 'telling the story', 'listing events', 'recording states'] as const;
+
+/** Call this from the event loop if the scenario has processes. `onStep` is called before each step. */
+export function recordFailure(
+  scenario: Scenario,
+  failure: Failure,
+  onStep: (step: (typeof RECORDING_STEPS)[number]) => void,
+): RunRecording {
+  onStep('running');
+  const timeline = timelineOf(scenario, failure);
+  const model = new RunModel(timeline);
+  onStep('telling the story');
+  const story = model.violation && storyOf(model, failure).lines;
+  onStep('listing events');
+  const run = recordOverview(model, story);
+  onStep('recording states');
+  const details = describeEventsFrom(model, Math.max(0, timeline.totalEvents + 1 - MAX_DETAILS));
+  const world = timeline.worldAt(run.violation?.eventIndex ?? timeline.totalEvents);
   const places = listPlaces(run);
   const sources = readSources(
     places.map(({ file }) => file),
-    cursor.world.secrets.mask,
+    world.secrets.mask,
   );
-  return { run: withCallNames(run), details, places, sources, exposed: listExposed(cursor) };
+  const exposed = listExposed({ world, timeline });
+  world.dispose();
+  return { run: withShortBodies(withCallNames(run)), details, places, sources, exposed };
 }

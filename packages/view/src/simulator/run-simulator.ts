@@ -26,6 +26,11 @@ import type {
 /** Number of events whose state changes are recorded at once. */
 const WINDOW_SIZE = 2_000;
 
+/** Executes the run of a failure. */
+export function timelineOf(scenario: Scenario, { seed, plan, options: { bug, untilMicros } }: Failure): Timeline {
+  return new Timeline(scenario, seed, { plan, untilMicros, windowSize: WINDOW_SIZE, ...(bug !== null && { bug }) });
+}
+
 export class RunSimulator implements Simulator {
   readonly #scenario: Scenario;
   /** By id. `origin` is the failure that the run repeats, or from which it branched. */
@@ -36,10 +41,7 @@ export class RunSimulator implements Simulator {
   }
 
   open(failure: Failure): OpenRun {
-    const { seed, plan } = failure;
-    const { bug, untilMicros } = failure.options;
-    const options = { plan, untilMicros, windowSize: WINDOW_SIZE, ...(bug !== null && { bug }) };
-    return this.#add(new Timeline(this.#scenario, seed, options), failure);
+    return this.#add(timelineOf(this.#scenario, failure), failure);
   }
 
   branch(run: number, change: BranchChange): OpenBranch {
@@ -68,12 +70,8 @@ export class RunSimulator implements Simulator {
     return { id: this.#open.length - 1, run: recordOverview(model, model.violation && storyOf(model, origin).lines) };
   }
 
-  cursorOf(run: number): DebugCursor {
-    return this.#open[run]!.cursor;
-  }
-
   describe(run: number, event: number): EventDetails {
-    const cursor = this.cursorOf(run);
+    const { cursor } = this.#open[run]!;
     cursor.moveTo(event);
     return describeDetails(cursor);
   }
