@@ -33,14 +33,6 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
           <b class={violation.seen.length > LONG_TEXT ? 'bad long' : 'bad'}>{violation.seen}</b>
         )}
       </h1>
-      <p class="meta">
-        {property !== expected && `${property} · `}
-        {name}
-        <span class="command">
-          {' '}
-          · <code>{command}</code>
-        </span>
-      </p>
       <p class="branch" role="status">
         {state.problem.value || sentence}
       </p>
@@ -67,6 +59,7 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
           aria-label={searchLabel}
           value={state.query.value}
           onInput={({ currentTarget }) => state.search(currentTarget.value)}
+          onKeyDown={({ key }) => key === 'Enter' && state.selectMatch()}
         />
         {state.canBranch && violation !== null && failure.foundIn === undefined && (
           <button type="button" disabled={state.isBusy.value} onClick={() => void state.decide()}>
@@ -85,6 +78,11 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
           Keys
         </button>
         <span role="status">{state.isBusy.value && 'Running …'}</span>
+        <p class="meta">
+          {property !== expected && `${property} · `}
+          {name}
+          <code class="command">{command}</code>
+        </p>
       </div>
     </header>
   );

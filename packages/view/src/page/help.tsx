@@ -21,7 +21,11 @@ const KEYS: readonly Key[] = [
   { keys: ['2'], meaning: 'show its causes too', press: (state) => state.setLevel('causes') },
   { keys: ['3'], meaning: 'show everything', press: (state) => state.setLevel('all') },
   { keys: ['?'], meaning: 'show these keys', press: () => document.querySelector('dialog')?.showModal() },
-  { keys: ['/'], meaning: 'search', press: () => document.getElementById('search')?.focus() },
+  {
+    keys: ['/'],
+    meaning: 'search; Enter selects the next match',
+    press: () => document.getElementById('search')?.focus(),
+  },
 ];
 
 const SERVICE_KEYS: readonly Key[] = [

@@ -2,6 +2,7 @@
 import type { NodePhase, RunOverview } from '@barksim/debugger';
 import type { PageColors } from './palette.ts';
 import { findLastAtMost, type Row } from './rows.ts';
+import { isFault } from './service/activity.ts';
 
 export interface LaneScene {
   readonly run: RunOverview;
@@ -17,7 +18,7 @@ export interface LaneScene {
   /** Distance of an event from the top of its row. */
   readonly anchor: number;
   readonly font: string;
-  /** Whether arrows get no label that only names the type of their packet. */
+  /** Leaves out the losses of routine packets, and labels that only name a packet or do not fit. */
   readonly hidesPackets: boolean;
 }
 
@@ -25,6 +26,8 @@ export interface LaneScene {
 const MARGIN_ROWS = 40;
 const DOT = 4;
 const SELECTED_DOT = 6;
+/** Half the width of the shade of a fault. */
+const SHADE = 10;
 const ARROW = 7;
 const BAR = 7;
 /** Arrows shorter than this have no label. */
@@ -59,6 +62,8 @@ class LanePainter {
   readonly #scene: LaneScene;
   readonly #firstIndex: number;
   readonly #violation: number | undefined;
+  /** The events in which a request or a reply with a fault arrives. */
+  readonly #faultedArrivals: ReadonlySet<number | undefined>;
   readonly #labels: Label[] = [];
 
   constructor(g: CanvasRenderingContext2D, scene: LaneScene) {
@@ -66,6 +71,8 @@ class LanePainter {
     this.#scene = scene;
     this.#firstIndex = scene.run.events[0]!.index;
     this.#violation = scene.run.violation?.eventIndex;
+    const faulted = scene.run.activity.calls.filter(({ fault }) => fault !== undefined);
+    this.#faultedArrivals = new Set(faulted.flatMap(({ arrival, end }) => [arrival?.eventIndex, end?.eventIndex]));
   }
 
   #rowOf(position: number): Row {
@@ -91,12 +98,14 @@ class LanePainter {
     const { events, faults } = run;
     const end = this.#yOf(events.length - 1);
     this.#g.fillStyle = palette.fault;
-    for (const { atMicros, untilMicros, nodes } of faults) {
+    for (const { kind, atMicros, untilMicros, nodes } of faults) {
+      // The ring of its event marks it.
+      if (kind === 'call-fault' && untilMicros === atMicros) continue;
       const from = this.#yOf(findLastAtMost(events, atMicros, (event) => event.atMicros));
       const isOpen = untilMicros === null || untilMicros > run.endMicros;
       const to = isOpen ? end + DOT : this.#yOf(findLastAtMost(events, untilMicros, (event) => event.atMicros));
       if (to < 0 || from > height) continue;
-      for (const node of nodes) this.#g.fillRect(lanes[node]! - 11, from, 22, Math.max(3, to - from));
+      for (const node of nodes) this.#g.fillRect(lanes[node]! - SHADE, from, 2 * SHADE, Math.max(3, to - from));
     }
   }
 
@@ -149,9 +158,10 @@ class LanePainter {
     const isViolation = event.index === this.#violation;
     if (arrival !== undefined && arrival.from !== arrival.to && cause !== undefined && cause >= this.#firstIndex) {
       const sentAt = this.#yOf(this.#findOrigin(arrival.from, cause - this.#firstIndex));
-      const color = isViolation ? palette.bad : isSelected ? palette.accent : palette.soft;
+      const hasFault = this.#faultedArrivals.has(event.index);
+      const color = isViolation ? palette.bad : hasFault ? palette.busy : isSelected ? palette.accent : palette.soft;
       const [x1, x2] = [this.#laneOf(arrival.from), this.#laneOf(arrival.to)];
-      this.#arrow(x1, Math.min(sentAt, y), x2, y, color, isSelected || isViolation ? 2 : 1.1);
+      this.#arrow(x1, Math.min(sentAt, y), x2, y, color, isSelected || isViolation || hasFault ? 2 : 1.1);
       if (!this.#scene.hidesPackets || arrival.name !== event.type)
         this.#labels.push({
           text: arrival.name,
@@ -161,7 +171,7 @@ class LanePainter {
           color,
         });
     }
-    for (const { from, to } of [...losses, ...routineLosses]) {
+    for (const { from, to } of this.#scene.hidesPackets ? losses : [...losses, ...routineLosses]) {
       const start = this.#laneOf(from);
       const x = start + (this.#laneOf(to) - start) * LOST_PART;
       this.#line(start, y, x, y + 10, palette.bad, 1.2, [4, 3]);
@@ -184,7 +194,8 @@ class LanePainter {
 
   paintEvent(row: Row): void {
     const { run, palette, selected } = this.#scene;
-    const { node, index } = run.events[row.first]!;
+    const event = run.events[row.first]!;
+    const { node, index } = event;
     if (node === undefined) return;
     const isSelected = row.first === selected;
     const g = this.#g;
@@ -195,11 +206,17 @@ class LanePainter {
     g.strokeStyle = palette.paper;
     g.lineWidth = 1.5;
     g.stroke();
+    if (!isFault(event)) return;
+    g.beginPath();
+    g.arc(this.#laneOf(node), this.#yOfRow(row), SHADE - 1, 0, 2 * Math.PI);
+    g.strokeStyle = palette.busy;
+    g.lineWidth = 2;
+    g.stroke();
   }
 
   /** Leaves out labels that would cover others. */
   paintLabels(): void {
-    const { palette, font } = this.#scene;
+    const { palette, font, hidesPackets } = this.#scene;
     const g = this.#g;
     g.font = font;
     g.textAlign = 'center';
@@ -209,6 +226,7 @@ class LanePainter {
     for (const { text, x, y, room, color } of this.#labels) {
       if (room < MIN_LABEL_ROOM) continue;
       const shown = shorten(text, room - 16, (part) => g.measureText(part).width);
+      if (shown !== text && hidesPackets) continue;
       const halfWidth = g.measureText(shown).width / 2;
       if (painted.some((other) => Math.abs(other[1] - y) < 13 && Math.abs(other[0] - x) < other[2] + halfWidth + 4))
         continue;

@@ -16,12 +16,14 @@ export interface StripScene {
   readonly font: string;
 }
 
-export const STRIP_LEFT = 64;
+export const STRIP_LEFT = 76;
 export const STRIP_RIGHT = 16;
 const TOP = 8;
-const MAX_LANE = 13;
+const MAX_LANE = 12;
 const MIN_LANE = 7;
 const MAX_LANES_HEIGHT = 96;
+/** Shorter faults are drawn this wide. */
+const MIN_FAULT = 7;
 const AXIS = 18;
 const TICK_SPACE = 130;
 
@@ -51,11 +53,14 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
 
   g.font = font;
   g.textBaseline = 'middle';
-  g.fillStyle = palette.fault;
   for (const { atMicros, untilMicros, nodes } of faults) {
+    if (atMicros > to || (untilMicros ?? to) < from) continue;
     const start = xOf(atMicros);
-    for (const node of nodes)
-      g.fillRect(start, yOf(node) - lane / 2, Math.max(3, xOf(untilMicros ?? run.endMicros) - start), lane);
+    const length = xOf(untilMicros ?? run.endMicros) - start;
+    const missing = Math.max(0, MIN_FAULT - length);
+    // The shade is too faint for a short mark.
+    g.fillStyle = missing > 0 ? palette.busy : palette.fault;
+    for (const node of nodes) g.fillRect(start - missing / 2, yOf(node) - lane / 2, length + missing, lane);
   }
   paintRisk(
     g,

@@ -51,6 +51,12 @@ export function textOf({ sentences, story }: OverviewEvent, tellsStory = false):
   return (tellsStory ? story : undefined) ?? sentences.map(({ text }) => text).join('\n');
 }
 
+/** Returns the text of an event's row. The sentences of the story stay in a search, unless only the others match. */
+export function rowTextOf(event: OverviewEvent, level: Level, words: readonly string[]): string {
+  const [told, plain] = [textOf(event, level === 'story'), textOf(event)];
+  return containsAll(told, words) || !containsAll(plain, words) ? told : plain;
+}
+
 function contentOf(event: OverviewEvent): string {
   const { index, kind, type = '', arrival, story = '' } = event;
   return `#${index} ${kind} ${type} ${arrival?.name ?? ''} ${textOf(event)} ${story}`;

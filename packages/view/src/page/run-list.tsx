@@ -4,79 +4,49 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
+import { layOutLanes, type LaneLayout } from './lane-layout.ts';
 import { paintLanes } from './paint-lanes.ts';
 import { prepareCanvas, type PageColors } from './palette.ts';
-import { arrangeRows, describeGap, describeServiceGap, findLastAtMost, textOf, type Row } from './rows.ts';
+import { arrangeRows, describeGap, describeServiceGap, findLastAtMost, rowTextOf, type Row } from './rows.ts';
 import { findCause, isFault } from './service/activity.ts';
 import type { PageState } from './state.ts';
 import { TextMeasure } from './text-height.ts';
 
-/** Sizes in rem, so that they grow with the font of the user. */
-const LINE = 1.35;
-const ROW_PADDING = 0.4;
-const GAP = 1.35;
-const TIME_WIDTH = 8.4;
-const LANE_STEP = { min: 1.9, max: 10.5 };
-/** Part of the width that the lanes may use. */
-const LANES_PART = { service: 0.36, other: 0.46 };
-const MAX_NARROW_LANES = 3;
-/** Narrower lanes show only the name of the node. */
-const MIN_HEAD = 5;
-const NARROW = 40;
+/** Sizes in rem, as in the style sheet. */
+const TEXT = 0.85;
+const NAME = 0.8;
+const LINE = 1.25;
+const ROW_PADDING = 0.3;
+const GAP = 1.1;
 const OVERSCAN_ROWS = 6;
-
-interface Layout {
-  readonly rem: number;
-  readonly width: number;
-  readonly height: number;
-  /** Horizontal position of each lane. */
-  readonly lanes: readonly number[];
-  /** Where the sentences begin. */
-  readonly textLeft: number;
-  /** Width of the sentences. */
-  readonly room: number;
-}
-
-function layOut(
-  { width, height, rem }: Pick<Layout, 'width' | 'height' | 'rem'>,
-  nodeCount: number,
-  part: number,
-): Layout {
-  const isNarrow = width < NARROW * rem;
-  const left = (isNarrow ? 0.4 : TIME_WIDTH) * rem;
-  const room = width * part - (isNarrow ? 0 : left / 2);
-  const step = Math.max(LANE_STEP.min * rem, Math.min(LANE_STEP.max * rem, room / Math.max(1, nodeCount)));
-  const lanes = Array.from({ length: nodeCount }, (_, node) => left + step * (node + 0.5));
-  const textLeft = left + step * nodeCount + 0.6 * rem;
-  return { rem, width, height, lanes, textLeft, room: width - textLeft - 1.2 * rem };
-}
 
 export function RunList({ state, palette }: { state: PageState; palette: ReadonlySignal<PageColors> }): JSX.Element {
   const list = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSignal({ width: 0, height: 0, rem: 16 });
   const scrollTop = useSignal(0);
-  const measure = useComputed(() => new TextMeasure(`${size.value.rem * 0.9}px ${FONT}`));
-  const layout = useComputed(() => {
-    const { length } = state.run.value.nodeNames;
-    // The sentences of a service are long, and its list is low.
-    return layOut(
-      size.value,
-      length,
-      state.isService.value && length <= MAX_NARROW_LANES ? LANES_PART.service : LANES_PART.other,
-    );
+  const measures = useComputed(() => {
+    const measure = (weight: number, rems: number): TextMeasure =>
+      new TextMeasure(`${weight} ${size.value.rem * rems}px ${FONT}`);
+    return { text: measure(400, TEXT), violation: measure(700, TEXT), name: measure(650, NAME) };
   });
+  const layout = useComputed(() => {
+    const { nodeNames, phases } = state.run.value;
+    const hasRoles = phases.some((ofNode) => ofNode.some(({ kind }) => kind === 'leader' || kind === 'candidate'));
+    const nameWidths = nodeNames.map((name) => measures.value.name.widthOf(name));
+    return layOutLanes(size.value, nameWidths, state.isService.value && !hasRoles);
+  });
+  const textOf = (event: OverviewEvent): string => rowTextOf(event, state.level.value, state.words.value);
   const rows = useComputed((): readonly Row[] => {
     const { rem, room } = layout.value;
     const { events, violation } = state.run.value;
     const heightOf = (position: number): number => {
       const event = events[position]!;
-      const text = textOf(event, state.query.value === '' && state.level.value === 'story');
       const end =
         event.index === violation?.eventIndex
-          ? measure.value.countLines(`Violation: ${violation.seen}`, room * 0.94)
+          ? measures.value.violation.countLines(`Violation: ${violation.seen}`, room)
           : 0;
-      return (measure.value.countLines(text, room) * LINE + end * LINE + 2 * ROW_PADDING) * rem;
+      return ((measures.value.text.countLines(textOf(event), room) + end) * LINE + 2 * ROW_PADDING) * rem;
     };
     return arrangeRows(state.isShown.value, heightOf, GAP * rem);
   });
@@ -90,7 +60,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     const element = list.current!;
     const update = (): void => {
       const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);
-      size.value = { width: element.clientWidth, height: element.clientHeight - HEADS * rem, rem };
+      size.value = { width: element.clientWidth, height: element.clientHeight, rem };
     };
     const observer = new ResizeObserver(update);
     observer.observe(element);
@@ -128,9 +98,10 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       const row = rows.peek()[findLastAtMost(rows.peek(), position, ({ first }) => first)];
       if (row === undefined || element === null || height <= 0) return;
       const margin = Math.min(height / 4, 90);
-      // The page of a service opens at the cause, and its effects follow below.
+      // The page of a service opens at the cause, below the whole rows that lead to it.
       const isCause = state.isService.peek() && state.event.peek()?.index === findCause(state.run.peek());
-      if (isCause || row.top < element.scrollTop + margin) element.scrollTop = row.top - margin;
+      if (isCause) element.scrollTop = rows.peek().find(({ top }) => top >= row.top - height / 3)!.top;
+      else if (row.top < element.scrollTop + margin) element.scrollTop = row.top - margin;
       else if (row.top + row.height > element.scrollTop + height - margin / 2)
         element.scrollTop = row.top + row.height - height + margin / 2;
     });
@@ -142,6 +113,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     <div
       id="events"
       ref={list}
+      style={pixels({ '--heads': layout.value.headsHeight })}
       role="listbox"
       tabIndex={0}
       aria-label="Events"
@@ -150,7 +122,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
         scrollTop.value = currentTarget.scrollTop;
       }}
     >
-      <NodeHeads state={state} lanes={layout.value.lanes} rem={layout.value.rem} />
+      <NodeHeads state={state} layout={layout.value} />
       <canvas ref={canvas} aria-hidden="true" />
       <div class="rows" style={pixels({ height: last === undefined ? 0 : last.top + last.height })}>
         {visible.value.map((row) =>
@@ -174,10 +146,10 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
               row={row}
               event={events[row.first]!}
               isSelected={row.first === state.selected.value}
-              tellsStory={state.query.value === '' && state.level.value === 'story'}
+              text={textOf(events[row.first]!)}
               violation={events[row.first]!.index === violation?.eventIndex ? violation.seen : undefined}
-              textLeft={layout.value.textLeft}
-              isTooLong={(word) => measure.value.widthOf(word) > layout.value.room}
+              layout={layout.value}
+              measures={measures.value}
               onSelect={() => state.select(row.first)}
               onEvent={(index) => state.goTo(index)}
             />
@@ -190,8 +162,6 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
 
 /** As in the style sheet. */
 const FONT = 'system-ui, "Segoe UI", "Noto Sans", sans-serif';
-/** Height of the names of the nodes. */
-const HEADS = 3.4;
 
 function pixels(sizes: Readonly<Record<string, number>>): string {
   return Object.entries(sizes)
@@ -203,11 +173,10 @@ interface EventRowProps {
   readonly row: Row;
   readonly event: OverviewEvent;
   readonly isSelected: boolean;
-  readonly tellsStory: boolean;
+  readonly text: string;
   readonly violation: string | undefined;
-  readonly textLeft: number;
-  /** Whether a word is longer than a line. */
-  readonly isTooLong: (word: string) => boolean;
+  readonly layout: LaneLayout;
+  readonly measures: { readonly text: TextMeasure; readonly violation: TextMeasure };
   readonly onSelect: () => void;
   readonly onEvent: (index: number) => void;
 }
@@ -216,15 +185,22 @@ function EventRow({
   row,
   event,
   isSelected,
-  tellsStory,
+  text,
   violation,
-  textLeft,
-  isTooLong,
+  layout: { textLeft, room },
+  measures,
   onSelect,
   onEvent,
 }: EventRowProps): JSX.Element {
   const { index, atMicros, story } = event;
   const isMinor = event.isMinor && story === undefined;
+  // A browser would also break words at hyphens and brackets, and need other lines than `TextMeasure` has counted.
+  const words = (sentences: string, measure: TextMeasure): JSX.Element[] =>
+    sentences.split(/([^ \n]+)/).map((part, at) => (
+      <span key={at} class={at % 2 === 0 ? undefined : measure.widthOf(part) > room ? 'broken' : 'word'}>
+        <LinkedText text={part} onEvent={onEvent} />
+      </span>
+    ));
   return (
     <div
       id={`event-${index}`}
@@ -237,15 +213,8 @@ function EventRow({
       <small>
         <b>{`#${index}`}</b> {formatMicros(atMicros)}
       </small>
-      {textOf(event, tellsStory)
-        .split(/(\S{16,})/)
-        .map((part, at) => (
-          // A browser would break JSON at its brackets, and need more lines than `TextMeasure` has counted.
-          <span key={at} class={at % 2 === 1 && isTooLong(part) ? 'broken' : undefined}>
-            <LinkedText text={part} onEvent={onEvent} />
-          </span>
-        ))}
-      {violation !== undefined && <strong>{`Violation: ${violation}`}</strong>}
+      {words(text, measures.text)}
+      {violation !== undefined && <strong>{words(`Violation: ${violation}`, measures.violation)}</strong>}
     </div>
   );
 }
@@ -275,13 +244,12 @@ function LinkedText({ text, onEvent }: { text: string; onEvent: (index: number) 
 }
 
 /** The names of the nodes, and what they are at the selected event. `Details` has the same for screen readers. */
-function NodeHeads({ state, lanes, rem }: { state: PageState; lanes: readonly number[]; rem: number }): JSX.Element {
+function NodeHeads({ state, layout }: { state: PageState; layout: LaneLayout }): JSX.Element {
   const { nodeNames, phases } = state.run.value;
+  const { lanes, step, heads } = layout;
   const index = state.event.value?.index ?? 0;
-  const step = lanes.length < 2 ? LANE_STEP.max * rem : lanes[1]! - lanes[0]!;
-  const hasRoom = step >= MIN_HEAD * rem;
   return (
-    <div class={hasRoom ? 'heads' : 'heads crowded'} aria-hidden="true">
+    <div class={`heads ${heads}`} aria-hidden="true">
       {nodeNames.map((name, node) => {
         const phase = phases[node]![findLastAtMost(phases[node]!, index, ({ since }) => since)];
         const text = state.details.value?.nodes[node]?.split(/[,;]/, 1)[0] ?? '';
@@ -290,10 +258,10 @@ function NodeHeads({ state, lanes, rem }: { state: PageState; lanes: readonly nu
             key={name}
             class={`head ${phase?.kind}`}
             style={pixels({ left: lanes[node]!, width: step })}
-            title={text}
+            title={text === '' ? name : `${name}: ${text}`}
           >
             {name}
-            {hasRoom && <small>{text}</small>}
+            {heads === 'described' && <small>{text}</small>}
           </div>
         );
       })}

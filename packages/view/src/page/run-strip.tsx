@@ -18,7 +18,7 @@ interface TimeSpan {
 }
 
 /** Without the time before the first event. */
-function wholeRun({ events, endMicros }: RunOverview): TimeSpan {
+function runUntil({ events }: RunOverview, endMicros: Micros): TimeSpan {
   const from = Math.floor((events[1]?.atMicros ?? 0) - (endMicros - (events[1]?.atMicros ?? 0)) * 0.02);
   return { from: Math.max(0, from), to: Math.max(1, endMicros) };
 }
@@ -29,7 +29,13 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
   const width = useSignal(0);
   /** The part of the run in view. Null: all of it. */
   const zoom = useSignal<TimeSpan | null>(null);
-  const view = useComputed(() => zoom.value ?? wholeRun(state.run.value));
+  // A final check tries again for minutes after its violation.
+  const end = useComputed(() => {
+    const { violation, endMicros } = state.run.value;
+    const isLater = violation === null || (state.event.value?.atMicros ?? 0) > violation.atMicros;
+    return state.isService.value && !isLater ? violation.atMicros : endMicros;
+  });
+  const view = useComputed(() => zoom.value ?? runUntil(state.run.value, end.value));
 
   useLayoutEffect(() => {
     const element = canvas.current!.parentElement!;
@@ -45,7 +51,7 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
   });
   useSignalEffect(() => {
     const run = state.run.value;
-    if (width.value === 0 || run.events.length === 0) return;
+    if (width.value <= STRIP_LEFT + STRIP_RIGHT || run.events.length === 0) return;
     const { risk = [] } = state.tab.value;
     const g = prepareCanvas(canvas.current!, width.value, stripHeight(run, risk));
     const font = '11px system-ui, "Segoe UI", "Noto Sans", sans-serif';
@@ -72,10 +78,10 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
   const onWheel = (event: WheelEvent): void => {
     event.preventDefault();
     const { from, to } = view.value;
-    const end = state.run.value.endMicros;
+    const { endMicros } = state.run.value;
     const at = timeAt(event.offsetX);
-    const span = Math.min(end, Math.max(MIN_SPAN_MICROS, (to - from) * Math.exp(event.deltaY * ZOOM_SPEED)));
-    const start = Math.max(0, Math.min(end - span, at - ((at - from) / (to - from)) * span));
+    const span = Math.min(endMicros, Math.max(MIN_SPAN_MICROS, (to - from) * Math.exp(event.deltaY * ZOOM_SPEED)));
+    const start = Math.max(0, Math.min(endMicros - span, at - ((at - from) / (to - from)) * span));
     zoom.value = { from: start, to: start + span };
   };
   return (

@@ -186,6 +186,14 @@ export class PageState {
     });
   }
 
+  /** Selects the next event that matches the search. After the last one, selects the first. */
+  selectMatch(): void {
+    this.opened.value = new Set();
+    const isShown = this.isShown.value;
+    const next = isShown.indexOf(true, this.selected.value + 1);
+    if (isShown.includes(true)) this.select(next >= 0 ? next : isShown.indexOf(true));
+  }
+
   openGap(first: number, last: number): void {
     const opened = new Set(this.opened.value);
     for (let position = first; position <= last; position += 1) opened.add(position);

@@ -19,14 +19,13 @@ export class TextMeasure {
     let count = 1;
     let used = 0;
     for (const word of line.split(' ')) {
-      const needed = this.widthOf(word);
-      if (used > 0 && used + this.#spaceWidth + needed > width) {
-        count += 1;
-        used = 0;
+      if (used > 0) used += this.#spaceWidth;
+      // A word that is longer than a line breaks at any character.
+      for (const part of this.widthOf(word) > width ? word : [word]) {
+        const needed = this.widthOf(part);
+        if (used > 0 && used + needed > width) [count, used] = [count + 1, 0];
+        used += needed;
       }
-      used += (used > 0 ? this.#spaceWidth : 0) + needed;
-      // A word that is longer than the line is broken. Its lines are not quite full.
-      for (; used > width && width > 0; used -= width * 0.95) count += 1;
     }
     return count;
   }

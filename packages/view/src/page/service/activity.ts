@@ -77,6 +77,17 @@ export function callsAt(calls: readonly RunCall[], index: number | undefined, he
   return [...new Set([...named, ...ordered])];
 }
 
+/** Returns the line of a call that the story names, which may be that of a caller. */
+export function placeOf(
+  { place, callers = [], start, arrival, end }: RunCall,
+  { events }: RunOverview,
+): SourcePlace | undefined {
+  const told = [start, arrival, end]
+    .map((moment) => moment && events[moment.eventIndex - events[0]!.index]?.story)
+    .join();
+  return [place, ...callers].find((each) => each && told.includes(`(${each.file}:${each.line})`)) ?? place;
+}
+
 /** Returns the calls that have started before an event, and have no end yet. The event may end their caller. */
 export function callsInProgress(run: RunOverview, index: number): RunCall[] {
   return run.activity.calls.filter(

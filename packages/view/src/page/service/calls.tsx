@@ -22,7 +22,9 @@ export function CallTable({ state }: { state: PageState }): JSX.Element {
         <>
           <td class="of-nodes">{nodesOf(call)}</td>
           <td class={call.protocol === 'file' ? 'minor' : undefined} title={call.title}>
-            <Marked text={call.title} words={words.value} />
+            <span class="clamped">
+              <Marked text={call.title} words={words.value} />
+            </span>
             {call.fault !== undefined && <em>{`Fault: ${call.node} ${call.fault}`}</em>}
           </td>
           <td class="of-status">
@@ -91,7 +93,13 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
       <pre class="title">
         <Outcome call={call} run={run.value} /> <small>{durationOf(call, run.value)}</small>
       </pre>
-      {reply !== undefined && <Content content={{ ...reply, body: formatJson(reply.body) }} words={words.value} />}
+      {reply !== undefined && (
+        <Content
+          content={{ ...reply, body: formatJson(reply.body) }}
+          words={words.value}
+          isGrowing={end === undefined}
+        />
+      )}
     </section>
   );
 }
@@ -121,14 +129,24 @@ export function CallsInProgress({ state: { service, run } }: { state: PageState 
   );
 }
 
-function Content({ content, words }: { content: CallContent; words: readonly string[] }): JSX.Element {
-  const { head = '', body } = content;
+interface ContentProps {
+  readonly content: CallContent;
+  readonly words: readonly string[];
+  /** Whether the body has not ended. */
+  readonly isGrowing?: boolean;
+}
+
+function Content({ content, words, isGrowing = false }: ContentProps): JSX.Element {
+  const { head = '', body, wholeBytes } = content;
   return (
     <>
       {body !== '' && (
         <pre class="body">
           <Marked text={body} words={words} />
         </pre>
+      )}
+      {wholeBytes !== undefined && (
+        <p class="busy">{`Cut here. The whole body has ${isGrowing ? 'at least ' : ''}${wholeBytes.toLocaleString('en')} bytes.`}</p>
       )}
       {head !== '' && (
         <details open={words.some((word) => head.toLowerCase().includes(word))}>

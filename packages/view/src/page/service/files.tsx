@@ -1,10 +1,14 @@
 /** The files of a node before and after each crash. */
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { formatJson, isJson, type CrashedFile, type RunCrash } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 import type { PageState } from '../state.ts';
 import { describeChange, splitAtDifference } from './activity.ts';
 import { Marked } from './marked.tsx';
+
+/** The number of characters that are shown before and after the difference in a long file. */
+const CONTEXT = 200;
 
 export function FilesPane({ state }: { state: PageState }): JSX.Element {
   const { service, words, event } = state;
@@ -40,6 +44,17 @@ function FileChange({ file, words }: { file: CrashedFile; words: readonly string
   const format = (text: string | null): string | null => (canFormat && text !== null ? formatJson(text) : text);
   const [before, after] = [format(file.before), format(file.after)];
   const isChanged = file.before !== file.after;
+  const [isUnfolded, setUnfolded] = useState(false);
+  const shared = (text: string, place: 'start' | 'end'): JSX.Element => {
+    if (!isChanged || isUnfolded || words.length > 0 || text.length <= 2 * CONTEXT)
+      return <Marked text={text} words={words} />;
+    const fold = (
+      <button type="button" class="link" onClick={() => setUnfolded(true)}>
+        {`${(text.length - CONTEXT).toLocaleString('en')} unchanged characters`}
+      </button>
+    );
+    return <>{place === 'start' ? [fold, `\n…${text.slice(-CONTEXT)}`] : [`${text.slice(0, CONTEXT)}…\n`, fold]}</>;
+  };
   const side = (title: string, text: string | null, other: string | null, Differing: 'del' | 'ins'): JSX.Element => {
     const [start, differing, end] = splitAtDifference(text ?? '', other ?? '');
     return (
@@ -47,13 +62,13 @@ function FileChange({ file, words }: { file: CrashedFile; words: readonly string
         <figcaption>{title}</figcaption>
         <pre class="body">
           {(text ?? '') === '' && <i>{text === null ? 'does not exist' : 'empty'}</i>}
-          <Marked text={start} words={words} />
+          {shared(start, 'start')}
           {differing !== '' && (
             <Differing>
               <Marked text={differing} words={words} />
             </Differing>
           )}
-          <Marked text={end} words={words} />
+          {shared(end, 'end')}
         </pre>
       </figure>
     );

@@ -26,16 +26,17 @@ export function Panes({ state }: { state: PageState }): JSX.Element | null {
   const panel = useRef<HTMLDivElement>(null);
   const shown = service.pane.value;
   const found = service.found.value;
+  const isFolded = service.isFolded.value;
   const isSearching = state.words.value.length > 0;
   useEffect(() => {
     // A pane may choose another file first.
     const frame = requestAnimationFrame(() => panel.current !== null && revealCurrent(panel.current));
     return () => cancelAnimationFrame(frame);
-  }, [shown, found, state.event.value, service.call.value, service.place.value]);
+  }, [shown, isFolded, found, state.event.value, service.call.value, service.place.value]);
   if (shown === undefined) return null;
   const { title, Content } = PANES[shown];
   return (
-    <section class="panes">
+    <section class={isFolded ? 'panes folded' : 'panes'}>
       <div role="tablist" aria-label="Panes">
         {service.panes.value.map((pane) => (
           <button
@@ -50,7 +51,10 @@ export function Panes({ state }: { state: PageState }): JSX.Element | null {
           </button>
         ))}
       </div>
-      <div key={shown} ref={panel} role="tabpanel" aria-label={title} tabIndex={0}>
+      <button type="button" class="link" aria-expanded={!isFolded} onClick={() => (service.isFolded.value = !isFolded)}>
+        {isFolded ? 'Show' : 'Hide'}
+      </button>
+      <div key={shown} hidden={isFolded} ref={panel} role="tabpanel" aria-label={title} tabIndex={0}>
         {found[shown].length === 0 ? <p class="meta">Nothing here matches the search.</p> : <Content state={state} />}
       </div>
     </section>

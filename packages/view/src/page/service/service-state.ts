@@ -4,7 +4,7 @@ import type { RunCall } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
 import { textOf } from '../rows.ts';
 import type { PageState } from '../state.ts';
-import { callsAt, callsInProgress, listItems, searchItems, type PaneItems } from './activity.ts';
+import { callsAt, callsInProgress, listItems, placeOf, searchItems, type PaneItems } from './activity.ts';
 
 export type Pane = keyof PaneItems;
 
@@ -17,6 +17,8 @@ export class ServiceState {
   readonly #choice = signal<{ index: number; call?: RunCall | undefined; place?: SourcePlace | undefined }>({
     index: -1,
   });
+  /** Whether only the tabs of the panes are shown, which leaves more room for the events. */
+  readonly isFolded = signal(false);
   readonly items = computed(() => {
     const { recording } = this.#page.tab.value.source;
     return recording === undefined ? NO_ITEMS : listItems(recording);
@@ -60,7 +62,11 @@ export class ServiceState {
         : this.items.value.output.flatMap(({ eventIndex, place }) =>
             place === undefined ? [] : { eventIndex, ...place },
           );
-    return this.#chosen.value?.place ?? call?.place ?? others?.find(({ eventIndex }) => eventIndex === index);
+    return (
+      this.#chosen.value?.place ??
+      (call && placeOf(call, this.#page.run.value)) ??
+      others?.find(({ eventIndex }) => eventIndex === index)
+    );
   });
   /** The files that a crash in the selected event has changed. */
   readonly damagedFiles = computed(() =>
@@ -75,6 +81,7 @@ export class ServiceState {
 
   showPane(pane: Pane): void {
     this.#chosenPane.value = pane;
+    this.isFolded.value = false;
   }
 
   select(index: number, choice: { readonly call?: RunCall; readonly place?: SourcePlace | undefined } = {}): void {

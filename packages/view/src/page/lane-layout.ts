@@ -1,0 +1,54 @@
+/** Divides the width of the list of events between times, lanes and sentences. */
+
+/** Sizes in rem, so that they grow with the font of the user. */
+const TIME_WIDTH = 8.4;
+const LANE_STEP = { compact: 1.3, min: 1.9, max: 10.5 };
+/** Narrower lanes show only the name of the node. */
+const MIN_DESCRIBED_STEP = 5;
+const NAME_GAP = 0.9;
+const HEADS = { compact: 1.9, usual: 3.4, maxUpright: 5 };
+const NARROW = 40;
+/** Part of the width that the lanes may use. */
+const LANES_PART = 0.46;
+
+/** In pixels. */
+export interface ListSize {
+  readonly width: number;
+  readonly height: number;
+  readonly rem: number;
+}
+
+/** In pixels. `height` is that of the rows in view. */
+export interface LaneLayout extends ListSize {
+  /** Horizontal position of each lane, and their distance. */
+  readonly lanes: readonly number[];
+  readonly step: number;
+  /** `described`: with a few words about each node. `upright`: turned, because the names are wider than the lanes. */
+  readonly heads: 'described' | 'named' | 'upright';
+  readonly headsHeight: number;
+  /** Where the sentences begin. */
+  readonly textLeft: number;
+  /** Width of the sentences. */
+  readonly room: number;
+}
+
+/** Compact lanes are only as wide as the names of the nodes, which leaves more room for long sentences. */
+export function layOutLanes(size: ListSize, nameWidths: readonly number[], isCompact: boolean): LaneLayout {
+  const { width, height, rem } = size;
+  const isNarrow = width < NARROW * rem;
+  const left = (isNarrow ? 0.4 : TIME_WIDTH) * rem;
+  const nameWidth = Math.max(0, ...nameWidths);
+  const share = (width * LANES_PART - (isNarrow ? 0 : left / 2)) / Math.max(1, nameWidths.length);
+  const usualStep = Math.max(LANE_STEP.min * rem, Math.min(LANE_STEP.max * rem, share));
+  const fittingStep = Math.max(LANE_STEP.min * rem, nameWidth + NAME_GAP * rem);
+  const isUpright = isCompact ? isNarrow || fittingStep > usualStep : nameWidth > usualStep;
+  const step = isCompact ? (isUpright ? LANE_STEP.compact * rem : fittingStep) : usualStep;
+  const heads = isUpright ? 'upright' : isCompact || step < MIN_DESCRIBED_STEP * rem ? 'named' : 'described';
+  const headsHeight = isUpright
+    ? Math.min(HEADS.maxUpright * rem, fittingStep)
+    : (heads === 'named' ? HEADS.compact : HEADS.usual) * rem;
+  const lanes = nameWidths.map((_, node) => left + step * (node + 0.5));
+  const textLeft = left + step * lanes.length + 0.6 * rem;
+  const room = width - textLeft - 1.2 * rem;
+  return { rem, width, height: height - headsHeight, lanes, step, heads, headsHeight, textLeft, room };
+}
