@@ -1,13 +1,12 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
 import { readFailureFile } from '@barksim/fuzzer';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, type TestContext } from 'vitest';
 import type { Failure } from '@barksim/sim-core';
 import { readTemplate } from '../src/templates.ts';
-import { openPage } from './support/open-page.ts';
+import { openPage, readContent } from './support/open-page.ts';
 import { inShell } from './support/spawn-barksim.ts';
 
 /** Mail servers accept a page of this size. */
@@ -117,7 +116,7 @@ import { json } from 'node:stream/consumers';
 const adminPassword = '${SECRETS.literal}';
 if (!fs.existsSync('notes.txt')) {
   const file = fs.openSync('notes.txt', 'w');
-  fs.writeSync(file, 'first note;');
+  fs.writeSync(file, '.'.repeat(1_000) + 'first note;');
   fs.fsyncSync(file);
   fs.fsyncSync(fs.openSync('.', 'r'));
 }
@@ -231,9 +230,10 @@ describe('the page of a failure of Node.js processes', () => {
   it('shows a file before and after the crash, and marks what was lost', async (context) => {
     const { pane } = await openPane(context, 'Files');
     const side = (name: string): Locator => pane.getByRole('figure', { name, exact: true }).locator('pre');
-    expect(await side('Before').innerText()).toBe('first note;buy milk');
+    expect(await side('Before').innerText()).toMatch(/^811 unchanged characters\n…\.{189}first note;buy milk$/);
     expect(await side('Before').locator('del').innerText()).toBe('buy milk');
-    expect(await side('After').innerText()).toBe('first note;');
+    await side('After').getByRole('button').click();
+    expect(await side('After').innerText()).toMatch(/^\.{1000}first note;$/);
   });
 
   it('shows the values that are exposed at the violation', async (context) => {
@@ -264,7 +264,7 @@ describe('the page of a failure of Node.js processes', () => {
 
   it('contains the code that the run names, but no credentials', () => {
     const html = fs.readFileSync(file, 'utf8');
-    const content = gunzipSync(Buffer.from(/id="content">([^<]*)/.exec(html)![1]!, 'base64')).toString();
+    const content = readContent(file);
     expect(content).toContain("const adminPassword = '***");
     expect(content).not.toContain('defineScenario');
     for (const secret of Object.values(SECRETS)) expect(html + content).not.toContain(secret);

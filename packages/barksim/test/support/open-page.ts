@@ -1,5 +1,7 @@
 /** Opens pages from disk in a headless browser that has no network. */
+import fs from 'node:fs';
 import { pathToFileURL } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
 import { afterAll, type TestContext } from 'vitest';
 import { skipForMissing } from '../../../../test-kit.ts';
@@ -8,6 +10,12 @@ import { findBrowser } from './find-browser.mjs';
 let browser: Browser | undefined;
 
 afterAll(() => browser?.close());
+
+/** Returns the data of a page as JSON. In the file, it is compressed. */
+export function readContent(file: string): string {
+  const [, packed] = /id="content">([^<]*)/.exec(fs.readFileSync(file, 'utf8'))!;
+  return gunzipSync(Buffer.from(packed!, 'base64')).toString();
+}
 
 /** Skips the test if there is no browser. */
 export async function openPage(context: TestContext, file: string, options: BrowserContextOptions = {}): Promise<Page> {
