@@ -132,8 +132,10 @@ function findFaultSpans(world: World, { calls }: RunActivity): FaultSpan[] {
     if (fault.kind !== 'call-fault') return [span];
     const affected = world.faults.calls.affectedCalls.filter((call) => call.position === position);
     return affected.map(({ node, atMicros }) => {
-      const call = faulted.find((each) => each.node === world.nodes[node]!.name && each.start.atMicros === atMicros);
-      return { ...span, atMicros, untilMicros: call?.end?.atMicros ?? atMicros, nodes: [node] };
+      // A fault counts a long request only after its start.
+      const { start, end } =
+        faulted.findLast((call) => call.node === world.nodes[node]!.name && call.start.atMicros <= atMicros) ?? {};
+      return { ...span, atMicros: start?.atMicros ?? atMicros, untilMicros: end?.atMicros ?? atMicros, nodes: [node] };
     });
   });
 }
