@@ -71,7 +71,9 @@ class LanePainter {
     this.#scene = scene;
     this.#firstIndex = scene.run.events[0]!.index;
     this.#violation = scene.run.violation?.eventIndex;
-    const faulted = scene.run.activity.calls.filter(({ fault }) => fault !== undefined);
+    const faulted = scene.run.activity.calls.filter(
+      ({ fault, protocol }) => fault !== undefined && protocol !== 'file',
+    );
     this.#faultedArrivals = new Set(faulted.flatMap(({ arrival, end }) => [arrival?.eventIndex, end?.eventIndex]));
   }
 
@@ -221,7 +223,6 @@ class LanePainter {
     g.font = font;
     g.textAlign = 'center';
     g.textBaseline = 'middle';
-    g.lineJoin = 'round';
     const painted: (readonly [x: number, y: number, halfWidth: number])[] = [];
     for (const { text, x, y, room, color } of this.#labels) {
       if (room < MIN_LABEL_ROOM) continue;
@@ -231,9 +232,10 @@ class LanePainter {
       if (painted.some((other) => Math.abs(other[1] - y) < 13 && Math.abs(other[0] - x) < other[2] + halfWidth + 4))
         continue;
       painted.push([x, y, halfWidth]);
-      g.strokeStyle = palette.paper;
-      g.lineWidth = 5;
-      g.strokeText(shown, x, y);
+      g.fillStyle = palette.paper;
+      g.beginPath();
+      g.roundRect(x - halfWidth - 2, y - 7, 2 * halfWidth + 4, 14, 4);
+      g.fill();
       g.fillStyle = color;
       g.fillText(shown, x, y);
     }
