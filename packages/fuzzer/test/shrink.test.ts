@@ -180,4 +180,11 @@ describe('the shrinker', () => {
     const failure = find(scenarioOf(plan, { down: (view) => isDown(view, 1) }));
     expect(await shrinkFailure(scenarioOf(plan, {}), failure)).toBeUndefined();
   });
+
+  it('does not take an error of the harness for a fix', async () => {
+    const plan = { settings: { size: 2 }, faults: [] };
+    const failure = find(scenarioOf(plan, { never: () => true }));
+    const broken = scenarioOf(plan, { never: () => expect.unreachable('the server is missing') });
+    await expect(shrinkFailure(broken, failure)).rejects.toThrow('the server is missing');
+  });
 });

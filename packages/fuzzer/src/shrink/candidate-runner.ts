@@ -16,12 +16,15 @@ import {
   type TraceLine,
   withoutTapes,
 } from '@barksim/sim-core/internal';
-import { runStoppable } from '../seeds/stoppable.ts';
+import { runStoppable, type Stoppable } from '../seeds/stoppable.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
 import type { Strategy } from './strategies.ts';
 
 /** Wall-clock limit for infinite loops. Other runs are much shorter, so that the result does not depend on the machine. */
 const RUN_LIMIT_MILLIS = 60_000;
+
+/** Why a run has no report. */
+type Stop = Exclude<Stoppable<RunReport>['end'], 'done'>;
 
 export class CandidateRunner {
   runs = 0;
@@ -45,14 +48,23 @@ export class CandidateRunner {
     this.#options = { ...options, strict: false, liveness: plan?.liveness !== undefined };
   }
 
-  /** Runs the failure as it was found. The other runs are strict only if it does not occur otherwise. */
-  runOriginal(): FailingRun | undefined {
+  /**
+   * Runs the failure as it was found. The other runs are strict only if it does not occur otherwise.
+   * Returns undefined only if the run has ended without the violation. Throws the errors of the harness.
+   */
+  runOriginal(): FailingRun | Stop | undefined {
     const { seed, plan, options } = this.#failure;
     const original = { seed, plan: withoutTapes(plan), maxEvents: Infinity };
-    const failing = this.#execute(original);
+    // A migration may take longer than the limit of a run.
+    this.#scenario.prepare?.();
+    const execute = (): FailingRun | Stop | undefined => {
+      const ended = this.#runWithinLimit(original);
+      return ended.end === 'done' ? this.#judge(original, ended.result) : ended.end;
+    };
+    const failing = execute();
     if (failing !== undefined || !options.strict) return failing;
     this.#options = { ...this.#options, strict: true };
-    return this.#execute(original);
+    return execute();
   }
 
   /** Returns undefined if the run does not violate the property, or not within its maximum number of events. */
@@ -69,8 +81,18 @@ export class CandidateRunner {
     return this.#patiencesMicros.shift() !== undefined;
   }
 
-  #execute({ seed, plan, maxEvents }: Candidate): FailingRun | undefined {
-    const report = this.#runSafely(seed, { ...this.#options, maxEvents, ...this.#optionsFor(plan) });
+  #execute(candidate: Candidate): FailingRun | undefined {
+    let ended: Stoppable<RunReport> | undefined;
+    try {
+      ended = this.#runWithinLimit(candidate);
+    } catch {
+      // A simplification may not suit the plan. A lasting error of the harness is thrown by `confirm`.
+    }
+    return this.#judge(candidate, ended?.end === 'done' ? ended.result : undefined);
+  }
+
+  /** Counts a run, and returns it if it violates the property. */
+  #judge({ seed, maxEvents }: Candidate, report: RunReport | undefined): FailingRun | undefined {
     this.runs += 1;
     this.events += this.#strategy.costOf(report, maxEvents);
     const violation = report?.violations[0];
@@ -115,18 +137,13 @@ export class CandidateRunner {
     return { plan, untilMicros: Math.min(untilMicros, endMicros) };
   }
 
-  /** Returns undefined if the scenario does not accept the plan, or if the run does not end. */
-  #runSafely(seed: string, options: RunOptions): RunReport | undefined {
+  #runWithinLimit({ seed, plan, maxEvents }: Candidate): Stoppable<RunReport> {
+    const options = { ...this.#options, maxEvents, ...this.#optionsFor(plan) };
     const scenario = withPatience(this.#scenario, this.#failure.violation.property, this.#patiencesMicros[0]);
-    try {
-      const ended = runStoppable(() => runSeed(scenario, seed, options), RUN_LIMIT_MILLIS);
-      if (ended.end === 'done') return ended.result;
-      // Handlers of Ctrl-C are not called while a run can be stopped.
-      if (ended.end === 'interrupted') process.kill(process.pid, 'SIGINT');
-    } catch {
-      // A simplification may not suit the plan.
-    }
-    return undefined;
+    const ended = runStoppable(() => runSeed(scenario, seed, options), RUN_LIMIT_MILLIS);
+    // Handlers of Ctrl-C are not called while a run can be stopped.
+    if (ended.end === 'interrupted') process.kill(process.pid, 'SIGINT');
+    return ended;
   }
 }
 

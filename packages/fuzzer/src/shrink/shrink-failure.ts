@@ -36,7 +36,10 @@ export interface ShrinkProgress {
 /** Pauses after every run. `next(true)` ends the search. */
 type Steps<Result> = Generator<ShrinkProgress, Result, boolean | undefined>;
 
-/** Returns the smallest failure that was found, or undefined if the failure does not occur any more. */
+/**
+ * Returns the smallest failure that was found, or undefined if the failure does not occur any more. Throws if the failure
+ * cannot run, for example without its real server.
+ */
 export async function shrinkFailure(
   scenario: Scenario,
   failure: Failure,
@@ -57,7 +60,11 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   const stopAtMillis = performance.now() + limitMillis;
   const runner = new CandidateRunner(scenario, failure, strategy);
   const found = runner.runOriginal();
+  const { events: foundEvents } = failure.foundIn ?? failure;
   if (found === undefined) return undefined;
+  // A run that has not ended does not show that the failure is gone.
+  if (typeof found === 'string')
+    return { ...failure, foundIn: { events: foundEvents, ...(found === 'timeout' && { isTimedOut: true }) } };
   const context = { scenario, found, trace: runner.trace };
   let smallest = found;
   let isOver = false;
@@ -101,6 +108,5 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
     }
   }
   const shrunk = confirmed.failure ?? runner.confirm(found);
-  const { events } = failure.foundIn ?? failure;
-  return shrunk && { ...shrunk, foundIn: { events, ...(isTimedOut ? { isTimedOut } : {}) } };
+  return shrunk && { ...shrunk, foundIn: { events: foundEvents, ...(isTimedOut ? { isTimedOut } : {}) } };
 }
