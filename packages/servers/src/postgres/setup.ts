@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { ScenarioError } from '@barksim/sim-core';
 import { encodeLogin, encodeMessage } from '@barksim/processes/internal';
 import { cachedFile, digestOf } from '../real/cache.ts';
-import { captureImage, IMAGE_FORMAT, readImage, writeImage } from '../real/image.ts';
+import { captureImage, nameOfImage, readImage, writeImage } from '../real/image.ts';
 import { findInstallation, type Installation } from '../real/installation.ts';
 import { copyLibrary } from '../real/library.ts';
 import { runSelfTest } from '../real/self-test.ts';
@@ -43,8 +43,7 @@ export function describePostgres(options: PostgresOptions, base: string): Server
         ...(binary && { binary: path.resolve(base, binary) }),
       });
       const launch = launchOf(installation, settings);
-      const name = (...parts: unknown[]): string =>
-        `postgres-${digestOf(IMAGE_FORMAT, installation.identity, ...parts)}.image`;
+      const name = (...parts: unknown[]): string => nameOfImage('postgres', installation, parts);
       const file = cachedFile(name(digest, launch.args), (imageFile) => {
         const emptyImageFile = cachedFile(name(), (empty) => initialize(installation, empty));
         const steps = listSteps(installation, options, sqlFiles, base);
@@ -67,12 +66,21 @@ function listFiles(base: string, name: string): string[] {
 }
 
 function listSqlFiles(base: string, name: string): string[] {
-  const files = listFiles(base, name).filter((file) => file === name || /(?<!\bdown)\.sql$/.test(file));
+  const all = listFiles(base, name);
+  const files = all.filter((file) => file === name || (file.endsWith('.sql') && !isDownFile(file, all)));
   if (files.length > 0) return files;
   throw new ScenarioError(
     `the directory ${name} has no .sql files: for migrations in code, expected \`migrate\``,
     undefined,
   );
+}
+
+/** Whether a file undoes a migration. A name such as `2-cool-down.sql` does so only beside the file that it undoes. */
+function isDownFile(file: string, all: readonly string[]): boolean {
+  const [, start, separator] = /^(.*)(^|[/._-])down\.sql$/i.exec(file) ?? [];
+  if (separator !== '_' && separator !== '-') return separator !== undefined;
+  const counterparts = [`${start}${separator}up.sql`, `${start}.sql`].map((each) => each.toLowerCase());
+  return all.some((other) => counterparts.includes(other.toLowerCase()));
 }
 
 /** Adds the files that `psql` reads for `\i` and `\ir`. */

@@ -2,6 +2,9 @@
 import fs from 'node:fs';
 import v8 from 'node:v8';
 import zlib from 'node:zlib';
+import { digestOf } from './cache.ts';
+import type { Installation } from './installation.ts';
+import { nameOfLibrary } from './library.ts';
 import { giveToServer } from './server-directory.ts';
 
 /** Files and directories by name. */
@@ -35,8 +38,13 @@ function restoreFile(file: string, content: Uint8Array): void {
   fs.utimesSync(file, 0, 0);
 }
 
-/** Part of the name of each cached image. Newer versions of V8 write what older ones cannot read. */
-export const IMAGE_FORMAT = `1 ${v8.serialize(0)[1]}`;
+/** Newer versions of V8 write what older ones cannot read. */
+const IMAGE_FORMAT = `1 ${v8.serialize(0)[1]}`;
+
+/** Returns the name of an image in the cache. The library counts too: an image is built and self-tested under it. */
+export function nameOfImage(prefix: string, { identity }: Installation, inputs: readonly unknown[] = []): string {
+  return `${prefix}-${digestOf(IMAGE_FORMAT, nameOfLibrary(), identity, inputs)}.image`;
+}
 
 export function writeImage(file: string, image: Image): void {
   fs.writeFileSync(file, zlib.gzipSync(v8.serialize(image), { level: 1 }));

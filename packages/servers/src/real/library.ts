@@ -14,7 +14,7 @@ let library: string | undefined;
 /** Returns the path of the library. Throws ScenarioError if it is not shipped for this system and cannot be compiled. */
 function findLibrary(): string {
   if (library !== undefined) return library;
-  const directory = fileURLToPath(new URL('../../native/', import.meta.url));
+  const directory = findSources();
   const name = nameOfLibrary(directory);
   const shipped = path.join(directory, name);
   library = fs.existsSync(shipped) && canLoad(shipped) ? shipped : cachedFile(name, (file) => compile(directory, file));
@@ -32,7 +32,12 @@ export function shipLibrary(directory: string): void {
   compile(directory, path.join(directory, nameOfLibrary(directory)));
 }
 
-function nameOfLibrary(directory: string): string {
+function findSources(): string {
+  return fileURLToPath(new URL('../../native/', import.meta.url));
+}
+
+/** Returns a name that changes with the sources. */
+export function nameOfLibrary(directory = findSources()): string {
   const digest = digestOf(SOURCES.map((name) => fs.readFileSync(path.join(directory, name), 'utf8')));
   return `lockstep-${process.arch}-${digest}.so`;
 }

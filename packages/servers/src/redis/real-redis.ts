@@ -3,7 +3,7 @@ import path from 'node:path';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import type { NodeProcess } from '@barksim/processes';
 import { cachedFile, digestOf } from '../real/cache.ts';
-import { IMAGE_FORMAT, writeImage, type Image } from '../real/image.ts';
+import { nameOfImage, writeImage, type Image } from '../real/image.ts';
 import {
   checkInstallationOptions,
   findInstallation,
@@ -74,7 +74,7 @@ export function realRedis(
       const args = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
       const launch = { installation, args, socket: SOCKET };
       // The file says that this program has passed the test.
-      cachedFile(`redis-${digestOf(IMAGE_FORMAT, installation.identity)}.image`, (file) => {
+      cachedFile(nameOfImage('redis', installation), (file) => {
         runSelfTest(launch, EMPTY, SELF_TEST);
         writeImage(file, EMPTY);
       });

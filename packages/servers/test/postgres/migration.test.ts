@@ -48,6 +48,18 @@ it('runs numbered files in their order, without the parts that undo them', () =>
   expect(() => scenarioOf('', { nodes: { db: postgresServer({ sql }) } }).prepare!()).not.toThrow();
 });
 
+it.each([
+  ['1_item_down.sql', '1_item_up.sql', false],
+  ['1-item-down.sql', '1-item.sql', false],
+  ['2.down.sql', '1.sql', false],
+  ['2-cool-down.sql', '1-item.sql', true],
+  ['2_countdown.sql', '1_item.sql', true],
+])('decides whether %s beside %s is part of the schema: %s', (file, other, isPart) => {
+  const digestWith = (text: string): string =>
+    describePostgres({ sql: '.' }, writeFiles({ [file]: text, [other]: '' })).digest;
+  expect(digestWith('select 1') !== digestWith('select 2')).toBe(isPart);
+});
+
 it('notices a change of an included file', () => {
   const folder = writeFiles({ 'main.sql': '\\ir part.sql', 'part.sql': 'select 1' });
   const digest = (): string => describePostgres({ sql: 'main.sql' }, folder).digest;
