@@ -9,7 +9,10 @@ import { SqlChecks, type CheckedServer } from './sql-checks.ts';
 
 /** Checks also run this often without a commit, because a query may depend on the time. */
 const CHECK_INTERVAL: Micros = SECOND;
-/** The functions that take a lock beyond the end of the transaction. */
+/**
+ * The functions that take a lock beyond the end of the transaction. Locks are looked for only after a statement has named
+ * one, because the monitor costs a process and a connection. This misses those that only SQL functions take.
+ */
 const SESSION_LOCK = /pg_(?:try_)?advisory_lock/i;
 const HELD_LOCKS = `select pid, case objsubid when 1 then (classid::int8 << 32 | objid::int8)::text
   else '(' || classid::int4 || ', ' || objid::int4 || ')' end from pg_locks where locktype = 'advisory' and granted order by 1, 2`;

@@ -6,6 +6,8 @@ import type { PostgresOptions } from './options.ts';
 
 /** The errors for a missing table, column, schema or function. A client may still create it. */
 const UNDEFINED_OBJECT = ['42P01', '42703', '3F000', '42883'];
+/** The classes of errors that rows cause: too many of them, invalid data such as a division by zero, and `raise`. */
+const DATA_ERROR = /^(?:21|22|P0)/;
 
 export interface CheckedServer extends Pick<PostgresOptions, 'always' | 'atTheEnd'> {
   readonly database: string;
@@ -80,6 +82,11 @@ export class SqlChecks {
       return { problem: `${query} gets no reply, because of a lock or a full server`, isDecided: false };
     if (error !== undefined) {
       const problem = `fails with ${describeSqlError(error)}`;
+      // An invalid literal has the same class, but also a position in the query.
+      if (DATA_ERROR.test(error.code) && error.position === undefined) {
+        this.#missing.delete(name);
+        return { problem: `${query} ${problem}`, isDecided: true };
+      }
       if (!UNDEFINED_OBJECT.includes(error.code)) this.#refuse(name, problem);
       this.#missing.set(name, problem);
       return { problem: `${query} ${problem}`, isDecided: false };

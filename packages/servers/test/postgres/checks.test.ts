@@ -45,6 +45,12 @@ describe('a query in `always`', () => {
     expect((await run(scenarioOf(code, { nodes }))).report.verdict).toBe('pass');
   });
 
+  it('is violated if the data makes it fail', async () => {
+    const db = bank({ always: { share: 'select * from account where 1000 / balance > 10' } });
+    const violation = await violationOf(inOrder(setBalance(0)), { nodes: { db } });
+    expect(violation).toMatchObject({ property: 'share', seen: expect.stringMatching(/division by zero after app/) });
+  });
+
   it('goes on after a crash and a deploy', async () => {
     const faults = [
       { kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND },
@@ -63,6 +69,7 @@ describe('a query in `always`', () => {
 
   it.each([
     ['selec 1', 'fails with error 42601'],
+    ["select * from account where id = 'one'", 'fails with error 22P02'],
     ['delete from account', 'fails with error 25006'],
     ['select 1 where false; select 2 where false', 'is not one SELECT'],
   ])('is an error of the scenario if it is `%s`', async (wrong, problem) => {
