@@ -290,8 +290,10 @@ int sem_post(sem_t *semaphore) {
 
 /* Both servers sync their log with it. Others do not see a commit until it returns, and some races need this window. */
 int fdatasync(int fd) {
-  if (is_scheduled) sleep_for(shared->sync_micros);
-  return shared != NULL ? 0 : REAL(fdatasync)(fd);
+  if (!is_scheduled) return shared != NULL ? 0 : REAL(fdatasync)(fd);
+  shared->has_synced = true;
+  sleep_for(shared->sync_micros);
+  return 0;
 }
 
 /* The files never have to reach the real disk. */

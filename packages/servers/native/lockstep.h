@@ -49,6 +49,8 @@ struct shared {
   int64_t wall_micros;
   /* The duration of a sync that starts now. */
   int64_t sync_micros;
+  /* Whether a sync has started during this request. */
+  bool has_synced;
   uint32_t seed;
   int process_count;
   int accepted_count;
@@ -62,7 +64,7 @@ extern struct shared *shared;
 /* Handles the requests of barksim. Returns only in a new child, which then is the main process of the server. */
 void run_scheduler(const char *server_socket);
 
-/* From now on, this process and all that it starts can reach no other database than the one at this path. */
+/* From now on, this process and all that it starts can reach no other PostgreSQL than this one, and no TCP port. */
 void confine_migration(const char *socket_path);
 
 /* The `connect` of all threads that are not scheduled. */

@@ -46,6 +46,8 @@ enum record_kind {
   CLOSED,
   /* The main process has ended. `value` is its status, as from waitpid. */
   EXITED,
+  /* A sync has started. */
+  SYNCED,
   /* The request takes long. barksim decides when to give up. */
   BUSY,
   /* `value` is the next time at which a process wakes, or -1. */
@@ -323,6 +325,7 @@ static void deliver(const struct request *request) {
   shared->monotonic_micros = request->monotonic_micros;
   shared->wall_micros = request->wall_micros;
   shared->sync_micros = request->sync_micros;
+  shared->has_synced = false;
   if (request->operation == BOOT || request->operation == TICK) return;
   struct process *owner = &shared->processes[request->connection < 0 ? 0 : shared->owners[request->connection]];
   owner->is_runnable = true;
@@ -354,6 +357,7 @@ void run_scheduler(const char *socket_path) {
     if (shared != NULL) deliver(&request);
     for (int number; shared != NULL && (number = choose_process()) >= 0;) run(number);
     check_processes();
+    if (shared != NULL && shared->has_synced) reply(SYNCED, 0, NULL, 0);
     reply(DONE, next_wake_micros(), NULL, 0);
   }
   fclose(replies);

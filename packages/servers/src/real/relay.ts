@@ -1,7 +1,8 @@
 /** Passes bytes between the simulated clients of a node and its real server, and carries out the faults of databases. */
-import type { Micros } from '@barksim/sim-core';
+import { SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
 import type { Device, DeviceHost } from '@barksim/processes/internal';
 import type { RelayInput, RelayOutput } from './relay-contract.ts';
+import type { ServerReply, ServerRequest } from './scheduled-server.ts';
 import { ServerLink, type Receiver, type ServerClock } from './server-link.ts';
 import { ServerTape, type ServerSetup } from './server-tape.ts';
 
@@ -41,7 +42,7 @@ const EVENTS_PER_INPUT = 2;
 
 const lastProtocols = new WeakMap<ServerTape, Protocol>();
 
-/** A client whose connection was refused has none. */
+/** A connection of a client to the server. */
 type Client = { readonly connection: number; readonly session: Session | undefined } | 'refused';
 
 export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, RelayOutput> {
@@ -53,11 +54,20 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #clients = new Map<number, Client>();
   #sends: [number, string | null][] = [];
   #lastMicros: Micros = -1;
+  readonly #bootSeed: number;
+  readonly #syncRandom: RandomStream;
+  /** Stays the same until a sync has used it. Other requests, such as the queries of checks, then change no sync. */
+  #nextSyncMicros: Micros | undefined = undefined;
 
   constructor(host: DeviceHost, setup: ServerSetup, createProtocol: CreateProtocol<P>) {
     this.#host = host;
     this.#tape = host.probe.openTape((recorded) => new ServerTape(setup, host.name, recorded));
-    this.#link = new ServerLink(this.#tape.exchange, () => this.#readClock());
+    this.#bootSeed = host.random.next() >>> 0;
+    this.#syncRandom = new SeededStreams(String(this.#bootSeed)).stream('syncs');
+    this.#link = new ServerLink(
+      (request) => this.#exchange(request),
+      () => this.#readClock(),
+    );
     this.protocol = createProtocol(this.#link, host, lastProtocols.get(this.#tape));
     lastProtocols.set(this.#tape, this.protocol);
   }
@@ -84,7 +94,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     switch (input.type) {
       case 'boot':
         this.#host.probe.countWork(EVENTS_PER_BOOT);
-        return link.boot(this.#host.random.next() >>> 0);
+        return link.boot(this.#bootSeed);
       case 'tick':
         if ((link.wakeMicros ?? Infinity) <= this.#host.monotonicMicros()) link.tick();
         return;
@@ -142,17 +152,24 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return { connection, session };
   }
 
+  #exchange(request: ServerRequest): ServerReply {
+    const reply = this.#tape.exchange(request);
+    if (!reply.hasSynced || request.operation === 'boot') return reply;
+    this.#nextSyncMicros = undefined;
+    if (this.#host.probe.databaseLoad().extraCommitMicros > 0) this.#host.probe.sometimes('effect/slow-commits');
+    return reply;
+  }
+
   /** Each reading is later than the one before, as for simulated processes. */
   #readClock(): ServerClock {
     const host = this.#host;
     const nowMicros = host.monotonicMicros();
     this.#lastMicros = Math.max(nowMicros, this.#lastMicros + 1);
-    const { extraCommitMicros } = host.probe.databaseLoad();
-    if (extraCommitMicros > 0) host.probe.sometimes('effect/slow-commits');
+    this.#nextSyncMicros ??= this.#syncRandom.int(1, this.protocol.maxSyncMicros);
     return {
       monotonicMicros: this.#lastMicros,
       wallMicros: host.wallMicros() + this.#lastMicros - nowMicros,
-      syncMicros: host.random.int(1, this.protocol.maxSyncMicros) + extraCommitMicros,
+      syncMicros: this.#nextSyncMicros + host.probe.databaseLoad().extraCommitMicros,
     };
   }
 }

@@ -14,7 +14,7 @@ import { createServerDirectory, REQUESTS, SERVER_ENVIRONMENT, SERVER_USER } from
 /** In the order of `enum operation`. `boot` first kills a server that still runs. */
 const OPERATIONS = ['boot', 'kill', 'tick', 'open', 'send', 'close', 'signal'] as const;
 /** In the order of `enum record_kind`. */
-const RECORD_KINDS = ['data', 'closed', 'exited', 'busy', 'done'] as const;
+const RECORD_KINDS = ['data', 'closed', 'exited', 'synced', 'busy', 'done'] as const;
 const REQUEST_BYTES = 40;
 const RECORD_BYTES = 16;
 /** A busy scheduler reports four times in a second of wall-clock time. */
@@ -50,6 +50,8 @@ export interface ServerReply {
   /** The monotonic time at which it needs a `tick`. */
   readonly wakeMicros: Micros | null;
   readonly hasExited: boolean;
+  /** Whether a sync has started. */
+  readonly hasSynced: boolean;
 }
 
 /** How to start a server. Paths are relative to its data directory. */
@@ -143,17 +145,19 @@ export class ScheduledServer {
 
   #readReply({ operation, bytes = '' }: ServerRequest): ServerReply {
     const outputs = new Map<number, ServerOutput>();
-    let [hasExited, busyCount] = [false, 0];
+    let [hasExited, hasSynced, busyCount] = [false, false, 0];
     for (;;) {
       const header = this.#read(RECORD_BYTES);
       const [kind, value] = [RECORD_KINDS[header.readInt32LE(0)], Number(header.readBigInt64LE(8))];
       if (kind === 'done') {
         const ordered = [...outputs.values()].sort((left, right) => left.connection - right.connection);
-        return { outputs: ordered, wakeMicros: value < 0 ? null : value, hasExited };
+        return { outputs: ordered, wakeMicros: value < 0 ? null : value, hasExited, hasSynced };
       }
       if (kind === 'busy') {
         busyCount += 1;
         if (busyCount > 4 * PATIENCE_SECONDS) this.#fail(describeHang(bytes));
+      } else if (kind === 'synced') {
+        hasSynced = true;
       } else if (kind === 'exited') {
         if (value !== 0 || operation === 'boot') this.#fail(operation === 'boot' ? 'does not start' : 'has failed');
         hasExited = true;

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
 import { postgresServer } from '../../src/index.ts';
 import { needPostgres } from '../installed-servers.ts';
-import { bank, client, run, scenarioOf } from './run-sql.ts';
+import { bank, client, printedBy, run, scenarioOf } from './run-sql.ts';
 
 beforeEach(needPostgres);
 
@@ -49,6 +49,16 @@ describe('a query in `always`', () => {
     const db = bank({ always: { share: 'select * from account where 1000 / balance > 10' } });
     const violation = await violationOf(inOrder(setBalance(0)), { nodes: { db } });
     expect(violation).toMatchObject({ property: 'share', seen: expect.stringMatching(/division by zero after app/) });
+  });
+
+  it('does not change how long the commits take', async () => {
+    const code = `const a = await connect();
+    for (let n = 0; n < 8; n += 1) {
+      const start = performance.now();
+      await a.query('${setBalance(1)}');
+      print(Math.round(performance.now() - start));
+    }`;
+    expect(await printedBy(code, { nodes })).toEqual(await printedBy(code));
   });
 
   it('goes on after a crash and a deploy', async () => {

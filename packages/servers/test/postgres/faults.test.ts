@@ -2,7 +2,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { callFromEventLoop, MILLISECOND, SECOND, WorldSource, type Fault } from '@barksim/sim-core/internal';
 import { needPostgres } from '../installed-servers.ts';
-import { bank, printedBy, scenarioOf } from './run-sql.ts';
+import { bank, printedBy, run, scenarioOf } from './run-sql.ts';
 
 beforeEach(needPostgres);
 
@@ -87,6 +87,15 @@ it('hides a slow commit from readers, and keeps its locks meanwhile', async () =
     { faults: [{ kind: 'slow-commits', ...DURING, extraMicros: 500 * MILLISECOND }] },
   );
   expect(printed).toEqual(['100 after 0 ms', '1 after 400 ms', 'ok after 500 ms']);
+});
+
+it.each([
+  ['select 1', undefined],
+  ['insert into payment default values', 1],
+])('counts an effect of slow-commits only for a commit that writes: %s', async (sql, count) => {
+  const faults: Fault[] = [{ kind: 'slow-commits', ...DURING, extraMicros: 500 * MILLISECOND }];
+  const { report } = await run(scenarioOf(`${sleepUntil(1_100)} await ask(await connect(), '${sql}')`, { faults }));
+  expect(report.coverage['effect/slow-commits']).toBe(count);
 });
 
 it('refuses new sessions with the error of a server that is really full, and serves the old ones', async () => {
