@@ -24,7 +24,8 @@ export function isServerError(status: number): boolean {
 interface ErrorsInARow {
   readonly sinceMicros: Micros;
   readonly lastMicros: Micros;
-  readonly last: IncomingRequest;
+  /** Of the last one. */
+  readonly status: number;
 }
 
 export class IncomingRequest {
@@ -119,13 +120,13 @@ export class IncomingRequests {
     request.hasStreamType = STREAM_TYPE.test(header('content-type') ?? '');
     request.writtenMicros = this.lastAnswerMicros = this.#nowMicros;
     this.slowestAnswerMicros = Math.max(this.slowestAnswerMicros, this.#nowMicros - request.receivedMicros);
-    this.#noteOutcome(request, isServerError(status));
+    this.#noteStatus(request.route, status);
   }
 
-  #noteOutcome(request: IncomingRequest, isError: boolean): void {
-    const [{ route }, lastMicros] = [request, this.#nowMicros];
+  #noteStatus(route: string, status: number): void {
+    const [isError, lastMicros] = [isServerError(status), this.#nowMicros];
     const sinceMicros = this.errorsInARow.get(route)?.sinceMicros ?? lastMicros;
-    if (isError) this.errorsInARow.set(route, { sinceMicros, lastMicros, last: request });
+    if (isError) this.errorsInARow.set(route, { sinceMicros, lastMicros, status });
     else this.errorsInARow.delete(route);
     this.#guest.probe.watchAnswer?.(route, isError);
   }

@@ -1,7 +1,7 @@
 /** The rule `process/recovers`: a route that works without faults works again after them. */
 import { MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
-import { at, hasLongTimeout, type Surroundings, type Suspicion } from './suspicion.ts';
+import { hasLongTimeout, type Surroundings, type Suspicion } from './suspicion.ts';
 
 /** The route may fail because another call waits for its timeout, and that of `fetch` is five minutes. */
 export const TIME_TO_RECOVER: Micros = 6 * MINUTE;
@@ -14,7 +14,7 @@ export function findLastingErrors(guest: Guest, { usualRoutes, faultsEndMicros }
     const errors = guest.requests.errorsInARow.get(route);
     if (errors === undefined || errors.lastMicros < fromMicros || hasLongTimeout(guest, errors.sinceMicros)) return [];
     const seen =
-      `answers each request ${route} with status ${errors.last.status}${at(errors.last.place)}. The route works ` +
+      `answers each request ${route} with status ${errors.status}. The route works ` +
       'without faults. Retry a failed start, and do not keep a rejected promise or a broken connection';
     return { seen, sinceMicros: errors.sinceMicros };
   });
