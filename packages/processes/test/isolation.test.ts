@@ -4,6 +4,7 @@ import v8 from 'node:v8';
 import vm from 'node:vm';
 import { describe, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, SECOND, type Observer } from '@barksim/sim-core';
+import { isProgramRunning } from '../src/guest/current-guest.ts';
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 
 const IMPORTS = `
@@ -114,15 +115,16 @@ it('changes are undone even if they break the language', async () => {
     Object.is = Reflect.ownKeys = Reflect.defineProperty = broken;
     Array.prototype.push = Map.prototype.get = Array.prototype[Symbol.iterator] = broken;`;
   await runPrograms({ main }).catch(() => {});
+  expect(isProgramRunning()).toBe(false);
   expect((await runPrograms({ main: `console.log(...[1])` })).output).toEqual({ main: ['1'] });
 });
 
 it('a late change of an object that no code names ends the run with its name, and is undone', async () => {
-  const main = `\nsetTimeout(() => (Object.getPrototypeOf([]).hidden = 1), 100);`;
+  const main = `\nsetTimeout(() => (Object.getPrototypeOf([]).addedLate = 1), 100);`;
   await expect(runPrograms({ main })).rejects.toThrow(
-    /^Array\.prototype\.hidden \(.*main\.ts:2\) changed during the run/,
+    /^Array\.prototype\.addedLate \(.*main\.ts:2\) changed during the run/,
   );
-  expect('hidden' in []).toBe(false);
+  expect('addedLate' in []).toBe(false);
 });
 
 it('freezing a built-in object is refused, because it cannot be undone', async () => {

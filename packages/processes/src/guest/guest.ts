@@ -212,18 +212,23 @@ export class Guest {
     const before = findCurrentGuest();
     setCurrentGuest(this);
     this.isRunning = true;
-    if (!this.isDead) this.changes.show();
     try {
-      if (!this.isDead) body();
-    } catch (error) {
-      this.fail(error, 'uncaughtException');
+      if (!this.isDead) this.changes.show();
+      try {
+        if (!this.isDead) body();
+      } catch (error) {
+        this.fail(error, 'uncaughtException');
+      }
+      this.#drain();
+      if (before !== this && this.#isExitPostponed) this.#resumeExit();
+    } finally {
+      // Also if a program has broken the code of barksim. Later runs would take its process for the current one.
+      if (before !== this) {
+        this.isRunning = false;
+        setCurrentGuest(before);
+      }
     }
-    this.#drain();
-    if (before === this) return;
-    if (this.#isExitPostponed) this.#resumeExit();
-    this.isRunning = false;
-    setCurrentGuest(before);
-    before?.changes.show();
+    if (before !== this) before?.changes.show();
   }
 
   #drain(): void {
