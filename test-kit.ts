@@ -1,5 +1,7 @@
 /** Functions for the tests of all packages: sizes of tests, and programs and data from outside of the repository. */
 import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { TestContext } from 'vitest';
 
@@ -15,6 +17,23 @@ export function sized<T>(short: T, long: T): T {
 export function sampled<T>(items: readonly T[], count: number): readonly T[] {
   if (IS_LONG_RUN || items.length <= count) return items;
   return Array.from({ length: count }, (_, index) => items[Math.floor((index * items.length) / count)]!);
+}
+
+let temporaryRoot: string | undefined;
+
+/** Returns a new folder that lasts until the end of the test file. Programs in it can import the package's dependencies. */
+export function temporaryFolder(prefix: string): string {
+  if (temporaryRoot === undefined) {
+    temporaryRoot = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-tests-'));
+    fs.symlinkSync(path.resolve('node_modules'), path.join(temporaryRoot, 'node_modules'), 'junction');
+  }
+  return fs.mkdtempSync(path.join(temporaryRoot, prefix));
+}
+
+/** `vitest.setup.ts` calls this. A hook of an imported module would run only for the first file of a shared process. */
+export function removeTemporaryFolders(): void {
+  if (temporaryRoot !== undefined) fs.rmSync(temporaryRoot, { recursive: true });
+  temporaryRoot = undefined;
 }
 
 /** Whether vitest runs with `-u`, and so updates file snapshots. */

@@ -20,7 +20,7 @@ afterEach(() => {
 
 /** Returns the error of a test that must fail. */
 function errorOf(scenario: Scenario, options: SimulationOptions = {}): Promise<Error> {
-  return assertHolds(scenario, { failures, ...options }).then(
+  return assertHolds(scenario, { failures, shrink: { maxEvents: 200 }, ...options }).then(
     () => Promise.reject(new Error('the test passed')),
     (error: Error) => error,
   );

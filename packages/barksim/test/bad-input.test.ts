@@ -1,14 +1,23 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { inThisProcess } from './support/in-this-process.ts';
 import { barksim, filesIn, workingDirectory } from './support/spawn-barksim.ts';
 
+beforeEach(() => {
+  const before = process.cwd();
+  process.chdir(workingDirectory());
+  return () => process.chdir(before);
+});
+
 /** Expects exit status 2, one line on standard error, and no other output or file. Returns the message. */
-async function refusal(args: readonly string[]): Promise<string> {
+async function refusal(
+  args: readonly string[],
+  run: typeof inThisProcess | typeof barksim = inThisProcess,
+): Promise<string> {
   const before = filesIn('.');
-  const { status, stdout, stderr } = await barksim(args);
+  const { status, stdout, stderr } = await run(args);
   expect(stderr).toMatch(/^barksim: [^\n]+\n$/);
   expect({ status, stdout, files: filesIn('.') }).toEqual({ status: 2, stdout: '', files: before });
   return stderr.slice('barksim: '.length, -1);
@@ -92,7 +101,7 @@ describe('a usage error prints one line', () => {
   });
 
   it('also if the program runs in its own process', async () => {
-    expect(await refusal(['run', 'raft/swam'])).toMatch(/^unknown scenario/);
+    expect(await refusal(['run', 'raft/swam'], barksim)).toMatch(/^unknown scenario/);
   });
 });
 
@@ -139,7 +148,7 @@ describe('replay and debug refuse', () => {
 
   it('a failure file with an invalid plan', async (context) => {
     skipUnlessLongRun(context);
-    const run = await barksim(['run', 'raft/figure-8', '--seed', '18', '--bug', 'R1', '--json']);
+    const run = await inThisProcess(['run', 'raft/figure-8', '--seed', '18', '--bug', 'R1', '--json']);
     const failure = JSON.parse(fs.readFileSync(path.join(workingDirectory(), JSON.parse(run.stdout).file), 'utf8'));
     const { settings, faults } = failure.plan;
     const plans: [object, RegExp][] = [
@@ -159,7 +168,7 @@ describe('replay and debug refuse', () => {
   });
 
   it('a failure file with an unknown scenario or bug', async () => {
-    const run = await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']);
+    const run = await inThisProcess(['run', 'raft/steady', '--bug', 'E3', '--json']);
     const { file } = JSON.parse(run.stdout);
     const content = JSON.parse(fs.readFileSync(path.join(workingDirectory(), file), 'utf8'));
     const given = path.join(workingDirectory(), 'given.json');
@@ -174,7 +183,7 @@ describe('replay and debug refuse', () => {
   });
 
   it('options that the failure file already has', async () => {
-    await barksim(['run', 'raft/steady', '--bug', 'E3']);
+    await inThisProcess(['run', 'raft/steady', '--bug', 'E3']);
     const [file] = filesIn('barksim-failures');
     expect(await refusal(['debug', `barksim-failures/${file}`, '--seed', '3'])).toMatch(
       /^--seed cannot be used with a failure file: /,
@@ -182,7 +191,7 @@ describe('replay and debug refuse', () => {
   });
 
   it('--inspect-brk with an event that the run does not have', async () => {
-    await barksim(['run', 'raft/steady', '--bug', 'E3']);
+    await inThisProcess(['run', 'raft/steady', '--bug', 'E3']);
     const [file] = filesIn('barksim-failures');
     expect(await refusal(['replay', `barksim-failures/${file}`, '--inspect-brk', '0'])).toMatch(
       /^invalid --inspect-brk "0": expected an integer from 1 to \d+$/,

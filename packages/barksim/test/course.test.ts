@@ -73,7 +73,7 @@ function compile(text: string): string {
   return transformSync('exercise.ts', text).code.replace(/(from ["']\.\/.*)\.ts(["'])/g, '$1.js$2');
 }
 
-it.each(sampled(LADDER, 4))('$name: the solution passes, and wrong solutions do not', (exercise) => {
+it.each(sampled(LADDER, 3))('$name: the solution passes, and wrong solutions do not', (exercise) => {
   const attempts = attemptsOf(exercise);
   for (const { name, text } of attempts) {
     const directory = path.join(workingDirectory(), 'attempts', name);

@@ -40,8 +40,9 @@ function run(text: string, options?: ProcessOptions): ReturnType<typeof nodeProc
 
 const serve = (handler = 'response.end()', address = '80'): string =>
   `http.createServer((request, response) => { ${handler} }).listen(${address});`;
+/** With `fetch`, each life of a process would load undici. */
 const ask = (url = 'http://server/'): string =>
-  `await fetch('${url}', { signal: AbortSignal.timeout(500) }).catch(() => {});`;
+  `await new Promise((end) => http.get('${url}', { signal: AbortSignal.timeout(500) }, (reply) => reply.resume()).on('error', () => {}).on('close', end));`;
 const forever = (text: string): string => `for (;;) { ${text} await sleep(1000); }`;
 
 const [server, client] = [run(serve()), run(forever(ask()))];
@@ -329,6 +330,8 @@ it('a test may have fake timers', async () => {
 });
 
 describe('a check', () => {
+  const ticks = program({ start: (node) => node.after('1s', 'tick'), timers: { tick() {} } });
+
   it.each<[unknown, string]>([
     [true, 'pass'],
     [undefined, 'pass'],
@@ -342,8 +345,8 @@ describe('a check', () => {
       start: (node) => node.after('1s', 'check'),
       timers: { check: (_state, node) => node.probe.always(result as boolean, 'rule', 'it holds', 'it does not') },
     });
-    expect(await verdictOf({ always: { rule: () => result } })).toContain(verdict);
-    expect(await verdictOf({ duration: '10s', atTheEnd: { rule: () => result } })).toContain(verdict);
+    expect(await verdictOf({ nodes: { ticks }, always: { rule: () => result } })).toContain(verdict);
+    expect(await verdictOf({ nodes: { ticks }, duration: '10s', atTheEnd: { rule: () => result } })).toContain(verdict);
     expect(await verdictOf({ nodes: { inHandler } })).toContain(verdict);
     expect(await verdictOf(withClient(`${ask()} always(${JSON.stringify(result)}, 'rule');`))).toContain(verdict);
   });
@@ -354,13 +357,14 @@ describe('a check', () => {
     ['expect', () => expect({ paid: 1 }).toEqual({ paid: 2 })],
   ])('is violated if %s throws', async (_name, rule) => {
     const report = /Violation rule seen AssertionError: .* \(empty-passes\.test\.ts:\d+\) .* What happened/;
-    const ticks = program({ start: (node) => node.after('1s', 'tick'), timers: { tick() {} } });
     expect(await verdictOf({ duration: '10s', atTheEnd: { rule } })).toMatch(report);
     expect(await verdictOf({ nodes: { ticks }, atTheEnd: { rule } })).toContain('seen AssertionError');
   });
 
   it('cannot be called from barksim/inside in a scenario, where it would do nothing', async () => {
-    expect(await verdictOf({ atTheEnd: { rule: () => always(false, 'rule') } })).toContain('only in a nodeProcess()');
+    expect(await verdictOf({ duration: '10s', atTheEnd: { rule: () => always(false, 'rule') } })).toContain(
+      'only in a nodeProcess()',
+    );
   });
 
   it.each([

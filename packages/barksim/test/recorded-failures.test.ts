@@ -22,7 +22,7 @@ function diceWithBug(onRoll: (host: Host) => void = () => {}): Scenario {
 /** Returns the message of a test, or an empty string if it passes. */
 async function run(scenario: Scenario, options: SimulationOptions = {}): Promise<string> {
   try {
-    await assertHolds(scenario, { seeds: 1, failures: failures(), ...options });
+    await assertHolds(scenario, { seeds: 1, failures: failures(), shrink: { maxEvents: 200 }, ...options });
     return '';
   } catch (error) {
     return (error as Error).message;

@@ -43,7 +43,7 @@ describe('simTest and durabilityTest in a terminal', () => {
   });
 
   it('points to the line of a handler that throws', () => {
-    expect(output).toMatch(/❯ .*onRoll dice\.spec\.ts:14:13/);
+    expect(output).toMatch(/❯ .*onRoll dice\.spec\.ts:15:13/);
   });
 
   it('runs a recorded failure as a test of its own. If it does not pass, no seeds run', () => {

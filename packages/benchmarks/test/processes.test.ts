@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../test-kit.ts';
+import { sampled, skipUnlessLongRun } from '../../../test-kit.ts';
 import { findGarbageCollector } from '../src/collect-garbage.ts';
 import { measureHeap, measureProcesses } from '../src/process-cases.ts';
 
@@ -15,7 +15,8 @@ describe('runs with Node.js processes', () => {
 });
 
 describe('measureProcesses', () => {
-  it('returns positive figures', async () => {
+  it('returns positive figures', async (context) => {
+    skipUnlessLongRun(context);
     const { heaps, ...figures } = await measureProcesses(collectGarbage, 0.001);
     for (const figure of Object.values(figures)) expect(figure).toBeGreaterThan(0);
     expect(heaps.map(({ runs }) => runs)).toEqual([

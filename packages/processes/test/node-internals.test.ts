@@ -1,8 +1,8 @@
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { nodeProcess } from '../src/index.ts';
-import { assumeMembers, binding, findSymbol } from '../src/node-internals/private-parts.ts';
+import { binding, findSymbol } from '../src/node-internals/private-parts.ts';
 
 /** Members with an underscore, native bindings, symbols that are found by their description, and internal modules. */
 const PRIVATE = /[\w)\]?!]\._[a-z]|\(\w+, '_[a-z]|\bbinding[(<]|\bfindSymbol\b|\bdescription ===|node:internal/;
@@ -18,6 +18,12 @@ it('uses private parts of Node.js only in the folder node-internals', () => {
 it('names a private part that this version of Node.js lacks', () => {
   expect(() => binding('fs', 'gone')).toThrow(/lacks \(gone of the binding fs\): use an earlier release of Node.js/);
   expect(() => findSymbol({}, 'gone')).toThrow("lacks (the symbol 'gone')");
-  assumeMembers('net.Server', {}, '_gone');
-  expect(() => nodeProcess('src/index.ts')).toThrow('lacks (_gone of net.Server)');
+  // In a child process, because no process could start here any longer.
+  const script = `
+    import { nodeProcess } from './dist/index.js';
+    import { assumeMembers } from './dist/node-internals/private-parts.js';
+    assumeMembers('net.Server', {}, '_gone');
+    nodeProcess('src/index.ts');`;
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
+  expect(stderr).toContain('lacks (_gone of net.Server)');
 });

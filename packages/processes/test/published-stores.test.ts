@@ -1,12 +1,12 @@
 /** Defects of published packages. After `ulimit -f 8`, the first one also shows with real files. */
 import { expect, it } from 'vitest';
-import { skipUnlessLongRun } from '../../../test-kit.ts';
+import { sampled, skipUnlessLongRun } from '../../../test-kit.ts';
 import { assertDurable } from '../src/index.ts';
 
 const check = (store: string): Promise<void> =>
   assertDurable(new URL(`stores/${store}.js`, import.meta.url), { allowsLostWrites: true });
 
-it.each(['write-file-atomic', 'atomically'])(
+it.each(sampled(['write-file-atomic', 'atomically'], 1))(
   '%s replaces a good file by a truncated one on a nearly full disk, and reports success',
   { timeout: 0 },
   async (store) => {

@@ -21,8 +21,8 @@ type Run = readonly [scenario: string, seed: string, untilMicros: number];
 
 /** The runs of a swarm differ most. The MIT tests and the scenarios of BarkFS are many, and their runs are similar. */
 function seedCount(name: string): number {
-  if (name.endsWith('/swarm')) return sized(4, 150);
-  return name.startsWith('mit/') || name.startsWith('barkfs/') ? sized(1, 3) : sized(2, 22);
+  if (name.endsWith('/swarm')) return sized(2, 150);
+  return name.startsWith('mit/') || name.startsWith('barkfs/') ? sized(1, 3) : sized(1, 22);
 }
 
 const COMPARED = [...new Set([...sampled(scenarios, 10), ...scenarios.filter(({ name }) => name.endsWith('/swarm'))])];

@@ -1,15 +1,9 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
 import { callFromEventLoop, runSeed, type Fault, type TraceLine } from '@barksim/sim-core';
-
-const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-servers-'));
-// Programs may import the packages that this one depends on.
-fs.symlinkSync(path.resolve('node_modules'), path.join(directory, 'node_modules'), 'junction');
-afterAll(() => fs.rmSync(directory, { recursive: true }));
+import { temporaryFolder } from '../../../test-kit.ts';
 
 /** Returns the lines that a program prints. It starts when the node `server` listens on the port. */
 export async function printedBy(
@@ -18,7 +12,7 @@ export async function printedBy(
   port: number,
   faults: Fault[] = [],
 ): Promise<string[]> {
-  const file = path.join(fs.mkdtempSync(path.join(directory, 'client-')), 'client.ts');
+  const file = path.join(temporaryFolder('client-'), 'client.ts');
   fs.writeFileSync(file, program);
   const nodes = { server, client: nodeProcess(file, { waitFor: [`server:${port}`] }) };
   const scenario = defineScenario({ name: 'test/server', nodes, faults, duration: '60s' });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../test-kit.ts';
 import { runSeed, type Fault } from '../src/index.ts';
 import { ringScenario } from './support/ring.ts';
 
@@ -26,7 +27,7 @@ describe('a seed', () => {
   const scenario = ringScenario({ tokens: 32, faults });
 
   it('gives the same report every time', () => {
-    for (let seed = 0; seed < 20; seed += 1) {
+    for (let seed = 0; seed < sized(4, 20); seed += 1) {
       expect(runSeed(scenario, String(seed))).toEqual(runSeed(scenario, String(seed)));
     }
   });
@@ -37,7 +38,7 @@ describe('a seed', () => {
   });
 
   it('gives the same strict fingerprint directly and through Immer', () => {
-    for (let seed = 0; seed < 20; seed += 1) {
+    for (let seed = 0; seed < sized(4, 20); seed += 1) {
       const direct = runSeed(scenario, String(seed), { strict: true });
       const immer = runSeed(scenario, String(seed), { strict: true, handlers: 'immer' });
       expect(direct.verdict).toBe('pass');

@@ -1,7 +1,7 @@
 /** Lists what the running version of Node.js has. `npm run compare-nodes` runs this on every supported version. */
 import { execFileSync } from 'node:child_process';
 import { builtinModules, isBuiltin } from 'node:module';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { withGuards } from '@barksim/sim-core/internal';
 import { listSharedObjects } from '../../src/node-internals/classified-bindings.ts';
 import { findUnclassified, namesIn } from '../../src/confinement/classification.ts';
@@ -74,10 +74,14 @@ it('gives a process every available module, in which each refused member throws 
 });
 
 it('gives a process none of the simulated members of Node.js itself', async () => {
-  const real = AVAILABLE.flatMap(([name, { simulated }]) =>
-    namesIn(simulated).map((member) => ({ name, member, value: realModule(name)[member] })),
-  ).filter(({ value }) => Object(value) === value);
+  // Loading the real `node:domain` would change EventEmitter for the next files in this process.
+  const real = AVAILABLE.filter(([name]) => name !== 'domain')
+    .flatMap(([name, { simulated }]) =>
+      namesIn(simulated).map((member) => ({ name, member, value: realModule(name)[member] })),
+    )
+    .filter(({ value }) => Object(value) === value);
   Object.assign(globalThis, { __real: real });
+  onTestFinished(() => void Reflect.deleteProperty(globalThis, '__real'));
   const main = `
     for (const { name, member, value } of __real)
       if (process.getBuiltinModule(name)[member] === value) console.log(name, member);

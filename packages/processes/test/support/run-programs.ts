@@ -1,7 +1,5 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll } from 'vitest';
 import {
   callFromEventLoop,
   QUIET_LINK,
@@ -13,12 +11,8 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
+import { temporaryFolder } from '../../../../test-kit.ts';
 import { nodeProcess, type NodeProcess, type ProcessOptions } from '../../src/index.ts';
-
-const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-processes-'));
-// Programs may import the packages that this one depends on.
-fs.symlinkSync(path.resolve('node_modules'), path.join(directory, 'node_modules'), 'junction');
-afterAll(() => fs.rmSync(directory, { recursive: true }));
 
 export interface ProgramRun {
   readonly report: RunReport;
@@ -48,7 +42,7 @@ export function processOf(
   name: string,
   text: string,
   options: ProcessOptions = {},
-  folder = fs.mkdtempSync(path.join(directory, 'programs-')),
+  folder = temporaryFolder('programs-'),
 ): NodeProcess {
   const file = path.join(folder, `${name}.ts`);
   fs.writeFileSync(file, text);
@@ -57,7 +51,7 @@ export function processOf(
 
 /** Writes files into a new folder, and returns it. */
 export function writeFiles(files: Readonly<Record<string, string | Uint8Array>>): string {
-  const folder = fs.mkdtempSync(path.join(directory, 'programs-'));
+  const folder = temporaryFolder('programs-');
   for (const [name, text] of Object.entries(files)) {
     fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
     fs.writeFileSync(path.join(folder, name), text);

@@ -62,7 +62,7 @@ describe.each(named)('$name', (scenario) => {
 describe('barkfs/swarm', () => {
   it('finds no violation in the correct BarkFS, and in the long run reaches its expected coverage', () => {
     const covered = new Set<string>();
-    for (let seed = 0; seed < sized(10, 300); seed += 1) {
+    for (let seed = 0; seed < sized(4, 300); seed += 1) {
       const report = runSeed(barkfsSwarm, String(seed));
       expect({ seed, violations: report.violations }).toEqual({ seed, violations: [] });
       for (const name of Object.keys(report.coverage)) covered.add(name);

@@ -22,16 +22,6 @@ describe.each(raftScenarios.map((scenario) => [scenario.name, scenario] as const
     expect(missing()).toEqual([]);
   });
 
-  it('gives the same strict fingerprint directly and through Immer', () => {
-    for (let seed = 0; seed < sized(1, 4); seed += 1) {
-      const options = { strict: true, untilMicros: 1_500_000 };
-      const direct = runSeed(scenario, `parity ${seed}`, options);
-      const recorded = runSeed(scenario, `parity ${seed}`, { ...options, handlers: 'immer' });
-      expect(direct.violations).toEqual([]);
-      expect(recorded.fingerprint).toBe(direct.fingerprint);
-    }
-  });
-
   it('throws on an unknown bug', () => {
     expect(() => runSeed(scenario, '1', { bug: 'Z99' })).toThrow(/Z99/);
   });

@@ -1,12 +1,12 @@
 /** Runs small programs against the real PostgreSQL. */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, expect } from 'vitest';
+import { expect } from 'vitest';
 import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
 import { callFromEventLoop, runSeed, type RunOptions, type RunReport, type Scenario } from '@barksim/sim-core';
+import { temporaryFolder } from '../../../../test-kit.ts';
 import { postgresServer, type PostgresOptions } from '../../src/index.ts';
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
@@ -14,13 +14,9 @@ const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta
 // The images of the tests would push those of the user out of the cache.
 process.env['BARKSIM_CACHE'] = pathOf('../../node_modules/.cache/barksim');
 
-const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-postgres-'));
-fs.symlinkSync(pathOf('../../node_modules'), path.join(directory, 'node_modules'), 'junction');
-afterAll(() => fs.rmSync(directory, { recursive: true }));
-
 /** Writes files into a new folder, and returns it. */
 export function writeFiles(files: Readonly<Record<string, string>>): string {
-  const folder = fs.mkdtempSync(path.join(directory, 'files-'));
+  const folder = temporaryFolder('files-');
   for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(folder, name), text);
   return folder;
 }
