@@ -363,8 +363,13 @@ class Definition {
     const hasDrawnFaults = plan.drawsNoFaults !== true || plan.faults.length > 0;
     const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');
     const rules = { isOn, hasDrawnFaults, startDateMillis: drawnDate?.dateMillis ?? this.#startDateMillis };
-    const properties = [...this.#properties, ...cluster.builtInProperties.filter((each) => isOn(each.name as Rule))];
     const quietFromMicros = this.#faultsEndOf(plan);
+    const usualRoutes = isOn('process/recovers') && canRecover(plan, quietFromMicros) ? plan.usualRoutes : undefined;
+    const isChecked = (rule: Rule): boolean => (rule === 'process/recovers' ? usualRoutes !== undefined : isOn(rule));
+    const properties = [
+      ...this.#properties,
+      ...cluster.builtInProperties.filter((each) => isChecked(each.name as Rule)),
+    ];
     const patience = this.#recovery?.patienceOf(plan, quietFromMicros!, cluster.nodeKinds);
     const run = {
       ...rules,
@@ -373,7 +378,7 @@ class Definition {
       durationMicros: this.#durationOf(plan),
       patience,
       usualCalls: plan.usualCalls,
-      usualRoutes: isOn('process/recovers') && canRecover(plan, quietFromMicros) ? plan.usualRoutes : undefined,
+      usualRoutes,
     };
     const allObservers = [
       ...this.#observeKit(plan, cluster),
