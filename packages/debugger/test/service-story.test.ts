@@ -5,6 +5,7 @@ import type { RunCall } from '../src/model/run-activity.ts';
 import { explainFault } from '../src/rendering/fault-text.ts';
 import { describeLoss, excerpt } from '../src/story/services/excerpts.ts';
 import type { CallFact, Fact, Moment } from '../src/story/services/facts.ts';
+import { findFirstDifference } from '../src/story/services/first-difference.ts';
 import { readLogRecord } from '../src/story/services/log-records.ts';
 import { tellServices } from '../src/story/services/service-story.ts';
 
@@ -155,6 +156,26 @@ it('names the first call that the run without faults has, and this one lacks', (
   expect(storyOf('wrong', [count, fault(3, 'Fault kill')], { healthyCalls: [count.call, expire.call] }).at(-1)).toMatch(
     /^#3 First difference: .*worker calls queue: EXPIRE hits$/,
   );
+});
+
+const uuid = (last: number): string => `018bcfe5-6800-7abc-8def-00000000000${last}`;
+
+it('shortens UUIDs of the same minute to different texts', () => {
+  expect(excerpt(`${uuid(1)} ${uuid(2)}`, 80)).toBe('018bcfe5…0001 018bcfe5…0002');
+});
+
+it.each([
+  ['2023-11-14T22:13:20.203Z', '2023-11-14T22:13:22.7Z', false],
+  ['1700000000203', '1700000002700', false],
+  [uuid(3), uuid(4), false],
+  [uuid(1), uuid(2), true],
+  ['100', '200', true],
+])('takes %s in place of %s for the first difference: %s', (usual, other, isDifference) => {
+  const list = call(1, 'GET /jobs', `${uuid(1)} ${uuid(2)}`);
+  const callsWith = (value: string): CallFact[] => [call(5, 'POST /leases', value), call(7, `PUT /log/${value}`, '')];
+  const healthy = [list, ...callsWith(usual)].map((fact) => fact.call);
+  const difference = findFirstDifference([list, fault(3, 'Fault pause'), ...callsWith(other)], healthy);
+  expect(difference?.atMicros).toBe(isDifference ? at(6).atMicros : undefined);
 });
 
 it('shows where a file differs after a crash', () => {

@@ -5,7 +5,7 @@ const MAX_FILES = 3;
 const FILE_WIDTH = 90;
 /** Characters before the part that matters. */
 const LEAD = 12;
-const UUID = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
+export const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
 const FINAL_PLACE = / \([^()\s]+:\d+\)$/;
 /** A decoder writes it in place of invalid bytes. */
 const BROKEN_CHARACTER = '\uFFFD';
@@ -21,8 +21,9 @@ export function excerpt(text: string, width: number, wanted: readonly string[] =
   return cutAround(line, found < width / 2 ? 0 : found, width) + place;
 }
 
+/** Keeps both ends of a UUID. Those of version 7 start with the time, and so have the same start for a minute. */
 function inOneLine(text: string): string {
-  return text.replaceAll(/\r?\n/g, '\\n').replaceAll(UUID, '$1…');
+  return text.replaceAll(/\r?\n/g, '\\n').replaceAll(UUID, (id) => `${id.slice(0, 8)}…${id.slice(-4)}`);
 }
 
 function indexOfWord(text: string, word: string): number {

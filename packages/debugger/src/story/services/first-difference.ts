@@ -2,12 +2,17 @@
 import { ScenarioError, type Micros, type Timeline } from '@barksim/sim-core';
 import { recordActivity } from '../../model/record-activity.ts';
 import type { RunCall } from '../../model/run-activity.ts';
-import { excerpt } from './excerpts.ts';
+import { excerpt, UUID } from './excerpts.ts';
 import { isNetworkCall, placeOf, type CallFact, type Fact } from './facts.ts';
 import { withOwnPlaces } from './own-places.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
 
 const REPLY_WIDTH = 60;
+/** Times of day as in ISO 8601, SQL and HTTP, and the seconds, milliseconds or microseconds since 1970. */
+const TIMESTAMP = /(?<!\d)\d\d:\d\d:\d\d(?:\.\d+)?|\b1[6-9]\d{8}(?:\d{3}){0,2}(?:\.\d+)?\b/g;
+
+/** Removes the parts of a text that differ between two runs without a reason. */
+type Normalize = (text: string | undefined) => string | undefined;
 
 export interface Difference {
   readonly atMicros: Micros;
@@ -33,10 +38,11 @@ export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): reado
   }
 }
 
-/** Pairs the calls that have the same caller and title, in their order. Other times alone are no difference. */
+/** Pairs the calls that have the same caller and title, in their order. Other times and ids alone are no difference. */
 export function findFirstDifference(facts: readonly Fact[], healthy: readonly RunCall[]): Difference | undefined {
   const faultMicros = facts.find(({ kind }) => kind === 'fault')?.at.atMicros ?? 0;
-  const keyOf = ({ node, title }: RunCall): string => `${node} ${title}`;
+  const normalize = normalizerOf(facts, healthy);
+  const keyOf = ({ node, title }: RunCall): string => `${node} ${normalize(title)}`;
   const unpaired = new Map<string, CallFact[]>();
   for (const fact of facts.filter(isNetworkCall)) {
     if (!unpaired.has(keyOf(fact.call))) unpaired.set(keyOf(fact.call), []);
@@ -44,20 +50,30 @@ export function findFirstDifference(facts: readonly Fact[], healthy: readonly Ru
   }
   const differences = healthy
     .filter(({ protocol }) => protocol !== 'file')
-    .flatMap((usual) => compare(unpaired.get(keyOf(usual))?.shift(), usual) ?? []);
+    .flatMap((usual) => compare(unpaired.get(keyOf(usual))?.shift(), usual, normalize) ?? []);
   return differences.filter(({ atMicros }) => atMicros >= faultMicros).sort((a, b) => a.atMicros - b.atMicros)[0];
 }
 
-function compare(fact: CallFact | undefined, usual: RunCall): Difference | undefined {
+/** Timestamps and random ids change with any delay. A UUID that both runs have names the same thing, and so stays. */
+function normalizerOf(facts: readonly Fact[], healthy: readonly RunCall[]): Normalize {
+  const idsOf = ({ title, request, end }: RunCall): string[] =>
+    [title, request.body, end?.reply?.body].join(' ').match(UUID) ?? [];
+  const usualIds = new Set(healthy.flatMap(idsOf));
+  const ids = facts.filter(isNetworkCall).flatMap(({ call }) => idsOf(call));
+  const sharedIds = new Set(ids.filter((id) => usualIds.has(id)));
+  return (text) => text?.replaceAll(UUID, (id) => (sharedIds.has(id) ? id : '*')).replaceAll(TIMESTAMP, '*');
+}
+
+function compare(fact: CallFact | undefined, usual: RunCall, normalize: Normalize): Difference | undefined {
   if (fact === undefined)
     return { atMicros: usual.start.atMicros, text: describeRequest(usual, []) + placeOf(usual), omittedBy: usual.node };
   if (usual.end === undefined) return undefined;
   const { end } = fact.call;
-  const statusOf = (outcome: string): string => outcome.split(',', 1)[0]!;
+  const statusOf = (outcome: string): string => normalize(outcome)!.split(',', 1)[0]!;
   const isSame =
     end !== undefined &&
     statusOf(end.outcome) === statusOf(usual.end.outcome) &&
-    end.reply?.body === usual.end.reply?.body;
+    normalize(end.reply?.body) === normalize(usual.end.reply?.body);
   if (isSame && fact.end !== undefined) return undefined;
   // A call that is in flight at the end may still get the same reply.
   if (fact.end === undefined && fact.call.fault === undefined && fact.at.atMicros > usual.end.atMicros)
@@ -75,7 +91,10 @@ export function describeOmission(
   healthy: readonly RunCall[],
   namesSubject: (title: string) => boolean,
 ): string | undefined {
-  const made = new Set(facts.filter(isNetworkCall).map(({ call }) => call.title));
-  const omitted = healthy.find(({ protocol, title }) => protocol !== 'file' && !made.has(title) && namesSubject(title));
+  const normalize = normalizerOf(facts, healthy);
+  const made = new Set(facts.filter(isNetworkCall).map(({ call }) => normalize(call.title)));
+  const omitted = healthy.find(
+    ({ protocol, title }) => protocol !== 'file' && !made.has(normalize(title)) && namesSubject(title),
+  );
   return omitted && describeRequest(omitted, []) + placeOf(omitted);
 }
