@@ -3,7 +3,14 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
-import { DebugCursor, describeFailure, payloadDescriberOf, withStory, type RunActivity } from '@barksim/debugger';
+import {
+  DebugCursor,
+  describeFailure,
+  exportFailure,
+  payloadDescriberOf,
+  withStory,
+  type RunActivity,
+} from '@barksim/debugger';
 import {
   callFromEventLoop,
   failureOf,
@@ -287,6 +294,13 @@ describe('a failure', () => {
   });
 });
 
+it('draws requests in a diagram, and no handshakes', async () => {
+  const scenario = scenarioOf({ ...PROGRAMS, customer: `${CUSTOMER} throw new Error('done');` });
+  const failure = await failureIn(scenario);
+  const text = await callFromEventLoop(() => exportFailure(scenario, failure, { format: 'mermaid', isComplete: true }));
+  expect(new Set(text.match(/(?<=->>\w+: ).*/g))).toEqual(new Set(['POST /orders', '201 Created']));
+});
+
 describe('the debugger', () => {
   const target = { scenario: scenarioOf(PROGRAMS), seed: '1' };
 
@@ -322,8 +336,10 @@ describe('the debugger', () => {
     const source = { path: path.join(path.dirname(request.source.path), 'shop.ts') };
     const set = await editor.request('setBreakpoints', { source, breakpoints: [{ line: 8 }, { line: 2 }] });
     expect(set.breakpoints).toMatchObject([{ verified: true }, { verified: false }]);
-    const [write, parent] = await stackAfter('reverseContinue');
+    const [write, parent, ...earlier] = await stackAfter('reverseContinue');
     expect([write, parent]).toMatchObject([{ name: 'c2 shop: write orders.json', line: 8, source }, { line: 2 }]);
+    expect(earlier.map(({ name }) => name).join('\n')).toContain('shop receives POST /orders');
+    expect(earlier.map(({ name }) => name).join('\n')).not.toContain('receives connection request');
     const { scopes } = await editor.request('scopes', { frameId: parent.id });
     const { variables } = await editor.request('variables', scopes[0]);
     expect(variables).toContainEqual(expect.objectContaining({ name: 'request', value: '{"item": "book"}' }));

@@ -247,10 +247,19 @@ export class DebuggedRun {
     const end = levels === 0 ? maxFrames : startFrame + levels;
     while (event !== undefined && event > 0 && frames.length < Math.min(end, maxFrames)) {
       frames.push(this.#describeFrame(event));
-      event = findCause(this.#cursor.timeline, event)?.index;
+      event = this.#findCaller(event);
     }
     const hasMore = event !== undefined && event > 0 && frames.length < maxFrames;
     return { stackFrames: frames.slice(startFrame, end), totalFrames: frames.length + Number(hasMore) };
+  }
+
+  /** Returns the event that has led to this one. Skips TCP handshakes and other routine. */
+  #findCaller(event: number): number | undefined {
+    const { timeline, model } = this.#cursor;
+    let cause = findCause(timeline, event)?.index;
+    while (cause !== undefined && model.nodes.isRoutineEvent(timeline.eventAt(cause).header))
+      cause = findCause(timeline, cause)?.index;
+    return cause;
   }
 
   #lastEventOf(threadId: number): number | undefined {

@@ -21,8 +21,9 @@ export function toMermaid(run: ExportedRun): string {
       .map(escape)
       .join('<br/>')}`;
   const lines = nodes.map((name) => `  participant ${idOf(name)}${isWord(name) ? '' : ` as ${escape(name)}`}`);
-  for (const { index, arrival, sentences, isMinor, losses } of events) {
-    if (arrival !== undefined) lines.push(`  ${idOf(arrival.from)}->>${idOf(arrival.to)}: ${escape(arrival.name)}`);
+  for (const { index, arrival, isRoutineArrival, sentences, isMinor, losses } of events) {
+    if (arrival !== undefined && !isRoutineArrival)
+      lines.push(`  ${idOf(arrival.from)}->>${idOf(arrival.to)}: ${escape(arrival.name)}`);
     for (const [node, texts] of isMinor ? [] : textsByNode(sentences)) {
       const [over, width] = node === undefined ? [everyone, fullWidth] : [idOf(node), NOTE_WIDTH];
       lines.push(note(over, `#${index} ${texts.join('; ')}`, width));

@@ -105,7 +105,7 @@ export function toSvg(run: ExportedRun): string {
     const { node, arrival, losses, targets, atMicros } = event;
     parts.push(textAt(MARGIN, y, 'small', `#${event.index}`));
     parts.push(textAt(MARGIN + TIME_WIDTH - 12, y, 'small end', formatMicros(atMicros)));
-    if (arrival !== undefined && arrival.from !== arrival.to) {
+    if (arrival !== undefined && !event.isRoutineArrival && arrival.from !== arrival.to) {
       const [from, to] = [laneOf(arrival.from), laneOf(arrival.to)];
       // If the picture does not have the event that sent the message, the arrow starts a little above.
       const start = rowOf.get(event.cause ?? -1)?.y ?? y - LINE_HEIGHT;

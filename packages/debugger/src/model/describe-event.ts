@@ -35,6 +35,7 @@ export function toRunEvent(nodes: RunNodes, event: TimelineEvent, sentences?: re
     losses: NO_MESSAGES,
     routineLosses: NO_MESSAGES,
     ...(kind === 'message' && { arrival: toRunMessage(nodes, header) }),
+    ...(kind === 'message' && nodes.isRoutineEvent(header) && { isRoutineArrival: true }),
     ...((kind === 'fault' || kind === 'heal') && { targets: nodes.targetsOf(data as Fault) }),
     ...(notes.length > 0 && { output: notes.map((note) => String(note.data)).join('\n') }),
   };

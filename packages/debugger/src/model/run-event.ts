@@ -14,6 +14,8 @@ export interface RunEvent {
   readonly cause?: number | undefined;
   /** Set if the event is the arrival of a message. */
   readonly arrival?: RunMessage;
+  /** Set if that message only manages a connection, such as a TCP handshake. Diagrams leave it out. */
+  readonly isRoutineArrival?: true;
   /** Set if a fault starts or ends: the nodes that it targets. */
   readonly targets?: readonly string[];
   readonly sentences: readonly EventSentence[];

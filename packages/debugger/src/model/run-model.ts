@@ -14,7 +14,6 @@ import {
   type Scenario,
   type StateWrite,
   type TimelineEvent,
-  type Typed,
 } from '@barksim/sim-core/internal';
 import { START, toRunEvent } from './describe-event.ts';
 import { Narration } from './narration.ts';
@@ -131,13 +130,13 @@ export class RunModel {
     return origins;
   }
 
-  #linkOf({ index, header: { node, data }, lines, cause }: TimelineEvent): Link {
+  #linkOf({ index, header, lines, cause }: TimelineEvent): Link {
     const earlier = cause && this.#chain[cause.index]!;
     const seen = this.violation?.seen ?? '';
     return {
       origin: this.#isFailedCheck(index) ? this.#findLastTry() : earlier?.isRoutine ? earlier.origin : cause?.index,
-      isRoutine: data !== undefined && this.nodes.inspectorOf(node).isRoutine?.(data as Typed) === true,
-      node,
+      isRoutine: this.nodes.isRoutineEvent(header),
+      node: header.node,
       notesProblem: lines.some((line) => line.kind === 'note' && isEchoOf(seen, String(line.data))),
     };
   }

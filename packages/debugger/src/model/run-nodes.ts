@@ -51,6 +51,11 @@ export class RunNodes {
     return [...receivers].map(([name, nodes]) => `${name} to ${nodes.join(', ')}`).join('; ');
   }
 
+  /** Whether an event is about a connection or the event loop, and not about the program, such as a TCP handshake. */
+  isRoutineEvent({ node, data }: TraceLine): boolean {
+    return data !== undefined && this.inspectorOf(node).isRoutine?.(data as Typed) === true;
+  }
+
   /** Whether the loss of the message of a `send` line does not matter. */
   isRoutine({ from, data }: TraceLine): boolean {
     return this.narratorOf(from).isRoutine?.(data) === true;
