@@ -101,8 +101,10 @@ static void sleep_for(int64_t micros) {
 }
 
 /* Makes this new process known to the scheduler, and waits for its first turn. */
-static void join(int number) {
+static void join(int number, pid_t real_parent) {
   syscall(SYS_prctl, PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
+  /* A parent that was killed right after the fork has told nobody of this process, which would wait forever. */
+  if (getppid() != real_parent) _exit(1);
   own_number = number;
   self = &shared->processes[number];
   alarm_micros = NEVER;
@@ -121,7 +123,7 @@ __attribute__((constructor)) static void start(void) {
   if (strcmp(mode, "serve") != 0) return;
   run_scheduler(getenv("LOCKSTEP_SOCKET"));
   is_scheduled = true;
-  join(0);
+  join(0, getppid());
 }
 
 /* ---- Processes and signals ---- */
@@ -129,10 +131,11 @@ __attribute__((constructor)) static void start(void) {
 pid_t fork(void) {
   if (!is_scheduled) return REAL(fork)();
   int number = shared->process_count;
+  pid_t real_parent = syscall(SYS_getpid);
   pid_t pid = number < MAX_PROCESSES ? REAL(fork)() : fail_with(EAGAIN);
   if (pid == 0) {
     close(turn_fd);
-    join(number);
+    join(number, real_parent);
     return 0;
   }
   if (pid < 0) {

@@ -12,6 +12,7 @@ import type { World } from '@barksim/sim-core/internal';
 import type { CrashedFile, OutputLine, RunActivity, RunCall, RunCrash } from './run-activity.ts';
 
 const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'output', 'crash']);
+/** The fraction that each of these lines adds to `position`. Other traces lack them, and count only the ordinary lines. */
 const ACTIVITY_STEP = 2 ** -14;
 
 /** Executes the run once more. A run of state machines has no activity. */

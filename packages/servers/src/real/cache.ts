@@ -28,7 +28,7 @@ export function cachedFile(name: string, build: (file: string) => void): string 
     // Several workers may build it at once. All of them use the first result.
     fs.linkSync(unfinished, file);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST' || !fs.existsSync(file)) throw error;
   } finally {
     fs.rmSync(unfinished, { force: true });
   }

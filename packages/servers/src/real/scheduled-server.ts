@@ -20,6 +20,7 @@ const RECORD_BYTES = 16;
 /** A busy scheduler reports four times in a second of wall-clock time. */
 const PATIENCE_SECONDS = 20;
 const SHOWN_LOG_LINES = 8;
+const SHOWN_INPUT_LENGTH = 200;
 
 export interface ServerRequest {
   readonly operation: (typeof OPERATIONS)[number];
@@ -193,11 +194,15 @@ export function quoteLines(lines: readonly string[]): string {
   return lines.map((line) => `\n  | ${line.replaceAll('\t', '  ')}`).join('');
 }
 
+/** Returns the start of the printable parts of a client's bytes, for an error message. */
+export function summarizeInput(bytes: string): string {
+  const text = bytes.replace(/[^ -~]+/g, ' ').trim();
+  // The mask recognizes the start of a credential only before this mark.
+  return text.length > SHOWN_INPUT_LENGTH ? `${text.slice(0, SHOWN_INPUT_LENGTH)}…` : text;
+}
+
 function describeHang(input: string): string {
-  const text = input
-    .replace(/[^ -~]+/g, ' ')
-    .trim()
-    .slice(0, 200);
+  const text = summarizeInput(input);
   const cause = 'Its clock stands still while it computes, so a loop that waits for the time never ends';
   return `is still busy after ${PATIENCE_SECONDS} s of wall-clock time${text && ` with "${text}"`}. ${cause}`;
 }

@@ -5,7 +5,14 @@
 import zlib from 'node:zlib';
 import { ScenarioError, shortHash, StaleTapeError, withoutGuards, type Tape } from '@barksim/sim-core/internal';
 import type { Image } from './image.ts';
-import { ScheduledServer, ServerError, type Launch, type ServerReply, type ServerRequest } from './scheduled-server.ts';
+import {
+  ScheduledServer,
+  ServerError,
+  summarizeInput,
+  type Launch,
+  type ServerReply,
+  type ServerRequest,
+} from './scheduled-server.ts';
 import type { Exchange } from './server-link.ts';
 
 /** A server as a scenario defines it. */
@@ -151,10 +158,7 @@ class Instance {
 
   nondeterministic(): ServerError {
     const { bytes = '' } = this.entries.findLast(({ request }) => request.operation === 'send')?.request ?? {};
-    const input = bytes
-      .replace(/[^ -~]+/g, ' ')
-      .trim()
-      .slice(0, 200);
+    const input = summarizeInput(bytes);
     const cause = 'An extension or a query may read the real machine, such as its files or its memory';
     return new ServerError(
       `${this.name} is not deterministic: it replies differently to "${input}" in two equal runs. ${cause}`,
