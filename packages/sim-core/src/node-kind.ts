@@ -70,6 +70,8 @@ export interface IdleConnections {
 
 /** A moment at which code that computes with dates often fails. */
 export interface DateChange {
+  /** Whether the offset of the zone changes. Few programs expect that, so it is drawn more often. */
+  readonly changesOffset?: boolean;
   /** Since 1970. */
   readonly millis: number;
   /** Such as `midnight in UTC`. */

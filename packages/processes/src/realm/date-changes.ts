@@ -26,10 +26,7 @@ export function findDateChanges(zoneName: string): DateChange[] {
     return [];
   }
   const midnights = MIDNIGHTS.map(({ millis, name }) => ({ millis: zone.fromLocal(millis), name }));
-  return [...midnights, ...findOffsetChanges(zone)].map(({ millis, name }) => ({
-    millis,
-    name: `${name} in ${zoneName}`,
-  }));
+  return [...midnights, ...findOffsetChanges(zone)].map((each) => ({ ...each, name: `${each.name} in ${zoneName}` }));
 }
 
 /** Returns each change of summer time, and the end of its day, which does not have 24 hours. */
@@ -42,7 +39,10 @@ function findOffsetChanges(zone: TimeZone): DateChange[] {
     const millis = findFirst(fromMillis, fromMillis + DAY_MILLIS, (each) => zone.offsetMillisAt(each) === after);
     const name = `summer time ${after > before ? 'begins' : 'ends'}`;
     const midnight = zone.fromLocal((Math.floor((millis + after) / DAY_MILLIS) + 1) * DAY_MILLIS);
-    changes.push({ millis, name }, { millis: midnight, name: `the end of the day on which ${name}` });
+    changes.push(
+      { millis, name, changesOffset: true },
+      { millis: midnight, name: `the end of the day on which ${name}` },
+    );
   }
   return changes;
 }

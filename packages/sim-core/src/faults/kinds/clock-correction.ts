@@ -25,7 +25,9 @@ export const clockCorrection: FaultDefinition<ClockCorrectionFault> = {
     if (dateReaders.length === 0) return [];
     // A correct program waits longer for a stored deadline, by as much as the step. The run must leave it that time.
     const longestMillis = Math.ceil(Math.min(LONGEST_STEP, endMicros / 3) / MILLISECOND);
-    const stepMicros = random.pick([-1, 1]) * random.int(Math.ceil(longestMillis / 10), longestMillis) * MILLISECOND;
+    // Most bugs that a short step shows, the longest one shows too.
+    const millis = random.chance(600_000) ? longestMillis : random.int(Math.ceil(longestMillis / 10), longestMillis);
+    const stepMicros = random.pick([-1, 1]) * millis * MILLISECOND;
     return [{ kind: 'clock-correction', nodes: [random.pick(dateReaders)], stepMicros, at }];
   },
   inWords: ({ nodes, stepMicros }, namesOf) =>

@@ -33,7 +33,8 @@ export const startDate: FaultDefinition<StartDateFault> = {
   isDrawnOnce: true,
   draw({ random, cluster: { dateChanges = [], endMicros } }) {
     if (dateChanges.length === 0) return [];
-    const { millis, name } = random.pick(dateChanges);
+    const ofOffsets = dateChanges.filter(({ changesOffset }) => changesOffset);
+    const { millis, name } = random.pick(ofOffsets.length > 0 && random.chance(400_000) ? ofOffsets : dateChanges);
     const leadMillis = random.int(1, Math.ceil(endMicros / MILLISECOND));
     const reason = `${formatDuration(leadMillis * MILLISECOND)} before ${name}`;
     return [{ kind: 'start-date', dateMillis: Math.max(0, millis - leadMillis), reason, at: 0 }];
