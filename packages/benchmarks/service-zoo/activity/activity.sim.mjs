@@ -1,0 +1,17 @@
+import { nodeProcess } from 'barksim';
+import { postgresServer } from 'barksim/servers';
+import { withTwin } from '../lib/scenarios.mjs';
+import { request } from '../lib/user.mjs';
+
+export const [bug, twin] = withTwin('activity', 'activity/activity.mjs', (activity) => ({
+  nodes: {
+    db: postgresServer({
+      sql: 'activity/activity.sql',
+      atTheEnd: {
+        'each event has a notification': 'select * from event where id not in (select event from notification)',
+      },
+    }),
+    activity: nodeProcess(activity),
+  },
+  workload: { post: ({ id }) => request('PUT', `http://activity/posts/${id}`, `text of ${id}`) },
+}));

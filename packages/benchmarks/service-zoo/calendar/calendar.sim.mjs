@@ -1,0 +1,14 @@
+import assert from 'node:assert/strict';
+import { nodeProcess } from 'barksim';
+import { withTwin } from '../lib/scenarios.mjs';
+import { request } from '../lib/user.mjs';
+
+async function show(day) {
+  assert.deepEqual((await request('GET', `http://calendar/meetings/${day}`)).body, [`standup on ${day}`]);
+}
+
+export const [bug, twin] = withTwin('calendar', 'calendar/calendar.mjs', (calendar) => ({
+  nodes: { provider: nodeProcess('calendar/provider.mjs'), calendar: nodeProcess(calendar) },
+  workload: { show: ({ random }) => show(random.pick(['monday', 'tuesday', 'friday'])) },
+  finalCheck: () => show('monday'),
+}));

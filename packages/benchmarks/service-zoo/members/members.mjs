@@ -1,0 +1,14 @@
+// Knows the plan of each member from the webhooks of a billing service.
+import { load, save } from '../lib/json-file.mjs';
+import { serve } from '../lib/serve.mjs';
+
+const members = load('members.json', {});
+
+serve({
+  'GET /plans/:customer': ({ customer }) => [200, members[customer]?.plan ?? null],
+  'POST /events': ({ body: event }) => {
+    members[event.customer] = event;
+    save('members.json', members);
+    return [204];
+  },
+});

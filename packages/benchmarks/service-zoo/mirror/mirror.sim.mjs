@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import { nodeProcess } from 'barksim';
+import { withTwin } from '../lib/scenarios.mjs';
+import { request } from '../lib/user.mjs';
+
+const names = ['router', 'logger', 'parser', 'mailer', 'linter', 'bundler'];
+
+async function install(name) {
+  const { body } = await request('GET', `http://mirror/packages/${name}`);
+  assert.equal(body.length, 40_000, `the package ${name} has ${body.length} bytes`);
+}
+
+export const [bug, twin] = withTwin('mirror', 'mirror/mirror.mjs', (mirror) => ({
+  nodes: { registry: nodeProcess('mirror/registry.mjs'), mirror: nodeProcess(mirror) },
+  workload: { install: ({ random }) => install(random.pick(names)) },
+  async finalCheck() {
+    for (const name of names) await install(name);
+  },
+}));
