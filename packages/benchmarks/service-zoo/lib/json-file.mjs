@@ -24,6 +24,9 @@ export function save(file, value) {
 /** Makes the names in the working directory durable. */
 export function syncDirectory() {
   const descriptor = fs.openSync('.', 'r');
-  fs.fsyncSync(descriptor);
-  fs.closeSync(descriptor);
+  try {
+    fs.fsyncSync(descriptor);
+  } finally {
+    fs.closeSync(descriptor);
+  }
 }
