@@ -108,7 +108,7 @@ function Internals({ state, event }: { state: PageState; event: OverviewEvent })
           <h3>Nodes</h3>
           <ul>
             {details.nodes.map((text, node) => (
-              <li key={node}>
+              <li key={node} hidden={text === ''}>
                 <b>{nodeNames[node]}</b> {text}
               </li>
             ))}

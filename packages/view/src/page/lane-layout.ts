@@ -2,11 +2,11 @@
 
 /** Sizes in rem, so that they grow with the font of the user. */
 const TIME_WIDTH = 8.4;
-const LANE_STEP = { compact: 1.3, min: 1.9, max: 10.5 };
+const LANE_STEP = { squeezed: 1.3, min: 1.9, max: 10.5 };
 /** Narrower lanes show only the name of the node. */
 const MIN_DESCRIBED_STEP = 5;
 const NAME_GAP = 0.9;
-const HEADS = { compact: 1.9, usual: 3.4, maxUpright: 5 };
+const HEADS = { compact: 1.9, usual: 3.4, maxUpright: 7 };
 const NARROW = 40;
 /** Part of the width that the lanes may use. */
 const LANES_PART = 0.46;
@@ -41,8 +41,9 @@ export function layOutLanes(size: ListSize, nameWidths: readonly number[], isCom
   const share = (width * LANES_PART - (isNarrow ? 0 : left / 2)) / Math.max(1, nameWidths.length);
   const usualStep = Math.max(LANE_STEP.min * rem, Math.min(LANE_STEP.max * rem, share));
   const fittingStep = Math.max(LANE_STEP.min * rem, nameWidth + NAME_GAP * rem);
-  const isUpright = isCompact ? isNarrow || fittingStep > usualStep : nameWidth > usualStep;
-  const step = isCompact ? (isUpright ? LANE_STEP.compact * rem : fittingStep) : usualStep;
+  const isSqueezed = isCompact ? isNarrow || fittingStep > usualStep : isNarrow && share < usualStep;
+  const step = isSqueezed ? LANE_STEP.squeezed * rem : isCompact ? fittingStep : usualStep;
+  const isUpright = nameWidth > step;
   const heads = isUpright ? 'upright' : isCompact || step < MIN_DESCRIBED_STEP * rem ? 'named' : 'described';
   const headsHeight = isUpright
     ? Math.min(HEADS.maxUpright * rem, fittingStep)

@@ -104,8 +104,6 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       else if (row.top < element.scrollTop + margin) element.scrollTop = row.top - margin;
       else if (row.top + row.height > element.scrollTop + height - margin / 2)
         element.scrollTop = row.top + row.height - height + margin / 2;
-      // The event `scroll` comes a frame later, and the lanes would lag behind their rows.
-      scrollTop.value = element.scrollTop;
     });
   });
 
