@@ -12,6 +12,7 @@ import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 
 const BARKSIM = path.join(WORKSPACE_ROOT, 'packages/barksim');
 const VIEWPORT = { width: 1_360, height: 900 };
+const SCALE = 1.5;
 
 /**
  * Finds and shrinks the failure in a copy of the example.
@@ -44,14 +45,14 @@ const browser = await chromium.launch({ executablePath: findBrowser(), args: ['-
 try {
   const url = pathToFileURL(writePage(directory)).href;
   for (const colorScheme of ['light', 'dark']) {
-    const page = await browser.newPage({ viewport: VIEWPORT, colorScheme });
+    const page = await browser.newPage({ viewport: VIEWPORT, deviceScaleFactor: SCALE, colorScheme });
     await page.goto(url);
     await page.getByRole('row', { selected: true }).waitFor();
     // The lists scroll to the selected event in later frames.
     await page.waitForTimeout(1_000);
     // Playwright itself writes no WebP.
     const session = await page.context().newCDPSession(page);
-    const clip = { x: 0, y: 0, ...VIEWPORT, scale: 1.5 };
+    const clip = { x: 0, y: 0, ...VIEWPORT, scale: SCALE };
     const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 85, clip });
     fs.writeFileSync(path.join(WORKSPACE_ROOT, `docs/images/failure-${colorScheme}.webp`), data, 'base64');
   }

@@ -2,7 +2,7 @@
 
 /** Sizes in rem, so that they grow with the font of the user. */
 const TIME_WIDTH = 8.4;
-const LANE_STEP = { squeezed: 1.3, min: 1.9, max: 10.5 };
+const LANE_STEP = { onPhones: 1.3, min: 1.9, max: 10.5 };
 /** Narrower lanes show only the name of the node. */
 const MIN_DESCRIBED_STEP = 5;
 const NAME_GAP = 0.9;
@@ -42,8 +42,9 @@ export function layOutLanes(size: ListSize, nameWidths: readonly number[], isCom
   const usualStep = Math.max(LANE_STEP.min * rem, Math.min(LANE_STEP.max * rem, share));
   const fittingStep = Math.max(LANE_STEP.min * rem, nameWidth + NAME_GAP * rem);
   const isSqueezed = isCompact ? isNarrow || fittingStep > usualStep : isNarrow && share < usualStep;
-  const step = isSqueezed ? LANE_STEP.squeezed * rem : isCompact ? fittingStep : usualStep;
-  const isUpright = nameWidth > step;
+  const squeezedStep = (isNarrow ? LANE_STEP.onPhones : LANE_STEP.min) * rem;
+  const step = isSqueezed ? squeezedStep : isCompact ? fittingStep : usualStep;
+  const isUpright = nameWidth + (NAME_GAP / 2) * rem > step;
   const heads = isUpright ? 'upright' : isCompact || step < MIN_DESCRIBED_STEP * rem ? 'named' : 'described';
   const headsHeight = isUpright
     ? Math.min(HEADS.maxUpright * rem, fittingStep)

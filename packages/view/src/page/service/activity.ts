@@ -82,9 +82,12 @@ export function placeOf(
   { place, callers = [], start, arrival, end }: RunCall,
   { events }: RunOverview,
 ): SourcePlace | undefined {
-  const told = [start, arrival, end]
-    .map((moment) => moment && events[moment.eventIndex - events[0]!.index]?.story)
-    .join();
+  const first = events[0]!.index;
+  const during = events.slice(
+    Math.max(0, start.eventIndex - first),
+    Math.max(0, (end ?? arrival ?? start).eventIndex + 1 - first),
+  );
+  const told = during.map(({ story }) => story).join();
   return [place, ...callers].find((each) => each && told.includes(`(${each.file}:${each.line})`)) ?? place;
 }
 
