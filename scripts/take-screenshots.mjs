@@ -47,7 +47,9 @@ try {
   for (const colorScheme of ['light', 'dark']) {
     const page = await browser.newPage({ viewport: VIEWPORT, deviceScaleFactor: SCALE, colorScheme });
     await page.goto(url);
-    await page.getByRole('row', { selected: true }).waitFor();
+    // The text beside the picture names this fault. The run may have an earlier one.
+    await page.getByRole('row', { name: /Fault: .*COMMIT/ }).click();
+    await page.mouse.move(0, 0);
     // The lists scroll to the selected event in later frames.
     await page.waitForTimeout(1_000);
     // Playwright itself writes no WebP.
