@@ -20,22 +20,22 @@ const CLOSING = /^(?:["\]}\s]|<\/\w+>)+$/;
 export class CutResponses {
   readonly #guest: Guest;
   #cuts: { readonly kind: string; readonly body: BodyOutline }[] = [];
-  /** The length of the last complete body, by kind of call. */
-  readonly #completeBytes = new Map<string, number>();
+  /** The last complete body, by kind of call. */
+  readonly #complete = new Map<string, BodyOutline>();
 
   constructor(guest: Guest) {
     this.#guest = guest;
   }
 
   noteComplete({ kind, body }: OpenCall): void {
-    if (body !== undefined) this.#completeBytes.set(kind, body.bytes);
+    if (body !== undefined) this.#complete.set(kind, body);
   }
 
   /** Call this if a connection ends during a response. */
   noteCut({ kind, status = 0, body, hasLength }: OpenCall): void {
     if (body === undefined || status >= 300) return;
     // Perhaps only the mark after the last chunk is missing. A program that parses JSON can tell.
-    const mayBeWhole = !hasLength && (/[\]}]\s*$/.test(body.tail) || this.#completeBytes.get(kind) === body.bytes);
+    const mayBeWhole = !hasLength && (/[\]}]\s*$/.test(body.tail) || this.#complete.get(kind)?.bytes === body.bytes);
     if (!mayBeWhole) this.#cuts = [...this.#cuts.slice(1 - MAX_CUTS), { kind, body }];
   }
 
@@ -43,7 +43,7 @@ export class CutResponses {
   check({ name, status = 0, body, length = body.bytes, hasStreamType, place }: IncomingRequest): void {
     // A client notices a body that is shorter than its `Content-Length`.
     if (this.#cuts.length === 0 || status >= 300 || status === 206 || hasStreamType || length > body.bytes) return;
-    const cut = this.#cuts.find((each) => carries(body, each.body));
+    const cut = this.#cuts.find((each) => carries(body, each.body) && !this.#carriesWhole(body, each.kind));
     const { options, probe, hostName } = this.#guest;
     if (cut === undefined || options.isOn?.(RULE) !== true) return;
     const seen =
@@ -51,6 +51,12 @@ export class CutResponses {
       `the response to its call ${cut.kind} broke off after ${cut.body.bytes} bytes. ` +
       "Check `complete` of that response or handle its 'error', and then send an error status or call destroy()";
     probe.always(false, RULE, EXPECTED, seen);
+  }
+
+  /** A body that repeats itself ends like a part of it. */
+  #carriesWhole(sent: BodyOutline, kind: string): boolean {
+    const whole = this.#complete.get(kind);
+    return whole !== undefined && carries(sent, whole);
   }
 }
 

@@ -47,13 +47,13 @@ describe('process/calls-end', () => {
 });
 
 /** The origin closes the connection in the middle of its first response. */
-const ORIGIN = `let count = 0; serve((_, response) => {
-  response.setHeader('content-length', 40).write('The first half. '.padEnd(20, '.'));
-  if ((count += 1) > 1) response.end('-'.repeat(20)); else setTimeout(() => response.destroy(), 200);
+const originWith = (first: string, second: string): string => `let count = 0; serve((_, response) => {
+  response.setHeader('content-length', 40).write('${first}');
+  if ((count += 1) > 1) response.end('${second}'); else setTimeout(() => response.destroy(), 200);
 });`;
-const viaProxy = (text: string): Promise<string> =>
+const viaProxy = (text: string, origin = originWith('The first half. ....', '-'.repeat(20))): Promise<string> =>
   verdictOf({
-    origin: ORIGIN,
+    origin,
     server: `const ask = (use) => http.get('http://origin/text', use); const read = () => new Promise((done) => ask((source) => { let text = ''; source.on('data', (part) => (text += part)).on('close', () => done({ text, isWhole: source.complete })); })); serve(async (_, response) => { ${text} });`,
     client: `await get('/page');`,
   });
@@ -166,6 +166,11 @@ describe('process/no-cut-response', () => {
     `await read(); response.end('a default');`,
   ])('passes %s', async (text) => {
     expect(await viaProxy(text)).toBe('pass');
+  });
+
+  it('passes the whole body of a retry, although it ends like the cut one', async () => {
+    const text = `await read(); response.end(JSON.stringify((await read()).text));`;
+    expect(await viaProxy(text, originWith('ab'.repeat(10), 'ab'.repeat(10)))).toBe('pass');
   });
 });
 
