@@ -61,7 +61,7 @@ const shrunk: Record<string, Shrunk> = {};
 const faults = options.before === undefined ? undefined : FAULTS_BEFORE;
 const current = new Campaigns({ checkout: THIS_CHECKOUT, faults, workers });
 // The old version does not know workloads.
-const hasWorkload = ({ isLater, needsPostgres }: ServiceBug): boolean => isLater === true || needsPostgres === true;
+const hasWorkload = ({ batch, needsPostgres }: ServiceBug): boolean => batch !== undefined || needsPostgres === true;
 const omitted = allBugs.filter(hasWorkload).map(({ name }) => name);
 const old =
   options.before === undefined ? undefined : new Campaigns({ checkout: options.before, faults, workers, omitted });

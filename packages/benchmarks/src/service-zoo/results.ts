@@ -23,10 +23,12 @@ export function record(bugs: readonly ServiceBug[], column: Column, { searches, 
   Object.assign(recorded[column].searches, searches);
   Object.assign(recorded[column].twins, twins);
   fs.writeFileSync(FILE, `${JSON.stringify(recorded, null, 2)}\n`);
-  const first = bugs.filter(({ isLater, needsPostgres }) => !isLater && !needsPostgres);
-  const [later, postgres] = [bugs.filter(({ isLater }) => isLater), bugs.filter(({ needsPostgres }) => needsPostgres)];
+  const inBatch = (number?: number): ServiceBug[] => bugs.filter(({ batch }) => batch === number);
+  const first = inBatch().filter(({ needsPostgres }) => !needsPostgres);
+  const postgres = inBatch().filter(({ needsPostgres }) => needsPostgres);
   writeSection(PAGE, 'first', resultTable(first, recorded));
-  writeSection(PAGE, 'later', later.length === 0 ? 'None is written yet.' : resultTable(later, recorded));
+  writeSection(PAGE, 'second', resultTable(inBatch(2), recorded));
+  writeSection(PAGE, 'third', resultTable(inBatch(3), recorded));
   writeSection(PAGE, 'postgres', postgresTable(postgres, recorded.after));
   const mistakes = bugs.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source]);
   writeSection(PAGE, 'mistakes', table(['bug', 'mistake', 'modeled on'], mistakes));
