@@ -45,6 +45,11 @@ describe(`over ${RUNS.length} runs of ${COMPARED.length} scenarios, the same see
     reports = RUNS.map((run) => strictRun(run));
   });
 
+  it('without a violation in Raft', () => {
+    const ofRaft = reports.filter(({ scenario }) => scenario.startsWith('raft/'));
+    expect(ofRaft.flatMap(({ violations }) => violations)).toEqual([]);
+  });
+
   it('twice in one process', () => {
     for (const [i, run] of RUNS.entries()) expect(strictRun(run)).toEqual(reports[i]);
   });
