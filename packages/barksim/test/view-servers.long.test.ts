@@ -145,7 +145,7 @@ it('contains no secret of a parameter, a row or a command', async () => {
   expect(await select('set password')).toContain(`-- $1 = '${'*'.repeat(SECRETS.sql.length)}'`);
   expect(await select('AUTH *')).toContain('*'.repeat(SECRETS.redis.length));
   const text = fs.readFileSync(file, 'utf8') + readContent(file);
-  for (const secret of Object.values(SECRETS)) expect(text.includes(secret), secret).toBe(false);
+  expect(Object.values(SECRETS).filter((secret) => text.includes(secret))).toEqual([]);
 });
 
 it('marks a fault that aims at a call only from the start of that call to its end', async () => {
