@@ -1,8 +1,9 @@
 /** The faults of the real PostgreSQL, as its clients see them. */
 import { beforeEach, expect, it } from 'vitest';
+import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, MILLISECOND, SECOND, WorldSource, type Fault } from '@barksim/sim-core/internal';
 import { needPostgres } from '../installed-servers.ts';
-import { bank, printedBy, run, scenarioOf } from './run-sql.ts';
+import { bank, client, printedBy, run, scenarioOf } from './run-sql.ts';
 
 beforeEach(needPostgres);
 
@@ -51,7 +52,8 @@ it('gets all its kinds of faults in a scenario that names none', async () => {
     const a = await connect().catch(() => {});
     if (a) await ask(a, 'insert into payment default values; select pg_sleep(0.2)').then(() => a.end());
   }`;
-  const scenario = scenarioOf(code, { faults: undefined });
+  // A server that only a service calls, and that writes no simulated file, looks like a stub. Those are spared.
+  const scenario = defineScenario({ name: 'default-faults', nodes: { db: bank(), worker: client(code) } });
   const hitsServer = (fault: Fault): boolean =>
     fault.kind === 'call-fault' ? fault.call?.endsWith(' to db') === true : 'nodes' in fault && fault.nodes.includes(0);
   const plans = await callFromEventLoop(() =>
