@@ -72,10 +72,13 @@ export function hideCounters(stack: string): string {
 
 const MAX_FRAMES = 50;
 
+/** Node.js would look up each frame in source maps, if they are enabled. That is slow, and only maps the frames of barksim. */
+const formatCalls = (_error: Error, calls: NodeJS.CallSite[]): string => ['Error', ...calls].join('\n    at ');
+
 /** Returns the stack trace of the call of `callee`, even if the program has changed how Node.js writes them. */
 export function currentStack(callee: Function = currentStack): string {
   const { stackTraceLimit, prepareStackTrace } = Error;
-  Object.assign(Error, { stackTraceLimit: MAX_FRAMES, prepareStackTrace: undefined });
+  Object.assign(Error, { stackTraceLimit: MAX_FRAMES, prepareStackTrace: formatCalls });
   const trace: { stack?: string } = {};
   Error.captureStackTrace(trace, callee);
   const { stack } = trace;
