@@ -24,17 +24,19 @@ export function realServer(
   const program = new URL('../../dist/real/main.js', import.meta.url);
   const env = { [SETTINGS_VARIABLE]: JSON.stringify(options) };
   let setup: ServerSetup | undefined;
-  const server = deviceProcess(program, env, (host) => new Relay(host, (setup ??= describe()), createProtocol));
-  let isPrepared = false;
-  const prepare = (): void => {
-    if (!isPrepared) (setup ??= describe()).prepare();
-    isPrepared = true;
-  };
+  const findSetup = (): ServerSetup => (setup ??= preparedOnce(describe()));
+  const server = deviceProcess(program, env, (host) => new Relay(host, findSetup(), createProtocol));
   return Object.assign(server, {
-    prepare,
+    prepare: (): void => void findSetup().prepare(),
     isReadyMade: true,
     nodeKind: (databaseKind ??= asDatabase(server.nodeKind)),
   });
+}
+
+/** Even with a cached image, `prepare` starts a program and unpacks some megabytes. */
+function preparedOnce(setup: ServerSetup): ServerSetup {
+  let prepared: ReturnType<ServerSetup['prepare']> | undefined;
+  return { ...setup, prepare: () => (prepared ??= setup.prepare()) };
 }
 
 /** Returns the relay of the last life of a node, or undefined if the node is not a real server. */

@@ -95,7 +95,8 @@ export class ServerTape implements Tape {
     const key = `${this.#setup.digest} ${this.#node}`;
     const known = instances.get(key);
     if (known?.owner === this && known.entries.length === this.#entries.length) return known;
-    const instance = withoutGuards(() => resetInstance(key, this.#setup));
+    const instance =
+      known?.server.isUsable === true ? known.reset() : withoutGuards(() => replaceInstance(key, this.#setup));
     for (const [position, { request, reply }] of this.#entries.entries()) {
       if (isSame(instance.exchange(request), reply)) continue;
       if (position >= this.#playedCount) throw instance.nondeterministic();
@@ -109,9 +110,8 @@ export class ServerTape implements Tape {
   }
 }
 
-function resetInstance(key: string, setup: ServerSetup): Instance {
+function replaceInstance(key: string, setup: ServerSetup): Instance {
   const known = instances.get(key);
-  if (known?.server.isUsable === true) return known.reset();
   instances.delete(key);
   known?.server.close();
   instances.set(key, new Instance(setup));
