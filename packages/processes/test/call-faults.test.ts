@@ -49,6 +49,13 @@ describe('a fault that aims at a request', () => {
     expect(output).toEqual({ client: ofClient, server: ofServer });
   });
 
+  it('aborts a request while the server handles it', async () => {
+    const slow = `import http from 'node:http';
+      http.createServer((_, response) => response.on('close', () => console.log(response.writableEnded))).listen(80);`;
+    const output = await run({ client, server: slow }, { call, action: 'abort', durationMicros: 200 * MILLISECOND });
+    expect(output).toEqual({ client: ['ECONNRESET 300'], server: ['false'] });
+  });
+
   it('kills the caller before it sees the reply', async () => {
     const output = await run({ client, server }, { call, action: 'kill', durationMicros: SECOND });
     expect(output['server']).toHaveLength(2);

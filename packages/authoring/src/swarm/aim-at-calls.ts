@@ -44,6 +44,7 @@ const VARIANTS: readonly Variant[] = [
   { actions: ['fail'], failsNext: true },
   { actions: ['cut-reply', 'cut-write'] },
   { actions: ['answer-503', 'answer-429'] },
+  { actions: ['abort'] },
   { actions: ['delay'] },
   { actions: ['delay'], isLong: true },
   { actions: ['delay-reply'] },
@@ -135,6 +136,8 @@ export class CallAimer {
     const isServer = servers.includes(this.#callersOf(call)[0]!);
     if (!canAffect(action, call)) return false;
     if (stopsCaller(action)) return isServer && stops.includes(action);
+    // An abort tests the receiver. To the caller, it is a lost reply.
+    if (action === 'abort') return !isServer;
     return isServer || !(call.medium === 'file' || action.startsWith('answer'));
   }
 
@@ -190,6 +193,9 @@ export class CallAimer {
       case 'delay-reply':
         if (random.chance(200_000)) return lasting(ownTimeout, 30, 99);
         return lasting(random.chance(600_000) ? ownTimeout : anyTimeout, 105, 200);
+      case 'abort':
+        // The server is then often waiting for its own first call.
+        return { durationMicros: random.int(100, random.pick([500, 500, 20 * MILLISECOND])) };
       case 'hold':
         return lasting(Math.max(ownTimeout, ...call.timeouts), 90, 95);
       case 'pause':

@@ -95,6 +95,9 @@ export class ClientConnection implements ConnectionEvents {
           interference.onCompetitor((delay) => this.#step === release && this.#after(delay, release));
         return;
       }
+      case 'abort':
+        this.#withheld ??= { bytes: '', hasEnded: false };
+        return this.#after(durationMicros, () => this.#break('', 'reset'));
       case 'delay-reply':
         this.#withheld ??= { bytes: '', hasEnded: false };
         return this.#after(durationMicros, () => this.#passOnWithheld());

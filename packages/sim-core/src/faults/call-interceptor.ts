@@ -233,6 +233,8 @@ function describeAction(action: CallAction, { kind, medium }: Call, duration: st
     case 'fail':
       if (medium === 'file') return `gets EIO from ${kind}`;
       return medium === 'message' ? `sends ${kind}, which is lost` : `gets a reset before ${kind} is sent`;
+    case 'abort':
+      return `sends ${kind}, and its connection is reset ${duration} later`;
     case 'lose-reply':
       return `sends ${kind}, and gets a reset in place of the reply`;
     case 'cut-reply':

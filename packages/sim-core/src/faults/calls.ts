@@ -7,6 +7,7 @@ import { SECOND, type Micros } from '../time.ts';
 
 export const CALL_ACTIONS = [
   'fail',
+  'abort',
   'lose-reply',
   'cut-reply',
   'cut-write',

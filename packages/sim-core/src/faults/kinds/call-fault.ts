@@ -40,7 +40,7 @@ export const callFault: FaultDefinition<CallFault> = {
       name: 'durationMicros',
       type: 'micros',
       default: 0,
-      description: 'length of a delay, pause or outage; maximum length of a hold',
+      description: 'length of a delay, pause or outage; maximum length of a hold; time until an abort',
     },
     {
       name: 'awaits',
