@@ -22,7 +22,7 @@ export const shrinkCommand = defineCommand({
     'max-events': {
       coerce: asInteger(1, Number.MAX_SAFE_INTEGER),
       describe: 'Stop after about this many events, in all runs together',
-      defaultDescription: '10 million; 200,000 with WebAssembly; 30,000 with processes',
+      defaultDescription: '10 million; 200,000 with WebAssembly; 30,000 or 40 runs with processes',
     },
     out: { ...OUT_OPTION, defaultDescription: 'beside the file' },
     json: JSON_OPTION,

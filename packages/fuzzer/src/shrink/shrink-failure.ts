@@ -11,7 +11,7 @@ import { chooseStrategy, type Round } from './strategies.ts';
 export interface ShrinkOptions {
   /**
    * Ends the search after about this many events. Starts of processes, modules and real servers count as events too.
-   * Default: 10 million for state machines, 200,000 with WebAssembly, and 30,000 with processes.
+   * Default: 10 million for state machines, 200,000 with WebAssembly, and with processes 30,000, or the events of 40 runs.
    */
   readonly maxEvents?: number;
   /**
@@ -55,8 +55,7 @@ export async function shrinkFailure(
 
 function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOptions): Steps<Failure | undefined> {
   const strategy = chooseStrategy(scenario, failure.plan);
-  const { maxEvents = strategy.maxEvents } = options;
-  const { limitMillis = strategy.limitMillis * Math.max(1, maxEvents / strategy.maxEvents) } = options;
+  const { limitMillis = strategy.limitMillis * Math.max(1, (options.maxEvents ?? 0) / strategy.maxEvents) } = options;
   const stopAtMillis = performance.now() + limitMillis;
   const runner = new CandidateRunner(scenario, failure, strategy);
   const found = runner.runOriginal();
@@ -65,6 +64,7 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   // A run that has not ended does not show that the failure is gone.
   if (typeof found === 'string')
     return { ...failure, foundIn: { events: foundEvents, ...(found === 'timeout' && { isTimedOut: true }) } };
+  const { maxEvents = Math.max(strategy.maxEvents, strategy.leastRuns * runner.events) } = options;
   const context = { scenario, found, trace: runner.trace };
   let smallest = found;
   let isOver = false;

@@ -30,6 +30,8 @@ export interface Strategy {
   readonly patiencesMicros: readonly Micros[];
   /** The default budget, in events. */
   readonly maxEvents: number;
+  /** The default budget grows until it suffices for this many runs like the failing one. */
+  readonly leastRuns: number;
   /** So that a rare failure leaves enough for the other stages. */
   readonly maxShareOfStage: number;
   /** The wall-clock limit for the default budget. */
@@ -86,6 +88,7 @@ const FEWEST_EVENTS: Strategy = {
   ],
   patiencesMicros: [],
   maxEvents: 10_000_000,
+  leastRuns: 0,
   maxShareOfStage: 0.25,
   limitMillis: 600_000,
   skipsRepeats: false,
@@ -119,6 +122,7 @@ const FEWEST_FAULTS: Strategy = {
   ],
   patiencesMicros: [5 * SECOND, MINUTE],
   maxEvents: 30_000,
+  leastRuns: 40,
   maxShareOfStage: 0.4,
   limitMillis: 120_000,
   skipsRepeats: true,

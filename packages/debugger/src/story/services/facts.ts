@@ -163,8 +163,10 @@ function describeFault(fault: Fault, nodes: RunNodes): string {
     return `Fault: ${targets.join(' and ')} ${verbs[targets.length === 1 ? 0 : 1]} until ${until}`;
   }
   const definition = findFaultDefinition(fault.kind);
-  if (definition === undefined || definition.inWords !== undefined) return faultInWords(fault, nodes.names);
-  return explainFault(fault, definition, nodes.names);
+  if (definition !== undefined && definition.inWords === undefined) return explainFault(fault, definition, nodes.names);
+  // A deploy is usually over long before its `until`.
+  const until = 'until' in fault && fault.kind !== 'deploy' ? fault.until : undefined;
+  return faultInWords(fault, nodes.names) + (until === undefined ? '' : `, until ${formatMicros(until)}`);
 }
 
 function describeCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): Fact[] {

@@ -94,6 +94,7 @@ export class Ratings {
       .slice(-1))
       this.#raise(fact, LAST_OF_SUBJECT);
     this.#rateFamilies();
+    this.#rateRefusingNodes();
     this.#rateFailedWrites();
     this.#rateLostWrites();
     const faults = this.#chooseFaults(isShrunk, violation);
@@ -136,6 +137,16 @@ export class Ratings {
     const lasts = [...kinds].map((kind) => this.#calls.findLast(({ call }) => call.kind === kind)!);
     // A call that names something else says nothing about the subject.
     for (const last of lasts.filter(({ call }) => !call.kind.includes('*'))) this.#raise(last, LAST_OF_KIND);
+  }
+
+  /** A node that refuses the last call has not got as far as listening, or has stopped to. Rates how its life has gone. */
+  #rateRefusingNodes(): void {
+    for (const { call } of this.ending.filter(isCall).filter((fact) => fact.call.end?.outcome === 'ECONNREFUSED')) {
+      const restart = this.#lives.findLast(({ node, text }) => node === call.target && text.endsWith(' restarts'));
+      const own = this.#facts.filter(({ node, at }) => node === call.target && at.order > (restart?.at.order ?? 0));
+      const told = [own.findLast(isNetworkCall), own.findLast(hasFailed), own.findLast(isNotableOutput)];
+      for (const fact of told) if (fact !== undefined) this.#raise(fact, 1);
+    }
   }
 
   /** Whether a call writes a file that a crash then changes, or reads a file while its node restarts. */

@@ -160,7 +160,7 @@ function addBestFacts(
     const fact = isHit || chosen.has(candidate) ? candidate : firstRepeats.get(candidate)!;
     if (chosen.has(fact)) continue;
     const alike = [...chosen].filter((each) => kindOf(each) === kindOf(fact));
-    if (tier !== LIMITS[0] && alike.length >= MAX_ALIKE) continue;
+    if ((tier !== LIMITS[0] || fact.kind === 'note') && alike.length >= MAX_ALIKE) continue;
     const count = countLines(chosen.add(fact));
     if (count > limit) chosen.delete(fact);
     else lines = count;

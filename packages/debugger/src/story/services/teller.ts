@@ -121,7 +121,9 @@ export class Teller {
         ? [`also ${times(place)} before, since ${formatMicros(whenOf(equal[0]!).atMicros)}`]
         : []),
       ...(later.length > 0
-        ? [`again ${times(later.length)} until ${formatMicros(whenOf(later.at(-1)!).atMicros)}`]
+        ? [
+            `again ${later.length === 1 ? 'at' : `${times(later.length)} until`} ${formatMicros(whenOf(later.at(-1)!).atMicros)}`,
+          ]
         : []),
     ];
   }
