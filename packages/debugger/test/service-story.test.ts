@@ -217,3 +217,13 @@ it.each<[Fault, string]>([
 ])('tells a fault in words and units, without its defaults', (told, text) => {
   expect(explainFault(told, findFaultDefinition(told.kind)!, ['worker', 'queue'])).toBe(text);
 });
+
+it('tells the last output of a node that refuses the last call, however many faults the story has', () => {
+  const last = call(999, 'GET /jobs', '');
+  const refused = { ...last, call: { ...last.call, end: { ...at(1000), outcome: 'ECONNREFUSED', isFailed: true } } };
+  const faults = Array.from({ length: 12 }, (_, n) => fault(n + 1, `Fault: trouble ${n}`));
+  const output: Fact = { kind: 'output', at: at(50), node: 'queue', text: 'queue: waiting for the store' };
+  expect(storyOf('no reply', [...faults, output, ...others(100), refused])).toContain(
+    '#50 queue: waiting for the store',
+  );
+});
