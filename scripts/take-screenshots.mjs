@@ -1,5 +1,5 @@
 // @ts-check
-/** Renews docs/images/failure-*.webp: the page of the first bug of examples/orders. Needs a build, Chromium and PostgreSQL. */
+/** Renews docs/images/failure-*.webp: the page of a lost reply to COMMIT in examples/orders. Needs a build, Chromium and PostgreSQL. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
@@ -24,6 +24,9 @@ function writePage(directory) {
     recursive: true,
     filter: (file) => !['node_modules', 'failures'].includes(path.basename(file)),
   });
+  // The lost update would come first.
+  const shop = path.join(directory, 'src/shop.ts');
+  fs.writeFileSync(shop, fs.readFileSync(shop, 'utf8').replace(/(?<=tx\.select\(\).*);/, ".for('update');"));
   const modules = path.join(directory, 'node_modules');
   fs.mkdirSync(path.join(modules, '.bin'), { recursive: true });
   fs.symlinkSync(BARKSIM, path.join(modules, 'barksim'));

@@ -204,7 +204,7 @@ class Definition {
     this.#sample();
     const { requiresFaults: _requiresFaults, ...drawn } = this.#drawRun(streams);
     const timeouts = this.#faults.isDrawn ? this.#faults.timeoutsOf(this.#rehearse()) : [];
-    const load = this.#faults.isDrawn ? this.#faults.loadFor(streams, this.#targetsOf(drawn)) : 'usual';
+    const load = this.#faults.isDrawn ? this.#faults.loadFor(streams, () => this.#targetsOf(drawn)) : 'usual';
     const faults = [...this.#faults.fixed, ...drawn.faults];
     const run = this.#withWorkload({ ...drawn, faults }, streams, { timeouts, load });
     const plan = {

@@ -178,11 +178,11 @@ export class FaultPlan {
   }
 
   /** Returns the workload that suits the faults of this run. */
-  loadFor({ seed }: RandomStreams, targets: Pick<FaultTargets, 'dependencies'>): FaultNeeds['load'] {
+  loadFor({ seed }: RandomStreams, findTargets: () => Pick<FaultTargets, 'dependencies'>): FaultNeeds['load'] {
     const mix = mixOf(seed);
     const focus = mix.sort === 'focus' ? mix.focus : undefined;
     if ((focus === 'slow-calls' || focus === 'busy-deploy') && this.#isDrawn('call-fault')) return 'busy';
-    return focus === 'long-outage' && this.#dependenciesOf(targets).length > 0 ? 'long' : 'usual';
+    return focus === 'long-outage' && this.#dependenciesOf(findTargets()).length > 0 ? 'long' : 'usual';
   }
 
   #dependenciesOf({ dependencies = [] }: Pick<FaultTargets, 'dependencies'>): readonly Dependency[] {

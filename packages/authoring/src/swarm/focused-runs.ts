@@ -85,7 +85,7 @@ function drawOutage(
   return [outage, { kind: 'kill', nodes: [random.pick(restartable)], at, until: Math.min(at + RESTART_MICROS, until) }];
 }
 
-/** Returns delays of many requests and replies, each within its timeout. No call fails, but calls overtake each other. */
+/** Returns delays of many requests and replies, each within its own timeout, so that calls overtake each other. */
 function drawSlowCalls(random: RandomStream, { rehearsal, groups, endMicros, delaysCalls }: FocusOptions): CallFault[] {
   if (!delaysCalls) return [];
   const sharePpm = random.pick([200_000, 400_000]);

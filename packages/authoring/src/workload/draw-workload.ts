@@ -27,7 +27,7 @@ export interface WorkloadShape {
 export interface FaultNeeds {
   /** Many faults last about as long as one of these. */
   readonly timeouts: readonly Micros[];
-  /** `long`: the longest pauses, so that a fault can last. `busy`: all clients and steps, with short pauses, so that many overlap. */
+  /** `long` has the longest pauses, so that a fault can last. `busy` has all clients, all steps and short pauses. */
   readonly load: 'usual' | 'long' | 'busy';
 }
 
