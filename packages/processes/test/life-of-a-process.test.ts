@@ -199,3 +199,14 @@ it('keeps the settings of Node.js that belong to a process apart', async () => {
   expect(output['first']!.at(-1)).toBe('99 1');
   expect(output['second']).toEqual(['10 false']);
 });
+
+it('has the original lines in the stack of an error', async () => {
+  const program = [
+    `import os from 'node:os';`,
+    'interface Erased {',
+    '  field: number;',
+    '}',
+    `console.log(/:(\\d+):\\d+/.exec(new Error(os.EOL).stack!)![1]);`,
+  ].join('\n');
+  expect((await runPrograms({ program })).output['program']).toEqual(['5']);
+});

@@ -134,12 +134,12 @@ export function inOneLine(text: string): string {
   return withProgramFrames(text).replace(/\s*\n\s*/g, ' ');
 }
 
-/** Returns a text that a program has printed, with only its own frames in stack traces, at their original lines. */
+/** Returns a text that a program has printed, with only its own frames in stack traces. */
 export function withProgramFrames(text: string): string {
   const describe = (frame: string): string =>
     programFrames(frame).length === 0
       ? ''
-      : mapStack(frame).replace(PLACE, (_place, file: string, line: string) => describePlace(file, line));
+      : frame.replace(PLACE, (_place, file: string, line: string) => describePlace(file, line));
   return text.replace(/\n +at .*/g, describe);
 }
 
@@ -147,22 +147,32 @@ export function withProgramFrames(text: string): string {
 const IMPORT_IN_EVAL =
   'import() in code from node:vm, or in computed code of eval or new Function: not available in a simulated process; call import() in a module';
 
-/** Adds the cause and the line of the program to the message of an error, and names the original lines in its stack. */
+/** Adds the cause and the line of the program to the message of an error, and names the real files in its stack. */
 export function withPlace(error: Error, toHost: (file: string) => string): Error {
   const stack = mapFiles(String(error.stack), toHost);
-  const place = locateCaller(stack);
+  const place = locateError(stack);
   const cause = error.cause instanceof Error ? `: ${error.cause.message}` : '';
   const isImport = String((error as NodeJS.ErrnoException).code).startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING');
   const message = (isImport ? IMPORT_IN_EVAL : error.message) + cause + (place === undefined ? '' : ` (${place})`);
-  return Object.create(error, { message: { value: message }, stack: { value: mapStack(stack) } }) as Error;
+  return Object.create(error, { message: { value: message }, stack: { value: stack } }) as Error;
 }
 
 const isInPackage = (file: string): boolean => file.includes('/node_modules/');
 
-/** Returns the innermost line of the program, such as `src/server.ts:12`. Prefers lines outside of packages. */
+/** Returns the innermost line of the program in a `currentStack`, such as `src/server.ts:12`. */
 export function locateCaller(stack: string): string | undefined {
+  return describeFrame(findCaller(stack));
+}
+
+/** The same for the stack of an error, which already has the original lines. */
+export function locateError(stack: string): string | undefined {
+  return describeFrame(findCaller(stack), (text) => text);
+}
+
+/** Prefers frames outside of packages. */
+function findCaller(stack: string): Frame | undefined {
   const frames = programFrames(stack);
-  return describeFrame(frames.find(({ file }) => !isInPackage(file)) ?? frames[0]);
+  return frames.find(({ file }) => !isInPackage(file)) ?? frames[0];
 }
 
 /** Returns a text that is the same for all stacks with the same lines of the program. */
@@ -209,9 +219,9 @@ function programFrames(stack: string): Frame[] {
   });
 }
 
-function describeFrame(frame: Frame | undefined): string | undefined {
+function describeFrame(frame: Frame | undefined, toOriginal = mapStack): string | undefined {
   if (frame === undefined) return undefined;
-  const [, file, line] = new RegExp(PLACE).exec(mapStack(frame.text))!;
+  const [, file, line] = new RegExp(PLACE).exec(toOriginal(frame.text))!;
   return describePlace(file!, line!);
 }
 

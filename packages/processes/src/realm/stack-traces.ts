@@ -1,9 +1,9 @@
 /**
  * Leaves the frames of barksim out of the stack traces of a process. Programs send and store stack traces, so these must
- * not depend on which part of barksim has started the run, or on where the project is.
+ * not depend on which part of barksim has started the run, or on where the project is. They have the original lines.
  */
 import { findCurrentGuest } from '../guest/current-guest.ts';
-import { hideCounters, mapFiles, ownerOfCall } from '../loader/source-positions.ts';
+import { hideCounters, mapFiles, mapStack, ownerOfCall } from '../loader/source-positions.ts';
 
 /** The frames of barksim come before those of asynchronous callers, which would be cut off. */
 const STACK_TRACE_LIMIT = 100;
@@ -24,7 +24,9 @@ function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {
   const shown = calls.filter(
     (call, at) => isOfProgram(call) || (isOfNode(call) && (entry < 0 || at < entry || call.isAsync())),
   );
-  return mapFiles(hideCounters(String(formatLikeNode(error, shown))), (file) => guest.project.toInside(file));
+  // Node.js would apply the source map of its own copy of a file, such as that of the scenario.
+  const frames = mapStack(hideCounters(shown.map((call) => `\n    at ${String(call)}`).join('')));
+  return mapFiles(String(formatLikeNode(error, [])) + frames, (file) => guest.project.toInside(file));
 }
 
 /** Replaces these members of `Error` during a run. */
