@@ -25,8 +25,11 @@ const MAX_PATIENCE_MICROS: Micros = HOUR;
 export function canRecover({ faults, liveness }: Plan, faultsEndMicros: Micros | null): boolean {
   if (faultsEndMicros === null || liveness !== undefined) return false;
   return faults.every((fault) => {
-    const endMicros = 'until' in fault ? fault.until : fault.at;
-    return endMicros <= faultsEndMicros && findFaultDefinition(fault.kind)?.damagesDurable?.(fault) !== true;
+    const definition = findFaultDefinition(fault.kind);
+    // A clock that stays wrong keeps no server from working.
+    const isOver = definition?.isMomentary === true || definition?.family === 'clocks';
+    const endMicros = ('until' in fault ? fault.until : undefined) ?? (isOver ? fault.at : Infinity);
+    return endMicros <= faultsEndMicros && definition?.damagesDurable?.(fault) !== true;
   });
 }
 

@@ -87,7 +87,7 @@ export function rehearse(
     timeouts: notes.timeouts(),
     calls,
     usualCalls: countUsualCalls(calls),
-    usualRoutes: notes.usualRoutes(),
+    usualRoutes: notes.usualRoutes(report),
     diskUsers: [...diskUsers],
     readsWallClock,
     usesNetwork,
@@ -178,8 +178,10 @@ class Notes {
   }
 
   /** If only some nodes of a group serve a route, the others may refuse it, as followers do. */
-  usualRoutes(): Record<string, string[]> {
+  usualRoutes({ tested, processes }: RunReport): Record<string, string[]> {
     const groups = [...this.#routes].flatMap(([group, nodes]) => {
+      // A server may stop when its work is done.
+      if (!Object.keys(tested.nodes[group] ?? {}).every((name) => processes[name]?.ports.length)) return [];
       const routes = [...nodes[0]!.keys()].filter((route) => nodes.every((each) => each.get(route) === true));
       return routes.length === 0 ? [] : [[group, routes] as const];
     });

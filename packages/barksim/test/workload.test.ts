@@ -71,9 +71,9 @@ describe('a workload', () => {
 
   it('counts a step as failed that gets only a status 4xx which it does not expect', async () => {
     const outcomes = Object.keys((await run(scenarios.refused, NO_FAULTS)).coverage).filter((name) =>
-      name.includes('expected'),
+      name.includes('xpected'),
     );
-    expect(outcomes.toSorted()).toEqual(['step/failed/unexpected', 'step/ok/expected']);
+    expect(outcomes.toSorted()).toEqual(['step/failed/halfUnexpected', 'step/failed/unexpected', 'step/ok/expected']);
   });
 
   it('excuses a failed assertion after status 503 only if a fault has started', async () => {

@@ -257,6 +257,8 @@ export interface RuntimeProbe extends Probe {
   stall(delay: Micros): void;
   /** Returns what the name service knows about a node. Deploys change it. */
   lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
+  /** Returns the time since the end of all faults. It is negative before. */
+  microsSinceFaults(): Micros;
   /** Returns false while a fault keeps other nodes from connecting to this one. */
   acceptsConnections(): boolean;
   /** Returns what faults do to the database of this node now. */

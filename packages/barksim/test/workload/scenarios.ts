@@ -95,6 +95,7 @@ export const refused = store('refused', {
   workload: {
     add,
     unexpected: () => request('/missing'),
+    halfUnexpected: () => call('/ready').then(async () => void (await request('/unknown'))),
     expected: async () => assert.equal((await request('/missing')).statusCode, 404),
   },
 });

@@ -11,8 +11,8 @@ const SHORTEST_TIMEOUT: Micros = 100 * MILLISECOND;
 const NEAR: Micros = 50 * MILLISECOND;
 
 export class CallHistory {
-  /** Whether a server has refused a connection. */
-  wasRefused = false;
+  /** Whether the process has tried to open a connection. */
+  hasConnected = false;
   readonly #guest: Guest;
   readonly #tightLoops: TightLoops;
   /** How often each kind of call has got a complete reply at once. */
@@ -62,6 +62,7 @@ export class CallHistory {
   }
 
   noteConnect(socket: Resource): void {
+    this.hasConnected = true;
     this.#guest.requests.noteWork();
     this.#tightLoops.noteAttempt(socket);
   }
@@ -87,7 +88,6 @@ export class CallHistory {
   noteBreak(socket: Resource, code: string): void {
     const { isOpen, client } = socket.connection!;
     const [call] = client!.calls.open;
-    this.wasRefused ||= code === 'ECONNREFUSED';
     if (call !== undefined) this.#guest.cutResponses.noteCut(call);
     if (call !== undefined || !isOpen) this.#noteFailure(socket, code);
   }

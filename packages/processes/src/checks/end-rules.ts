@@ -1,6 +1,7 @@
 /** The built-in rules that judge processes at the end of a run. While one has a suspicion, the run goes on. */
 import type { NodeView, Property } from '@barksim/authoring';
-import type { Rule } from '@barksim/sim-core';
+import type { Rule, WorldView } from '@barksim/sim-core';
+import type { Life } from '../guest/life.ts';
 import { findMachine, type ProcessState } from '../process-program.ts';
 import type { TcpConnection } from '../tcp/tcp-connection.ts';
 import { findUnanswered } from './answers.ts';
@@ -18,11 +19,32 @@ export const END_RULES: readonly Property[] = [
   endRule('process/answers', 'when all faults are over, each HTTP request gets a complete response', findUnanswered),
   endRule('process/no-leak', 'files, sockets, timers and write queues do not pile up', findLeaks),
   endRule('process/retries-subside', 'when all faults are over, calls return to their usual rate', findLastingRetries),
-  {
-    ...endRule('process/recovers', 'when all faults are over, each route works again', findLastingErrors),
-    patienceMicros: TIME_TO_RECOVER,
-  },
+  recoveryRule(),
 ];
+
+/** A node that is down has no process to suspect, so this rule also looks at nodes. */
+function recoveryRule(): Property {
+  const rule = 'process/recovers';
+  const ofProcesses = endRule(rule, 'when all faults are over, each route works again', findLastingErrors);
+  return {
+    ...ofProcesses,
+    patienceMicros: TIME_TO_RECOVER,
+    check(groups: Groups, context, run) {
+      const { view } = context;
+      const listens = (id: number): boolean => livesOf(view, id).some(({ tcp }) => tcp.listeningPorts.length > 0);
+      const servers = Object.keys(run.usualRoutes ?? {}).filter((group) => run.isOn(rule, group));
+      const dead = servers.flatMap((group) => groups[group] ?? []).find(({ id }) => !listens(id));
+      if (dead === undefined) return ofProcesses.check(groups, context, run);
+      const state = view.isUp(dead.id) ? 'runs, but listens on no port' : 'is down';
+      const seen = `${view.nameOf(dead.id)} ${state}. It serves requests without faults. Retry a failed start, or exit with an error`;
+      return { seen, nodes: [dead.id] };
+    },
+  };
+}
+
+function livesOf(view: WorldView, id: number): readonly Life[] {
+  return view.isUp(id) ? (findMachine(view.stateOf(id))?.lives ?? []) : [];
+}
 
 function endRule(rule: Rule, expected: string, find: FindSuspicions): Property {
   return {
@@ -31,16 +53,15 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): Property {
     isChecked: 'eventually',
     patienceMicros: PATIENCE,
     check(groups: Groups, { view }, { faultsEndMicros, durationMicros, isOn, usualCalls, usualRoutes }) {
-      const livesOf = (id: number) => (view.isUp(id) ? (findMachine(view.stateOf(id))?.lives ?? []) : []);
       for (const [group, members] of Object.entries(groups)) {
         const nodes = isOn(rule, group) ? [members].flat() : [];
-        const guests = nodes.flatMap(({ id }) => livesOf(id).map(({ guest }) => guest));
+        const guests = nodes.flatMap(({ id }) => livesOf(view, id).map(({ guest }) => guest));
         for (const guest of guests) {
           const { nodeId, hostName, options } = guest;
           if (options.isOn?.(rule) === false) continue;
           const aheadMicros = view.monotonicClockOf(nodeId) - view.nowMicros;
           const isHalfOpen = ({ isAtRest, endpoints: { peer, id, side } }: TcpConnection): boolean =>
-            isAtRest && !livesOf(peer).some(({ tcp }) => tcp.hasOtherEnd(nodeId, id, side));
+            isAtRest && !livesOf(view, peer).some(({ tcp }) => tcp.hasOtherEnd(nodeId, id, side));
           const suspicions = find(guest, {
             faultsEndMicros: faultsEndMicros + aheadMicros,
             group: guests,

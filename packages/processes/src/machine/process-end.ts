@@ -1,6 +1,7 @@
 /** Decides whether the end of a process is a violation. */
 import { DiskError, SECOND, type Micros, type Rule } from '@barksim/sim-core';
 import { UNSETTLED_AWAIT, type Guest } from '../guest/guest.ts';
+import { isBug } from '../tester/step-errors.ts';
 import { adviseErrorListener } from '../node-internals/error-events.ts';
 
 /**
@@ -17,8 +18,10 @@ const EXPECTED = {
   'process/stays-up': 'without faults, no error ends the process',
 } satisfies Partial<Record<Rule, string>>;
 
-/** The start of a process lasts at most this long. */
-const START_MICROS: Micros = 5 * SECOND;
+/** The start of a process lasts at most this long. That includes the usual timeouts for connecting. */
+const START_MICROS: Micros = 35 * SECOND;
+/** The time that its servers need after the faults. */
+const RECOVERY_MICROS: Micros = SECOND;
 
 /** Reports the violation, if there is one. Then throws the error that has ended the process, if there is one. */
 export function checkEnd(guest: Guest): void {
@@ -49,9 +52,15 @@ export function checkEnd(guest: Guest): void {
   }
 }
 
-/** A restarted process may give up at its start because a server is down. It starts again, as under a supervisor. */
-function failsFast({ clock, callHistory }: Guest): boolean {
-  return clock.bootMicros > 0 && clock.eventMicros - clock.bootMicros < START_MICROS && callHistory.wasRefused;
+/**
+ * A restarted process may give up at its start while its servers have faults, and start again as under a supervisor. Its
+ * first life shows how it handles faults later on. A start that keeps failing is reported after the faults.
+ */
+function failsFast({ clock, callHistory, requests, probe, uncaught }: Guest): boolean {
+  const uptimeMicros = clock.eventMicros - clock.bootMicros;
+  const isStarting = clock.bootMicros > 0 && uptimeMicros < START_MICROS && requests.lastAnswerMicros < 0;
+  const hasStartedInFaults = probe.microsSinceFaults() - uptimeMicros < RECOVERY_MICROS;
+  return isStarting && hasStartedInFaults && callHistory.hasConnected && !isBug(uncaught?.error);
 }
 
 function describeExit({ hostName, exitCode, isLoading, lastOutput }: Guest): string {

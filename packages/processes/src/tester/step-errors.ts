@@ -1,5 +1,6 @@
 /** Tells the errors that faults cause in a step from those that show a bug. */
-import { findCallingPackage, locateCall, mapFiles } from '../loader/source-positions.ts';
+import { isServerError } from '../checks/incoming-requests.ts';
+import { findCallingPackage, locateError, mapFiles } from '../loader/source-positions.ts';
 
 const PROGRAMMING_ERRORS = ['TypeError', 'ReferenceError', 'RangeError', 'SyntaxError'];
 
@@ -31,7 +32,7 @@ export function locateOwnError(error: unknown, toHost: (file: string) => string)
     return undefined;
   if (/timed? ?out/i.test(error.message)) return undefined;
   const frame = mapFiles(/^ +at .*/m.exec(String(error.stack))?.[0] ?? '', toHost);
-  return findCallingPackage(frame) === undefined ? locateCall(frame) : undefined;
+  return findCallingPackage(frame) === undefined ? locateError(frame) : undefined;
 }
 
 function isPlain(error: Error): boolean {
@@ -48,9 +49,17 @@ export function mayComeFromFault(status: number): boolean {
  * nothing but errors. A step expects a status 4xx that its code names.
  */
 export function findIgnoredStatus(step: Function, result: unknown, statuses: readonly number[]): number | undefined {
-  const isIgnored = (status: number): boolean =>
-    status >= 500 || (status >= 400 && !new RegExp(`\\b${status}\\b`).test(String(step)));
+  const isIgnored = (status: number): boolean => status >= 500 || (status >= 400 && !names(step, status));
   return errorStatusOf(result) ?? (statuses.every(isIgnored) ? statuses[0] : undefined);
+}
+
+/** Without faults, even one server error among the responses of a step shows a broken route, unless the step expects it. */
+export function findIgnoredServerError(step: Function, statuses: readonly number[]): number | undefined {
+  return statuses.find((status) => isServerError(status) && !names(step, status));
+}
+
+function names(step: Function, status: number): boolean {
+  return new RegExp(`\\b${status}\\b`).test(String(step));
 }
 
 /** Returns undefined unless the result is a response of `fetch` with an error status. */

@@ -19,6 +19,7 @@ import { Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import { withPlace } from '../loader/source-positions.ts';
 import {
+  findIgnoredServerError,
   findIgnoredStatus,
   isBug,
   isThrownBy,
@@ -123,7 +124,9 @@ export class TestRun {
       const result = await this.#call(name, workload, context);
       if (result === false && isExcused()) return fail('it returns false');
       check(result === false ? 'it returns false' : undefined);
-      const status = findIgnoredStatus(workload[name]!, result, statuses());
+      const status =
+        findIgnoredStatus(workload[name]!, result, statuses()) ??
+        (this.#options.faultsStartMicros === null ? findIgnoredServerError(workload[name]!, statuses()) : undefined);
       if (status !== undefined) return fail(`status ${status}`);
       this.#noteDuration(name, startMicros);
       return 'ok';

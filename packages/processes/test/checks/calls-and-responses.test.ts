@@ -137,12 +137,20 @@ describe('process/recovers', () => {
     expect(await verdictWith(server)).toBe('pass');
   });
 
+  it.each([
+    ['setInterval(() => {}, 9000)', 'runs, but listens on no port'],
+    ['process.exit(0)', 'is down'],
+  ])('reports a server that only does %s after a failed start', async (giveUp, seen) => {
+    const server = `await sleep(100); load().then(() => serve((_, response) => response.end()), () => ${giveUp});`;
+    expect(await verdictWith(server, asking(6))).toContain(`process/recovers: server ${seen}`);
+  });
+
   it('passes a route that nobody asks any longer', async () => {
     expect(await verdictWith(cached(503), asking(6))).toBe('pass');
   });
 
-  it('passes if a fault does not end', async () => {
-    const forever: Fault = { kind: 'kill', nodes: [0], at: SECOND, until: 9999 * SECOND };
+  it.each([{ until: 9999 * SECOND }, {}])('passes if a fault does not end: %o', async (end) => {
+    const forever: Fault = { kind: 'kill', nodes: [0], at: SECOND, ...end };
     expect(await verdictWith(cached(503), undefined, [forever, faults[1]!])).toBe('pass');
   });
 });

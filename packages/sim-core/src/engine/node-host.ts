@@ -41,6 +41,7 @@ export type Sealing = (<T>(value: T) => T) | null;
 /** The parts of `World` that handlers affect through their host. */
 interface Surroundings {
   readonly nowMicros: Micros;
+  readonly quietFromMicros: Micros;
   readonly queue: EventQueue;
   readonly codes: TypeCodes;
   readonly sealing: Sealing;
@@ -270,6 +271,10 @@ class HostProbe implements RuntimeProbe {
   lookUp(node: NodeId): ReturnType<RuntimeProbe['lookUp']> {
     const { addressChanges, replacement } = this.#world.nodes[node]!;
     return { addressChanges, isInRotation: replacement === undefined };
+  }
+
+  microsSinceFaults(): Micros {
+    return this.#world.nowMicros - this.#world.quietFromMicros;
   }
 
   acceptsConnections(): boolean {
