@@ -103,21 +103,19 @@ export class CallAimer {
   /** Returns the aimed faults of a run, or none if there are no calls. `aimedRun` counts the runs with aims, from 0. */
   drawRun(random: RandomStream, aimedRun: bigint): CallFault[] {
     if (this.#aims.length === 0) return [];
-    const size = Math.min(Math.ceil(this.#aims.length / RUNS_OF_ROUND), MAX_AIMS_OF_RUN);
-    const runs = Math.ceil(this.#aims.length / size);
-    const [round, place] = [aimedRun / BigInt(runs), Number(aimedRun % BigInt(runs))];
+    const runs = BigInt(splitIntoRuns(this.#aims).length);
+    const [round, place] = [aimedRun / runs, Number(aimedRun % runs)];
     const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#aims);
     const whole = { at: 0, until: this.#options.endMicros };
-    return order
-      .sort((left, right) => rankOf(left) - rankOf(right))
-      .slice(place * size, (place + 1) * size)
-      .flatMap((aim): CallFault[] => {
+    return splitIntoRuns(order.sort((left, right) => rankOf(left) - rankOf(right)))[place]!.flatMap(
+      (aim): CallFault[] => {
         const first = this.#draw(random, aim, whole);
         if (aim.failsNext)
           return [first, { kind: 'call-fault', nodes: first.nodes, action: 'fail', follows: 'any-call', ...whole }];
         if (round % 2n === 0n) return [first.action.startsWith('answer') ? repeated(random, first) : first];
         return [repeated(random, first), ...this.#drawSecond(random, aim.call, first)];
-      });
+      },
+    );
   }
 
   /** Returns one fault for the random swarm, or none if there are no calls. */
@@ -216,6 +214,22 @@ export class CallAimer {
 function repeated(random: RandomStream, fault: CallFault): CallFault {
   const count = stopsCaller(fault.action) ? 1 : random.pick([1, 1, 1, 2, 5, 50]);
   return count === 1 ? fault : { ...fault, count };
+}
+
+/**
+ * Returns the aims of each run of a round. A kill erases the retries and the state that other faults have caused, so kills
+ * get runs of their own.
+ */
+function splitIntoRuns(aims: readonly Aim[]): Aim[][] {
+  const size = Math.min(Math.ceil(aims.length / RUNS_OF_ROUND), MAX_AIMS_OF_RUN);
+  const kills = ({ actions }: Aim): boolean => actions.includes('kill') || actions.includes('crash');
+  const runs: Aim[][] = [];
+  for (const aim of aims) {
+    const last = runs.findLast(([first]) => kills(first!) === kills(aim));
+    if (last !== undefined && last.length < size) last.push(aim);
+    else runs.push([aim]);
+  }
+  return runs;
 }
 
 /** A round has the aims with a lower rank first. */
