@@ -31,7 +31,8 @@ export class Journal {
   /** Adds a record, which is stored as JSON. */
   append(record: unknown): void {
     if (this.#persistence === 'never') return;
-    fs.writeSync(this.#descriptor, `${JSON.stringify(record)}\n`);
+    // `writeSync` may write only a part, and throw no error.
+    fs.appendFileSync(this.#descriptor, `${JSON.stringify(record)}\n`);
     if (this.#persistence === 'always') fs.fdatasyncSync(this.#descriptor);
   }
 }

@@ -23,3 +23,19 @@ it('keeps values of all types, and their expiry, when the power fails', async ()
   ]);
   expect(printed).toEqual(['*2 $1 a $-1 *2 $1 a $1 b *2 $1 a $1 1 *1 $1 a *2 $1 a $3 1.5 +OK ']);
 });
+
+it('confirms no write that its journal has only in part, and starts again without it', async () => {
+  const client = `
+    import net from 'node:net';
+    import { setTimeout as sleep } from 'node:timers/promises';
+    for (const command of ['SET a 1', 'SET b 2', 'MGET a b']) {
+      await sleep(3_000);
+      const replies = await net.connect(6379, 'server').end(command + '\\r\\n').toArray().catch(() => []);
+      console.log(replies.join('').replaceAll('\\r\\n', ' ') || 'no reply');
+    }`;
+  const printed = await printedBy(client, redisServer(), 6379, [
+    { kind: 'call-fault', nodes: [0], action: 'cut-write', at: 0, until: 5 * SECOND },
+    { kind: 'crash', nodes: [0], at: 7 * SECOND, until: 8 * SECOND },
+  ]);
+  expect(printed).toEqual(['no reply', '+OK ', '*2 $-1 $1 2 ']);
+});
