@@ -135,6 +135,10 @@ export const PUBLISHED = [
         violation: /process\/stops-gracefully: app has no handler for SIGTERM/,
         description: 'It drops the requests in progress on SIGTERM, also in plain Node.js.',
       },
+      {
+        violation: /process\/recovers: app answers each request POST \/graphql with status 500/,
+        description: 'If it starts while the database is down, it answers 500 until a restart, also in plain Node.js.',
+      },
     ],
   },
   {
