@@ -28,8 +28,11 @@ function save(next: State): void {
   writeFileSync('state.tmp', JSON.stringify(state), { flush: true });
   renameSync('state.tmp', 'state.json');
   const directory = openSync('.', 'r');
-  fsyncSync(directory);
-  closeSync(directory);
+  try {
+    fsyncSync(directory);
+  } finally {
+    closeSync(directory);
+  }
 }
 
 /** Votes once in each round, and never in an earlier one. */
