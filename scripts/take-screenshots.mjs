@@ -1,5 +1,8 @@
 // @ts-check
-/** Renews docs/images/failure-*.webp: the page of a lost reply to COMMIT in examples/orders. Needs a build, Chromium and PostgreSQL. */
+/**
+ * Renews docs/images/failure-*.webp: the page of a lost reply to COMMIT in examples/orders. Needs a build, Chromium and
+ * PostgreSQL.
+ */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';

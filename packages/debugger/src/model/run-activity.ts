@@ -6,7 +6,7 @@ export interface RunActivity {
   readonly calls: readonly RunCall[];
   readonly output: readonly OutputLine[];
   readonly crashes: readonly RunCrash[];
-  /** What each running node holds at the violation, by its name. Missing without a violation. */
+  /** The open resources of each running node at the violation, by its name. Missing without a violation. */
   readonly holdings?: Readonly<Record<string, readonly Holding[]>>;
 }
 

@@ -8,7 +8,7 @@ const MAX_NODES = 2;
 const MAX_HOLDINGS = 3;
 /** A little less than the usual timeout of one second, which starts before the request arrives. */
 const HANG_MICROS = 0.9 * SECOND;
-/** The built-in rules for hangs and leaks. What they have seen starts with the name of the node. */
+/** The built-in rules for hangs and leaks. Their `seen` text starts with the name of the node. */
 const ABOUT_HOLDINGS = /^process\/(?:calls-end|answers|no-leak|retries-subside)$/;
 
 export interface Symptoms {
