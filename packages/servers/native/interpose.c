@@ -204,7 +204,9 @@ void *shmat(int id, const void *address, int flags) {
 
 /* A container may run with a user id that has no name. `initdb` insists on one. */
 struct passwd *getpwuid(uid_t id) {
-  static struct passwd nameless = {.pw_name = "barksim", .pw_passwd = "", .pw_gecos = "", .pw_dir = "/", .pw_shell = ""};
+  static struct passwd nameless = {
+    .pw_name = "barksim", .pw_passwd = "", .pw_gecos = "", .pw_dir = "/", .pw_shell = "",
+  };
   struct passwd *entry = REAL(getpwuid)(id);
   nameless.pw_uid = id;
   return entry != NULL ? entry : &nameless;
