@@ -9,7 +9,8 @@ const start = (code, options) => new Worker(HEAD + code, { eval: true, ...option
 async function run(code, options) {
   const events = [];
   const worker = start(code, options);
-  worker.on('online', () => events.push('online')).on('message', (value) => events.push(value));
+  // The event `online` and the messages use different ports, so Node.js emits them in either order.
+  worker.on('online', () => events.unshift('online')).on('message', (value) => events.push(value));
   worker.on('error', (error) => events.push(error.name, error.code));
   show(await new Promise((resolve) => worker.on('exit', resolve)), worker.threadId);
   for (const event of events) show(event);
