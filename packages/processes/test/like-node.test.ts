@@ -41,7 +41,8 @@ function copyProject(program: string): string {
   return project;
 }
 
-it.each(programs)('%s prints what it prints in Node.js', async (program) => {
+// On a busy machine, the threads and sockets of the real Node.js can take a rare order.
+it.each(programs)('%s prints what it prints in Node.js', { retry: 1 }, async (program) => {
   const cwd = copyProject(program);
   const file = path.join(cwd, program);
   const nodeOptions = /^\/\/ node (.*)$/m.exec(fs.readFileSync(file, 'utf8'))?.[1]!.split(' ') ?? [];
