@@ -28,7 +28,15 @@ const EXAMPLE_SEEDS = 10;
  * @returns {Promise<{ line: string, problem: string | undefined }>}
  */
 async function runExample(node) {
-  const args = [path.join(BARKSIM, 'bundle', 'main.js'), 'fuzz', 'counter', '--seeds', String(EXAMPLE_SEEDS), '--json'];
+  const args = [
+    path.join(BARKSIM, 'bundle', 'main.js'),
+    'fuzz',
+    'counter',
+    '--seeds',
+    String(EXAMPLE_SEEDS),
+    '--no-shrink',
+    '--json',
+  ];
   const { output, problem } = await runBounded(node, args, { timeout: RUN_TIMEOUT_MILLIS, cwd: EXAMPLE });
   if (problem !== undefined) return { line: '', problem };
   const { fingerprint, events } = JSON.parse(output);
@@ -45,11 +53,11 @@ const VERSION_TESTS = ['confinement/', 'builtin-modules.test', 'like-node.test']
  */
 async function passesTests(node) {
   const cwd = path.join(WORKSPACE_ROOT, 'packages', 'processes');
-  const { output, problem } = await runBounded(node, [VITEST, 'run', ...VERSION_TESTS], {
+  const { output, errorOutput, problem } = await runBounded(node, [VITEST, 'run', ...VERSION_TESTS], {
     timeout: RUN_TIMEOUT_MILLIS,
     cwd,
   });
-  if (problem !== undefined) console.error(output);
+  if (problem !== undefined) console.error(output + errorOutput);
   return problem === undefined;
 }
 

@@ -14,7 +14,7 @@ const VERSION_TIMEOUT_MILLIS = 20_000;
  * @param {string} command
  * @param {readonly string[]} args
  * @param {{ timeout: number, cwd?: string, shell?: boolean }} options
- * @returns {Promise<{ output: string, problem: string | undefined }>} never rejects
+ * @returns {Promise<{ output: string, errorOutput: string, problem: string | undefined }>} never rejects
  */
 export function runBounded(command, args, options) {
   return new Promise((resolve) => {
@@ -23,7 +23,7 @@ export function runBounded(command, args, options) {
       [...args],
       { ...options, encoding: 'utf8', killSignal: 'SIGKILL', maxBuffer: 1 << 26 },
       (error, stdout, stderr) => {
-        if (error === null) return resolve({ output: stdout, problem: undefined });
+        if (error === null) return resolve({ output: stdout, errorOutput: stderr, problem: undefined });
         const lastLines = stderr
           .trim()
           .split('\n')
@@ -35,7 +35,7 @@ export function runBounded(command, args, options) {
           : lastLines === ''
             ? error.message
             : lastLines;
-        return resolve({ output: stdout, problem: why });
+        return resolve({ output: stdout, errorOutput: stderr, problem: why });
       },
     );
   });
