@@ -60,7 +60,7 @@ Violation dice/fair
   at        event 1, at 0.001000s of virtual time
   nodes     player
   run       dice, seed 0, bug loaded planted, fingerprint F
-  size      1 events, 0 faults; 1 events before shrinking
+  size      1 events, 0 faults; 1 events before shrinking, which used up its budget
 
 What happened
   #1  0.001000s  player handles roll: rolls changes from 0 to 1
@@ -69,6 +69,7 @@ The nodes then
   player  rolls is 1
 
 Replay: run this test again with BARKSIM_SEED=0
+Shrink further: npx barksim shrink ${file.replace('.small', '')} --max-events 800
 Debug:  npx barksim debug ${file}`.trim(),
     );
     expect(stack).toBe(`SimulationError: ${message}`);

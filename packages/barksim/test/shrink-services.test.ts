@@ -8,6 +8,7 @@ import {
   NO_FAULTS,
   runSeed,
   SECOND,
+  type CallFault,
   type Failure,
   type Fault,
   type Plan,
@@ -25,7 +26,7 @@ const pause = (seconds: number): Fault => ({
   until: seconds * SECOND + 1_000,
 });
 
-const onAdd = (action: 'fail' | 'lose-reply', occurrence: number): Fault => ({
+const onAdd = (action: CallFault['action'], occurrence: number): CallFault => ({
   kind: 'call-fault',
   nodes: [TEST],
   call: 'POST store/add',
@@ -35,14 +36,20 @@ const onAdd = (action: 'fail' | 'lose-reply', occurrence: number): Fault => ({
   until: FAULTS_END_MICROS,
 });
 
-/** Returns the failure of a run with these faults, in which one client adds an item each second. */
-function failWith(scenario: Scenario, faults: readonly Fault[]): Promise<Failure> {
+/** The first step takes longer than a second only with both. */
+const DELAY_AND_PAUSE: readonly Fault[] = [
+  { ...onAdd('delay', 1), durationMicros: 600_000 },
+  { kind: 'pause', nodes: [STORE], at: 5_500_000, until: 6_200_000 },
+];
+
+/** Returns the failure of a run with these faults and one step each second. The clients take turns. */
+function failWith(scenario: Scenario, faults: readonly Fault[], name = 'add', clients = 1): Promise<Failure> {
   return callFromEventLoop(() => {
     const { settings, workload } = runSeed(scenario, NO_FAULTS, { maxEvents: 1, checksEnd: false }).plan;
     const steps = [5, 6, 7, 8, 9, 10].map((number) => ({
-      name: 'add',
+      name,
       number,
-      client: 1,
+      client: 1 + (number % clients),
       atMicros: number * SECOND,
       seed: 0,
     }));
@@ -71,6 +78,26 @@ describe('the shrinker of services', () => {
   it('keeps a fault without which the system is only slow', async () => {
     const { plan } = await shrink(scenarios.slowAndUnconfirmed, [onAdd('lose-reply', 1)]);
     expect(plan.faults).toMatchObject([{ action: 'lose-reply' }]);
+  });
+
+  it('shows a race without faults after a few runs, although only a fault has made the steps overlap', async () => {
+    const overlap: Fault = { kind: 'pause', nodes: [STORE], at: 8_500_000, until: 10_500_000 };
+    const failure = await failWith(scenarios.racy, [pause(5), pause(6), pause(7), overlap], 'count', 2);
+    const stop = new AbortController();
+    const onProgress = ({ runs }: ShrinkProgress): void => void (runs === 4 && stop.abort());
+    const shrunk = await shrinkFailure(scenarios.racy, failure, { onProgress, signal: stop.signal });
+    expect(shrunk!.plan.faults).toEqual([]);
+  });
+
+  it('replaces faults that fail only together by one that the scenario draws', async () => {
+    const { plan } = await shrink(scenarios.impatientUnderAims, DELAY_AND_PAUSE);
+    expect(plan.faults).toMatchObject([{ kind: 'call-fault', call: 'POST store/add' }]);
+  });
+
+  it('invents no fault that the scenario does not draw', async () => {
+    const { plan, foundIn } = await shrink(scenarios.impatient, DELAY_AND_PAUSE);
+    expect(plan.faults).toMatchObject([{ action: 'delay' }, { kind: 'pause' }]);
+    expect(foundIn).not.toHaveProperty('maxEvents');
   });
 
   it('counts loaded modules in its budget', async () => {

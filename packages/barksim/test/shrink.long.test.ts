@@ -23,6 +23,13 @@ describe('shrink', () => {
     expect(replayed).toMatchObject({ outcome: 'reproduced', events: shrunk.events });
   });
 
+  it('says that it has used up its budget, and how to go on', async () => {
+    const { file } = parsed(await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']));
+    const { stdout } = await barksim(['shrink', file, '--max-events', '1000']);
+    expect(stdout).toContain('before shrinking, which used up its budget');
+    expect(stdout).toMatch(new RegExp(`\nShrink further: .* shrink ${file} --max-events 4000\n$`));
+  });
+
   it('exits with status 0 if the failure is gone', async () => {
     const { file } = parsed(await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']));
     const failure = JSON.parse(read(file));

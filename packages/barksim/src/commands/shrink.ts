@@ -6,7 +6,7 @@ import { countFaults, type Failure, type Scenario } from '@barksim/sim-core';
 import { EXIT } from '../exit-status.ts';
 import { readFailure } from '../input/failure-file.ts';
 import { asInteger } from '../input/option-values.ts';
-import { replayLine } from '../output/command-lines.ts';
+import { replayLine, shrinkFurtherLines } from '../output/command-lines.ts';
 import { checkOutDirectory, describeFileError } from '../output/out-directory.ts';
 import { createShrinkProgress, withProgress } from '../output/progress.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
@@ -53,7 +53,10 @@ export const shrinkCommand = defineCommand({
       file: smallFile ?? null,
     };
     if (args.json === true) printJson(terminal, result);
-    else print(terminal, describeFailure(shrunk, replayLine(terminal, smallFile ?? file), terminal));
+    else {
+      const report = describeFailure(shrunk, replayLine(terminal, smallFile ?? file), terminal);
+      print(terminal, [report, ...shrinkFurtherLines(terminal, file, shrunk)].join('\n'));
+    }
     if (smallFile === undefined) return EXIT.harness;
     return isInterrupted ? EXIT.interrupted : EXIT.violation;
   },

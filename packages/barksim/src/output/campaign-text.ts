@@ -9,7 +9,7 @@ import {
   type CampaignReporter,
 } from './campaign-report.ts';
 import { describeCodeCoverage } from './code-coverage.ts';
-import { brokenSeedLine, replayLine } from './command-lines.ts';
+import { brokenSeedLine, replayLine, shrinkFurtherLines } from './command-lines.ts';
 import { describeDivergence } from './divergence-text.ts';
 import { faultTable, withoutFaults } from './fault-table.ts';
 import { counted, grouped, rate, span } from './numbers.ts';
@@ -103,9 +103,12 @@ function firstFailure(terminal: Terminal, report: CampaignReport): string {
   if (recorded?.failure !== undefined)
     return describeFailure(recorded.failure, replayLine(terminal, recorded.file), terminal);
   const first = report.result.failures.find((failure) => failure.failure !== undefined);
-  return first?.failure === undefined
-    ? ''
-    : describeFailure(first.failure, reproduceLine(terminal, report, first.seed), terminal);
+  if (first?.failure === undefined) return '';
+  const file = report.files.get(first.seed);
+  return [
+    describeFailure(first.failure, reproduceLine(terminal, report, first.seed), terminal),
+    ...(file === undefined ? [] : shrinkFurtherLines(terminal, file, first.failure)),
+  ].join('\n');
 }
 
 function recordedFailures({ style }: Terminal, { recorded }: CampaignReport): string {

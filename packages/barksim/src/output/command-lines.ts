@@ -1,7 +1,7 @@
 /** Command lines that users can copy from the output into a shell. */
 import { printable } from '@barksim/debugger';
 import type { BrokenSeed, SeedOptions } from '@barksim/fuzzer';
-import { formatDuration, NO_FAULTS } from '@barksim/sim-core';
+import { formatDuration, NO_FAULTS, type Failure } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
 export function runLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
@@ -37,6 +37,20 @@ function wordsOf({ untilMicros, bug, liveness, strict }: SeedOptions): string[] 
 
 export function replayLine(terminal: Terminal, file: string): string {
   return fileLine(terminal, 'replay', file);
+}
+
+/** Returns a larger budget for the shrinker. Undefined if no limit has ended its search. */
+export function largerBudgetFor({ foundIn }: Failure): number | undefined {
+  return foundIn?.maxEvents === undefined ? undefined : 4 * foundIn.maxEvents;
+}
+
+/** Returns a line to append to the report of `shrunk`, if a limit has ended the search. `file` has the run as found. */
+export function shrinkFurtherLines(terminal: Terminal, file: string, shrunk: Failure): string[] {
+  const maxEvents = largerBudgetFor(shrunk);
+  if (maxEvents === undefined) return [];
+  return [
+    `${terminal.style.strong('Shrink further:')} ${fileLine(terminal, 'shrink', file)} --max-events ${maxEvents}`,
+  ];
 }
 
 /** A command that reads a failure file. */

@@ -2,7 +2,7 @@
 import { describeFailure } from '@barksim/debugger';
 import { writeFailureFile, writeShrunkFailure } from '@barksim/fuzzer';
 import type { Failure, Scenario } from '@barksim/sim-core';
-import { quoted } from '../output/command-lines.ts';
+import { largerBudgetFor, quoted } from '../output/command-lines.ts';
 import { describeCredentials, describeFileError } from '../output/out-directory.ts';
 import { shrinkFailure } from '../runs.ts';
 import type { SimulationTest } from './options.ts';
@@ -34,6 +34,7 @@ export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Fai
   try {
     const file = writeFailureFile(directory, failure);
     const lines = [debugLine(scenario, shrunk === undefined ? file : writeShrunkFailure(file, shrunk))];
+    if (shrunk !== undefined) lines.unshift(...howToShrinkFurther(scenario, file, shrunk));
     // A planted bug is never fixed.
     if (shrunk !== undefined && replaysFailures && failure.options.bug === null)
       lines.push('This file is a test from now on. Commit it with the fix.');
@@ -45,9 +46,20 @@ export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Fai
   }
 }
 
-/** The command line cannot load a scenario that a test file defines. */
 export function debugLine(scenario: Scenario, file: string): string {
-  if (/\.(?:test|spec)\.\w+:/.test(scenario.locate?.() ?? ''))
-    return `Saved:  ${file}. To debug it, move the scenario to a file sim/*.sim.ts.`;
+  if (isInTestFile(scenario)) return `Saved:  ${file}. To debug it, move the scenario to a file sim/*.sim.ts.`;
   return `Debug:  npx barksim debug ${quoted(file)}`;
+}
+
+/** Returns no line unless a limit has ended the search. A test shrinks again only when the smaller file is gone. */
+function howToShrinkFurther(scenario: Scenario, file: string, shrunk: Failure): string[] {
+  const maxEvents = largerBudgetFor(shrunk);
+  if (maxEvents === undefined) return [];
+  if (!isInTestFile(scenario)) return [`Shrink further: npx barksim shrink ${quoted(file)} --max-events ${maxEvents}`];
+  return [`Shrink further: delete the saved file, and set the option shrink: { maxEvents: ${maxEvents} }`];
+}
+
+/** The command line cannot load a scenario that a test file defines. */
+function isInTestFile(scenario: Scenario): boolean {
+  return /\.(?:test|spec)\.\w+:/.test(scenario.locate?.() ?? '');
 }

@@ -52,6 +52,16 @@ export const slowAndUnconfirmed = store(
   { DELAY_MILLIS: '30000' },
 );
 
+/** Takes a reply after more than a second for a failure. */
+async function addInTime({ id }: StepContext): Promise<void> {
+  const startMillis = Date.now();
+  await call('/add', id);
+  if (Date.now() - startMillis <= 1_000) added.push(id);
+}
+const IMPATIENT = { workload: { add: addInTime }, finalCheck: onlyAddedAreReady, recoversWithin: '1s' } as const;
+export const impatient = store('impatient', IMPATIENT);
+export const impatientUnderAims = store('impatient-under-aims', { ...IMPATIENT, faults: ['call-fault'] });
+
 async function count(): Promise<void> {
   const value = await call('/count');
   assert(!counts.has(value), `${value} is given twice`);

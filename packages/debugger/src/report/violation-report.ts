@@ -70,8 +70,9 @@ function starvationLines({ starvation }: Failure, style: Style, width: number): 
 
 function describeSize({ events, plan }: Failure, found: NonNullable<Failure['foundIn']>): string {
   const faults = countFaults(plan);
-  const limit = found.isTimedOut === true ? ', which stopped at its wall-clock limit' : '';
-  return `${events} events, ${faults} ${faults === 1 ? 'fault' : 'faults'}; ${found.events} events before shrinking${limit}`;
+  const size = `${events} events, ${faults} ${faults === 1 ? 'fault' : 'faults'}; ${found.events} events before shrinking`;
+  if (found.isTimedOut === true) return `${size}, which stopped at its wall-clock limit`;
+  return found.maxEvents === undefined ? size : `${size}, which used up its budget`;
 }
 
 /** Needs the bytes of packets as they are, and makes each line printable itself. */

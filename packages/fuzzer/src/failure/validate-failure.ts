@@ -66,7 +66,7 @@ const failure = fields(
   },
   {
     failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse }),
-    foundIn: fields({ events: count }, { isTimedOut: trueOrFalse }),
+    foundIn: fields({ events: count }, { maxEvents: count, isTimedOut: trueOrFalse }),
     tapesWithCredentials: listOf(text),
     starvation: anything,
     story,

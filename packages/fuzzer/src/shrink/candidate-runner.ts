@@ -6,6 +6,7 @@ import {
   originOf,
   replayOptions,
   runSeed,
+  SeededStreams,
   usualEndMicros,
   type Failure,
   type Micros,
@@ -110,6 +111,17 @@ export class CandidateRunner {
     return lines.filter(({ i }) => i <= events);
   };
 
+  /** Returns no plans if the scenario cannot draw any. The first one needs a rehearsal, which may fail or hang. */
+  readonly draw = (count: number): readonly Plan[] => {
+    const drawPlan = (_: unknown, seed: number): Plan => this.#scenario.draw(new SeededStreams(String(seed)));
+    try {
+      const ended = withinLimit(() => Array.from({ length: count }, drawPlan));
+      return ended.end === 'done' ? ended.result : [];
+    } catch {
+      return [];
+    }
+  };
+
   /** Runs with the full patience of the property. Returns undefined if the run then does not violate it. */
   confirm({ seed, plan }: FailingRun): Failure | undefined {
     const { untilMicros: _until, ...recorded } = replayOptions(this.#failure);
@@ -140,11 +152,15 @@ export class CandidateRunner {
   #runWithinLimit({ seed, plan, maxEvents }: Candidate): Stoppable<RunReport> {
     const options = { ...this.#options, maxEvents, ...this.#optionsFor(plan) };
     const scenario = withPatience(this.#scenario, this.#failure.violation.property, this.#patiencesMicros[0]);
-    const ended = runStoppable(() => runSeed(scenario, seed, options), RUN_LIMIT_MILLIS);
-    // Handlers of Ctrl-C are not called while a run can be stopped.
-    if (ended.end === 'interrupted') process.kill(process.pid, 'SIGINT');
-    return ended;
+    return withinLimit(() => runSeed(scenario, seed, options));
   }
+}
+
+function withinLimit<Result>(work: () => Result): Stoppable<Result> {
+  const ended = runStoppable(work, RUN_LIMIT_MILLIS);
+  // Handlers of Ctrl-C are not called while a run can be stopped.
+  if (ended.end === 'interrupted') process.kill(process.pid, 'SIGINT');
+  return ended;
 }
 
 /** Returns the scenario with a limit on the overtime of one property. Overtime often takes longer than the run itself. */

@@ -36,6 +36,8 @@ export interface StageContext {
   readonly found: FailingRun;
   /** Returns the lines of the trace of a run, up to its violation. */
   readonly trace: (run: FailingRun) => readonly TraceLine[];
+  /** Returns the plans that the scenario draws for its first seeds. */
+  readonly draw: (count: number) => readonly Plan[];
 }
 
 export type StartStage = (start: FailingRun, context: StageContext) => Stage;
@@ -47,4 +49,13 @@ export function changePlan(
   maxEvents: number = Math.ceil(events * 1.1) + 5,
 ): Candidate {
   return { seed, plan: { ...plan, ...change }, maxEvents };
+}
+
+/** Returns the first candidate that counts, or `start` if none does. */
+export function* firstFailing(start: FailingRun, candidates: readonly Candidate[]): Stage {
+  for (const candidate of candidates) {
+    const failing = yield candidate;
+    if (failing !== undefined) return failing;
+  }
+  return start;
 }

@@ -65,7 +65,7 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   if (typeof found === 'string')
     return { ...failure, foundIn: { events: foundEvents, ...(found === 'timeout' && { isTimedOut: true }) } };
   const { maxEvents = Math.max(strategy.maxEvents, strategy.leastRuns * runner.events) } = options;
-  const context = { scenario, found, trace: runner.trace };
+  const context = { scenario, found, trace: runner.trace, draw: runner.draw };
   let smallest = found;
   let isOver = false;
   let isTimedOut = false;
@@ -108,5 +108,7 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
     }
   }
   const shrunk = confirmed.failure ?? runner.confirm(found);
-  return shrunk && { ...shrunk, foundIn: { events: foundEvents, ...(isTimedOut ? { isTimedOut } : {}) } };
+  const isAtLimit = isTimedOut || runner.events >= maxEvents;
+  const foundIn = { events: foundEvents, ...(isAtLimit && { maxEvents }), ...(isTimedOut ? { isTimedOut } : {}) };
+  return shrunk && { ...shrunk, foundIn };
 }

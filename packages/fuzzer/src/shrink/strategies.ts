@@ -16,7 +16,8 @@ import { aimByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
 import { keepOneFault, removeFaults, simplifyFaults } from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
 import { removeKindsOfSteps, removeSteps } from './fewer-steps.ts';
-import { replaceFaultsByTiming, tryOtherSeeds, trySamePlan } from './other-seeds.ts';
+import { replaceFaultsByChance, replaceFaultsByOne, startStepsTogether } from './other-causes.ts';
+import { tryOtherSeeds, trySamePlan } from './other-seeds.ts';
 import { leaveSchedule, removeInputs, shortenPauses } from './recorded-runs.ts';
 import { simplifySettings, simplifySettingsWithLosses } from './simpler-settings.ts';
 
@@ -108,13 +109,13 @@ const FEWEST_FAULTS: Strategy = {
   rounds: [
     function* () {
       for (const stage of [removeAllFaults, removeUnused, aimByTime, removeKindsOfSteps]) yield stage;
-      for (const stage of [removeFaults, keepOneFault, restoreMessages]) yield stage;
+      for (const stage of [startStepsTogether, removeFaults, keepOneFault, restoreMessages]) yield stage;
     },
     function* (start) {
       for (let smallest = start, before: Plan | undefined; before === undefined || isSimpler(smallest.plan, before);) {
         before = smallest.plan;
-        for (const stage of [removeUnused, aimByTime, removeSteps, removeFaults, replaceFaultsByTiming])
-          smallest = yield stage;
+        for (const stage of [removeUnused, aimByTime, removeSteps, removeFaults]) smallest = yield stage;
+        for (const stage of [startStepsTogether, replaceFaultsByOne, replaceFaultsByChance]) smallest = yield stage;
       }
       yield (run) => simplifyFaults(run, ({ kind }, lengthMicros) => kind !== 'call-fault' && lengthMicros > SECOND);
       for (const stage of [startEarlier, endAfterEffects, simplifySettings, removeUnused]) yield stage;

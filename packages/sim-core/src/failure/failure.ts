@@ -23,8 +23,11 @@ export interface Failure {
   readonly tapesWithCredentials?: readonly string[];
   readonly violation: ReportedViolation;
   readonly events: number;
-  /** The run that the shrinker started with. `isTimedOut`: its wall-clock limit has ended the search. */
-  readonly foundIn?: { readonly events: number; readonly isTimedOut?: boolean };
+  /**
+   * The run that the shrinker started with. `maxEvents`: the budget of a search that a limit has ended. `isTimedOut`: that
+   * was the wall-clock limit.
+   */
+  readonly foundIn?: { readonly events: number; readonly maxEvents?: number; readonly isTimedOut?: boolean };
   readonly simulatedMicros: Micros;
   /** 16 hexadecimal digits. */
   readonly fingerprint: string;

@@ -1,0 +1,87 @@
+/**
+ * Replaces faults that fail only together, because each shifts the timing for the next. No subset of them fails, but a
+ * direct cause often does: steps that start together, or one fault on the right call.
+ */
+import type { CallFault, Plan } from '@barksim/sim-core';
+import {
+  changePlan,
+  firstFailing,
+  type Candidate,
+  type FailingRun,
+  type Stage,
+  type StageContext,
+} from './failing-run.ts';
+import { stepsOf } from './fewer-steps.ts';
+
+const SEEDS_PER_FAULT = 3;
+/** The plans of this many seeds have about all the faults that a scenario aims at its calls. */
+const DRAWN_PLANS = 48;
+/** About a dozen things can happen to a call, so this covers two calls. */
+const MAX_AIMED_FAULTS = 24;
+
+/** Removes all faults, and starts the steps together: all of them, the last half, the last quarter, and so on. */
+export function* startStepsTogether(start: FailingRun): Stage {
+  if (start.plan.faults.length === 0) return start;
+  const all = stepsOf(start);
+  const clients = [...new Set(all.map(({ client }) => client))];
+  const candidates: Candidate[] = [];
+  for (let count = all.length; count > 1; count = Math.ceil(count / 2)) {
+    const steps = all
+      .slice(-count)
+      .map((step, position) => ({ ...step, client: clients[position % clients.length]!, atMicros: all[0]!.atMicros }));
+    candidates.push(changePlan(start, { faults: [], workload: { ...start.plan.workload!, steps } }));
+  }
+  return yield* firstFailing(start, candidates);
+}
+
+/**
+ * Replaces several faults by one, on the first call of a kind. It is a fault that the scenario draws, because the
+ * properties need not hold under others.
+ */
+export function* replaceFaultsByOne(start: FailingRun, { draw }: StageContext): Stage {
+  const { plan, affectedCalls } = start;
+  if (plan.faults.length < 2) return start;
+  const hits = affectedCalls.map(({ position }) => (plan.faults[position] as CallFault).call);
+  // The calls that the faults have hit last come first. A fault without a duration needs no timeout to explain it.
+  const rankOf = ({ fault }: AimedFault): number =>
+    -2 * hits.lastIndexOf(fault.call) + (fault.durationMicros === undefined ? 0 : 1);
+  const aimed = aimedFaultsFor(plan, draw(DRAWN_PLANS)).sort((left, right) => rankOf(left) - rankOf(right));
+  const candidates = aimed.slice(0, MAX_AIMED_FAULTS).map(({ fault: { count: _count, ...fault }, drawn }) => {
+    const { faultsEndMicros = drawn.faultsEndMicros } = plan;
+    if (faultsEndMicros === undefined) return changePlan(start, { faults: [{ ...fault, occurrence: 1 }] });
+    return changePlan(start, { faults: [{ ...fault, occurrence: 1, until: faultsEndMicros }], faultsEndMicros });
+  });
+  return yield* firstFailing(start, candidates);
+}
+
+/** Removes single faults, and runs the rest with other seeds, which may have the same timing by chance. */
+export function* replaceFaultsByChance(start: FailingRun): Stage {
+  const { faults } = start.plan;
+  const candidates = faults.toReversed().flatMap((removed) => {
+    const fewer = changePlan(start, { faults: faults.filter((fault) => fault !== removed) });
+    return Array.from({ length: SEEDS_PER_FAULT }, (_, seed) => ({ ...fewer, seed: String(seed) }));
+  });
+  const smallest = yield* firstFailing(start, candidates);
+  return smallest === start ? start : yield* replaceFaultsByChance(smallest);
+}
+
+interface AimedFault {
+  readonly fault: CallFault;
+  /** The plan that it comes from. */
+  readonly drawn: Plan;
+}
+
+/** Returns the earliest fault for each call and action. Other settings may have other nodes, and allow other faults. */
+function aimedFaultsFor(plan: Plan, plans: readonly Plan[]): AimedFault[] {
+  const clusterOf = ({ settings, nodeCounts }: Plan): string => JSON.stringify([settings, nodeCounts]);
+  const earliest = new Map<string, AimedFault>();
+  for (const drawn of plans) {
+    if (clusterOf(drawn) !== clusterOf(plan)) continue;
+    for (const fault of drawn.faults) {
+      if (fault.kind !== 'call-fault' || fault.call === undefined || fault.follows !== undefined) continue;
+      const key = JSON.stringify([fault.nodes, fault.call, fault.action]);
+      if (fault.at < (earliest.get(key)?.fault.at ?? Infinity)) earliest.set(key, { fault, drawn });
+    }
+  }
+  return [...earliest.values()];
+}
