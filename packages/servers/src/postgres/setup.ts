@@ -15,15 +15,12 @@ import type { ServerSetup } from '../real/server-tape.ts';
 import { launchOf, POSTGRES } from './launch.ts';
 import type { MigrationJob, MigrationStep } from './migration.ts';
 import type { PostgresOptions } from './options.ts';
+import { listFiles, listSqlFiles, readUpSection, withIncludes } from './sql-files.ts';
 
 const SELF_TEST =
   encodeLogin({ user: 'postgres' }) +
   encodeMessage('Q', 'select now(), random(), gen_random_uuid(), pg_backend_pid(), pg_sleep(20)\0') +
   encodeMessage('Q', "select 'aw' || 'ake', clock_timestamp()\0");
-
-/** Starts the part of a file that undoes the migration, for dbmate, goose, sql-migrate and node-pg-migrate. */
-const DOWN_SECTION = /^--\s*(?:migrate:down|\+(?:goose|migrate) down|down migration)\b/im;
-const INCLUDE = /^\s*\\i(?:nclude)?(r|_relative)?\s+'?([^'\s;]+)/gm;
 
 /** `base` is the directory that the paths of the options are relative to. */
 export function describePostgres(options: PostgresOptions, base: string): ServerSetup {
@@ -52,47 +49,6 @@ export function describePostgres(options: PostgresOptions, base: string): Server
       return { launch, image: readImage(file) };
     },
   };
-}
-
-/** Returns the paths with slashes, which are the same on every system. `V2` comes before `V10`. */
-function listFiles(base: string, name: string): string[] {
-  if (!fs.statSync(path.resolve(base, name)).isDirectory()) return [name];
-  const names = fs
-    .readdirSync(path.resolve(base, name))
-    .filter((each) => each !== 'node_modules' && !each.startsWith('.'));
-  const withLongNumbers = (text: string): string => text.replace(/\d+/g, (digits) => digits.padStart(20, '0'));
-  names.sort((left, right) => (withLongNumbers(left) < withLongNumbers(right) ? -1 : 1));
-  return names.flatMap((each) => listFiles(base, path.posix.join(name, each)));
-}
-
-function listSqlFiles(base: string, name: string): string[] {
-  const all = listFiles(base, name);
-  const files = all.filter((file) => file === name || (file.endsWith('.sql') && !isDownFile(file, all)));
-  if (files.length > 0) return files;
-  throw new ScenarioError(
-    `the directory ${name} has no .sql files: for migrations in code, expected \`migrate\``,
-    undefined,
-  );
-}
-
-/** Whether a file undoes a migration. A name such as `2-cool-down.sql` does so only beside the file that it undoes. */
-function isDownFile(file: string, all: readonly string[]): boolean {
-  const [, start, separator] = /^(.*)(^|[/._-])down\.sql$/i.exec(file) ?? [];
-  if (separator !== '_' && separator !== '-') return separator !== undefined;
-  const counterparts = [`${start}${separator}up.sql`, `${start}.sql`].map((each) => each.toLowerCase());
-  return all.some((other) => counterparts.includes(other.toLowerCase()));
-}
-
-/** Adds the files that `psql` reads for `\i` and `\ir`. */
-function withIncludes(base: string, files: readonly string[]): Set<string> {
-  const all = new Set(files);
-  for (const file of all) {
-    for (const [, relative, name] of fs.readFileSync(path.resolve(base, file), 'utf8').matchAll(INCLUDE)) {
-      const included = relative === undefined ? name! : path.posix.join(path.posix.dirname(file), name!);
-      if (fs.existsSync(path.resolve(base, included))) all.add(included);
-    }
-  }
-  return all;
 }
 
 /** Returns the path of a program that is installed together with the server. */
@@ -154,10 +110,10 @@ function listSteps(
       ? []
       : [{ name: `\`${migrate.command}\``, args: ['/bin/sh', '-c', migrate.command], isShown: true }]),
     ...sqlFiles.map((file): MigrationStep => {
-      const [up, down] = fs.readFileSync(path.resolve(base, file), 'utf8').split(DOWN_SECTION);
-      return down === undefined
+      const up = readUpSection(base, file);
+      return up === undefined
         ? { name: file, args: [...psql, '--file', file] }
-        : { name: file, args: [...psql, '--file', '-'], input: up! };
+        : { name: file, args: [...psql, '--file', '-'], input: up };
     }),
     // The log that `initdb` writes depends on the locales of the machine. Runs must not.
     asAdministrator('select pg_switch_wal()'),

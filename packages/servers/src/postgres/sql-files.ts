@@ -1,0 +1,82 @@
+/** Finds the files of a schema, in the order in which migration tools run them, and without what undoes a migration. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { ScenarioError } from '@barksim/sim-core';
+
+/** Starts the part of a file that undoes the migration, for dbmate, goose, sql-migrate, node-pg-migrate and tern. */
+const DOWN_SECTION = /^-{2,}\s*(?:migrate:down|\+(?:goose|migrate) down|down migration|create above \/ drop below)\b/im;
+/** The names of files that undo a migration. */
+const DOWN_NAMES = [
+  // Diesel, golang-migrate and sqlx; yoyo
+  /(?:^|\.)down\.sql$|\.rollback\.sql$/i,
+  // Flyway
+  /^U\d[\d._]*__/,
+  // Postgrator
+  /^\d+\.undo\./,
+];
+/** A migration of Flyway: one with a version, or a repeatable one. */
+const FLYWAY_NAME = /^(?:V(\d+(?:[._]\d+)*)|R)__/;
+const INCLUDE = /^\s*\\i(?:nclude)?(r|_relative)?\s+'?([^'\s;]+)/gm;
+
+/** Returns the paths with slashes, which are the same on every system. `V2` comes before `V10`. */
+export function listFiles(base: string, name: string): string[] {
+  if (!fs.statSync(path.resolve(base, name)).isDirectory()) return [name];
+  const names = fs
+    .readdirSync(path.resolve(base, name))
+    .filter((each) => each !== 'node_modules' && !each.startsWith('.'));
+  return names.sort(compareWithNumbers).flatMap((each) => listFiles(base, path.posix.join(name, each)));
+}
+
+function compareWithNumbers(left: string, right: string): number {
+  const withLongNumbers = (text: string): string => text.replace(/\d+/g, (digits) => digits.padStart(20, '0'));
+  return withLongNumbers(left) < withLongNumbers(right) ? -1 : 1;
+}
+
+export function listSqlFiles(base: string, name: string): string[] {
+  const all = listFiles(base, name);
+  const files = all.filter((file) => file === name || (file.endsWith('.sql') && !isDownFile(file, all)));
+  if (files.length > 0) return inOrderOfFlyway(files);
+  throw new ScenarioError(
+    `the directory ${name} has no .sql files: for migrations in code, expected \`migrate\``,
+    undefined,
+  );
+}
+
+/** Flyway runs `V1` before `V1.1`, whatever their folders are, and repeatable files last. Other files keep their places. */
+function inOrderOfFlyway(files: readonly string[]): string[] {
+  const isOfFlyway = (file: string): boolean => FLYWAY_NAME.test(path.posix.basename(file));
+  const keyOf = (file: string): string => {
+    const name = path.posix.basename(file);
+    // A version starts with a digit, which comes before `R`.
+    return FLYWAY_NAME.exec(name)![1]?.replaceAll('_', '.') ?? name;
+  };
+  const sorted = files.filter(isOfFlyway).sort((left, right) => compareWithNumbers(keyOf(left), keyOf(right)));
+  return files.map((file) => (isOfFlyway(file) ? sorted.shift()! : file));
+}
+
+/** Whether a file undoes a migration. A name such as `2-cool-down.sql` does so only beside the file that it undoes. */
+function isDownFile(file: string, all: readonly string[]): boolean {
+  if (DOWN_NAMES.some((pattern) => pattern.test(path.posix.basename(file)))) return true;
+  const [, start, separator] = /^(.*)([_-])down\.sql$/i.exec(file) ?? [];
+  if (separator === undefined) return false;
+  const counterparts = [`${start}${separator}up.sql`, `${start}.sql`].map((each) => each.toLowerCase());
+  return all.some((other) => counterparts.includes(other.toLowerCase()));
+}
+
+/** Adds the files that `psql` reads for `\i` and `\ir`. */
+export function withIncludes(base: string, files: readonly string[]): Set<string> {
+  const all = new Set(files);
+  for (const file of all) {
+    for (const [, relative, name] of fs.readFileSync(path.resolve(base, file), 'utf8').matchAll(INCLUDE)) {
+      const included = relative === undefined ? name! : path.posix.join(path.posix.dirname(file), name!);
+      if (fs.existsSync(path.resolve(base, included))) all.add(included);
+    }
+  }
+  return all;
+}
+
+/** Returns the part of a file before its down section, or undefined if it has none. */
+export function readUpSection(base: string, file: string): string | undefined {
+  const [up, down] = fs.readFileSync(path.resolve(base, file), 'utf8').split(DOWN_SECTION);
+  return down === undefined ? undefined : up;
+}
