@@ -2,6 +2,7 @@
 import { withStory } from '@barksim/debugger';
 import { runsAfterChange, type Replay, type RunToLimit } from '@barksim/fuzzer';
 import { failureOf, LAST_EVENTS_KEPT, replayOptions, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import { tracingFor, type RunOutputs } from './output/narration.ts';
 import type { TraceFile } from './output/trace-file.ts';
 import { replayWithStory } from './runs.ts';
 
@@ -22,10 +23,10 @@ export async function replayAndSearch(
   scenario: Scenario,
   failure: Failure,
   limit: Limiter,
-  trace?: TraceFile,
+  { trace, narration }: RunOutputs = {},
 ): Promise<SearchedReplay> {
   const recorded = { scenario, seed: failure.seed, options: replayOptions(failure), trace };
-  const replay = await limit(recorded, () => replayWithStory(scenario, failure, trace?.add));
+  const replay = await limit(recorded, () => replayWithStory(scenario, failure, tracingFor({ trace, narration })));
   // The same run cannot hide the bug.
   if (replay.isSameRun || replay.failure !== undefined || replay.divergence !== undefined) return { replay };
   for (const { seed, options } of runsAfterChange(scenario, failure)) {

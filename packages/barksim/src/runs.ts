@@ -37,9 +37,13 @@ export function replayFailure(scenario: Scenario, failure: Failure): Promise<Rep
   return core.callFromEventLoop(() => replayWithStory(scenario, failure));
 }
 
-/** Like `replayFailure`, but synchronous. `trace` gets every line of the trace. */
-export function replayWithStory(scenario: Scenario, failure: Failure, trace?: (line: TraceLine) => void): Replay {
-  const replay = fuzzer.replayFailure(scenario, failure, trace);
+/** Like `replayFailure`, but synchronous. */
+export function replayWithStory(
+  scenario: Scenario,
+  failure: Failure,
+  tracing?: Pick<RunOptions, 'trace' | 'peek'>,
+): Replay {
+  const replay = fuzzer.replayFailure(scenario, failure, tracing);
   return { ...replay, failure: replay.failure && withStory(scenario, replay.failure) };
 }
 

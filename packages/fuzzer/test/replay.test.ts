@@ -74,7 +74,7 @@ describe('a replay', () => {
 
   it('can record a trace', () => {
     const kinds = new Set<string>();
-    replayFailure(tokenRing, failure, (line) => kinds.add(line.kind));
+    replayFailure(tokenRing, failure, { trace: (line) => kinds.add(line.kind) });
     expect([...kinds]).toEqual(expect.arrayContaining(['boot', 'message', 'timer', 'send', 'violation']));
   });
 });

@@ -12,6 +12,7 @@ import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asHarnessError } from '../harness-error.ts';
 import { readRecording } from '../input/recording-folder.ts';
 import { replayLine } from '../output/command-lines.ts';
+import { Narration, tracingFor } from '../output/narration.ts';
 import { saveFailure } from '../output/out-directory.ts';
 import { print, printError, printJson } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
@@ -29,9 +30,12 @@ export async function replayRecording(
   if (omittedCount > 0)
     printError(terminal, `barksim: ${omittedCount} events are left out, because their causes are not recorded`);
   const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
+  const narration = args.notes === true && args.json !== true ? new Narration() : undefined;
   const report = await runLimited({ ...run, trace, limitMillis: args['seed-time'] }, () =>
-    runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT, ...(trace && { trace: trace.add }) }),
-  ).catch(asHarnessError(`cannot replay ${folder}`));
+    runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT, ...tracingFor({ trace, narration }) }),
+  )
+    .catch(asHarnessError(`cannot replay ${folder}`))
+    .finally(() => narration?.print(terminal, run));
   const { violations, events } = report;
   const verdict = violations[0]?.property === FOLLOWS_RECORDING ? 'inconclusive' : report.verdict;
   const failure = verdict === 'violation' ? withStory(scenario, failureOf(scenario, report)!) : undefined;

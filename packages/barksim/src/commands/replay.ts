@@ -4,13 +4,14 @@ import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
 import { payloadDescriberOf, replayWithBreak, targetOfFailure } from '@barksim/debugger';
 import type { ReplayOutcome } from '@barksim/fuzzer';
-import { callFromEventLoop } from '@barksim/sim-core';
+import { callFromEventLoop, replayOptions } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asHarnessError } from '../harness-error.ts';
 import { readFailure, type FailureWithScenario } from '../input/failure-file.ts';
 import { asInteger, parseValue } from '../input/option-values.ts';
 import { isRecordingFolder } from '../input/recording-folder.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
+import { Narration } from '../output/narration.ts';
 import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
 import { describeReplay, outcomeOf, replayAsJson } from '../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
@@ -25,13 +26,14 @@ import {
   EVENTS_OPTION,
   FILE_ARGUMENT,
   JSON_OPTION,
+  NOTES_OPTION,
   OUT_OPTION,
   SEED_TIME_OPTION,
   TRACE_OPTION,
 } from './shared-options.ts';
 
 /** Options of the ordinary replay. */
-const ORDINARY = ['trace', 'events', 'seed-time', 'out'];
+const ORDINARY = ['trace', 'notes', 'events', 'seed-time', 'out'];
 
 const OPTIONS = {
   explain: { type: 'boolean', conflicts: ORDINARY, describe: 'Find the event that decided the failure' },
@@ -42,6 +44,7 @@ const OPTIONS = {
     describe: 'Wait for a debugger such as Chrome or VS Code. Stop before the first event, or before =EVENT',
   },
   trace: TRACE_OPTION,
+  notes: NOTES_OPTION,
   events: EVENTS_OPTION,
   'seed-time': SEED_TIME_OPTION,
   out: { ...OUT_OPTION, defaultDescription: 'beside the file; for a recording, as in `run`' },
@@ -88,12 +91,13 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   const { scenario, failure, catalogUrl } = read;
   const { file } = args;
   const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
+  const narration = args.notes === true && args.json !== true ? new Narration() : undefined;
   const limit: Limiter = (run, work) => runLimited({ ...run, catalogUrl, limitMillis: args['seed-time'] }, work);
   const startedAt = performance.now();
   const seed = failure.failingSeed?.seed ?? null;
-  const { replay: replayed, similar } = await replayAndSearch(scenario, failure, limit, trace).catch(
-    asHarnessError(`cannot replay ${file}`, { scenario: failure.scenario, seed, outcome: 'error' }),
-  );
+  const { replay: replayed, similar } = await replayAndSearch(scenario, failure, limit, { trace, narration })
+    .catch(asHarnessError(`cannot replay ${file}`, { scenario: failure.scenario, seed, outcome: 'error' }))
+    .finally(() => narration?.print(terminal, { scenario, seed: failure.seed, options: replayOptions(failure) }));
   const directory = args.out ?? path.dirname(file);
   const other = similar && { failure: similar.failure, file: saveFailure(terminal, directory, similar.failure) };
   const report = { recorded: failure, file, replay: replayed, other };

@@ -6,12 +6,9 @@ import {
   failureOf,
   LAST_EVENTS_KEPT,
   NO_FAULTS,
-  nodeNamesOf,
   runSeed,
-  WorldSource,
   type Failure,
   type RunReport,
-  type TraceLine,
   type Verdict,
 } from '@barksim/sim-core/internal';
 import {
@@ -28,11 +25,12 @@ import { asHarnessError } from '../harness-error.ts';
 import { asSeed } from '../input/option-values.ts';
 import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
 import { replayLine, runLine } from '../output/command-lines.ts';
+import { Narration, tracingFor } from '../output/narration.ts';
 import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
-import { describeRun, describeForNarration, NARRATED_KINDS } from '../output/run-text.ts';
+import { describeRun } from '../output/run-text.ts';
 import { describeUnexpected, unexpectedProperties } from '../output/unexpected-text.ts';
 import { defineCommand } from './command.ts';
 import { runLimited, type LimitedRun } from './limited-run.ts';
@@ -42,6 +40,7 @@ import {
   DETAILS_OPTION,
   EVENTS_OPTION,
   JSON_OPTION,
+  NOTES_OPTION,
   OUT_OPTION,
   RUN_OPTIONS,
   SEED_TIME_OPTION,
@@ -56,11 +55,7 @@ export const runCommand = defineCommand({
     ...RUN_OPTIONS,
     'seed-time': SEED_TIME_OPTION,
     trace: TRACE_OPTION,
-    notes: {
-      type: 'boolean',
-      describe: 'Print faults and the notes of nodes',
-      defaultDescription: 'for program files and narrated scenarios',
-    },
+    notes: { ...NOTES_OPTION, defaultDescription: 'for program files and narrated scenarios' },
     events: EVENTS_OPTION,
     details: DETAILS_OPTION,
     coverage: COVERAGE_OPTION,
@@ -122,12 +117,8 @@ interface RunOutcome {
 async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   const { scenario, seed, options, isJson, codeCoverage } = plan;
   const startedAt = performance.now();
-  const narration: TraceLine[] = [];
-  // Runs without a trace are faster.
-  const tracing = {
-    ...(plan.trace && { trace: plan.trace.add }),
-    ...(plan.isNarrated && { peek: (line: TraceLine) => void (NARRATED_KINDS.has(line.kind) && narration.push(line)) }),
-  };
+  const narration = plan.isNarrated ? new Narration() : undefined;
+  const tracing = tracingFor({ trace: plan.trace, narration });
   const work = (): RunReport => runSeed(scenario, seed, { ...options, codeCoverage, ...tracing });
   const report = await runLimited(plan, work)
     .catch(
@@ -137,8 +128,7 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
         violations: [],
       }),
     )
-    // Not during the run, because a reader such as `less` could block it until its time limit.
-    .finally(() => narrate(terminal, plan, narration));
+    .finally(() => narration?.print(terminal, plan));
   const wallMillis = Math.round(performance.now() - startedAt);
   const outcome = await callFromEventLoop(() => examine(terminal, plan, report, wallMillis));
   const saved = report.codeCoverage && saveCodeCoverage(scenario.name, report.codeCoverage);
@@ -155,13 +145,6 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   }
   const status = EXIT[verdictOfRun(outcome)];
   return plan.trace?.report(terminal, status) ?? status;
-}
-
-/** Prints the notes and faults of a narrated run. */
-function narrate(terminal: Terminal, { scenario, seed, options }: RunPlan, lines: readonly TraceLine[]): void {
-  if (lines.length === 0) return;
-  const nodeNames = nodeNamesOf(scenario, new WorldSource(scenario, seed, options).plan, options.bug);
-  for (const line of lines) print(terminal, describeForNarration(terminal, line, nodeNames));
 }
 
 /** Runs the seed again if it failed or if the run is strict. Saves the failure. */

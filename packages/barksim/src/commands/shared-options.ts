@@ -26,6 +26,11 @@ export const COVERAGE_OPTION = {
 
 export const TRACE_OPTION = { coerce: asPath, describe: 'Write every event to this file, as JSON lines' } as const;
 
+export const NOTES_OPTION = {
+  type: 'boolean',
+  describe: 'Print faults, the notes of nodes and the output of processes',
+} as const;
+
 export const EVENTS_OPTION = {
   coerce: asInteger(1, LAST_EVENTS_KEPT),
   describe: 'Also show this many events before a violation, with all messages',

@@ -1,7 +1,7 @@
 /** The text output of `barksim run`, except for violations. */
-import { describeTraceLine, printable, wrapped } from '@barksim/debugger';
+import { wrapped } from '@barksim/debugger';
 import type { Gap } from '@barksim/fuzzer';
-import { formatMicros, type RunReport, type TraceLine } from '@barksim/sim-core';
+import { formatMicros, type RunReport } from '@barksim/sim-core';
 import { grouped, span } from './numbers.ts';
 import { coverageTable } from './tables.ts';
 import type { Terminal } from './terminal.ts';
@@ -38,25 +38,4 @@ export function describeRun(
     describeTested(terminal, report),
     ...(showsDetails ? ['', style.strong('Coverage'), coverageTable(coverage, width)] : []),
   ].join('\n');
-}
-
-const TIME_WIDTH = 12;
-const NODE_WIDTH = 8;
-
-/** The notes of nodes, and the start and end of faults. */
-export const NARRATED_KINDS: ReadonlySet<string> = new Set(['note', 'fault', 'heal']);
-
-/** Describes a line of these kinds. */
-export function describeForNarration(
-  { style, width }: Terminal,
-  line: TraceLine,
-  nodeNames: readonly string[],
-): string {
-  const time = style.faint(formatMicros(line.atMicros).padStart(TIME_WIDTH));
-  const margin = ' '.repeat(TIME_WIDTH + NODE_WIDTH + 4);
-  if (line.kind === 'note') {
-    const text = wrapped(printable(String(line.data)), width, margin).trimStart();
-    return `${time}  ${style.strong((line.node ?? '').padEnd(NODE_WIDTH))}  ${text}`;
-  }
-  return `${time}  ${style.bad(describeTraceLine(line, nodeNames))}`;
 }

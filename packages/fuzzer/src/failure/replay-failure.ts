@@ -12,7 +12,6 @@ import {
   type RunOptions,
   type RunReport,
   type Scenario,
-  type TraceLine,
 } from '@barksim/sim-core/internal';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
@@ -40,11 +39,14 @@ export interface Replay {
   readonly divergence: Divergence | undefined;
 }
 
-/** Runs a saved failure again, twice. */
-export function replayFailure(scenario: Scenario, failure: Failure, trace?: (line: TraceLine) => void): Replay {
+/** Runs a saved failure again, twice. `tracing` gets the lines of the first run. */
+export function replayFailure(
+  scenario: Scenario,
+  failure: Failure,
+  tracing: Pick<RunOptions, 'trace' | 'peek'> = {},
+): Replay {
   const options = replayOptions(withUsableTapes(scenario, failure));
-  const recording = { lastEvents: LAST_EVENTS_KEPT, ...(trace === undefined ? {} : { trace }) };
-  const report = runSeed(scenario, failure.seed, { ...options, ...recording });
+  const report = runSeed(scenario, failure.seed, { ...options, ...tracing, lastEvents: LAST_EVENTS_KEPT });
   const found = failureOf(scenario, report);
   const isSameRun = report.fingerprint === failure.fingerprint;
   // After a change of the code or of the file, the seed may pass by itself.

@@ -1,0 +1,52 @@
+/** The output of `--notes`: the notes of nodes, the output of processes, and the start and end of faults. */
+import { describeTraceLine, printable, wrapped } from '@barksim/debugger';
+import { formatMicros, type RunOptions, type TraceLine } from '@barksim/sim-core';
+import { nodeNamesOf, WorldSource } from '@barksim/sim-core/internal';
+import type { RunToLimit } from '@barksim/fuzzer';
+import { print, type Terminal } from './terminal.ts';
+import type { TraceFile } from './trace-file.ts';
+
+const NARRATED_KINDS: ReadonlySet<string> = new Set(['note', 'fault', 'heal']);
+const TIME_WIDTH = 12;
+const NODE_WIDTH = 8;
+
+export class Narration {
+  readonly #lines: TraceLine[] = [];
+
+  /** The option `peek` of a run. */
+  readonly add = (line: TraceLine): void => {
+    if (NARRATED_KINDS.has(line.kind)) this.#lines.push(line);
+  };
+
+  /** Call this after the run, because a reader such as `less` could block it until its time limit. */
+  print(terminal: Terminal, { scenario, seed, options }: RunToLimit): void {
+    if (this.#lines.length === 0) return;
+    const nodeNames = nodeNamesOf(scenario, new WorldSource(scenario, seed, options).plan, options.bug);
+    for (const line of this.#lines) print(terminal, describeLine(terminal, line, nodeNames));
+  }
+}
+
+/** The receivers of a run's trace, for `--trace` and `--notes`. */
+export interface RunOutputs {
+  readonly trace?: TraceFile | undefined;
+  readonly narration?: Narration | undefined;
+}
+
+/** Returns no options without a receiver, because runs without a trace are faster. */
+export function tracingFor({ trace, narration }: RunOutputs): Pick<RunOptions, 'trace' | 'peek'> {
+  return { ...(trace && { trace: trace.add }), ...(narration && { peek: narration.add }) };
+}
+
+function describeLine({ style, width }: Terminal, line: TraceLine, nodeNames: readonly string[]): string {
+  const time = style.faint(formatMicros(line.atMicros).padStart(TIME_WIDTH));
+  const margin = ' '.repeat(TIME_WIDTH + NODE_WIDTH + 4);
+  if (line.kind === 'note') {
+    const parts = String(line.data).split(/\r?\n/);
+    const text = parts
+      .map((part) => wrapped(printable(part), width, margin))
+      .join('\n')
+      .trimStart();
+    return `${time}  ${style.strong((line.node ?? '').padEnd(NODE_WIDTH))}  ${text}`;
+  }
+  return `${time}  ${style.bad(describeTraceLine(line, nodeNames))}`;
+}

@@ -1,0 +1,27 @@
+/** The option `--notes`. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { inThisProcess } from './support/in-this-process.ts';
+import { workingDirectory } from './support/spawn-barksim.ts';
+
+/** Returns the lines before the report. */
+async function notesOf(...args: string[]): Promise<string> {
+  const { status, stdout } = await inThisProcess(args);
+  expect(status).toBe(1);
+  return stdout.slice(0, stdout.search(/^Violation/m));
+}
+
+it('prints the same lines for a run and for its replay', async () => {
+  const out = workingDirectory();
+  const program = path.join(out, 'app.mjs');
+  fs.writeFileSync(program, String.raw`console.log('one\ntwo'); setTimeout(() => process.exit(1), 10);`);
+  const notes = await notesOf('run', program, '--seed', 'no-faults', '--notes', '--out', out);
+  const file = path.join(
+    out,
+    fs.readdirSync(out).find((name) => name.endsWith('.json'))!,
+  );
+  expect(notes).toMatch(/ app +one\n {24}two/);
+  expect(await notesOf('replay', file, '--notes')).toBe(notes);
+  expect(await notesOf('replay', file)).toBe('');
+});
