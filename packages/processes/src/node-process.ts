@@ -23,7 +23,7 @@ import type { GuestOptions } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
 import { findReplacements } from './loader/replacements.ts';
 import { builtinName } from './loader/resolve-module.ts';
-import type { ErrorPolicy, JudgeEnd } from './machine/process-end.ts';
+import { judgeEnds, type ErrorPolicy } from './machine/process-end.ts';
 import { WORKING_DIRECTORY } from './modules/fs/project.ts';
 import { processNarrator } from './narrator.ts';
 import type { AddonUse } from './native/known-addons.ts';
@@ -269,14 +269,6 @@ function checkServers(servers: readonly string[], names: readonly string[]): rea
   for (const server of servers)
     if (!server.startsWith('localhost:')) checkName(server.split(':')[0]!, names, `node in waitFor '${server}'`);
   return servers;
-}
-
-function judgeEnds(group: string, onError: ErrorPolicy, { isOn, hasDrawnFaults }: RunRules): JudgeEnd {
-  return (isUncaught) => {
-    const isReported = onError === 'report-exits' || (onError === 'report' && isUncaught);
-    if (isReported && isOn('process/no-crash', group)) return 'process/no-crash';
-    return !hasDrawnFaults && isOn('process/stays-up', group) ? 'process/stays-up' : undefined;
-  };
 }
 
 /** Returns the package that a program sees as its working directory. An installed command runs in the user's, as with `npx`. */

@@ -141,6 +141,20 @@ describe('an error that nobody catches', () => {
     expect(report.violations[0]!.seen).toContain('Error: boom');
   });
 
+  it.each([
+    ['process.exit(1)', 'report'],
+    [`await fetch('http://server')`, 'restart'],
+    [`await fetch('http://server').catch(() => null.retry())`, undefined],
+    [`void fetch('http://server')`, undefined],
+    [`throw new Error('boom')`, undefined],
+    ['await new Promise(() => {})', undefined],
+  ])('after %s, the report suggests onError: %s', async (main, policy) => {
+    const server = `import net from 'node:net'; net.createServer((socket) => socket.resume().end()).listen(80);`;
+    const [violation] = (await runPrograms({ server, main })).report.violations;
+    expect(violation!.property).toBe('process/no-crash');
+    expect(/onError: '(.*)'/.exec(violation!.expected)?.[1]).toBe(policy);
+  });
+
   it('starts the process again if the scenario says so', async () => {
     const { report, output } = await runPrograms(
       { main: `console.log('start'); setTimeout(() => { throw new Error('boom'); }, 6_000);` },

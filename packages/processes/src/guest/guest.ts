@@ -13,7 +13,7 @@
  *   holds back the effects of the code after `fsyncSync`.
  * - Limits of memory, and callbacks of the garbage collector. The real heap is not deterministic.
  */
-import { inspect } from 'node:util';
+import { inspect, stripVTControlCharacters } from 'node:util';
 import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
 import { GuestActivity } from '../activity/guest-activity.ts';
 import { FileCalls } from '../calls/file-calls.ts';
@@ -270,7 +270,8 @@ export class Guest {
 
   #endWithError(code: number, error: unknown, origin: string): void {
     const placed = error instanceof Error ? withPlace(error, (file) => this.project.toHost(file)) : error;
-    const description = `${origin} ${placed instanceof Error ? `${placed.name}: ${placed.message}` : inspect(placed)}`;
+    const text = placed instanceof Error ? `${placed.name}: ${placed.message}` : inspect(placed);
+    const description = `${origin} ${stripVTControlCharacters(text)}`;
     // The parent decides whether to print the error.
     const isDetail = this.mainThread !== this || this.options.child?.stdio[2] !== undefined;
     this.note(() => description, isDetail);
@@ -374,9 +375,9 @@ export class Guest {
     }
   }
 
-  /** Adds output to the trace, with the line of the program that wrote it. */
+  /** Adds output to the trace, without its colors, and with the line of the program that wrote it. */
   print(output: string, isDetail = false): void {
-    const text = mapFiles(output, (file) => this.project.toHost(file));
+    const text = mapFiles(stripVTControlCharacters(output), (file) => this.project.toHost(file));
     if (!isDetail) this.lastOutput.add(text);
     if (!isDetail && !this.isDead) this.activity?.print(text);
     this.note(() => {

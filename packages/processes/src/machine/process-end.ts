@@ -1,4 +1,5 @@
 /** Decides whether the end of a process is a violation. */
+import type { RunRules } from '@barksim/authoring/internal';
 import { DiskError, SECOND, type Micros, type Rule } from '@barksim/sim-core';
 import { UNSETTLED_AWAIT, type Guest } from '../guest/guest.ts';
 import { isBug } from '../tester/step-errors.ts';
@@ -10,18 +11,36 @@ import { adviseErrorListener } from '../node-internals/error-events.ts';
  */
 export type ErrorPolicy = 'report-exits' | 'report' | 'restart';
 
-/** Returns the rule that this end of a process violates, if any. `isUncaught`: whether an error ended it. */
-export type JudgeEnd = (isUncaught: boolean, guest: Guest) => keyof typeof EXPECTED | undefined;
-
-const EXPECTED = {
-  'process/no-crash': 'no error ends the process',
-  'process/stays-up': 'without faults, no error ends the process',
-} satisfies Partial<Record<Rule, string>>;
+/** Returns the rule that the failure of a process violates, if any. */
+export type JudgeEnd = (guest: Guest) => { readonly rule: Rule; readonly expected: string } | undefined;
 
 /** The start of a process lasts at most this long. That includes the usual timeouts for connecting. */
 const START_MICROS: Micros = 35 * SECOND;
 /** The time that its servers need after the faults. */
 const RECOVERY_MICROS: Micros = SECOND;
+
+export function judgeEnds(group: string, onError: ErrorPolicy, { isOn, hasDrawnFaults }: RunRules): JudgeEnd {
+  return (guest) => {
+    const isReported = onError === 'report-exits' || (onError === 'report' && guest.uncaught !== undefined);
+    // Without faults, no value of `onError` excuses an end.
+    if (isReported && isOn('process/no-crash', group))
+      return {
+        rule: 'process/no-crash',
+        expected: `no error ends the process${hasDrawnFaults ? advisePolicy(guest) : ''}`,
+      };
+    if (hasDrawnFaults || !isOn('process/stays-up', group)) return undefined;
+    return { rule: 'process/stays-up', expected: 'without faults, no error ends the process' };
+  };
+}
+
+/** Names the value of `onError` that allows an end which may be intended. Returns nothing for any other end. */
+function advisePolicy(guest: Guest): string {
+  const { uncaught, isLoading, callHistory, requests } = guest;
+  if (uncaught === undefined) return isUnsettled(guest) ? '' : " (if it exits on purpose, set onError: 'report')";
+  const isClientScript = isLoading && callHistory.hasConnected && requests.lastAnswerMicros < 0;
+  const mayGiveUp = isClientScript && !isBug(uncaught.error) && adviseErrorListener(uncaught.thrown) === '';
+  return mayGiveUp ? " (if a failed call may end it, set onError: 'restart')" : '';
+}
 
 /** Reports the violation, if there is one. Then throws the error that has ended the process, if there is one. */
 export function checkEnd(guest: Guest): void {
@@ -32,11 +51,11 @@ export function checkEnd(guest: Guest): void {
   const isStopping = guest.machine.stopMicros !== undefined;
   const hasFailed =
     (uncaught !== undefined || (exitCode !== 0 && !isStopping)) && !isFromDiskFault && !failsFast(guest);
-  const rule = hasFailed ? guest.options.judgeEnd?.(uncaught !== undefined, guest) : undefined;
-  if (rule !== undefined) {
+  const violated = hasFailed ? guest.options.judgeEnd?.(guest) : undefined;
+  if (violated !== undefined) {
     const seen =
       uncaught === undefined ? describeExit(guest) : uncaught.description + adviseErrorListener(uncaught.thrown);
-    guest.probe.always(false, rule, EXPECTED[rule], seen);
+    guest.probe.always(false, violated.rule, violated.expected, seen);
     // Test runners show its stack.
     if (uncaught !== undefined) throw uncaught.error;
   }
@@ -63,8 +82,13 @@ function failsFast({ clock, callHistory, requests, probe, uncaught }: Guest): bo
   return isStarting && hasStartedInFaults && callHistory.hasConnected && !isBug(uncaught?.error);
 }
 
-function describeExit({ hostName, exitCode, isLoading, lastOutput }: Guest): string {
-  const reason = isLoading && exitCode === UNSETTLED_AWAIT ? ', because its top-level await can never end' : '';
+function isUnsettled({ isLoading, exitCode }: Guest): boolean {
+  return isLoading && exitCode === UNSETTLED_AWAIT;
+}
+
+function describeExit(guest: Guest): string {
+  const { hostName, exitCode, lastOutput } = guest;
+  const reason = isUnsettled(guest) ? ', because its top-level await can never end' : '';
   return `${hostName} exits with code ${exitCode}${reason}; ${lastOutput.describe()}`;
 }
 

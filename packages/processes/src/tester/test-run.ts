@@ -1,5 +1,6 @@
 /** Runs the setup, the steps and the final check of one run, as code of the test process. */
 import path from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import type { StepContext, TestFunctions } from '@barksim/authoring';
 import type { TesterOptions, TestProgress } from '@barksim/authoring/internal';
 import {
@@ -227,7 +228,7 @@ export class TestRun {
   #describe(error: unknown): string {
     if (!(error instanceof Error)) return String(error);
     const { name, message } = withPlace(error, (file) => this.#guest.project.toHost(file));
-    return `${name}: ${shortenMessage(message)}`;
+    return `${name}: ${shortenMessage(stripVTControlCharacters(message))}`;
   }
 
   #noteDuration(step: string, startMicros: Micros): void {

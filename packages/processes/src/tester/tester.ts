@@ -78,7 +78,7 @@ class TesterLife {
     this.#module = new TestModule(definition.scenario, (problem) => this.#refuse(problem));
     const start = (this.#module.onWaiting = () => void this.#start());
     const { substitute, globals } = this.#module;
-    const judgeEnd = (_isUncaught: boolean, guest: Guest): never => this.#refuseEnd(guest);
+    const judgeEnd = (guest: Guest): never => this.#refuseEnd(guest);
     this.options = { substitute, globals, waitFor: plan.servers, onLoaded: start, judgeEnd };
   }
 

@@ -1,4 +1,5 @@
 /** One life of a WebAssembly node: an instance of its module, from a boot to a crash. */
+import { stripVTControlCharacters } from 'node:util';
 import type { Host, Micros } from '@barksim/sim-core';
 import { GuestError, readEffect, type Effect, type GuestEvent } from './protocol.ts';
 import { SYSTEM_CALLS, WASI, type Caller } from './wasi.ts';
@@ -67,11 +68,12 @@ export class WasmGuest implements Caller {
     try {
       return body();
     } catch (error) {
-      const [lastWords] = LAST_WORDS.exec(this.#printed) ?? [];
+      const [lastWords] = LAST_WORDS.exec(stripVTControlCharacters(this.#printed)) ?? [];
       const reason = lastWords === undefined ? '' : `, after it printed "${lastWords}"`;
       throw new GuestError(`${this.name} traps: ${(error as Error).message}${reason}`, { cause: error });
     } finally {
-      for (const line of this.#printed.split('\n')) if (line !== '') this.host.probe.note(line);
+      for (const line of this.#printed.split('\n'))
+        if (line !== '') this.host.probe.note(stripVTControlCharacters(line));
       this.#printed = '';
     }
   }
