@@ -234,6 +234,13 @@ describe('a statement of SQLite', () => {
     expect(JSON.stringify(activity)).not.toContain('hunter2');
   });
 
+  it('has the number of its transaction', async () => {
+    const app = `${OPEN}
+      for (const end of ['commit', 'rollback']) db.exec('begin; delete from user; ' + end + '; select 1');`;
+    const calls = (await record({ app })).calls.filter(({ protocol }) => protocol === 'sqlite');
+    expect(calls.map(({ transaction }) => transaction ?? '-').join('')).toBe('-111-222-');
+  });
+
   it('is told if it has an identifier of the violation', async () => {
     const app = `${OPEN}
       db.exec('begin');
@@ -282,6 +289,37 @@ describe('a failure', () => {
     expect(storyIn(failure).join()).toContain('its handler has come as far as server.ts:5');
     const options = { events: 20, describe: payloadDescriberOf(scenario, failure) };
     expect(describeFailure(failure, undefined, options)).toMatch(/server <- client {2}data {2}PUT \/orders$/m);
+  });
+
+  it.each([
+    [
+      `save('a.tmp'); fs.renameSync('a.tmp', 'a')`,
+      'loses the rename of a.tmp to a, because the directory was not synced: a had `new`, and now has `old`; a.tmp is back',
+    ],
+    [`fs.closeSync(fs.openSync('b', 'wx'))`, 'loses the creation of b, because the directory was not synced: b had no'],
+    [`fs.rmSync('a')`, 'loses the deletion of a, because the directory was not synced: a is back, with `old`'],
+    [`fs.writeFileSync('a.tmp', 'new'); fs.renameSync('a.tmp', 'a')`, 'loses writes that were not synced: a had `new`'],
+  ])('by a power loss after %s tells what is lost', async (code, loss) => {
+    const app = `import fs from 'node:fs';
+      const save = (name, text = 'new') => fs.writeFileSync(name, text, { flush: true });
+      if (fs.existsSync('a')) throw new Error('a is wrong');
+      save('a', 'old');
+      setTimeout(() => { ${code} }, 500);
+      setInterval(() => {}, 1000);`;
+    const faults = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
+    const losses = storyIn(await failureIn(scenarioOf({ app }, { faults }))).filter((line) => /synced/.test(line));
+    expect(losses).toEqual([expect.stringContaining(loss)]);
+  });
+
+  it('has no color codes of the program, and masks the secrets between them', async () => {
+    const app = String.raw`const green = (text) => '\x1b[32m' + text + '\x1b[39m';
+      console.log(green('LOG'), 'password:', green('"hunter2-value"'));
+      setTimeout(() => { throw new Error(green('lost')) }, 10);`;
+    const failure = await failureIn(scenarioOf({ app }));
+    const activity = await record({ app });
+    expect(failure.violation.seen).toContain('Error: lost');
+    expect(activity.output[0]!.text).toBe('LOG password: "*************"');
+    expect(JSON.stringify([failure, activity])).not.toMatch(/u001b|hunter2/);
   });
 
   it.each([

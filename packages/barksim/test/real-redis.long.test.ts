@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
-import { needRedis } from '../../servers/test/installed-servers.ts';
+import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, workingDirectory } from './support/spawn-barksim.ts';
 
@@ -35,6 +35,18 @@ it('answers a query in the debugger with the data at that event, and forgets wha
   const input = ['goto 100', ...commands, ''].join('\n');
   const { stdout } = await barksim(['debug', 'cache.sim.mjs', '--seed', 'no-faults', '--lines'], { input });
   expect(stdout).toMatch(/DEL dogs\n1\n.*\n"Rex"\n"Bello"\n[^]*\n\(empty\)\n/);
+});
+
+it('answers queries without the name of a node beside PostgreSQL', async (context) => {
+  needPostgres(context);
+  const scenario = SCENARIO.replace('{ redisServer', '{ postgresServer, redisServer').replace(
+    'nodes: {',
+    'nodes: { db: postgresServer(),',
+  );
+  fs.writeFileSync(path.join(workingDirectory(), 'both.sim.mjs'), scenario);
+  const input = 'goto 100\nquery ECHO dog\nquery select 6 * 7\n';
+  const { stdout } = await barksim(['debug', 'both.sim.mjs', '--seed', 'no-faults', '--lines'], { input });
+  expect(stdout).toMatch(/ECHO dog\n"dog"\n[^]*\n42\n/);
 });
 
 it('refuses Valkey 9 by its name', async () => {

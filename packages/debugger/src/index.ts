@@ -7,6 +7,7 @@ export {
   type EventDetails,
   type ExposedValue,
 } from './model/event-details.ts';
+export { isLocal, isStatement } from './model/find-calls.ts';
 export { RunModel } from './model/run-model.ts';
 export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
 export { storyOf, withStory } from './story/tell-story.ts';
@@ -18,12 +19,13 @@ export type { DecisionProgress, RiskPoint } from './decision/risk-meter.ts';
 export { failureIn } from './failure-in.ts';
 
 // Text
-export { formatJson, formatSql, isJson } from './rendering/format-body.ts';
+export { describeEntryChange } from './rendering/file-text.ts';
+export { formatBody, formatJson, formatSql, isJson } from './rendering/format-body.ts';
 export { escapeMarkup } from './rendering/markup.ts';
 export { createPalette, PLAIN, type Style } from './rendering/palette.ts';
 export { payloadDescriberOf } from './model/run-nodes.ts';
 export { describeTraceLine, formatTraceLines } from './rendering/trace-lines.ts';
-export { shortened } from './rendering/values.ts';
+export { formatLatency, shortened } from './rendering/values.ts';
 export { printable, withPrintableTexts } from './report/printable.ts';
 export { nameRun } from './report/run-name.ts';
 export { formatStory, storyInLines } from './report/story-text.ts';

@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
-import { findFaultDefinition, SeededStreams, type Fault } from '@barksim/sim-core';
+import { findFaultDefinition, readLogRecord, SeededStreams, type Fault } from '@barksim/sim-core';
 import { faultInWords } from '../src/model/describe-event.ts';
 import type { RunCall } from '../src/model/run-activity.ts';
 import { explainFault } from '../src/rendering/fault-text.ts';
-import { describeLoss, excerpt } from '../src/story/services/excerpts.ts';
+import { describeLosses, excerpt } from '../src/story/services/excerpts.ts';
 import type { CallFact, Fact, Moment } from '../src/story/services/facts.ts';
 import { findFirstDifference } from '../src/story/services/first-difference.ts';
-import { readLogRecord } from '../src/story/services/log-records.ts';
 import { tellServices } from '../src/story/services/service-story.ts';
 
 /** Events are 30 ms apart. */
@@ -180,7 +179,7 @@ it.each([
 
 it('shows where a file differs after a crash', () => {
   const before = `${'old\n'.repeat(50)}{"id":"job1"}\n`;
-  expect(describeLoss([{ path: 'log', before, after: before.slice(0, -6) }])).toMatch(
+  expect(describeLosses([{ path: 'log', before, after: before.slice(0, -6) }])[0]).toMatch(
     /log had `….*\{"id":"job1"\}\\n`, and now has `….*\{"id":"j`$/,
   );
 });

@@ -23,6 +23,8 @@ export interface DeviceHost {
   wallMicros(): number;
   /** Returns the name of the node with this IP address. */
   nameOf(address: string): string | undefined;
+  /** Gives the recorded calls of a client the number of the transaction that a batch has begun. */
+  noteTransaction(batchId: string, number: number): void;
 }
 
 export type CreateDevice = (host: DeviceHost) => Device;
@@ -53,5 +55,6 @@ function hostOf(guest: Guest): DeviceHost {
     monotonicMicros: () => clock.monotonic(),
     wallMicros: () => guest.clock.startMillis * 1_000 + clock.wall(),
     nameOf: (address) => new HostNames(guest).nameOf(address),
+    noteTransaction: (batchId, number) => guest.activity?.noteTransaction(batchId, number),
   };
 }

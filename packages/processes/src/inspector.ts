@@ -1,19 +1,13 @@
 /** Describes processes for the debugger. */
 import path from 'node:path';
-import {
-  maskVariable,
-  type DiskSave,
-  type NamedFile,
-  type NodeInspector,
-  type ProcessStatus,
-} from '@barksim/sim-core/internal';
+import { maskVariable, type NodeInspector, type ProcessStatus } from '@barksim/sim-core/internal';
 import { listHoldings } from './activity/holdings.ts';
 import type { GuestTimers } from './guest/guest-timers.ts';
 import type { Guest } from './guest/guest.ts';
 import type { Life, ProcessTimer } from './guest/life.ts';
 import { PROJECT_DIRECTORY } from './loader/source-positions.ts';
 import type { Machine } from './machine/machine.ts';
-import type { Table } from './modules/fs/volume.ts';
+import { filesOf } from './modules/fs/named-files.ts';
 import { summarizePacket } from './packet-text.ts';
 import type { ProcessState } from './process-program.ts';
 import type { Segment } from './tcp/segment.ts';
@@ -131,28 +125,4 @@ function describeTimers(timers: GuestTimers): string[] {
   return timers
     .list()
     .map(({ isInterval, delayMicros }) => `${isInterval ? 'interval' : 'timeout'} of ${delayMicros / 1_000} ms`);
-}
-
-/** Reads the files from the disk as `Volume` stores them. */
-function filesOf({ cells, files }: DiskSave): NamedFile[] {
-  const names = cells.find(([name]) => name === 'names')?.[1];
-  const [current, durable] = [names?.value, names?.durable] as (Table | undefined)[];
-  const contents = new Map(files);
-  const paths = new Set([...Object.keys(current?.names ?? {}), ...Object.keys(durable?.names ?? {})]);
-  const inodeAt = (table: Table | undefined, name: string): number | undefined => {
-    const inode = table?.names[name];
-    return inode !== undefined && table?.inodes[inode]?.type === 'file' ? inode : undefined;
-  };
-  return [...paths].sort().flatMap((name) => {
-    const [inode, durableInode] = [inodeAt(current, name), inodeAt(durable, name)];
-    if (inode === undefined && durableInode === undefined) return [];
-    return [
-      {
-        path: name,
-        bytes: inode === undefined ? undefined : (contents.get(`inode ${inode}`)?.bytes ?? new Uint8Array()),
-        durable:
-          durableInode === undefined ? undefined : (contents.get(`inode ${durableInode}`)?.durable ?? new Uint8Array()),
-      },
-    ];
-  });
 }

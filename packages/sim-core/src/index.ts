@@ -98,6 +98,7 @@ export { toPlainJson } from './failure/plain-json.ts';
 export type * from './failure/story.ts';
 
 // Going through a run
+export { readLogRecord } from './trace/log-records.ts';
 export { shownBytes } from './trace/shown-bytes.ts';
 export { EVENT_KINDS } from './trace/tracer.ts';
 export * from './timeline/timeline.ts';

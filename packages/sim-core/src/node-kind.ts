@@ -136,7 +136,11 @@ export interface NodeInspector<State = any> {
   holdingsOf?(state: State, nowMicros: Micros, stateOf: (node: NodeId) => unknown): readonly Holding[];
   /** Runs a query in a copy of the node's database, and returns the lines of its result. The run stays the same. */
   query?(state: State, text: string): readonly string[];
+  /** The language of `query`. */
+  readonly queryLanguage?: QueryLanguage;
 }
+
+export type QueryLanguage = 'sql' | 'redis';
 
 /** How far a running process has come. */
 export interface ProcessStatus {
@@ -165,6 +169,14 @@ export interface NamedFile {
   readonly bytes: Uint8Array | undefined;
   /** The content after a power loss. */
   readonly durable: Uint8Array | undefined;
+  /** Set if only a sync of the directory is missing: the data is durable, but this change of its name is not. */
+  readonly unsyncedEntry?: EntryChange;
+}
+
+/** The creation, rename or deletion of a file, as two paths. `from` is null for a creation, and `to` for a deletion. */
+export interface EntryChange {
+  readonly from: string | null;
+  readonly to: string | null;
 }
 
 /** Replaces the clocks, timers and randomness of the platform by those of the node whose code is running. */

@@ -39,3 +39,8 @@ export function searchCalls({ calls }: RunActivity, words: readonly string[]): R
 export function isLocal({ protocol }: RunCall): boolean {
   return protocol === 'file' || protocol === 'sqlite';
 }
+
+/** Whether a call is a statement of PostgreSQL or SQLite. */
+export function isStatement({ protocol }: RunCall): boolean {
+  return protocol === 'sql' || protocol === 'sqlite';
+}

@@ -1,5 +1,5 @@
 /** What the services of a run do, in their own terms: calls, output and files. Plain JSON. */
-import type { CallContent, CallEnd, CallStart, Holding, Micros, SourcePlace } from '@barksim/sim-core';
+import type { CallContent, CallEnd, CallStart, EntryChange, Holding, Micros, SourcePlace } from '@barksim/sim-core';
 
 export interface RunActivity {
   /** In the order of their start. */
@@ -32,6 +32,8 @@ export interface RunCall extends CallStart {
   readonly parent?: string;
   /** The user's line that the handler of the request has reached up to the violation, and then its callers. */
   readonly handlerPlaces?: readonly SourcePlace[];
+  /** The number of the explicit transaction that a statement belongs to. For PostgreSQL, stories have the same one. */
+  readonly transaction?: number;
   /** The effect of a fault on the call, in words. */
   readonly fault?: string;
 }
@@ -55,4 +57,6 @@ export interface CrashedFile {
   readonly path: string;
   readonly before: string | null;
   readonly after: string | null;
+  /** Set if the data was durable, and the crash has only undone this change of the directory. */
+  readonly lostEntry?: EntryChange;
 }

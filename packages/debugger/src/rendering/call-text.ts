@@ -1,13 +1,13 @@
 /** Formats the calls of processes for the terminal and for editors. */
 import fs from 'node:fs';
-import { formatMicros, maskText, MILLISECOND, SECOND, type CallContent, type SourcePlace } from '@barksim/sim-core';
+import { formatMicros, maskText, type CallContent, type SourcePlace } from '@barksim/sim-core';
 import { isLocal, type CallStep } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
 import { printable } from '../report/printable.ts';
 import { inColumns, visibleLength } from './columns.ts';
-import { formatJson, formatSql } from './format-body.ts';
+import { formatBody } from './format-body.ts';
 import type { Palette } from './palette.ts';
-import { shortened } from './values.ts';
+import { formatLatency, shortened } from './values.ts';
 
 export interface CallStyle {
   readonly palette: Palette;
@@ -34,17 +34,9 @@ export function linesOf(text: string): string[] {
         .map((line) => printable(line.replaceAll('\t', '  ')));
 }
 
-export function formatBody({ protocol }: RunCall, { body }: CallContent, isRequest: boolean): string {
-  if (!protocol.startsWith('sql') || !isRequest) return formatJson(body);
-  // The values follow the statement as comments.
-  const [statement = '', ...values] = body.split(/\n(?=-- \$\d+ = )/);
-  return [formatSql(statement), ...values].join('\n');
-}
-
 export function describeDuration({ start, end }: RunCall): string {
   const micros = end === undefined ? 0 : end.atMicros - start.atMicros;
-  if (micros === 0) return '';
-  return micros < SECOND ? `${(micros / MILLISECOND).toFixed(1)} ms` : `${(micros / SECOND).toFixed(2)} s`;
+  return micros === 0 ? '' : formatLatency(micros);
 }
 
 function describeOutcome({ end }: RunCall, palette: Palette, width = Infinity): string {
@@ -92,7 +84,7 @@ export function describeStep({ call, phase }: CallStep, { palette, width }: Call
 
 /** Describes a call in full: its course, its lines of source, its request and its reply. */
 export function describeCall(call: RunCall, activity: RunActivity, { palette, width }: CallStyle): string[] {
-  const { id, start, arrival, end, fault, place, callers = [] } = call;
+  const { id, start, arrival, end, transaction, fault, place, callers = [] } = call;
   const at = (moment: RunCall['start']): string =>
     `#${moment.eventIndex}  ${palette.time(formatMicros(moment.atMicros))}`;
   const parent = activity.calls.find((each) => each.id === call.parent);
@@ -110,6 +102,7 @@ export function describeCall(call: RunCall, activity: RunActivity, { palette, wi
         ? palette.bad('none')
         : `${at(end)}  ${describeOutcome(call, palette)}${took && `, after ${took}`}`,
     ],
+    transaction !== undefined && ['part of', `transaction ${transaction}`],
     fault !== undefined && ['fault', palette.bad(printable(`${call.node} ${fault}`))],
     parent !== undefined && ['handling', `${parent.id}  ${printable(parent.title)} from ${palette.node(parent.node)}`],
     place !== undefined && ['source', showLine(place, width - LABELS_WIDTH)],

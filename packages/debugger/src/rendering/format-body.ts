@@ -1,10 +1,17 @@
 /** Lays out JSON and SQL. Only white space changes, so large numbers and repeated keys stay as they were sent. */
+import type { CallContent } from '@barksim/sim-core';
+import { isStatement } from '../model/find-calls.ts';
+import type { RunCall } from '../model/run-activity.ts';
 
 /** An object or array up to this length stays on one line. */
 const MAX_INLINE = 40;
 /** Deeper levels get no further indentation. */
 const MAX_DEPTH = 20;
 const JSON_TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s"{}[\],:]+/g;
+
+export function formatBody(call: RunCall, { body }: CallContent, isRequest: boolean): string {
+  return isRequest && isStatement(call) ? formatSql(body) : formatJson(body);
+}
 
 /** Returns other texts unchanged. */
 export function formatJson(text: string): string {

@@ -64,3 +64,9 @@ export function payloadInOneLine(payload: unknown, width: number): string {
   const { type: _type, ...rest } = payload as Record<string, unknown>;
   return Object.keys(rest).length === 0 ? '' : inOneLine(rest, width);
 }
+
+/** Returns such as `0.4 ms` or `2.50 s`. */
+export function formatLatency(micros: number): string {
+  // A longer time would be rounded to `1000.0 ms`.
+  return micros < 999_950 ? `${(micros / 1_000).toFixed(1)} ms` : `${(micros / 1_000_000).toFixed(2)} s`;
+}

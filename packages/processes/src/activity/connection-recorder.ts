@@ -105,6 +105,11 @@ export class ConnectionRecorder implements Delivery {
     this.#activity.noteAnswered(call);
   }
 
+  /** Returns the number that the server has given to the transaction which a batch has begun. */
+  findTransaction(batchId: string): number | undefined {
+    return this.#activity.findTransaction(this.#target, batchId);
+  }
+
   /** Records a message of the server that replies to no call. */
   notePushed(protocol: CallStart['protocol'], text: string): void {
     const [title, kind] = [`receives ${text}`, `message from ${this.server}`];

@@ -26,6 +26,9 @@ export interface Delivery {
 /** Shared by the processes of a run. */
 interface SharedRecords {
   callCount: number;
+  sqliteTransactionCount: number;
+  /** The numbers that PostgreSQL servers have given to transactions, by the server and the batch that begins each. */
+  readonly transactions: Map<string, number>;
   /** By the id of the connection. */
   readonly deliveries: Map<number, Delivery>;
 }
@@ -64,12 +67,32 @@ export class GuestActivity {
     this.#guest = guest;
     this.trace = trace;
     this.node = guest.nodeId;
-    if (!sharedByRun.has(trace)) sharedByRun.set(trace, { callCount: 0, deliveries: new Map() });
+    if (!sharedByRun.has(trace))
+      sharedByRun.set(trace, {
+        callCount: 0,
+        sqliteTransactionCount: 0,
+        transactions: new Map(),
+        deliveries: new Map(),
+      });
     this.#shared = sharedByRun.get(trace)!;
   }
 
   get deliveries(): Map<number, Delivery> {
     return this.#shared.deliveries;
+  }
+
+  /** Tells the client of this server the number of the transaction that a batch has begun. */
+  noteTransaction(batchId: string, number: number): void {
+    this.#shared.transactions.set(`${this.trace.nameOf(this.node)} ${batchId}`, number);
+  }
+
+  /** Returns undefined if the server is not a real one, such as a proxy. */
+  findTransaction(server: string, batchId: string): number | undefined {
+    return this.#shared.transactions.get(`${server} ${batchId}`);
+  }
+
+  nextSqliteTransaction(): number {
+    return (this.#shared.sqliteTransactionCount += 1);
   }
 
   /** Whether an HTTP request waits for a connection. */

@@ -20,6 +20,8 @@ export class SqlRecorder implements ProtocolRecorder {
     onNotification: (channel, payload) =>
       this.#connection.notePushed('sql', `NOTIFY ${channel}, ${quoteValue(payload)}`),
   });
+  /** The number of the explicit transaction that is open. */
+  #transaction: number | undefined = undefined;
 
   constructor(connection: ConnectionRecorder) {
     this.#connection = connection;
@@ -54,6 +56,8 @@ export class SqlRecorder implements ProtocolRecorder {
       request: describeRequest(statement),
     });
     this.#open.set(batch, [...(this.#open.get(batch) ?? []), call]);
+    if (this.#transaction !== undefined && batch === this.#conversation.pending[0])
+      call.update({ transaction: this.#transaction });
   }
 
   #onBatch(batch: SqlBatch): void {
@@ -61,6 +65,7 @@ export class SqlRecorder implements ProtocolRecorder {
     // The statement could not even be prepared.
     if (!this.#open.has(batch) && statements.length > 0) this.#onStatement(statements[0]!, batch);
     const calls = this.#open.get(batch) ?? [];
+    this.#followTransaction(batch);
     this.#open.delete(batch);
     // An error after the last result is that of the commit.
     const failedAt = error === undefined ? Infinity : Math.min(results.length, calls.length - 1);
@@ -74,6 +79,21 @@ export class SqlRecorder implements ProtocolRecorder {
         call.end('rolled back', true);
       else call.end(outcomeOf(own), false, { body: own.flatMap(listRows).join('\n') });
     }
+  }
+
+  #followTransaction(ended: SqlBatch): void {
+    const { status, lastBatchId, pending } = this.#conversation;
+    if (status !== 'idle') this.#transaction ??= this.#connection.findTransaction(lastBatchId);
+    this.#addToTransaction(ended);
+    if (status === 'idle') this.#transaction = undefined;
+    this.#addToTransaction(pending[0]);
+  }
+
+  /** Only for the oldest batch, because it may end the transaction before the later ones. */
+  #addToTransaction(batch: SqlBatch | undefined): void {
+    const transaction = this.#transaction;
+    if (batch === undefined || transaction === undefined) return;
+    for (const call of this.#open.get(batch) ?? []) call.update({ transaction });
   }
 }
 

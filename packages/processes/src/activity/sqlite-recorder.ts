@@ -27,6 +27,8 @@ export class SqliteRecorder {
   readonly #connection: Connection;
   /** The name of the file, without its folder. */
   readonly #target: string;
+  /** The number of the last explicit transaction. */
+  #transaction = 0;
 
   constructor(guest: Guest, connection: Connection, name: string) {
     this.#guest = guest;
@@ -53,6 +55,8 @@ export class SqliteRecorder {
       { ...context, isCertain },
     );
     call.arrive();
+    const wasInTransaction = this.#connection.isInTransaction;
+    if (wasInTransaction) call.update({ transaction: this.#transaction });
     const result = { columns: statement.columns.map((column) => column.name), rows: [] as SqlText[][] };
     const isOpen = (): boolean => !call.hasEnded && !this.#guest.isDead;
     return {
@@ -65,6 +69,10 @@ export class SqliteRecorder {
       },
       end: () => {
         if (!isOpen()) return;
+        if (!wasInTransaction && this.#connection.isInTransaction) {
+          this.#transaction = this.#guest.activity!.nextSqliteTransaction();
+          call.update({ transaction: this.#transaction });
+        }
         const tag = this.#tagOf(name, result.columns.length > 0 ? result.rows.length : undefined);
         call.end(outcomeOf([{ tag, ...result }]), false, { body: listRows({ tag, ...result }).join('\n') });
       },

@@ -75,9 +75,15 @@ export class PostgresConversation {
   #lastPrepared = '';
   #columns: readonly string[] | undefined = undefined;
   #rows: SqlValue[][] = [];
+  #endedBatchCount = 0;
 
   constructor(events: ConversationEvents) {
     this.#events = events;
+  }
+
+  /** Identifies the batch that has ended last among those of a server's life. Client and server get the same id. */
+  get lastBatchId(): string {
+    return `${this.pid}/${this.#endedBatchCount}`;
   }
 
   /** Returns the messages that end in these bytes. */
@@ -196,6 +202,7 @@ export class PostgresConversation {
       case 'Z':
         this.status = STATUSES[bytes] ?? 'idle';
         this.pending.shift();
+        this.#endedBatchCount += 1;
         this.#forgetRows();
         this.#events.onBatch?.(batch);
     }

@@ -138,6 +138,8 @@ export class ClientSession implements Session {
     const isOver = this.#conversation.status === 'idle';
     const transaction = (this.transaction ??= this.#begin(batch));
     transaction.lastBatch = batch;
+    if (!isOver && !transaction.isExplicit)
+      this.#host.noteTransaction(this.#conversation.lastBatchId, transaction.number);
     transaction.isExplicit ||= !isOver;
     transaction.hasWrites ||= batch.statements.some(({ text }) => kindOfStatement(text).isWrite);
     const { name } = this;

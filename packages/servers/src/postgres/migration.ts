@@ -7,13 +7,13 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
 import { HOUR, MILLISECOND, type Micros } from '@barksim/sim-core';
 import { DEFAULT_START_MILLIS, PostgresConversation, type SqlBatch } from '@barksim/processes/internal';
 import { readImage, writeImage } from '../real/image.ts';
-import { quoteLines, ScheduledServer, type Launch } from '../real/scheduled-server.ts';
+import { ScheduledServer, type Launch } from '../real/scheduled-server.ts';
 import { ServerLink } from '../real/server-link.ts';
 import { describeBatch } from './client-session.ts';
+import { describeOutput } from './command-output.ts';
 
 export interface MigrationJob {
   readonly launch: Launch;
@@ -43,7 +43,6 @@ const MIGRATION_PORT = '1';
 const MAX_IDLE_SECONDS = 40;
 /** For a command that is not connected, such as a compiler, or whose statement waits. */
 const MAX_SILENT_SECONDS = 300;
-const SHOWN_LINES = 30;
 /** The exit status of a shell that does not find a program. */
 const NOT_FOUND = 127;
 /** The option that creates what a login misses, by the code of its error. */
@@ -124,7 +123,8 @@ async function runStep(
   const [status, signal] = await once(child, 'close').finally(() => clearInterval(watch));
   const hasConnected = relay.connectionCount > earlierConnections;
   if (status === 0 && hasConnected) return;
-  const details = describeFailure(lastFailure, output) + describeOutput(output);
+  const shownOutput = describeOutput(output);
+  const details = describeFailure(lastFailure, shownOutput) + shownOutput;
   if (stall !== undefined) throw new Error(`${name} ${stall}.${details}`);
   const outcome = status === 0 ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
   const advice = hasConnected || status === NOT_FOUND ? '' : ` without connecting to the database. ${adviseOn(output)}`;
@@ -160,14 +160,6 @@ function describeFailure(batch: SqlBatch | undefined, output: string): string {
   if (message.startsWith('unrecognized configuration'))
     return ' It may be for a newer server: set the option `version`.';
   return output.includes(message) ? '' : ` The last statement that has failed: ${describeBatch(batch)}.`;
-}
-
-function describeOutput(output: string): string {
-  if (output.trim() === '') return '';
-  const all = stripVTControlCharacters(output).trimEnd();
-  const lines = all.split(/[\r\n]+/);
-  const shown = lines.length > SHOWN_LINES ? lines.toSpliced(SHOWN_LINES / 2, lines.length - SHOWN_LINES, '…') : lines;
-  return ` Its output:${quoteLines(shown)}`;
 }
 
 /** Kills a process and its descendants. A process group of its own would not get the Ctrl-C of the terminal. */

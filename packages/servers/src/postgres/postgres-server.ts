@@ -43,6 +43,7 @@ export function postgresServerIn(
   const { port = 5432, failures = {}, database = 'postgres', always = {}, atTheEnd = {} } = options;
   const watched: CheckedServer = { database, always, atTheEnd, locate };
   const server = realServer(
+    'sql',
     { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
     () => withoutGuards(() => describePostgres(options, base)),
     (link, host, previous) => new PostgresProtocol(watched, link, host, previous),

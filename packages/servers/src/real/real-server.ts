@@ -1,5 +1,5 @@
 /** A real server as a group of a scenario. */
-import type { NodeKind } from '@barksim/sim-core';
+import type { NodeKind, QueryLanguage } from '@barksim/sim-core';
 import {
   deviceProcess,
   emitInProcess,
@@ -13,10 +13,11 @@ import { TERMINATE_SESSIONS } from './relay-contract.ts';
 import { Relay, type CreateProtocol, type Protocol } from './relay.ts';
 import type { ServerSetup } from './server-tape.ts';
 
-let databaseKind: NodeKind<ProcessState> | undefined;
+const databaseKinds: Partial<Record<QueryLanguage, NodeKind<ProcessState>>> = {};
 
 /** `describe` runs before the first run, and so not for commands that only list scenarios. */
 export function realServer(
+  language: QueryLanguage,
   options: ListenOptions,
   describe: () => ServerSetup,
   createProtocol: CreateProtocol<Protocol>,
@@ -29,7 +30,7 @@ export function realServer(
   return Object.assign(server, {
     prepare: (): void => void findSetup().prepare(),
     isReadyMade: true,
-    nodeKind: (databaseKind ??= asDatabase(server.nodeKind)),
+    nodeKind: (databaseKinds[language] ??= asDatabase(server.nodeKind, language)),
   });
 }
 
@@ -45,11 +46,11 @@ export function findRelay(state: ProcessState): Relay | undefined {
   return device instanceof Relay ? device : undefined;
 }
 
-function asDatabase(kind: NodeKind<ProcessState>): NodeKind<ProcessState> {
+function asDatabase(kind: NodeKind<ProcessState>, queryLanguage: QueryLanguage): NodeKind<ProcessState> {
   return {
     ...kind,
     features: [...kind.features, 'database'],
-    inspector: { ...kind.inspector, query: (state, text) => findRelay(state)!.query(text) },
+    inspector: { ...kind.inspector, queryLanguage, query: (state, text) => findRelay(state)!.query(text) },
     terminateSessions: (state) => emitInProcess(state, TERMINATE_SESSIONS),
   };
 }

@@ -81,7 +81,7 @@ export function realRedis(
       return { launch, image: EMPTY };
     },
   };
-  return realServer({ ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS }, () => setup, createProtocol);
+  return realServer('redis', { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS }, () => setup, createProtocol);
 }
 
 function createProtocol(link: ServerLink): Protocol {

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
 import { postgresServer } from '../../src/index.ts';
 import { needPostgres } from '../installed-servers.ts';
-import { bank, client, printedBy, run, scenarioOf } from './run-sql.ts';
+import { bank, client, printedBy, run, scenarioOf, writeFiles } from './run-sql.ts';
 
 beforeEach(needPostgres);
 
@@ -135,6 +135,14 @@ describe('the built-in rules', () => {
     const violation = await violationOf(inOrder('select pg_advisory_lock(42)') + unlock + STAY);
     expect(violation?.property).toBe('database/locks-end');
     expect(violation!.seen).toContain('app has held the advisory lock 42 for');
+  });
+
+  it('miss an advisory lock that only a function takes, but a query of pg_locks finds it', async () => {
+    const folder = writeFiles({ 'take.sql': 'create function take() returns void return pg_advisory_lock(42)' });
+    const [sql, code] = [`${folder}/take.sql`, inOrder('select take()') + STAY];
+    const atTheEnd = { 'no lock': "select * from pg_locks where locktype = 'advisory'" };
+    expect(await violationOf(code, { nodes: { db: postgresServer({ sql }) } })).toBeUndefined();
+    expect((await violationOf(code, { nodes: { db: postgresServer({ sql, atTheEnd }) } }))?.property).toBe('no lock');
   });
 
   it('accept a client that has lost its power inside a transaction', async () => {

@@ -5,7 +5,9 @@ import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { postgresServer } from '../../src/index.ts';
+import { describeOutput } from '../../src/postgres/command-output.ts';
 import { describePostgres } from '../../src/postgres/setup.ts';
+import { listSqlFiles, readUpSection } from '../../src/postgres/sql-files.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { scenarioOf, writeFiles } from './run-sql.ts';
 
@@ -52,12 +54,45 @@ it.each([
   ['1_item_down.sql', '1_item_up.sql', false],
   ['1-item-down.sql', '1-item.sql', false],
   ['2.down.sql', '1.sql', false],
+  ['down.sql', 'up.sql', false],
+  ['U1.1__item.sql', 'V1.1__item.sql', false],
+  ['001.undo.item.sql', '001.do.item.sql', false],
+  ['1.item.rollback.sql', '1.item.sql', false],
+  ['Users__all.sql', '1.sql', true],
   ['2-cool-down.sql', '1-item.sql', true],
   ['2_countdown.sql', '1_item.sql', true],
 ])('decides whether %s beside %s is part of the schema: %s', (file, other, isPart) => {
   const digestWith = (text: string): string =>
     describePostgres({ sql: '.' }, writeFiles({ [file]: text, [other]: '' })).digest;
   expect(digestWith('select 1') !== digestWith('select 2')).toBe(isPart);
+});
+
+it('runs the files of Flyway by version, and the repeatable ones last', () => {
+  const names = ['0-roles.sql', 'V1__a.sql', 'V1.1__b.sql', 'V1_2__c.sql', 'V2__d.sql', 'V10__e.sql', 'R__view.sql'];
+  expect(listSqlFiles(writeFiles(Object.fromEntries(names.map((name) => [name, '']))), '.')).toEqual(names);
+});
+
+it.each([
+  '-- migrate:down transaction:false',
+  '-- +goose Down',
+  '-- +migrate Down',
+  '-- Down Migration',
+  '---- create above / drop below ----',
+])('leaves out the part of a file from %s on', (marker) => {
+  expect(readUpSection(writeFiles({ '1.sql': `up;\r\n${marker}\r\ndown;` }), '1.sql')).toBe('up;\r\n');
+});
+
+it.each([
+  ['{"level":50,"err":{"message":"no \\"item\\"","stack":"at a"},"msg":"failed"}', 'failed: no "item"'],
+  ['{"level":"error","message":"failed","file":"2.sql"}', 'failed {"file":"2.sql"}'],
+  ['{"event":"failed"}', '{"event":"failed"}'],
+  ['Error: no item', 'Error: no item'],
+])('shows the error %s without the routine lines around it', (line, shown) => {
+  const routine = '{"level":30,"msg":"runs"}\n{"event":"step"}\n'.repeat(20);
+  expect(describeOutput(`${routine}${line}\n${routine}`)).toBe(
+    ` Its output, without the routine lines of its log:\n  | ${shown}`,
+  );
+  expect(describeOutput(routine)).toContain('"runs"');
 });
 
 it('notices a change of an included file', () => {

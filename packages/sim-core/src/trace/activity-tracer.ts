@@ -2,6 +2,7 @@
 import type { CrashLoss } from '../engine/node-life.ts';
 import type { SimNode } from '../engine/sim-node.ts';
 import type { NodeId } from '../node-contract.ts';
+import type { NamedFile } from '../node-kind.ts';
 import type { ActivityTrace, OutputRecord } from './call-records.ts';
 import { shownBytes } from './shown-bytes.ts';
 import type { Tracer } from './tracer.ts';
@@ -35,9 +36,11 @@ export class ActivityTracer implements ActivityTrace {
 
   /** Call this before the crash, and its result after it. The line has the files that the crash changed first. */
   beginCrash(node: SimNode, loss: CrashLoss): () => void {
-    const before = readFiles(node);
+    const filesBefore = listFiles(node);
+    const before = contentsOf(filesBefore);
+    const unsyncedEntries = new Map(filesBefore.map(({ path, unsyncedEntry }) => [path, unsyncedEntry]));
     return () => {
-      const after = readFiles(node);
+      const after = contentsOf(listFiles(node));
       const paths = [...new Set([...before.keys(), ...after.keys()])];
       const isKept = (path: string): number => Number(before.get(path) === after.get(path));
       const files = paths
@@ -45,10 +48,12 @@ export class ActivityTracer implements ActivityTrace {
         .slice(0, MAX_FILES)
         .map((path) => {
           const length = isKept(path) === 1 ? MAX_FILE_LENGTH.kept : MAX_FILE_LENGTH.changed;
+          const lostEntry = isKept(path) === 1 ? undefined : unsyncedEntries.get(path);
           return {
             path,
             before: this.#shorten(before.get(path), length),
             after: this.#shorten(after.get(path), length),
+            ...(lostEntry && { lostEntry }),
           };
         });
       this.#tracer.within('crash', { node: node.name, type: loss, data: files });
@@ -65,7 +70,10 @@ export class ActivityTracer implements ActivityTrace {
   }
 }
 
-function readFiles({ nodeKind, disk }: SimNode): Map<string, string> {
-  const files = nodeKind.inspector.filesOf?.(disk.save()) ?? [];
+function listFiles({ nodeKind, disk }: SimNode): readonly NamedFile[] {
+  return nodeKind.inspector.filesOf?.(disk.save()) ?? [];
+}
+
+function contentsOf(files: readonly NamedFile[]): Map<string, string> {
   return new Map(files.flatMap(({ path, bytes }) => (bytes === undefined ? [] : [[path, shownBytes(bytes)]])));
 }

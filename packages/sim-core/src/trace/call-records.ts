@@ -51,6 +51,8 @@ export interface CallUpdate extends Partial<CallStart> {
   readonly id: string;
   /** The id of the request that the caller was handling. */
   readonly parent?: string;
+  /** The number of the explicit transaction that a statement belongs to. */
+  readonly transaction?: number;
   /** The effect of a fault on the call, in words. */
   readonly fault?: string;
   /** The part of a reply that has arrived. */

@@ -1,6 +1,10 @@
 /** Queries a real database as it was at the current event. */
 import { ContractError } from '@barksim/sim-core';
+import type { World } from '@barksim/sim-core/internal';
 import { CommandError, type Command } from '../command.ts';
+
+/** Redis has SELECT too, but it is of no use as a single command. */
+const SQL = /^(?:\(|--|\/\*|(?:select|with|table|values|explain|show|begin|insert|update|delete)\b|set\b.*;)/i;
 
 export const query: Command = {
   names: ['query', 'sql'],
@@ -9,20 +13,17 @@ export const query: Command = {
   summary: 'run SQL, or a command of Redis, in the real database as it is now',
   details: [
     'The query sees what has been committed, and does not change the run. It needs the installed server.',
-    'The node is optional if the scenario has one database.',
+    'The node is optional unless two databases have the language of the query.',
   ],
   examples: ['query select * from account', 'query cache GET user:1'],
   run({ cursor }, [first], line) {
     const databases = cursor.world.nodes.filter(({ nodeKind }) => nodeKind.inspector.query !== undefined);
-    const named = databases.find(({ name }) => name === first);
-    const node = named ?? databases[0];
-    const text = line.replace(named === undefined ? /^\s*\S+/ : /^\s*\S+\s+\S+/, '').trim();
-    if (node === undefined)
+    if (databases.length === 0)
       throw new CommandError('no node is a real database: expected postgresServer() or redisServer({ real: true })');
-    if (text === '' || (named === undefined && databases.length > 1))
-      throw new CommandError(
-        `expected a query, after one of the nodes ${databases.map(({ name }) => name).join(', ')}`,
-      );
+    const named = databases.find(({ name }) => name === first);
+    const text = line.replace(named === undefined ? /^\s*\S+/ : /^\s*\S+\s+\S+/, '').trim();
+    if (text === '') throw new CommandError('expected a query, such as `query select * from account`');
+    const node = named ?? chooseDatabase(databases, text);
     if (!node.isUp)
       throw new CommandError(`${node.name} is down: go to an event before its crash, or after its restart`);
     try {
@@ -32,3 +33,12 @@ export const query: Command = {
     }
   },
 };
+
+/** Returns the only database, or the only one with the language of the text. */
+function chooseDatabase(databases: World['nodes'], text: string): World['nodes'][number] {
+  const language = SQL.test(text) ? 'sql' : 'redis';
+  const fitting = databases.filter(({ nodeKind }) => nodeKind.inspector.queryLanguage === language);
+  const candidates = fitting.length > 0 ? fitting : databases;
+  if (candidates.length === 1) return candidates[0]!;
+  throw new CommandError(`expected one of the nodes ${candidates.map(({ name }) => name).join(', ')} before the query`);
+}

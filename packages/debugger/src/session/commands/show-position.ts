@@ -1,8 +1,10 @@
 import { formatMicros, type ReportedViolation, type TraceLine } from '@barksim/sim-core';
 import type { DebugCursor } from '../../cursor/debug-cursor.ts';
 import { findSteps } from '../../model/find-calls.ts';
+import type { CrashedFile } from '../../model/run-activity.ts';
 import { describeStep, type CallStyle } from '../../rendering/call-text.ts';
 import { changedFields } from '../../rendering/changes.ts';
+import { describeEntryChange } from '../../rendering/file-text.ts';
 import { describeEffect, describeEvent } from '../../rendering/trace-lines.ts';
 import { printable } from '../../report/printable.ts';
 import type { CommandContext } from '../command.ts';
@@ -39,24 +41,24 @@ export function showPosition(context: CommandContext): string[] {
 export function describeActivity(cursor: DebugCursor, style: CallStyle): string[] {
   const { activity } = cursor.model;
   const steps = findSteps(activity, cursor.position);
-  const sizeOf = (content: string | null): string => (content === null ? 'no file' : `${content.length} characters`);
   const losses = activity.crashes
     .filter(({ eventIndex }) => eventIndex === cursor.position)
     .flatMap(({ node, files }) =>
-      files
-        .filter(({ before, after }) => before !== after)
-        .map(
-          ({ path, before, after }) =>
-            `${node} loses writes to ${printable(path)}: ${sizeOf(before)} -> ${sizeOf(after)}`,
-        ),
+      files.filter(({ before, after }) => before !== after).map((file) => printable(`${node} ${describeLoss(file)}`)),
     );
   return [
     ...steps.slice(0, DETAIL_LINES).map((step) => describeStep(step, style)),
     ...(steps.length > DETAIL_LINES
       ? [style.palette.faint(`and ${steps.length - DETAIL_LINES} more (see calls)`)]
       : []),
-    ...losses.slice(0, DETAIL_LINES).map(style.palette.bad),
+    ...[...new Set(losses)].slice(0, DETAIL_LINES).map(style.palette.bad),
   ];
+}
+
+function describeLoss({ path, before, after, lostEntry }: CrashedFile): string {
+  if (lostEntry !== undefined) return `loses ${describeEntryChange(lostEntry)}: the directory was not synced`;
+  const sizeOf = (content: string | null): string => (content === null ? 'no file' : `${content.length} characters`);
+  return `loses writes to ${path}: ${sizeOf(before)} -> ${sizeOf(after)}`;
 }
 
 export function describeViolation(violation: ReportedViolation, { cursor, style }: CommandContext): string[] {

@@ -1,9 +1,8 @@
 /** A violation of a deadline is reported at its first miss. Describes how the same call ends after the run has waited. */
-import { formatMicros, type ReportedViolation } from '@barksim/sim-core';
+import { formatMicros, readLogRecord, type ReportedViolation } from '@barksim/sim-core';
 import type { EventMoment, RunActivity } from '../../model/run-activity.ts';
 import { excerpt } from './excerpts.ts';
 import { isCall, type Fact } from './facts.ts';
-import { readLogRecord } from './log-records.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
 
 const OUTPUT_WIDTH = 160;

@@ -1,5 +1,6 @@
 /** Shortens bodies and the contents of files to the parts that matter. */
 import type { CrashedFile } from '../../model/run-activity.ts';
+import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
 
 const MAX_FILES = 3;
 const FILE_WIDTH = 90;
@@ -38,10 +39,23 @@ function cutAround(text: string, index: number, width: number): string {
   return `${start > 0 ? '…' : ''}${text.slice(start, end)}${end < text.length ? '…' : ''}`;
 }
 
-/** Continues a sentence that starts with the name of the node. */
-export function describeLoss(files: readonly CrashedFile[]): string {
+/** Returns a sentence for lost data, and one for lost changes of directories. Each lacks the name of the node. */
+export function describeLosses(changed: readonly CrashedFile[]): string[] {
+  const written = changed.filter(({ lostEntry }) => lostEntry === undefined);
+  const entries = changed.filter(({ lostEntry }) => lostEntry !== undefined);
+  // A rename changes two files. The new name comes first.
+  entries.sort((left, right) => Number(left.before === null) - Number(right.before === null));
+  const changes = [...new Set(entries.map(({ lostEntry }) => describeEntryChange(lostEntry!)))];
+  const lost = changes.length > MAX_FILES ? `${changes.length} changes of file names` : changes.join(' and ');
+  return [
+    ...(written.length === 0 ? [] : [`loses writes that were not synced: ${listChanges(written)}`]),
+    ...(entries.length === 0 ? [] : [`loses ${lost}, because the directory was not synced: ${listChanges(entries)}`]),
+  ];
+}
+
+function listChanges(files: readonly CrashedFile[]): string {
   const more = files.length > MAX_FILES ? `; and ${files.length - MAX_FILES} more files` : '';
-  return `loses writes that were not synced: ${files.slice(0, MAX_FILES).map(describeChange).join('; ')}${more}`;
+  return files.slice(0, MAX_FILES).map(describeChange).join('; ') + more;
 }
 
 /** Continues a sentence that starts with the name of the node. */
@@ -50,11 +64,6 @@ export function describeFiles(files: readonly CrashedFile[]): string {
     .slice(0, 2 * MAX_FILES)
     .map(({ path, after }) => `${nameOf(path)} with ${quote(after!, 0, FILE_WIDTH / 3)}`);
   return `leaves on its disk: ${named.join('; ')}${files.length > named.length ? '; and more' : ''}`;
-}
-
-/** Calls name a file relative to the working directory of a process. */
-export function nameOf(path: string): string {
-  return path.replace(/^\/app\//, '');
 }
 
 function describeChange({ path, before, after }: CrashedFile): string {

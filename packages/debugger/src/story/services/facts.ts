@@ -1,12 +1,11 @@
 /** Lists everything that the story of a service may tell: calls, output, faults, crashes and restarts. */
-import { findFaultDefinition, formatMicros, type Fault, type TraceLine } from '@barksim/sim-core';
+import { findFaultDefinition, formatMicros, readLogRecord, type Fault, type TraceLine } from '@barksim/sim-core';
 import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { EventMoment, OutputLine, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
 import { explainFault } from '../../rendering/fault-text.ts';
-import { describeFiles, describeLoss } from './excerpts.ts';
-import { readLogRecord } from './log-records.ts';
+import { describeFiles, describeLosses } from './excerpts.ts';
 import { withOwnPlaces } from './own-places.ts';
 
 export interface Moment extends EventMoment {
@@ -173,10 +172,7 @@ function describeCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFil
   const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
   const changed = files.filter(({ before, after }) => before !== after);
   const left = listsFiles ? files.filter(({ before, after }) => after !== null && after === before) : [];
-  const texts = [
-    ...(changed.length > 0 ? [describeLoss(changed)] : []),
-    ...(left.length > 0 ? [describeFiles(left)] : []),
-  ];
+  const texts = [...describeLosses(changed), ...(left.length > 0 ? [describeFiles(left)] : [])];
   return texts.map((text) => ({ kind: 'life', at, node, text: `${node} ${text}` }));
 }
 

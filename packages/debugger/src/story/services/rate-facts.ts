@@ -163,15 +163,19 @@ export class Ratings {
 
   /** Rates the last calls that have changed a file which the last loss affects, also under an earlier name. */
   #rateLostWrites(): void {
-    const loss = this.#lives.findLast(({ text }) => text.includes(' loses writes '));
+    const losses = this.#lives.filter(({ text }) => text.includes(' not synced: '));
+    const loss = losses.at(-1);
     if (loss === undefined) return;
+    const ofLastCrash = losses.filter(({ node, at }) => node === loss.node && at.eventIndex === loss.at.eventIndex);
+    const isLost = (file: string | undefined): boolean =>
+      ofLastCrash.some(({ text }) => text.includes(` ${file} had `));
     const changes = this.#calls
       .filter((fact) => isFileCall(fact) && fact.node === loss.node && fact.at.order < loss.at.order)
       .map((fact) => ({ fact, words: fact.call.title.split(' ') }))
       .filter(({ words }) => words[0] !== 'read');
-    const renamed = changes.filter(({ words }) => words[0] === 'rename' && loss.text.includes(` ${words[3]} had `));
+    const renamed = changes.filter(({ words }) => words[0] === 'rename' && isLost(words[3]));
     const names = new Set(renamed.map(({ words }) => words[1]));
-    const lost = changes.filter(({ words: [, file] }) => names.has(file) || loss.text.includes(` ${file} had `));
+    const lost = changes.filter(({ words: [, file] }) => names.has(file) || isLost(file));
     for (const { fact } of lost.slice(-LOST_WRITES)) this.#raise(fact, LOST_WRITE);
   }
 

@@ -7,6 +7,8 @@ export interface LogRecord {
   readonly place: string;
   /** Whether the level is below that of a warning. */
   readonly isRoutine: boolean;
+  /** The message, and that of the attached error. Missing if the record has no field `err` or `error`. */
+  readonly error?: string;
 }
 
 const JSON_LINE = /^(\{.*\})\s*?( \([^()]+:\d+\))?$/;
@@ -22,7 +24,10 @@ export function readLogRecord(line: string): LogRecord | undefined {
   const { level, msg, message = msg } = fields;
   if (level === undefined || typeof message !== 'string') return undefined;
   const others = Object.entries(fields).filter(([name]) => !COMMON_FIELDS.has(name));
+  const attached = fields['err'] ?? fields['error'];
+  const reason: unknown = Object(attached).message ?? attached;
   return {
+    ...(typeof reason === 'string' && { error: message.includes(reason) ? message : `${message}: ${reason}` }),
     text: others.length === 0 ? message : `${message} ${JSON.stringify(Object.fromEntries(others))}`,
     place,
     isRoutine: typeof level === 'number' ? level < WARNING : typeof level === 'string' && ROUTINE_LEVEL.test(level),

@@ -1,0 +1,32 @@
+/** The command `query` finds its database. `barksim/test/postgres.long.test.ts` queries a real one. */
+import { expect, it } from 'vitest';
+import type { QueryLanguage } from '@barksim/sim-core';
+import type { CommandContext } from '../src/session/command.ts';
+import { query } from '../src/session/commands/query.ts';
+
+/** Each database replies with its name and the text that it has got. */
+function ask(databases: Readonly<Record<string, QueryLanguage>>, text: string): unknown {
+  const nodes = Object.entries(databases).map(([name, queryLanguage]) => {
+    const inspector = { queryLanguage, query: (_state: unknown, asked: string) => [`${name}: ${asked}`] };
+    return { name, isUp: true, nodeKind: { inspector } };
+  });
+  const context = { cursor: { world: { nodes, secrets: { mask: String } } } } as unknown as CommandContext;
+  return query.run(context, text.split(' '), `query ${text}`);
+}
+
+it.each([
+  ['SELECT * from account', 'db: SELECT * from account'],
+  ['set search_path = shop; table account', 'db: set search_path = shop; table account'],
+  ['GET user:1', 'cache: GET user:1'],
+  ['cache select 1', 'cache: select 1'],
+])('sends %s to the database of its language, unless it names one', (text, reply) => {
+  expect(ask({ cache: 'redis', db: 'sql' }, text)).toEqual([reply]);
+});
+
+it('sends any text to the only database', () => {
+  expect(ask({ db: 'sql' }, 'call report()')).toEqual(['db: call report()']);
+});
+
+it('asks for the node if two have the language', () => {
+  expect(() => ask({ cache: 'redis', db1: 'sql', db2: 'sql' }, 'select 1')).toThrow('one of the nodes db1, db2 before');
+});

@@ -1,0 +1,42 @@
+/** Reads the files of a machine from its disk, as `Volume` stores them. For reports and the debugger. */
+import type { DiskSave, EntryChange, NamedFile } from '@barksim/sim-core/internal';
+import type { Table } from './volume.ts';
+
+const EMPTY = new Uint8Array();
+
+export function filesOf({ cells, files }: DiskSave): NamedFile[] {
+  const names = cells.find(([name]) => name === 'names')?.[1];
+  const current = inodesByPath(names?.value as Table | undefined);
+  const durable = inodesByPath(names?.durable as Table | undefined);
+  const contents = new Map(files);
+  const read = (inode: number, image: 'bytes' | 'durable'): Uint8Array =>
+    contents.get(`inode ${inode}`)?.[image] ?? EMPTY;
+  const isSynced = (inode: number): boolean => Buffer.compare(read(inode, 'bytes'), read(inode, 'durable')) === 0;
+  const [addedNames, removedNames] = [namesOnlyIn(current, durable), namesOnlyIn(durable, current)];
+  const findUnsyncedEntry = (path: string): EntryChange | undefined => {
+    if (current.get(path) === durable.get(path)) return undefined;
+    const inode = current.get(path) ?? durable.get(path)!;
+    if (!isSynced(inode)) return undefined;
+    if (current.has(path)) return { from: removedNames.get(inode) ?? null, to: path };
+    return { from: path, to: addedNames.get(inode) ?? null };
+  };
+  return [...new Set([...current.keys(), ...durable.keys()])].sort().map((path) => {
+    const unsyncedEntry = findUnsyncedEntry(path);
+    return {
+      path,
+      bytes: current.has(path) ? read(current.get(path)!, 'bytes') : undefined,
+      durable: durable.has(path) ? read(durable.get(path)!, 'durable') : undefined,
+      ...(unsyncedEntry && { unsyncedEntry }),
+    };
+  });
+}
+
+/** Leaves out directories and links. */
+function inodesByPath(table: Table | undefined): Map<string, number> {
+  return new Map(Object.entries(table?.names ?? {}).filter(([, inode]) => table!.inodes[inode]?.type === 'file'));
+}
+
+/** Returns the paths that lead to another inode in `other`, or to none, by their inode. */
+function namesOnlyIn(inodes: ReadonlyMap<string, number>, other: ReadonlyMap<string, number>): Map<number, string> {
+  return new Map([...inodes].flatMap(([path, inode]) => (other.get(path) === inode ? [] : [[inode, path]])));
+}
