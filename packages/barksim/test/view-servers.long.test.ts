@@ -113,7 +113,7 @@ it('names each step of slow work on standard error', () => {
 
 describe('SQL', () => {
   it('is told by transaction, with who waits for whom', async () => {
-    await page.getByRole('searchbox').fill('transaction');
+    await page.getByRole('searchbox').fill('transaction of');
     const events = page.getByRole('listbox', { name: 'Events' });
     await page.getByRole('searchbox').press('Enter');
     expect(await events.getByRole('option', { selected: true }).innerText()).toContain('transaction');
@@ -122,6 +122,15 @@ describe('SQL', () => {
     expect(text).toMatch(/transaction 4 of bank: .*balance \+ -20 where id = 2 -> 1 row/);
     expect(text).toMatch(/transaction 3 of bank waits for a lock of transaction 4 of bank: .*\+ 10 where id = 2/);
     expect(text).toMatch(/transaction 4 of bank waits for a lock of transaction 3 of bank: .*\+ 20 where id = 1/);
+  });
+
+  it('has the same transactions in the table', async () => {
+    const transactionsOf = (name: string): Promise<string[]> => rowOf(name).locator('.of-transaction').allInnerTexts();
+    expect(await transactionsOf('Duration')).toEqual(['Transaction']);
+    expect(await transactionsOf('begin')).toEqual(['3', '4']);
+    const names = ['select id', 'SET visits', '+ -10', '+ -20', '+ 10', '+ 20'];
+    expect((await Promise.all(names.map(transactionsOf))).flat()).toEqual(['', '', '3', '4', '3', '4']);
+    expect(await select('+ -20')).toContain('bank → db · transaction 4');
   });
 
   it('has its values, its rows and its errors', async () => {

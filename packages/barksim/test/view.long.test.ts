@@ -252,6 +252,18 @@ describe('the page of a failure of Node.js processes', () => {
     expect(await page.getByRole('region', { name: 'Selected request' }).locator('mark').innerText()).toBe('zebra');
   });
 
+  it('has no column for transactions, because the run has none', async (context) => {
+    const { pane } = await openPane(context, 'Requests');
+    expect(await pane.locator('th').allTextContents()).toEqual(['Event', 'Nodes', 'Request', 'Status', 'Duration']);
+  });
+
+  it('opens although its address names no event', async (context) => {
+    const { page } = await openPane(context, 'Requests');
+    await page.evaluate("location.hash = 'event=none'");
+    await page.reload();
+    expect(await page.getByRole('listbox').getByRole('option', { selected: true }).innerText()).toContain('Fault');
+  });
+
   it('shows markup as text', async (context) => {
     for (const name of ['Requests', 'Console', 'Source']) {
       const { page, pane } = await openPane(context, name);

@@ -1,5 +1,5 @@
 /** Describes the events of a service by their calls, where they would only speak of packets. */
-import { shortened, type OverviewEvent, type RunOverview } from '@barksim/debugger';
+import { isLocal, shortened, type OverviewEvent, type RunOverview } from '@barksim/debugger';
 
 const MAX_TITLE = 100;
 
@@ -9,9 +9,10 @@ export function withCallNames(run: RunOverview): RunOverview {
   const tell = (index: number, node: string, text: string): void => {
     sentences.set(index, [...(sentences.get(index) ?? []), { node, text }]);
   };
-  for (const { protocol, node, target, title: whole, start, arrival, end } of run.activity.calls) {
-    const title = shortened(whole, MAX_TITLE);
-    if (protocol === 'file' || protocol === 'sqlite') {
+  for (const call of run.activity.calls) {
+    const { node, target, start, arrival, end } = call;
+    const title = shortened(call.title, MAX_TITLE);
+    if (isLocal(call)) {
       tell(start.eventIndex, node, `${node}: ${title}`);
       continue;
     }

@@ -22,19 +22,7 @@ export function Details({ state }: { state: PageState }): JSX.Element {
   const internals = <Internals state={state} event={event} />;
   return (
     <aside aria-label="Selected event" tabIndex={0}>
-      <h2>
-        {textOf(event, isService)
-          .split(/(->)/)
-          .map((part, at) =>
-            at % 2 === 0 ? (
-              part
-            ) : (
-              <span key={at} class="word">
-                {part}
-              </span>
-            ),
-          )}
-      </h2>
+      <h2>{withWholeArrows(textOf(event, isService))}</h2>
       <p class="meta">
         {`Event ${event.index} of ${events.at(-1)!.index.toLocaleString('en')} at ${formatMicros(event.atMicros)}${isService ? '' : `: ${nameEvent(event)}`}`}
       </p>
@@ -58,6 +46,19 @@ export function Details({ state }: { state: PageState }): JSX.Element {
         internals
       )}
     </aside>
+  );
+}
+
+/** A browser would break a line inside of `->`. */
+function withWholeArrows(text: string): (string | JSX.Element)[] {
+  return text.split(/(->)/).map((part, at) =>
+    at % 2 === 0 ? (
+      part
+    ) : (
+      <span key={at} class="word">
+        {part}
+      </span>
+    ),
   );
 }
 

@@ -76,8 +76,8 @@ async function start(): Promise<void> {
   const state = new PageState(content, simulator);
   const address = new URLSearchParams(location.hash.slice(1));
   const tab = Number(address.get('run') ?? 0);
-  const event = address.get('event');
-  await state.openTab(tab in content.runs ? tab : 0, event === null ? undefined : Number(event));
+  const event = Number.parseInt(address.get('event') ?? '', 10);
+  await state.openTab(tab in content.runs ? tab : 0, Number.isNaN(event) ? undefined : event);
   // Without a run, the plain story stays.
   if (state.tab.value.open === undefined) throw new Error(state.problem.value);
   const app = document.getElementById(APP_ID)!;

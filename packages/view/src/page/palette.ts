@@ -1,4 +1,6 @@
-/** The colors of the canvases. They are those of the style sheet, so that both themes work. */
+/** The colors and the font of the canvases. They are those of the style sheet, so that both themes work. */
+
+export const FONT = 'system-ui, "Segoe UI", "Noto Sans", sans-serif';
 
 const NAMES = ['paper', 'ink', 'soft', 'faint', 'line', 'accent', 'busy', 'bad', 'good', 'fault'] as const;
 

@@ -6,7 +6,7 @@ import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 import { layOutLanes, type LaneLayout } from './lane-layout.ts';
 import { paintLanes } from './paint-lanes.ts';
-import { prepareCanvas, type PageColors } from './palette.ts';
+import { FONT, prepareCanvas, type PageColors } from './palette.ts';
 import { arrangeRows, describeGap, describeServiceGap, findLastAtMost, rowTextOf, type Row } from './rows.ts';
 import { findCause, isFault } from './service/activity.ts';
 import type { PageState } from './state.ts';
@@ -36,7 +36,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     const nameWidths = nodeNames.map((name) => measures.value.name.widthOf(name));
     return layOutLanes(size.value, nameWidths, state.isService.value && !hasRoles);
   });
-  const textOf = (event: OverviewEvent): string => rowTextOf(event, state.level.value, state.words.value);
+  const shownText = (event: OverviewEvent): string => rowTextOf(event, state.level.value, state.words.value);
   const rows = useComputed((): readonly Row[] => {
     const { rem, room } = layout.value;
     const { events, violation } = state.run.value;
@@ -46,7 +46,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
         event.index === violation?.eventIndex
           ? measures.value.violation.countLines(`Violation: ${violation.seen}`, room)
           : 0;
-      return ((measures.value.text.countLines(textOf(event), room) + end) * LINE + 2 * ROW_PADDING) * rem;
+      return ((measures.value.text.countLines(shownText(event), room) + end) * LINE + 2 * ROW_PADDING) * rem;
     };
     return arrangeRows(state.isShown.value, heightOf, GAP * rem);
   });
@@ -146,7 +146,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
               row={row}
               event={events[row.first]!}
               isSelected={row.first === state.selected.value}
-              text={textOf(events[row.first]!)}
+              text={shownText(events[row.first]!)}
               violation={events[row.first]!.index === violation?.eventIndex ? violation.seen : undefined}
               layout={layout.value}
               measures={measures.value}
@@ -159,9 +159,6 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     </div>
   );
 }
-
-/** As in the style sheet. */
-const FONT = 'system-ui, "Segoe UI", "Noto Sans", sans-serif';
 
 function pixels(sizes: Readonly<Record<string, number>>): string {
   return Object.entries(sizes)

@@ -5,12 +5,14 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { RunOverview } from '@barksim/debugger';
 import type { Micros } from '@barksim/sim-core';
 import { paintStrip, STRIP_LEFT, STRIP_RIGHT, stripHeight } from './paint-strip.ts';
-import { prepareCanvas, type PageColors } from './palette.ts';
+import { FONT, prepareCanvas, type PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
 import type { PageState } from './state.ts';
 
 const MIN_SPAN_MICROS = 200;
 const ZOOM_SPEED = 0.002;
+/** The margin before the first event, as a part of the run. */
+const LEAD_PART = 0.02;
 
 interface TimeSpan {
   readonly from: Micros;
@@ -19,7 +21,8 @@ interface TimeSpan {
 
 /** Without the time before the first event. */
 function runUntil({ events }: RunOverview, endMicros: Micros): TimeSpan {
-  const from = Math.floor((events[1]?.atMicros ?? 0) - (endMicros - (events[1]?.atMicros ?? 0)) * 0.02);
+  const firstMicros = events[1]?.atMicros ?? 0;
+  const from = Math.floor(firstMicros - (endMicros - firstMicros) * LEAD_PART);
   return { from: Math.max(0, from), to: Math.max(1, endMicros) };
 }
 
@@ -54,7 +57,7 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
     if (width.value <= STRIP_LEFT + STRIP_RIGHT || run.events.length === 0) return;
     const { risk = [] } = state.tab.value;
     const g = prepareCanvas(canvas.current!, width.value, stripHeight(run, risk));
-    const font = '11px system-ui, "Segoe UI", "Noto Sans", sans-serif';
+    const font = `11px ${FONT}`;
     paintStrip(g, { run, risk, ...view.value, width: width.value, palette: palette.value, font });
   });
   useSignalEffect(() => {

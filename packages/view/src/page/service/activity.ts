@@ -1,12 +1,14 @@
 /** Relates the calls, output and crashes of a run to its events, and searches them. */
-import type {
-  CrashedFile,
-  ExposedValue,
-  OutputLine,
-  OverviewEvent,
-  RunCall,
-  RunCrash,
-  RunOverview,
+import {
+  describeEntryChange,
+  formatLatency,
+  type CrashedFile,
+  type ExposedValue,
+  type OutputLine,
+  type OverviewEvent,
+  type RunCall,
+  type RunCrash,
+  type RunOverview,
 } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
 import type { RunRecording } from '../page-content.ts';
@@ -49,9 +51,11 @@ export function searchItems(items: PaneItems, words: readonly string[]): PaneIte
   if (words.length === 0) return items;
   const has = (...texts: readonly (string | null | undefined)[]): boolean => containsAll(texts.join('\n'), words);
   return {
-    calls: items.calls.filter(({ node, target, title, request, end, fault, partialReply }) => {
+    calls: items.calls.filter(({ node, target, title, request, end, fault, partialReply, transaction }) => {
       const reply = end?.reply ?? partialReply;
-      return has(node, target, title, request.head, request.body, end?.outcome, reply?.head, reply?.body, fault);
+      const contents = [request, reply].flatMap((content) => [content?.head, content?.body]);
+      const partOf = transaction === undefined ? '' : `transaction ${transaction}`;
+      return has(node, target, title, end?.outcome, fault, partOf, ...contents);
     }),
     output: items.output.filter(({ node, text }) => has(node, text)),
     source: items.source.filter(({ text }) => has(text)),
@@ -129,16 +133,13 @@ export function outcomeOf(call: RunCall, run: RunOverview): string {
 /** Such as `0.4 ms`, or `> 2.50 s` for a call that still waits. Empty for one that took no time, or lost its caller. */
 export function durationOf(call: RunCall, run: RunOverview): string {
   const { start, end } = call;
-  if (end !== undefined) return end.atMicros === start.atMicros ? '' : formatDuration(end.atMicros - start.atMicros);
-  return callerEndOf(call, run) === undefined ? `> ${formatDuration(run.endMicros - start.atMicros)}` : '';
+  if (end !== undefined) return end.atMicros === start.atMicros ? '' : formatLatency(end.atMicros - start.atMicros);
+  return callerEndOf(call, run) === undefined ? `> ${formatLatency(run.endMicros - start.atMicros)}` : '';
 }
 
-function formatDuration(micros: number): string {
-  return micros < 999_950 ? `${(micros / 1_000).toFixed(1)} ms` : `${(micros / 1_000_000).toFixed(2)} s`;
-}
-
-export function describeChange({ before, after }: CrashedFile): string {
+export function describeChange({ before, after, lostEntry }: CrashedFile): string {
   if (before === after) return 'unchanged';
+  if (lostEntry !== undefined) return `${describeEntryChange(lostEntry)} is lost: the directory was not synced`;
   if (after === null) return 'lost';
   if (before === null) return 'back again';
   return after === '' ? 'emptied' : 'changed';

@@ -1,6 +1,6 @@
 /** Requests, queries and operations on files: a table of all, and one in detail. */
 import type { JSX } from 'preact';
-import { formatJson, formatSql, type RunCall, type RunOverview } from '@barksim/debugger';
+import { formatBody, isLocal, isStatement, type RunCall, type RunOverview } from '@barksim/debugger';
 import type { CallContent } from '@barksim/sim-core';
 import type { PageState } from '../state.ts';
 import { durationOf, outcomeOf } from './activity.ts';
@@ -9,10 +9,12 @@ import { Marked } from './marked.tsx';
 
 export function CallTable({ state }: { state: PageState }): JSX.Element {
   const { service, words, run } = state;
+  // A search does not move the columns.
+  const hasTransactions = service.items.value.calls.some(({ transaction }) => transaction !== undefined);
   return (
     <ItemTable
       label="Requests"
-      columns={['Nodes', 'Request', 'Status', 'Duration']}
+      columns={['Nodes', ...(hasTransactions ? ['Transaction'] : []), 'Request', 'Status', 'Duration']}
       items={service.found.value.calls}
       index={state.event.value!.index}
       momentOf={({ start }) => start}
@@ -21,11 +23,12 @@ export function CallTable({ state }: { state: PageState }): JSX.Element {
       cellsOf={(call) => (
         <>
           <td class="of-nodes">{nodesOf(call)}</td>
+          {hasTransactions && <td class="of-transaction">{call.transaction}</td>}
           <td class={call.protocol === 'file' ? 'minor' : undefined} title={call.title}>
             <span class="clamped">
               <Marked text={call.title} words={words.value} />
             </span>
-            {call.fault !== undefined && <em>{`Fault: ${call.node} ${call.fault}`}</em>}
+            {call.fault !== undefined && <em>{describeFault(call)}</em>}
           </td>
           <td class="of-status">
             <Outcome call={call} run={run.value} />
@@ -41,6 +44,10 @@ function nodesOf({ node, target, end }: RunCall): string {
   return node === target ? node : `${node} ${end?.outcome === 'pushed' ? '←' : '→'} ${target}`;
 }
 
+function describeFault({ node, fault }: RunCall): string {
+  return `Fault: ${node} ${fault}`;
+}
+
 function Outcome({ call, run }: { call: RunCall; run: RunOverview }): JSX.Element {
   const text = outcomeOf(call, run);
   return (
@@ -52,20 +59,20 @@ function Outcome({ call, run }: { call: RunCall; run: RunOverview }): JSX.Elemen
 
 export function CallDetails({ state, call }: { state: PageState; call: RunCall }): JSX.Element {
   const { service, words, run } = state;
-  const { protocol, title, request, start, arrival, end, fault } = call;
+  const { protocol, title, request, start, arrival, end, fault, transaction } = call;
   const reply = end?.reply ?? call.partialReply;
   const parent = service.items.value.calls.find(({ id }) => id === call.parent);
-  const moments =
-    protocol === 'file' || protocol === 'sqlite' ? [] : Object.entries({ sent: start, arrived: arrival, ended: end });
+  const moments = isLocal(call) ? [] : Object.entries({ sent: start, arrived: arrival, ended: end });
   const isTold = fault !== undefined && state.event.value?.story?.includes(fault) === true;
-  const body = protocol.startsWith('sql') ? formatSql(request.body) : formatJson(request.body);
+  const body = formatBody(call, request, true);
   // The body of a query or a command has all that its title has.
-  const hasTitle = body === '' || (!protocol.startsWith('sql') && protocol !== 'redis');
+  const hasTitle = body === '' || (!isStatement(call) && protocol !== 'redis');
   return (
     <section aria-label="Selected request">
-      <h3>{protocol.startsWith('sql') ? 'Query' : protocol === 'file' ? 'File' : 'Request'}</h3>
+      <h3>{isStatement(call) ? 'Query' : protocol === 'file' ? 'File' : 'Request'}</h3>
       <p class="meta">
         {nodesOf(call)}
+        {transaction !== undefined && ` · transaction ${transaction}`}
         {moments.map(
           ([name, moment]) =>
             moment !== undefined && (
@@ -88,14 +95,14 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
       </p>
       {hasTitle && <pre class="title">{title}</pre>}
       <Content content={{ ...request, body }} words={words.value} />
-      {fault !== undefined && !isTold && <p class="busy">{`Fault: ${call.node} ${fault}`}</p>}
+      {fault !== undefined && !isTold && <p class="busy">{describeFault(call)}</p>}
       <h3>{protocol === 'file' ? 'Result' : 'Reply'}</h3>
       <pre class="title">
         <Outcome call={call} run={run.value} /> <small>{durationOf(call, run.value)}</small>
       </pre>
       {reply !== undefined && (
         <Content
-          content={{ ...reply, body: formatJson(reply.body) }}
+          content={{ ...reply, body: formatBody(call, reply, false) }}
           words={words.value}
           isGrowing={end === undefined}
         />

@@ -16,7 +16,7 @@ export function FilesPane({ state }: { state: PageState }): JSX.Element {
     <>
       {service.found.value.crashes.map((crash) => (
         <section
-          key={`${crash.eventIndex} ${crash.node}`}
+          key={`${crash.eventIndex} ${crash.node} ${crash.loss}`}
           class={crash.eventIndex === event.value?.index ? 'crash current' : 'crash'}
         >
           <button type="button" onClick={() => service.select(crash.eventIndex)}>
