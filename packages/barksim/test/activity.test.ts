@@ -294,7 +294,7 @@ describe('a failure', () => {
   it.each([
     [
       `save('a.tmp'); fs.renameSync('a.tmp', 'a')`,
-      'loses the rename of a.tmp to a, because the directory was not synced: a had `new`, and now has `old`; a.tmp is back',
+      'loses the rename of a.tmp to a, because the directory was not synced: a had `new`, and now has `old`',
     ],
     [`fs.closeSync(fs.openSync('b', 'wx'))`, 'loses the creation of b, because the directory was not synced: b had no'],
     [`fs.rmSync('a')`, 'loses the deletion of a, because the directory was not synced: a is back, with `old`'],

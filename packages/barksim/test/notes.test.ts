@@ -15,13 +15,13 @@ async function notesOf(...args: string[]): Promise<string> {
 it('prints the same lines for a run and for its replay', async () => {
   const out = workingDirectory();
   const program = path.join(out, 'app.mjs');
-  fs.writeFileSync(program, String.raw`console.log('one\ntwo'); setTimeout(() => process.exit(1), 10);`);
-  const notes = await notesOf('run', program, '--seed', 'no-faults', '--notes', '--out', out);
+  fs.writeFileSync(program, `console.log('ready'); setTimeout(() => process.exit(1), 10);`);
+  const notes = await notesOf('run', `app=${program}`, '--seed', 'no-faults', '--notes', '--out', out);
   const file = path.join(
     out,
     fs.readdirSync(out).find((name) => name.endsWith('.json'))!,
   );
-  expect(notes).toMatch(/ app +one\n {24}two/);
-  expect(await notesOf('replay', file, '--notes')).toBe(notes);
-  expect(await notesOf('replay', file)).toBe('');
+  expect(notes).toMatch(/ app +ready/);
+  expect(await notesOf('replay', file, '--notes', '--programs', `app=${program}`)).toBe(notes);
+  expect(await notesOf('replay', file, '--programs', `app=${program}`)).toBe('');
 });

@@ -41,11 +41,7 @@ function describeLine({ style, width }: Terminal, line: TraceLine, nodeNames: re
   const time = style.faint(formatMicros(line.atMicros).padStart(TIME_WIDTH));
   const margin = ' '.repeat(TIME_WIDTH + NODE_WIDTH + 4);
   if (line.kind === 'note') {
-    const parts = String(line.data).split(/\r?\n/);
-    const text = parts
-      .map((part) => wrapped(printable(part), width, margin))
-      .join('\n')
-      .trimStart();
+    const text = wrapped(printable(String(line.data)), width, margin).trimStart();
     return `${time}  ${style.strong((line.node ?? '').padEnd(NODE_WIDTH))}  ${text}`;
   }
   return `${time}  ${style.bad(describeTraceLine(line, nodeNames))}`;

@@ -42,7 +42,7 @@ export function listSqlFiles(base: string, name: string): string[] {
   );
 }
 
-/** Flyway runs `V1` before `V1.1`, whatever their folders are, and repeatable files last. Other files keep their places. */
+/** Flyway runs `V1` before `V1.1`, in any folders, and repeatable files last. Other files keep their places. */
 function inOrderOfFlyway(files: readonly string[]): string[] {
   const isOfFlyway = (file: string): boolean => FLYWAY_NAME.test(path.posix.basename(file));
   const keyOf = (file: string): string => {
