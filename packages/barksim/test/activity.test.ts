@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
+import zlib from 'node:zlib';
 import {
   DebugCursor,
   describeFailure,
@@ -21,7 +22,7 @@ import {
   type Fault,
   type Scenario,
 } from '@barksim/sim-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 /* oxlint-disable no-restricted-imports -- test support has no entry */
 import { answerTo } from '../../debugger/test/support/debug-script.ts';
 import { Editor } from '../../debugger/test/support/editor.ts';
@@ -147,6 +148,26 @@ it('a request may be refused, be given up, or wait', async () => {
     'GET /two -> 200 @two',
   ]);
   expect([activity.calls[2]!.partialReply?.body, activity.calls[3]!.end?.reply?.body]).toEqual(['news', 'two']);
+});
+
+it('a compressed body in many pieces is decoded once, with its credentials masked', async () => {
+  const server = `
+    import http from 'node:http';
+    import { setTimeout as sleep } from 'node:timers/promises';
+    import zlib from 'node:zlib';
+    http.createServer(async (request, response) => {
+      response.writeHead(200, { 'content-encoding': 'gzip' });
+      for (const byte of zlib.gzipSync('{"password":"correct-horse","items":[1,2,3]}')) {
+        response.write(Buffer.of(byte));
+        await sleep(5);
+      }
+    }).listen(80);`;
+  const client = `import http from 'node:http'; http.get('http://server/');`;
+  const unzip = vi.spyOn(zlib, 'unzipSync');
+  onTestFinished(() => unzip.mockRestore());
+  const { calls } = await record({ server, client });
+  expect(calls[0]!.partialReply?.body).toBe('{"password":"*************","items":[1,2,3]}');
+  expect(unzip).toHaveBeenCalledOnce();
 });
 
 it('a command that waits in the pool of a package has its own line, not that of the release', async () => {

@@ -1,5 +1,6 @@
 /** Builds the activity of a run from its trace. */
 import type {
+  CallBodies,
   CallEnd,
   CallStart,
   CallUpdate,
@@ -18,6 +19,7 @@ const ACTIVITY_STEP = 2 ** -14;
 /** Executes the run once more. A run of state machines has no activity. */
 export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>, violation?: ReportedViolation): RunActivity {
   const calls = new Map<string, RunCall>();
+  const bodies = new Map<string, () => CallBodies>();
   const output: OutputLine[] = [];
   const crashes: RunCrash[] = [];
   let [lastIndex, position] = [0, 0];
@@ -30,22 +32,18 @@ export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>, violat
     if (kind === 'crash')
       crashes.push({ ...moment, node, loss: type as RunCrash['loss'], files: data as CrashedFile[] });
     if (kind !== 'call') return;
-    const { id, ...facts } = data as CallUpdate;
+    const { id, readBodies, ...facts } = data as CallUpdate;
+    if (readBodies !== undefined) return void bodies.set(id, readBodies);
     if (facts.handlerPlaces !== undefined && eventIndex > (violation?.eventIndex ?? Infinity)) return;
     if (type === 'start') return void calls.set(id, { ...(data as CallStart), node, start: moment });
-    const { partialReply, ...call } = calls.get(id)!;
+    const call = calls.get(id)!;
     if (type === 'end') calls.set(id, { ...call, end: { ...moment, ...(facts as Omit<CallEnd, 'id'>) } });
-    else
-      calls.set(id, {
-        ...call,
-        ...(partialReply && { partialReply }),
-        ...facts,
-        ...(type === 'arrival' && { arrival: moment }),
-      });
+    else calls.set(id, { ...call, ...facts, ...(type === 'arrival' && { arrival: moment }) });
   };
   timeline.traceActivity(trace, (world) => {
     if (world.eventCount === violation?.eventIndex) holdings = listHoldings(world, violation);
   });
+  for (const [id, read] of bodies) calls.set(id, { ...calls.get(id)!, ...read() });
   return { calls: [...calls.values()], output, crashes, ...(holdings && { holdings }) };
 }
 

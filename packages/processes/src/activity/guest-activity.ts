@@ -105,8 +105,8 @@ export class GuestActivity {
     return [...this.#guest.requests.unfinished];
   }
 
-  mask(text: string): string {
-    return this.#guest.mask(text);
+  mask<Value>(value: Value): Value {
+    return this.#guest.mask(value);
   }
 
   dispose(): void {

@@ -21,12 +21,9 @@ class Message {
     this.head = head;
   }
 
-  /** Returns whether the bytes are kept. */
-  add(bytes: string): boolean {
+  add(bytes: string): void {
     this.length += bytes.length;
-    if (this.#body.length >= MAX_KEPT_BYTES) return false;
     this.#body += bytes.slice(0, MAX_KEPT_BYTES - this.#body.length);
-    return true;
   }
 
   get content(): CallContent {
@@ -68,20 +65,28 @@ class Exchange {
 
   addToRequest(bytes: string): void {
     this.#request.add(bytes);
-    this.#call.update({ request: this.#request.content });
+    this.#noteGrowth();
   }
 
   beginResponse(status: string, head: string): void {
     this.status = status;
     this.response = new Message(head);
-    this.#call.update({ partialReply: this.response.content });
+    this.#noteGrowth();
   }
 
   /** `read` counts the reads of the connection. */
   addToResponse(bytes: string, read: number): void {
     if (read !== this.#lastRead) this.#pieces += 1;
     this.#lastRead = read;
-    if (this.response?.add(bytes) === true) this.#call.update({ partialReply: this.response.content });
+    this.response?.add(bytes);
+    this.#noteGrowth();
+  }
+
+  #noteGrowth(): void {
+    this.#call.updateBodies(() => ({
+      request: this.#request.content,
+      ...(this.response !== undefined && !this.#call.hasEnded && { partialReply: this.response.content }),
+    }));
   }
 
   complete(): void {

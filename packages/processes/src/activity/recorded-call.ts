@@ -1,5 +1,12 @@
 /** A call in the trace of a run's activity. */
-import { shownBytes, type CallContent, type CallStart, type CallUpdate, type SourcePlace } from '@barksim/sim-core';
+import {
+  shownBytes,
+  type CallBodies,
+  type CallContent,
+  type CallStart,
+  type CallUpdate,
+  type SourcePlace,
+} from '@barksim/sim-core';
 import type { IncomingRequest } from '../checks/incoming-requests.ts';
 import { placeOfCall } from '../loader/source-positions.ts';
 import type { GuestActivity } from './guest-activity.ts';
@@ -48,12 +55,24 @@ export class RecordedCall {
     });
   }
 
-  update({ request, partialReply, ...facts }: Omit<CallUpdate, 'id'>): void {
+  update({ request, ...facts }: Omit<CallUpdate, 'id'>): void {
     this.#activity.trace.addCall(this.#activity.node, 'update', {
       id: this.id,
       ...facts,
       ...(request && { request: this.#shorten(request) }),
-      ...(partialReply && { partialReply: this.#shorten(partialReply) }),
+    });
+  }
+
+  /** Notes that a body has grown. `read` is called at most once, however many pieces follow. */
+  updateBodies(read: () => CallBodies): void {
+    this.update({
+      readBodies: () => {
+        const { request, partialReply } = read();
+        return this.#activity.mask({
+          request: this.#shorten(request),
+          ...(partialReply && { partialReply: this.#shorten(partialReply) }),
+        });
+      },
     });
   }
 

@@ -1,4 +1,4 @@
-/** The trace lines about calls and output. Plain JSON. Only `Timeline.traceActivity` records them. */
+/** The trace lines about calls and output. Plain JSON, except `readBodies`. Only `Timeline.traceActivity` records them. */
 
 /** A line of the user's code. */
 export interface SourcePlace {
@@ -46,6 +46,13 @@ export interface CallEnd {
   readonly reply?: CallContent;
 }
 
+/** The bodies of a call, as far as they have been seen. */
+export interface CallBodies {
+  readonly request: CallContent;
+  /** The part of a reply that has arrived. Missing after the end of the call. */
+  readonly partialReply?: CallContent;
+}
+
 /** The data of a line of the type `update`: what has become known about a call since its start. */
 export interface CallUpdate extends Partial<CallStart> {
   readonly id: string;
@@ -55,8 +62,8 @@ export interface CallUpdate extends Partial<CallStart> {
   readonly transaction?: number;
   /** The effect of a fault on the call, in words. */
   readonly fault?: string;
-  /** The part of a reply that has arrived. */
-  readonly partialReply?: CallContent;
+  /** Set if a body has grown. Decoding takes time, so a reader calls only the last of these functions, after the run. */
+  readonly readBodies?: () => CallBodies;
   /** The user's line that the handler of the request has reached at its target, and then the callers of that line. */
   readonly handlerPlaces?: readonly SourcePlace[];
 }
