@@ -53,3 +53,11 @@ it('lets a timeline go through the overtime, from checkpoints', () => {
   expect(timeline.worldAt(timeline.totalEvents).fingerprint.toString()).toBe(timeline.fingerprint);
   expect(timeline.worldAt(timeline.indexAt(20.1 * SECOND)).view.stateOf(0)).toEqual({ seconds: 20 });
 });
+
+it('cuts the overtime short only if the run has the miss of a known violation', () => {
+  const [violation] = runSeed(holdsAfter(1_000), '1').violations;
+  const short = runSeed(holdsAfter(1_000), '1', { shortOvertime: { violation: violation!, laterEvents: 6 } });
+  expect(short).toMatchObject({ violations: [violation], events: violation!.eventIndex + 6 });
+  const other = { violation: { ...violation!, eventIndex: 1 }, laterEvents: 0 };
+  expect(runSeed(holdsAfter(30), '1', { shortOvertime: other }).verdict).toBe('pass');
+});

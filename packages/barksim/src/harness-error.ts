@@ -1,9 +1,6 @@
 /** Errors that end a command early. `command-line.ts` turns them into messages and exit statuses. */
 import { UsageError } from './usage-error.ts';
 
-/** Ctrl-C has stopped a run. */
-export class Interruption extends Error {}
-
 /** barksim or a scenario has failed. The message says what could not be done, and `cause` why. */
 export class HarnessError extends Error {
   /** The result for `--json`, without the error. */
@@ -23,6 +20,6 @@ export function isUsageError(error: unknown): error is Error {
 /** Returns a rejection handler, which turns unexpected errors into a HarnessError. */
 export function asHarnessError(message: string, result: object = {}): (error: unknown) => never {
   return (error) => {
-    throw isUsageError(error) || error instanceof Interruption ? error : new HarnessError(message, error, result);
+    throw isUsageError(error) ? error : new HarnessError(message, error, result);
   };
 }

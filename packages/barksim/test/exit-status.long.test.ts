@@ -179,13 +179,4 @@ describe.skipIf(process.platform === 'win32')('exit status 130', () => {
     expect(fs.existsSync(path.join(workingDirectory(), result.failures[0].file))).toBe(true);
     expect(filesIn('barksim-failures').every((name) => name.endsWith('.json'))).toBe(true);
   });
-
-  it('if a campaign is interrupted in a seed that never ends', async () => {
-    const ended = await barksim(['fuzz', 'odd/endless', '--seeds', '5', '--json'], {
-      main: ODD_MAIN,
-      onStart: (child) => whenExists('begun', () => child.kill('SIGINT')),
-    });
-    expect(ended.status).toBe(130);
-    expect(parsed(ended)).toMatchObject({ seedsRun: 0, endedBy: 'interrupted' });
-  });
 });

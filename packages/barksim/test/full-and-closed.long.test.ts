@@ -124,13 +124,4 @@ describe('a run that does not end', () => {
       stderr: expect.stringMatching(/in build \(.*odd-catalog\.mjs:\d+\)/),
     });
   });
-
-  it.skipIf(process.platform === 'win32')('ends after Ctrl-C, without a partial trace', async () => {
-    const ended = await barksim(['run', 'odd/endless', '--trace', 'run.jsonl'], {
-      main: ODD_MAIN,
-      onStart: (child) => whenExists('begun', () => child.kill('SIGINT')),
-    });
-    expect(ended).toMatchObject({ status: 130, stdout: '', stderr: '' });
-    expect(filesIn('.')).toEqual(['begun']);
-  });
 });

@@ -102,7 +102,7 @@ async function select(name: string): Promise<string> {
 }
 
 it('names each step of slow work on standard error', () => {
-  expect(progress!.match(/(?<=^writing the page: run as found, )[^,]+/gm)).toEqual([
+  expect([...new Set(progress!.match(/(?<=^writing the page: run as found, )[^,]+/gm))]).toEqual([
     'loading',
     'running',
     'telling the story',

@@ -12,6 +12,7 @@ export type * from './narrator.ts';
 export type * from './trace/call-records.ts';
 export { NO_EXCEPTION, runSeed } from './run-seed.ts';
 export { callFromEventLoop } from './engine/event-loop.ts';
+export { listenToHeartbeat, type Heartbeat } from './engine/heartbeat.ts';
 export { allowsOvertime, NO_FAULTS, usualEndMicros } from './engine/build-world.ts';
 export { ContractError, ScenarioError } from './engine/contract-error.ts';
 export { callOptions, checkArguments, rememberCaller, rememberStack } from './engine/call-site.ts';

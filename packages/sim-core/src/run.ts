@@ -10,6 +10,17 @@ import type { Micros } from './time.ts';
 /** The result of a run. `inconclusive`: there was no violation, but a check gave up or was skipped. */
 export type Verdict = 'pass' | 'violation' | 'inconclusive';
 
+/**
+ * Spares most of the overtime when a failure runs again. A check that never holds is reported at its first miss, and
+ * the wait for that verdict may have many times as many events. A run that has no such miss is not affected.
+ */
+export interface ShortOvertime {
+  /** The result of a complete run. If the same event misses the same check, it becomes the result of this run. */
+  readonly violation: ReportedViolation;
+  /** The run ends at the first check that is at least this many events after the miss. */
+  readonly laterEvents: number;
+}
+
 /** Options of a run. */
 export interface RunOptions {
   /** Ends the run at this virtual time. Default: the duration of the scenario, and any overtime that its checks need. */
@@ -18,6 +29,7 @@ export interface RunOptions {
   readonly maxEvents?: number;
   /** Whether observers check the end of the run. They may fail only because it was cut short. Default: true. */
   readonly checksEnd?: boolean;
+  readonly shortOvertime?: ShortOvertime;
   /** Id of a known bug to plant. */
   readonly bug?: string;
   /** Runs this plan instead of drawing one from the seed. */

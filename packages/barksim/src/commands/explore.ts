@@ -100,7 +100,7 @@ function search(
         const { done, value } = steps.next();
         const wallMillis = performance.now() - startedAt;
         if (done === true) return { result: value, wallMillis };
-        onProgress({ ...value, wallMillis });
+        onProgress(value);
         // Lets signals arrive.
         await new Promise(setImmediate);
         if (signal.aborted) return { result: undefined, wallMillis };

@@ -19,7 +19,6 @@ import {
   type SeedSequence,
 } from '@barksim/fuzzer';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { Interruption } from '../harness-error.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../input/option-values.ts';
 import { replayRecordedFile } from '../input/recorded-file.ts';
 import { failuresByProperty, type CampaignReport, type RecordedFailure } from '../output/campaign-report.ts';
@@ -27,7 +26,7 @@ import { checkCodeCoverage } from '../output/code-coverage.ts';
 import { checkOutDirectory, describeFileError, saveFailure } from '../output/out-directory.ts';
 import { SHOWN_PER_PROPERTY } from '../output/campaign-text.ts';
 import { pageFileOf, renderFailurePage } from '../output/failure-page.ts';
-import { createProgress, withProgress } from '../output/progress.ts';
+import { createProgress, withProgress, withRunProgress } from '../output/progress.ts';
 import { printError, printHarnessError } from '../output/terminal.ts';
 import { runCampaign } from '../runs.ts';
 import { UsageError } from '../usage-error.ts';
@@ -90,7 +89,10 @@ export const fuzzCommand = defineCommand({
     ['$0 fuzz barkfs/swarm --time 30s --reporter junit=results.xml', 'Run in a CI job'],
     ['$0 fuzz raft/swarm --time 10m --shard 2/4', 'Run in the second of four CI jobs'],
   ],
-  execute: async (context, args) => fuzz(readPlan(await openScenario(context, args.scenario, args), args)),
+  async execute(context, args) {
+    const plan = readPlan(await openScenario(context, args.scenario, args), args);
+    return untilInterrupted((signal) => fuzz({ ...plan, signal }));
+  },
 });
 
 interface FuzzPlan extends OpenScenario {
@@ -100,9 +102,11 @@ interface FuzzPlan extends OpenScenario {
   readonly options: SeedOptions;
   readonly workers: number;
   readonly out: string;
+  /** Aborted by Ctrl-C or SIGTERM. */
+  readonly signal: AbortSignal;
 }
 
-function readPlan(opened: OpenScenario, args: FuzzArguments): FuzzPlan {
+function readPlan(opened: OpenScenario, args: FuzzArguments): Omit<FuzzPlan, 'signal'> {
   const { shard } = args;
   const usualCount = opened.isPrograms ? DEFAULT_SEEDS_OF_PROGRAMS : DEFAULT_SEEDS;
   const seeds = args.seeds ?? firstSeeds(args.time === undefined ? usualCount : undefined);
@@ -131,20 +135,21 @@ async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
   let recorded: RecordedFailure[];
   let result: CampaignResult;
   try {
-    recorded = await replayRecorded(plan);
+    recorded = await withRunProgress(terminal, 'replaying saved failures', () => replayRecorded(plan));
     result = await runPlan(plan, files);
     if (result.broken?.isUsageError === true) throw new UsageError(result.broken.message);
   } catch (error) {
-    if (error instanceof UsageError || error instanceof Interruption) throw error;
+    if (error instanceof UsageError) throw error;
     reports.reportError(scenario.name, printHarnessError(terminal, `cannot fuzz ${scenario.name}`, error));
     return EXIT.harness;
   }
   const isSaved = await callFromEventLoop(() => saveShard(plan, result, files));
   const { failures, smallFiles } = await shrinkFirstFailures(plan, result, recorded, files);
-  // No pages in the project, where the failure files are kept as tests.
-  if (args.out !== undefined) await writePages(plan, result, files, smallFiles);
   const campaign = { result: { ...result, failures }, recorded, files, smallFiles, options, workers };
   const status = reports.report(scenario, campaign);
+  // No pages in the project, where the failure files are kept as tests. They come last, because they may take long.
+  if (args.out !== undefined) await writePages(plan, result, files, smallFiles);
+  if (plan.signal.aborted) return EXIT.interrupted;
   return isSaved ? status : EXIT.harness;
 }
 
@@ -172,7 +177,7 @@ async function replayRecorded({
 
 /** Runs the campaign. Saves each failure as soon as it is found, so that an interruption loses none. */
 function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignResult> {
-  const { terminal, scenario, workers, catalogUrl, args } = plan;
+  const { terminal, scenario, workers, catalogUrl, args, signal } = plan;
   const { shard, time: timeBudgetMillis } = args;
   const seeds = shard === undefined ? plan.seeds : seedsOfShard(plan.seeds, shard);
   const save = ({ seed, failure }: CampaignFailure): void => {
@@ -180,23 +185,21 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignRe
     if (file !== undefined) files.set(seed, file);
   };
   return withProgress(createProgress(terminal, { seeds: seeds.count, timeBudgetMillis }), (onProgress) =>
-    untilInterrupted((signal) =>
-      runCampaign({
-        scenario,
-        seeds,
-        isShard: shard !== undefined,
-        run: plan.options,
-        returnsBroken: true,
-        bail: args.bail === true,
-        codeCoverage: args.coverage === true,
-        workers: { count: workers, catalogUrl, seedLimitMillis: args['seed-time'] ?? SEED_LIMIT_MILLIS },
-        signal,
-        onProgress,
-        onFailure: save,
-        ...(timeBudgetMillis !== undefined && { timeBudgetMillis }),
-        ...(args.verify === true && { verify: { every: args['verify-every'] ?? DEFAULT_VERIFY_EVERY, catalogUrl } }),
-      }),
-    ),
+    runCampaign({
+      scenario,
+      seeds,
+      isShard: shard !== undefined,
+      run: plan.options,
+      returnsBroken: true,
+      bail: args.bail === true,
+      codeCoverage: args.coverage === true,
+      workers: { count: workers, catalogUrl, seedLimitMillis: args['seed-time'] ?? SEED_LIMIT_MILLIS },
+      signal,
+      onProgress,
+      onFailure: save,
+      ...(timeBudgetMillis !== undefined && { timeBudgetMillis }),
+      ...(args.verify === true && { verify: { every: args['verify-every'] ?? DEFAULT_VERIFY_EVERY, catalogUrl } }),
+    }),
   );
 }
 
@@ -205,7 +208,7 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignRe
  * recorded failure violates, because it is small already.
  */
 async function shrinkFirstFailures(
-  { terminal, scenario, args }: FuzzPlan,
+  { terminal, scenario, args, signal }: FuzzPlan,
   result: CampaignResult,
   recorded: readonly RecordedFailure[],
   files: ReadonlyMap<string, string>,
@@ -216,17 +219,15 @@ async function shrinkFirstFailures(
   if (!args.shrink || result.endedBy === 'interrupted' || result.nondeterministic.length > 0)
     return { failures: result.failures, smallFiles };
   const known = recorded.map(({ failure }) => failure?.violation.property);
-  await untilInterrupted(async (signal) => {
-    for (const [{ seed, property, failure }] of failuresByProperty(result).values()) {
-      const file = files.get(seed);
-      if (failure === undefined || file === undefined || signal.aborted || known.includes(property)) continue;
-      const small = await shrinkWithProgress(terminal, scenario, failure, { signal });
-      const smallFile = small && saveShrunk(terminal, file, small);
-      if (smallFile === undefined) continue;
-      shrunk.set(seed, small as Failure);
-      smallFiles.set(seed, smallFile);
-    }
-  });
+  for (const [{ seed, property, failure }] of failuresByProperty(result).values()) {
+    const file = files.get(seed);
+    if (failure === undefined || file === undefined || signal.aborted || known.includes(property)) continue;
+    const small = await shrinkWithProgress(terminal, scenario, failure, { signal });
+    const smallFile = small && saveShrunk(terminal, file, small);
+    if (smallFile === undefined) continue;
+    shrunk.set(seed, small as Failure);
+    smallFiles.set(seed, smallFile);
+  }
   const failures = result.failures.map((each) => ({ ...each, failure: shrunk.get(each.seed) ?? each.failure }));
   return { failures, smallFiles };
 }
@@ -242,7 +243,7 @@ async function writePages(
   const named = [...failuresByProperty(result).values()].flatMap((failures) => failures.slice(0, SHOWN_PER_PROPERTY));
   for (const { seed } of named) {
     const file = files.get(seed);
-    if (file === undefined) continue;
+    if (file === undefined || plan.signal.aborted) continue;
     try {
       const shown = [smallFiles.get(seed) ?? [], file].flat() as [string];
       writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown));

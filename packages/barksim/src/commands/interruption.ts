@@ -1,18 +1,37 @@
-import { EXIT } from '../exit-status.ts';
+/** Ctrl-C and SIGTERM. Outside of these functions they have no handler, and end the process at once. */
+import { Worker } from 'node:worker_threads';
+import type { SignalNews, SignalPolicy } from './signal-thread.ts';
 
-const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
+const GRACE_MILLIS = 5_000;
 
-/** Runs `work`. The first Ctrl-C aborts its signal, so that it can report what it has. The second one exits. */
-export async function untilInterrupted<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+/**
+ * Runs `work`. The first Ctrl-C or SIGTERM aborts its signal, so that it can report what it has. The process ends if
+ * `work` takes more than five seconds for that, or at the second signal.
+ */
+export function untilInterrupted<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  return withSignalThread({ graceMillis: GRACE_MILLIS }, work);
+}
+
+/** Runs `work`, which writes a file. Ctrl-C and SIGTERM delete the file, and end the process. */
+export function whileWriting<T>(unfinished: string, work: () => Promise<T>): Promise<T> {
+  return withSignalThread({ graceMillis: 0, unfinished }, work);
+}
+
+async function withSignalThread<T>(policy: SignalPolicy, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const interruption = new AbortController();
-  const interrupt = (): void => {
-    if (interruption.signal.aborted) process.exit(EXIT.interrupted);
-    interruption.abort();
-  };
-  for (const signal of SIGNALS) process.on(signal, interrupt);
+  const program = new URL('../../dist/commands/signal-thread.js', import.meta.url);
+  // Without NODE_OPTIONS, whose modules would only take time to load.
+  const thread = new Worker(program, { workerData: policy, execArgv: ['--expose-internals'], env: {} });
+  await new Promise<void>((resolve) => {
+    thread.on('message', (news: SignalNews) => (news === 'listening' ? resolve() : interruption.abort()));
+    // On a version of Node.js without this private module, signals end the process at once.
+    thread.on('error', () => resolve());
+  });
+  thread.unref();
   try {
     return await work(interruption.signal);
   } finally {
-    for (const signal of SIGNALS) process.removeListener(signal, interrupt);
+    thread.ref();
+    await thread.terminate();
   }
 }

@@ -1,8 +1,8 @@
 /** Runs a seed in this thread, with a time limit and an optional trace. */
 import { describeEndlessRun, runPrepared, SEED_LIMIT_MILLIS, type RunToLimit } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
-import { Interruption } from '../harness-error.ts';
 import type { TraceFile } from '../output/trace-file.ts';
+import { whileWriting } from './interruption.ts';
 
 /** If the run does not end, it runs again to find the loop. */
 export interface LimitedRun extends RunToLimit {
@@ -13,13 +13,18 @@ export interface LimitedRun extends RunToLimit {
 }
 
 /**
- * Calls `work`, which executes the run. Rejects with Interruption after Ctrl-C, and with a text if the run does not end.
+ * Calls `work`, which executes the run. Rejects with a text if the run does not end.
  * Completes the trace, or discards it if the run has no result.
  */
-export async function runLimited<Result>(run: LimitedRun, work: () => Result): Promise<Result> {
+export function runLimited<Result>(run: LimitedRun, work: () => Result): Promise<Result> {
+  const unfinished = run.trace?.unfinished;
+  return unfinished === undefined ? execute(run, work) : whileWriting(unfinished, () => execute(run, work));
+}
+
+async function execute<Result>(run: LimitedRun, work: () => Result): Promise<Result> {
   const { scenario, seed, options, catalogUrl, trace, limitMillis = SEED_LIMIT_MILLIS } = run;
   // The reader of a pipe can block the run, so it has no time limit.
-  const limit = trace?.isDirect === true ? undefined : limitMillis;
+  const limit = trace !== undefined && trace.unfinished === undefined ? undefined : limitMillis;
   const ended = await callFromEventLoop(() => runPrepared(run, work, limit)).catch((error: unknown) => {
     trace?.discard();
     throw error;
@@ -29,7 +34,6 @@ export async function runLimited<Result>(run: LimitedRun, work: () => Result): P
     return ended.result;
   }
   trace?.discard();
-  if (ended.end === 'interrupted') throw new Interruption();
   // oxlint-disable-next-line typescript/only-throw-error -- the stack of an error would hide that of the loop
   throw await describeEndlessRun(scenario, seed, options, catalogUrl, limitMillis);
 }

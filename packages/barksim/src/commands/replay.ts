@@ -13,6 +13,7 @@ import { isRecordingFolder } from '../input/recording-folder.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { Narration } from '../output/narration.ts';
 import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
+import { withRunProgress } from '../output/progress.ts';
 import { describeReplay, outcomeOf, replayAsJson } from '../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
@@ -95,7 +96,9 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   const limit: Limiter = (run, work) => runLimited({ ...run, catalogUrl, limitMillis: args['seed-time'] }, work);
   const startedAt = performance.now();
   const seed = failure.failingSeed?.seed ?? null;
-  const { replay: replayed, similar } = await replayAndSearch(scenario, failure, limit, { trace, narration })
+  const { replay: replayed, similar } = await withRunProgress(terminal, 'replaying', () =>
+    replayAndSearch(scenario, failure, limit, { trace, narration }),
+  )
     .catch(asHarnessError(`cannot replay ${file}`, { scenario: failure.scenario, seed, outcome: 'error' }))
     .finally(() => narration?.print(terminal, { scenario, seed: failure.seed, options: replayOptions(failure) }));
   const directory = args.out ?? path.dirname(file);

@@ -3,8 +3,6 @@ import { performance } from 'node:perf_hooks';
 import { describeFailure, payloadDescriberOf, storyInLines, withStory } from '@barksim/debugger';
 import {
   callFromEventLoop,
-  failureOf,
-  LAST_EVENTS_KEPT,
   NO_FAULTS,
   runSeed,
   type Failure,
@@ -12,9 +10,11 @@ import {
   type Verdict,
 } from '@barksim/sim-core/internal';
 import {
+  examineFailure,
   findDivergence,
   findRunGaps,
   findSkippedChecks,
+  firstRunOf,
   type Divergence,
   type Gap,
   type SeedOptions,
@@ -27,6 +27,7 @@ import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../ou
 import { replayLine, runLine } from '../output/command-lines.ts';
 import { Narration, tracingFor } from '../output/narration.ts';
 import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
+import { withRunProgress } from '../output/progress.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
@@ -120,7 +121,7 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   const narration = plan.isNarrated ? new Narration() : undefined;
   const tracing = tracingFor({ trace: plan.trace, narration });
   const work = (): RunReport => runSeed(scenario, seed, { ...options, codeCoverage, ...tracing });
-  const report = await runLimited(plan, work)
+  const report = await withRunProgress(terminal, 'running', () => runLimited(plan, work))
     .catch(
       asHarnessError(`cannot run ${scenario.name}, seed ${seed}`, {
         ...identity(plan),
@@ -130,7 +131,9 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
     )
     .finally(() => narration?.print(terminal, plan));
   const wallMillis = Math.round(performance.now() - startedAt);
-  const outcome = await callFromEventLoop(() => examine(terminal, plan, report, wallMillis));
+  const outcome = await withRunProgress(terminal, 'running again', () =>
+    callFromEventLoop(() => examine(terminal, plan, report, wallMillis)),
+  );
   const saved = report.codeCoverage && saveCodeCoverage(scenario.name, report.codeCoverage);
   if (isJson) printJson(terminal, { ...asJson(plan, outcome), codeCoverage: saved });
   else printOutcome(terminal, plan, outcome);
@@ -150,21 +153,15 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
 /** Runs the seed again if it failed or if the run is strict. Saves the failure. */
 function examine(terminal: Terminal, plan: RunPlan, report: RunReport, wallMillis: number): RunOutcome {
   const { scenario, seed, options, out } = plan;
-  const isFailing = report.verdict === 'violation';
-  const gaps = isFailing ? [] : gapsOf(plan, report);
-  if (!isFailing && options.strict !== true)
-    return { report, wallMillis, gaps, failure: undefined, file: undefined, divergence: undefined };
-  const second = runSeed(scenario, seed, isFailing ? { ...options, lastEvents: LAST_EVENTS_KEPT } : options);
-  const found = isFailing ? failureOf(scenario, second, options) : undefined;
+  if (report.verdict !== 'violation') {
+    const gaps = gapsOf(plan, report);
+    const isMismatch = options.strict === true && runSeed(scenario, seed, options).fingerprint !== report.fingerprint;
+    const divergence = isMismatch ? findDivergence(scenario, seed, options) : undefined;
+    return { report, wallMillis, gaps, failure: undefined, file: undefined, divergence };
+  }
+  const { failure: found, divergence } = examineFailure(scenario, seed, options, firstRunOf(scenario, report, options));
   const failure = found && withStory(scenario, found);
-  return {
-    report,
-    wallMillis,
-    gaps,
-    failure,
-    file: failure === undefined ? undefined : saveFailure(terminal, out, failure),
-    divergence: second.fingerprint === report.fingerprint ? undefined : findDivergence(scenario, seed, options),
-  };
+  return { report, wallMillis, gaps: [], failure, file: failure && saveFailure(terminal, out, failure), divergence };
 }
 
 /** With faults, a single run may well have no successful request. */

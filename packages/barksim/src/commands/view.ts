@@ -11,6 +11,7 @@ import { readFailure, type FailureWithScenario } from '../input/failure-file.ts'
 import { asPath } from '../input/option-values.ts';
 import { pageFileOf, renderFailurePage } from '../output/failure-page.ts';
 import { checkWritable, describeFileError } from '../output/out-directory.ts';
+import { withRunProgress } from '../output/progress.ts';
 import { print, printJson } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import { defineCommand, refuseOptions } from './command.ts';
@@ -54,7 +55,9 @@ export const viewCommand = defineCommand({
     const rendered =
       format === 'html'
         ? renderFailurePage(terminal, read, await filesOfPage(catalog, file))
-        : exportRun(read, file, { format, isComplete: args.all === true }, args['seed-time']);
+        : withRunProgress(terminal, 'exporting', () =>
+            exportRun(read, file, { format, isComplete: args.all === true }, args['seed-time']),
+          );
     const text = await rendered.catch(asHarnessError(`cannot show ${file}`));
     if (out === undefined) {
       print(terminal, text.trimEnd());

@@ -106,7 +106,5 @@ async function run(scenario: Scenario): Promise<RunReport> {
   const first = { scenario, seed: NO_FAULTS, options: {} };
   const ended = await callFromEventLoop(() => runPrepared(first, () => runSeed(scenario, NO_FAULTS), RUN_LIMIT_MILLIS));
   if (ended.end === 'done') return ended.result;
-  // Handlers of Ctrl-C are not called while a run can be stopped.
-  if (ended.end === 'interrupted') process.kill(process.pid, 'SIGINT');
   throw new Error('its run does not end');
 }

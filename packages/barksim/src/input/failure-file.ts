@@ -18,7 +18,6 @@ import {
   type Scenario,
 } from '@barksim/sim-core/internal';
 import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../catalog.ts';
-import { Interruption } from '../harness-error.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** Time limit for building a world, which normally takes some milliseconds. */
@@ -39,7 +38,6 @@ async function adaptTapes(scenario: Scenario, failure: Failure): Promise<Failure
   const ended = await callFromEventLoop(() =>
     runStoppable(() => withUsableTapes(scenario, failure), SEED_LIMIT_MILLIS),
   );
-  if (ended.end === 'interrupted') throw new Interruption();
   return ended.end === 'done' ? ended.result : failure;
 }
 

@@ -1,17 +1,20 @@
 /**
  * Shows progress on standard error: a bar in a terminal, otherwise a line every 10 seconds. Work of less than 2 seconds
- * prints no lines.
+ * prints no lines. While a step takes long, its stage is shown again with the time and the position of the run.
  */
 import { performance } from 'node:perf_hooks';
 import { SingleBar } from 'cli-progress';
 import type { SearchProgress } from '@barksim/explorer';
-import type { DecisionProgress } from '@barksim/debugger';
+import { printable, type DecisionProgress } from '@barksim/debugger';
 import type { CampaignProgress, ShrinkProgress } from '@barksim/fuzzer';
+import { formatMicros, listenToHeartbeat, type Heartbeat } from '@barksim/sim-core';
 import { counted, grouped, rate } from './numbers.ts';
 import { printError, type Terminal } from './terminal.ts';
 
 const FIRST_LINE_AFTER_MILLIS = 2_000;
 const LINE_EVERY_MILLIS = 10_000;
+/** A stage is shown again after this time without an update. */
+const REPEAT_AFTER_MILLIS = { bar: 1_000, lines: 30_000 };
 
 /** The limits of a campaign. Progress is relative to the one that is closer. */
 export interface ProgressGoal {
@@ -26,48 +29,58 @@ export interface ProgressDisplay<Progress> {
 }
 
 interface Stage {
-  /** From 0 to 1. */
-  readonly fraction: number;
+  /** From 0 to 1. Missing for work of unknown length. */
+  readonly fraction?: number;
   readonly done: string;
-  readonly found: string;
+  readonly found?: string;
   /** Missing for work that has no rate. */
   readonly events?: number;
   /** The unit of the rate. Default: events. */
   readonly unit?: string;
+}
+
+interface TimedStage extends Stage {
   readonly wallMillis: number;
 }
 
 export function createProgress(terminal: Terminal, goal: ProgressGoal): ProgressDisplay<CampaignProgress> {
-  return display(terminal, (progress) => ({
-    ...progress,
+  const stageOf = (progress: CampaignProgress): Stage => ({
     fraction: fractionDone(progress, goal),
     done: seedsOf(progress, goal),
     found: counted(progress.failures, 'failure'),
-  }));
+    ...(progress.events > 0 && { events: progress.events }),
+  });
+  return display(terminal, stageOf({ seedsRun: 0, failures: 0, events: 0, wallMillis: 0 }), stageOf);
+}
+
+/** Calls `work`, which executes a run once or several times. Shows nothing unless that takes long. */
+export function withRunProgress<Result>(
+  terminal: Terminal,
+  done: string,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  return withProgress(
+    display(terminal, { done }, () => ({ done })),
+    work,
+  );
 }
 
 export function createShrinkProgress(terminal: Terminal): ProgressDisplay<ShrinkProgress> {
-  const startedAt = performance.now();
-  return display(terminal, ({ smallestEvents, runs, events, maxEvents }) => ({
+  return display(terminal, { done: 'shrinking' }, ({ smallestEvents, runs, events, maxEvents }) => ({
     fraction: Math.min(1, events / maxEvents),
     done: `shrinking: ${counted(smallestEvents, 'event')}`,
     found: counted(runs, 'run'),
     events,
-    wallMillis: performance.now() - startedAt,
   }));
 }
 
-export function createSearchProgress(
-  terminal: Terminal,
-  maxStates: number,
-): ProgressDisplay<SearchProgress & { readonly wallMillis: number }> {
-  return display(terminal, ({ states, searched, depth, wallMillis }) => ({
+export function createSearchProgress(terminal: Terminal, maxStates: number): ProgressDisplay<SearchProgress> {
+  return display(terminal, { done: 'searching' }, ({ states, searched, depth }) => ({
     fraction: Math.min(1, Math.max(states / maxStates, searched / states)),
     done: counted(states, 'state'),
     found: `event ${depth}`,
     events: states,
     unit: 'states',
-    wallMillis,
   }));
 }
 
@@ -75,13 +88,11 @@ export function createSearchProgress(
 const USUAL_FORKS = 600;
 
 export function createDecisionProgress(terminal: Terminal): ProgressDisplay<DecisionProgress> {
-  const startedAt = performance.now();
-  return display(terminal, ({ forks, events }) => ({
+  return display(terminal, { done: 'explaining' }, ({ forks, events }) => ({
     fraction: Math.min(1, forks / USUAL_FORKS),
     done: 'explaining',
     found: counted(forks, 'run'),
     events,
-    wallMillis: performance.now() - startedAt,
   }));
 }
 
@@ -93,15 +104,13 @@ export interface PageProgress {
 }
 
 export function createPageProgress(terminal: Terminal, steps: number): ProgressDisplay<PageProgress> {
-  const startedAt = performance.now();
   let begun = 0;
-  return display(terminal, ({ run, step }) => {
+  return display(terminal, { done: 'writing the page' }, ({ run, step }) => {
     begun += 1;
     return {
       fraction: (begun - 1) / steps,
       done: `writing the page: ${run.toLowerCase()}`,
       found: step,
-      wallMillis: performance.now() - startedAt,
     };
   });
 }
@@ -118,35 +127,70 @@ export async function withProgress<Progress, Result>(
   }
 }
 
-function display<Progress>(terminal: Terminal, stageOf: (progress: Progress) => Stage): ProgressDisplay<Progress> {
+/** `first` is the stage before the first update. */
+function display<Progress>(
+  terminal: Terminal,
+  first: Stage,
+  stageOf: (progress: Progress) => Stage,
+): ProgressDisplay<Progress> {
   const shown = terminal.isWatched ? progressBar(terminal) : progressLines(terminal);
-  return { update: (progress) => shown.update(stageOf(progress)), end: () => shown.end() };
+  const startedAt = performance.now();
+  let [stage, updatedAt] = [first, startedAt];
+  const repeat = (heartbeat?: Heartbeat): void => {
+    const now = performance.now();
+    if (now - updatedAt < REPEAT_AFTER_MILLIS[terminal.isWatched ? 'bar' : 'lines']) return;
+    shown.update({
+      ...(heartbeat === undefined ? stage : withPosition(stage, heartbeat)),
+      wallMillis: now - startedAt,
+    });
+  };
+  // The timer serves runs in other threads, and the heartbeat those in this one.
+  const timer = setInterval(repeat, REPEAT_AFTER_MILLIS.bar).unref();
+  const stopListening = listenToHeartbeat(repeat);
+  return {
+    update(progress) {
+      [stage, updatedAt] = [stageOf(progress), performance.now()];
+      shown.update({ ...stage, wallMillis: updatedAt - startedAt });
+    },
+    end() {
+      clearInterval(timer);
+      stopListening();
+      shown.end();
+    },
+  };
 }
 
-function progressBar(terminal: Terminal): ProgressDisplay<Stage> {
+/** The position takes the place of the rate, which does not count the run yet. */
+function withPosition({ events: _events, found, ...stage }: Stage, { events, atMicros, awaited }: Heartbeat): Stage {
+  const position = `event ${grouped(events)} at ${formatMicros(atMicros)}`;
+  const waiting = awaited === undefined ? [] : `waiting for ${printable(awaited)}`;
+  return { ...stage, found: [found ?? [], position, waiting].flat().join(', ') };
+}
+
+/** Appears with the first update. Leaves the modes of the terminal alone, because a signal may end the process. */
+function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
   const bar = new SingleBar({
     stream: terminal.errors,
     format: '  {bar} {percentage}%  {done}  {found}  {rate}  {left}',
     barsize: Math.max(6, Math.min(30, (terminal.errors.columns ?? 80) - 74)),
     barCompleteChar: '#',
     barIncompleteChar: '.',
-    hideCursor: true,
     clearOnComplete: true,
-    linewrap: false,
+    // Cuts long lines.
+    linewrap: true,
     fps: 10,
     stopOnComplete: false,
     gracefulExit: false,
   });
-  bar.start(1_000, 0, { done: '', found: '', rate: '', left: '' });
+  let isStarted = false;
   return {
     update(stage) {
-      const { fraction, done, found, wallMillis } = stage;
-      bar.update(Math.floor(fraction * 1_000), {
-        done,
-        found,
-        rate: rateOf(stage) ?? '',
-        left: timeLeft(fraction, wallMillis),
-      });
+      const { fraction = 0, done, found = '', wallMillis } = stage;
+      const value = Math.floor(fraction * 1_000);
+      const texts = { done, found, rate: rateOf(stage) ?? '', left: timeLeft(fraction, wallMillis) };
+      if (isStarted) bar.update(value, texts);
+      else bar.start(1_000, value, texts);
+      isStarted = true;
     },
     end() {
       bar.stop();
@@ -154,11 +198,11 @@ function progressBar(terminal: Terminal): ProgressDisplay<Stage> {
   };
 }
 
-function progressLines(terminal: Terminal): ProgressDisplay<Stage> {
+function progressLines(terminal: Terminal): ProgressDisplay<TimedStage> {
   let nextLineAt = FIRST_LINE_AFTER_MILLIS;
   return {
     update(stage) {
-      const { done, found, wallMillis } = stage;
+      const { done, found = [], wallMillis } = stage;
       if (wallMillis < nextLineAt) return;
       nextLineAt = wallMillis + LINE_EVERY_MILLIS;
       printError(terminal, [done, found, rateOf(stage) ?? [], `${Math.round(wallMillis / 1_000)}s`].flat().join(', '));
@@ -167,7 +211,7 @@ function progressLines(terminal: Terminal): ProgressDisplay<Stage> {
   };
 }
 
-function rateOf({ events, unit = 'events', wallMillis }: Stage): string | undefined {
+function rateOf({ events, unit = 'events', wallMillis }: TimedStage): string | undefined {
   return events === undefined ? undefined : `${rate((1_000 * events) / wallMillis)} ${unit}/s`;
 }
 
@@ -184,6 +228,6 @@ function seedsOf(progress: CampaignProgress, goal: ProgressGoal): string {
 }
 
 function timeLeft(fraction: number, wallMillis: number): string {
-  if (fraction <= 0 || fraction >= 1) return '';
+  if (fraction <= 0 || fraction >= 1) return `${Math.round(wallMillis / 1_000)}s`;
   return `${Math.ceil((wallMillis * (1 - fraction)) / fraction / 1_000)}s left`;
 }

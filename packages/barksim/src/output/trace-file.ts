@@ -18,7 +18,7 @@ const BUFFERED_CHARACTERS = 64 * 1024;
 export class TraceFile {
   readonly #target: string;
   /** The temporary file. Undefined if the target is written directly. */
-  readonly #unfinished: string | undefined;
+  readonly unfinished: string | undefined;
   readonly #descriptor: number;
   #buffer: string[] = [];
   #buffered = 0;
@@ -28,16 +28,11 @@ export class TraceFile {
   constructor(target: string) {
     this.#target = target;
     try {
-      this.#unfinished = temporaryName(target);
-      this.#descriptor = fs.openSync(this.#unfinished ?? target, 'w');
+      this.unfinished = temporaryName(target);
+      this.#descriptor = fs.openSync(this.unfinished ?? target, 'w');
     } catch (error) {
       throw new UsageError(`--trace: cannot write ${target}: ${describeFileError(error)}`);
     }
-  }
-
-  /** Whether the target is written directly. A slow reader can then block the run. */
-  get isDirect(): boolean {
-    return this.#unfinished === undefined;
   }
 
   readonly add = (line: TraceLine): void => {
@@ -62,7 +57,7 @@ export class TraceFile {
     if (this.#problem === undefined) this.#flush();
     try {
       fs.closeSync(this.#descriptor);
-      if (this.#problem === undefined && this.#unfinished !== undefined) fs.renameSync(this.#unfinished, this.#target);
+      if (this.#problem === undefined && this.unfinished !== undefined) fs.renameSync(this.unfinished, this.#target);
     } catch (error) {
       this.#problem ??= error;
     }
@@ -84,7 +79,7 @@ export class TraceFile {
   }
 
   #removeUnfinished(): void {
-    if (this.#unfinished !== undefined) fs.rmSync(this.#unfinished, { force: true });
+    if (this.unfinished !== undefined) fs.rmSync(this.unfinished, { force: true });
   }
 }
 

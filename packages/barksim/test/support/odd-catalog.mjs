@@ -91,6 +91,21 @@ const endless = {
   },
 };
 
+const stalls = isMainThread && process.env['STALLS'] === '1';
+
+/** If the test asks for it, a node that boots in the main thread writes a file, then never ends. */
+const stalling = {
+  ...steady,
+  name: 'odd/stalling',
+  build(plan, bug) {
+    const spec = steady.build(plan, bug);
+    const start = () => endless.build();
+    return stalls
+      ? { ...spec, nodes: spec.nodes.map((node) => ({ ...node, program: { ...node.program, start } })) }
+      : spec;
+  },
+};
+
 /** Never ends, and has no side effects. */
 const spinning = {
   ...steady,
@@ -107,7 +122,7 @@ const swarm = {
   bugs: steady.bugs.filter(({ id }) => id === 'E3').map((bug) => ({ ...bug, expectedProperties: ['odd/never'] })),
 };
 
-export const scenarios = [leaky, drifting, local, broken, undecided, endless, spinning, swarm];
+export const scenarios = [leaky, drifting, local, broken, undecided, endless, stalling, spinning, swarm];
 
 export function findScenario(name) {
   return scenarios.find((scenario) => scenario.name === name);

@@ -49,6 +49,8 @@ const CHUNKS_KEPT = 8;
 /** Number of later events in which the effect of an event is searched. */
 const EFFECT_SEARCH = 2_000;
 const MAX_ORIGINS = 8;
+/** Events of overtime in the model of a failure. A story tells how the later tries of a final check end. */
+const LATER_EVENTS = { finalCheck: 10_000, other: 1_000 };
 
 export class RunModel {
   readonly timeline: Timeline;
@@ -72,6 +74,7 @@ export class RunModel {
     const options = {
       plan,
       untilMicros: hasLaterTries ? untilMicros : violation.atMicros,
+      shortOvertime: { violation, laterEvents: hasLaterTries ? LATER_EVENTS.finalCheck : LATER_EVENTS.other },
       ...(bug !== null && { bug }),
     };
     return new RunModel(new Timeline(scenario, seed, options), violation);

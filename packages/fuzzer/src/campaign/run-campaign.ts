@@ -222,14 +222,15 @@ class Campaign {
     const { seed, property, eventIndex } = failing;
     const examined = this.#examined.get(property) ?? 0;
     const limit = this.#options.examinedPerProperty ?? DEFAULT_EXAMINED_PER_PROPERTY;
-    if (examined >= limit) {
+    // After an interruption, there is little time left.
+    if (examined >= limit || (examined > 0 && this.#options.signal?.aborted === true)) {
       this.#report({ seed, property, eventIndex, failure: undefined });
       return;
     }
     this.#examined.set(property, examined + 1);
     const { scenario, run = {} } = this.#options;
     const options = failing.isStrict ? { ...run, strict: true } : run;
-    const { failure, divergence } = examineFailure(scenario, seed, options, failing.fingerprint);
+    const { failure, divergence } = examineFailure(scenario, seed, options, failing);
     if (divergence !== undefined && !this.#hasMismatch(seed)) this.#totals.nondeterministic.push({ seed, divergence });
     const told = examined === 0 ? failure && this.#teller?.withStory(scenario, failure) : undefined;
     this.#report({ seed, property, eventIndex, failure: told ?? failure });

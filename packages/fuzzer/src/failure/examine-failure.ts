@@ -1,8 +1,33 @@
 /** Runs a failing seed again to record its last events, and checks that the run is the same. */
-import { failureOf, LAST_EVENTS_KEPT, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import {
+  failureOf,
+  LAST_EVENTS_KEPT,
+  runSeed,
+  type Failure,
+  type ReportedViolation,
+  type RunReport,
+  type Scenario,
+} from '@barksim/sim-core';
 import type { SeedOptions } from '../seeds/run-batch.ts';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
+
+/** More events than this after the violation do not run again. */
+const MAX_REPEATED_OVERTIME = 10_000;
+
+/** The facts about the first run that an examination needs. Plain data. */
+export interface FirstRun {
+  readonly fingerprint: string;
+  /** Without last events. Only if the run has gone on for long after its violation. */
+  readonly longFailure?: Failure;
+}
+
+/** `report` has a violation. */
+export function firstRunOf(scenario: Scenario, report: RunReport, options: SeedOptions): FirstRun {
+  const { fingerprint, events, violations } = report;
+  const isLong = events - violations[0]!.eventIndex > MAX_REPEATED_OVERTIME;
+  return { fingerprint, ...(isLong && { longFailure: failureOf(scenario, report, options)! }) };
+}
 
 export interface Examination {
   /** Undefined if the second run did not fail. */
@@ -11,15 +36,26 @@ export interface Examination {
   readonly divergence: Divergence | undefined;
 }
 
+/** After a long overtime, the second run only has to miss the same check at the same event and time. */
 export function examineFailure(
   scenario: Scenario,
   seed: string,
   options: SeedOptions,
-  fingerprint: string,
+  { fingerprint, longFailure }: FirstRun,
 ): Examination {
-  const report = runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT });
+  const short = longFailure && { shortOvertime: { violation: longFailure.violation, laterEvents: 0 } };
+  const report = runSeed(scenario, seed, { ...options, ...short, lastEvents: LAST_EVENTS_KEPT });
+  if (longFailure !== undefined && endsAt(report, longFailure.violation))
+    return { failure: { ...longFailure, lastEvents: report.lastEvents }, divergence: undefined };
   return {
     failure: failureOf(scenario, report, options),
     divergence: report.fingerprint === fingerprint ? undefined : findDivergence(scenario, seed, options),
   };
+}
+
+function endsAt(
+  { events, violations: [found] }: RunReport,
+  { property, eventIndex, atMicros }: ReportedViolation,
+): boolean {
+  return events === eventIndex && found?.property === property && found.atMicros === atMicros;
 }

@@ -17,6 +17,7 @@ import {
   type Scenario,
   type Tested,
 } from '@barksim/sim-core';
+import { firstRunOf, type FirstRun } from '../failure/examine-failure.ts';
 import type { Gap } from '../rules/gap.ts';
 import { findRunGaps } from '../rules/run-gaps.ts';
 import { findMismatches } from '../verify/verify-batch.ts';
@@ -43,11 +44,10 @@ export interface BatchTask {
 }
 
 /** A seed whose run violates a property. */
-export interface ViolatingSeed {
+export interface ViolatingSeed extends FirstRun {
   readonly seed: string;
   readonly property: string;
   readonly eventIndex: number;
-  readonly fingerprint: string;
   /** Whether the violation is that of a strict run. */
   readonly isStrict: boolean;
 }
@@ -159,7 +159,7 @@ export function runBatch(
         seed,
         property: violation.property,
         eventIndex: violation.eventIndex,
-        fingerprint: judged.fingerprint,
+        ...firstRunOf(scenario, judged, options),
         isStrict: judged.strict,
       });
     } else if (report.inconclusive.length > 0) {

@@ -1,33 +1,31 @@
 /**
- * Stops a run in this thread. Runs are synchronous, so signal handlers and timers cannot stop them. Instead, V8
+ * Stops a run in this thread. Runs are synchronous, so timers cannot stop them. Instead, V8
  * terminates the execution, which also skips all `catch` and `finally` blocks.
  */
 import vm from 'node:vm';
 import { liftGuards, runSeed, type RunOptions, type Scenario, type TraceLine } from '@barksim/sim-core/internal';
 import { SeedTimeoutError } from './seed-watch.ts';
 
-export type Stoppable<Result> =
-  | { readonly end: 'done'; readonly result: Result }
-  | { readonly end: 'interrupted' | 'timeout' };
+export type Stoppable<Result> = { readonly end: 'done'; readonly result: Result } | { readonly end: 'timeout' };
 
 const WORK = Symbol.for('barksim.work');
 const CALL = new vm.Script("globalThis[Symbol.for('barksim.work')]()");
 const global = globalThis as Record<symbol, unknown>;
 
-/** Calls `work`. Ctrl-C or the time limit stops it. Throws what `work` throws. */
+/** Calls `work`. The time limit stops it. Throws what `work` throws. */
 export function runStoppable<Result>(work: () => Result, limitMillis?: number): Stoppable<Result> {
   let done: Stoppable<Result> | undefined;
   global[WORK] = () => (done = { end: 'done', result: work() });
   try {
     const timeout = limitMillis === undefined ? {} : { timeout: Math.ceil(limitMillis) };
-    return CALL.runInThisContext({ breakOnSigint: true, displayErrors: false, ...timeout }) as Stoppable<Result>;
+    return CALL.runInThisContext({ displayErrors: false, ...timeout }) as Stoppable<Result>;
   } catch (error) {
     // The run has ended a loop of promise reactions in a process. V8 then reports the whole script as terminated.
     if (done !== undefined) return done;
     const { code } = error as NodeJS.ErrnoException;
-    if (code !== 'ERR_SCRIPT_EXECUTION_INTERRUPTED' && code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     liftGuards();
-    return { end: code === 'ERR_SCRIPT_EXECUTION_TIMEOUT' ? 'timeout' : 'interrupted' };
+    return { end: 'timeout' };
   } finally {
     delete global[WORK];
   }
@@ -55,8 +53,8 @@ export function prepareRun({ scenario, options }: Omit<RunToLimit, 'seed'>): voi
 
 /** Calls `work`, which executes `run`. The time limit starts when the run is prepared. */
 export function runPrepared<Result>(run: RunToLimit, work: () => Result, limitMillis?: number): Stoppable<Result> {
-  const prepared = runStoppable(() => prepareRun(run));
-  return prepared.end === 'done' ? runStoppable(work, limitMillis) : prepared;
+  prepareRun(run);
+  return runStoppable(work, limitMillis);
 }
 
 /** Calls `work`, which executes `run`. After the time limit, throws SeedTimeoutError with the last events of the run. */
@@ -68,7 +66,6 @@ export function callWithin<Result>(
 ): Result {
   const ended = runPrepared(run, work, limitMillis);
   if (ended.end === 'done') return ended.result;
-  if (ended.end === 'interrupted') throw new Error('the run was interrupted');
   const stopped = `no result after ${limitMillis / 1_000} s of wall-clock time`;
   throw new SeedTimeoutError(
     0,

@@ -132,7 +132,8 @@ export class CandidateRunner {
     const { eventIndex, atMicros } = violation;
     // A check at the end of the run may have found the violation long after it occurred.
     const untilMicros = Math.min(report.untilMicros, atMicros + 1);
-    const shorter = runSeed(this.#scenario, seed, { ...options, untilMicros });
+    const shorter =
+      untilMicros === report.untilMicros ? report : runSeed(this.#scenario, seed, { ...options, untilMicros });
     const isSame = shorter.violations[0]?.eventIndex === eventIndex;
     const failure = failureOf(this.#scenario, isSame ? shorter : report) as Failure;
     return { ...failure, ...originOf(this.#failure) };
@@ -157,10 +158,7 @@ export class CandidateRunner {
 }
 
 function withinLimit<Result>(work: () => Result): Stoppable<Result> {
-  const ended = runStoppable(work, RUN_LIMIT_MILLIS);
-  // Handlers of Ctrl-C are not called while a run can be stopped.
-  if (ended.end === 'interrupted') process.kill(process.pid, 'SIGINT');
-  return ended;
+  return runStoppable(work, RUN_LIMIT_MILLIS);
 }
 
 /** Returns the scenario with a limit on the overtime of one property. Overtime often takes longer than the run itself. */

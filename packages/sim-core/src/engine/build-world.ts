@@ -24,16 +24,18 @@ export class WorldSource {
   readonly #spec: WorldSpec;
   readonly #interventions: Plan['interventions'];
   readonly #isPhaseForced: boolean;
+  readonly #shortOvertime: RunOptions['shortOvertime'];
 
   constructor(
     scenario: Scenario,
     seed: string,
-    options: Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'liveness'>,
+    options: Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'liveness' | 'shortOvertime'>,
   ) {
     this.scenario = scenario;
     this.seed = seed;
     this.bug = options.bug;
     this.#isPhaseForced = options.liveness === true;
+    this.#shortOvertime = options.shortOvertime;
     this.plan = options.plan ?? withGuards(() => drawPlan(scenario, seed, options.liveness === true));
     this.untilMicros = options.untilMicros ?? usualEndMicros(scenario, this.plan);
     checkMicros(this.untilMicros, 'the end of the run (untilMicros)');
@@ -56,6 +58,7 @@ export class WorldSource {
       ...(reseed && { reseed }),
       ...(tapes && { tapes }),
       allowsOvertime: allowsOvertime(this.scenario, this.plan, this.untilMicros),
+      shortOvertime: this.#shortOvertime,
     };
     const all = { ...options, ...fromPlan };
     return withGuards(() => new World(this.#spec, faults, this.seed, all));

@@ -20,6 +20,7 @@ export interface Execution {
   readonly bootingNode: NodeId;
   /** The message or timer that the event handles, if any. */
   readonly handled: unknown;
+  readonly overtime: { readonly awaited: string | undefined };
 }
 
 /** The node whose handler is running. Undefined for events without a node, such as faults. */
@@ -44,12 +45,21 @@ function describeMoment(world: Execution): string | undefined {
   return `in onTimer ${whose}${queue.kind === TIMER ? `, on '${type}'` : ''}, ${at}`;
 }
 
+/** Adds the overtime, which may be the reason why a run takes long. */
+function describeLongRun(world: Execution): string | undefined {
+  const moment = world.isInHandler ? describeMoment(world) : undefined;
+  const { awaited } = world.overtime;
+  if (awaited === undefined) return moment;
+  const waiting = `in overtime, because ${awaited} does not hold yet. If it is only long, raise its time limit`;
+  return moment === undefined ? waiting : `${moment}. It is ${waiting}`;
+}
+
 let watched: Execution | undefined;
 
 // The fuzzer calls this through the inspector if a run does not end.
 // oxlint-disable-next-line eslint/no-restricted-globals -- defines a global, and reads none
 Object.defineProperty(globalThis, Symbol.for('barksim.runningHandler'), {
-  value: () => (watched?.isInHandler === true ? describeMoment(watched) : undefined),
+  value: () => watched && describeLongRun(watched),
   configurable: true,
 });
 

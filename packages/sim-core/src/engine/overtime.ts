@@ -4,6 +4,7 @@
  */
 import type { Deadline, EventPosition } from '../properties/observer.ts';
 import { RECOVERED } from '../properties/rules.ts';
+import type { ShortOvertime } from '../run.ts';
 import { formatDuration, MILLISECOND, SECOND, type Micros } from '../time.ts';
 import { DEADLINE } from './event-kind.ts';
 import { LAST_TIE } from './event-queue.ts';
@@ -32,12 +33,14 @@ export class Overtime {
   readonly #world: World;
   readonly #deadlines: readonly Deadline[];
   readonly #extendsRun: boolean;
+  readonly #short: ShortOvertime | undefined;
 
   /** `extendsRun`: false if the run must end at its given time. */
-  constructor(world: World, deadlines: readonly Deadline[], extendsRun: boolean) {
+  constructor(world: World, deadlines: readonly Deadline[], extendsRun: boolean, short?: ShortOvertime) {
     this.#world = world;
     this.#deadlines = deadlines;
     this.#extendsRun = extendsRun;
+    this.#short = short;
   }
 
   /** Whether a patient deadline has been missed, and is not decided yet. */
@@ -48,6 +51,12 @@ export class Overtime {
   /** Whether the run goes on for such a deadline. */
   get isRunning(): boolean {
     return this.#extendsRun && this.isPending;
+  }
+
+  /** The property of a deadline that does not hold yet, if there is one. */
+  get awaited(): string | undefined {
+    const [position] = this.state.failingSince.keys();
+    return position === undefined ? undefined : this.#deadlines[position]!.property;
   }
 
   load(state: OvertimeState): void {
@@ -97,15 +106,30 @@ export class Overtime {
     const before = failingSince.get(position);
     if (before === undefined || (before.seen !== seen && waitedMicros < SETTLING_MICROS))
       failingSince.set(position, { at: { eventIndex: eventCount, atMicros: nowMicros }, seen });
+    // The cause is before the first miss, and the events since then only repeat themselves.
+    const { at } = failingSince.get(position)!;
+    if (this.#isDecided(property, at)) {
+      world.violation(property, expected, this.#short!.violation.seen, [], { at });
+      return undefined;
+    }
     const leftMicros = patience!.limitMicros - waitedMicros;
     const pauseMicros = Math.max(MIN_PAUSE_MICROS, Math.floor(waitedMicros / PAUSE_DIVISOR));
     if (leftMicros > 0) return nowMicros + Math.min(pauseMicros, leftMicros);
     const verdict = `${patience!.isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(patience!.limitMicros)}`;
-    // The cause is before the first miss, and the events since then only repeat themselves.
-    world.violation(property, expected, `${seen}${seen.includes('\n') ? '\n' : ' '}(${verdict} without faults)`, [], {
-      at: failingSince.get(position)!.at,
-    });
+    const separator = seen.includes('\n') ? '\n' : ' ';
+    world.violation(property, expected, `${seen}${separator}(${verdict} without faults)`, [], { at });
     return undefined;
+  }
+
+  /** Whether an earlier run has shown that this miss lasts, and this run has gone on for long enough. */
+  #isDecided(property: string, miss: EventPosition): boolean {
+    if (this.#short === undefined) return false;
+    const { violation, laterEvents } = this.#short;
+    const isSame =
+      violation.property === property &&
+      violation.eventIndex === miss.eventIndex &&
+      violation.atMicros === miss.atMicros;
+    return isSame && this.#world.eventCount - miss.eventIndex >= laterEvents;
   }
 
   #schedule(atMicros: Micros): void {

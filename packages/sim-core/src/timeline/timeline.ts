@@ -26,7 +26,7 @@ import { CheckpointStore } from './checkpoint-store.ts';
 import { EventHashes } from './event-hashes.ts';
 import { PlanChange } from './plan-change.ts';
 
-export interface TimelineOptions extends Pick<RunOptions, 'plan' | 'bug' | 'untilMicros'> {
+export interface TimelineOptions extends Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'shortOvertime'> {
   /** Minimum number of events between checkpoints. Default: 2000, so that most events are reached within milliseconds. */
   readonly checkpointEvery?: number;
   /** Number of events whose state changes are recorded at once. Default: 64, or 50,000 without checkpoints. */

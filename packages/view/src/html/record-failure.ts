@@ -1,6 +1,6 @@
 /** Records a failure that a page cannot execute, for example because it runs Node.js processes. */
 import { describeEventsFrom, listExposed, recordOverview, RunModel, storyOf } from '@barksim/debugger';
-import type { Failure, Scenario } from '@barksim/sim-core';
+import { formatMicros, type Failure, type Scenario, type StoryLine, type Timeline } from '@barksim/sim-core';
 import type { RunRecording } from '../page/page-content.ts';
 import { timelineOf } from '../simulator/run-simulator.ts';
 import { withShortBodies } from './cut-bodies.ts';
@@ -9,6 +9,8 @@ import { listPlaces, readSources } from './read-sources.ts';
 
 /** Earlier events have no details. They would make the page too large. */
 const MAX_DETAILS = 2_000;
+/** Events of overtime after the violation. They leave room for the details of the events before it. */
+const LATER_EVENTS = 1_000;
 
 /** Each step executes the run at least once. */
 export const RECORDING_STEPS = ['running', 'telling the story', 'listing events', 'recording states'] as const;
@@ -20,10 +22,12 @@ export function recordFailure(
   onStep: (step: (typeof RECORDING_STEPS)[number]) => void,
 ): RunRecording {
   onStep('running');
-  const timeline = timelineOf(scenario, failure);
+  const timeline = timelineOf(scenario, failure, {
+    shortOvertime: { violation: failure.violation, laterEvents: LATER_EVENTS },
+  });
   const model = new RunModel(timeline);
   onStep('telling the story');
-  const story = model.violation && storyOf(model, failure).lines;
+  const story = model.violation && [...storyOf(model, failure).lines, ...describeOmission(timeline, failure)];
   onStep('listing events');
   const run = recordOverview(model, story);
   onStep('recording states');
@@ -37,4 +41,14 @@ export function recordFailure(
   const exposed = listExposed({ world, timeline });
   world.dispose();
   return { run: withShortBodies(withCallNames(run)), details, places, sources, exposed };
+}
+
+/** Returns a line if the timeline ends in the overtime of the failure. */
+function describeOmission({ totalEvents, endMicros }: Timeline, failure: Failure): StoryLine[] {
+  const { eventIndex, atMicros } = failure.violation;
+  if (totalEvents < eventIndex + LATER_EVENTS || totalEvents >= failure.events) return [];
+  const [shown, whole] = [endMicros, failure.simulatedMicros].map((micros) => formatMicros(micros));
+  return [
+    { eventIndex, atMicros, text: `This page ends at ${shown}. The saved run waits until ${whole} for the check` },
+  ];
 }

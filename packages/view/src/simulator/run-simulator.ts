@@ -12,7 +12,14 @@ import {
   type BranchChange,
   type EventDetails,
 } from '@barksim/debugger';
-import { failureFileName, formatFailure, Timeline, type Failure, type Scenario } from '@barksim/sim-core/internal';
+import {
+  failureFileName,
+  formatFailure,
+  Timeline,
+  type Failure,
+  type Scenario,
+  type TimelineOptions,
+} from '@barksim/sim-core/internal';
 import type {
   FailureFile,
   FoundDecision,
@@ -27,8 +34,10 @@ import type {
 const WINDOW_SIZE = 2_000;
 
 /** Executes the run of a failure. */
-export function timelineOf(scenario: Scenario, { seed, plan, options: { bug, untilMicros } }: Failure): Timeline {
-  return new Timeline(scenario, seed, { plan, untilMicros, windowSize: WINDOW_SIZE, ...(bug !== null && { bug }) });
+export function timelineOf(scenario: Scenario, failure: Failure, more: TimelineOptions = {}): Timeline {
+  const { bug, untilMicros } = failure.options;
+  const options = { plan: failure.plan, untilMicros, windowSize: WINDOW_SIZE, ...(bug !== null && { bug }) };
+  return new Timeline(scenario, failure.seed, { ...options, ...more });
 }
 
 export class RunSimulator implements Simulator {
