@@ -76,6 +76,8 @@ export async function shrinkFailure(
   options: ShrinkOptions = {},
 ): Promise<Failure | undefined> {
   const shrunk = await fuzzer.shrinkFailure(scenario, failure, options);
+  // After an interruption, there is no time for a story. A replay tells it.
+  if (options.signal?.aborted === true) return shrunk;
   return shrunk && core.callFromEventLoop(() => withStory(scenario, shrunk));
 }
 

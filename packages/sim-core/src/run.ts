@@ -29,6 +29,7 @@ export interface RunOptions {
   readonly maxEvents?: number;
   /** Whether observers check the end of the run. They may fail only because it was cut short. Default: true. */
   readonly checksEnd?: boolean;
+  /** Ends the overtime early if it leads to a violation that an earlier run has had. */
   readonly shortOvertime?: ShortOvertime;
   /** Id of a known bug to plant. */
   readonly bug?: string;

@@ -34,10 +34,14 @@ import type {
 const WINDOW_SIZE = 2_000;
 
 /** Executes the run of a failure. */
-export function timelineOf(scenario: Scenario, failure: Failure, more: TimelineOptions = {}): Timeline {
+export function timelineOf(scenario: Scenario, failure: Failure, more: TimelineOptions): Timeline {
   const { bug, untilMicros } = failure.options;
-  const options = { plan: failure.plan, untilMicros, windowSize: WINDOW_SIZE, ...(bug !== null && { bug }) };
-  return new Timeline(scenario, failure.seed, { ...options, ...more });
+  return new Timeline(scenario, failure.seed, {
+    plan: failure.plan,
+    untilMicros,
+    ...(bug !== null && { bug }),
+    ...more,
+  });
 }
 
 export class RunSimulator implements Simulator {
@@ -50,7 +54,7 @@ export class RunSimulator implements Simulator {
   }
 
   open(failure: Failure): OpenRun {
-    return this.#add(timelineOf(this.#scenario, failure), failure);
+    return this.#add(timelineOf(this.#scenario, failure, { windowSize: WINDOW_SIZE }), failure);
   }
 
   branch(run: number, change: BranchChange): OpenBranch {
