@@ -2,15 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { skipUnlessLongRun } from '../../../test-kit.ts';
-import {
-  barksim,
-  failureFilesIn,
-  filesIn,
-  ODD_MAIN,
-  parsed,
-  whenExists,
-  workingDirectory,
-} from './support/spawn-barksim.ts';
+import { barksim, failureFilesIn, filesIn, ODD_MAIN, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
 describe('exit status 0', () => {
   it('if a run passes', async () => {

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { barksim, filesIn, inShell, ODD_MAIN, parsed, whenExists, workingDirectory } from './support/spawn-barksim.ts';
+import { barksim, filesIn, inShell, ODD_MAIN, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
 /** Shell command after which writes to files fail, as on a full disk. */
 const FULL_DISK = 'ulimit -f 0; ';
