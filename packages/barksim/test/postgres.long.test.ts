@@ -197,6 +197,8 @@ describe('a server', () => {
 
   /** Sends a signal while the server works on a query, and waits until all its processes are gone. */
   async function interrupt(target: 'barksim' | 'scheduler', signal: NodeJS.Signals): Promise<Ended> {
+    // Caches the database. Its setup cannot run in a temporary folder with a space in its path.
+    await barksim(['run', 'idle']);
     fs.chmodSync(workingDirectory(), 0o755);
     fs.mkdirSync(inProject('tmp'));
     fs.chmodSync(inProject('tmp'), 0o1777);
@@ -213,11 +215,14 @@ describe('a server', () => {
     return ended;
   }
 
-  it.each(['SIGINT', 'SIGKILL'] as const)('leaves no process and no directory if barksim gets %s', async (signal) => {
-    const { stdout, stderr } = await interrupt('barksim', signal);
-    expect(stdout + stderr).not.toContain('still busy');
-    expect(directories()).toEqual([]);
-  });
+  it.each(['SIGINT', 'SIGTERM', 'SIGKILL'] as const)(
+    'leaves no process and no directory if barksim gets %s',
+    async (signal) => {
+      const { stdout, stderr } = await interrupt('barksim', signal);
+      expect(stdout + stderr).not.toContain('still busy');
+      expect(directories()).toEqual([]);
+    },
+  );
 
   it('is an error if its scheduler is killed, and the next start removes its directory', async () => {
     expect(statusWithOnly('was killed from outside', await interrupt('scheduler', 'SIGKILL'))).toBe(3);
