@@ -87,6 +87,12 @@ const EMPTY_PASSES: readonly Case[] = [
     'server stops serving',
   ],
   [
+    'a route that breaks without faults',
+    withServer(`let slots = 3; ${serve('response.writeHead(--slots < 0 ? 500 : 200).end();')}`),
+    'process/recovers:server',
+    'GET / stops working without any fault',
+  ],
+  [
     'a main function that waits forever',
     withClient(`async function main() { ${ask()} await new Promise(() => {}); assert.fail(); } main();`),
     'process/finishes:client',

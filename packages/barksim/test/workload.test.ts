@@ -25,6 +25,12 @@ const run = (scenario: Scenario, seed = '1', options: RunOptions = {}): Promise<
 
 const violationOf = async (scenario: Scenario, seed?: string) => (await run(scenario, seed)).violations[0];
 
+async function gapsOf(scenario: Scenario): Promise<string[]> {
+  const report = await run(scenario, NO_FAULTS);
+  const runAgain = (options: RunOptions) => runSeed(scenario, NO_FAULTS, options);
+  return callFromEventLoop(() => findRunGaps(scenario, report, runAgain).map(({ text }) => text));
+}
+
 const nodes = { store: nodeProcess('test/workload/store.mjs') };
 
 describe('a workload', () => {
@@ -59,13 +65,16 @@ describe('a workload', () => {
   });
 
   it('is no pass if a step never succeeds without faults', async () => {
-    const report = await run(scenarios.unavailable, NO_FAULTS);
-    const runAgain = (options: RunOptions) => runSeed(scenarios.unavailable, NO_FAULTS, options);
-    const gaps = await callFromEventLoop(() => findRunGaps(scenarios.unavailable, report, runAgain));
-    expect(gaps.map(({ text }) => text)).toEqual([
+    expect(await gapsOf(scenarios.unavailable)).toEqual([
       "The step 'wrongPort' never succeeds (failed: 2).",
       "The step 'wrongPath' never succeeds (failed: 2).",
       "The step 'nothing' never succeeds (skipped: 2).",
+    ]);
+  });
+
+  it('is no pass if a server exits without faults, even after most of the steps', async () => {
+    expect(await gapsOf(scenarios.quitting)).toEqual([
+      expect.stringMatching(/^store stops serving during the run \(2xx: 14, .*store has exited\.$/),
     ]);
   });
 
@@ -80,7 +89,9 @@ describe('a workload', () => {
     const report = await run(scenarios.errorPage, NO_FAULTS);
     expect([report.verdict, report.coverage['step/failed/read']]).toEqual(['pass', 2]);
     const calm = await run(scenarios.errorPage, NO_FAULTS, { plan: { ...report.plan, faults: [] } });
-    expect(calm.violations[0]!.property).toBe('step read');
+    expect(calm.violations).toMatchObject([
+      { property: 'step read', seen: expect.stringContaining('wait for it in `setup`') },
+    ]);
   });
 
   it('counts the error of a helper by its line once a fault has started, unless it follows an error status', async () => {
@@ -114,6 +125,7 @@ describe('a workload', () => {
     ['an error of a helper before any fault', scenarios.inHelper, 'step read', /^Error: it is empty .* No fault or/],
     ['a step that returns false', scenarios.falseStep, 'step read', /^it returns false/],
     ['false among the results of a final check', scenarios.falseInList, 'finalCheck', /list that contains false/],
+    ['a final check that does not await fetch', scenarios.unawaited, 'finalCheck', /Add `await`/],
     ['an error in the setup', scenarios.badSetup, 'setup', /^TypeError: fetch failed: .*ECONNREFUSED/],
   ] as const)('reports %s', async (_what, scenario, property, seen) => {
     expect(await violationOf(scenario)).toMatchObject({ property, seen: expect.stringMatching(seen) });

@@ -57,6 +57,7 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
         ports: [...ports],
         idleMicros: idleMicrosOf(machine),
         timeZones: timeZonesOf(machine),
+        brokenRoutes: Object.fromEntries(lives.flatMap(({ guest }) => guest.requests.brokenRoutes)),
         isChecking: lives.some(({ guest }) => guest.inside !== undefined),
       };
     },

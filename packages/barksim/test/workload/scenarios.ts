@@ -111,5 +111,11 @@ export const refused = store('refused', {
 });
 export const falseStep = store('false-step', { workload: { read: async () => (await call('/ready')).length > 0 } });
 export const falseInList = store('false-in-list', { finalCheck: async () => [true, false], recoversWithin: '1s' });
+export const unawaited = store('unawaited', { finalCheck: async () => assert.ok(fetch('http://store/missing')) });
+export const quitting = store(
+  'quitting',
+  { load: { steps: 30, clients: 1 }, workload: { count: () => call('/count') } },
+  { LAST_COUNT: '14' },
+);
 export const badSetup = store('bad-setup', { setup: () => fetch('http://store:81') });
 export const renamed = store(`renamed-${process.argv.length}-${process.pid}`, {});

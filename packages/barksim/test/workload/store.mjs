@@ -1,5 +1,5 @@
 // A list of items. An item is ready DELAY_MILLIS after it was added. With RACE, the counter loses concurrent updates.
-// With FRAGILE, it answers only with errors after a restart.
+// With FRAGILE, it answers only with errors after a restart. With LAST_COUNT, it exits when it has counted that far.
 import fs from 'node:fs';
 import http from 'node:http';
 import { text } from 'node:stream/consumers';
@@ -15,6 +15,7 @@ const routes = {
   '/ready': () => [...readyAt.keys()].filter((id) => readyAt.get(id) <= Date.now()),
   async '/count'() {
     const before = count;
+    if (count === Number(process.env.LAST_COUNT)) process.exit();
     await sleep(5);
     return (count = (process.env.RACE ? before : count) + 1);
   },

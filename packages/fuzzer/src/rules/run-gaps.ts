@@ -24,6 +24,8 @@ import {
 
 /** Outcomes of a request that show that the server works. */
 const SUCCESSES = ['2xx', '3xx', 'answered'];
+/** A route counts as broken after this many server errors in a row. */
+const BROKEN_AFTER = 3;
 /** Number of lines of output for each node. */
 const OUTPUT_LINES = 5;
 /** A second run is this many times as long, and may have this many times as many events. */
@@ -49,6 +51,7 @@ export function findRunGaps(scenario: Scenario, report: RunReport, runAgain: Run
     () => findFailedRequests(report),
     () => findFailedSteps(report),
     () => findStoppedServers(report),
+    () => findBrokenRoutes(report),
     () => findFailedOperations(report.tested),
     () => findEmptyRun(report),
   ];
@@ -183,20 +186,39 @@ function splitByAddress(target: string, outcomes: Counts): Map<string, Counts> {
   return byAddress;
 }
 
-/** Finds servers that have stopped listening, and refuse most requests. Some refusals are normal while a server starts. */
+/**
+ * Finds servers that have stopped listening, and refuse most requests. Some refusals are normal while a server starts, but
+ * not for a workload, which waits for the start.
+ */
 function findStoppedServers(report: RunReport): NodeGap[] {
-  const { requests } = totalActivity(activityOfGroups(report.tested).map(([, activity]) => activity));
+  const groups = new Map(activityOfGroups(report.tested));
+  const { requests } = totalActivity([...groups.values()]);
   return Object.entries(requests).flatMap(([group, outcomes]): NodeGap[] => {
     const nodes = namesIn(report, group);
     const balance = Object.entries(outcomes).reduce(
-      (sum, [outcome, count]) => sum + (outcome.startsWith('refused') ? -count : count),
+      (sum, [outcome, count]) => sum + (isRefusal(outcome) ? -count : count),
       0,
     );
-    if (balance >= 0 || nodes.length === 0 || nodes.some((name) => report.processes[name]?.ports[0] !== undefined))
-      return [];
+    const refusesWorkload = Object.keys(groups.get(TEST_NODE)?.requests[group] ?? {}).some(isRefusal);
+    const listens = nodes.some((name) => report.processes[name]?.ports[0] !== undefined);
+    if (nodes.length === 0 || listens || (balance >= 0 && !refusesWorkload)) return [];
     const text = `${group} stops serving during the run (${describeOutcomes(outcomes)}). ${describePorts(report, nodes[0]!)}`;
     return [{ rule: 'process/stays-up', subject: group, text, nodes }];
   });
+}
+
+function isRefusal(outcome: string): boolean {
+  return outcome.startsWith('refused');
+}
+
+/** Runs with faults cannot report such a route: `process/recovers` judges only those that work without faults. */
+function findBrokenRoutes(report: RunReport): NodeGap[] {
+  return nodesOf(report).flatMap(({ name, group }) =>
+    Object.entries(report.processes[name]?.brokenRoutes ?? {}).flatMap(([route, { count, status }]): NodeGap[] => {
+      const text = `${route} stops working without any fault: ${name} answers its last ${count} requests with a server error (status ${status}).`;
+      return count < BROKEN_AFTER ? [] : [{ rule: 'process/recovers', subject: group, text, nodes: [name] }];
+    }),
+  );
 }
 
 function describePorts({ processes }: RunReport, server: string): string {

@@ -13,6 +13,8 @@ const NEAR: Micros = 50 * MILLISECOND;
 export class CallHistory {
   /** Whether the process has tried to open a connection. */
   hasConnected = false;
+  /** Number of calls of the global `fetch` with an HTTP address. */
+  fetchCount = 0;
   readonly #guest: Guest;
   readonly #tightLoops: TightLoops;
   /** How often each kind of call has got a complete reply at once. */

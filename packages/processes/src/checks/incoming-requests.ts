@@ -24,6 +24,7 @@ export function isServerError(status: number): boolean {
 interface ErrorsInARow {
   readonly sinceMicros: Micros;
   readonly lastMicros: Micros;
+  readonly count: number;
   /** Of the last one. */
   readonly status: number;
 }
@@ -81,6 +82,8 @@ export class IncomingRequests {
   slowestAnswerMicros: Micros = 0;
   readonly #guest: Guest;
   readonly #endedRoutes = new Set<string>();
+  /** The routes that have had a response without a server error. */
+  readonly #workedRoutes = new Set<string>();
   /** Those of the event at `lastReceivedMicros`. */
   #newest: IncomingRequest[] = [];
 
@@ -95,6 +98,11 @@ export class IncomingRequests {
   /** The unfinished requests whose clients still wait. */
   get open(): IncomingRequest[] {
     return [...this.unfinished].filter(({ broken }) => broken === undefined);
+  }
+
+  /** The routes that have worked before, and now get server errors. */
+  get brokenRoutes(): [route: string, errors: ErrorsInARow][] {
+    return [...this.errorsInARow].filter(([route]) => this.#workedRoutes.has(route));
   }
 
   add(name: string, header: ReadHeader): IncomingRequest {
@@ -125,9 +133,13 @@ export class IncomingRequests {
 
   #noteStatus(route: string, status: number): void {
     const [isError, lastMicros] = [isServerError(status), this.#nowMicros];
-    const sinceMicros = this.errorsInARow.get(route)?.sinceMicros ?? lastMicros;
-    if (isError) this.errorsInARow.set(route, { sinceMicros, lastMicros, status });
-    else this.errorsInARow.delete(route);
+    if (isError) {
+      const { sinceMicros = lastMicros, count = 0 } = this.errorsInARow.get(route) ?? {};
+      this.errorsInARow.set(route, { sinceMicros, lastMicros, count: count + 1, status });
+    } else {
+      this.errorsInARow.delete(route);
+      this.#workedRoutes.add(route);
+    }
     this.#guest.probe.watchAnswer?.(route, isError);
   }
 

@@ -147,7 +147,10 @@ export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch 
     const url = request?.url ?? (typeof input === 'string' || input instanceof URL ? String(input) : '');
     const method = init?.method ?? request?.method ?? 'GET';
     const isHttp = /^https?:/i.test(url) && typeof method === 'string';
-    if (isHttp) guest.print(`sends ${method.toUpperCase()} ${url}`, true);
+    if (isHttp) {
+      guest.callHistory.fetchCount += 1;
+      guest.print(`sends ${method.toUpperCase()} ${url}`, true);
+    }
     const fail = isHttp ? guest.activity?.announceUrl(method.toUpperCase(), url) : undefined;
     return undici.fetch(input, withNewDispatcher(init, undici)).catch((error: unknown) => {
       fail?.(outcomeOfError(error));

@@ -58,6 +58,13 @@ export function findIgnoredServerError(step: Function, statuses: readonly number
   return statuses.find((status) => isServerError(status) && !names(step, status));
 }
 
+/** Returns a hint for a step that has failed before any fault, or nothing. The workload starts once the ports are open. */
+export function adviseWaiting(statuses: readonly number[]): string {
+  return statuses.includes(503)
+    ? '. Status 503 has arrived: if the service is still starting, wait for it in `setup`'
+    : '';
+}
+
 function names(step: Function, status: number): boolean {
   return new RegExp(`\\b${status}\\b`).test(String(step));
 }

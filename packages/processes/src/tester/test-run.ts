@@ -20,6 +20,7 @@ import { Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import { withPlace } from '../loader/source-positions.ts';
 import {
+  adviseWaiting,
   findIgnoredServerError,
   findIgnoredStatus,
   isBug,
@@ -45,6 +46,8 @@ type Steps = NonNullable<TestFunctions['workload']>;
 
 /** Thrown by `random.pick` in a step that has nothing to work on yet. */
 const NOTHING_TO_PICK = new Error('there is nothing to pick');
+
+const MISSING_AWAIT = 'it calls fetch, and returns at once. Add `await`: assert.ok(promise) passes for every promise';
 
 export class TestRun {
   /** Of all HTTP responses that the process has received. */
@@ -137,7 +140,7 @@ export class TestRun {
       if (isExcused()) return fail(problem);
       const hasErrorStatus = statuses().some((status) => status >= 400);
       const place = hasErrorStatus ? undefined : locateOwnError(error, (file) => this.#guest.project.toHost(file));
-      if (isBug(error) || isThrownBy(workload[name]!, error)) check(problem);
+      if (isBug(error) || isThrownBy(workload[name]!, error)) check(problem + adviseWaiting(statuses()));
       else if (place === undefined) return fail(problem);
       // After a fault, a helper may have read an error in the body, or have given up waiting.
       else if (hasFaultStarted()) return fail(problem, `Error at ${path.basename(place)}`);
@@ -202,8 +205,14 @@ export class TestRun {
 
   /** Returns what is wrong, or null. */
   async #try(finalCheck: () => unknown): Promise<string | null> {
+    const { callHistory } = this.#guest;
+    const [startMicros, fetchesBefore] = [this.#nowMicros, callHistory.fetchCount];
     try {
-      return problemIn(await finalCheck());
+      const result = await finalCheck();
+      // No response arrives in no time.
+      if (this.#nowMicros === startMicros && callHistory.fetchCount > fetchesBefore)
+        this.#check('finalCheck', 'the final check waits for its requests', MISSING_AWAIT);
+      return problemIn(result);
     } catch (error) {
       // No time heals a misspelled name.
       if (error instanceof ReferenceError) this.#check('finalCheck', 'the final check passes', this.#describe(error));
