@@ -197,8 +197,6 @@ describe('a server', () => {
 
   /** Sends a signal while the server works on a query, and waits until all its processes are gone. */
   async function interrupt(target: 'barksim' | 'scheduler', signal: NodeJS.Signals): Promise<Ended> {
-    // Caches the database. Its setup cannot run in a temporary folder with a space in its path.
-    await barksim(['run', 'idle']);
     fs.chmodSync(workingDirectory(), 0o755);
     fs.mkdirSync(inProject('tmp'));
     fs.chmodSync(inProject('tmp'), 0o1777);

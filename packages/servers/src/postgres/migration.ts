@@ -58,7 +58,9 @@ export async function migrate(job: MigrationJob): Promise<void> {
     await once(listener.on('connection', (client) => relay.serve(client)).listen(socket), 'listening');
     const env = {
       ...environmentOf(job),
-      LD_PRELOAD: server.library,
+      // A path in LD_PRELOAD cannot contain spaces.
+      LD_PRELOAD: path.basename(server.library),
+      LD_LIBRARY_PATH: [server.directory, process.env['LD_LIBRARY_PATH']].filter(Boolean).join(path.delimiter),
       LOCKSTEP_MODE: 'migrate',
       LOCKSTEP_SOCKET: socket,
     };
