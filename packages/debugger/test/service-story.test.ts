@@ -35,6 +35,7 @@ function call(start: number, title: string, reply?: string, end = start + 1): Ca
     at: at(start),
     end: made.end && at(end),
     orphaned: undefined,
+    isIdle: false,
     cuts: [],
   };
 }
@@ -62,7 +63,7 @@ function storyOf(
     healthyCalls,
     nodeNames: ['worker', 'queue'],
     tester: undefined,
-    activity: { calls: [], output: [], crashes: [] },
+    activity: { calls: [], output: [], crashes: [], exits: [] },
   };
   return tellServices(run).lines.map(({ eventIndex, text }) => `#${eventIndex} ${text}`);
 }
@@ -106,8 +107,15 @@ it('tells a JSON log line by its message', () => {
 it('says that a reply lacks an identifier, unless the reply is empty', () => {
   const lastLine = (reply: string): string | undefined =>
     storyOf('job1', [call(1, 'PUT /jobs/job1', ''), call(999, 'GET /jobs', reply)]).at(-1);
-  expect(lastLine('["job2"]')).toMatch(/\[without job1\]$/);
+  expect(lastLine('["job2"]')).toMatch(/\[the reply does not contain job1\]$/);
   expect(lastLine('{}')).toMatch(/200 \{\}$/);
+});
+
+it('takes a missing number for a lost item only in a list', () => {
+  const lastLine = (reply: string): string | undefined =>
+    storyOf('expected 100', [call(1, 'PUT /points/100', ''), call(999, 'GET /points', reply)]).at(-1);
+  expect(lastLine('[200]')).toMatch(/does not contain 100\]$/);
+  expect(lastLine('{"points":200}')).toMatch(/\{"points":200\}$/);
 });
 
 it('tells a deploy as its start, because the signal comes later', () => {

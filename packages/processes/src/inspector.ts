@@ -39,6 +39,7 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
     filesOf,
     holdingsOf(state, nowMicros, stateOf) {
       const machine = machineOf(state);
+      if (machine?.main.guest.options.isReadyMade === true) return undefined;
       return machine ? listHoldings(machine, nowMicros, (node) => machineOf(stateOf(node) as ProcessState)) : [];
     },
     statusOf(state) {

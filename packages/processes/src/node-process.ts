@@ -201,7 +201,7 @@ function createNodeProcess(createOptions: CreateOptions, locate: () => string | 
       const isOn: RunRules['isOn'] = (rule, subject) =>
         rules.isOn(rule, subject) && !(described.isReadyMade === true && RULES_FOR_OWN_CODE.includes(rule));
       const guestOptions = checkArguments(locate, () => createOptions(group, cluster, { ...rules, isOn }));
-      return createProcessProgram(group, guestOptions);
+      return createProcessProgram(group, { ...guestOptions, isReadyMade: described.isReadyMade === true });
     },
   };
   return described;

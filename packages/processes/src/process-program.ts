@@ -96,6 +96,7 @@ function handle(state: ProcessState, host: Host, body: (machine: Machine) => voi
   }
   const { guest } = machine.main;
   if (guest.exitCode === undefined) return;
+  guest.activity?.noteExit();
   machine.closeAll(host);
   checkEnd(guest);
   checkStop(machine);

@@ -1,5 +1,9 @@
 /** Reads the commands and replies of Redis as text, for people (RESP2 and RESP3). */
-import { shownBytes } from '@barksim/sim-core';
+import { createHash } from 'node:crypto';
+import { MILLISECOND, SECOND, shownBytes, type Micros } from '@barksim/sim-core';
+
+/** As in the kind of an `EVALSHA`. */
+const HASH_LENGTH = 7;
 
 export interface RedisValue {
   /** Its first character, such as `*` for a list. */
@@ -39,9 +43,47 @@ function showWord(bytes: string): string {
   return text === '' || /\s/.test(text) ? `'${text}'` : text;
 }
 
-/** Returns such as `SET lock:7 a NX`. The arguments after `AUTH` are masked. */
-export function describeCommand({ items, text = '' }: RedisValue): string {
-  const [name = text, ...args] = (items ?? []).map((item) => showWord(item.text ?? ''));
+function wordsOf({ items = [] }: RedisValue): string[] {
+  return items.map(({ text = '' }) => text);
+}
+
+/** Returns the position of the Lua source among the words of a command, or -1. */
+function findSource([name = '', second = '', ...rest]: readonly string[]): number {
+  if (/^EVAL(?:_RO)?$/i.test(name)) return 1;
+  return /^(?:SCRIPT|FUNCTION) LOAD$/i.test(`${name} ${second}`) && rest.length > 0 ? rest.length + 1 : -1;
+}
+
+/** Returns the Lua source that a command contains, if any. */
+export function scriptOf(command: RedisValue): string | undefined {
+  const words = wordsOf(command);
+  const source = words[findSource(words)];
+  return source && shownBytes(Buffer.from(source, 'latin1'));
+}
+
+/** Names a script by the start of its SHA-1, so that `EVAL` and `EVALSHA` show the same name. */
+function showWords(words: readonly string[]): string[] {
+  const sourceAt = findSource(words);
+  const hashAt = /^EVALSHA(?:_RO)?$/i.test(words[0] ?? '') ? 1 : -1;
+  return words.map((word, at) => {
+    if (at !== sourceAt && at !== hashAt) return showWord(word);
+    const hash = at === hashAt ? word : createHash('sha1').update(word, 'latin1').digest('hex');
+    return `(script ${showWord(hash.slice(0, HASH_LENGTH))})`;
+  });
+}
+
+/** Returns how long a command may wait for data, or undefined if it does not block. 0 is without a limit. */
+export function findBlockingMicros(command: RedisValue): Micros | undefined {
+  const [name = '', ...args] = wordsOf(command).map((word) => word.toUpperCase());
+  const micros = (count: string | undefined, unit: Micros): Micros => Math.round(Number(count) * unit) || 0;
+  if (/^B[LZ]MPOP$/.test(name)) return micros(args[0], SECOND);
+  if (/^B(?:[LR]POP|RPOPLPUSH|LMOVE|ZPOPM(?:IN|AX))$/.test(name)) return micros(args.at(-1), SECOND);
+  const blockAt = /^XREAD(?:GROUP)?$/.test(name) ? args.slice(0, args.indexOf('STREAMS')).lastIndexOf('BLOCK') : -1;
+  return blockAt < 0 ? undefined : micros(args[blockAt + 1], MILLISECOND);
+}
+
+/** Returns such as `SET lock:7 a NX` or `EVAL (script cae3681) 1 lock:7`. The arguments after `AUTH` are masked. */
+export function describeCommand(value: RedisValue): string {
+  const [name = value.text ?? '', ...args] = showWords(wordsOf(value));
   const command = name.toUpperCase();
   const shown = command === 'AUTH' ? 0 : command === 'HELLO' ? 2 : Infinity;
   return [command, ...args.map((word, at) => (at < shown ? word : '*'.repeat(word.length)))].join(' ');

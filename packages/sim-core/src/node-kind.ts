@@ -131,9 +131,10 @@ export interface NodeInspector<State = any> {
   statusOf?(state: State): ProcessStatus;
   /**
    * Returns the timers, connections and files of the program, the most notable first. `nowMicros` is on the monotonic
-   * clock of the node. `stateOf` returns undefined for a node that is down.
+   * clock of the node. `stateOf` returns undefined for a node that is down. The result is undefined if the program is
+   * not that of the user.
    */
-  holdingsOf?(state: State, nowMicros: Micros, stateOf: (node: NodeId) => unknown): readonly Holding[];
+  holdingsOf?(state: State, nowMicros: Micros, stateOf: (node: NodeId) => unknown): readonly Holding[] | undefined;
   /** Runs a query in a copy of the node's database, and returns the lines of its result. The run stays the same. */
   query?(state: State, text: string): readonly string[];
   /** The language of `query`. */

@@ -24,7 +24,7 @@ const RUN: RunOverview = {
   }),
   phases: [[], []],
   faults: [],
-  activity: { calls: [], output: [], crashes: [] },
+  activity: { calls: [], output: [], crashes: [], exits: [] },
   violation: { property: 'p', expected: 'a', seen: 'b', eventIndex: 7, atMicros: 700, nodes: [] },
   endMicros: 700,
 };

@@ -5,14 +5,15 @@ import type {
   CallStart,
   CallUpdate,
   OutputRecord,
+  OwnExit,
   ReportedViolation,
   Timeline,
   TraceLine,
 } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
-import type { CrashedFile, OutputLine, RunActivity, RunCall, RunCrash } from './run-activity.ts';
+import type { CrashedFile, OutputLine, RunActivity, RunCall, RunCrash, RunExit } from './run-activity.ts';
 
-const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'output', 'crash']);
+const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'output', 'own-exit', 'crash']);
 /** The fraction that each of these lines adds to `position`. Other traces lack them, and count only the ordinary lines. */
 const ACTIVITY_STEP = 2 ** -14;
 
@@ -22,6 +23,7 @@ export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>, violat
   const bodies = new Map<string, () => CallBodies>();
   const output: OutputLine[] = [];
   const crashes: RunCrash[] = [];
+  const exits: RunExit[] = [];
   let [lastIndex, position] = [0, 0];
   let holdings: RunActivity['holdings'];
   const trace = ({ i: eventIndex, atMicros, kind, type, node = '', data }: TraceLine): void => {
@@ -29,6 +31,7 @@ export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>, violat
     position = ACTIVITY_KINDS.has(kind) ? position + ACTIVITY_STEP : Math.floor(position) + 1;
     const moment = { eventIndex, atMicros, position };
     if (kind === 'output') output.push({ ...moment, node, ...(data as OutputRecord) });
+    if (kind === 'own-exit') exits.push({ ...moment, node, ...(data as OwnExit) });
     if (kind === 'crash')
       crashes.push({ ...moment, node, loss: type as RunCrash['loss'], files: data as CrashedFile[] });
     if (kind !== 'call') return;
@@ -44,7 +47,7 @@ export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>, violat
     if (world.eventCount === violation?.eventIndex) holdings = listHoldings(world, violation);
   });
   for (const [id, read] of bodies) calls.set(id, { ...calls.get(id)!, ...read() });
-  return { calls: [...calls.values()], output, crashes, ...(holdings && { holdings }) };
+  return { calls: [...calls.values()], output, crashes, exits, ...(holdings && { holdings }) };
 }
 
 function listHoldings({ nodes, view, secrets }: World, { atMicros }: ReportedViolation): RunActivity['holdings'] {

@@ -1,11 +1,22 @@
 /** What the services of a run do, in their own terms: calls, output and files. Plain JSON. */
-import type { CallContent, CallEnd, CallStart, EntryChange, Holding, Micros, SourcePlace } from '@barksim/sim-core';
+import type {
+  CallContent,
+  CallEnd,
+  CallStart,
+  EntryChange,
+  Holding,
+  Micros,
+  OwnExit,
+  SourcePlace,
+} from '@barksim/sim-core';
 
 export interface RunActivity {
   /** In the order of their start. */
   readonly calls: readonly RunCall[];
   readonly output: readonly OutputLine[];
   readonly crashes: readonly RunCrash[];
+  /** The ends of processes that no fault has killed or asked to stop. */
+  readonly exits: readonly RunExit[];
   /** The open resources of each running node at the violation, by its name. Missing without a violation. */
   readonly holdings?: Readonly<Record<string, readonly Holding[]>>;
 }
@@ -43,6 +54,10 @@ export interface OutputLine extends EventMoment {
   readonly node: string;
   readonly text: string;
   readonly place?: SourcePlace;
+}
+
+export interface RunExit extends EventMoment, OwnExit {
+  readonly node: string;
 }
 
 export interface RunCrash extends EventMoment {

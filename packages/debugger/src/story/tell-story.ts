@@ -13,6 +13,7 @@ import { Narration } from '../model/narration.ts';
 import type { PlacedSentence, TracedEvent } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
 import { chooseSentences } from './choose-sentences.ts';
+import { describeExits } from './describe-exits.ts';
 import { describeCallFaults, describeFaults, describeInterventions } from './describe-faults.ts';
 import { describeSilence } from './describe-silence.ts';
 import { keepOrder, mergeSentences, type MergedSentence } from './merge-sentences.ts';
@@ -178,8 +179,9 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
     ...describeCallFaults(events).filter((line) => !chosen.some(({ text }) => text.startsWith(line.text))),
     ...describeInterventions(plan.interventions ?? [], events),
   ];
+  const exits = describeExits(model.activity, eventIndex).filter(({ isEssential }) => isEssential);
   const running = involved.filter((id) => world.view.isUp(id)).map((id) => nodeNames[id] as string);
   const silence = isDeadline ? describeSilence(events, running, atMicros) : [];
   const ending = silence.map((text) => ({ eventIndex, atMicros, text }));
-  return { lines: keepOrder<StorySentence>([...faults, ...chosen, ...ending]), involved };
+  return { lines: keepOrder<StorySentence>([...faults, ...chosen, ...exits, ...ending]), involved };
 }

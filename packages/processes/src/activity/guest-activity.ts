@@ -52,6 +52,8 @@ export class GuestActivity {
   readonly #shared: SharedRecords;
   #stopFollowing: (() => void) | undefined = followOrigins();
   #announcements: Announcement[] = [];
+  /** Describes the first call of `process.exit`. */
+  #exitCall: string | undefined;
 
   // Of the current event.
   /** The calls whose origin is not certain. */
@@ -206,6 +208,26 @@ export class GuestActivity {
     const [target, body] = [this.trace.nameOf(to), decode(bytes)];
     const kind = streamKind(target, bytes);
     this.start({ protocol: 'other', target, title: `UDP ${body}`, kind, request: { body } }).end('sent', false);
+  }
+
+  noteExitCall(): void {
+    const line = this.locateCaller();
+    this.#exitCall ??= `it calls process.exit${line === undefined ? '' : ` (${line})`}`;
+  }
+
+  /** Records the end of the main process, unless a deploy has asked for it. */
+  noteExit(): void {
+    const { exitCode, uncaught, machine, options } = this.#guest;
+    if (machine.stopMicros !== undefined) return;
+    const reason = options.isReadyMade === true ? undefined : this.#explainExit();
+    this.trace.addExit(this.node, { code: exitCode!, ...(reason && { reason }), isUncaught: uncaught !== undefined });
+  }
+
+  #explainExit(): string | undefined {
+    const { uncaught, signal, hasRunOutOfWork } = this.#guest;
+    if (uncaught !== undefined) return 'nothing catches an error';
+    if (signal !== undefined) return `it gets ${signal}`;
+    return this.#exitCall ?? (hasRunOutOfWork ? 'its event loop is empty' : undefined);
   }
 
   print(text: string): void {

@@ -1,6 +1,13 @@
 /** Records the commands on a connection to Redis, their replies, and pushed messages. */
 import { streamKind } from '../calls/call-kinds.ts';
-import { describeCommand, describeReply, readRedisValue, type RedisValue } from '../redis-text.ts';
+import {
+  describeCommand,
+  describeReply,
+  findBlockingMicros,
+  readRedisValue,
+  scriptOf,
+  type RedisValue,
+} from '../redis-text.ts';
 import type { ConnectionRecorder, ProtocolRecorder } from './connection-recorder.ts';
 import type { RecordedCall } from './recorded-call.ts';
 
@@ -35,7 +42,14 @@ export class RedisRecorder implements ProtocolRecorder {
       this.#sent = this.#sent.slice(command.end)
     ) {
       const [title, kind] = [describeCommand(command), streamKind(this.#connection.server, this.#sent)];
-      const call = this.#connection.begin({ protocol: 'redis', title, kind, request: { body: title } });
+      const [script, blocksMicros] = [scriptOf(command), findBlockingMicros(command)];
+      const call = this.#connection.begin({
+        protocol: 'redis',
+        title,
+        kind,
+        request: { body: title, ...(script && { head: script }) },
+        ...(blocksMicros !== undefined && { blocksMicros }),
+      });
       const { items = [] } = command;
       const isSubscription = SUBSCRIPTION.test(items[0]?.text ?? '');
       this.#hasSubscribed ||= isSubscription;

@@ -23,6 +23,8 @@ export interface GuestOptions extends ProjectOptions {
   readonly maxDescriptors?: number | undefined;
   /** Whether a built-in rule applies to this process. Default: only `process/no-busy-loop` does. */
   readonly isOn?: (rule: Rule) => boolean;
+  /** Whether the program is a server of barksim. Reports do not tell how it works inside. */
+  readonly isReadyMade?: boolean;
   /** Says which ends of the process are violations. Default: none. */
   readonly judgeEnd?: JudgeEnd;
   /** Other programs on the same machine. */

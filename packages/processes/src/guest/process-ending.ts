@@ -22,7 +22,9 @@ export function createExitCode(): PropertyDescriptor {
 export function createEnding(guest: Guest): object {
   return {
     exit(code?: unknown): never {
-      guest.end(checkExitCode(code));
+      const exitCode = checkExitCode(code);
+      if (!guest.isDead) guest.activity?.noteExitCall();
+      guest.end(exitCode);
       throw new ProcessEnded();
     },
     reallyExit(code?: unknown): never {

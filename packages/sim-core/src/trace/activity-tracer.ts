@@ -1,9 +1,9 @@
-/** Adds the lines `call`, `output` and `crash` to a trace. They are slow to record, so only `Timeline.traceActivity` has them. */
+/** Adds the lines `call`, `output`, `own-exit` and `crash` to a trace. Only `Timeline.traceActivity` has them. */
 import type { CrashLoss } from '../engine/node-life.ts';
 import type { SimNode } from '../engine/sim-node.ts';
 import type { NodeId } from '../node-contract.ts';
 import type { NamedFile } from '../node-kind.ts';
-import type { ActivityTrace, OutputRecord } from './call-records.ts';
+import type { ActivityTrace, OutputRecord, OwnExit } from './call-records.ts';
 import { shownBytes } from './shown-bytes.ts';
 import type { Tracer } from './tracer.ts';
 
@@ -32,6 +32,10 @@ export class ActivityTracer implements ActivityTrace {
 
   addOutput(node: NodeId, output: OutputRecord): void {
     this.#tracer.within('output', { node: this.nameOf(node), data: output });
+  }
+
+  addExit(node: NodeId, exit: OwnExit): void {
+    this.#tracer.within('own-exit', { node: this.nameOf(node), data: exit });
   }
 
   /** Call this before the crash, and its result after it. The line has the files that the crash changed first. */

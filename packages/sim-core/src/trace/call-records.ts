@@ -1,4 +1,4 @@
-/** The trace lines about calls and output. Plain JSON, except `readBodies`. Only `Timeline.traceActivity` records them. */
+/** The lines of `Timeline.traceActivity` about calls, output and exits. Plain JSON, except `readBodies`. */
 
 /** A line of the user's code. */
 export interface SourcePlace {
@@ -11,7 +11,7 @@ export type CallProtocol = 'http' | 'sql' | 'sqlite' | 'redis' | 'file' | 'other
 
 /** A request or a reply as text. Long parts are cut. */
 export interface CallContent {
-  /** The header lines of HTTP. */
+  /** The header lines of HTTP, or the text of a Redis script. */
   readonly head?: string;
   /** Without the framing of its protocol: a body of HTTP, SQL with its values, rows, or the bytes of a file. */
   readonly body: string;
@@ -31,6 +31,8 @@ export interface CallStart {
   /** As in a `call-fault`, such as `POST shop/orders/*`. */
   readonly kind: string;
   readonly request: CallContent;
+  /** Set if the target holds the call until it has data, as for `BLPOP`: for how long at most. 0 is without a limit. */
+  readonly blocksMicros?: number;
   /** Missing if it is not known for certain. */
   readonly place?: SourcePlace;
   /** The user's lines that have called `place`, innermost first. Helpful if `place` is in a function that makes all calls. */
@@ -81,6 +83,15 @@ export interface OutputRecord {
   readonly place?: SourcePlace;
 }
 
+/** The data of a line of the kind `own-exit`: a process ends, although no fault has killed it or asked it to stop. */
+export interface OwnExit {
+  readonly code: number;
+  /** Such as `it calls process.exit (src/shop.ts:12)`. Missing if it is not known. */
+  readonly reason?: string;
+  /** Whether an error that nothing catches ends the process. */
+  readonly isUncaught: boolean;
+}
+
 /** Where nodes record their calls and their output. All nodes of a run have the same one. */
 export interface ActivityTrace {
   nameOf(node: number): string;
@@ -91,4 +102,5 @@ export interface ActivityTrace {
   /** A later end of the same call replaces an earlier one. */
   addCall(node: number, type: 'end', data: CallEnd): void;
   addOutput(node: number, output: OutputRecord): void;
+  addExit(node: number, exit: OwnExit): void;
 }

@@ -220,7 +220,7 @@ const EMPTY_RUN: RunOverview = {
   events: [],
   phases: [],
   faults: [],
-  activity: { calls: [], output: [], crashes: [] },
+  activity: { calls: [], output: [], crashes: [], exits: [] },
   violation: null,
   endMicros: 0,
 };

@@ -1,10 +1,18 @@
 /** Lists everything that the story of a service may tell: calls, output, faults, crashes and restarts. */
-import { findFaultDefinition, formatMicros, readLogRecord, type Fault, type TraceLine } from '@barksim/sim-core';
+import {
+  findFaultDefinition,
+  formatMicros,
+  readLogRecord,
+  SECOND,
+  type Fault,
+  type TraceLine,
+} from '@barksim/sim-core';
 import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { EventMoment, OutputLine, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
 import { explainFault } from '../../rendering/fault-text.ts';
+import { describeExits } from '../describe-exits.ts';
 import { describeFiles, describeLosses } from './excerpts.ts';
 import { withOwnPlaces } from './own-places.ts';
 
@@ -27,6 +35,8 @@ export interface CallFact extends FactBase {
   readonly end: Moment | undefined;
   /** When the caller has ended, if the call was in progress then. */
   readonly orphaned: Moment | undefined;
+  /** Whether the call waits for data as it should: its target has it, still runs, and its timeout has not passed. */
+  readonly isIdle: boolean;
   /** Remarks about a request or a reply that arrives in pieces. */
   readonly cuts: readonly string[];
 }
@@ -43,6 +53,8 @@ export interface TextFact extends FactBase {
   readonly isAmbiguous?: boolean;
   /** Whether this is a log record below the level of a warning. */
   readonly isRoutine?: boolean;
+  /** Whether every story tells it. */
+  readonly isEssential?: boolean;
 }
 
 export type Fact = CallFact | TextFact;
@@ -50,15 +62,21 @@ export type Fact = CallFact | TextFact;
 /** The lines of an event are less than one apart in `order`. */
 const LINE_STEP = 2 ** -14;
 const END_OF_EVENT = 0.9;
+/** The time that the reply to a blocking call may take after its timeout. */
+const REPLY_MICROS = SECOND;
 
 /** Returns the facts of the narrated events, in order. */
 export function listFacts(narration: Narration, activity: RunActivity, nodes: RunNodes): Fact[] {
-  const lastIndex = narration.events.at(-1)?.index ?? 0;
+  const { index: lastIndex = 0, atMicros: lastMicros = 0 } = narration.events.at(-1) ?? {};
   const databases = new Set(activity.calls.filter(({ protocol }) => protocol === 'sql').map(({ target }) => target));
   const printerOf = ({ eventIndex, node }: OutputLine): string => `${eventIndex} ${node}`;
   const printers = new Set(activity.output.map(printerOf));
   const ownPrinters = new Set(activity.output.filter(({ place }) => place !== undefined).map(printerOf));
-  const facts: Fact[] = [];
+  const exits = describeExits(activity, lastIndex);
+  const facts: Fact[] = exits.map(({ eventIndex, atMicros, position = 0, node, text, isEssential }) => {
+    const at = { eventIndex, atMicros, order: eventIndex + position * LINE_STEP };
+    return { kind: 'life', at, node, text, isEssential };
+  });
   for (const { index: eventIndex, atMicros, header, lines } of narration.events) {
     for (const [place, line] of [header, ...lines].entries()) {
       const at = { eventIndex, atMicros, order: eventIndex + (place + 1) * LINE_STEP };
@@ -70,7 +88,7 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
         // The line of a logging package says nothing.
         const text = record ? record.text + (ownPrinters.has(`${eventIndex} ${node}`) ? record.place : '') : printed;
         facts.push({ kind: noteKind, at, node, text: `${node}: ${text}`, isRoutine: record?.isRoutine === true });
-      } else {
+      } else if (kind !== 'exit' || !exits.some((exit) => exit.eventIndex === eventIndex && exit.node === node)) {
         const fact = describeLine(line, nodes);
         if (fact !== undefined) facts.push({ ...fact, at, node });
       }
@@ -131,9 +149,19 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
         during.find(({ from, to, isSuspicious }) => isSuspicious && from === call.target && to === node),
       ] as const,
     ].flatMap(([part, piece]) => (piece === undefined ? [] : [`${piece.to} gets the ${part} ${piece.text}`]));
-    facts.push({ kind: 'call', call, node, at, arrival, end, orphaned: momentOf(death), cuts });
+    const isIdle =
+      end === undefined &&
+      death === undefined &&
+      arrival !== undefined &&
+      mayBlock(call, lastMicros - arrival.atMicros) &&
+      !endsOfLives.some((each) => each.node === call.target && each.eventIndex >= arrival.eventIndex);
+    facts.push({ kind: 'call', call, node, at, arrival, end, orphaned: momentOf(death), isIdle, cuts });
   }
   return linkStatements(facts.sort((a, b) => a.at.order - b.at.order));
+}
+
+function mayBlock({ blocksMicros }: RunCall, waitedMicros: number): boolean {
+  return blocksMicros !== undefined && (blocksMicros === 0 || waitedMicros <= blocksMicros + REPLY_MICROS);
 }
 
 function describeLine(line: TraceLine, nodes: RunNodes): Pick<TextFact, 'kind' | 'text' | 'targets'> | undefined {

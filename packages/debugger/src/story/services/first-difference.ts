@@ -4,6 +4,7 @@ import { recordActivity } from '../../model/record-activity.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import { excerpt, UUID } from './excerpts.ts';
 import { isNetworkCall, placeOf, type CallFact, type Fact } from './facts.ts';
+import type { Identifiers } from './identifiers.ts';
 import { withOwnPlaces } from './own-places.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
 
@@ -39,7 +40,11 @@ export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): reado
 }
 
 /** Pairs the calls that have the same caller and title, in their order. Other times and ids alone are no difference. */
-export function findFirstDifference(facts: readonly Fact[], healthy: readonly RunCall[]): Difference | undefined {
+export function findFirstDifference(
+  facts: readonly Fact[],
+  healthy: readonly RunCall[],
+  wanted: readonly string[] = [],
+): Difference | undefined {
   const faultMicros = facts.find(({ kind }) => kind === 'fault')?.at.atMicros ?? 0;
   const normalize = normalizerOf(facts, healthy);
   const keyOf = ({ node, title }: RunCall): string => `${node} ${normalize(title)}`;
@@ -50,7 +55,7 @@ export function findFirstDifference(facts: readonly Fact[], healthy: readonly Ru
   }
   const differences = healthy
     .filter(({ protocol }) => protocol !== 'file')
-    .flatMap((usual) => compare(unpaired.get(keyOf(usual))?.shift(), usual, normalize) ?? []);
+    .flatMap((usual) => compare(unpaired.get(keyOf(usual))?.shift(), usual, normalize, wanted) ?? []);
   return differences.filter(({ atMicros }) => atMicros >= faultMicros).sort((a, b) => a.atMicros - b.atMicros)[0];
 }
 
@@ -64,9 +69,18 @@ function normalizerOf(facts: readonly Fact[], healthy: readonly RunCall[]): Norm
   return (text) => text?.replaceAll(UUID, (id) => (sharedIds.has(id) ? id : '*')).replaceAll(TIMESTAMP, '*');
 }
 
-function compare(fact: CallFact | undefined, usual: RunCall, normalize: Normalize): Difference | undefined {
+function compare(
+  fact: CallFact | undefined,
+  usual: RunCall,
+  normalize: Normalize,
+  wanted: readonly string[],
+): Difference | undefined {
   if (fact === undefined)
-    return { atMicros: usual.start.atMicros, text: describeRequest(usual, []) + placeOf(usual), omittedBy: usual.node };
+    return {
+      atMicros: usual.start.atMicros,
+      text: describeRequest(usual, wanted) + placeOf(usual),
+      omittedBy: usual.node,
+    };
   if (usual.end === undefined) return undefined;
   const { end } = fact.call;
   const statusOf = (outcome: string): string => normalize(outcome)!.split(',', 1)[0]!;
@@ -89,12 +103,12 @@ function compare(fact: CallFact | undefined, usual: RunCall, normalize: Normaliz
 export function describeOmission(
   facts: readonly Fact[],
   healthy: readonly RunCall[],
-  namesSubject: (title: string) => boolean,
+  identifiers: Pick<Identifiers, 'followed' | 'namesSubject'>,
 ): string | undefined {
   const normalize = normalizerOf(facts, healthy);
   const made = new Set(facts.filter(isNetworkCall).map(({ call }) => normalize(call.title)));
   const omitted = healthy.find(
-    ({ protocol, title }) => protocol !== 'file' && !made.has(normalize(title)) && namesSubject(title),
+    ({ protocol, title }) => protocol !== 'file' && !made.has(normalize(title)) && identifiers.namesSubject(title),
   );
-  return omitted && describeRequest(omitted, []) + placeOf(omitted);
+  return omitted && describeRequest(omitted, identifiers.followed) + placeOf(omitted);
 }

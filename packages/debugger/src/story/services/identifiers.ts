@@ -2,8 +2,9 @@
 import { isCall, isFileCall, type Fact } from './facts.ts';
 
 const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
-/** Places in the code, times, and the keys of JSON. */
-const NO_VALUE = /\([^()\s]+:\d+\)|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|\bstatus \d{3}\b|^[A-Z]+ /g;
+/** Places in the code, the names of scripts, times, and the keys of JSON. */
+const NO_VALUE =
+  /\((?:[^()\s]+:\d+|script \w+)\)|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|\bstatus \d{3}\b|^[A-Z]+ /g;
 /** Numbers of three or more digits, and names with a digit. */
 const IDENTIFIER = /^(?=.*\d).{3,}$/;
 /** A fact with more identifiers is a list. They are not related to each other. */

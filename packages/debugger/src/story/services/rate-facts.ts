@@ -115,8 +115,10 @@ export class Ratings {
       const last = facts.findLast((fact) => fact.node === node && (isNotableOutput(fact) || isNetworkCall(fact)));
       if (last !== undefined) this.#raise(last, LAST_OF_NODE);
     }
-    for (const life of facts.filter((fact) => fact.kind === 'life' && !fact.text.endsWith('exits with code 0')))
-      this.#raise(life, isShrunk ? 1 : LAST_OF_NODE);
+    for (const life of this.#lives) {
+      if (life.isEssential === true) this.#rateExit(life);
+      else if (!life.text.includes(' exits with code 0')) this.#raise(life, isShrunk ? 1 : LAST_OF_NODE);
+    }
     this.#rateFamilies();
     this.#rateChecks();
   }
@@ -127,6 +129,8 @@ export class Ratings {
 
   #raise(fact: Fact, rating: number): void {
     if (rating < 1 && isCall(fact) && fact.call.protocol === 'redis' && HANDSHAKE.test(fact.call.title)) return;
+    // A wait for data is only told if it is about the violation.
+    if (rating < RELATED && isCall(fact) && fact.isIdle) return;
     this.#ratings.set(fact, Math.max(this.of(fact), rating));
   }
 
@@ -147,6 +151,20 @@ export class Ratings {
       const told = [own.findLast(isNetworkCall), own.findLast(hasFailed), own.findLast(isNotableOutput)];
       for (const fact of told) if (fact !== undefined) this.#raise(fact, 1);
     }
+  }
+
+  /** Rates an exit that every story tells, and the last request that it cuts off. */
+  #rateExit(exit: TextFact): void {
+    this.#raise(exit, ESSENTIAL);
+    const { order } = exit.at;
+    const cut = this.#calls.findLast(
+      (fact) =>
+        fact.call.target === exit.node &&
+        hasFailed(fact) &&
+        (fact.arrival?.order ?? Infinity) < order &&
+        fact.end!.order > order,
+    );
+    if (cut !== undefined) this.#raise(cut, 1);
   }
 
   /** Whether a call writes a file that a crash then changes, or reads a file while its node restarts. */
@@ -204,7 +222,11 @@ export class Ratings {
   }
 
   #findEnding({ eventIndex, atMicros, evidence, nodes, seen }: ReportedViolation): Fact[] {
-    const waiting = this.#calls.filter(({ at, end, orphaned }) => !end && !orphaned && atMicros - at.atMicros > SECOND);
+    const open = this.#calls.filter(({ at, end, orphaned }) => !end && !orphaned && atMicros - at.atMicros > SECOND);
+    // A call that waits for data only matters if it may hold up another one.
+    const waiting = open.filter(({ node, call }) =>
+      open.some((other) => !other.isIdle && other.node === node && other.call.target === call.target),
+    );
     const isAt = (fact: Fact, index: number | undefined): boolean =>
       (isCall(fact) ? [fact.arrival, fact.end] : [fact.at]).some((moment) => moment && moment.eventIndex === index);
     // A final check notes its problem before the deadline reports it.

@@ -43,7 +43,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const identifiers = new Identifiers(facts, nodeNames);
   const ratings = new Ratings(facts, identifiers, run);
   const teller = new Teller(facts, violation, identifiers.followed);
-  const difference = healthyCalls && findFirstDifference(facts, healthyCalls);
+  const difference = healthyCalls && findFirstDifference(facts, healthyCalls, identifiers.followed);
   const chosen = new Set(chooseTransactions(facts, ratings, violation, teller));
   const extra: ToldLine[] = [];
   if (difference?.fact?.call.protocol === 'sql') {
@@ -64,10 +64,12 @@ export function tellServices(run: ServiceRun): ServiceStory {
     });
   }
   for (const fact of ratings.ending.filter(isCall)) {
-    const [missing] = identifiers.findMissing(fact);
+    const body = fact.call.end?.reply?.body ?? '';
+    // Outside of a list, a number is rather an expected value than the id of a lost item.
+    const missing = identifiers.findMissing(fact).find((word) => body.includes('[') || Number.isNaN(Number(word)));
     // A reply that was shortened may have it further on. An empty one needs no remark.
-    if (missing !== undefined && /^[[{]\s*\S.*[\]}]$/s.test(fact.call.end?.reply?.body ?? ''))
-      teller.addResultRemark(fact, `without ${missing}`);
+    if (missing !== undefined && /^[[{]\s*\S.*[\]}]$/s.test(body))
+      teller.addResultRemark(fact, `the reply does not contain ${missing}`);
   }
   const symptoms = { violation, facts, ending: ratings.ending, difference };
   for (const fact of new Set(findUnanswered(symptoms))) {
@@ -80,7 +82,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const toldFaults = new Set([...chosen].map(patternOf));
   const untold = facts.filter((fact) => fact.kind === 'fault' && !toldFaults.has(patternOf(fact))).length;
   const { eventIndex, atMicros } = violation;
-  const omission = healthyCalls && describeOmission(facts, healthyCalls, (title) => identifiers.namesSubject(title));
+  const omission = healthyCalls && describeOmission(facts, healthyCalls, identifiers);
   const isNew = omission !== undefined && omission !== difference?.text;
   const closing = [
     ...(isNew ? [`Only the run without faults has this call: ${omission}`] : []),

@@ -22,8 +22,8 @@ export interface Symptoms {
 /** Returns the calls of the ending that their target has got, and has neither answered nor lost in a crash. */
 export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact[] {
   const lives = facts.filter(({ kind, at }) => kind === 'life' && at.eventIndex < violation.eventIndex);
-  return ending.filter(isCall).filter(({ arrival, end, call }) => {
-    if (arrival === undefined || arrival.eventIndex === violation.eventIndex) return false;
+  return ending.filter(isCall).filter(({ arrival, end, call, isIdle }) => {
+    if (isIdle || arrival === undefined || arrival.eventIndex === violation.eventIndex) return false;
     // A stream may stay open on purpose.
     const isStream = call.partialReply !== undefined && !violation.seen.includes(call.title);
     const hasReply = end === undefined ? isStream : call.end!.reply !== undefined;

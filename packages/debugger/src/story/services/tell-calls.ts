@@ -1,7 +1,7 @@
 /** Tells a call: in one line, or in two or three if something that the story tells happens while it is in progress. */
 import { formatMicros, MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
-import { excerpt } from './excerpts.ts';
+import { excerpt, excerptScriptCall } from './excerpts.ts';
 import { placeOf, type CallFact, type Moment } from './facts.ts';
 
 export interface ToldLine {
@@ -78,11 +78,10 @@ export function describeRequest(call: RunCall, wanted: readonly string[]): strin
   return `${caller}: ${describeTitle(call, wanted)}${body}`;
 }
 
-/** The arguments of a Redis script matter more than its text. */
 function describeTitle({ protocol, title, request }: RunCall, wanted: readonly string[]): string {
-  if (protocol !== 'redis' || !/^EVAL /i.test(title) || title.length <= TITLE_WIDTH)
-    return excerpt(title, TITLE_WIDTH, wanted);
-  return `EVAL …${request.body.replaceAll(/\s+/g, ' ').slice(-TITLE_WIDTH)}`;
+  // The title lacks the end of a long command.
+  const ofScript = protocol === 'redis' ? excerptScriptCall(request.body, TITLE_WIDTH, wanted) : undefined;
+  return ofScript ?? excerpt(title, TITLE_WIDTH, wanted);
 }
 
 /** Whether this is a message of the target that replies to no call. */
@@ -100,7 +99,8 @@ export function describeReply({ end }: RunCall, wanted: readonly string[]): stri
   return body.startsWith(outcome.replace(/…$/, '')) ? body : `${outcome} ${body}`;
 }
 
-function describeWait({ node, orphaned, call }: CallFact, waitedMicros: Micros): string {
+function describeWait({ node, orphaned, call, isIdle }: CallFact, waitedMicros: Micros): string {
+  if (isIdle) return 'waits for data';
   if (call.partialReply !== undefined)
     return `a reply that has not ended: ${excerpt(call.partialReply.body, BODY_WIDTH)}`;
   if (orphaned !== undefined) return call.protocol === 'file' ? '' : `${node} ends before it handles a reply`;

@@ -1,0 +1,95 @@
+/** The stories of processes that exit by themselves, and of clients of Redis. */
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { withStory } from '@barksim/debugger';
+import { redisServer } from '@barksim/servers';
+import { callFromEventLoop, failureOf, runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
+import { afterAll, describe, expect, it } from 'vitest';
+import { defineScenario, nodeProcess } from '../src/index.ts';
+
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-stories-'));
+afterAll(() => fs.rmSync(directory, { recursive: true }));
+
+/** Runs each program on a node of its own, after the node `redis`. Places have only the name of their file. */
+async function storyOf(programs: Readonly<Record<string, string>>, faults: readonly Fault[] = []): Promise<string[]> {
+  const folder = fs.mkdtempSync(path.join(directory, 'programs-'));
+  const nodes = Object.entries(programs).map(([name, text]) => {
+    fs.writeFileSync(path.join(folder, `${name}.mjs`), text);
+    return [name, nodeProcess(path.join(folder, `${name}.mjs`))];
+  });
+  const plain = defineScenario({
+    name: 'story',
+    nodes: { redis: redisServer(), ...Object.fromEntries(nodes) },
+    faults: [],
+  });
+  const scenario: Scenario = { ...plain, draw: (...args) => ({ ...plain.draw(...args), faults }) };
+  const { story } = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!));
+  return story!.lines.map(({ text }) => text.replaceAll(/[^\s(]*\/programs-\w+\//g, ''));
+}
+
+const failsAfter = (millis: number): string => `setTimeout(() => { throw new Error('job7 is lost') }, ${millis});`;
+
+describe('an exit', () => {
+  it('is told with its line and the request that it cuts off, however many calls follow', async () => {
+    const app = `import http from 'node:http';
+      http.createServer(() => process.exit(0)).listen(80);`;
+    const client = `for (let n = 0; n < 30; n += 1) await fetch('http://app/' + n).catch(() => {}); ${failsAfter(1)}`;
+    const story = await storyOf({ app, client });
+    expect(story[0]).toContain('client calls app: GET /0 ');
+    expect(story.filter((line) => line.includes(' exits '))).toEqual([
+      'app exits with code 0, because it calls process.exit (app.mjs:2)',
+    ]);
+  });
+
+  it('is told if it is the violation', async () => {
+    expect(await storyOf({ app: `console.log('up'); setTimeout(() => process.exit(3), 10);` })).toContain(
+      'app exits with code 3, because it calls process.exit (app.mjs:1)',
+    );
+  });
+
+  it('is told if it is at the start of a run without calls, and once for all clients', async () => {
+    expect(await storyOf({ one: '', two: '', judge: failsAfter(10) })).toContain(
+      'one exits with code 0, because its event loop is empty [later also two]',
+    );
+  });
+
+  it('is not blamed on the program if a deploy has asked for it', async () => {
+    const app = `setInterval(() => {}, 1000); process.on('SIGTERM', () => process.exit(0));`;
+    const story = await storyOf({ app, judge: failsAfter(3_000) }, [{ kind: 'deploy', nodes: [1], at: SECOND }]);
+    expect(story.join()).toContain('Fault deploy');
+    expect(story.join()).not.toContain('process.exit');
+  });
+});
+
+describe('a command of Redis', () => {
+  const sending = (...words: readonly string[]): string => {
+    const bytes = `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
+    return `import net from 'node:net';
+      net.connect(6379, 'redis').on('error', () => {}).resume().write(${JSON.stringify(bytes)});`;
+  };
+
+  it('with a script has its hash, its first key and the argument with the identifier', async () => {
+    const script = `${'-- a comment\n'.repeat(3_000)}return 1`;
+    const keys = Array.from({ length: 30 }, (_, n) => `queue:of:awards:key-${n}`);
+    const story = await storyOf({ app: sending('EVAL', script, '30', ...keys, 'job7', 'other') + failsAfter(100) });
+    const hash = createHash('sha1').update(script).digest('hex').slice(0, 7);
+    expect(story[0]).toContain(`app calls redis: EVAL (script ${hash}) 30 queue:of:awards:key-0 … job7 … -> 1`);
+  });
+
+  it('that waits for data is no hang', async () => {
+    const programs = { worker: sending('BZPOPMIN', 'marker', '5'), other: sending('BRPOP', 'job7', '0') };
+    const story = await storyOf({ ...programs, judge: failsAfter(3_000) });
+    expect(story.filter((line) => /redis/.test(line))).toEqual(['other calls redis: BRPOP job7 0 -> waits for data']);
+  });
+
+  it.each<[string, string, Fault]>([
+    ['has lost it', '0', { kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }],
+    ['misses its timeout', '2', { kind: 'pause', nodes: [0], at: SECOND, until: 9 * SECOND }],
+  ])('that blocks is a hang if the server %s', async (_, timeout, fault) => {
+    const story = await storyOf({ app: sending('BRPOP', 'job7', timeout) + failsAfter(5_000) }, [fault]);
+    expect(story.join()).toContain('no reply: still waits after');
+    expect(story.join()).not.toContain('redis then has');
+  });
+});
