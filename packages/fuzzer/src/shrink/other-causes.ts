@@ -34,6 +34,17 @@ export function* startStepsTogether(start: FailingRun): Stage {
   return yield* firstFailing(start, candidates);
 }
 
+/** Removes single faults, and runs the rest with other seeds, which may have the same timing by chance. */
+export function* replaceFaultsByChance(start: FailingRun): Stage {
+  const { faults } = start.plan;
+  const candidates = faults.toReversed().flatMap((removed) => {
+    const fewer = changePlan(start, { faults: faults.filter((fault) => fault !== removed) });
+    return Array.from({ length: SEEDS_PER_FAULT }, (_, seed) => ({ ...fewer, seed: String(seed) }));
+  });
+  const smallest = yield* firstFailing(start, candidates);
+  return smallest === start ? start : yield* replaceFaultsByChance(smallest);
+}
+
 /**
  * Replaces several faults by one, on the first call of a kind. It is a fault that the scenario draws, because the
  * properties need not hold under others.
@@ -52,17 +63,6 @@ export function* replaceFaultsByOne(start: FailingRun, { draw }: StageContext): 
     return changePlan(start, { faults: [{ ...fault, occurrence: 1, until: faultsEndMicros }], faultsEndMicros });
   });
   return yield* firstFailing(start, candidates);
-}
-
-/** Removes single faults, and runs the rest with other seeds, which may have the same timing by chance. */
-export function* replaceFaultsByChance(start: FailingRun): Stage {
-  const { faults } = start.plan;
-  const candidates = faults.toReversed().flatMap((removed) => {
-    const fewer = changePlan(start, { faults: faults.filter((fault) => fault !== removed) });
-    return Array.from({ length: SEEDS_PER_FAULT }, (_, seed) => ({ ...fewer, seed: String(seed) }));
-  });
-  const smallest = yield* firstFailing(start, candidates);
-  return smallest === start ? start : yield* replaceFaultsByChance(smallest);
 }
 
 interface AimedFault {

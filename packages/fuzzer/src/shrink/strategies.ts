@@ -115,7 +115,7 @@ const FEWEST_FAULTS: Strategy = {
       for (let smallest = start, before: Plan | undefined; before === undefined || isSimpler(smallest.plan, before);) {
         before = smallest.plan;
         for (const stage of [removeUnused, aimByTime, removeSteps, removeFaults]) smallest = yield stage;
-        for (const stage of [startStepsTogether, replaceFaultsByOne, replaceFaultsByChance]) smallest = yield stage;
+        for (const stage of [startStepsTogether, replaceFaultsByChance, replaceFaultsByOne]) smallest = yield stage;
       }
       yield (run) => simplifyFaults(run, ({ kind }, lengthMicros) => kind !== 'call-fault' && lengthMicros > SECOND);
       for (const stage of [startEarlier, endAfterEffects, simplifySettings, removeUnused]) yield stage;
