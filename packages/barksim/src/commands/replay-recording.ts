@@ -30,7 +30,7 @@ export async function replayRecording(
   if (omittedCount > 0)
     printError(terminal, `barksim: ${omittedCount} events are left out, because their causes are not recorded`);
   const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
-  const narration = args.notes === true && args.json !== true ? new Narration() : undefined;
+  const narration = args.notes === true ? new Narration() : undefined;
   const report = await runLimited({ ...run, trace, limitMillis: args['seed-time'] }, () =>
     runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT, ...tracingFor({ trace, narration }) }),
   )

@@ -92,7 +92,7 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   const { scenario, failure, catalogUrl } = read;
   const { file } = args;
   const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
-  const narration = args.notes === true && args.json !== true ? new Narration() : undefined;
+  const narration = args.notes === true ? new Narration() : undefined;
   const limit: Limiter = (run, work) => runLimited({ ...run, catalogUrl, limitMillis: args['seed-time'] }, work);
   const startedAt = performance.now();
   const seed = failure.failingSeed?.seed ?? null;
