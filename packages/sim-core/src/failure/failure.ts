@@ -24,8 +24,8 @@ export interface Failure {
   readonly violation: ReportedViolation;
   readonly events: number;
   /**
-   * The run that the shrinker started with. `maxEvents`: the budget of a search that a limit has ended. `isTimedOut`: that
-   * was the wall-clock limit.
+   * The run before shrinking. If a limit has ended the search, `maxEvents` is its budget. `isTimedOut` is true for the
+   * wall-clock limit.
    */
   readonly foundIn?: { readonly events: number; readonly maxEvents?: number; readonly isTimedOut?: boolean };
   readonly simulatedMicros: Micros;
