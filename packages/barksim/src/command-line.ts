@@ -3,7 +3,7 @@ import yargs, { type Argv } from 'yargs';
 import type { Catalog } from './catalog.ts';
 import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './commands/command.ts';
 import { EXIT, type ExitStatus } from './exit-status.ts';
-import { HarnessError, isUsageError } from './harness-error.ts';
+import { HarnessError, InterruptedError, isUsageError } from './harness-error.ts';
 import { explainUsage } from './input/explain-usage.ts';
 import { withCheckedOutput } from './output/checked-output.ts';
 import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
@@ -149,6 +149,10 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
 }
 
 function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatus {
+  if (error instanceof InterruptedError) {
+    printError(terminal, 'barksim: interrupted');
+    return EXIT.interrupted;
+  }
   if (isUsageError(error)) {
     printProblem(terminal, error.message);
     return EXIT.usage;

@@ -12,6 +12,9 @@ export class HarnessError extends Error {
   }
 }
 
+/** Ctrl-C or SIGTERM has ended the command before it had a result. */
+export class InterruptedError extends Error {}
+
 /** Compares a name, because importing the class would load the engine for every command. */
 export function isUsageError(error: unknown): error is Error {
   return error instanceof UsageError || (error instanceof Error && error.name === 'ScenarioError');
@@ -20,6 +23,6 @@ export function isUsageError(error: unknown): error is Error {
 /** Returns a rejection handler, which turns unexpected errors into a HarnessError. */
 export function asHarnessError(message: string, result: object = {}): (error: unknown) => never {
   return (error) => {
-    throw isUsageError(error) ? error : new HarnessError(message, error, result);
+    throw isUsageError(error) || error instanceof InterruptedError ? error : new HarnessError(message, error, result);
   };
 }

@@ -1,5 +1,6 @@
 /** Ctrl-C and SIGTERM. Outside of these functions they have no handler, and end the process at once. */
 import { Worker } from 'node:worker_threads';
+import { InterruptedError } from '../harness-error.ts';
 import type { SignalNews, SignalPolicy } from './signal-thread.ts';
 
 const GRACE_MILLIS = 5_000;
@@ -28,10 +29,16 @@ async function withSignalThread<T>(policy: SignalPolicy, work: (signal: AbortSig
     thread.on('error', () => resolve());
   });
   thread.unref();
+  let failure: unknown;
   try {
     return await work(interruption.signal);
+  } catch (error) {
+    failure = error;
   } finally {
     thread.ref();
+    // This also delivers the last news of the thread.
     await thread.terminate();
   }
+  // Ctrl-C also reaches the programs that barksim has started, such as `initdb`, which then fail.
+  throw interruption.signal.aborted ? new InterruptedError() : failure;
 }
