@@ -9,7 +9,6 @@
  */
 #include "lockstep.h"
 
-#include <dlfcn.h>
 #include <errno.h>
 #include <pwd.h>
 #include <signal.h>
@@ -26,14 +25,6 @@
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
-
-/* The function of libc with this name. `dlsym` may allocate, so functions that an allocator calls use `syscall`. */
-#define REAL(name)                                            \
-  ({                                                          \
-    static __typeof__(name) *function;                        \
-    if (function == NULL) function = dlsym(RTLD_NEXT, #name); \
-    function;                                                 \
-  })
 
 /* Above all real process ids. */
 enum { FIRST_PID = 5000000 };
@@ -347,7 +338,7 @@ static ssize_t read_random(void *cookie, char *bytes, size_t length) { return ge
 
 /* Redis reads its seed from the device. */
 FILE *fopen64(const char *path, const char *mode) {
-  if (!is_scheduled || strcmp(path, "/dev/urandom") != 0) return REAL(fopen64)(path, mode);
+  if (!is_scheduled || strcmp(path, "/dev/urandom") != 0) return open_stream(path, mode);
   return fopencookie(NULL, "r", (cookie_io_functions_t){.read = read_random});
 }
 
@@ -365,4 +356,21 @@ void uuid_generate_random(unsigned char *id) {
   getrandom(id, 16, 0);
   id[6] = (id[6] & 0x0f) | 0x40;
   id[8] = (id[8] & 0x3f) | 0x80;
+}
+
+/* libuuid would use the real address of the network card, and a file that all programs share. RFC 9562, section 5.1. */
+void uuid_generate_time(unsigned char *id) {
+  static const uint64_t TICKS_BEFORE_1970 = 0x01b21dd213814000;
+  static uint64_t last_ticks;
+  struct timespec now;
+  clock_gettime(CLOCK_REALTIME, &now);
+  uint64_t ticks = TICKS_BEFORE_1970 + (uint64_t)now.tv_sec * 10000000 + now.tv_nsec / 100;
+  /* The clock stands still during a turn. */
+  last_ticks = ticks = ticks > last_ticks ? ticks : last_ticks + 1;
+  uuid_generate_random(id);
+  static const int SHIFTS[] = {24, 16, 8, 0, 40, 32, 56, 48};
+  for (int i = 0; i < 8; i += 1) id[i] = ticks >> SHIFTS[i];
+  id[6] = (id[6] & 0x0f) | 0x10;
+  /* Marks the address as a random one. */
+  id[10] |= 0x01;
 }

@@ -4,20 +4,30 @@
  *
  * One process of the server runs at a time, until it would sleep. That is a turn. scheduler.c gives the turns, and
  * interpose.c replaces the functions of libc that sleep or that depend on the real machine. migration.c is for the
- * commands that create a schema.
+ * commands that create a schema. disk-space.c notices a full disk.
  */
 #ifndef LOCKSTEP_H
 #define LOCKSTEP_H
 
 #define _GNU_SOURCE
+#include <dlfcn.h>
 #include <semaphore.h>
 #include <stdbool.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <sys/socket.h>
 #include <sys/types.h>
 #include <sys/un.h>
 
 #pragma GCC visibility push(hidden)
+
+/* The function of libc with this name. `dlsym` may allocate, so functions that an allocator calls use `syscall`. */
+#define REAL(name)                                            \
+  ({                                                          \
+    static __typeof__(name) *function;                        \
+    if (function == NULL) function = dlsym(RTLD_NEXT, #name); \
+    function;                                                 \
+  })
 
 #define NEVER INT64_MAX
 /* Limits for one boot of the server. */
@@ -51,6 +61,8 @@ struct shared {
   int64_t sync_micros;
   /* Whether a sync has started during this request. */
   bool has_synced;
+  /* Whether the real disk has had no space for a write. */
+  bool is_disk_full;
   uint32_t seed;
   int process_count;
   int accepted_count;
@@ -69,6 +81,9 @@ void confine_migration(const char *socket_path);
 
 /* The `connect` of all threads that are not scheduled. */
 int connect_unscheduled(int fd, const struct sockaddr *address, socklen_t length);
+
+/* The `fopen` of libc, which also notices a full disk. */
+FILE *open_stream(const char *path, const char *mode);
 
 struct sockaddr_un address_of(const char *path);
 

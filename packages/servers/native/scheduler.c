@@ -50,6 +50,8 @@ enum record_kind {
   SYNCED,
   /* The request takes long. barksim decides when to give up. */
   BUSY,
+  /* The real disk is full. The scheduler ends the server, and sends nothing more. */
+  DISK_FULL,
   /* `value` is the next time at which a process wakes, or -1. */
   DONE,
 };
@@ -144,7 +146,7 @@ static void read_request(void *buffer, size_t length) {
 static void reply(enum record_kind kind, int64_t value, const void *bytes, uint32_t length) {
   fwrite(&(struct record){kind, length, value}, sizeof(struct record), 1, replies);
   if (length > 0) fwrite(bytes, 1, length, replies);
-  if (kind == BUSY || kind == DONE) fflush(replies);
+  if (kind == BUSY || kind == DISK_FULL || kind == DONE) fflush(replies);
 }
 
 static int64_t real_millis(void) {
@@ -172,8 +174,6 @@ static void await(int fd) {
 
 /* A server that does not listen, for example because it shuts down, closes the connection at once. */
 static void open_connection(void) {
-  errno = EMFILE;
-  require(connection_count < MAX_CONNECTIONS, "open another connection");
   int fd = connect_to(server_socket, SOCK_NONBLOCK);
   require(fd >= 0 || errno == ENOENT || errno == ECONNREFUSED, "connect to the server");
   if (fd < 0) {
@@ -236,6 +236,10 @@ static void give_turn(int number) {
   char baton = 0;
   send(turn_fds[number], &baton, 1, 0);
   await(turn_fds[number]);
+  if (shared->is_disk_full) {
+    reply(DISK_FULL, 0, NULL, 0);
+    quit();
+  }
   if (recv(turn_fds[number], &baton, 1, 0) == 1) return;
   close(turn_fds[number]);
   turn_fds[number] = 0;
@@ -327,9 +331,17 @@ static void deliver(const struct request *request) {
   shared->sync_micros = request->sync_micros;
   shared->has_synced = false;
   if (request->operation == BOOT || request->operation == TICK) return;
+  if (request->operation == OPEN) {
+    errno = EMFILE;
+    require(connection_count < MAX_CONNECTIONS, "open another connection");
+    shared->processes[0].is_runnable = true;
+    return open_connection();
+  }
+  errno = EBADF;
+  int lowest = request->operation == SIGNAL ? -1 : 0;
+  require(request->connection >= lowest && request->connection < connection_count, "find the connection");
   struct process *owner = &shared->processes[request->connection < 0 ? 0 : shared->owners[request->connection]];
   owner->is_runnable = true;
-  if (request->operation == OPEN) open_connection();
   if (request->operation == SEND) read_input(&connections[request->connection], request->length);
   if (request->operation == CLOSE) connections[request->connection].is_closing = true;
   if (request->operation == SIGNAL) owner->signals |= 1ULL << request->argument;

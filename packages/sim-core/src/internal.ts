@@ -12,4 +12,5 @@ export * from './timeline/explanation.ts';
 export * from './timeline/inspection.ts';
 export type { DiskSave } from './disk/disk-save.ts';
 export * from './timeline/state-path.ts';
+export { OutsideError } from './engine/contract-error.ts';
 export { StaleTapeError, type Tape } from './engine/tapes.ts';

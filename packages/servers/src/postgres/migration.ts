@@ -9,23 +9,26 @@ import net from 'node:net';
 import path from 'node:path';
 import { HOUR, MILLISECOND, type Micros } from '@barksim/sim-core';
 import { DEFAULT_START_MILLIS, PostgresConversation, type SqlBatch } from '@barksim/processes/internal';
-import { readImage, writeImage } from '../real/image.ts';
-import { ScheduledServer, type Launch } from '../real/scheduled-server.ts';
+import { packImage, unpackImage } from '../real/image.ts';
+import { ScheduledServer, type Launch, type ServerReply, type ServerRequest } from '../real/scheduled-server.ts';
 import { ServerLink } from '../real/server-link.ts';
 import { describeBatch } from './client-session.ts';
 import { describeOutput } from './command-output.ts';
 
 export interface MigrationJob {
   readonly launch: Launch;
-  readonly emptyImageFile: string;
-  /** Gets the result. */
-  readonly imageFile: string;
+  /** Packed. */
+  readonly emptyImage: Buffer;
   /** The working directory of the commands. */
   readonly directory: string;
   readonly user: string | undefined;
   readonly database: string | undefined;
   readonly steps: readonly MigrationStep[];
 }
+
+export type MigrationResult =
+  | { readonly image: Buffer }
+  | { readonly problem: string; readonly isServerError: boolean };
 
 export interface MigrationStep {
   readonly name: string;
@@ -48,10 +51,11 @@ const NOT_FOUND = 127;
 /** The option that creates what a login misses, by the code of its error. */
 const MISSING: Readonly<Record<string, string>> = { '28000': 'user', '3D000': 'database' };
 
-/** Rejects with a message for the user. */
-export async function migrate(job: MigrationJob): Promise<void> {
-  const server = new ScheduledServer(job.launch, readImage(job.emptyImageFile));
-  const socket = path.join(server.directory, 'migration');
+/** Returns the packed image. Rejects with a message for the user. */
+export async function migrate(job: MigrationJob): Promise<Buffer> {
+  const server = new ScheduledServer(job.launch, unpackImage(job.emptyImage));
+  // The path of a socket has at most 107 bytes, and that of the directory may be longer.
+  const socket = `/proc/${process.pid}/fd/${fs.openSync(server.directory, 'r')}/migration`;
   const listener = net.createServer();
   try {
     const relay = new MigrationRelay(server);
@@ -66,7 +70,7 @@ export async function migrate(job: MigrationJob): Promise<void> {
     };
     for (const step of job.steps) await runStep(step, relay, { cwd: job.directory, env });
     relay.shutDown();
-    writeImage(job.imageFile, server.captureImage());
+    return packImage(server.captureImage());
   } finally {
     listener.close();
     server.close();
@@ -122,7 +126,9 @@ async function runStep(
     silentSeconds = 0;
     if (batch.error !== undefined) lastFailure = batch;
   };
+  relay.onError = stop;
   const [status, signal] = await once(child, 'close').finally(() => clearInterval(watch));
+  if (relay.error !== undefined) throw relay.error;
   const hasConnected = relay.connectionCount > earlierConnections;
   if (status === 0 && hasConnected) return;
   const shownOutput = describeOutput(output);
@@ -179,6 +185,9 @@ function killTree(pid: number): void {
 /** Serves real clients. The clock of the server moves only with their statements, and while one of them waits. */
 class MigrationRelay {
   onBatch: ((batch: SqlBatch) => void) | undefined = undefined;
+  onError: (() => void) | undefined = undefined;
+  /** Set once the server does not work any more. */
+  error: unknown = undefined;
   /** Includes the closed connections. */
   connectionCount = 0;
   readonly #link: ServerLink;
@@ -189,10 +198,11 @@ class MigrationRelay {
   constructor(server: ScheduledServer) {
     const startMicros = DEFAULT_START_MILLIS * MILLISECOND - HOUR;
     this.#link = new ServerLink(
-      (request) => server.exchange(request),
+      (request) => this.#exchange(server, request),
       () => ({ monotonicMicros: this.#nowMicros, wallMicros: startMicros + this.#nowMicros, syncMicros: 0 }),
     );
     this.#link.boot(0);
+    if (this.error !== undefined) throw this.error;
   }
 
   get isConnected(): boolean {
@@ -241,6 +251,18 @@ class MigrationRelay {
     clearTimeout(this.#timer);
     this.#link.signal('SIGINT');
     while (!this.#link.hasExited) this.#wake();
+    if (this.error !== undefined) throw this.error;
+  }
+
+  /** Keeps an error for later, because nobody could catch it in the listener of a socket. */
+  #exchange(server: ScheduledServer, request: ServerRequest): ServerReply {
+    try {
+      return server.exchange(request);
+    } catch (error) {
+      this.error = error;
+      this.onError?.();
+      return { outputs: [], wakeMicros: null, hasExited: true, hasSynced: false };
+    }
   }
 
   #passTime(): void {

@@ -3,17 +3,19 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import v8 from 'node:v8';
 import { ScenarioError } from '@barksim/sim-core';
 import { encodeLogin, encodeMessage } from '@barksim/processes/internal';
-import { cachedFile, digestOf } from '../real/cache.ts';
-import { captureImage, nameOfImage, readImage, writeImage } from '../real/image.ts';
+import { cached, digestOf } from '../real/cache.ts';
+import { captureImage, nameOfImage, packImage, unpackImage, type Image } from '../real/image.ts';
 import { findInstallation, type Installation } from '../real/installation.ts';
 import { copyLibrary } from '../real/library.ts';
 import { runSelfTest } from '../real/self-test.ts';
-import { createServerDirectory, SERVER_ENVIRONMENT, SERVER_USER } from '../real/server-directory.ts';
+import { SERVER_ENVIRONMENT, SERVER_USER, withServerDirectory } from '../real/server-directory.ts';
+import { ServerError } from '../real/server-error.ts';
 import type { ServerSetup } from '../real/server-tape.ts';
 import { launchOf, POSTGRES } from './launch.ts';
-import type { MigrationJob, MigrationStep } from './migration.ts';
+import type { MigrationJob, MigrationResult, MigrationStep } from './migration.ts';
 import type { PostgresOptions } from './options.ts';
 import { listFiles, listSqlFiles, readUpSection, withIncludes } from './sql-files.ts';
 
@@ -41,12 +43,12 @@ export function describePostgres(options: PostgresOptions, base: string): Server
       });
       const launch = launchOf(installation, settings);
       const name = (...parts: unknown[]): string => nameOfImage('postgres', installation, parts);
-      const file = cachedFile(name(digest, launch.args), (imageFile) => {
-        const emptyImageFile = cachedFile(name(), (empty) => initialize(installation, empty));
+      const packed = cached(name(digest, launch.args), () => {
+        const emptyImage = cached(name(), () => initialize(installation));
         const steps = listSteps(installation, options, sqlFiles, base);
-        runMigration({ launch, emptyImageFile, imageFile, directory: base, user, database, steps });
+        return runMigration({ launch, emptyImage, directory: base, user, database, steps });
       });
-      return { launch, image: readImage(file) };
+      return { launch, image: unpackImage(packed) };
     },
   };
 }
@@ -56,9 +58,9 @@ function toolOf({ binary }: Installation, name: string): string {
   return path.join(path.dirname(fs.realpathSync(binary)), name);
 }
 
-function initialize(installation: Installation, imageFile: string): void {
-  const directory = createServerDirectory();
-  try {
+/** Returns the packed image of an empty server. */
+function initialize(installation: Installation): Buffer {
+  const image = withServerDirectory((directory): Image => {
     // The library gives a name to a user who has none.
     copyLibrary(path.join(directory, 'lockstep.so'));
     const env = { ...SERVER_ENVIRONMENT, LD_PRELOAD: './lockstep.so' };
@@ -75,6 +77,8 @@ function initialize(installation: Installation, imageFile: string): void {
       'UTF8',
       '--no-locale',
       '--no-sync',
+      // A full disk must still be full afterwards.
+      '--no-clean',
       '--wal-segsize=1',
     ];
     const options = { ...SERVER_USER, cwd: directory, env, encoding: 'utf8' } as const;
@@ -82,12 +86,10 @@ function initialize(installation: Installation, imageFile: string): void {
     const asNobody = error !== undefined && 'uid' in SERVER_USER ? '. For root, it runs as the user nobody' : '';
     if (status !== 0)
       throw new ScenarioError(`${initdb} has failed: ${error?.message ?? stderr.trim()}${asNobody}`, undefined);
-    const image = captureImage(path.join(directory, 'data'));
-    runSelfTest(launchOf(installation), image, SELF_TEST);
-    writeImage(imageFile, image);
-  } finally {
-    fs.rmSync(directory, { recursive: true });
-  }
+    return captureImage(path.join(directory, 'data'));
+  });
+  runSelfTest(launchOf(installation), image, SELF_TEST);
+  return packImage(image);
 }
 
 function listSteps(
@@ -120,14 +122,17 @@ function listSteps(
   ];
 }
 
-/** A migration command is asynchronous, so it runs beside the server in another process. */
-function runMigration(job: MigrationJob): void {
+/** Returns the packed image. A migration command is asynchronous, so it runs beside the server in another process. */
+function runMigration(job: MigrationJob): Buffer {
   const program = fileURLToPath(new URL('../../dist/postgres/main.js', import.meta.url));
-  const { status, signal, stdout } = spawnSync(process.execPath, [program], {
-    input: JSON.stringify(job),
-    stdio: ['pipe', 'pipe', 'inherit'],
-    encoding: 'utf8',
+  const { status, signal, output } = spawnSync(process.execPath, [program], {
+    input: v8.serialize(job),
+    // Modules of NODE_OPTIONS may print, so the result has a pipe of its own.
+    stdio: ['pipe', 'ignore', 'inherit', 'pipe'],
+    maxBuffer: Infinity,
   });
-  if (status !== 0)
-    throw new ScenarioError(stdout || `the setup of the database has ended with ${signal ?? status}`, undefined);
+  if (status !== 0) throw new ScenarioError(`the setup of the database has ended with ${signal ?? status}`, undefined);
+  const result = v8.deserialize(output[3]!) as MigrationResult;
+  if ('image' in result) return result.image;
+  throw result.isServerError ? new ServerError(result.problem) : new ScenarioError(result.problem, undefined);
 }

@@ -1,54 +1,98 @@
-/** The files that barksim builds once for real servers: its library, and images of data directories. */
+/**
+ * The files that barksim builds once for real servers: its library, and images of data directories. Only their owner can
+ * read them, because an image has the user's seed data. Each file ends with the SHA-256 of its content.
+ */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { ScenarioError } from '@barksim/sim-core';
+import { isDiskFull, isSystemError, ServerError } from './server-error.ts';
 
 /** Each change of a schema adds an image of some megabytes. */
 const MAX_FILES = 40;
+const CHECKSUM_BYTES = 32;
 
 /** Returns 16 hexadecimal digits that depend on all parts. */
 export function digestOf(...parts: readonly unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 16);
 }
 
-/** Returns the path of a file in the cache. If it is missing, `build` writes it to the path that it gets. */
-export function cachedFile(name: string, build: (file: string) => void): string {
-  const directory = openCache();
+/** Returns the content of a file in the cache. If the file is missing or damaged, `build` gives the content. */
+export function cached(name: string, build: () => Buffer): Buffer {
+  const directory = findCache();
   const file = path.join(directory, name);
-  if (fs.existsSync(file)) {
+  const known = inCache(directory, () => {
+    fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
+    // The owner could replace the library, which is code.
+    if (fs.statSync(directory).uid !== process.getuid!()) throw unusableCache(directory, 'it belongs to another user');
+    const content = readIntact(file);
+    // Before the slow build.
+    if (content === undefined) fs.accessSync(directory, fs.constants.W_OK | fs.constants.X_OK);
+    return content;
+  });
+  if (known !== undefined) {
     ignoringErrors(() => fs.utimesSync(file, new Date(), new Date()));
-    return file;
+    return known;
   }
-  const unfinished = `${file}.${process.pid}-${threadId}`;
-  try {
-    build(unfinished);
-    // Several workers may build it at once. All of them use the first result.
-    fs.linkSync(unfinished, file);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST' || !fs.existsSync(file)) throw error;
-  } finally {
-    fs.rmSync(unfinished, { force: true });
-  }
+  const built = build();
+  const stored = inCache(directory, () => store(file, built));
   ignoringErrors(() => removeLeastUsed(directory));
-  return file;
+  return stored;
 }
 
-function openCache(): string {
+function findCache(): string {
   const { BARKSIM_CACHE, XDG_CACHE_HOME } = process.env;
-  const directory = path.resolve(
+  return path.resolve(
     BARKSIM_CACHE || path.join(XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'barksim'),
     'servers',
   );
+}
+
+/** Calls `use`, and explains the errors of the file system. */
+function inCache<Result>(directory: string, use: () => Result): Result {
   try {
-    fs.mkdirSync(directory, { recursive: true });
-    return directory;
+    return use();
   } catch (error) {
-    const problem = `cannot create the cache (${(error as Error).message})`;
-    throw new ScenarioError(`${problem}: set BARKSIM_CACHE to a directory that you can write to`, undefined);
+    if (isDiskFull(error))
+      throw new ServerError(`the cache ${directory} is full: free some space, or set BARKSIM_CACHE to another folder`);
+    throw isSystemError(error) ? unusableCache(directory, error.message) : error;
   }
+}
+
+function unusableCache(directory: string, reason: string): ScenarioError {
+  const remedy = 'set BARKSIM_CACHE to a folder of your own that you can write to';
+  return new ScenarioError(`cannot use the cache ${directory} (${reason}): ${remedy}`, undefined);
+}
+
+/** Returns undefined if the file is missing, unreadable or damaged. */
+function readIntact(file: string): Buffer | undefined {
+  try {
+    const bytes = fs.readFileSync(file);
+    const content = bytes.subarray(0, -CHECKSUM_BYTES);
+    return checksumOf(content).equals(bytes.subarray(-CHECKSUM_BYTES)) ? content : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the content that the file has afterwards. Several workers may build it at once, and all use the first result. */
+function store(file: string, content: Buffer): Buffer {
+  const unfinished = `${file}.${process.pid}-${threadId}`;
+  try {
+    fs.writeFileSync(unfinished, Buffer.concat([content, checksumOf(content)]), { mode: 0o600 });
+    ignoringErrors(() => fs.linkSync(unfinished, file));
+    const first = readIntact(file);
+    if (first === undefined) fs.renameSync(unfinished, file);
+    return first ?? content;
+  } finally {
+    fs.rmSync(unfinished, { force: true });
+  }
+}
+
+function checksumOf(content: Buffer): Buffer {
+  return createHash('sha256').update(content).digest();
 }
 
 function removeLeastUsed(directory: string): void {
@@ -59,7 +103,7 @@ function removeLeastUsed(directory: string): void {
   for (const file of newestFirst.slice(MAX_FILES)) fs.rmSync(file);
 }
 
-/** For housekeeping, which fails if the cache is read-only or if another process does the same. */
+/** For work that fails if the cache is read-only or if another process does the same. */
 function ignoringErrors(tidy: () => void): void {
   try {
     tidy();

@@ -39,17 +39,17 @@ function restoreFile(file: string, content: Uint8Array): void {
 }
 
 /** Newer versions of V8 write what older ones cannot read. */
-const IMAGE_FORMAT = `1 ${v8.serialize(0)[1]}`;
+const IMAGE_FORMAT = `2 ${v8.serialize(0)[1]}`;
 
 /** Returns the name of an image in the cache. The library counts too: an image is built and self-tested under it. */
 export function nameOfImage(prefix: string, { identity }: Installation, inputs: readonly unknown[] = []): string {
   return `${prefix}-${digestOf(IMAGE_FORMAT, nameOfLibrary(), identity, inputs)}.image`;
 }
 
-export function writeImage(file: string, image: Image): void {
-  fs.writeFileSync(file, zlib.gzipSync(v8.serialize(image), { level: 1 }));
+export function packImage(image: Image): Buffer {
+  return zlib.gzipSync(v8.serialize(image), { level: 1 });
 }
 
-export function readImage(file: string): Image {
-  return v8.deserialize(zlib.gunzipSync(fs.readFileSync(file), { chunkSize: 1 << 20 })) as Image;
+export function unpackImage(packed: Buffer): Image {
+  return v8.deserialize(zlib.gunzipSync(packed, { chunkSize: 1 << 20 })) as Image;
 }

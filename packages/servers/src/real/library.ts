@@ -4,26 +4,36 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ScenarioError } from '@barksim/sim-core';
-import { cachedFile, digestOf } from './cache.ts';
+import { cached, digestOf } from './cache.ts';
 import { installCommand } from './installation.ts';
+import { withServerDirectory } from './server-directory.ts';
 
-const SOURCES = ['lockstep.h', 'scheduler.c', 'interpose.c', 'migration.c'];
+const SOURCES = ['lockstep.h', 'scheduler.c', 'interpose.c', 'disk-space.c', 'migration.c'];
 
-let library: string | undefined;
+let library: Buffer | undefined;
 
-/** Returns the path of the library. Throws ScenarioError if it is not shipped for this system and cannot be compiled. */
-function findLibrary(): string {
+/** Returns the library. Throws ScenarioError if it is not shipped for this system and cannot be compiled. */
+function findLibrary(): Buffer {
   if (library !== undefined) return library;
   const directory = findSources();
   const name = nameOfLibrary(directory);
   const shipped = path.join(directory, name);
-  library = fs.existsSync(shipped) && canLoad(shipped) ? shipped : cachedFile(name, (file) => compile(directory, file));
+  library =
+    fs.existsSync(shipped) && canLoad(shipped) ? fs.readFileSync(shipped) : cached(name, () => build(directory));
   return library;
+}
+
+function build(sources: string): Buffer {
+  return withServerDirectory((directory) => {
+    const file = path.join(directory, 'lockstep.so');
+    compile(sources, file);
+    return fs.readFileSync(file);
+  });
 }
 
 /** Copies the library into the directory of a server, whose user may be unable to read the original. */
 export function copyLibrary(file: string): void {
-  fs.copyFileSync(findLibrary(), file);
+  fs.writeFileSync(file, findLibrary());
   fs.chmodSync(file, 0o755);
 }
 

@@ -5,16 +5,24 @@
 import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { ContractError, ScenarioError, type Micros } from '@barksim/sim-core';
+import { ScenarioError, type Micros } from '@barksim/sim-core';
 import { captureImage, restoreImage, type Image } from './image.ts';
 import type { Installation } from './installation.ts';
 import { copyLibrary } from './library.ts';
-import { createServerDirectory, REQUESTS, SERVER_ENVIRONMENT, SERVER_USER } from './server-directory.ts';
+import {
+  createServerDirectory,
+  fullTemporaryFolder,
+  inTemporaryFolder,
+  REQUESTS,
+  SERVER_ENVIRONMENT,
+  SERVER_USER,
+} from './server-directory.ts';
+import { ServerError } from './server-error.ts';
 
 /** In the order of `enum operation`. `boot` first kills a server that still runs. */
 const OPERATIONS = ['boot', 'kill', 'tick', 'open', 'send', 'close', 'signal'] as const;
 /** In the order of `enum record_kind`. */
-const RECORD_KINDS = ['data', 'closed', 'exited', 'synced', 'busy', 'done'] as const;
+const RECORD_KINDS = ['data', 'closed', 'exited', 'synced', 'busy', 'disk-full', 'done'] as const;
 const REQUEST_BYTES = 40;
 const RECORD_BYTES = 16;
 /** A busy scheduler reports four times in a second of wall-clock time. */
@@ -62,13 +70,6 @@ export interface Launch {
   readonly socket: string;
 }
 
-/** The server does not work. This is an error of the harness. */
-export class ServerError extends ContractError {
-  override readonly name = 'ServerError';
-  /** The cause is not in the code that has asked the server. */
-  override readonly stack = `${this.name}: ${this.message}`;
-}
-
 export class ScheduledServer {
   readonly directory = createServerDirectory();
   /** The library, at a path that the server can read. */
@@ -91,40 +92,44 @@ export class ScheduledServer {
     this.#image = image;
     const env = { ...SERVER_ENVIRONMENT, LD_PRELOAD: '../lockstep.so' };
     const options = { ...SERVER_USER, cwd: this.#data };
-    try {
+    const prepare = (): [log: number, requests: Pipe, replies: Pipe] => {
       copyLibrary(this.library);
       restoreImage(this.#data, image);
       // A server that ignores the library would start for real.
       checkPreloading(installation, { ...options, env });
+      const pipeAt = (name: string): Pipe => createPipe(path.join(this.directory, name));
+      return [fs.openSync(this.#log, 'a'), pipeAt(REQUESTS), pipeAt('replies')];
+    };
+    let log, requests, replies;
+    try {
+      [log, requests, replies] = inTemporaryFolder(prepare);
     } catch (error) {
       fs.rmSync(this.directory, { recursive: true });
       throw error;
     }
-    const [requests, replies] = createPipes([REQUESTS, 'replies'].map((name) => path.join(this.directory, name)));
-    const log = fs.openSync(this.#log, 'a');
     spawn(installation.binary, args, {
       ...options,
       env: { ...env, LOCKSTEP_MODE: 'serve', LOCKSTEP_SOCKET: socket, LOCKSTEP_DIRECTORY: this.directory },
-      stdio: ['ignore', log, log, requests!.reading, replies!.writing],
+      stdio: ['ignore', log, log, requests.reading, replies.writing],
       // Ctrl-C must not reach the server before barksim has ended the run.
       detached: true,
     }).unref();
-    for (const descriptor of [log, requests!.reading, replies!.writing]) fs.closeSync(descriptor);
-    this.#requests = requests!.writing;
-    this.#replies = replies!.reading;
+    for (const descriptor of [log, requests.reading, replies.writing]) fs.closeSync(descriptor);
+    this.#requests = requests.writing;
+    this.#replies = replies.reading;
   }
 
   /** Kills the server, and restores its data directory. */
   reset(): void {
     this.exchange({ operation: 'kill', monotonicMicros: 0, wallMicros: 0, syncMicros: 0 });
-    restoreImage(this.#data, this.#image);
+    inTemporaryFolder(() => restoreImage(this.#data, this.#image));
   }
 
   captureImage(): Image {
     return captureImage(this.#data);
   }
 
-  /** Blocks until the server sleeps again. Throws ServerError if it hangs or fails. */
+  /** Blocks until the server sleeps again. Throws ServerError if it hangs or fails, or if the disk is full. */
   exchange(request: ServerRequest): ServerReply {
     this.isUsable = false;
     try {
@@ -154,6 +159,7 @@ export class ScheduledServer {
         const ordered = [...outputs.values()].sort((left, right) => left.connection - right.connection);
         return { outputs: ordered, wakeMicros: value < 0 ? null : value, hasExited, hasSynced };
       }
+      if (kind === 'disk-full') throw fullTemporaryFolder();
       if (kind === 'busy') {
         busyCount += 1;
         if (busyCount > 4 * PATIENCE_SECONDS) this.#fail(describeHang(bytes));
@@ -232,13 +238,16 @@ function checkPreloading({ binary }: Installation, options: { readonly env: obje
   throw new ScenarioError(`${binary} ${problem}`, undefined);
 }
 
-function createPipes(files: readonly string[]): { readonly reading: number; readonly writing: number }[] {
-  spawnSync('mkfifo', files, { env: SERVER_ENVIRONMENT });
-  return files.map((file) => {
-    // Opening one end blocks until the other one is open.
-    const both = fs.openSync(file, 'r+');
-    const ends = { reading: fs.openSync(file, 'r'), writing: fs.openSync(file, fs.constants.O_WRONLY) };
-    fs.closeSync(both);
-    return ends;
-  });
+interface Pipe {
+  readonly reading: number;
+  readonly writing: number;
+}
+
+function createPipe(file: string): Pipe {
+  spawnSync('mkfifo', [file], { env: SERVER_ENVIRONMENT });
+  // Opening one end blocks until the other one is open.
+  const both = fs.openSync(file, 'r+');
+  const ends = { reading: fs.openSync(file, 'r'), writing: fs.openSync(file, fs.constants.O_WRONLY) };
+  fs.closeSync(both);
+  return ends;
 }

@@ -2,7 +2,8 @@
 import { SECOND } from '@barksim/sim-core';
 import { DEFAULT_START_MILLIS } from '@barksim/processes/internal';
 import type { Image } from './image.ts';
-import { ScheduledServer, ServerError, type Launch } from './scheduled-server.ts';
+import { ScheduledServer, type Launch } from './scheduled-server.ts';
+import { ServerError } from './server-error.ts';
 import { ServerLink } from './server-link.ts';
 
 /** Far longer than the test takes in wall-clock time. */

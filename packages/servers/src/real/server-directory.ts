@@ -2,8 +2,12 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { ScenarioError } from '@barksim/sim-core';
+import { isDiskFull, isSystemError, ServerError } from './server-error.ts';
 
 const PREFIX = 'barksim-server-';
+/** A program that fails for lack of space may first remove what it was writing, such as a whole database. */
+const NEARLY_FULL = { bytes: 16 << 20, files: 500 };
 /** The pipe from which the scheduler reads. */
 export const REQUESTS = 'requests';
 
@@ -20,10 +24,47 @@ export function giveToServer(file: string): void {
 
 /** Also removes the directories of earlier runs that were killed together with their scheduler. */
 export function createServerDirectory(): string {
-  removeStaleDirectories();
-  const directory = fs.mkdtempSync(path.join(os.tmpdir(), `${PREFIX}${process.pid}-`));
-  giveToServer(directory);
-  return directory;
+  return inTemporaryFolder(() => {
+    removeStaleDirectories();
+    const directory = fs.mkdtempSync(path.resolve(os.tmpdir(), `${PREFIX}${process.pid}-`));
+    giveToServer(directory);
+    return directory;
+  });
+}
+
+/** Calls `use` with a new directory, and then removes it. */
+export function withServerDirectory<Result>(use: (directory: string) => Result): Result {
+  const directory = createServerDirectory();
+  try {
+    return inTemporaryFolder(() => use(directory));
+  } finally {
+    fs.rmSync(directory, { recursive: true });
+  }
+}
+
+/** Calls `use`, which writes to the temporary folder, itself or through a program. Explains the errors of that folder. */
+export function inTemporaryFolder<Result>(use: () => Result): Result {
+  try {
+    return use();
+  } catch (error) {
+    if (error instanceof ServerError) throw error;
+    if (isDiskFull(error) || isNearlyFull()) throw fullTemporaryFolder();
+    if (!isSystemError(error)) throw error;
+    const problem = `cannot use the temporary folder ${os.tmpdir()} (${error.message})`;
+    throw new ScenarioError(`${problem}: set TMPDIR to a folder that you can write to`, undefined);
+  }
+}
+
+export function fullTemporaryFolder(): ServerError {
+  const problem = `the temporary folder ${os.tmpdir()} is full, and real servers keep their files there`;
+  return new ServerError(`${problem}: free some space, or set TMPDIR to another folder`);
+}
+
+function isNearlyFull(): boolean {
+  if (!fs.existsSync(os.tmpdir())) return false;
+  const { blocks, bavail, bsize, files, ffree } = fs.statfsSync(os.tmpdir());
+  // A file system without a limit has a total of 0.
+  return (blocks > 0 && bavail * bsize < NEARLY_FULL.bytes) || (files > 0 && ffree < NEARLY_FULL.files);
 }
 
 function removeStaleDirectories(): void {

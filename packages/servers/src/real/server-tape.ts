@@ -7,12 +7,12 @@ import { ScenarioError, shortHash, StaleTapeError, withoutGuards, type Tape } fr
 import type { Image } from './image.ts';
 import {
   ScheduledServer,
-  ServerError,
   summarizeInput,
   type Launch,
   type ServerReply,
   type ServerRequest,
 } from './scheduled-server.ts';
+import { ServerError } from './server-error.ts';
 import type { Exchange } from './server-link.ts';
 
 /** A server as a scenario defines it. */

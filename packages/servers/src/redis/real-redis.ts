@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import type { NodeProcess } from '@barksim/processes';
-import { cachedFile, digestOf } from '../real/cache.ts';
-import { nameOfImage, writeImage, type Image } from '../real/image.ts';
+import { cached, digestOf } from '../real/cache.ts';
+import { nameOfImage, packImage, type Image } from '../real/image.ts';
 import {
   checkInstallationOptions,
   findInstallation,
@@ -74,9 +74,9 @@ export function realRedis(
       const args = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
       const launch = { installation, args, socket: SOCKET };
       // The file says that this program has passed the test.
-      cachedFile(nameOfImage('redis', installation), (file) => {
+      cached(nameOfImage('redis', installation), () => {
         runSelfTest(launch, EMPTY, SELF_TEST);
-        writeImage(file, EMPTY);
+        return packImage(EMPTY);
       });
       return { launch, image: EMPTY };
     },

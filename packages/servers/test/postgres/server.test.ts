@@ -38,10 +38,10 @@ describe('the server', () => {
     const scenario = scenarioOf(`
       const a = await connect();
       print(await ask(a, 'create extension pgcrypto; create extension "uuid-ossp"; insert into payment default values returning id'));
-      for (const source of ['random()', 'gen_random_uuid()', 'uuid_generate_v4()', "gen_salt('bf')"])
+      for (const source of ['random()', 'gen_random_uuid()', 'uuid_generate_v4()', 'uuid_generate_v1()', 'uuid_generate_v1mc()', "gen_salt('bf')"])
         print(await ask(a, 'select ' + source));`);
     const [first, other, again] = [await run(scenario, '1'), await run(scenario, '2'), await run(scenario, '1')];
-    expect(first.printed).toHaveLength(5);
+    expect(first.printed).toHaveLength(7);
     expect(again.printed).toEqual(first.printed);
     expect(other.printed.filter((value) => first.printed.includes(value))).toEqual(['1']);
   });

@@ -1,5 +1,5 @@
 /** Finds lines of the user's code in stack traces. */
-import { ContractError, ScenarioError } from './contract-error.ts';
+import { ContractError, OutsideError, ScenarioError } from './contract-error.ts';
 import { withoutGuards } from './guards.ts';
 
 /** Frames of the engine's guards, and of Node.js. */
@@ -45,7 +45,8 @@ export function checkArguments<Result>(locate: () => string | undefined, check: 
   try {
     return check();
   } catch (error) {
-    if (error instanceof ScenarioError || !(error instanceof ContractError)) throw error;
+    if (error instanceof ScenarioError || error instanceof OutsideError || !(error instanceof ContractError))
+      throw error;
     throw new ScenarioError(error.message, locate());
   }
 }

@@ -6,6 +6,9 @@ export class ContractError extends Error {
   override readonly name: string = 'ContractError';
 }
 
+/** Something outside of the simulation has failed, such as a real server or the real disk. The scenario is not at fault. */
+export class OutsideError extends ContractError {}
+
 /** An option or a check of a scenario is invalid. This is a usage error, and its message names the file and line. */
 export class ScenarioError extends ContractError {
   override readonly name = 'ScenarioError';
