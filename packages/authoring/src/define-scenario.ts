@@ -172,6 +172,7 @@ class Definition {
       expectedCoverage: [...faults.expectedCoverage, ...exposedValuesIn(options), ...(options.expectedCoverage ?? [])],
       prepare: () => sample().cluster.prepare(),
       draw: (streams) => callOptions(this.#locate, () => this.#draw(streams)),
+      drawSettings: (streams) => callOptions(this.#locate, () => this.#drawRun(streams)),
       drawWithoutFaults: (streams) => callOptions(this.#locate, () => this.#drawWithoutFaults(streams)),
       ...(liveness && { withLiveness: (plan, streams) => this.#withPhase(plan, streams) }),
       simplifications: [

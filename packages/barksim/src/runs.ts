@@ -34,7 +34,10 @@ export function runSeed(scenario: Scenario, seed: string, options: RunOptions = 
  * const replay = await replayFailure(scenario, readFailureFile('failure.json'));
  */
 export function replayFailure(scenario: Scenario, failure: Failure): Promise<Replay> {
-  return core.callFromEventLoop(() => replayWithStory(scenario, failure));
+  return core.callFromEventLoop(() => {
+    fuzzer.refuseForeignText(scenario, failure);
+    return replayWithStory(scenario, failure);
+  });
 }
 
 /** Like `replayFailure`, but synchronous. */
@@ -75,6 +78,7 @@ export async function shrinkFailure(
   failure: Failure,
   options: ShrinkOptions = {},
 ): Promise<Failure | undefined> {
+  fuzzer.refuseForeignText(scenario, failure);
   const shrunk = await fuzzer.shrinkFailure(scenario, failure, options);
   // After an interruption, there is no time for a story. A replay tells it.
   if (options.signal?.aborted === true) return shrunk;

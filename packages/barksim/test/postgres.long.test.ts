@@ -142,6 +142,15 @@ describe('a failure file', () => {
     expect(content).not.toMatch(/"tapes"|0cc175b9c0f1/);
   });
 
+  it('with a text that the scenario does not draw is refused by every command, and by a test', async () => {
+    const [, small] = await failuresOf('race');
+    edit(small, (text) => text.replace(/"settings": ?null/, '"settings": "copy"'));
+    const message = 'the scenario does not draw settings = "copy"';
+    for (const command of ['replay', 'view', 'debug', 'shrink'])
+      expect(statusWithOnly(message, await barksim([command, small]))).toBe(2);
+    expect((await barksim([], { main: 'test.js' })).stderr).toContain(message);
+  });
+
   it('fails a test without a server', async () => {
     await failuresOf('race');
     expect((await barksim([], { main: 'test.js', env: OTHER_SYSTEM })).stderr).toContain(
@@ -156,7 +165,9 @@ describe('a failure file', () => {
     edit('schema.sql', () => PROJECT['schema.sql']);
     edit('bank.js', (text) => text.replace('(rows[0].balance + 1)', "'balance + 1'"));
     expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(['replay', small], { env: NOTHING }))).toBe(2);
-    expect(await replay(small)).toMatchObject({ outcome: 'gone' });
+    const ended = await barksim(['replay', small, '--json']);
+    expect(parsed(ended)).toMatchObject({ outcome: 'gone' });
+    expect(ended.stderr).toContain('this run leaves the tape in its file, so it uses the installed servers');
   });
 
   it('from another version of the server replays, also with changed code', async () => {
@@ -174,7 +185,10 @@ describe('a failure file', () => {
     );
     edit('bank.js', (text) => text.replace('select balance', 'SELECT balance'));
     expect(await replay(small)).toMatchObject({ outcome: 'reproduced' });
-    expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({ status: 0, stderr: ONLY_PROGRESS });
+    expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({
+      status: 0,
+      stderr: expect.stringContaining('this run leaves the tape'),
+    });
     expect((await barksim(['debug', small], { input: 'violation\nquery select 6 * 7\n' })).stdout).toMatch(/^42$/m);
   });
 
@@ -228,6 +242,22 @@ describe('a server', () => {
     expect(stale).toBeDefined();
     await inTemporaryFolder(['run', 'idle']);
     expect(directories()).not.toContain(stale);
+  });
+
+  it('ends a campaign with the status of an interruption if Ctrl-C stops initdb', async (context) => {
+    // This initdb is interrupted together with barksim, as by a terminal.
+    fs.chmodSync(workingDirectory(), 0o755);
+    fs.copyFileSync(needPostgres(context).binary, inProject('postgres'));
+    fs.writeFileSync(inProject('initdb'), '#!/bin/sh\nmkdir data && cd data && exec sleep 600', { mode: 0o755 });
+    const env = { BARKSIM_POSTGRES: inProject('postgres'), BARKSIM_CACHE: inProject('cache') };
+    let pid = 0;
+    const ended = barksim(['fuzz', 'idle', '--workers', '1'], { env, onStart: (child) => void (pid = child.pid!) });
+    const initdb = await vi.waitFor(() => {
+      const [sleeping] = listServerProcesses(pid).filter(({ title }) => title.startsWith('sleep'));
+      return sleeping!.pid;
+    }, WAITING);
+    for (const each of [pid, initdb]) process.kill(each, 'SIGINT');
+    expect(statusWithOnly('interrupted', await ended)).toBe(130);
   });
 
   it('is an error if it hangs', async () => {

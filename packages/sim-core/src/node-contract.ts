@@ -263,8 +263,11 @@ export interface RuntimeProbe extends Probe {
   acceptsConnections(): boolean;
   /** Returns what faults do to the database of this node now. */
   databaseLoad(): DatabaseLoad;
-  /** Returns the tape of this node. `create` runs in its first life, and gets the tape of the plan, if there is one. */
-  openTape<T extends Tape>(create: (recorded: string | undefined) => T): T;
+  /**
+   * Returns the tape of this node. `create` runs in its first life. It gets the tape of the plan, if there is one, and an
+   * object that is the same for all tapes of the run.
+   */
+  openTape<T extends Tape>(create: (recorded: string | undefined, run: object) => T): T;
   /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
   maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
   /** Masks the value of a secret column in all reports, from now on. */

@@ -133,6 +133,8 @@ export interface RunReport {
   readonly tapes?: Readonly<Record<string, string>>;
   /** The nodes whose tapes have a credential. Tapes are not masked. */
   readonly tapesWithCredentials?: readonly string[];
+  /** Set if the plan has tapes, but the run has needed the installed servers. */
+  readonly hasLeftTapes?: boolean;
   readonly faultsFired: readonly Fault[];
   /** The calls that faults of the kind `call-fault` have affected, in order. */
   readonly affectedCalls: readonly AffectedCall[];

@@ -265,6 +265,8 @@ export interface Scenario {
   /** Does slow work that a first run would otherwise do, such as a migration. The time limit of a run leaves it out. */
   prepare?(): void;
   draw(streams: RandomStreams): Plan;
+  /** Draws only the settings and inputs, which needs no run. Default: those of `draw`. */
+  drawSettings?(streams: RandomStreams): Pick<Plan, 'settings' | 'inputs'>;
   /**
    * Draws the plan of the seed `no-faults`, which campaigns run first. It has only the faults that every run has.
    * Default: the settings of `draw`, and no faults.

@@ -136,7 +136,7 @@ async function findRuns(
     ];
   }
   const open = async (file: string, suffix = ''): Promise<FoundRun> => {
-    const { failure, scenario, catalogUrl } = await readFailure(catalog, file);
+    const { failure, scenario, catalogUrl } = await readFailure(catalog, file, context.terminal);
     const target = targetOfFailure(scenario, failure);
     return { target, description: `${printable(nameTarget(target))}${suffix}`, catalogUrl };
   };

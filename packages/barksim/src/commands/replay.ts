@@ -73,7 +73,7 @@ export const replayCommand = defineCommand({
       refuseOptions(args, ['explain', 'inspect-brk'], 'needs a failure file: replay the recording without it first');
       return replayRecording({ catalog, terminal }, args);
     }
-    const read = await readFailure(catalog, args.file);
+    const read = await readFailure(catalog, args.file, terminal);
     if (args.explain === true) return explainFailure(terminal, read, args);
     if (args['inspect-brk'] !== undefined) return replayInInspector(terminal, read, args['inspect-brk']);
     return replay(terminal, read, args);

@@ -50,7 +50,7 @@ export const viewCommand = defineCommand({
     if (format === 'html' && /\.(svg|mmd|jsonl?)$/.test(args.out ?? ''))
       throw new UsageError(`--out ${args.out} would get an HTML page: expected a name with .html, or --format`);
     if (out === undefined) refuseOptions(args, ['open', 'json'], `needs a file: add --out to --format ${format}`);
-    const read = await readFailure(catalog, file);
+    const read = await readFailure(catalog, file, terminal);
     if (args.out !== undefined) checkWritable('--out', args.out);
     const rendered =
       format === 'html'

@@ -18,6 +18,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core/internal';
 import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../catalog.ts';
+import { printError, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** Time limit for building a world, which normally takes some milliseconds. */
@@ -27,10 +28,16 @@ export interface FailureWithScenario extends FoundScenario {
   readonly failure: Failure;
 }
 
-/** Reads a failure file and finds its scenario. Throws UsageError if the file is invalid. */
-export async function readFailure(catalog: Catalog, file: string): Promise<FailureWithScenario> {
+/**
+ * Reads a failure file and finds its scenario. Throws UsageError if the file is invalid. `terminal` is told if
+ * the run leaves its tapes.
+ */
+export async function readFailure(catalog: Catalog, file: string, terminal?: Terminal): Promise<FailureWithScenario> {
   const { failure, ...found } = await readWithScenario(catalog, file);
-  return { failure: await adaptTapes(found.scenario, adaptPlan(found.scenario, failure, file)), ...found };
+  const adapted = await adaptTapes(found.scenario, adaptPlan(found.scenario, failure, file));
+  if (terminal !== undefined && adapted.plan.tapes !== failure.plan.tapes)
+    printError(terminal, 'barksim: this run leaves the tape in its file, so it uses the installed servers');
+  return { failure: adapted, ...found };
 }
 
 async function adaptTapes(scenario: Scenario, failure: Failure): Promise<Failure> {

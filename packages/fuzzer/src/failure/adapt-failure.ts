@@ -1,9 +1,11 @@
 /** Adapts a recorded failure to a scenario that has changed since. */
 import { namesIn, nodeNamesOf, targetsOf, type Failure, type Scenario } from '@barksim/sim-core';
 import { renumberNodes } from '../shrink/renumber-nodes.ts';
+import { refuseForeignText } from './foreign-text.ts';
 
-/** Returns the failure with the current node ids in its faults. Throws if the scenario cannot run the plan any more. */
+/** Returns the failure with the current node ids in its faults. Throws if the scenario cannot or must not run the plan. */
 export function adaptFailure(scenario: Scenario, failure: Failure): Failure {
+  refuseForeignText(scenario, failure);
   const { plan, options } = failure;
   const nodeNames = nodeNamesOf(scenario, plan, options.bug ?? undefined);
   return { ...failure, nodeNames, plan: renumberNodes(plan, failure.nodeNames, nodeNames) };

@@ -59,13 +59,13 @@ export function replayFailure(
 }
 
 /**
- * Returns the failure without its tapes if the run leaves them, and the installed servers cannot go on from there because
- * they are of another version. Runs the failure if it has tapes. Leaves other errors to the next run.
+ * Returns the failure without its tapes if the run leaves them. The installed servers may be of another version, and could
+ * then not go on from there. Runs the failure if it has tapes. Leaves other errors to the next run.
  */
 export function withUsableTapes(scenario: Scenario, failure: Failure): Failure {
   try {
-    if (failure.plan.tapes !== undefined) runSeed(scenario, failure.seed, replayOptions(failure));
-    return failure;
+    const isLeft = failure.plan.tapes && runSeed(scenario, failure.seed, replayOptions(failure)).hasLeftTapes;
+    return isLeft === true ? { ...failure, plan: withoutTapes(failure.plan) } : failure;
   } catch (error) {
     return error instanceof StaleTapeError ? { ...failure, plan: withoutTapes(failure.plan) } : failure;
   }

@@ -1,7 +1,8 @@
 /** Looks for a smaller failure with other seeds. */
 import type { FailingRun, Stage } from './failing-run.ts';
 
-const SEEDS = 1_000;
+/** The shrinker may draw a plan from each seed below this number. */
+export const SEEDS = 1_000;
 const SEEDS_WITH_SAME_PLAN = 300;
 
 /** Runs further seeds of the scenario. */

@@ -61,7 +61,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   constructor(host: DeviceHost, setup: ServerSetup, createProtocol: CreateProtocol<P>) {
     this.#host = host;
-    this.#tape = host.probe.openTape((recorded) => new ServerTape(setup, host.name, recorded));
+    this.#tape = host.probe.openTape((recorded, run) => new ServerTape(setup, host.name, recorded, run));
     this.#bootSeed = host.random.next() >>> 0;
     this.#syncRandom = new SeededStreams(String(this.#bootSeed)).stream('syncs');
     this.#link = new ServerLink(

@@ -2,6 +2,7 @@
  * The requests that one node has made to its real server during a run, and the replies. The state of a server follows from
  * its requests. So a recorded tape can replace the server, and repeating the requests restores any of its states.
  */
+import { constants } from 'node:buffer';
 import zlib from 'node:zlib';
 import { ScenarioError, shortHash, StaleTapeError, withoutGuards, type Tape } from '@barksim/sim-core/internal';
 import type { Image } from './image.ts';
@@ -9,6 +10,7 @@ import {
   ScheduledServer,
   summarizeInput,
   type Launch,
+  type ServerOutput,
   type ServerReply,
   type ServerRequest,
 } from './scheduled-server.ts';
@@ -41,28 +43,54 @@ interface Recorded {
 /** By setup and node. They last as long as the thread. */
 const instances = new Map<string, Instance>();
 
+/** What the tapes of one run share. */
+interface RunLog {
+  /** The entries of all tapes, in the order of the run. `isPlayed`: the reply is that of a failure file. */
+  readonly entries: (Entry & { readonly tape: ServerTape; readonly isPlayed: boolean })[];
+  readonly tapes: Set<ServerTape>;
+  /** Set once the run has asked a real server. No recorded tape replies from then on. */
+  isLive: boolean;
+}
+
+const runLogs = new WeakMap<object, RunLog>();
+
+/**
+ * A recorded tape may be forged, and a client may put its replies into requests. So no real server gets a request until the
+ * real servers have confirmed all earlier replies of the run, also those of other nodes.
+ */
 export class ServerTape implements Tape {
   readonly #setup: ServerSetup;
   readonly #node: string;
+  /** Of `instances`. */
+  readonly #key: string;
+  readonly #run: RunLog;
   readonly #entries: Entry[] = [];
-  /** Empty once the run has left it. */
-  #recorded: Recorded['entries'];
-  /** The number of entries that come from the recorded tape. */
-  #playedCount = 0;
+  readonly #recorded: Recorded['entries'];
   /** The name of the server that has given the replies. */
   #server: string | undefined;
 
-  constructor(setup: ServerSetup, node: string, recorded: string | undefined) {
+  constructor(setup: ServerSetup, node: string, recorded: string | undefined, run: object) {
     this.#setup = setup;
     this.#node = node;
-    const { digest, server, entries = [] } = recorded === undefined ? {} : withoutGuards(() => decode(recorded, node));
-    this.#recorded = digest === setup.digest ? entries : [];
-    this.#server = server;
+    this.#key = `${setup.digest} ${node}`;
+    if (!runLogs.has(run)) runLogs.set(run, { entries: [], tapes: new Set(), isLive: false });
+    this.#run = runLogs.get(run)!;
+    this.#run.tapes.add(this);
+    const tape = recorded === undefined ? undefined : withoutGuards(() => decode(recorded, node));
+    this.#recorded = tape?.digest === setup.digest ? tape.entries : [];
+    this.#server = tape?.server;
+  }
+
+  get hasAskedProgram(): boolean {
+    return this.#run.isLive;
   }
 
   readonly exchange: Exchange = (request) => {
-    const reply = this.#play(request) ?? this.#catchUp().exchange(request);
+    const played = this.#play(request);
+    this.#run.isLive = played === undefined;
+    const reply = played ?? this.#catchUp().exchange(request);
     this.#entries.push({ request, reply });
+    this.#run.entries.push({ request, reply, tape: this, isPlayed: played !== undefined });
     return reply;
   };
 
@@ -84,29 +112,43 @@ export class ServerTape implements Tape {
   }
 
   #play(request: ServerRequest): ServerReply | undefined {
+    if (this.#run.isLive) return undefined;
     const [hash, reply] = this.#recorded[this.#entries.length] ?? [];
-    if (hash !== undefined && hash === hashOf(request)) this.#playedCount += 1;
-    else this.#recorded = [];
-    return this.#recorded.length > 0 ? reply : undefined;
+    return hash !== undefined && hash === hashOf(request) ? reply : undefined;
   }
 
-  /** Returns the real server, after it has got all requests so far. */
+  /** Returns the real server, after all servers of the run have got all their requests so far. */
   #catchUp(): Instance {
-    const key = `${this.#setup.digest} ${this.#node}`;
-    const known = instances.get(key);
-    if (known?.owner === this && known.entries.length === this.#entries.length) return known;
-    const instance =
-      known?.server.isUsable === true ? known.reset() : withoutGuards(() => replaceInstance(key, this.#setup));
-    for (const [position, { request, reply }] of this.#entries.entries()) {
-      if (isSame(instance.exchange(request), reply)) continue;
-      if (position >= this.#playedCount) throw instance.nondeterministic();
-      const problem = `the failure file has the replies of ${this.#server ?? 'another server'} for ${this.#node}`;
-      const remedy = 'Use the same build, or remove `tapes` from the file to run its plan with this one';
-      throw new StaleTapeError(`${problem}, and the installed ${instance.name} replies differently. ${remedy}`);
+    const behind = new Map([...this.#run.tapes].flatMap((tape) => (tape.#isCaughtUp() ? [] : [[tape, tape.#reset()]])));
+    for (const { tape, request, reply, isPlayed } of behind.size === 0 ? [] : this.#run.entries) {
+      const instance = behind.get(tape);
+      if (instance === undefined || isSame(instance.exchange(request), reply)) continue;
+      throw isPlayed ? tape.#staleFor(instance) : instance.nondeterministic();
     }
-    this.#server = instance.name;
-    instance.owner = this;
-    return instance;
+    for (const [tape, instance] of behind) {
+      tape.#server = instance.name;
+      instance.owner = tape;
+    }
+    return instances.get(this.#key)!;
+  }
+
+  #isCaughtUp(): boolean {
+    const known = instances.get(this.#key);
+    return known?.owner === this && known.entries.length === this.#entries.length;
+  }
+
+  /** Returns a real server that has got no request. */
+  #reset(): Instance {
+    const known = instances.get(this.#key);
+    return known?.server.isUsable === true
+      ? known.reset()
+      : withoutGuards(() => replaceInstance(this.#key, this.#setup));
+  }
+
+  #staleFor({ name }: Instance): StaleTapeError {
+    const problem = `the failure file has the replies of ${this.#server ?? 'another server'} for ${this.#node}`;
+    const remedy = 'Use the same build, or remove `tapes` from the file to run its plan with this one';
+    return new StaleTapeError(`${problem}, and the installed ${name} replies differently. ${remedy}`);
   }
 }
 
@@ -166,15 +208,31 @@ class Instance {
   }
 }
 
-function decode(text: string, node: string): Partial<Recorded> {
+function decode(text: string, node: string): Recorded {
   try {
-    return JSON.parse(zlib.gunzipSync(Buffer.from(text, 'base64')).toString()) as Recorded;
+    const json = zlib.gunzipSync(Buffer.from(text, 'base64'), { maxOutputLength: constants.MAX_STRING_LENGTH });
+    const tape = JSON.parse(json.toString()) as Recorded;
+    if (hasShapeOfTape(tape)) return tape;
   } catch {
-    throw new ScenarioError(
-      `the tape of ${node} is broken: restore the failure file, or remove its \`tapes\``,
-      undefined,
-    );
+    // It is not compressed JSON, or it lacks a list or an object.
   }
+  throw new ScenarioError(
+    `the tape of ${node} is broken: restore the failure file, or remove its \`tapes\``,
+    undefined,
+  );
+}
+
+function hasShapeOfTape({ digest, server = '', entries }: Recorded): boolean {
+  const isOutput = ({ connection, bytes, isClosed }: ServerOutput): boolean =>
+    Number.isInteger(connection) && typeof bytes === 'string' && typeof isClosed === 'boolean';
+  const isReply = ({ outputs, wakeMicros, hasExited, hasSynced }: ServerReply): boolean =>
+    outputs.every(isOutput) &&
+    (wakeMicros === null || Number.isSafeInteger(wakeMicros)) &&
+    [hasExited, hasSynced].every((flag) => typeof flag === 'boolean');
+  return (
+    [digest, server].every((each) => typeof each === 'string') &&
+    entries.every(([hash, reply]) => typeof hash === 'string' && isReply(reply))
+  );
 }
 
 function hashOf(request: ServerRequest): string {

@@ -285,7 +285,7 @@ class HostProbe implements RuntimeProbe {
     return this.#node.databaseLoad;
   }
 
-  openTape<T extends Tape>(create: (recorded: string | undefined) => T): T {
+  openTape<T extends Tape>(create: (recorded: string | undefined, run: object) => T): T {
     return this.#world.tapes.open(this.#node.name, create);
   }
 

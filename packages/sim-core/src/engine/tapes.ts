@@ -6,6 +6,8 @@ import { ContractError } from './contract-error.ts';
 
 /** It lasts for the whole run, across crashes of its node. */
 export interface Tape {
+  /** Whether the run has asked the installed program. */
+  readonly hasAskedProgram: boolean;
   /** Returns the text for a failure file. */
   save(): string;
   /** Returns what the program has sent, as plain text. */
@@ -28,9 +30,14 @@ export class Tapes {
     this.#recorded = recorded;
   }
 
-  open<T extends Tape>(node: string, create: (recorded: string | undefined) => T): T {
-    if (!this.#open.has(node)) this.#open.set(node, create(this.#recorded[node]));
+  open<T extends Tape>(node: string, create: (recorded: string | undefined, run: object) => T): T {
+    if (!this.#open.has(node)) this.#open.set(node, create(this.#recorded[node], this));
     return this.#open.get(node) as T;
+  }
+
+  /** Whether the plan has tapes, and the run has still asked an installed program. */
+  get areLeft(): boolean {
+    return Object.keys(this.#recorded).length > 0 && [...this.#open.values()].some((tape) => tape.hasAskedProgram);
   }
 
   /** Returns undefined if no node has a tape. */
