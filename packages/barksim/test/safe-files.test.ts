@@ -137,6 +137,35 @@ describe('credentials', () => {
     }
   });
 
+  it('in a cookie are masked also before it is set, and so are JSON Web Tokens', async () => {
+    write(
+      'server.mjs',
+      `import { createServer } from 'node:http';
+       createServer((request, response) => {
+         const id = ('zq' + '9').repeat(8);
+         if (request.url === '/me') throw new Error('no session ' + id);
+         console.log('creates ' + id);
+         const token = 'eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJhIn0.' + ('q9' + 'z').repeat(2);
+         setTimeout(() => response.setHeader('Set-Cookie', 'sid=' + id + '; HttpOnly').end(JSON.stringify({ token })), 9);
+       }).listen(80);`,
+    );
+    write(
+      'client.mjs',
+      `await new Promise((resolve) => setTimeout(resolve, 500));
+       console.log(await (await fetch('http://server/login')).text());
+       await fetch('http://server/me');`,
+    );
+    const programs = ['server.mjs', 'client.mjs', '--faults', 'none', '--duration', '2s'];
+    const found = await barksim(['fuzz', ...programs, '--seeds', '1', '--out', 'out', '--reporter', 'junit=out/a.xml']);
+    const [, args] = /^Replay: .* replay (.*)$/m.exec(found.stdout)!;
+    const replayed = inShell(`$BARKSIM replay ${args} --notes --events 60`);
+    expect(replayed.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
+    expect(replayed.stdout).toContain('creates ****');
+    const files = filesIn('out').map((name) => (name.endsWith('.html') ? contentOfPage : String)(read(`out/${name}`)));
+    for (const text of [found.stdout, replayed.stdout, ...files])
+      expect(text.match(new RegExp(`.{0,80}(${PIECES.source}).{0,20}`))?.[0]).toBeUndefined();
+  });
+
   it('in the code of a scenario keep that code out of the page', async () => {
     installPackages();
     write(

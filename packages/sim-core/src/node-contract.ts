@@ -272,6 +272,8 @@ export interface RuntimeProbe extends Probe {
   maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
   /** Masks the value of a secret column in all reports, from now on. */
   noteSecret(value: string): void;
+  /** Finds credentials by their place in what the node sends or prints, and masks them in all reports. */
+  searchForSecrets(text: string): void;
 }
 
 /** The effect of the faults `slow-commits` and `too-many-connections`. */

@@ -43,8 +43,11 @@ export interface RunOptions {
   readonly handlers?: 'direct' | 'immer';
   /** Receives each line of the trace, in batches. A run that hangs loses the last batch. */
   readonly trace?: (line: TraceLine) => void;
-  /** Receives each line at once, also in a run that hangs. It runs under the guards, so it should only keep the line. */
-  readonly peek?: (line: TraceLine) => void;
+  /**
+   * Receives each line at once, also in a run that hangs. It runs under the guards, so it should only keep the line. After
+   * the run, `mask` also hides the credentials that later events have revealed.
+   */
+  readonly peek?: (line: TraceLine, mask: <T>(value: T) => T) => void;
   /** Number of events whose trace lines the report contains: those up to the violation or the end. Default: 0. */
   readonly lastEvents?: number;
   /** Counts the lines and error handlers that processes reach. The run stays the same. */

@@ -29,6 +29,7 @@ describe('a credential in its usual place', () => {
     '*2\r\n$4\r\nauth\r\n$3\r\n<abc>\r\n*2\r\n$3\r\nGET\r\n$4\r\nauth\r\n',
     '*3\r\n$4\r\nAUTH\r\n$3\r\napp\r\n$3\r\n<abc>\r\n',
     '*5\r\n$5\r\nHELLO\r\n$1\r\n3\r\n$4\r\nAUTH\r\n$3\r\napp\r\n$3\r\n<abc>\r\n',
+    'got <eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJhIn0.c2ln-_>. {"token":"<eyJhbGciOiJIUzI1NiJ9.eyJzd>…',
     'GH_PAT=<ghp_abc> SENTRY_DSN=<https://abc@host/1>',
     '{"user":"a","password":"<b\\"c>","accessToken":"<abc>"}',
     String.raw`"{\"client_secret\":\"<abc>\",\"user\":\"a\"}"`,
@@ -137,4 +138,27 @@ it('a credential is masked wherever a stream is split', () => {
     STREAM_PIECES.set(second, { before: first.bytes, after: '' });
     expect(mask(first).bytes + mask(second).bytes).toBe(masked);
   }
+});
+
+describe('a value that a program has sent or printed in the place of a credential', () => {
+  it.each([
+    ['Authorization: Bearer abcd1234\r\n', 'no user for <abcd1234>'],
+    ['Cookie: theme=light; sid=abcd1234\r\n', 'light <abcd1234>'],
+    ['Set-Cookie: sid=abcd1234; Path=/accounts; HttpOnly\r\n', '<abcd1234> /accounts HttpOnly'],
+    ['set-cookie: sid=s%3Aabcdefgh12345678.c2ln\r\n', 'GET session:<abcdefgh12345678>'],
+    ['\0\x06cookie\x0csid=abcd1234', 'over HTTP/2: <abcd1234>'],
+    ['{"refresh_token":"abcd/1234"}', 'GET /refresh/<abcd%2F1234>'],
+    ['{"token":"lease-of-n1"}', 'lease-of-n1'],
+  ])('is masked elsewhere: %j', (seen, example) => {
+    const secrets = new Secrets();
+    secrets.search(seen);
+    const [text, masked] = marked(example);
+    expect(secrets.mask(text)).toBe(masked);
+  });
+
+  it('is masked elsewhere after it was in a field of a message', () => {
+    const secrets = new Secrets();
+    secrets.mask({ type: 'login', password: 'abcd1234' });
+    expect(secrets.mask('wrong: abcd1234')).toBe('wrong: ********');
+  });
 });

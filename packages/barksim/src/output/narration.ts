@@ -12,9 +12,11 @@ const NODE_WIDTH = 8;
 
 export class Narration {
   readonly #lines: TraceLine[] = [];
+  #mask = (data: unknown): unknown => data;
 
   /** The option `peek` of a run. */
-  readonly add = (line: TraceLine): void => {
+  readonly add: NonNullable<RunOptions['peek']> = (line, mask) => {
+    this.#mask = mask;
     if (NARRATED_KINDS.has(line.kind)) this.#lines.push(line);
   };
 
@@ -22,7 +24,8 @@ export class Narration {
   print(terminal: Terminal, { scenario, seed, options }: RunToLimit): void {
     if (this.#lines.length === 0) return;
     const nodeNames = nodeNamesOf(scenario, new WorldSource(scenario, seed, options).plan, options.bug);
-    for (const line of this.#lines) print(terminal, describeLine(terminal, line, nodeNames));
+    for (const line of this.#lines)
+      print(terminal, describeLine(terminal, { ...line, data: this.#mask(line.data) }, nodeNames));
   }
 }
 

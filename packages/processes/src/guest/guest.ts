@@ -378,6 +378,7 @@ export class Guest {
   /** Adds output to the trace, without its colors, and with the line of the program that wrote it. */
   print(output: string, isDetail = false): void {
     const text = mapFiles(stripVTControlCharacters(output), (file) => this.project.toHost(file));
+    this.probe.searchForSecrets(text);
     if (!isDetail) this.lastOutput.add(text);
     if (!isDetail && !this.isDead) this.activity?.print(text);
     this.note(() => {

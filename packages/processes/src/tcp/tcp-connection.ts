@@ -168,6 +168,7 @@ export class TcpConnection {
 
   /** Calls `onAccepted` once all bytes fit in the send buffer, which may be at once. */
   write(bytes: string, onAccepted: () => void): void {
+    this.#stack.searchForSecrets(bytes);
     this.client?.onWrite(bytes);
     this.#unsent += bytes;
     this.#writtenBytes += bytes.length;

@@ -54,6 +54,10 @@ export class TcpStack {
     return this.#lastPort;
   }
 
+  searchForSecrets(bytes: string): void {
+    this.#guest.probe.searchForSecrets(bytes);
+  }
+
   drawSegmentBytes(): number {
     return this.#guest.jitter.segmentBytes();
   }

@@ -25,6 +25,7 @@ export class WorldSource {
   readonly #interventions: Plan['interventions'];
   readonly #isPhaseForced: boolean;
   readonly #shortOvertime: RunOptions['shortOvertime'];
+  readonly #learnedSecrets = new Set<string>();
 
   constructor(
     scenario: Scenario,
@@ -59,6 +60,7 @@ export class WorldSource {
       ...(tapes && { tapes }),
       allowsOvertime: allowsOvertime(this.scenario, this.plan, this.untilMicros),
       shortOvertime: this.#shortOvertime,
+      learnedSecrets: this.#learnedSecrets,
     };
     const all = { ...options, ...fromPlan };
     return withGuards(() => new World(this.#spec, faults, this.seed, all));

@@ -315,6 +315,10 @@ class HostProbe implements RuntimeProbe {
   noteSecret(value: string): void {
     this.#world.secrets.add(value);
   }
+
+  searchForSecrets(text: string): void {
+    this.#world.secrets.search(text);
+  }
 }
 
 class HostHistory implements OperationRecorder {

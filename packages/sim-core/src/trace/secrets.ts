@@ -3,9 +3,11 @@
  * properties see the real values, so masking never changes a run. A mask has one `*` for each character.
  *
  * A credential is found by its place, such as a header or a URL, or because it is the value of an environment variable or
- * of a column with a secret name. docs/reference/reports.md lists what is masked.
+ * of a column with a secret name. A value that a program has put into such a place is masked wherever else it occurs.
+ * docs/reference/reports.md lists what is masked.
  */
 import { containerOf } from '../plain-data.ts';
+import type { TraceLine } from '../run.ts';
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -18,6 +20,10 @@ const MIN_VALUE_LENGTH = 4;
 const MIN_REAL_VALUE_LENGTH = 8;
 /** For values of columns, among which are ordinary words. */
 const MIN_COLUMN_VALUE_LENGTH = 6;
+/** For values that a program has put into the place of a credential, such as the cookie `theme=light`. */
+const MIN_SEEN_LENGTH = 8;
+/** For a part of such a value, such as the id in a signed cookie. */
+const MIN_PART_LENGTH = 16;
 /** With more values, a text is searched only for those whose start it contains. */
 const MAX_UNINDEXED_VALUES = 200;
 /** This many characters identify a value, even if the rest is missing. */
@@ -82,6 +88,8 @@ const UNNAMED = [
 /** The keys of Stripe, GitHub, GitLab, Slack, OpenAI, Anthropic and AWS. The prefix stays visible. */
 const KNOWN_TOKEN =
   /\b(?:[sr]k_(?:live|test)_|whsec_|gh[pousr]_|github_pat_|glpat-|xox[abprs]-|sk-(?:proj|ant)-|AKIA)([\w-]{16,})/dg;
+/** A JSON Web Token starts with `{"` in base64. It has three parts, or five if it is encrypted, unless it is cut off. */
+const JWT = /eyJ[\w-]{8,2000}(?:\.[\w-]+|\.(?=\.)){1,4}/dg;
 /** A variable or a call, as the value of a field in source code. */
 const EXPRESSION = /^[a-z_$][\w$.]*(?=[,([]| ?\})/i;
 
@@ -125,6 +133,25 @@ function findPlaces(text: string): Span[] {
   }
   for (const pattern of UNNAMED) for (const { indices } of text.matchAll(pattern)) spans.push(indices![1]!);
   return spans;
+}
+
+/** Returns the credentials that a text has in their places. */
+function findValues(text: string): string[] {
+  if (!SECRET_HINT.test(text) && !/Bearer |:\/\/\S{1,512}@/.test(text)) return [];
+  return [...findPlaces(text), ...findBinaryHeaders(text)].flatMap((span) => valuesIn(text.slice(...span)));
+}
+
+const COOKIE_ATTRIBUTE = /^(path|domain|expires|max-age|samesite|priority)=|^(httponly|partitioned)$/i;
+
+/** Returns the values in the place of a credential, which may be a list of cookies. Long parts also count by themselves. */
+function valuesIn(place: string): string[] {
+  const values = place
+    .split(/; */)
+    .filter((item) => !COOKIE_ATTRIBUTE.test(item))
+    .map((item) => item.replace(/^[\w.-]+=(?!=|$)/, '').replaceAll(/^"|"$/g, ''))
+    .filter((value) => value.length >= MIN_SEEN_LENGTH && !value.includes('***'));
+  const parts = values.flatMap((value) => value.split(/%3A|%7C|[:.|]/i));
+  return [...values, ...parts.filter((part) => part.length >= MIN_PART_LENGTH)];
 }
 
 function endOfValue(quote: string | undefined, isParameter: boolean): RegExp {
@@ -223,10 +250,17 @@ export class Secrets {
   readonly #values = new Set(REAL_VALUES);
   /** The values by their first characters. Undefined until there are many. */
   #valuesByStart: Map<string, string[]> | undefined;
-  /** Values of columns. They are spelled only when something is masked, which most runs never do. */
-  readonly #unspelled = new Set<string>();
+  /** The values of columns, and those seen in the place of a credential. All executions of a run share them. */
+  readonly #learned: Set<string>;
+  /** They are spelled only when something is masked, which most runs never do. */
+  #spelledCount = 0;
   /** A message has the same masked copy in all lines of a trace, because readers compare messages by identity. */
   #copies: WeakMap<object, object> | undefined;
+
+  /** With the `learned` of an earlier execution, a value is also masked before the event that shows it to be secret. */
+  constructor(learned = new Set<string>()) {
+    this.#learned = learned;
+  }
 
   /** Masks the secret values of these variables from now on, also those that the process sets later. */
   watch(node: string, variables: Variables): void {
@@ -235,7 +269,18 @@ export class Secrets {
 
   /** Masks the value of a secret column from now on, wherever it occurs. Ignores short and common values. */
   add(value: string): void {
-    if (value.length >= MIN_COLUMN_VALUE_LENGTH && !this.#isCommon(value)) this.#unspelled.add(value);
+    if (value.length >= MIN_COLUMN_VALUE_LENGTH && !this.#isCommon(value)) this.#learned.add(value);
+  }
+
+  /** Finds credentials by their place in what a program sends or prints. Masks them from now on, wherever they occur. */
+  search(text: string): void {
+    for (const value of findValues(text)) this.add(value);
+  }
+
+  /** Masks trace lines again, with the values that the run has shown to be secret since. */
+  maskAgain(lines: readonly TraceLine[]): readonly TraceLine[] {
+    if (this.#learned.size === 0) return lines;
+    return lines.map((line) => (line.data === undefined ? line : { ...line, data: this.mask(line.data) }));
   }
 
   /** Returns a text or plain data with its credentials masked. Parts without credentials keep their identity. */
@@ -246,9 +291,10 @@ export class Secrets {
       environment.searched = content;
       this.#addSpellings(spellingsIn(environment.variables, MIN_VALUE_LENGTH));
     }
-    for (const value of this.#unspelled) {
-      this.#addSpellings(spellingsOf(value).filter(({ length }) => length >= MIN_COLUMN_VALUE_LENGTH));
-      this.#unspelled.delete(value);
+    if (this.#spelledCount < this.#learned.size) {
+      const spellings = [...this.#learned].slice(this.#spelledCount).flatMap(spellingsOf);
+      this.#addSpellings(spellings.filter(({ length }) => length >= MIN_COLUMN_VALUE_LENGTH));
+      this.#spelledCount = this.#learned.size;
     }
     return this.#mask(value, 0) as T;
   };
@@ -298,6 +344,7 @@ export class Secrets {
     const spans = /[:=]|Bearer |--|\?\?|\|\||\n\$4\r/.test(text) ? findPlaces(text) : [];
     spans.push(...findBinaryHeaders(text));
     for (const { indices } of text.matchAll(KNOWN_TOKEN)) spans.push(indices![1]!);
+    for (const { indices } of text.matchAll(JWT)) spans.push(indices![0]!);
     for (const value of this.#candidatesFor(text))
       if (!this.#isCommon(value)) spans.push(...findValue(text, value, isOpen));
     return spans.length === 0 ? text : withStars(text, spans);
@@ -309,7 +356,10 @@ export class Secrets {
     const known = this.#copies?.get(value);
     if (known !== undefined) return known;
     const copy = this.#maskParts(value, depth + 1);
-    if (copy !== value) (this.#copies ??= new WeakMap()).set(value, copy);
+    if (copy === value) return value;
+    (this.#copies ??= new WeakMap()).set(value, copy);
+    const piece = STREAM_PIECES.get(value);
+    if (piece !== undefined) STREAM_PIECES.set(copy, piece);
     return copy;
   }
 
@@ -347,7 +397,9 @@ export class Secrets {
       return this.#maskText(before + item + after, true).slice(before.length, before.length + item.length);
     }
     if (!isSecretField(key) || isTrivial(item)) return this.#maskText(item);
-    return withStars(item, [[SCHEME.exec(item)?.[0].length ?? 0, item.length]]);
+    const start = SCHEME.exec(item)?.[0].length ?? 0;
+    for (const value of valuesIn(item.slice(start))) this.add(value);
+    return withStars(item, [[start, item.length]]);
   }
 }
 
