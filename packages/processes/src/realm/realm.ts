@@ -25,12 +25,14 @@ import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../node-interna
 import { fileBinding, SIMULATED_FILE_CALLS } from '../node-internals/fs/file-binding.ts';
 import { SIMULATED_FILE_JOBS } from '../node-internals/fs/file-jobs.ts';
 import { SIMULATED_WATCH, watchPrototype } from '../node-internals/fs/file-watching.ts';
+import { parserList, SIMULATED_PARSER_LIST } from '../node-internals/http-parsers.ts';
 import { SimulatedResponse } from '../node-internals/http.ts';
 import { nameBinding, SIMULATED_NAME_CALLS } from '../node-internals/name-binding.ts';
 import { runTicksAndReactions } from '../node-internals/ticks.ts';
 import { SIMULATED_ATOMICS } from '../threads/atomics.ts';
 import { BroadcastChannel } from '../threads/broadcast-channel.ts';
 import { MessageChannel, MessagePort } from '../threads/message-port.ts';
+import { combineSignals } from './combined-signals.ts';
 import { DEFINING_FUNCTIONS } from './defining-functions.ts';
 import { cloneInPlace, streamBlob } from './event-loop-work.ts';
 import { languageClocks, platformClocks, valueProperties, type Property } from './hidden-clocks.ts';
@@ -78,7 +80,7 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   [Buffer, clearedBuffers],
   [globalThis, { structuredClone: cloneInPlace }],
   [Blob.prototype, { stream: streamBlob }],
-  [AbortSignal, { timeout: abortAfter }],
+  [AbortSignal, { any: combineSignals, timeout: abortAfter }],
   [webcrypto, { getRandomValues: fillWithRandomBytes, randomUUID: drawUuid }],
   [
     process,
@@ -92,6 +94,7 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   [fileBinding, SIMULATED_FILE_CALLS],
   ...SIMULATED_FILE_JOBS,
   [watchPrototype, SIMULATED_WATCH],
+  [parserList, SIMULATED_PARSER_LIST],
   [nameBinding, SIMULATED_NAME_CALLS],
   [activeChannelPrototype, SIMULATED_SUBSCRIPTIONS],
   ...SIMULATED_COMPRESSORS,

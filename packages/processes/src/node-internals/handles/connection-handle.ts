@@ -2,7 +2,6 @@
 import { GIVEN_UP } from '../../activity/recorded-call.ts';
 import { ClientConnection } from '../../calls/client-connection.ts';
 import type { Resource, Site } from '../../checks/resources.ts';
-import { realModule } from '../../confinement/modules.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
 import { errnoOf } from '../../modules/system-error.ts';
 import { keepAliveSettings } from '../../tcp/keep-alive.ts';
@@ -11,8 +10,6 @@ import type { TcpConnection } from '../../tcp/tcp-connection.ts';
 import type { AddressOutput, HandleContext } from './base-handle.ts';
 import { findSocketFile } from './socket-files.ts';
 import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-handle.ts';
-
-const HTTPParser: new () => { close(): void } = realModule('_http_common').HTTPParser;
 
 export class ConnectionHandle extends StreamHandle implements GuestHandle {
   readonly resource = 'TCPSocketWrap';
@@ -306,15 +303,6 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
       callback?.call(this);
     });
     return 0;
-  }
-
-  /** Native code would keep the HTTP parser of an open socket alive, and with it the whole process. */
-  dispose(): void {
-    for (const symbol of Object.getOwnPropertySymbols(this)) {
-      const owner = (this as any)[symbol] as { parser?: unknown } | null;
-      // Programs may keep a parser of their own under this name.
-      if (owner?.parser instanceof HTTPParser) owner.parser.close();
-    }
   }
 
   #later(callback: () => void): void {

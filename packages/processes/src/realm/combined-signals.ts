@@ -1,0 +1,30 @@
+/**
+ * Releases the signals of `AbortSignal.any` at the end of a life. Node.js keeps such a signal alive while it has a
+ * listener, and with it the whole run.
+ */
+import { getEventListeners } from 'node:events';
+import { findCurrentGuest } from '../guest/current-guest.ts';
+import type { Guest } from '../guest/guest.ts';
+
+const realAny = AbortSignal.any.bind(AbortSignal);
+const signalsByGuest = new WeakMap<Guest, AbortSignal[]>();
+
+function removeListeners(signal: AbortSignal): void {
+  for (const listener of getEventListeners(signal, 'abort'))
+    for (const capture of [false, true]) signal.removeEventListener('abort', listener as () => void, { capture });
+}
+
+function signalsOf(guest: Guest): AbortSignal[] {
+  if (!signalsByGuest.has(guest)) {
+    signalsByGuest.set(guest, []);
+    guest.handles.add({ keepsRunning: false, dispose: () => signalsOf(guest).forEach(removeListeners) });
+  }
+  return signalsByGuest.get(guest)!;
+}
+
+/** Like `AbortSignal.any`. */
+export function combineSignals(signals: AbortSignal[]): AbortSignal {
+  const [signal, guest] = [realAny(signals), findCurrentGuest()];
+  if (guest !== null) signalsOf(guest).push(signal);
+  return signal;
+}
