@@ -2,9 +2,9 @@
 import { EventEmitter } from 'node:events';
 import v8 from 'node:v8';
 import vm from 'node:vm';
-import { describe, expect, it } from 'vitest';
-import { callFromEventLoop, runSeed, SECOND, type Observer } from '@barksim/sim-core';
-import { isProgramRunning } from '../src/guest/current-guest.ts';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { callFromEventLoop, runSeed, SECOND, withoutGuards, type Observer } from '@barksim/sim-core/internal';
+import { isProgramRunning, outsideOfGuests } from '../src/guest/current-guest.ts';
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 
 const IMPORTS = `
@@ -168,4 +168,12 @@ it.each(Object.entries(KEEPERS))('the memory of a process with %s is freed after
   await callFromEventLoop(collectGarbage);
   // Caches of V8 may keep the last run.
   expect(references.slice(0, 3).map((each) => each.deref())).toEqual([undefined, undefined, undefined]);
+});
+
+it('a process keeps its changes while barksim leaves the simulation, as it does once to start a thread', async () => {
+  Object.assign(Math, { startThread: () => outsideOfGuests(() => withoutGuards(() => undefined)) });
+  onTestFinished(() => void Reflect.deleteProperty(Math, 'startThread'));
+  const main = `globalThis.early = 1; Math.startThread(); globalThis.late = 2; console.log(globalThis.early, late);`;
+  expect((await runPrograms({ main })).output['main']).toEqual(['1 2']);
+  expect(globalThis).not.toHaveProperty('late');
 });

@@ -42,15 +42,25 @@ export function isProgramRunning(): boolean {
   return (current ?? exposing) !== null;
 }
 
+/** The process that has called `outsideOfGuests`. */
+let waiting: Guest | null = null;
+
+/** Returns the process whose code is running, or waits for a call of `outsideOfGuests`. */
+export function findGuestOnStack(): Guest | null {
+  return current ?? exposing ?? waiting;
+}
+
 /** Runs code of barksim that needs the real platform, while a process is running. */
 export function outsideOfGuests<Result>(body: () => Result): Result {
-  const [before, exposingBefore] = [current, exposing];
+  const [before, exposingBefore, waitingBefore] = [current, exposing, waiting];
+  waiting = findGuestOnStack();
   current = exposing = null;
   try {
     return body();
   } finally {
     current = before;
     exposing = exposingBefore;
+    waiting = waitingBefore;
   }
 }
 
@@ -66,7 +76,7 @@ export function currentGuest(): Guest {
 
 /** Ends the code that is running if its execution was terminated, which skips the ends of all calls. */
 export function endTerminatedCode(): void {
-  exposing = null;
+  exposing = waiting = null;
   if (current === null) return;
   handleFatalError(new ProcessEnded(), false);
   current = null;

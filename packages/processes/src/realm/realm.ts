@@ -11,7 +11,13 @@ import process from 'node:process';
 import type { Realm } from '@barksim/sim-core';
 import { endCounting, isCounting, startCounting, textWithoutCounters } from '../code-coverage/counting.ts';
 import { denyGlobals } from '../confinement/globals.ts';
-import { currentGuest, endTerminatedCode, findCurrentGlobals, findCurrentGuest } from '../guest/current-guest.ts';
+import {
+  currentGuest,
+  endTerminatedCode,
+  findCurrentGlobals,
+  findCurrentGuest,
+  findGuestOnStack,
+} from '../guest/current-guest.ts';
 import { OWN_GLOBALS } from '../guest/guest-globals.ts';
 import { Immediate, Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -251,8 +257,8 @@ export const processRealm: Realm = {
     process.on('uncaughtException', onException);
     watchPromises(onPromise);
     startIsolation(sharedObjects);
-    // A trace sink runs outside of the realm, in the middle of an event.
-    findCurrentGuest()?.changes.show();
+    // barksim may leave the realm in the middle of an event, for example for a trace sink or to start a thread.
+    findGuestOnStack()?.changes.show();
   },
 
   endTerminatedRun() {
