@@ -196,7 +196,11 @@ class Notes {
         for (const { timer } of neighborsOf(moments, at)) if (timer?.isTimeout) timeouts.get(callKey)!.add(timer);
       }
     }
-    return [...this.#calls].map(([key, call]) => ({ ...call, timeouts: lengthsOf([...timeouts.get(key)!]) }));
+    return [...this.#calls].map(([key, call]) => ({
+      ...call,
+      times: [...call.times],
+      timeouts: lengthsOf([...timeouts.get(key)!]),
+    }));
   }
 }
 

@@ -1,4 +1,4 @@
-import { NO_FAULTS, type Scenario } from '@barksim/sim-core';
+import { NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { verdictOf } from '../src/campaign/campaign-result.ts';
 import { runCampaign } from '../src/campaign/run-campaign.ts';
@@ -36,4 +36,37 @@ it('a check that never ran counts against the whole campaign, but not against a 
   expect(verdictOf(shard)).toBe('pass');
   expect(withCampaignGaps(scenario, shard).gaps).toMatchObject([{ rule: 'checks/run', subject: 'ring/late' }]);
   expect(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(3) }))).toBe('untested');
+});
+
+describe('a scenario that learns from a run of its own', () => {
+  /** `lastsMicros` returns the duration of the learning run, given how often it was built. */
+  function learning(lastsMicros: (builds: number) => number): { scenario: Scenario; countBuilds(): number } {
+    let builds = 0;
+    const variant: Scenario = {
+      ...tokenRing,
+      get durationMicros() {
+        return lastsMicros(builds);
+      },
+      build: (plan) => ((builds += 1), tokenRing.build(plan)),
+    };
+    const draw: Scenario['draw'] = (streams) => {
+      if (builds === 0) runSeed(variant, NO_FAULTS);
+      return tokenRing.draw(streams);
+    };
+    return { scenario: { ...tokenRing, draw }, countBuilds: () => builds };
+  }
+
+  it('repeats that run once in a campaign', async () => {
+    const { scenario, countBuilds } = learning(() => 50_000);
+    expect(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(5) }))).toBe('pass');
+    expect(countBuilds()).toBe(2);
+  });
+
+  it('is nondeterministic if only its cold run differs', async () => {
+    const { scenario } = learning((builds) => (builds === 0 ? 50_000 : 100_000));
+    const { nondeterministic } = await runCampaign({ scenario, seeds: firstSeeds(5) });
+    expect(nondeterministic).toMatchObject([
+      { seed: NO_FAULTS, divergence: { between: ['a cold run', 'a warm run'] } },
+    ]);
+  });
 });

@@ -14,3 +14,4 @@ export type { DiskSave } from './disk/disk-save.ts';
 export * from './timeline/state-path.ts';
 export { OutsideError } from './engine/contract-error.ts';
 export { StaleTapeError, type Tape } from './engine/tapes.ts';
+export { collectRuns, type FinishedRun } from './run-seed.ts';

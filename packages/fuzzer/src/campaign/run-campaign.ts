@@ -9,6 +9,7 @@
  */
 import { performance } from 'node:perf_hooks';
 import { callFromEventLoop, NO_FAULTS, type Failure, type Scenario } from '@barksim/sim-core';
+import { unrecordedDivergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import { examineFailure } from '../failure/examine-failure.ts';
 import { withCampaignGaps } from '../rules/campaign-gaps.ts';
@@ -205,6 +206,7 @@ class Campaign {
     if (this.#endedBy === 'bail' || this.#endedBy === 'broken') return;
     this.#totals.add(batch);
     for (const [seed, fingerprint] of batch.verified) this.#verified.set(seed, fingerprint);
+    if (batch.coldMismatch !== undefined) this.#addColdMismatch(batch.coldMismatch);
     for (const seed of batch.nondeterministic) this.#addNondeterministic(seed);
     for (const failing of batch.failing) this.#addFailure(failing);
     if (batch.broken !== undefined) this.#endedBy = 'broken';
@@ -241,6 +243,12 @@ class Campaign {
     const { scenario, run = {} } = this.#options;
     const diagnosed = this.#verifier?.explain(seed, isInChildProcess);
     this.#totals.nondeterministic.push(diagnosed ?? { seed, divergence: findDivergence(scenario, seed, run) });
+  }
+
+  /** Further runs would all be warm, so they cannot show the divergence. */
+  #addColdMismatch(summary: string): void {
+    const runs = { seed: NO_FAULTS, between: ['a cold run', 'a warm run'], nodeNames: [] } as const;
+    this.#totals.nondeterministic.push({ seed: NO_FAULTS, divergence: unrecordedDivergence(summary, runs) });
   }
 
   #hasMismatch(seed: string): boolean {

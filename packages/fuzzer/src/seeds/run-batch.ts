@@ -4,6 +4,7 @@
 import { performance } from 'node:perf_hooks';
 import {
   addCounts,
+  collectRuns,
   ContractError,
   NO_FAULTS,
   nodeKindsOf,
@@ -12,15 +13,17 @@ import {
   ScenarioError,
   trapModules,
   type CodeCoverage,
+  type FinishedRun,
   type RunOptions,
   type RunReport,
   type Scenario,
   type Tested,
-} from '@barksim/sim-core';
+} from '@barksim/sim-core/internal';
 import { firstRunOf, type FirstRun } from '../failure/examine-failure.ts';
 import type { Gap } from '../rules/gap.ts';
 import { findRunGaps } from '../rules/run-gaps.ts';
 import { findMismatches } from '../verify/verify-batch.ts';
+import { findColdMismatch } from './cold-runs.ts';
 import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
 import { SeedTimeoutError } from './seed-watch.ts';
@@ -93,6 +96,8 @@ export interface BatchResult {
   readonly undecided: readonly UndecidedSeed[];
   /** Seeds whose two strict runs differ. */
   readonly nondeterministic: readonly string[];
+  /** Set if the seed `no-faults` is among them only because a cold run differs from a warm one. */
+  readonly coldMismatch?: string | undefined;
   /** The seeds of `throughImmer` that have run, with their fingerprints. */
   readonly verified: readonly (readonly [seed: string, fingerprint: string])[];
   /** The seed that ended the batch, and so the campaign. */
@@ -121,6 +126,7 @@ export function runBatch(
   /** Only if the batch is verified. */
   const fingerprints = new Map<string, string>();
   let broken: BrokenSeed | undefined;
+  let coldMismatch: string | undefined;
   let tested = NOTHING_TESTED;
   let codeCoverage: CodeCoverage | undefined = task.codeCoverage === true ? {} : undefined;
   let gaps: readonly Gap[] = [];
@@ -131,11 +137,13 @@ export function runBatch(
     let runs: RunsOfSeed;
     try {
       const runWith = (chosen: RunOptions): RunReport => run(scenario, seed, chosen, position);
-      runs = runChecked(
-        runWith,
-        codeCoverage ? { ...options, codeCoverage: true } : options,
-        strictEventsOf(scenario, seed, task),
-      );
+      const chosen = codeCoverage ? { ...options, codeCoverage: true } : options;
+      const finished: FinishedRun[] = [];
+      runs = collectRuns(finished, () => runChecked(runWith, chosen, strictEventsOf(scenario, seed, task)));
+      if (seed === NO_FAULTS && sample !== undefined && !runs.isMismatch) {
+        coldMismatch = findColdMismatch(scenario, finished, (...again) => run(...again, position));
+        runs = { ...runs, isMismatch: coldMismatch !== undefined };
+      }
       if (seed === NO_FAULTS && runs.judged.verdict !== 'violation' && !runs.isMismatch)
         gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
     } catch (error) {
@@ -183,6 +191,7 @@ export function runBatch(
     failing,
     undecided,
     nondeterministic,
+    coldMismatch,
     verified: [...fingerprints].filter(([seed]) => throughImmer?.includes(seed)),
     broken,
     wallMillis: performance.now() - startedAt,

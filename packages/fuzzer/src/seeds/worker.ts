@@ -19,10 +19,10 @@ export default async function runTask(task: WorkerTask): Promise<BatchResult> {
   if (task.options.strict === true) setTraps();
   const scenario = await loadScenario(task.catalogUrl, task.scenario);
   return callFromEventLoop(() =>
-    runBatch(scenario, task, (_scenario, seed, options, position) => {
+    runBatch(scenario, task, (variant, seed, options, position) => {
       prepareRun({ scenario, options });
       reportSeedStart(task.begun, position);
-      return runSeed(scenario, seed, options);
+      return runSeed(variant, seed, options);
     }),
   );
 }
