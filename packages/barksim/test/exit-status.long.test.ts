@@ -26,7 +26,7 @@ describe('exit status 0', () => {
     const replay = await barksim(['replay', file]);
     expect(replay.status).toBe(0);
     expect(replay.stdout.replaceAll(/\s+/g, ' ')).toMatch(
-      /^Gone: raft\/\S+ does not fail any more, also not with the same faults and 20 other seeds\. $/,
+      /^Gone: raft\/\S+ does not fail any more, also not with the same faults and 20 other seeds\. .* ran twice/,
     );
   });
 
@@ -69,7 +69,7 @@ describe('exit status 1', () => {
     edit(file, (content) => ({ ...content, seed: '1' }));
     const replay = await barksim(['replay', file]);
     expect(replay.status).toBe(1);
-    expect(replay.stdout).toMatch(/\nReproduced: the same property fails, at event [\d,]+ instead of [\d,]+\.\n$/);
+    expect(replay.stdout).toMatch(/\nReproduced: the same property fails, at event [\d,]+ instead of [\d,]+\.\s/);
   });
 
   it('if a seed of a campaign fails; every failing seed has a failure file', async () => {

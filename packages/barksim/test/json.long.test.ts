@@ -82,6 +82,7 @@ describe('--json prints only one object, on one line', () => {
       recorded: { ...violations[0], fingerprint },
       fingerprint,
       violations,
+      hasDroppedTapes: false,
       otherSeed: null,
     });
   });

@@ -184,7 +184,7 @@ describe('a failure file', () => {
       /replies of PostgreSQL 1\d.* for db, and the installed .* remove `tapes`/s,
     );
     edit('bank.js', (text) => text.replace('select balance', 'SELECT balance'));
-    expect(await replay(small)).toMatchObject({ outcome: 'reproduced' });
+    expect(await replay(small)).toMatchObject({ outcome: 'reproduced', hasDroppedTapes: true });
     expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({
       status: 0,
       stderr: expect.stringContaining('this run leaves the tape'),

@@ -38,6 +38,16 @@ describe('a replay', () => {
     expect(replayFailure(redrawn, failure).isSameRun).toBe(true);
   });
 
+  it('is nondeterministic if only its first run differs, which tries the tapes', () => {
+    let builds = 0;
+    const cold: Scenario = {
+      ...tokenRing,
+      build: (plan, bug) => tokenRing.build(plan, (builds += 1) === 1 ? undefined : bug),
+    };
+    const taped = { ...failure, plan: { ...failure.plan, tapes: {} } };
+    expect(replayFailure(cold, taped)).toMatchObject({ outcome: 'nondeterministic', isSameRun: true });
+  });
+
   it('is strict if the recorded run was', () => {
     const strict = failureOf(tokenRing, runSeed(tokenRing, '0', { bug: 'D1', strict: true }))!;
     expect(strict.fingerprint).not.toBe(failure.fingerprint);

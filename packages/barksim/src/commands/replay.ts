@@ -7,7 +7,7 @@ import type { ReplayOutcome } from '@barksim/fuzzer';
 import { callFromEventLoop, replayOptions } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asHarnessError } from '../harness-error.ts';
-import { readFailure, type FailureWithScenario } from '../input/failure-file.ts';
+import { readFailure, readFailureToReplay, type FailureWithScenario } from '../input/failure-file.ts';
 import { asInteger, parseValue } from '../input/option-values.ts';
 import { isRecordingFolder } from '../input/recording-folder.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
@@ -73,10 +73,10 @@ export const replayCommand = defineCommand({
       refuseOptions(args, ['explain', 'inspect-brk'], 'needs a failure file: replay the recording without it first');
       return replayRecording({ catalog, terminal }, args);
     }
-    const read = await readFailure(catalog, args.file, terminal);
-    if (args.explain === true) return explainFailure(terminal, read, args);
-    if (args['inspect-brk'] !== undefined) return replayInInspector(terminal, read, args['inspect-brk']);
-    return replay(terminal, read, args);
+    const { file, explain, 'inspect-brk': breakAt } = args;
+    if (explain === true) return explainFailure(terminal, await readFailure(catalog, file, terminal), args);
+    if (breakAt !== undefined) return replayInInspector(terminal, await readFailure(catalog, file, terminal), breakAt);
+    return replay(terminal, await readFailureToReplay(catalog, file), args);
   },
 });
 

@@ -33,11 +33,17 @@ export interface FailureWithScenario extends FoundScenario {
  * the run leaves its tapes.
  */
 export async function readFailure(catalog: Catalog, file: string, terminal?: Terminal): Promise<FailureWithScenario> {
-  const { failure, ...found } = await readWithScenario(catalog, file);
-  const adapted = await adaptTapes(found.scenario, adaptPlan(found.scenario, failure, file));
-  if (terminal !== undefined && adapted.plan.tapes !== failure.plan.tapes)
+  const read = await readFailureToReplay(catalog, file);
+  const failure = await adaptTapes(read.scenario, read.failure);
+  if (terminal !== undefined && failure.plan.tapes !== read.failure.plan.tapes)
     printError(terminal, 'barksim: this run leaves the tape in its file, so it uses the installed servers');
-  return { failure: adapted, ...found };
+  return { ...read, failure };
+}
+
+/** Like `readFailure`, but runs nothing. A replay tries the tapes itself, so that none of its runs is hidden. */
+export async function readFailureToReplay(catalog: Catalog, file: string): Promise<FailureWithScenario> {
+  const { failure, ...found } = await readWithScenario(catalog, file);
+  return { failure: adaptPlan(found.scenario, failure, file), ...found };
 }
 
 async function adaptTapes(scenario: Scenario, failure: Failure): Promise<Failure> {

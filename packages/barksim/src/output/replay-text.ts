@@ -24,11 +24,19 @@ export function describeReplay(
 ): string {
   const { replay, file, other } = report;
   const shown = other?.failure ?? replay.failure;
-  const verdict = wrapped(printable(`${verdictOf(report)}${describeUnmatched(replay)}`), terminal.width);
+  const sentences = `${verdictOf(report)}${describeRepeats(replay)}${describeUnmatched(replay)}`;
+  const verdict = wrapped(printable(sentences), terminal.width);
   if (shown === undefined) return terminal.style.strong(verdict);
   // Without a file of its own, replaying the given one finds the other seed again.
   const command = replayLine(terminal, other?.file ?? file);
   return `${describeFailure(shown, command, terminal)}\n\n${terminal.style.strong(verdict)}`;
+}
+
+/** Says why the failure ran more than once, if it did not simply repeat. */
+function describeRepeats({ hasDroppedTapes, isSameRun, outcome }: Replay): string {
+  const tapes = ' The installed servers cannot go on from the recorded replies, so the run started again without them.';
+  const twice = ' The fingerprint is not the recorded one, so the file ran twice, with the same result.';
+  return (hasDroppedTapes ? tapes : '') + (isSameRun || outcome === 'nondeterministic' ? '' : twice);
 }
 
 /** Names the interventions of the file that no longer affect anything, if there are any. */
@@ -42,7 +50,8 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
   const { property, eventIndex } = recorded.violation;
   const { outcome, report, isSameRun } = replay;
   const [found] = report.violations;
-  if (other !== undefined) return 'Reproduced: the recorded run does not fail any more, but a similar one does.';
+  if (other !== undefined)
+    return `Reproduced: the recorded run does not fail any more, but a similar one with seed ${other.failure.seed} does.`;
   switch (outcome) {
     case 'reproduced':
       if (found!.eventIndex !== eventIndex)
@@ -83,6 +92,7 @@ export function replayAsJson(replayReport: ReplayReport, wallMillis: number): ob
     strict,
     coverage,
     unmatchedInterventions,
+    hasDroppedTapes: replay.hasDroppedTapes,
     otherSeed:
       other === undefined
         ? null

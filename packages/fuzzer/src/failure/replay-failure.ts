@@ -35,27 +35,33 @@ export interface Replay {
   readonly failure: Failure | undefined;
   /** Whether the fingerprint is the recorded one. If not, the code or the file has changed. */
   readonly isSameRun: boolean;
+  /** Whether the run started again without its tapes, because the installed servers cannot go on from them. */
+  readonly hasDroppedTapes: boolean;
   /** The difference between two replays. */
   readonly divergence: Divergence | undefined;
 }
 
-/** Runs a saved failure again, twice. `tracing` gets the lines of the first run. */
+/**
+ * Runs a saved failure again. It runs twice if it has tapes, or if the run is not the recorded one. Both runs must then
+ * be equal. `tracing` gets the lines of one run.
+ */
 export function replayFailure(
   scenario: Scenario,
   failure: Failure,
   tracing: Pick<RunOptions, 'trace' | 'peek'> = {},
 ): Replay {
-  const options = replayOptions(withUsableTapes(scenario, failure));
+  const { usable, fingerprint: earlier } = tryTapes(scenario, failure);
+  const options = replayOptions(usable);
   const report = runSeed(scenario, failure.seed, { ...options, ...tracing, lastEvents: LAST_EVENTS_KEPT });
   const found = failureOf(scenario, report);
   const isSameRun = report.fingerprint === failure.fingerprint;
   // After a change of the code or of the file, the seed may pass by itself.
   const replayed = found && { ...found, ...(isSameRun && originOf(failure)) };
-  if (!isSameRun && runSeed(scenario, failure.seed, options).fingerprint !== report.fingerprint) {
-    const divergence = findDivergence(scenario, failure.seed, options);
-    return { outcome: 'nondeterministic', report, failure: replayed, isSameRun, divergence };
-  }
-  return { outcome: outcomeOf(failure, report), report, failure: replayed, isSameRun, divergence: undefined };
+  const replay = { report, failure: replayed, isSameRun, hasDroppedTapes: usable !== failure };
+  const other = earlier ?? (isSameRun ? failure : runSeed(scenario, failure.seed, options)).fingerprint;
+  if (other !== report.fingerprint)
+    return { ...replay, outcome: 'nondeterministic', divergence: findDivergence(scenario, failure.seed, options) };
+  return { ...replay, outcome: outcomeOf(failure, report), divergence: undefined };
 }
 
 /**
@@ -63,11 +69,18 @@ export function replayFailure(
  * then not go on from there. Runs the failure if it has tapes. Leaves other errors to the next run.
  */
 export function withUsableTapes(scenario: Scenario, failure: Failure): Failure {
+  return tryTapes(scenario, failure).usable;
+}
+
+/** Also returns the fingerprint of the run with tapes, if that has ended. */
+function tryTapes(scenario: Scenario, failure: Failure): { usable: Failure; fingerprint?: string } {
+  if (failure.plan.tapes === undefined) return { usable: failure };
   try {
-    const isLeft = failure.plan.tapes && runSeed(scenario, failure.seed, replayOptions(failure)).hasLeftTapes;
-    return isLeft === true ? { ...failure, plan: withoutTapes(failure.plan) } : failure;
+    const { hasLeftTapes, fingerprint } = runSeed(scenario, failure.seed, replayOptions(failure));
+    if (hasLeftTapes !== true) return { usable: failure, fingerprint };
+    return { usable: { ...failure, plan: withoutTapes(failure.plan) } };
   } catch (error) {
-    return error instanceof StaleTapeError ? { ...failure, plan: withoutTapes(failure.plan) } : failure;
+    return { usable: error instanceof StaleTapeError ? { ...failure, plan: withoutTapes(failure.plan) } : failure };
   }
 }
 
