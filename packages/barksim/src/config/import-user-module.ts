@@ -2,8 +2,10 @@
 import module from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { describeError } from '@barksim/fuzzer';
+import { isMainThread } from 'node:worker_threads';
+import { describeError, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { ScenarioError, trapModules } from '@barksim/sim-core';
+import { HarnessError } from '../harness-error.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** Undefined in Node.js 20. */
@@ -20,6 +22,28 @@ export async function importUserModule(file: string, directory: string): Promise
     if (registerHooks === undefined) module.register(import.meta.resolve('./typescript-hooks.js'));
     else registerHooks(await import('./typescript-hooks.ts'));
   }
+  const loading = importFile(file, directory);
+  // The campaign watches its worker threads.
+  return isMainThread ? withinLimit(loading, file) : loading;
+}
+
+/** Time to print an error. */
+const EXIT_DELAY_MILLIS = 1_000;
+
+/** Rejects with HarnessError if the file does not load. Then ends the process, which the file may keep running. */
+function withinLimit<Module>(loading: Promise<Module>, file: string): Promise<Module> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => {
+      const advice = 'Look for a top-level await in it, and in the files that it imports';
+      const cause = `it has not loaded after ${SEED_LIMIT_MILLIS / 1_000} s. ${advice}`;
+      reject(new HarnessError(`cannot load ${path.relative('', file)}`, cause, {}));
+      setTimeout(() => process.exit(), EXIT_DELAY_MILLIS).unref();
+    }, SEED_LIMIT_MILLIS);
+    void loading.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
+
+async function importFile(file: string, directory: string): Promise<Readonly<Record<string, unknown>>> {
   try {
     return (await import(pathToFileURL(file).href)) as Record<string, unknown>;
   } catch (error) {

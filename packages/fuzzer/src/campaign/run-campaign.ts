@@ -16,6 +16,7 @@ import { withCampaignGaps } from '../rules/campaign-gaps.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
 import { rejectBrokenSeed, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
 import { checkSeeds, isAmongFirst, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
+import { StartError } from '../seeds/start-watch.ts';
 import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
 import { Verifier, type VerifyOptions } from '../verify/verifier.ts';
 import { BatchSize } from './batch-size.ts';
@@ -169,6 +170,7 @@ class Campaign {
       return await this.#runner.run({ ...task, ...(throughImmer && { throughImmer }) });
     } catch (error) {
       if (this.#endedBy !== undefined) return undefined;
+      if (error instanceof StartError) throw error;
       const reason = error instanceof Error ? error.message : String(error);
       throw new Error(`a worker failed on seeds ${seeds[0]} to ${seeds.at(-1)}: ${reason}`, { cause: error });
     }

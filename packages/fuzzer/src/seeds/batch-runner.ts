@@ -2,7 +2,8 @@
 import { Tinypool } from 'tinypool';
 import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
 import { runBatch, type BatchResult, type BatchTask, type RunInBatch } from './run-batch.ts';
-import { SeedTimeoutError, runWatched } from './seed-watch.ts';
+import { SEED_LIMIT_MILLIS, SeedTimeoutError, runWatched } from './seed-watch.ts';
+import { StartWatch } from './start-watch.ts';
 import { SECOND_RUN_MILLIS } from './stoppable.ts';
 import type { WorkerTask } from './worker.ts';
 
@@ -70,18 +71,23 @@ export interface WorkerOptions {
   readonly seedLimitMillis?: number;
 }
 
-/** Runs batches in worker threads. A seed that exceeds its time limit counts as one that cannot run. */
+/**
+ * Runs batches in worker threads. A seed that exceeds its time limit counts as one that cannot run.
+ * A thread that does not start rejects with StartError.
+ */
 export class PoolRunner implements BatchRunner {
   readonly concurrency: number;
   readonly #pool: Tinypool;
   readonly #catalogUrl: string;
-  readonly #seedLimitMillis: number | undefined;
+  readonly #seedLimitMillis: number;
+  readonly #starts: StartWatch;
 
   constructor(workers: WorkerOptions) {
     // One more than workers, so that the pool has a batch queued while results are in transit.
     this.concurrency = workers.count + 1;
     this.#catalogUrl = workers.catalogUrl;
-    this.#seedLimitMillis = workers.seedLimitMillis;
+    this.#seedLimitMillis = workers.seedLimitMillis ?? SEED_LIMIT_MILLIS;
+    this.#starts = new StartWatch(this.#seedLimitMillis);
     this.#pool = new Tinypool({
       filename: workers.entryUrl ?? new URL('./worker.js', import.meta.url).href,
       minThreads: workers.count,
@@ -93,9 +99,11 @@ export class PoolRunner implements BatchRunner {
   }
 
   async run(batch: BatchTask): Promise<BatchResult> {
-    const task: Omit<WorkerTask, 'begun'> = { ...batch, catalogUrl: this.#catalogUrl };
+    const task: Omit<WorkerTask, 'begun' | 'phase'> = { ...batch, catalogUrl: this.#catalogUrl };
     try {
-      return await runWatched<BatchResult>(this.#pool, task, this.#seedLimitMillis);
+      return await this.#starts.watch((phase) =>
+        runWatched<BatchResult>(this.#pool, { ...task, phase }, this.#seedLimitMillis),
+      );
     } catch (error) {
       if (!(error instanceof SeedTimeoutError)) throw error;
       // The results of the earlier seeds were lost with the thread.

@@ -4,23 +4,28 @@ import { callFromEventLoop, runSeed, setTraps } from '@barksim/sim-core';
 import { loadScenario } from './load-scenario.ts';
 import { runBatch, type BatchResult, type BatchTask } from './run-batch.ts';
 import { reportSeedStart, type SeedsBegun } from './seed-watch.ts';
+import { reportPhase, type SharedPhase } from './start-watch.ts';
 import { prepareRun } from './stoppable.ts';
 
 export interface WorkerTask extends BatchTask {
   readonly catalogUrl: string;
   readonly begun: SeedsBegun;
+  readonly phase: SharedPhase;
 }
 
 // Scenarios may print, but standard output belongs to the report.
 globalThis.console = new Console(process.stderr);
 
 export default async function runTask(task: WorkerTask): Promise<BatchResult> {
+  reportPhase(task.phase, 'loading');
   // Before the import, to catch modules that store a reference such as `const { now } = Date`.
   if (task.options.strict === true) setTraps();
   const scenario = await loadScenario(task.catalogUrl, task.scenario);
+  reportPhase(task.phase, 'preparing');
   return callFromEventLoop(() =>
     runBatch(scenario, task, (variant, seed, options, position) => {
       prepareRun({ scenario, options });
+      reportPhase(task.phase, 'running');
       reportSeedStart(task.begun, position);
       return runSeed(variant, seed, options);
     }),
