@@ -29,8 +29,9 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   'loops.ts': `
     interface Types { are: 'removed' }
     console.log('starts');
-    setTimeout(function loop() { for (;;); }, 100);
+    setTimeout(function loop() { const all = new Set([1]); for (const one of all) all.delete(one), all.add(one); }, 100);
   `,
+  'spins.ts': `setTimeout(() => { for (;;); }, 100);`,
 };
 
 beforeEach(() => {
@@ -60,13 +61,14 @@ describe('with program files, barksim', () => {
 
   it.each([
     ['an exit code other than 0', ['exits=exits.ts'], 'process/no-crash'],
+    ['an endless loop', ['spins=spins.ts'], 'process/no-busy-loop'],
     ['a request without an answer', ['n2=silent.ts', 'client.ts'], 'process/answers'],
   ])('reports %s', async (_what, programs, property) => {
     const { failures } = parsed(await barksim(['fuzz', ...programs, ...ONE_SEED]));
     expect(failures).toMatchObject([{ property }]);
   });
 
-  it('names the function of an infinite loop', async () => {
+  it('names the function of an infinite loop that has no counter', async () => {
     const { error } = parsed(await barksim(['fuzz', 'loops=loops.ts', '--seed-time', '3s', ...ONE_SEED]));
     expect(error.message).toContain('It is in loop (loops.ts:4)');
   });

@@ -1,6 +1,8 @@
-/** Detects processes that do nothing but call themselves. They would never wait for a message or a timer. */
-import { currentStack, locateCaller } from '../loader/source-positions.ts';
+/** Detects processes that loop, or do nothing but call themselves. They would never wait for a message or a timer. */
+import type { CheckLoop } from '../loader/loop-counters.ts';
+import { currentStack, locateCall, locateCaller } from '../loader/source-positions.ts';
 import { stopReactions } from '../realm/promise-reactions.ts';
+import { findCurrentGuest } from './current-guest.ts';
 import type { Guest } from './guest.ts';
 import { ProcessEnded } from './process-ended.ts';
 
@@ -8,6 +10,13 @@ import { ProcessEnded } from './process-ended.ts';
 const MAX_TURNS = 100_000;
 /** The same for promises. A single event may create many, for example for the lines of a large file. */
 const MAX_PROMISES = 1_000_000;
+/** The same for the iterations of one loop. */
+const MAX_ITERATIONS = 20_000_000;
+/** The same for a `for` loop with a condition and an update. Long computations use these. */
+const MAX_BOUNDED_ITERATIONS = 1_000_000_000;
+
+export const checkLoop: CheckLoop = (iterations, hasBounds) =>
+  findCurrentGuest()?.busyLoops.checkIterations(iterations, hasBounds ? MAX_BOUNDED_ITERATIONS : MAX_ITERATIONS);
 
 export class BusyLoops {
   readonly #guest: Guest;
@@ -42,12 +51,20 @@ export class BusyLoops {
     stopReactions();
   }
 
+  /** The same for a loop. Also ends the loops of a dead process, which may catch the error that has ended it. */
+  checkIterations(iterations: number, limit: number): void {
+    if (this.#guest.isDead) throw new ProcessEnded();
+    if (iterations <= limit || !this.#isOn) return;
+    this.#report(`${limit} iterations in a row, of the loop at`, locateCall);
+    throw new ProcessEnded();
+  }
+
   get #isOn(): boolean {
     return this.#guest.options.isOn?.('process/no-busy-loop') !== false;
   }
 
-  #report(seen: string): void {
-    const place = locateCaller(currentStack()) ?? 'an unknown place';
+  #report(seen: string, locate = locateCaller): void {
+    const place = locate(currentStack()) ?? 'an unknown place';
     const expected = 'the process waits for an event';
     this.#guest.use(({ probe }) => probe.always(false, 'process/no-busy-loop', expected, `${seen} ${place}`));
     this.#guest.exitCode = 1;

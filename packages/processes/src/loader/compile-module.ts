@@ -9,6 +9,7 @@ import { moduleRunnerTransformSync, type OxcError, type SourceMap } from 'oxc-tr
 import { addCounters, COUNTERS_PARAMETER } from '../code-coverage/add-counters.ts';
 import { countersOf, isCounting } from '../code-coverage/counting.ts';
 import { locatorOf } from '../code-coverage/own-sources.ts';
+import { checkLoop } from '../guest/busy-loops.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { findNamedObjects } from '../realm/own-changes.ts';
 import type { SharedObject } from '../realm/shared-object.ts';
@@ -19,6 +20,7 @@ import { findDeclaredChecks } from './declared-checks.ts';
 import { DYNAMIC_IMPORT, FUNCTION, redirectEvaluatedImports } from './evaluated-imports.ts';
 import { isTypeScript } from './find-module.ts';
 import { inlineSourceMap } from './inline-source-map.ts';
+import { addLoopCounters, CHECK_LOOP } from './loop-counters.ts';
 import { SourceCache } from './source-cache.ts';
 import { registerSource } from './source-positions.ts';
 
@@ -108,7 +110,7 @@ function compile(file: string, text: string, { format, isRequired, isDebugged, i
   const hasModuleSyntax =
     isEsModule || (isTypeScript(file) && /^(?:import|export)\b(?!\()|\bimport\.meta/m.test(source));
   if (hasModuleSyntax) source = source.replace(DEFAULT_AND_NAMESPACE, 'import $1 from $3;import$2');
-  // CommonJS code runs unchanged, unless it calls `import()`, which scripts cannot.
+  // CommonJS code needs no linking, unless it calls `import()`, which scripts cannot.
   if (hasModuleSyntax || /\bimport\s*\(/.test(source)) {
     const name = hasModuleSyntax ? 'module.mjs' : 'module.cjs';
     source = redirectEvaluatedImports(apply(moduleRunnerTransformSync(name, source, { sourcemap: true })));
@@ -125,20 +127,30 @@ function compile(file: string, text: string, { format, isRequired, isDebugged, i
     source = source.replace(EXPORT_GETTER, 'try { $& } catch {}');
   }
   const locate = isCounted ? outsideOfGuests(() => locatorOf(file, text, maps)) : undefined;
-  const counted = locate && addCounters(source, format, locate);
-  const code = compileBlockingCalls(
-    counted?.code ?? source,
-    isEsModule ? (isRequired ? 'required' : 'async') : 'commonjs',
-  );
   registerSource(file, maps);
-  const start = `(function (${PAUSES_NAME}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counted ? COUNTERS_PARAMETER : ''}) { return ${head}`;
-  const map =
-    isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, code, start.length)) : '';
-  const create = new vm.Script(`${start}${code}\n}; })\n${map}`, { filename: file }).runInThisContext() as Function;
-  const module = counted && { file, lines: (start + code).split(LINE_END), places: counted.places };
+  const build = (body: string): CompiledModule['instantiate'] => {
+    const counted = locate && addCounters(body, format, locate);
+    const code = compileBlockingCalls(
+      counted?.code ?? body,
+      isEsModule ? (isRequired ? 'required' : 'async') : 'commonjs',
+    );
+    const start = `(function (${PAUSES_NAME}, ${CHECK_LOOP}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counted ? COUNTERS_PARAMETER : ''}) { return ${head}`;
+    const map =
+      isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, code, start.length)) : '';
+    const create = new vm.Script(`${start}${code}\n}; })\n${map}`, { filename: file }).runInThisContext() as Function;
+    const module = counted && { file, lines: (start + code).split(LINE_END), places: counted.places };
+    return (importDynamically, functionConstructor) =>
+      create(PAUSES, checkLoop, importDynamically, functionConstructor, module && countersOf(module)) as ModuleFunction;
+  };
+  let instantiate: CompiledModule['instantiate'];
+  try {
+    instantiate = build(addLoopCounters(source));
+  } catch {
+    // Throws again, unless a counter was misplaced.
+    instantiate = build(source);
+  }
   return {
-    instantiate: (importDynamically, functionConstructor) =>
-      create(PAUSES, importDynamically, functionConstructor, module && countersOf(module)) as ModuleFunction,
+    instantiate,
     named: findNamedObjects(source, file),
     checks,
     importCount: source.match(AWAITED_IMPORT)?.length ?? 0,
