@@ -34,7 +34,7 @@ export function describeReplay(
 
 /** Says why the failure ran more than once, if it did not simply repeat. */
 function describeRepeats({ hasDroppedTapes, isSameRun, outcome }: Replay): string {
-  const tapes = ' The installed servers cannot go on from the recorded replies, so the run started again without them.';
+  const tapes = ' The run leaves the tape in its file, so it started again with the installed servers.';
   const twice = ' The fingerprint is not the recorded one, so the file ran twice, with the same result.';
   return (hasDroppedTapes ? tapes : '') + (isSameRun || outcome === 'nondeterministic' ? '' : twice);
 }

@@ -35,7 +35,7 @@ export interface Replay {
   readonly failure: Failure | undefined;
   /** Whether the fingerprint is the recorded one. If not, the code or the file has changed. */
   readonly isSameRun: boolean;
-  /** Whether the run started again without its tapes, because the installed servers cannot go on from them. */
+  /** Whether the run started again without its tapes, because it leaves them. */
   readonly hasDroppedTapes: boolean;
   /** The difference between two replays. */
   readonly divergence: Divergence | undefined;
