@@ -147,3 +147,16 @@ jobs:
       # The seeds are those of docs/internals/known-bugs.md.
       - name: Search for every known bug, and compare with that page
         run: npm run -s zoo -- --seeds 3000 --repeats 3 --compare | tee -a "$GITHUB_STEP_SUMMARY"
+
+  service-zoo:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm run install-test-tools
+      - run: npm run build
+      - name: Search for every bug of a service, and run its twin
+        run: npm run -s zoo:services -- --twins 200 | tee -a "$GITHUB_STEP_SUMMARY"

@@ -1,4 +1,4 @@
-import { defineScenario, nodeProcess, progress, uniqueResults } from 'barksim';
+import { defineScenario, nodeProcess, progress, stub, uniqueResults } from 'barksim';
 
 const server = (replace = {}) =>
   nodeProcess('./src/server.ts', { env: ({ peers }) => ({ SERVERS: peers.join() }), replace });
@@ -7,7 +7,7 @@ export default defineScenario({
   name: 'counter',
   nodes: {
     server: [3, server()],
-    client: [2, nodeProcess('./sim/client.ts', { env: ({ hosts }) => ({ SERVERS: hosts['server']!.join() }) })],
+    client: [2, stub('./sim/client.ts', { env: ({ hosts }) => ({ SERVERS: hosts['server']!.join() }) })],
   },
   duration: '5s',
   faults: 'all',

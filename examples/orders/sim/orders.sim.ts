@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { defineScenario, nodeProcess } from 'barksim';
+import { defineScenario, nodeProcess, stub } from 'barksim';
 import { postgresServer } from 'barksim/servers';
 
 const env = { DATABASE_URL: 'postgres://postgres@db/postgres' };
@@ -19,7 +19,7 @@ export default defineScenario({
     }),
     shop: nodeProcess('./src/shop.ts', { env }),
     worker: [2, nodeProcess('./src/worker.ts', { env })],
-    mail: nodeProcess('./sim/mail.ts'),
+    mail: stub('./sim/mail.ts'),
   },
   load: { steps: 10 },
   workload: {

@@ -6,10 +6,11 @@ import {
   checkPpm,
   ContractError,
   type Plan,
-  EXPOSED,
   formatMicros,
   LATEST_START_MILLIS,
   MILLISECOND,
+  NO_EXCEPTION,
+  NO_RUNAWAY,
   QUIET_LINK,
   RULES,
   runCheck,
@@ -42,6 +43,7 @@ const SCENARIO: OptionNames<Options> = {
   setup: true,
   workload: true,
   finalCheck: true,
+  env: true,
   load: true,
   duration: true,
   recoversWithin: true,
@@ -58,6 +60,8 @@ const SCENARIO: OptionNames<Options> = {
   deadlines: true,
   liveness: true,
   disable: true,
+  accept: true,
+  failOnWarnings: true,
   expectedCoverage: true,
   bugs: true,
   simplifications: true,
@@ -142,6 +146,19 @@ export function checkOptions(options: Options): void {
   if (!Array.isArray(disable))
     throw new ContractError("invalid `disable`: expected a list such as ['process/answers']");
   for (const rule of disable) checkName(String(rule).split(':')[0]!, RULES, `rule '${rule}' to disable`);
+  checkAccepted(options);
+}
+
+function checkAccepted({ accept = {}, failOnWarnings = false }: Options): void {
+  if (typeof failOnWarnings !== 'boolean') throw new ContractError('invalid `failOnWarnings`: expected true or false');
+  const isReason = (reason: unknown): boolean => typeof reason === 'string' && reason.trim() !== '';
+  if (Object.prototype.toString.call(accept) !== '[object Object]' || !Object.values(accept).every(isReason))
+    throw new ContractError(
+      "invalid `accept`: expected a reason for each title, such as { 'process/stops-gracefully: shop drops requests in a deploy': 'clients retry' }",
+    );
+  const fatal = [NO_EXCEPTION, NO_RUNAWAY].find((title) => Object.hasOwn(accept, title));
+  if (fatal !== undefined)
+    throw new ContractError(`\`accept\` has ${fatal}, after which no run can go on: expected a fix`);
 }
 
 /** Throws ContractError unless this is a result of the option `draw`. */
@@ -209,13 +226,6 @@ export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: M
     );
 }
 
-/** Returns coverage such as `exposed/orders`, for each value that the source of a check reads by its name. */
-export function exposedValuesIn({ always = {}, atTheEnd = {} }: Pick<Options, 'always' | 'atTheEnd'>): string[] {
-  const source = [...Object.values(always), ...Object.values(atTheEnd)].join('\n');
-  const reads = source.matchAll(/\.exposed(?:\??\.([\w$]+)\b(?!\()|(?:\?\.)?\[['"]([^'"]+)['"]\])/g);
-  return [...new Set([...reads].map(([, member, key]) => `${EXPOSED}${member ?? key}`))];
-}
-
 /** Throws ContractError if an option names a group that the scenario does not have. */
 export function checkGroupNames(
   { bugs = {}, kit }: Options,
@@ -252,18 +262,7 @@ function readChecks(option: string, checks: Readonly<Record<string, Check>>): [n
     throw new ContractError(
       `invalid \`${option}\`: expected functions by name, such as { 'all are done': (nodes) => … }`,
     );
-  const [name] = Object.entries(checks).find(([, check]) => dropsComparison(check)) ?? [];
-  if (name !== undefined)
-    throw new ContractError(
-      `the check '${name}' compares values, but has no result: expected \`return\` in its braces`,
-    );
   return Object.entries(checks);
-}
-
-/** Recognizes `(nodes) => { a === b; }`, which can never fail: its body neither returns, throws nor calls anything. */
-function dropsComparison(check: Check): boolean {
-  const [, body = ''] = /(?:=>|\))\s*\{([^(){}]*)\}$/.exec(String(check)) ?? [];
-  return /[=!]=|[<>]/.test(body) && !/\b(?:return|throw)\b/.test(body);
 }
 
 function isFunction(value: unknown): boolean {

@@ -6,7 +6,6 @@ import {
   nodeKindsOf,
   QUIET_LINK,
   rememberCaller,
-  rememberStack,
   runSeed,
   SECOND,
   SeededStreams,
@@ -18,7 +17,6 @@ import {
   type Plan,
   type RandomStreams,
   type Reporter,
-  type Rule,
   type RunOptions,
   type RunReport,
   type Scenario,
@@ -31,7 +29,6 @@ import {
   checkGroupNames,
   checkOptions,
   checkRunOptions,
-  exposedValuesIn,
   readProperties,
   readStartDate,
 } from './check-options.ts';
@@ -43,10 +40,12 @@ import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.t
 import { serversOf } from './kit.ts';
 import { BugList } from './known-bugs.ts';
 import { demandOf, drawsPhase, withPhase } from './liveness.ts';
+import { combineEndRules } from './properties/end-rules.ts';
+import { ExposedValues } from './properties/exposed-values.ts';
 import { deadlinesOf, observeProperties } from './properties/observe-properties.ts';
 import { checkingReporter, checkObserver, combineObservers, readDeadline } from './properties/observers.ts';
 import type { Property, RunRules } from './properties/property.ts';
-import { canRecover, Recovery } from './recovery.ts';
+import { canRecover, patienceOf, waitsForChecks } from './recovery.ts';
 import { rehearse, REHEARSAL_SEED, withStartAt, type Rehearsal } from './rehearsal.ts';
 import { forRun, type CreateObserver, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, moveFaults, startPhaseEarlier } from './simplifications.ts';
@@ -58,8 +57,8 @@ type Options = ScenarioOptions<Groups, any>;
 interface Sample {
   readonly plan: Plan;
   readonly cluster: Cluster;
-  /** Undefined if runs have a fixed duration. */
-  readonly recovery: Recovery | undefined;
+  /** False if runs have a fixed duration. */
+  readonly waits: boolean;
 }
 
 const DEFAULT_DURATION: Micros = 10 * SECOND;
@@ -83,8 +82,7 @@ export function defineScenario<const G extends Groups, Settings = any>(
   options: ScenarioOptions<G, Settings>,
 ): Scenario {
   const locate = rememberCaller(defineScenario);
-  const readStack = rememberStack(defineScenario);
-  return checkArguments(locate, () => new Definition(options as unknown as Options, locate, readStack).scenario);
+  return checkArguments(locate, () => new Definition(options as unknown as Options, locate).scenario);
 }
 
 /** The checked options of a scenario, and what its runs share. */
@@ -108,7 +106,7 @@ class Definition {
   #targetFinder: TargetFinder | undefined;
   #checkedSample: Sample | undefined;
 
-  constructor(options: Options, locate: () => string | undefined, readStack: () => string) {
+  constructor(options: Options, locate: () => string | undefined) {
     checkOptions(options);
     this.#options = options;
     this.#locate = locate;
@@ -117,7 +115,7 @@ class Definition {
     this.#faults = new FaultPlan(options.faults ?? (options.draw === undefined ? {} : []), options.kit?.defaultFaults);
     this.#properties = readProperties(options, locate);
     this.#bugs = new BugList(options.bugs ?? {});
-    this.#test = ScenarioTest.of(options, locate, readStack);
+    this.#test = ScenarioTest.of(options, locate);
     const additions = { kit: options.kit, test: this.#test?.definition };
     this.#fixedCluster = typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes, additions);
     if (this.#fixedCluster !== undefined) checkGroupNames(options, this.#faults.on, this.#fixedCluster);
@@ -133,13 +131,8 @@ class Definition {
       checkRunOptions(this.#options, plan);
       if (this.#test === undefined) checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
       const cluster = this.#clusterFor(plan);
-      const recovery = Recovery.of(this.#options, this.#test !== undefined, cluster.builtInProperties);
-      return { plan, cluster, recovery };
+      return { plan, cluster, waits: waitsForChecks(this.#options, this.#test !== undefined, cluster) };
     }));
-  }
-
-  get #recovery(): Recovery | undefined {
-    return this.#sample().recovery;
   }
 
   #describe(): Scenario {
@@ -147,8 +140,7 @@ class Definition {
     const faults = this.#faults;
     const sample = (): Sample => this.#sample();
     const durationOf = (plan: Plan): Micros => this.#durationOf(plan);
-    const hasOvertime = (): boolean =>
-      this.#recovery !== undefined || sample().cluster.builtInProperties.some((each) => each.patienceMicros);
+    const hasOvertime = (): boolean => sample().waits || sample().cluster.endRules.length > 0;
     const summary = options.summary ?? this.#fixedCluster?.description ?? '';
     const mayLose =
       draw !== undefined || typeof network === 'function' || this.#networkFor(sample().plan).defaults.lossPpm > 0;
@@ -165,11 +157,13 @@ class Definition {
       },
       locate: this.#locate,
       disabledRules: options.disable ?? [],
+      accept: options.accept,
+      failOnWarnings: options.failOnWarnings,
       // Faults that every run has say exactly what is lost.
       losesMessages: mayLose || (faults.isDrawn && faults.losesMessages),
       durationMicros: this.#durationMicros,
       bugs: this.#bugs.describe([...this.#properties.map(({ name }) => name), ...(options.kit?.propertyNames ?? [])]),
-      expectedCoverage: [...faults.expectedCoverage, ...exposedValuesIn(options), ...(options.expectedCoverage ?? [])],
+      expectedCoverage: [...faults.expectedCoverage, ...(options.expectedCoverage ?? [])],
       prepare: () => sample().cluster.prepare(),
       draw: (streams) => callOptions(this.#locate, () => this.#draw(streams)),
       drawSettings: (streams) => callOptions(this.#locate, () => this.#drawRun(streams)),
@@ -208,11 +202,7 @@ class Definition {
     const load = this.#faults.isDrawn ? this.#faults.loadFor(streams, () => this.#targetsOf(drawn)) : 'usual';
     const faults = [...this.#faults.fixed, ...drawn.faults];
     const run = this.#withWorkload({ ...drawn, faults }, streams, { timeouts, load });
-    const plan = {
-      ...this.#withDrawn(run, this.#drawKinds(run, streams)),
-      ...this.#recovery?.planFor(timeouts),
-      ...this.#usualBehavior(),
-    };
+    const plan = { ...this.#withDrawn(run, this.#drawKinds(run, streams)), ...this.#usualBehavior() };
     const liveness = forRun(this.#options.liveness, plan.settings);
     return liveness !== undefined && drawsPhase(liveness, streams) ? this.#withPhase(plan, streams) : plan;
   }
@@ -220,7 +210,7 @@ class Definition {
   /** Faults hold up the work. In a run that ends by itself, those that aim at calls wait for the calls that come late. */
   #withDrawn(plan: Plan, drawn: Plan['faults']): Plan {
     const { faultsEnd, liveness } = this.#options;
-    const mayWait = this.#recovery !== undefined && faultsEnd === undefined && liveness === undefined;
+    const mayWait = this.#sample().waits && faultsEnd === undefined && liveness === undefined;
     if (!mayWait || !drawn.some(({ kind }) => kind === 'call-fault'))
       return { ...plan, faults: [...plan.faults, ...drawn] };
     const until = this.#faultsEndOf(plan)! + LATE_CALLS;
@@ -366,26 +356,30 @@ class Definition {
     const rules = { isOn, hasDrawnFaults, startDateMillis: drawnDate?.dateMillis ?? this.#startDateMillis };
     const quietFromMicros = this.#faultsEndOf(plan);
     const usualRoutes = isOn('process/recovers') && canRecover(plan, quietFromMicros) ? plan.usualRoutes : undefined;
-    const isChecked = (rule: Rule): boolean => (rule === 'process/recovers' ? usualRoutes !== undefined : isOn(rule));
-    const properties = [
-      ...this.#properties,
-      ...cluster.builtInProperties.filter((each) => isChecked(each.name as Rule)),
-    ];
-    const patience = this.#recovery?.patienceOf(plan, quietFromMicros!, cluster.nodeKinds);
+    const hasExposed = this.#properties.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
+    const exposed = hasExposed ? new ExposedValues(cluster, !hasDrawnFaults, this.#locate) : undefined;
+    const properties = [...this.#properties.map((each) => exposed?.watch(each) ?? each), ...cluster.builtInProperties];
+    const patience = patienceOf(this.#options, quietFromMicros!, cluster.nodeKinds);
     const run = {
       ...rules,
       programs: { ...cluster.programs, ...replaced },
       faultsEndMicros: quietFromMicros ?? this.#durationMicros,
       durationMicros: this.#durationOf(plan),
-      patience,
+      patience: this.#sample().waits ? patience : undefined,
       usualCalls: plan.usualCalls,
       usualRoutes,
     };
     const allObservers = [
       ...this.#observeKit(plan, cluster),
       ...observeProperties(cluster, properties, run),
+      ...(exposed === undefined ? [] : [exposed.observe]),
       ...observers,
     ];
+    const endRules = combineEndRules(cluster.endRules, {
+      ...run,
+      ...cluster.roster,
+      limitMicros: patience.limitMicros,
+    });
     const servers = cluster.serversByGroup(this.#faults.on);
     const liveness = forRun(this.#options.liveness, settings);
     const spec: WorldSpec = {
@@ -401,10 +395,11 @@ class Definition {
         ...deadlinesOf(cluster, properties, run),
         ...forRun(deadlines, settings).map((deadline) => readDeadline(deadline, this.#locate)),
       ],
+      ...(endRules && { endRules }),
       ...(liveness && { liveness: demandOf(liveness, servers, this.#locate) }),
       quietFromMicros,
     };
-    return this.#test?.addTo(spec, plan, cluster.roster, run) ?? spec;
+    return this.#test?.addTo(spec, plan, cluster, run) ?? spec;
   }
 
   #observeKit(plan: Plan, { roster }: Cluster): CreateObserver[] {

@@ -1,6 +1,5 @@
 /** Decides which nodes the drawn faults affect, from the options of a scenario and from a run without faults. */
 import { TEST_NODE, type FaultKind, type NodeFeature, type RunOptions, type RunReport } from '@barksim/sim-core';
-import { findSparedGroups } from './default-faults.ts';
 import type { FaultPlan, FaultTargets } from './faults.ts';
 import type { Cluster } from './groups.ts';
 import { findIdlePaths, type GroupPath } from './idle-paths.ts';
@@ -48,8 +47,7 @@ export class TargetFinder {
   find(cluster: Cluster): Targets {
     const { on, isDefault } = this.#faults;
     const readyMade = cluster.readyMadeGroups;
-    const services =
-      on ?? cluster.serverGroupsExcept(findSparedGroups(this.#run.report, readyMade, cluster.databaseGroups));
+    const services = on ?? cluster.serverGroups;
     // The user does not deploy a server such as Redis, and relies on its clock.
     const own = on ?? services?.filter((name) => !readyMade.includes(name)) ?? [];
     const readers = own.filter((group) => this.#timeZonesOf(group).length > 0);

@@ -6,6 +6,7 @@ import {
   FAULT_DEFINITIONS,
   FAULT_KINDS,
   findFaultDefinition,
+  hasFeature,
   SECOND,
   type Fault,
   type FaultBudget,
@@ -37,8 +38,8 @@ export interface FaultOptions<Name extends string = string> {
   /** Kinds to leave out. */
   readonly except?: readonly FaultKind[];
   /**
-   * The groups that crash, pause, and have faults of clocks and disks. Default: without `kinds`, all groups except
-   * clients and stubs; otherwise all groups, and for faults of disks all except clients.
+   * The groups that crash, pause, and have faults of clocks and disks. Default: all groups except stubs. The
+   * clients of `createClient` are spared too without `kinds`, and always by faults of disks.
    */
   readonly on?: readonly Name[];
   /** The damage that the system promises to survive. */
@@ -66,6 +67,7 @@ const LIMIT_NAMES: OptionNames<FaultLimits> = { damaged: true, impaired: true };
 
 const RECOVERY_MICROS: Micros = SECOND;
 const ONLY_DATE_PPM = 330_000;
+const ONE_GROUP_PPM = 500_000;
 
 /** Partitions lose messages too. */
 const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'kill', 'correlated-crash', 'call-fault'];
@@ -174,7 +176,23 @@ export class FaultPlan {
     if (mix.sort === 'aims' || mix.sort === 'aims-and-swarm') aimed = aimer?.drawRun(random, mix.turn) ?? [];
     if (mix.sort === 'focus') aimed = drawFocusedRun(random, mix, options);
     if (aimed.length > 0 && mix.sort !== 'aims-and-swarm') return aimed;
-    return [...aimed, ...this.#drawSwarm(streams, targets, rehearsal, aimer)];
+    return [...aimed, ...this.#drawSwarm(streams, this.#drawVictims(streams, targets), rehearsal, aimer)];
+  }
+
+  /**
+   * A restart erases what the failure of another service has done to a process, such as a call that hangs. In some runs, the
+   * default faults therefore stop only one group of processes.
+   */
+  #drawVictims(streams: RandomStreams, targets: FaultTargets): FaultTargets {
+    const { groups, servers, deployed = [] } = targets;
+    const candidates = Object.values(groups).filter(
+      (ids) => ids.length > 0 && ids.every((id) => servers.includes(id) && hasFeature(targets, 'connections', id)),
+    );
+    if (!this.isDefault || candidates.length < 2) return targets;
+    const random = streams.stream('faults/victims');
+    if (!random.chance(ONE_GROUP_PPM)) return targets;
+    const victims = random.pick(candidates);
+    return { ...targets, servers: victims, deployed: deployed.filter(({ nodes }) => victims.includes(nodes[0]!)) };
   }
 
   /** Returns the workload that suits the faults of this run. */

@@ -23,6 +23,7 @@ import type { FaultTargets } from './faults.ts';
 import { refuseForeignMessages } from './foreign-messages.ts';
 import type { Kit } from './kit.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
+import type { EndRule } from './properties/end-rules.ts';
 import type { Property, RunRules } from './properties/property.ts';
 import type { Role } from './scenario-options.ts';
 import type { TestDefinition } from './workload/test-contract.ts';
@@ -34,8 +35,13 @@ export interface PlacedProgram {
   /** The message types of these programs. Tables of handlers may send them. */
   readonly messageTypes: readonly string[];
   createProgram(group: string, cluster: Roster, rules: RunRules): AnyProgram;
-  /** Properties of built-in rules that a scenario with such a program has. */
+  /** The properties that a scenario with such a program has, such as the queries of a database. */
   readonly properties?: readonly Property[];
+  readonly endRules?: readonly EndRule[];
+  /** Whether it is a part of the test. Faults then affect only its connections. */
+  readonly isStub?: boolean;
+  /** Says when it has started, for `setup` and `workload`. */
+  readonly ready?: Ready | undefined;
   readonly narrator?: Narrator;
   /** Whether it stands for a server that the user does not deploy, such as Redis. */
   readonly isReadyMade?: boolean;
@@ -43,6 +49,12 @@ export interface PlacedProgram {
   prepare?(): void;
   /** Returns the program that runs `setup`, `workload` and `finalCheck` against such nodes. */
   createTester?(definition: TestDefinition): PlacedProgram;
+}
+
+/** A port that accepts connections, and the path at which it answers with a status below 400. */
+export interface Ready {
+  readonly port: number;
+  readonly path?: string;
 }
 
 /** A table of handlers (`program`), a program on the node contract of the engine, or one that depends on the cluster. */
@@ -186,6 +198,10 @@ export class Cluster {
         throw new ContractError(
           `group ${name} has \`options\`, which only programs on the node contract get: expected \`env\` for a process, or a function that returns the program`,
         );
+      if (test === undefined && isPlaced(program) && program.ready !== undefined)
+        throw new ContractError(
+          `${name} has \`ready\`, for which only \`setup\` and \`workload\` wait: expected \`waitFor\` in the programs that call it`,
+        );
       const isSingle = !Array.isArray(given) && !isDetailed(given);
       const count = counts[name] ?? details.names?.length ?? details.count ?? 1;
       const least = isDrawn ? 0 : 1;
@@ -200,6 +216,8 @@ export class Cluster {
     });
     if (names.length === 0)
       throw new ContractError('the scenario has no nodes: expected at least one group in `nodes`');
+    if (this.#groups.some(({ program }) => isStub(program)) && this.#serverGroups(undefined).length === 0)
+      throw new ContractError('the scenario has only stubs: expected nodeProcess() for the program that it tests');
     this.roster = { names, groups: Object.fromEntries(this.#groups.map(({ name, ids }) => [name, ids])) };
   }
 
@@ -269,6 +287,14 @@ export class Cluster {
     return [...new Set(this.#groups.flatMap(({ program }) => (isPlaced(program) ? (program.properties ?? []) : [])))];
   }
 
+  get endRules(): EndRule[] {
+    return [...new Set(this.#groups.flatMap(({ program }) => (isPlaced(program) ? (program.endRules ?? []) : [])))];
+  }
+
+  readyOf(group: string): Ready | undefined {
+    return (this.programs[group] as Partial<PlacedProgram>).ready;
+  }
+
   /** The nodes whose programs record operations. */
   get clients(): NodeId[] {
     return this.#groups.filter(({ program }) => isClient(program)).flatMap(({ ids }) => ids);
@@ -279,7 +305,7 @@ export class Cluster {
     return this.#groups.some(({ program }) => isClient(program));
   }
 
-  /** `on` has the names of the groups that count as servers. Default: all groups except clients. */
+  /** `on` has the names of the groups that count as servers. Default: all groups except clients and stubs. */
   serversByGroup(on: readonly string[] | undefined): (readonly NodeId[])[] {
     const groups = this.#serverGroups(on);
     return (groups.length > 0 ? groups : this.#groups).map(({ ids }) => ids);
@@ -294,13 +320,6 @@ export class Cluster {
     return this.#groups.filter(({ program }) => isPlaced(program) && program.isReadyMade).map(({ name }) => name);
   }
 
-  /** The names of the groups that are real databases. Their files are not on the simulated disk. */
-  get databaseGroups(): string[] {
-    return this.#groups
-      .filter(({ program }) => nodeKindOf(program as AnyProgram).features.includes('database'))
-      .map(({ name }) => name);
-  }
-
   /** Returns those of the named groups that a deploy can replace. */
   deployedGroups(names: readonly string[]): NonNullable<FaultTargets['deployed']> {
     return this.#groups
@@ -309,15 +328,15 @@ export class Cluster {
       .map(({ ids, details }) => ({ nodes: ids, versions: Object.keys(details.versions ?? {}) }));
   }
 
-  /** Returns the names of the groups that are neither clients nor spared, or undefined if there are none. */
-  serverGroupsExcept(spared: readonly string[]): string[] | undefined {
-    const groups = this.#serverGroups(undefined).filter(({ name, ids }) => ids.length > 0 && !spared.includes(name));
+  /** The names of the groups that are neither clients nor stubs, or undefined if there are none. */
+  get serverGroups(): string[] | undefined {
+    const groups = this.#serverGroups(undefined).filter(({ ids }) => ids.length > 0);
     return groups.length > 0 ? groups.map(({ name }) => name) : undefined;
   }
 
   #serverGroups(on: readonly string[] | undefined): PlacedGroup[] {
     const groups = this.#hasTest ? this.#groups.slice(0, -1) : this.#groups;
-    return groups.filter(({ name, program }) => on?.includes(name) ?? !isClient(program));
+    return groups.filter(({ name, program }) => on?.includes(name) ?? !(isClient(program) || isStub(program)));
   }
 
   faultTargets(
@@ -328,7 +347,7 @@ export class Cluster {
     return {
       nodeCount: this.roster.names.length,
       servers: this.serversByGroup(on).flat(),
-      sparesClients: on !== undefined || this.#hasTest,
+      sparesClients: on !== undefined || this.#hasTest || this.#groups.some(({ program }) => isStub(program)),
       versions: (first ?? []).filter((version) => others.every((versions) => versions.includes(version))),
       nodeKinds: this.nodeKinds,
       hasCapacity: groups.some(({ details }) => details.capacity !== undefined),
@@ -436,6 +455,10 @@ function detailed(group: Group): DetailedGroup {
 
 function isClient(program: GroupProgram): boolean {
   return 'records' in program;
+}
+
+function isStub(program: GroupProgram): boolean {
+  return isPlaced(program) && program.isStub === true;
 }
 
 function isOnContract(program: GroupProgram): program is AnyProgram {

@@ -4,7 +4,7 @@
 export { defineScenario } from './define-scenario.ts';
 export type { ScenarioOptions } from './scenario-options.ts';
 export type { Load } from './workload/draw-workload.ts';
-export type { Step, StepContext, TestContext, TestFunctions } from './workload/test-contract.ts';
+export type { Attempt, Step, StepContext, TestContext, TestFunctions } from './workload/test-contract.ts';
 export type { FaultOptions } from './faults.ts';
 export { group, type GroupDetails, type NodeView } from './groups.ts';
 export type { Fault, FaultKind, Scenario } from '@barksim/sim-core';

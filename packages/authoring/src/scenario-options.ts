@@ -57,13 +57,18 @@ export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctio
   readonly network?: PerRun<Partial<LinkOptions> | NetworkOptions, NoInfer<Settings>>;
   /** Default: a sync takes 0.1 to 0.5 ms. */
   readonly disk?: PerRun<DiskOptions, NoInfer<Settings>>;
+  /**
+   * The environment variables of `setup`, `workload` and `finalCheck`, such as `{ BUG: process.env.BUG }`. Their module sees
+   * no others inside the simulation.
+   */
+  readonly env?: Readonly<Record<string, string | undefined>>;
   /** The size of the `workload`. */
   readonly load?: Load;
   /** Duration of a run. Default: as long as the workload needs, or else 10 s; and longer if the checks at the end need it. */
   readonly duration?: Duration;
   /**
-   * The time within which `finalCheck` and `atTheEnd` must hold, once faults and workload are over. Default: so long that
-   * only a system which is stuck fails.
+   * The time that the system gets to recover, once faults and workload are over. By then, `finalCheck` and `atTheEnd` must
+   * hold, and steps, requests and calls must have ended. Default: 6 minutes with processes, and 1 minute without.
    */
   readonly recoversWithin?: Duration;
   /**
@@ -97,6 +102,10 @@ export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctio
   readonly liveness?: PerRun<LivenessOptions<NoInfer<Settings>>, NoInfer<Settings>>;
   /** Built-in rules to turn off, such as `process/answers`, or `process/answers:feed` for one group. */
   readonly disable?: readonly DisabledRule[];
+  /** Findings that do not fail the test: the title from the report, and your reason. A campaign names those that it misses. */
+  readonly accept?: Readonly<Record<string, string>>;
+  /** Whether the warnings of built-in rules fail the test too, such as a suspected leak. Default: false. */
+  readonly failOnWarnings?: boolean;
   /** Coverage that a few hundred seeds should reach, such as `fault/crash`. Campaigns list the names that they miss. */
   readonly expectedCoverage?: readonly string[];
 

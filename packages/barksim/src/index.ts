@@ -2,7 +2,7 @@
 export * from '@barksim/authoring';
 
 // Ordinary Node.js programs
-export { assertDurable, durableFile, nodeProcess } from '@barksim/processes';
+export { assertDurable, durableFile, nodeProcess, stub } from '@barksim/processes';
 export type {
   AddonUse,
   DurabilityOptions,

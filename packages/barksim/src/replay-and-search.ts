@@ -1,7 +1,15 @@
 /** Replays a failure, for `replay`, `fuzz` and tests. If it is gone, searches similar runs for it. */
 import { withStory } from '@barksim/debugger';
 import { runsAfterChange, type Replay, type RunToLimit } from '@barksim/fuzzer';
-import { failureOf, LAST_EVENTS_KEPT, replayOptions, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import {
+  failureOf,
+  LAST_EVENTS_KEPT,
+  replayOptions,
+  runSeed,
+  titleOf,
+  type Failure,
+  type Scenario,
+} from '@barksim/sim-core';
 import { tracingFor, type RunOutputs } from './output/narration.ts';
 import type { TraceFile } from './output/trace-file.ts';
 import { replayWithStory } from './runs.ts';
@@ -32,7 +40,7 @@ export async function replayAndSearch(
   for (const { seed, options } of runsAfterChange(scenario, failure)) {
     const similar = await limit({ scenario, seed, options }, () => {
       const report = runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT });
-      if (report.violations[0]?.property !== failure.violation.property) return undefined;
+      if (!report.violations.some((found) => titleOf(found) === titleOf(failure.violation))) return undefined;
       return { failure: withStory(scenario, failureOf(scenario, report, options)!), exception: report.exception };
     });
     if (similar !== undefined) return { replay, similar };

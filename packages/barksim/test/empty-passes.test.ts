@@ -69,12 +69,6 @@ type Case = readonly [what: string, scenario: object, rule: string, message: str
 const EXITS = `console.error('DATABASE_URL is not set'); process.exit(1);`;
 const EMPTY_PASSES: readonly Case[] = [
   [
-    'an assertion that is only printed',
-    withClient(`${ask()} try { assert.equal(1, 2); } catch (error) { console.error(error); }`),
-    'process/assertions:client',
-    '1 == 2',
-  ],
-  [
     'an exit code of a process that goes on',
     withClient(`process.exitCode = 1; ${forever(ask())}`),
     'process/stays-up:client',
@@ -103,15 +97,6 @@ const EMPTY_PASSES: readonly Case[] = [
     withClient(`${ask()} console.assert(false, 'wrong total');`),
     'process/assertions:client',
     'client: Assertion failed wrong total',
-  ],
-  [
-    'a check of a value that is not exposed',
-    {
-      ...withClient(`${ask()} expose('paid', () => 1);`),
-      atTheEnd: { paid: (nodes: any) => nodes.client.state.exposed.payed },
-    },
-    'checks/read-exposed:payed',
-    'They expose paid.',
   ],
   [
     'reads whose results are never recorded',
@@ -257,7 +242,7 @@ describe('a scenario that tests too little', () => {
     const longPolling = {
       nodes: {
         server: run(serve(`if (request.url === '/') response.end()`)),
-        client: run(`${ask()} await fetch('http://server/feed');`),
+        client: run(`${ask()} http.get('http://server/feed', { agent: false });`),
       },
     };
     expect(await verdictOf(longPolling)).toContain('server has not answered GET /feed');
@@ -278,6 +263,21 @@ describe('a scenario that tests too little', () => {
 
   it.each<[string, object]>([
     ['a client in an endless loop', {}],
+    [
+      'two nodes with one connection for each direction',
+      {
+        nodes: Object.fromEntries(
+          [
+            ['left', 'right'],
+            ['right', 'left'],
+          ].map(([name, peer]) => [
+            name,
+            run(`net.createServer((socket) => socket.resume()).listen(80); await sleep(100);
+              const socket = net.connect(80, '${peer}').on('error', () => {}); setInterval(() => socket.write('hi'), 1000);`),
+          ]),
+        ),
+      },
+    ],
     [
       'a server that checks what it gets, and does not answer',
       {
@@ -340,7 +340,6 @@ describe('a check', () => {
 
   it.each<[unknown, string]>([
     [true, 'pass'],
-    [undefined, 'pass'],
     [false, 'Violation rule'],
     ['it is wrong', 'seen it is wrong'],
     [0, "the check 'rule' gives 0"],
@@ -355,6 +354,13 @@ describe('a check', () => {
     expect(await verdictOf({ nodes: { ticks }, duration: '10s', atTheEnd: { rule: () => result } })).toContain(verdict);
     expect(await verdictOf({ nodes: { inHandler } })).toContain(verdict);
     expect(await verdictOf(withClient(`${ask()} always(${JSON.stringify(result)}, 'rule');`))).toContain(verdict);
+  });
+
+  it('of a value that no process exposes is a usage error', async () => {
+    const atTheEnd = { paid: (nodes: any) => nodes.client.state.exposed.payed };
+    expect(await verdictOf({ ...withClient(`${ask()} expose('paid', () => 1);`), atTheEnd })).toMatch(
+      /reads exposed\.payed, which client has not exposed/,
+    );
   });
 
   it.each([
@@ -377,6 +383,7 @@ describe('a check', () => {
     ['always(() => false, "rule")', 'is a function that nothing calls'],
     ['always(Promise.resolve(false), "rule")', 'gives a promise'],
     ['always("rule", false)', 'has its arguments in the wrong order'],
+    ['always(undefined, "rule")', 'gets undefined'],
     ['always(false)', 'has no name'],
     ['expose("count", 1)', 'takes a name and a function'],
     ['expose("count", async () => 1)', 'exposed.count'],
@@ -393,8 +400,6 @@ describe('an invalid option', () => {
     ['gives a promise', () => ({ atTheEnd: { rule: async () => 'wrong' } })],
     ['invalid `atTheEnd`', () => ({ atTheEnd: () => 'wrong' })],
     ["unknown option 'atEnd'", () => ({ atEnd: {} })],
-    // oxlint-disable-next-line typescript/no-implied-eval -- the linter refuses this mistake in ordinary code
-    ['compares values, but has no result', () => ({ always: { rule: new Function('nodes', 'nodes.count === 1;') } })],
     ['too short for faults', () => ({ duration: 30_000 })],
     [
       'starts at 30.000000s, but a run lasts',

@@ -167,7 +167,6 @@ describe('a failure file', () => {
     expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(['replay', small], { env: NOTHING }))).toBe(2);
     const ended = await barksim(['replay', small, '--json']);
     expect(parsed(ended)).toMatchObject({ outcome: 'gone' });
-    expect(ended.stderr).toContain('this run leaves the tape in its file, so it uses the installed servers');
   });
 
   it('from another version of the server replays, also with changed code', async () => {

@@ -14,7 +14,7 @@ import {
   type Plan,
   type Scenario,
 } from '@barksim/sim-core';
-import * as scenarios from './workload/scenarios.ts';
+import * as scenarios from './workload/store.sim.ts';
 
 const [STORE, TEST] = [0, 1];
 const FAULTS_END_MICROS = 20 * SECOND;

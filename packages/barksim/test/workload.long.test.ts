@@ -1,4 +1,4 @@
-/** A workload that is written in a test file, in real test runners and in the commands of the built package. */
+/** A workload in real test runners and in the commands of the built package. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -27,36 +27,41 @@ beforeEach(() => {
   write('server.js', "(await import('node:http')).createServer((_, response) => response.end('yes')).listen(80);");
 });
 
-it('runs in vitest, with its expect', () => {
-  const file = `
-    import { describe, expect } from 'vitest';
+const writeScenarios = (header: string): void =>
+  write(
+    'both.sim.js',
+    `${header}
     import { defineScenario, nodeProcess } from 'barksim';
+    export const good = ${scenarioText('good', 'yes')};
+    export const bad = ${scenarioText('bad', 'no')};`,
+  );
+const WITH_ASSERT = "import { equal } from 'node:assert';";
+
+it('runs in vitest, with its expect', () => {
+  writeScenarios("import { expect } from 'vitest'; const equal = (left, right) => expect(left).toBe(right);");
+  const file = `
     import { simTest } from 'barksim/vitest';
-    const equal = (left, right) => expect(left).toBe(right);
-    simTest('passes', ${scenarioText('good', 'yes')}, { seeds: 1 });
-    describe('group', () => simTest('fails', ${scenarioText('bad', 'no')}, { seeds: 1, violates: 'finalCheck' }));`;
-  write('inline.test.js', file);
+    import { bad, good } from './both.sim.js';
+    simTest('passes', good, { seeds: 1 });
+    simTest('fails', bad, { seeds: 1, violates: 'finalCheck' });`;
+  write('both.test.js', file);
   expect(node('node_modules/vitest/vitest.mjs', 'run')).toMatch(/Tests +2 passed/);
 });
 
-it('runs in the body of a test of node:test', () => {
+it('runs in node:test', () => {
+  writeScenarios(WITH_ASSERT);
   const file = `
-    import { equal } from 'node:assert';
     import test from 'node:test';
-    import { assertHolds, defineScenario, nodeProcess } from 'barksim';
-    test('passes', async () => { await assertHolds(${scenarioText('good', 'yes')}, { seeds: 1 }); });
-    test('fails', () => assertHolds(${scenarioText('bad', 'no')}, { seeds: 1, violates: 'finalCheck' }));`;
-  write('inline.test.js', file);
-  expect(node('--test-reporter=tap', 'inline.test.js')).toContain('# pass 2');
+    import { assertHolds } from 'barksim';
+    import { bad, good } from './both.sim.js';
+    test('passes', () => assertHolds(good, { seeds: 1 }));
+    test('fails', () => assertHolds(bad, { seeds: 1, violates: 'finalCheck' }));`;
+  write('both.test.js', file);
+  expect(node('--test-reporter=tap', 'both.test.js')).toContain('# pass 2');
 });
 
 it('can be verified, shrunk, replayed, debugged and viewed', async () => {
-  const file = `
-    import { equal } from 'node:assert';
-    import { defineScenario, nodeProcess } from 'barksim';
-    export const good = ${scenarioText('good', 'yes')};
-    export const bad = ${scenarioText('bad', 'no')};`;
-  write('both.sim.js', file);
+  writeScenarios(WITH_ASSERT);
   expect(await barksim(['fuzz', 'good', '--verify', '--seeds', '2', '--workers', '1'])).toMatchObject({ status: 0 });
   const { stdout } = await barksim(['run', 'bad', '--seed', '1']);
   const [, failure] = /replay (\S+)/.exec(stdout)!;

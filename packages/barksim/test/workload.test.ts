@@ -18,7 +18,7 @@ import {
 } from '@barksim/sim-core';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { runScript } from '../../debugger/test/support/debug-script.ts';
-import * as scenarios from './workload/scenarios.ts';
+import * as scenarios from './workload/store.sim.ts';
 
 const run = (scenario: Scenario, seed = '1', options: RunOptions = {}): Promise<RunReport> =>
   callFromEventLoop(() => runSeed(scenario, seed, options));
@@ -54,54 +54,41 @@ describe('a workload', () => {
   it('finds a race, and shrinks it to two steps', async () => {
     let report = await run(scenarios.racy, '0');
     for (let seed = 1; report.verdict === 'pass' && seed < 20; seed += 1) report = await run(scenarios.racy, `${seed}`);
-    expect(report.violations[0]!.seen).toMatch(/^AssertionError: \d+ is given twice \(.*scenarios\.ts:\d+\)$/);
+    expect(report.violations[0]!.seen).toMatch(/^AssertionError: \d+ is given twice \(.*store\.sim\.ts:\d+\)$/);
     const shrunk = await shrinkFailure(scenarios.racy, failureOf(scenarios.racy, report)!, { maxEvents: 60_000 });
     expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['count', 'count']);
   });
 
-  it('goes on without a step that hangs', async () => {
-    const { verdict, coverage } = await run(scenarios.hanging);
-    expect([verdict, coverage['step/no result/maybeHang']]).toEqual(['pass', 1]);
+  it('goes on without a step that hangs, and reports it in the end', async () => {
+    const { violations, tested } = await run(scenarios.hanging);
+    expect(violations).toMatchObject([{ property: 'the workload ends', seen: expect.stringContaining('maybeHang') }]);
+    expect(tested.steps['maybeHang']!.outcomes!['ok']).toBeGreaterThan(0);
   });
 
   it('is no pass if a step never succeeds without faults', async () => {
-    expect(await gapsOf(scenarios.unavailable)).toEqual([
-      "The step 'wrongPort' never succeeds (failed: 2).",
-      "The step 'wrongPath' never succeeds (failed: 2).",
-      "The step 'nothing' never succeeds (skipped: 2).",
-    ]);
+    expect(await gapsOf(scenarios.unavailable)).toEqual(
+      expect.arrayContaining([
+        expect.stringMatching(/^The step 'wrongPort' fails without any fault \(TypeError: fetch failed/),
+        "The step 'wrongPath' requests POST store/unknown, which never succeeds (status 503).",
+        "The step 'nothing' never succeeds (skipped: 2).",
+      ]),
+    );
+  });
+
+  it('waits until a node says that it is ready', async () => {
+    expect((await run(scenarios.warming)).verdict).toBe('pass');
+    await expect(violationOf(scenarios.notReady, NO_FAULTS)).resolves.toMatchObject({
+      seen: expect.stringContaining('which has status 503'),
+    });
+  });
+
+  it('sees only the environment that the scenario gives it', async () => {
+    expect((await run(scenarios.withEnvironment)).verdict).toBe('pass');
   });
 
   it('is no pass if a server exits without faults, even after most of the steps', async () => {
     expect(await gapsOf(scenarios.quitting)).toEqual([
       expect.stringMatching(/^store stops serving during the run \(2xx: 14, .*store has exited\.$/),
-    ]);
-  });
-
-  it('counts a step as failed that gets only a status 4xx which it does not expect', async () => {
-    const outcomes = Object.keys((await run(scenarios.refused, NO_FAULTS)).coverage).filter((name) =>
-      name.includes('xpected'),
-    );
-    expect(outcomes.toSorted()).toEqual(['step/failed/halfUnexpected', 'step/failed/unexpected', 'step/ok/expected']);
-  });
-
-  it('excuses a failed assertion after status 503 only if a fault has started', async () => {
-    const report = await run(scenarios.errorPage, NO_FAULTS);
-    expect([report.verdict, report.coverage['step/failed/read']]).toEqual(['pass', 2]);
-    const calm = await run(scenarios.errorPage, NO_FAULTS, { plan: { ...report.plan, faults: [] } });
-    expect(calm.violations).toMatchObject([
-      { property: 'step read', seen: expect.stringContaining('wait for it in `setup`') },
-    ]);
-  });
-
-  it('counts the error of a helper by its line once a fault has started, unless it follows an error status', async () => {
-    const { plan } = await run(scenarios.inHelper, NO_FAULTS);
-    const faults = [{ kind: 'pause', nodes: [0], at: 2 * SECOND, until: 2.1 * SECOND }] as const;
-    const { verdict, coverage } = await run(scenarios.inHelper, NO_FAULTS, { plan: { ...plan, faults } });
-    expect([verdict, ...Object.keys(coverage).filter((name) => name.startsWith('step/'))].toSorted()).toEqual([
-      'pass',
-      expect.stringMatching(/^step\/Error at scenarios\.ts:\d+\/read$/),
-      'step/failed/ask',
     ]);
   });
 
@@ -119,12 +106,11 @@ describe('a workload', () => {
       'a programming error',
       scenarios.misspelled,
       'step read',
-      /^TypeError: Cannot read properties of undefined .*scenarios\.ts:\d+\)$/,
+      /^TypeError: Cannot read properties of undefined .*store\.sim\.ts:\d+\)$/,
     ],
-    ['an error that a step throws', scenarios.byHand, 'step read', /^Error: it is empty/],
-    ['an error of a helper before any fault', scenarios.inHelper, 'step read', /^Error: it is empty .* No fault or/],
-    ['a step that returns false', scenarios.falseStep, 'step read', /^it returns false/],
-    ['false among the results of a final check', scenarios.falseInList, 'finalCheck', /list that contains false/],
+    ['a promise that nothing awaits', scenarios.rejecting, 'workload', /^Error: nobody waits/],
+    ['a final check that returns false', scenarios.falseCheck, 'finalCheck', /^it returns false/],
+    ['false among the results of a final check', scenarios.listOfResults, 'finalCheck', /list that contains false/],
     ['a final check that does not await fetch', scenarios.unawaited, 'finalCheck', /Add `await`/],
     ['an error in the setup', scenarios.badSetup, 'setup', /^TypeError: fetch failed: .*ECONNREFUSED/],
   ] as const)('reports %s', async (_what, scenario, property, seen) => {
@@ -132,7 +118,45 @@ describe('a workload', () => {
   });
 });
 
+describe('a step', () => {
+  /** Runs one step while the store is down. */
+  async function runInOutage(scenario: Scenario): Promise<RunReport> {
+    const { plan } = await run(scenario, NO_FAULTS);
+    const steps = [{ name: 'add', number: 1, client: 1, atMicros: 4 * SECOND, seed: 0 }];
+    const faults = [{ kind: 'kill', nodes: [0], at: 3.5 * SECOND, until: 4.5 * SECOND }] as const;
+    const workload = { ...plan.workload!, steps };
+    return run(scenario, '1', { plan: { ...plan, workload, faults, faultsEndMicros: 8 * SECOND } });
+  }
+
+  it('that returns is ok, whatever its result', async () => {
+    const { verdict, tested } = await run(scenarios.falseStep);
+    expect([verdict, Object.keys(tested.steps['add']!.outcomes!)]).toEqual(['pass', ['ok']]);
+  });
+
+  it.each([
+    ['a network error of fetch', scenarios.fetching, 'TypeError: fetch failed, from Error: connect ECONNREFUSED *'],
+    ['a rejection inside attempt', scenarios.wrapped, 'Error: connect ECONNREFUSED *'],
+  ])('that ends with %s is unknown, and the run lists the error', async (_what, scenario, error) => {
+    const { verdict, tested } = await runInOutage(scenario);
+    expect([verdict, tested.steps['add']]).toEqual(['pass', { outcomes: { unknown: 1 }, errors: { [error]: 1 } }]);
+  });
+
+  it.each([
+    ['a forgotten attempt', scenarios.unwrapped],
+    ['an error that wraps a network error', scenarios.rewrapped],
+  ])('fails with %s, and the violation names the fix', async (_what, scenario) => {
+    expect((await runInOutage(scenario)).violations).toMatchObject([
+      { property: 'step add', expected: expect.stringContaining('attempt(() =>') },
+    ]);
+  });
+});
+
 describe('a final check', () => {
+  it('may return an object, but no number', async () => {
+    expect((await run(scenarios.lastResponse)).verdict).toBe('pass');
+    await expect(run(scenarios.counting)).rejects.toThrow("the check 'finalCheck' gives 0");
+  });
+
   it('passes if the system is only slow, and the run says how slow', async () => {
     const { verdict, coverage, simulatedMicros, fingerprint } = await run(scenarios.slow);
     expect(verdict).toBe('pass');
@@ -149,7 +173,7 @@ describe('a final check', () => {
 
   it('fails if the system is stuck, at its first miss, and again in a replay', async () => {
     const report = await run(scenarios.stuck);
-    expect(report.violations[0]!.seen).toMatch(/id1 is not ready \(.*scenarios\.ts:\d+\) \(still so after 6m/);
+    expect(report.violations[0]!.seen).toMatch(/id1 is not ready \(.*store\.sim\.ts:\d+\) \(still so after 6m/);
     expect(report.simulatedMicros - report.violations[0]!.atMicros).toBeGreaterThan(5 * MINUTE);
     const replay = await callFromEventLoop(() => replayFailure(scenarios.stuck, failureOf(scenarios.stuck, report)!));
     expect([replay.outcome, replay.isSameRun]).toEqual(['reproduced', true]);
@@ -159,7 +183,7 @@ describe('a final check', () => {
     const failure = failureOf(scenarios.tooSlow, await run(scenarios.tooSlow))!;
     const { story } = await callFromEventLoop(() => withStory(scenarios.tooSlow, failure));
     expect(story!.lines.map(({ text }) => text).join('\n')).toMatch(
-      /test calls store: POST \/add id1 \(.*scenarios\.ts:\d+\) -> 200 OK/,
+      /test calls store: POST \/add id1 \(.*store\.sim\.ts:\d+\) -> 200 OK/,
     );
   });
 
@@ -182,10 +206,9 @@ describe('a final check', () => {
 });
 
 describe('the file of a test', () => {
-  it('may be the test file, with its `expect`', async () => {
-    const workload = { read: () => expect([1]).toEqual([2]) };
-    const seen = (await violationOf(defineScenario({ name: 'inline', nodes, faults: [], workload })))?.seen;
-    expect(seen).toMatch(/^AssertionError: expected \[ 1 \] to deeply equal \[ 2 \]/);
+  it('is a *.sim.* module', async () => {
+    const inline = async () => run(defineScenario({ name: 'inline', nodes, workload: { read() {} } }));
+    await expect(inline()).rejects.toThrow('needs a module of its own');
   });
 
   it('must define the same scenario again', async () => {
@@ -201,8 +224,7 @@ describe('defineScenario', () => {
     [{ workload: async () => {} }, 'invalid `workload`: expected steps by name'],
     [{ workload, duration: '5s' }, 'ends by itself, and has no `duration`'],
     [{ workload, load: { clients: 0 } }, 'invalid `load.clients` 0'],
-    [{ recoversWithin: '5s' }, '`recoversWithin` has no effect'],
-    [{ workload, atTheEnd: { few: () => seen.length < 5 } }, "the check 'few' reads `seen`"],
+    [{ workload, atTheEnd: { few: () => seen.length < 5 } }, '`atTheEnd` runs outside of the simulation'],
     [{ workload, nodes: { test: nodes.store } }, 'a group is named test'],
     [{ workload, nodes: { idle: program({ start: () => ({}) }) } }, 'need a nodeProcess()'],
   ])('refuses mistake %#', (options, message) => {

@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { toPlainJson } from '@barksim/sim-core';
+import { keyOfFailure } from '../src/campaign/campaign-result.ts';
 import { mergeShards } from '../src/campaign/merge-shards.ts';
 import { runCampaign } from '../src/campaign/run-campaign.ts';
 import { identifyCampaign, readShardFiles, writeShardFile } from '../src/campaign/shard-file.ts';
@@ -36,7 +37,7 @@ async function runShard({ number, count, ...rest }: Part): Promise<string> {
   const out = path.join(directory, into);
   const shard = { number, count };
   const result = await runCampaign({ scenario, seeds: seedsOfShard(seeds, shard), run: options });
-  const files = new Map(result.failures.map(({ seed, failure }) => [seed, writeFailureFile(out, failure!)]));
+  const files = new Map(result.failures.map((each) => [keyOfFailure(each), writeFailureFile(out, each.failure!)]));
   const campaign = identifyCampaign(scenario, seeds, options);
   return path.basename(writeShardFile(out, { shard, campaign, workers: 1, result, files }));
 }
@@ -60,7 +61,7 @@ describe('merged shards', () => {
     const whole = await runCampaign({ scenario: tokenRing, seeds, run: PLANTED });
     expect(whole.failures.length).toBeGreaterThan(30);
     expect({ ...merged.result, wallMillis: 0 }).toEqual(toPlainJson({ ...whole, wallMillis: 0 }));
-    expect([...merged.files.keys()].toSorted()).toEqual(whole.failures.map(({ seed }) => seed).toSorted());
+    expect([...merged.files.keys()].toSorted()).toEqual(whole.failures.map(keyOfFailure).toSorted());
   });
 
   it('may be in one directory', async () => {

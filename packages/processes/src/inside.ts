@@ -2,12 +2,14 @@
  * For clients and test code that run as simulated processes: `import { history } from 'barksim/inside'`. Outside of a
  * simulation, these functions do nothing.
  */
-import type { CheckResult, OperationRecorder } from '@barksim/sim-core';
+import type { Attempt } from '@barksim/authoring';
+import type { OperationRecorder } from '@barksim/sim-core';
 
 /** The functions of a simulated process. The exports below explain each function. */
 export interface Inside {
   readonly history: OperationRecorder;
-  readonly always: (condition: CheckResult, name: string, seen?: string) => void;
+  readonly always: (condition: boolean | string, name: string, seen?: string) => void;
+  readonly attempt: Attempt;
   readonly sometimes: (name: string) => void;
   readonly expose: (name: string, read: () => unknown) => void;
 }
@@ -27,6 +29,7 @@ function outside(): 0 {
 const OUTSIDE: Inside = {
   history: { invoke: outside, ok: outside, fail: outside, unknown: outside },
   always: outside,
+  attempt: async (call) => (await call()) as never,
   sometimes: outside,
   expose: outside,
 };
@@ -36,8 +39,8 @@ const inside = (process as { [INSIDE]?: Inside })[INSIDE] ?? OUTSIDE;
 /** Records the operations of this client, for the properties of the scenario. */
 export const history = inside.history;
 /**
- * Checks the property `name`. It holds if the condition is true or undefined. It is violated if the condition is a text
- * that says what is wrong, or false, for which `seen` says it. Any other condition is a usage error.
+ * Checks the property `name`. It holds if the condition is true. It is violated if the condition is false, for which `seen`
+ * says what is wrong, or a string that says so. Any other condition is a usage error, also `undefined`.
  *
  * @example
  * import { always } from 'barksim/inside';
@@ -45,6 +48,16 @@ export const history = inside.history;
  * const checkBalance = (balance: number) => always(balance >= 0, 'no debt', `the balance is ${balance}`);
  */
 export const always = inside.always;
+/**
+ * The `attempt` that steps get, for a client that several steps share. Returns the result of the call, or passes its
+ * rejection on. If that rejection ends a step, the outcome of the step is unknown.
+ *
+ * @example
+ * import { attempt } from 'barksim/inside';
+ *
+ * export const load = (client: { get(id: string): Promise<string> }, id: string) => attempt(() => client.get(id));
+ */
+export const attempt = inside.attempt;
 /**
  * Counts that an interesting state was reached.
  *

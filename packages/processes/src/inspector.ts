@@ -59,7 +59,6 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
         idleMicros: idleMicrosOf(machine),
         timeZones: timeZonesOf(machine),
         brokenRoutes: Object.fromEntries(lives.flatMap(({ guest }) => guest.requests.brokenRoutes)),
-        isChecking: lives.some(({ guest }) => guest.inside !== undefined),
       };
     },
   };

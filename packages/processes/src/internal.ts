@@ -1,6 +1,6 @@
 /** The main entry, plus what the servers of barksim need. It may change in any version. */
 export * from './index.ts';
-export { PATIENCE } from './checks/suspicion.ts';
+export { WARNING_MICROS } from './checks/suspicion.ts';
 export type { Device, DeviceHost } from './device.ts';
 export { DEFAULT_START_MILLIS } from './guest/guest-clock.ts';
 export { deviceProcess } from './node-process.ts';

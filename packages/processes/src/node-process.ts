@@ -1,8 +1,7 @@
 /** Ordinary Node.js programs as nodes of a scenario. */
 import fs from 'node:fs';
 import path from 'node:path';
-import type { Property } from '@barksim/authoring';
-import type { PlacedProgram, RunRules, TestDefinition } from '@barksim/authoring/internal';
+import type { EndRule, PlacedProgram, RunRules, TestDefinition } from '@barksim/authoring/internal';
 import {
   checkArguments,
   checkName,
@@ -17,13 +16,14 @@ import {
   type Rule,
 } from '@barksim/sim-core/internal';
 import { END_RULES } from './checks/end-rules.ts';
+import { patternOfRoute } from './checks/incoming-requests.ts';
 import { checkNodeVersion } from './confinement/node-version.ts';
 import type { CreateDevice } from './device.ts';
 import type { GuestOptions } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
 import { findReplacements } from './loader/replacements.ts';
 import { builtinName } from './loader/resolve-module.ts';
-import { judgeEnds, type ErrorPolicy } from './machine/process-end.ts';
+import type { ErrorPolicy } from './machine/process-end.ts';
 import { WORKING_DIRECTORY } from './modules/fs/project.ts';
 import { processNarrator } from './narrator.ts';
 import type { AddonUse } from './native/known-addons.ts';
@@ -88,13 +88,24 @@ export interface ProcessOptions {
    */
   readonly waitFor?: readonly string[] | ((context: ProcessContext) => readonly string[]);
   /**
+   * Says when the program is ready for `setup` and `workload`: once this port accepts connections, or once an address such as
+   * `'http://localhost:3000/health'` answers with a status below 400. Default: once the ports are open on which it listens
+   * after ten seconds of a run without faults.
+   */
+  readonly ready?: number | string;
+  /**
+   * The routes whose requests may stay open, such as `['GET /events', 'GET /watch/*']`: streams and long polls. They need no
+   * answer, and a deploy may end them. `*` stands for any text. WebSockets need no entry.
+   */
+  readonly longLived?: readonly string[];
+  /**
    * Other programs on the same host, such as `[nodeProcess('proxy.js')]`. They share `localhost`, the ports, the disk and
    * all faults with this program. They start before it and end with it. One that fails starts again by itself.
    */
   readonly sidecars?: readonly NodeProcess[];
   /**
    * Which ends of the process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
-   * `report`: only the error. `restart`: none. Otherwise, and after errors of a failing disk, the process starts again.
+   * `report`: only the error. `restart`: none. The process starts again in any case.
    * Default: `report-exits`.
    */
   readonly onError?: ErrorPolicy;
@@ -120,8 +131,12 @@ export interface NodeProcess {
   readonly narrator: Narrator;
   /** Set for the servers of `barksim/servers`, which get no deploys by default. */
   readonly isReadyMade?: boolean;
-  /** The properties that every scenario with processes has. */
-  readonly properties: readonly Property[];
+  /** Set by `stub`. */
+  readonly isStub?: boolean;
+  /** The option `ready`. */
+  readonly ready?: PlacedProgram['ready'];
+  /** The rules that judge the end of each run. */
+  readonly endRules: readonly EndRule[];
   /** Returns the process that runs `setup`, `workload` and `finalCheck`. Scenarios call this. */
   createTester(definition: TestDefinition): PlacedProgram;
 }
@@ -135,6 +150,8 @@ const OPTION_NAMES: OptionNames<ProcessOptions> = {
   addons: true,
   maxDescriptors: true,
   waitFor: true,
+  ready: true,
+  longLived: true,
   sidecars: true,
   onError: true,
   replace: true,
@@ -143,7 +160,7 @@ const OPTION_NAMES: OptionNames<ProcessOptions> = {
 const ADDON_USES: readonly AddonUse[] = ['run', 'hide'];
 const DEFAULT_ENVIRONMENT: Environment = { NODE_ENV: 'production', HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
 const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'restart'];
-/** Users cannot change a ready-made server. */
+/** Users cannot change a ready-made server, and a stub is not what they test. */
 const RULES_FOR_OWN_CODE: readonly Rule[] = [
   'process/answers',
   'process/recovers',
@@ -153,6 +170,9 @@ const RULES_FOR_OWN_CODE: readonly Rule[] = [
   'process/retries-subside',
   'process/stops-gracefully',
 ];
+
+/** A fault may well end a process, or keep a function from returning. */
+const RULES_WITHOUT_FAULTS: readonly Rule[] = ['process/stays-up', 'process/finishes'];
 
 type CreateOptions = (...args: Parameters<NodeProcess['createProgram']>) => GuestOptions;
 
@@ -170,12 +190,39 @@ const optionsByProcess = new WeakMap<NodeProcess, CreateOptions>();
  * const server = nodeProcess('src/server.ts', { env: ({ peers }) => ({ PEERS: peers.join() }) });
  */
 export function nodeProcess(file: string | URL, options: ProcessOptions = {}): NodeProcess {
-  const locate = rememberCaller(nodeProcess);
-  const base = baseDirectoryOf(nodeProcess);
+  return describeFile(nodeProcess, file, options);
+}
+
+/**
+ * Like `nodeProcess`, for a part of the test: a stand-in for a service of another company, or a client. Faults disturb its
+ * connections, but they never crash, pause or deploy it, so it keeps its memory. It also takes a server of `barksim/servers`.
+ *
+ * @example
+ * import { nodeProcess, stub } from 'barksim';
+ *
+ * const nodes = { shop: nodeProcess('src/shop.ts'), bank: stub('sim/bank.ts') };
+ */
+export function stub(file: string | URL, options?: ProcessOptions): NodeProcess;
+export function stub(server: NodeProcess): NodeProcess;
+export function stub(given: string | URL | NodeProcess, options: ProcessOptions = {}): NodeProcess {
+  const isProcess = typeof given === 'object' && given !== null && 'createProgram' in given;
+  return { ...(isProcess ? given : describeFile(stub, given, options)), isStub: true };
+}
+
+/** `file` is relative to the package of the code that calls `callee`. */
+function describeFile(callee: Function, file: string | URL, options: ProcessOptions): NodeProcess {
+  const locate = rememberCaller(callee);
+  const base = baseDirectoryOf(callee);
   const createOptions = checkArguments(locate, () => describeProcess(file, options, base));
-  const described = createNodeProcess(createOptions, locate);
+  const described = Object.assign(createNodeProcess(createOptions, locate), { ready: readReady(options.ready) });
   optionsByProcess.set(described, createOptions);
   return described;
+}
+
+function readReady(ready: ProcessOptions['ready']): NodeProcess['ready'] {
+  if (typeof ready !== 'string') return ready === undefined ? undefined : { port: ready };
+  const { port, pathname, search } = new URL(ready);
+  return { port: Number(port || 80), path: pathname + search };
 }
 
 /** Returns a process of barksim whose program calls a device. It cannot be a sidecar. */
@@ -190,21 +237,21 @@ export function deviceProcess(file: URL, env: Environment, createDevice: CreateD
 function createNodeProcess(createOptions: CreateOptions, locate: () => string | undefined): NodeProcess {
   withoutGuards(() => checkNodeVersion());
   checkPrivateParts();
-  const described: NodeProcess = {
+  return {
     nodeKind: NODE_PROCESS,
     messageTypes: MESSAGE_TYPES,
     narrator: processNarrator,
-    properties: END_RULES,
+    endRules: END_RULES,
     createTester: (definition) =>
       createTester(definition, (main, env) => describeProcess(main, { env }, packageDirectoryOf(main))),
     createProgram(group, cluster, rules) {
+      const { isReadyMade = false, isStub = false } = this;
       const isOn: RunRules['isOn'] = (rule, subject) =>
-        rules.isOn(rule, subject) && !(described.isReadyMade === true && RULES_FOR_OWN_CODE.includes(rule));
+        rules.isOn(rule, subject) && !((isReadyMade || isStub) && RULES_FOR_OWN_CODE.includes(rule));
       const guestOptions = checkArguments(locate, () => createOptions(group, cluster, { ...rules, isOn }));
-      return createProcessProgram(group, { ...guestOptions, isReadyMade: described.isReadyMade === true });
+      return createProcessProgram(group, { ...guestOptions, isReadyMade });
     },
   };
-  return described;
 }
 
 function describeProcess(file: string | URL, options: ProcessOptions, base: string): CreateOptions {
@@ -216,6 +263,7 @@ function describeProcess(file: string | URL, options: ProcessOptions, base: stri
   const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
   for (const [name, use] of Object.entries(addons)) checkName(use, ADDON_USES, `value '${use}' for the addon ${name}`);
   const { maxDescriptors } = options;
+  const longLived = (options.longLived ?? []).map(patternOfRoute);
   const envFiles = parseNodeOptions(nodeOptions).envFiles.map((each) => each.file);
   const substituteFiles = new Map(
     Object.entries(substitutes).map(([name, each]) => {
@@ -249,9 +297,9 @@ function describeProcess(file: string | URL, options: ProcessOptions, base: stri
       maxDescriptors,
       startDateMillis: rules.startDateMillis,
       replacements,
-      // A fault may well keep a function from returning.
-      isOn: (rule: Rule) => rules.isOn(rule, group) && (rule !== 'process/finishes' || !rules.hasDrawnFaults),
-      judgeEnd: judgeEnds(group, onError, rules),
+      isOn: (rule: Rule) => rules.isOn(rule, group) && !(rules.hasDrawnFaults && RULES_WITHOUT_FAULTS.includes(rule)),
+      onError,
+      longLived,
       sidecars: sidecars.map((each) => each(group, cluster, rules)).flatMap((each) => [...each.sidecars!, each]),
     };
   };

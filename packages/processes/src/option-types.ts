@@ -19,6 +19,14 @@ const TYPES: Readonly<Record<string, readonly [test: Test, expected: string]>> =
     "a list with one string for each word, such as ['--require', './setup.cjs']",
   ],
   visibleFiles: [isListOfTexts, "a list of files, such as ['.env']"],
+  longLived: [
+    (value) => isListOfTexts(value) && (value as string[]).every((route) => /^[A-Z*]+ \/[^\s?]*$/.test(route)),
+    "a list of methods with paths, such as ['GET /events', 'GET /watch/*']",
+  ],
+  ready: [
+    (value) => (isText(value) ? /^http:\/\/localhost(?::\d+)?(?:\/|$)/.test(value as string) : Number.isInteger(value)),
+    "a port, or an address on the node itself, such as 'http://localhost:3000/health'",
+  ],
   substitutes: [
     isRecordOf((file) => isText(file) || file instanceof URL),
     "files by module, such as { level: 'sim/level.ts' }",

@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ContractError, withoutGuards } from '@barksim/sim-core/internal';
+import { ContractError, listCallers, withoutGuards } from '@barksim/sim-core/internal';
 
 /** Returns the directory that the paths in the current call of `callee` are relative to: the package of its caller. */
 export function baseDirectoryOf(callee: Function): string {
-  const caller = findCaller(callee);
+  const [caller] = filesAmong(listCallers(callee));
   return withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());
 }
 
@@ -22,15 +22,11 @@ export function packageDirectoryOf(file: string): string {
   return findPackage(file) ?? path.dirname(file);
 }
 
-/** Returns the file that calls `callee`, or undefined if the call does not come from a file. */
-function findCaller(callee: Function): string | undefined {
-  const { prepareStackTrace } = Error;
-  Error.prepareStackTrace = (_error, calls) => calls.map((call) => call.getFileName());
-  const trace = {} as { readonly stack: (string | null | undefined)[] };
-  Error.captureStackTrace(trace, callee);
-  const files = trace.stack.map((name) => (name?.startsWith('file:') === true ? fileURLToPath(name) : (name ?? '')));
-  Error.prepareStackTrace = prepareStackTrace;
-  return files.find((file) => path.isAbsolute(file));
+/** Returns the paths of those modules that are files. */
+export function filesAmong(modules: readonly string[]): string[] {
+  return modules
+    .map((name) => (name.startsWith('file:') ? fileURLToPath(name) : name))
+    .filter((file) => path.isAbsolute(file));
 }
 
 /** Returns the nearest directory with a `package.json`, or undefined if there is none. */

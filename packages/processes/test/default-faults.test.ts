@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, SeededStreams, targetsOf, type NodeId } from '@barksim/sim-core';
+import { stub } from '../src/index.ts';
 import { processOf } from './support/run-programs.ts';
 
 const serve = (handler: string): string => `
-  import fs from 'node:fs';
   import net from 'node:net';
   net.createServer((socket) => { ${handler}; socket.end('ok'); }).listen(80);`;
 const call = (host: string): string => `net.connect(80, '${host}').on('error', () => {}).resume()`;
@@ -12,8 +12,7 @@ const caller = (host: string) =>
   processOf('caller', `import net from 'node:net'; setInterval(() => ${call(host)}, 500);`);
 
 const shop = processOf('shop', serve(call('store')));
-const inMemory = processOf('store', serve(''));
-const onDisk = processOf('store', serve(`fs.writeFileSync('orders', '1')`));
+const store = processOf('store', serve(''));
 
 /** Returns the names of the nodes that crash in any of some seeds. */
 async function crashed(nodes: Parameters<typeof defineScenario>[0]['nodes'], on?: string[]): Promise<string[]> {
@@ -25,29 +24,14 @@ async function crashed(nodes: Parameters<typeof defineScenario>[0]['nodes'], on?
   return Object.keys(nodes).filter((_, id: NodeId) => targets.includes(id));
 }
 
-it('crashes a service, but neither its client nor a store in memory behind it', async () => {
-  expect(await crashed({ shop, store: inMemory, buyer: caller('shop') })).toEqual(['shop']);
+it.each(['buyer', 'mailWorker', 'client'])('crashes every node, also one that is named %s', async (name) => {
+  expect(await crashed({ shop, store, [name]: caller('shop') })).toEqual(['shop', 'store', name]);
 });
 
-it('crashes a store that writes files, and a worker', async () => {
-  const nodes = { shop, store: onDisk, buyer: caller('shop'), mailWorker: caller('store') };
-  expect(await crashed(nodes)).toEqual(['shop', 'store', 'mailWorker']);
-});
-
-it('crashes a server that only clients call', async () => {
-  expect(await crashed({ store: inMemory, buyer: caller('store') })).toEqual(['store']);
-});
-
-it('crashes a user that only stays connected, unless it takes part in the checks', async () => {
-  const chat = processOf(
-    'chat',
-    `import net from 'node:net'; net.createServer((socket) => socket.write('hi')).listen(80);`,
-  );
-  const connect = `import net from 'node:net'; ${call('chat')};`;
-  const reader = processOf('reader', `import { expose } from 'barksim/inside'; expose('read', () => 0); ${connect}`);
-  expect(await crashed({ chat, user: processOf('user', connect), reader })).toEqual(['chat', 'user']);
+it('crashes no stub', async () => {
+  expect(await crashed({ shop, store: stub(store), buyer: stub(caller('shop')) })).toEqual(['shop']);
 });
 
 it('crashes the groups that the scenario names', async () => {
-  expect(await crashed({ shop, store: inMemory, buyer: caller('shop') }, ['store'])).toEqual(['store']);
+  expect(await crashed({ shop, store, buyer: caller('shop') }, ['store'])).toEqual(['store']);
 });

@@ -132,7 +132,7 @@ it('lets a program read the files of its package, and change a copy of them', as
   expect(output['main']).toEqual(['hello', 'hellox']);
 });
 
-it('gives programs the errors of a failing disk, and starts them again if they do not catch them', async () => {
+it('gives programs the errors of a failing disk, and reports one that they do not catch', async () => {
   const { report, output } = await runPrograms(
     {
       main: `
@@ -146,7 +146,7 @@ it('gives programs the errors of a failing disk, and starts them again if they d
     { faults: [{ kind: 'write-errors', nodes: [0], ppm: 1_000_000, at: SECOND, until: 3 * SECOND }] },
   );
   expect(output['main']![0]).toBe("EIO: i/o error, open 'a'");
-  expect(report).toMatchObject({ verdict: 'pass', coverage: { 'node/exited': 1 } });
+  expect(report).toMatchObject({ violations: [{ property: 'process/no-crash' }], coverage: { 'node/exited': 1 } });
 });
 
 it('writes whole blocks on a nearly full disk, as Linux does', async () => {

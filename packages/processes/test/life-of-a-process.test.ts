@@ -144,15 +144,15 @@ describe('an error that nobody catches', () => {
   it.each([
     ['process.exit(1)', 'report'],
     [`await fetch('http://server')`, 'restart'],
-    [`await fetch('http://server').catch(() => null.retry())`, undefined],
-    [`void fetch('http://server')`, undefined],
-    [`throw new Error('boom')`, undefined],
-    ['await new Promise(() => {})', undefined],
-  ])('after %s, the report suggests onError: %s', async (main, policy) => {
+  ])('after a fault and %s, the report suggests onError: %s', async (code, policy) => {
     const server = `import net from 'node:net'; net.createServer((socket) => socket.resume().end()).listen(80);`;
-    const [violation] = (await runPrograms({ server, main })).report.violations;
-    expect(violation!.property).toBe('process/no-crash');
-    expect(/onError: '(.*)'/.exec(violation!.expected)?.[1]).toBe(policy);
+    const main = `await new Promise((go) => setTimeout(go, 2000)); ${code}`;
+    const adviceAfter = async (faults: Fault[]): Promise<string | undefined> => {
+      const [violation] = (await runPrograms({ server, main }, { faults })).report.violations;
+      return /onError: '(.*)'/.exec(violation!.expected)?.[1];
+    };
+    expect(await adviceAfter([{ kind: 'kill', nodes: [0], at: SECOND, until: 3 * SECOND }])).toBe(policy);
+    expect(await adviceAfter([])).toBeUndefined();
   });
 
   it('starts the process again if the scenario says so', async () => {

@@ -12,7 +12,7 @@ import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { sized } from '../../../test-kit.ts';
 import { nodeProcess } from '../src/index.ts';
-import { runPrograms } from './support/run-programs.ts';
+import { runPrograms, type ProgramRun } from './support/run-programs.ts';
 
 const SUITE = path.join(import.meta.dirname, 'like-node');
 const SEEDS = Array.from({ length: sized(2, 50) }, (_, seed) => String(seed));
@@ -41,17 +41,24 @@ function copyProject(program: string): string {
   return project;
 }
 
-// On a busy machine, the threads and sockets of the real Node.js can take a rare order.
-it.each(programs)('%s prints what it prints in Node.js', { retry: 1 }, async (program) => {
+it.each(programs)('%s prints what it prints in Node.js', async (program) => {
   const cwd = copyProject(program);
   const file = path.join(cwd, program);
   const nodeOptions = /^\/\/ node (.*)$/m.exec(fs.readFileSync(file, 'utf8'))?.[1]!.split(' ') ?? [];
   // The simulation comes first, so that Node.js would see a change of the real files.
   const runs = [];
   for (const seed of SEEDS) runs.push(await runPrograms({ main: nodeProcess(file, { nodeOptions }) }, { seed }));
-  const expected = execFileSync(process.execPath, ['--no-warnings', ...nodeOptions, file], { cwd, encoding: 'utf8' });
-  for (const [seed, { report, output }] of runs.entries()) {
-    expect(report.violations, `seed ${seed}`).toEqual([]);
-    expect(`${output['main']!.join('\n')}\n`, `seed ${seed}`).toBe(expected);
+  const printedInNode = (folder: string): string =>
+    execFileSync(process.execPath, ['--no-warnings', ...nodeOptions, path.join(folder, program)], {
+      cwd: folder,
+      encoding: 'utf8',
+    });
+  const textOf = ({ output }: ProgramRun): string => `${output['main']!.join('\n')}\n`;
+  let expected = printedInNode(cwd);
+  // On a busy machine, the threads and sockets of the real Node.js can take a rare order.
+  if (expected !== textOf(runs[0]!)) expected = printedInNode(copyProject(program));
+  for (const [seed, run] of runs.entries()) {
+    expect(run.report.violations, `seed ${seed}`).toEqual([]);
+    expect(textOf(run), `seed ${seed}`).toBe(expected);
   }
 });

@@ -25,25 +25,15 @@ describe('a server that refuses connections', () => {
     expect(output).toEqual({ server: ['ECONNRESET'], client: ['ECONNRESET'] });
   });
 
-  const restart: Fault = { kind: 'kill', nodes: [1], at: SECOND, until: 1.1 * SECOND };
-  const CONNECTS = `net.connect(80, 'server').resume()`;
-  const afterRestart = (code: string): string => `if (fs.existsSync('lock')) ${code}; fs.writeFileSync('lock', '')`;
-
   it.each([
-    ['may end a process that has just restarted', CONNECTS, [restart], []],
-    ['must not end one in its first life', `setTimeout(() => ${CONNECTS}, 1500)`, [], ['process/no-crash']],
-    ['excuses no mistake in the code', `${CONNECTS}.on('error', () => null.retry())`, [restart], ['process/no-crash']],
-    [
-      'excuses no start that still fails after the faults',
-      afterRestart(`${CONNECTS}.on('end', () => process.exit(1))`),
-      [restart],
-      ['process/no-crash'],
-    ],
-  ])('%s', async (_, code, others, expected) => {
-    const client = `import fs from 'node:fs'; import net from 'node:net';
-      setTimeout(() => { ${code}; }, 100); setInterval(() => {}, 1000);`;
-    const nodes = { server: processOf('server', server), client: processOf('client', client) };
-    const scenario = defineScenario({ name: 'start', nodes, faults: [outage, ...others] });
+    ['report-exits', ['process/no-crash']],
+    ['restart', []],
+  ] as const)('ends a process that has just restarted, which onError: %s judges', async (onError, expected) => {
+    const client = `import net from 'node:net';
+      setTimeout(() => net.connect(80, 'server').resume(), 100); setInterval(() => {}, 1000);`;
+    const nodes = { server: processOf('server', server), client: processOf('client', client, { onError }) };
+    const restart: Fault = { kind: 'kill', nodes: [1], at: SECOND, until: 1.1 * SECOND };
+    const scenario = defineScenario({ name: 'start', nodes, faults: [outage, restart] });
     expect(violatedIn(await runsWith('refused-connections', scenario, 1))).toEqual(expected);
   });
 });

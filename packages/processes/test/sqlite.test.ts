@@ -62,14 +62,14 @@ it.each<[Fault, string]>([
   expect(output['main']!.filter((line) => !line.startsWith('the disk is full'))).toEqual([code, '0', '1']);
 });
 
-it('restarts a process that ends with such an error, without a violation', async () => {
+it('reports and restarts a process that ends with such an error', async () => {
   const main = `${OPEN} db.exec('create table t (v)'); console.log('created');`;
   const faults: Fault[] = [{ kind: 'write-errors', nodes: [0], ppm: 1_000_000, at: 0, until: SECOND / 2 }];
   const { report, output } = await runPrograms(
     { main: `await new Promise((go) => setTimeout(go, 9)); ${main}` },
     { faults },
   );
-  expect([report.violations, output['main']!.at(-1)]).toEqual([[], 'created']);
+  expect([report.violations[0]?.property, output['main']!.at(-1)]).toEqual(['process/no-crash', 'created']);
 });
 
 it('takes the time and the randomness from the simulation', async () => {

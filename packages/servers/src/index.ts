@@ -54,7 +54,7 @@ function checkOptions(server: Function, options: RedisOptions, names: object): v
 
 // The programs are compiled, also for the tests of this package.
 function serverProcess(program: URL, settings: object): NodeProcess {
-  const server = nodeProcess(program, { env: { [SETTINGS_VARIABLE]: JSON.stringify(settings) } });
+  const server = nodeProcess(program, { env: { [SETTINGS_VARIABLE]: JSON.stringify(settings) }, onError: 'report' });
   return Object.assign(server, { isReadyMade: true });
 }
 

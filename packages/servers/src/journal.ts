@@ -11,29 +11,45 @@ export const PERSISTENCES = ['always', 'everysec', 'never'] as const;
 const FILE = 'journal';
 
 export class Journal {
-  readonly #descriptor: number;
+  #descriptor = -1;
   readonly #persistence: Persistence;
 
   /** Reads the records of the file, oldest first. Without `persistence`, the journal keeps nothing. */
   constructor(persistence: Persistence, restore: (record: any) => void) {
     this.#persistence = persistence;
-    this.#descriptor = persistence === 'never' ? -1 : fs.openSync(FILE, 'a+');
     if (persistence === 'never') return;
-    const bytes = fs.readFileSync(FILE);
-    // A crash can leave a part of the last record, to which no client has a reply.
-    const length = bytes.lastIndexOf('\n') + 1;
-    if (length < bytes.length) fs.ftruncateSync(this.#descriptor, length);
-    for (const line of bytes.toString('utf8', 0, length).split('\n')) if (line !== '') restore(JSON.parse(line));
-    syncDirectory();
-    if (persistence === 'everysec') setInterval(() => fs.fdatasyncSync(this.#descriptor), 1_000).unref();
+    const text = orExit(() => {
+      this.#descriptor = fs.openSync(FILE, 'a+');
+      const bytes = fs.readFileSync(FILE);
+      // A crash can leave a part of the last record, to which no client has a reply.
+      const length = bytes.lastIndexOf('\n') + 1;
+      if (length < bytes.length) fs.ftruncateSync(this.#descriptor, length);
+      syncDirectory();
+      return bytes.toString('utf8', 0, length);
+    });
+    for (const line of text.split('\n')) if (line !== '') restore(JSON.parse(line));
+    if (persistence === 'everysec') setInterval(() => orExit(() => fs.fdatasyncSync(this.#descriptor)), 1_000).unref();
   }
 
   /** Adds a record, which is stored as JSON. */
   append(record: unknown): void {
     if (this.#persistence === 'never') return;
-    // `writeSync` may write only a part, and throw no error.
-    fs.appendFileSync(this.#descriptor, `${JSON.stringify(record)}\n`);
-    if (this.#persistence === 'always') fs.fdatasyncSync(this.#descriptor);
+    const line = `${JSON.stringify(record)}\n`;
+    orExit(() => {
+      // `writeSync` may write only a part, and throw no error.
+      fs.appendFileSync(this.#descriptor, line);
+      if (this.#persistence === 'always') fs.fdatasyncSync(this.#descriptor);
+    });
+  }
+}
+
+/** Ends the server if its disk fails, as Redis does with `appendfsync always`. It recovers when it starts again. */
+function orExit<T>(useDisk: () => T): T {
+  try {
+    return useDisk();
+  } catch (error) {
+    console.error(String(error));
+    process.exit(1);
   }
 }
 

@@ -11,11 +11,12 @@ export type * from './run.ts';
 export type * from './narrator.ts';
 export type * from './trace/call-records.ts';
 export { NO_EXCEPTION, runSeed } from './run-seed.ts';
+export { NO_RUNAWAY } from './engine/runaway.ts';
 export { callFromEventLoop } from './engine/event-loop.ts';
 export { listenToHeartbeat, type Heartbeat } from './engine/heartbeat.ts';
 export { allowsOvertime, NO_FAULTS, usualEndMicros } from './engine/build-world.ts';
 export { ContractError, ScenarioError } from './engine/contract-error.ts';
-export { callOptions, checkArguments, rememberCaller, rememberStack } from './engine/call-site.ts';
+export { callOptions, checkArguments, listCallers, rememberCaller } from './engine/call-site.ts';
 export { checkMicros, checkPpm } from './engine/check-options.ts';
 export { didYouMean, similarNames } from './did-you-mean.ts';
 export { checkName, checkOptionNames, type OptionNames } from './option-names.ts';
@@ -25,7 +26,8 @@ export { checkLinkOptions } from './network/check-link-options.ts';
 
 // Properties
 export type * from './properties/observer.ts';
-export { readAlways, runCheck, type CheckResult } from './properties/check-result.ts';
+export { readAlways, readCheckResult, runCheck, type CheckResult } from './properties/check-result.ts';
+export * from './properties/findings.ts';
 export * from './properties/rules.ts';
 export {
   addCounts,
@@ -33,6 +35,7 @@ export {
   type CodeCoverage,
   type Counts,
   type NodeActivity,
+  type StepActivity,
   type Tested,
 } from './properties/tested.ts';
 export type { History, OperationRecord, Outcome } from './history/history.ts';

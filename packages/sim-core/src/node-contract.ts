@@ -14,6 +14,8 @@ import type { Tape } from './engine/tapes.ts';
 import type { Call, Interference } from './faults/calls.ts';
 import type { NodeKind } from './node-kind.ts';
 import type { Payload } from './payload.ts';
+import type { RuleFinding } from './properties/findings.ts';
+import type { StepActivity } from './properties/tested.ts';
 import type { Micros } from './time.ts';
 import type { ActivityTrace } from './trace/call-records.ts';
 
@@ -236,6 +238,12 @@ export interface Probe {
 export interface RuntimeProbe extends Probe {
   /** Says that the program contains this check. A campaign in which it never runs is not a pass. */
   declareCheck(name: string): void;
+  /** Reports a finding of a built-in rule about this node. The run goes on. */
+  report(finding: RuleFinding): void;
+  /** Makes the run inconclusive. */
+  giveUp(property: string, reason: string): void;
+  /** Adds to the counts of a step of the workload. */
+  countStep(name: string, activity: StepActivity): void;
   /** Counts a request to a node, or to a host that does not exist. Call the result with its outcome. */
   countRequest(target: NodeId | string): (outcome: string) => void;
   /** Reports a call that the program is about to make. Returns what a fault does to it, if anything. */
@@ -257,8 +265,8 @@ export interface RuntimeProbe extends Probe {
   stall(delay: Micros): void;
   /** Returns what the name service knows about a node. Deploys change it. */
   lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
-  /** Returns the time since the end of all faults. It is negative before. */
-  microsSinceFaults(): Micros;
+  /** Returns true until a fault starts, or a program fails. */
+  isUndisturbed(): boolean;
   /** Returns false while a fault keeps other nodes from connecting to this one. */
   acceptsConnections(): boolean;
   /** Returns what faults do to the database of this node now. */

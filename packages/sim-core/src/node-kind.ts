@@ -162,8 +162,6 @@ export interface ProcessStatus {
   readonly timeZones: readonly string[];
   /** By route that has worked before, such as `GET /orders/*`: the number of server errors since then, and the last status. */
   readonly brokenRoutes: Readonly<Record<string, { readonly count: number; readonly status: number }>>;
-  /** Whether it takes part in the checks: it has loaded `barksim/inside`. */
-  readonly isChecking: boolean;
 }
 
 export interface NamedFile {

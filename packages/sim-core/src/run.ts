@@ -3,6 +3,7 @@ import type { AffectedCall } from './faults/calls.ts';
 import type { Fault } from './faults/fault.ts';
 import type { Starvation } from './liveness/starvation.ts';
 import type { ProcessStatus } from './node-kind.ts';
+import type { Remark } from './properties/findings.ts';
 import type { CodeCoverage, Tested } from './properties/tested.ts';
 import type { Plan } from './scenario.ts';
 import type { Micros } from './time.ts';
@@ -35,6 +36,8 @@ export interface RunOptions {
   readonly bug?: string;
   /** Runs this plan instead of drawing one from the seed. */
   readonly plan?: Plan;
+  /** Sets `focus` of the plan. */
+  readonly focus?: string;
   /** Adds a liveness phase to the plan if it has none. */
   readonly liveness?: boolean;
   /** Hashes messages and states into the fingerprint, and freezes values passed to the host. Slower. */
@@ -83,6 +86,8 @@ export interface TraceLine {
 /** A violation with the names of the nodes instead of their ids. */
 export interface ReportedViolation {
   readonly property: string;
+  /** Only for a built-in rule. Tells its findings apart, and is the same in all seeds. */
+  readonly title?: string;
   readonly expected: string;
   readonly seen: string;
   readonly eventIndex: number;
@@ -99,9 +104,11 @@ export interface RunReport {
   readonly bug: string | undefined;
   readonly untilMicros: Micros;
   readonly verdict: Verdict;
-  /** Contains at most one violation, because a run stops at the first one. */
+  /** A violated check of the scenario stops the run, and comes first. Built-in rules add one for each title. */
   readonly violations: readonly ReportedViolation[];
-  /** What a handler threw, if this is the violation. Its stack leads to the line in the program. */
+  /** Warnings, and the findings that the scenario accepts. */
+  readonly remarks: readonly Remark[];
+  /** What a program threw, if this is the first violation. Its stack leads to the line in the program. */
   readonly exception: unknown;
   /** Checks that gave up, each with the reason. */
   readonly inconclusive: readonly string[];

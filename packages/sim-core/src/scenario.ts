@@ -14,6 +14,7 @@ import type { FaultBudget } from './faults/fault-budget.ts';
 import type { Intervention } from './interventions/intervention.ts';
 import type { LivenessDemand, LivenessPhase } from './liveness/liveness.ts';
 import type { DelayShape, NetworkOptions } from './network/network-options.ts';
+import type { EndRules, FindingPolicy } from './properties/findings.ts';
 import type { Deadline, ObserverFactory, WorldView } from './properties/observer.ts';
 import type { DisabledRule } from './properties/rules.ts';
 import type { RandomStreams } from './random/seeded-streams.ts';
@@ -31,8 +32,8 @@ export interface Plan<Settings = any> {
   readonly faultsEndMicros?: Micros;
   /** Only for a scenario with `setup`, `workload` or `finalCheck`. */
   readonly workload?: Workload;
-  /** The time that the system gets to recover, if its timeouts need more than the default. */
-  readonly patienceMicros?: Micros;
+  /** The title of the violation that the run reports first, if it has several. It does not change the run. */
+  readonly focus?: string;
   /** By group of processes: its most calls within two seconds of a run without faults. */
   readonly usualCalls?: Readonly<Record<string, number>>;
   /** By group of processes: the routes that it serves without errors in a run without faults. */
@@ -173,6 +174,7 @@ export interface WorldSpec {
   readonly budget?: FaultBudget;
   readonly observer?: ObserverFactory;
   readonly deadlines?: readonly Deadline[];
+  readonly endRules?: EndRules;
   /** Property of the liveness phase. Required if the plan has one. */
   readonly liveness?: LivenessDemand;
   /** From this time on, some properties expect a run without faults, so interventions have no effect. Null: never. */
@@ -238,7 +240,7 @@ export interface ExploreScope {
 }
 
 /** A cluster with its faults and properties, as `defineScenario` returns it. */
-export interface Scenario {
+export interface Scenario extends FindingPolicy {
   /** `family/name`, as on the command line. */
   readonly name: string;
   /** One line, for lists. */

@@ -5,7 +5,6 @@ import {
   type Deadline,
   type NodeId,
   type ObserverFactory,
-  type Patience,
   type WorldView,
 } from '@barksim/sim-core';
 import type { Cluster, NodeView } from '../groups.ts';
@@ -16,7 +15,7 @@ export function deadlinesOf(cluster: Cluster, properties: readonly Property[], r
   return properties.flatMap((property): Deadline | [] => {
     const { name, expected = name, isChecked } = property;
     if (isChecked === 'always' || isChecked === 'at the end') return [];
-    const patience = isChecked === 'eventually' ? patienceOf(property, run) : undefined;
+    const patience = isChecked === 'eventually' ? run.patience : undefined;
     const latestMicros = patience?.isBound === true ? run.faultsEndMicros + patience.limitMicros : Infinity;
     const atMicros = isChecked === 'eventually' ? Math.min(run.durationMicros, latestMicros) : isChecked(run);
     if (atMicros > run.durationMicros) {
@@ -35,11 +34,6 @@ export function deadlinesOf(cluster: Cluster, properties: readonly Property[], r
       check: (view) => property.check(cluster.view(view), momentOf(view), run)?.seen,
     };
   });
-}
-
-function patienceOf({ patienceMicros }: Property, { patience, durationMicros }: RunFacts): Patience | undefined {
-  if (patienceMicros === undefined) return patience;
-  return { sinceMicros: () => durationMicros, limitMicros: patienceMicros, isBound: false };
 }
 
 /** Returns the observer of the properties without a time, if there are any. */

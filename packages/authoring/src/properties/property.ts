@@ -29,8 +29,6 @@ export interface Property {
    * reach. `eventually`: at the end too, but a run without a fixed duration goes on until the property holds.
    */
   readonly isChecked: 'always' | 'at the end' | 'eventually' | ((run: RunFacts) => Micros);
-  /** Only with `eventually`: the run goes on for at most this long, even if it has a fixed duration. */
-  readonly patienceMicros?: Micros;
   /**
    * Whether there is anything to check, such as a completed operation. Default: true. A campaign in which a property
    * never applies is not a pass.

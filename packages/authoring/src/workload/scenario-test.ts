@@ -8,6 +8,7 @@ import {
   checkOptionNames,
   ContractError,
   findFaultDefinition,
+  listCallers,
   MILLISECOND,
   MINUTE,
   SECOND,
@@ -28,12 +29,10 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import { toMicros } from '../duration.ts';
-import type { Groups } from '../groups.ts';
-import type { Roster } from '../program.ts';
+import type { Cluster, Groups, Ready } from '../groups.ts';
 import type { RunFacts } from '../properties/property.ts';
 import type { ScenarioOptions } from '../scenario-options.ts';
 import { lastFaultEndMicros } from '../simplifications.ts';
-import { checkSharedVariables } from './shared-variables.ts';
 import { drawSteps, type FaultNeeds, type WorkloadShape } from './draw-workload.ts';
 import { learnPorts, learnProgress, progressOf } from './learn-pace.ts';
 import type { TestDefinition, TesterOptions } from './test-contract.ts';
@@ -58,7 +57,7 @@ interface Pace extends Pick<Workload, 'ports' | 'stepLimitMicros'>, Pick<Workloa
 const UNKNOWN_PACE: Pace = { ports: {}, stepLimitMicros: MINUTE, startMicros: 0, stepMicros: {} };
 const NO_WORKLOAD: Workload = { ports: {}, stepLimitMicros: MINUTE, steps: [] };
 
-/** The other built-in rules are about the system. The test process may well wait forever for a step. */
+/** The other built-in rules are about the system. */
 const RULES_OF_TESTER: readonly Rule[] = ['process/no-crash', 'process/no-busy-loop', 'process/assertions'];
 
 export class ScenarioTest {
@@ -78,13 +77,19 @@ export class ScenarioTest {
   }
 
   /** Returns undefined if the scenario has none of the functions. Throws ContractError if an option is invalid. */
-  static of(options: Options, locate: () => string | undefined, readStack: () => string): ScenarioTest | undefined {
-    const { name, setup, workload, finalCheck } = options;
+  static of(options: Options, locate: () => string | undefined): ScenarioTest | undefined {
+    const { name, setup, workload, finalCheck, env } = options;
     checkWorkload(options);
-    if ((setup ?? workload ?? finalCheck) === undefined) return undefined;
-    checkTimes(options);
-    checkSharedVariables(options);
-    return new ScenarioTest(options, { scenario: name, functions: options, locate, readStack });
+    if ((setup ?? workload ?? finalCheck) === undefined) {
+      if (env === undefined) return undefined;
+      throw new ContractError(
+        '`env` is for `setup`, `workload` and `finalCheck`: expected `env` in nodeProcess() for a program',
+      );
+    }
+    checkOtherOptions(options);
+    // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
+    const callers = listCallers(ScenarioTest.of);
+    return new ScenarioTest(options, { scenario: name, functions: options, env: readEnv(env), callers, locate });
   }
 
   /** The time of the first step. Drawn faults start then too. */
@@ -137,20 +142,25 @@ export class ScenarioTest {
   }
 
   /** Gives the test process its part of the plan, and lets the run wait for it. */
-  addTo(spec: WorldSpec, plan: Plan, { names, groups }: Roster, run: RunFacts): WorldSpec {
+  addTo(spec: WorldSpec, plan: Plan, cluster: Cluster, run: RunFacts): WorldSpec {
     const patience = run.patience!;
-    const { settings, faults, interventions = [], faultsEndMicros = 0 } = plan;
+    const { settings, faultsEndMicros = 0 } = plan;
     const { ports, ...workload } = plan.workload ?? NO_WORKLOAD;
-    const starts = interventions.length > 0 ? [0] : faults.map(({ at }) => at);
+    const { names, groups } = cluster.roster;
+    const starts = Object.entries(groups).flatMap(([group, ids]) => {
+      const ready = cluster.readyOf(group);
+      const conditions = ready === undefined ? (ports[group] ?? []).map((port) => ({ port })) : [ready];
+      return ids.flatMap((id) => conditions.map(({ port, path }: Ready) => ({ server: `${names[id]}:${port}`, path })));
+    });
     const options: TesterOptions = {
       ...workload,
       // A failure file may be older than the removal of a step.
       steps: workload.steps.filter(({ name }) => this.#shape.names.includes(name)),
       settings,
-      servers: Object.entries(groups).flatMap(([group, ids]) =>
-        ids.flatMap((id) => (ports[group] ?? []).map((port) => `${names[id]}:${port}`)),
-      ),
-      faultsStartMicros: starts.length === 0 ? null : Math.min(...starts),
+      servers: starts.map(({ server }) => server),
+      healthChecks: starts.flatMap(({ server, path }) => (path === undefined ? [] : `http://${server}${path}`)),
+      mustSucceed: this.#shape.names.filter((name) => run.isOn('steps/succeed', name)),
+      countsResponses: plan.drawsNoFaults === true,
       faultsEndMicros,
       patienceMicros: patience.limitMicros,
       repeatsFailedSteps: run.usualRoutes !== undefined,
@@ -159,7 +169,7 @@ export class ScenarioTest {
       const { readyMicros, checkingSinceMicros } = progressOf(view) ?? {};
       return readyMicros === undefined ? faultsEndMicros : checkingSinceMicros;
     };
-    const deadlines = [this.#deadlineOf(plan, options, patience), ...(spec.deadlines ?? [])];
+    const deadlines = [...this.#deadlinesOf(plan, options, patience), ...(spec.deadlines ?? [])];
     return {
       ...spec,
       nodes: spec.nodes.map((node) => (node.name === TEST_NODE ? { ...node, options } : node)),
@@ -174,19 +184,28 @@ export class ScenarioTest {
     };
   }
 
-  #deadlineOf(plan: Plan, { servers }: TesterOptions, patience: Patience): Deadline {
-    const hasCheck = this.definition.functions.finalCheck !== undefined;
-    return {
-      property: hasCheck ? 'finalCheck' : 'the workload ends',
-      expected: hasCheck ? 'the final check passes once faults and workload are over' : 'the workload ends',
-      atMicros: this.plannedEndOf(plan) - QUIET_MICROS + FIRST_TRY_MICROS,
-      patience,
+  #deadlinesOf(plan: Plan, { servers }: TesterOptions, patience: Patience): Deadline[] {
+    const timing = { atMicros: this.plannedEndOf(plan) - QUIET_MICROS + FIRST_TRY_MICROS, patience };
+    const workloadEnds: Deadline = {
+      ...timing,
+      property: 'the workload ends',
+      expected: 'the test starts, and each of its steps returns or throws',
       check(view) {
         const progress = progressOf(view);
         if (progress === undefined) return `the test has not started: it waits for ${servers.join(', ') || 'its file'}`;
-        return progress.problem ?? undefined;
+        if (progress.checkingSinceMicros === undefined) return progress.problem!;
+        const [step] = progress.openSteps;
+        return step && `the step '${step.name}' with ${step.id} never ends. If its client has no timeout, give it one`;
       },
     };
+    const finalCheckPasses: Deadline = {
+      ...timing,
+      property: 'finalCheck',
+      expected: 'the final check passes once faults and workload are over',
+      applies: (view) => progressOf(view)?.readyMicros !== undefined,
+      check: (view) => progressOf(view)!.problem ?? undefined,
+    };
+    return this.definition.functions.finalCheck === undefined ? [workloadEnds] : [finalCheckPasses, workloadEnds];
   }
 }
 
@@ -213,10 +232,23 @@ function checkWorkload({ workload, load }: Options): void {
   }
 }
 
-function checkTimes(options: Options): void {
+function checkOtherOptions(options: Options): void {
   const fixed = (['duration', 'faultsEnd', 'liveness'] as const).find((option) => options[option] !== undefined);
-  if (fixed === undefined) return;
-  throw new ContractError(
-    `a run with \`setup\`, \`workload\` or \`finalCheck\` ends by itself, and has no \`${fixed}\`: expected \`load\` for a longer workload, or \`recoversWithin\` for a time limit`,
-  );
+  if (fixed !== undefined)
+    throw new ContractError(
+      `a run with \`setup\`, \`workload\` or \`finalCheck\` ends by itself, and has no \`${fixed}\`: expected \`load\` for a longer workload, or \`recoversWithin\` for a time limit`,
+    );
+  // Such a check would pass with its own copy of a variable of the workload, which never changes.
+  const outside = (['always', 'atTheEnd'] as const).find((option) => options[option] !== undefined);
+  if (outside !== undefined)
+    throw new ContractError(
+      `\`${outside}\` runs outside of the simulation, and cannot see the variables of \`workload\`: expected the check in \`finalCheck\`, in a step, or as always() of barksim/inside in a program`,
+    );
+}
+
+function readEnv(env: Options['env'] = {}): Record<string, string> {
+  const given = Object.entries(env).filter(([, value]) => value !== undefined);
+  if (typeof env === 'object' && given.every(([, value]) => typeof value === 'string'))
+    return Object.fromEntries(given) as Record<string, string>;
+  throw new ContractError("invalid `env`: expected strings by name, such as { REGION: 'eu', BUG: process.env.BUG }");
 }

@@ -2,28 +2,36 @@
 import type { CheckResult, Micros, Plan, RandomStream, Workload } from '@barksim/sim-core';
 
 /**
- * The functions of a test. They run in the simulated process `test`, which evaluates the file of the scenario again in
- * each run. They share the variables of that file with each other, but not with the code outside of the simulation.
+ * The functions of a test. They run in the simulated process `test`, which evaluates the `*.sim.*` module of the scenario
+ * again in each run. They share the variables of that module with each other, but not with the code outside of the simulation.
  */
 export interface TestFunctions<Settings = any> {
   /** Runs once the servers listen, before any fault. It must succeed. */
   readonly setup?: (context: TestContext<Settings>) => unknown;
   /**
-   * The steps of the clients, by name. The seed decides which steps run, when, and for which client. A step may fail because of a
-   * fault. A failed assertion is a violation.
+   * The steps of the clients, by name. The seed decides which steps run, when, and for which client. A step that throws is a
+   * violation, unless the error is a network error of `fetch` or comes from `attempt`. So is a step that never ends.
    */
   readonly workload?: Readonly<Record<string, Step<Settings>>>;
-  /** Runs when faults and workload are over. If it fails or hangs, it is tried again until the system counts as stuck. */
-  readonly finalCheck?: (context: TestContext<Settings>) => CheckResult | Promise<unknown>;
+  /** Runs when faults and workload are over. If it throws, returns false or hangs, it is tried again for `recoversWithin`. */
+  readonly finalCheck?: (context: TestContext<Settings>) => CheckResult | object;
 }
 
-/** A step of a workload. Its result is awaited. A `Response` with an error status counts as a failure. */
+/** A step of a workload. Its result is awaited, and then ignored. */
 export type Step<Settings = any> = (context: StepContext<Settings>) => unknown;
+
+/**
+ * Makes a call that a fault may cause to fail, and returns its result. A rejection is passed on. If it ends a step, the
+ * outcome of the step is unknown, which is not a violation. Keep assertions outside of `call`.
+ */
+export type Attempt = <Result>(call: () => Result) => Promise<Awaited<Result>>;
 
 /** The argument of `setup` and `finalCheck`. */
 export interface TestContext<Settings = any> {
   /** The result of the option `settings`. */
   readonly settings: Settings;
+  /** Wraps a call of any client other than `fetch`, such as `attempt(() => redis.get(id))`. */
+  readonly attempt: Attempt;
 }
 
 /** The argument of a step. It stays the same when the shrinker removes other steps. */
@@ -40,8 +48,10 @@ export interface StepContext<Settings = any> extends TestContext<Settings> {
 export interface TestDefinition {
   readonly scenario: string;
   readonly functions: TestFunctions;
-  /** Returns the stack trace of the call of `defineScenario`. */
-  readonly readStack: () => string;
+  /** The option `env`. */
+  readonly env: Readonly<Record<string, string>>;
+  /** The modules on the stack of the call of `defineScenario`, innermost first. */
+  readonly callers: readonly string[];
   /** Returns the file and line of that call. */
   readonly locate: () => string | undefined;
 }
@@ -50,8 +60,12 @@ export interface TestDefinition {
 export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'ports'> {
   /** Such as `queue:3000`. */
   readonly servers: readonly string[];
-  /** The start of the first fault, or null if the run has none. */
-  readonly faultsStartMicros: Micros | null;
+  /** The addresses that must answer with a status below 400 before the setup. */
+  readonly healthChecks: readonly string[];
+  /** The steps to which the rule `steps/succeed` applies. */
+  readonly mustSucceed: readonly string[];
+  /** Whether to count the statuses that each step gets. Steps do not overlap in such a run. */
+  readonly countsResponses: boolean;
   readonly faultsEndMicros: Micros;
   /** The time within which the final check must pass. */
   readonly patienceMicros: Micros;
@@ -67,6 +81,8 @@ export interface TestProgress {
   readonly checkingSinceMicros?: Micros;
   /** The longest time that each step has taken to succeed. */
   readonly stepMicros: Readonly<Record<string, Micros>>;
+  /** The steps that have started and not ended, oldest first. */
+  readonly openSteps: readonly { readonly name: string; readonly id: string }[];
   /** Says why the test has not passed yet. Null once it has. */
   readonly problem: string | null;
 }

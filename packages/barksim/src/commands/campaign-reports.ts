@@ -9,7 +9,7 @@ import {
   type CampaignVerdict,
   type SeedOptions,
 } from '@barksim/fuzzer';
-import { EXPOSED, type Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/sim-core';
 import { bugOf } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { unknownName, UsageError } from '../usage-error.ts';
@@ -21,6 +21,7 @@ import { textReporter } from '../output/campaign-text.ts';
 import { saveCodeCoverage } from '../output/code-coverage.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { checkWritable, describeFileError } from '../output/out-directory.ts';
+import { findUnseen } from '../output/remarks-text.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
 import { DETAILS_OPTION, JSON_OPTION } from './shared-options.ts';
 
@@ -78,13 +79,14 @@ export class CampaignReports {
   /** Returns the exit status of the campaign. */
   report(
     scenario: Scenario,
-    campaign: Omit<CampaignReport, 'bug' | 'uncovered' | 'codeCoverage' | 'showsDetails'>,
+    campaign: Omit<CampaignReport, 'bug' | 'uncovered' | 'unseen' | 'codeCoverage' | 'showsDetails'>,
   ): ExitStatus {
     const { result, options } = campaign;
     const report: CampaignReport = {
       ...campaign,
       bug: bugOf(scenario, options.bug),
       uncovered: uncoveredNames(scenario, options, result),
+      unseen: findUnseen(scenario, result),
       codeCoverage: result.codeCoverage && saveCodeCoverage(scenario.name, result.codeCoverage),
       showsDetails: this.#showsDetails,
     };
@@ -145,9 +147,7 @@ function prepareFile(file: string): void {
 /** Empty for a planted bug: it ends runs early, so missing coverage means nothing. */
 function uncoveredNames(scenario: Scenario, { bug }: SeedOptions, { coverage }: CampaignResult): string[] {
   if (bug !== undefined) return [];
-  // A rule reports values that are not exposed.
-  const expected = scenario.expectedCoverage.filter((name) => !name.startsWith(EXPOSED));
-  return expected.filter((name) => (coverage[name] ?? coverage[`fault/${name}`] ?? 0) === 0);
+  return scenario.expectedCoverage.filter((name) => (coverage[name] ?? coverage[`fault/${name}`] ?? 0) === 0);
 }
 
 const STATUS: Readonly<Record<CampaignVerdict, ExitStatus>> = {

@@ -9,6 +9,7 @@ import {
   findRecordedFailures,
   firstSeeds,
   identifyCampaign,
+  keyOfFailure,
   SEED_LIMIT_MILLIS,
   seedsOfShard,
   writeAtomically,
@@ -21,10 +22,10 @@ import {
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../input/option-values.ts';
 import { replayRecordedFile } from '../input/recorded-file.ts';
-import { failuresByProperty, type CampaignReport, type RecordedFailure } from '../output/campaign-report.ts';
+import { failuresByTitle, type CampaignReport, type RecordedFailure } from '../output/campaign-report.ts';
 import { checkCodeCoverage } from '../output/code-coverage.ts';
 import { checkOutDirectory, describeFileError, saveFailure } from '../output/out-directory.ts';
-import { SHOWN_PER_PROPERTY } from '../output/campaign-text.ts';
+import { SHOWN_PER_TITLE } from '../output/campaign-text.ts';
 import { pageFileOf, renderFailurePage } from '../output/failure-page.ts';
 import { createProgress, withProgress, withRunProgress } from '../output/progress.ts';
 import { printError, printHarnessError } from '../output/terminal.ts';
@@ -180,9 +181,9 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignRe
   const { terminal, scenario, workers, catalogUrl, args, signal } = plan;
   const { shard, time: timeBudgetMillis } = args;
   const seeds = shard === undefined ? plan.seeds : seedsOfShard(plan.seeds, shard);
-  const save = ({ seed, failure }: CampaignFailure): void => {
-    const file = failure === undefined ? undefined : saveFailure(terminal, plan.out, failure);
-    if (file !== undefined) files.set(seed, file);
+  const save = (found: CampaignFailure): void => {
+    const file = found.failure && saveFailure(terminal, plan.out, found.failure);
+    if (file !== undefined) files.set(keyOfFailure(found), file);
   };
   return withProgress(createProgress(terminal, { seeds: seeds.count, timeBudgetMillis }), (onProgress) =>
     runCampaign({
@@ -219,16 +220,21 @@ async function shrinkFirstFailures(
   if (!args.shrink || result.endedBy === 'interrupted' || result.nondeterministic.length > 0)
     return { failures: result.failures, smallFiles };
   const known = recorded.map(({ failure }) => failure?.violation.property);
-  for (const [{ seed, property, failure }] of failuresByProperty(result).values()) {
-    const file = files.get(seed);
+  for (const [first] of failuresByTitle(result)) {
+    const [{ property, failure }, key] = [first, keyOfFailure(first)];
+    const file = files.get(key);
     if (failure === undefined || file === undefined || signal.aborted || known.includes(property)) continue;
+    known.push(property);
     const small = await shrinkWithProgress(terminal, scenario, failure, { signal });
     const smallFile = small && saveShrunk(terminal, file, small);
     if (smallFile === undefined) continue;
-    shrunk.set(seed, small as Failure);
-    smallFiles.set(seed, smallFile);
+    shrunk.set(key, small as Failure);
+    smallFiles.set(key, smallFile);
   }
-  const failures = result.failures.map((each) => ({ ...each, failure: shrunk.get(each.seed) ?? each.failure }));
+  const failures = result.failures.map((each) => ({
+    ...each,
+    failure: shrunk.get(keyOfFailure(each)) ?? each.failure,
+  }));
   return { failures, smallFiles };
 }
 
@@ -240,12 +246,12 @@ async function writePages(
   smallFiles: ReadonlyMap<string, string>,
 ): Promise<void> {
   const { terminal } = plan;
-  const named = [...failuresByProperty(result).values()].flatMap((failures) => failures.slice(0, SHOWN_PER_PROPERTY));
-  for (const { seed } of named) {
-    const file = files.get(seed);
+  const named = failuresByTitle(result).flatMap((failures) => failures.slice(0, SHOWN_PER_TITLE));
+  for (const key of named.map(keyOfFailure)) {
+    const file = files.get(key);
     if (file === undefined || plan.signal.aborted) continue;
     try {
-      const shown = [smallFiles.get(seed) ?? [], file].flat() as [string];
+      const shown = [smallFiles.get(key) ?? [], file].flat() as [string];
       writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown));
     } catch (error) {
       printError(terminal, printable(`barksim: cannot write a page beside ${file}: ${describeError(error)}`));

@@ -37,6 +37,13 @@ export const PROGRAM_OPTIONS = {
     nargs: 1,
     describe: 'Variable of all processes, such as PEERS=n1,n2. Can be repeated',
   },
+  stub: {
+    group,
+    type: 'string',
+    array: true,
+    nargs: 1,
+    describe: 'Host that faults never stop, such as a client. Can be repeated',
+  },
   faults: {
     group,
     coerce: asFaultKinds,
@@ -136,11 +143,11 @@ function withHostName(word: string): string {
   return word.includes('=') ? word : `${path.parse(word).name}=${word}`;
 }
 
-function programsOf(words: readonly string[], { env, faults, duration, disable }: ProgramArguments): Programs {
+function programsOf(words: readonly string[], { env, stub, faults, duration, disable }: ProgramArguments): Programs {
   const invalid = env?.find((definition) => definition.indexOf('=') < 1);
   if (invalid !== undefined) throw new UsageError(`invalid --env ${JSON.stringify(invalid)}: expected NAME=VALUE`);
   // In a printed command, a single file must not look like a scenario.
-  return { files: words.length === 1 ? words.map(withHostName) : words, env, faults, duration, disable };
+  return { files: words.length === 1 ? words.map(withHostName) : words, env, stub, faults, duration, disable };
 }
 
 async function withNamed(
@@ -157,7 +164,7 @@ async function withNamed(
     };
   refuseOptions(
     args,
-    ['env', 'faults', 'duration', 'disable'],
+    ['env', 'stub', 'faults', 'duration', 'disable'],
     'is only for program files: a scenario has its own value',
   );
   if (named === undefined || !isSourceFile(named) || (await isInProject(catalog.directory, named)))

@@ -31,7 +31,7 @@ import { withRunProgress } from '../output/progress.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
-import { describeRun } from '../output/run-text.ts';
+import { describeOtherViolations, describeRun } from '../output/run-text.ts';
 import { describeUnexpected, unexpectedProperties } from '../output/unexpected-text.ts';
 import { defineCommand } from './command.ts';
 import { runLimited, type LimitedRun } from './limited-run.ts';
@@ -159,7 +159,12 @@ function examine(terminal: Terminal, plan: RunPlan, report: RunReport, wallMilli
     const divergence = isMismatch ? findDivergence(scenario, seed, options) : undefined;
     return { report, wallMillis, gaps, failure: undefined, file: undefined, divergence };
   }
-  const { failure: found, divergence } = examineFailure(scenario, seed, options, firstRunOf(scenario, report, options));
+  const { failure: found, divergence } = examineFailure(
+    scenario,
+    seed,
+    options,
+    firstRunOf(scenario, report, options, report.violations[0]!),
+  );
   const failure = found && withStory(scenario, found);
   return { report, wallMillis, gaps: [], failure, file: failure && saveFailure(terminal, out, failure), divergence };
 }
@@ -183,6 +188,7 @@ function printOutcome(terminal: Terminal, plan: RunPlan, outcome: RunOutcome): v
   const reproduce = file === undefined ? runLine(terminal, scenario.name, seed, options) : replayLine(terminal, file);
   const describe = payloadDescriberOf(scenario, failure);
   print(terminal, describeFailure(failure, reproduce, { ...terminal, events: shownEvents, describe }));
+  for (const text of describeOtherViolations(terminal, report.violations.slice(1))) print(terminal, `\n${text}`);
   const unexpected = describeUnexpected(terminal, bugOf(scenario, options.bug), report.violations);
   if (unexpected !== '') print(terminal, unexpected);
 }
@@ -194,6 +200,7 @@ function asJson(plan: RunPlan, outcome: RunOutcome): object {
     ...identity(plan),
     verdict: divergence === undefined ? verdictOfRun(outcome) : 'nondeterministic',
     violations,
+    remarks: report.remarks,
     inconclusive,
     events,
     simulatedMicros,

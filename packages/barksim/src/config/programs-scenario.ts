@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
-import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { nodeProcess, stub, type NodeProcess } from '@barksim/processes';
 import { RULES, SECOND, type DisabledRule, type Scenario } from '@barksim/sim-core';
 import { unknownName, UsageError } from '../usage-error.ts';
 import { PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';
@@ -10,8 +10,19 @@ import { PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';
 const DEFAULT_DURATION = 10 * SECOND;
 
 /** Throws UsageError if a file is missing, or if a name is invalid. */
-export function createProgramsScenario({ files, env = [], faults, duration, disable = [] }: Programs): Scenario {
+export function createProgramsScenario({
+  files,
+  env = [],
+  faults,
+  duration,
+  disable = [],
+  stub: stubs = [],
+}: Programs): Scenario {
   const nodes = readProcesses(files, Object.fromEntries(env.map(splitVariable)));
+  for (const host of stubs) {
+    if (!Object.hasOwn(nodes, host)) throw unknownName('host in --stub', host, Object.keys(nodes));
+    nodes[host] = stub(nodes[host]!);
+  }
   return defineScenario({
     name: PROGRAMS_PREFIX + Object.keys(nodes).join('-'),
     nodes,

@@ -10,6 +10,8 @@ export interface Programs {
   readonly faults: readonly FaultKind[] | undefined;
   readonly duration: Micros | undefined;
   readonly disable: readonly string[] | undefined;
+  /** The hosts that are stubs. */
+  readonly stub: readonly string[] | undefined;
 }
 
 /** The name of their scenario starts with this. The rest is only a label: it never says which files to run. */
@@ -21,12 +23,13 @@ export function splitVariable(definition: string): [name: string, value: string]
 }
 
 /** Returns the arguments of a command that runs these programs again. Credentials are masked. */
-export function wordsOfPrograms({ files, env = [], faults, duration, disable = [] }: Programs): string[] {
+export function wordsOfPrograms({ files, env = [], faults, duration, disable = [], stub = [] }: Programs): string[] {
   return [
     ...files,
     ...env.map(splitVariable).flatMap(([name, value]) => ['--env', `${name}=${maskVariable(name, value)}`]),
     ...(faults === undefined ? [] : ['--faults', faults.join(',') || 'none']),
     ...(duration === undefined ? [] : ['--duration', formatDuration(duration)]),
+    ...stub.flatMap((host) => ['--stub', host]),
     ...disable.flatMap((rule) => ['--disable', rule]),
   ];
 }

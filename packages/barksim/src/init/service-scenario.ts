@@ -30,7 +30,6 @@ export function serviceScenario(service: Service, isTypeScript: boolean): string
     `async function request(${parameters}) {`,
     "  const options = { method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(data) };",
     `  const response = await fetch(\`http://service:${port}\${path}\`, options);`,
-    '  assert(response.status < 500, `${method} ${path} has status ${response.status}`);',
     '  return { status: response.status, text: await response.text() };',
     '}',
     '',
@@ -41,7 +40,8 @@ export function serviceScenario(service: Service, isTypeScript: boolean): string
       ? []
       : ['  // The service calls servers that are not in `nodes` yet.', `  disable: ${literal(unmetRules)},`]),
     '',
-    '  // Several clients run these steps, while the service crashes and its network fails. A step may fail because of that.',
+    '  // Several clients run these steps, while the service crashes and its network fails. A step fails the test if it',
+    '  // throws, except for a network error of fetch. Expect status 5xx while faults happen, and assert on the other responses.',
     '  workload: {',
     ...routes.map((route) => `    ${literal(route)}: ${stepText(route)},`),
     ...failing.map(([route, status]) => `    // Has status ${status} without the right data: ${route}`),
@@ -49,7 +49,8 @@ export function serviceScenario(service: Service, isTypeScript: boolean): string
     '',
     '  // Runs when the faults are over. Assert here what your service promises, such as that it keeps what it has accepted.',
     '  async finalCheck() {',
-    `    await ${callText(last, '1', "{ id: 'last' }")};`,
+    `    const { status } = await ${callText(last, '1', "{ id: 'last' }")};`,
+    '    assert.ok(status < 500, `the service still answers with status ${status}`);',
     '  },',
     '});\n',
   ].join('\n');

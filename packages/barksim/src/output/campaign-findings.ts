@@ -1,12 +1,13 @@
 /** The findings of a campaign, for reports that CI services show: violated properties, and whatever makes it fail. */
 import { describeFailure, printable, storyInLines } from '@barksim/debugger';
-import type { CampaignFailure } from '@barksim/fuzzer';
-import type { Failure } from '@barksim/sim-core';
+import { countFailedSeeds } from '@barksim/fuzzer';
+import { titleOf, type Failure } from '@barksim/sim-core';
 import {
-  failuresByProperty,
+  failuresByTitle,
   gapsLine,
   reproduceLine,
   type CampaignReport,
+  type FailureGroup,
   type RecordedFailure,
 } from './campaign-report.ts';
 import { brokenSeedLine, replayLine, runLine } from './command-lines.ts';
@@ -15,7 +16,7 @@ import type { Terminal } from './terminal.ts';
 
 export interface CampaignFinding {
   readonly kind: 'violation' | 'error' | 'inconclusive';
-  /** The violated property, or the kind of the problem. */
+  /** The title of the violation, or the kind of the problem. */
   readonly name: string;
   /** One line. */
   readonly summary: string;
@@ -27,7 +28,7 @@ export interface CampaignFinding {
   readonly story?: readonly string[];
 }
 
-/** Nondeterminism comes first. Violations follow: those of recorded failures, and then one for each property. */
+/** Nondeterminism comes first. Violations follow: those of recorded failures, and then one for each title. */
 export function findingsOf(terminal: Terminal, report: CampaignReport): CampaignFinding[] {
   const { result, options } = report;
   const { scenario, broken, nondeterministic, undecided, seedsRun } = result;
@@ -44,7 +45,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
   }
   findings.push(
     ...report.recorded.flatMap((recorded) => recurrence(terminal, recorded)),
-    ...[...failuresByProperty(result).values()].map((failures) => violation(terminal, report, failures)),
+    ...failuresByTitle(result).map((failures) => violation(terminal, report, failures)),
   );
   if (broken !== undefined) {
     const command = brokenSeedLine(terminal, scenario, broken, options);
@@ -65,34 +66,30 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
 
 function recurrence(terminal: Terminal, { file, failure }: RecordedFailure): CampaignFinding[] {
   if (failure === undefined) return [];
-  const { property, expected, seen } = failure.violation;
+  const { expected, seen } = failure.violation;
   const command = replayLine(terminal, file);
   const summary = printable(`the failure in ${file} is not fixed: expected ${expected}; seen ${seen}`);
   const details = describeFailure(failure, command);
-  return [{ kind: 'violation', name: property, summary, details, command, ...storyOf(failure) }];
+  return [{ kind: 'violation', name: titleOf(failure.violation), summary, details, command, ...storyOf(failure) }];
 }
 
-function violation(
-  terminal: Terminal,
-  report: CampaignReport,
-  failures: readonly [CampaignFailure, ...CampaignFailure[]],
-): CampaignFinding {
-  const [{ seed, property, failure }] = failures;
+function violation(terminal: Terminal, report: CampaignReport, failures: FailureGroup): CampaignFinding {
+  const [{ seed, title, failure }] = failures;
   const { scenario, seedsRun } = report.result;
   const command = runLine(terminal, scenario, seed, {
     ...report.options,
     ...(failure?.options.strict === true ? { strict: true } : {}),
   });
-  const count = `${grouped(failures.length)} of ${counted(seedsRun, 'seed')} failed`;
+  const count = `${grouped(countFailedSeeds(failures))} of ${counted(seedsRun, 'seed')} failed`;
   // A nondeterministic seed may not fail again.
   if (failure === undefined)
-    return { kind: 'violation', name: property, summary: count, details: `Reproduce: ${command}`, command };
+    return { kind: 'violation', name: title, summary: count, details: `Reproduce: ${command}`, command };
   const { expected, seen } = failure.violation;
   return {
     kind: 'violation',
-    name: property,
+    name: title,
     summary: printable(`${count}: expected ${expected}; seen ${seen}`),
-    details: describeFailure(failure, reproduceLine(terminal, report, seed)),
+    details: describeFailure(failure, reproduceLine(terminal, report, failures[0])),
     command,
     ...storyOf(failure),
   };

@@ -1,13 +1,13 @@
 /** Reports a campaign as one JSON object. */
 import { storyInLines } from '@barksim/debugger';
-import { verdictOf } from '@barksim/fuzzer';
+import { keyOfFailure, verdictOf } from '@barksim/fuzzer';
 import type { CampaignReporter } from './campaign-report.ts';
 import { runLine } from './command-lines.ts';
 import { unexpectedProperties } from './unexpected-text.ts';
 
 export const jsonReporter: CampaignReporter = {
   isDocument: true,
-  report({ result, recorded, files, smallFiles, options, bug, workers, uncovered, codeCoverage }, terminal) {
+  report({ result, recorded, files, smallFiles, options, bug, workers, uncovered, unseen, codeCoverage }, terminal) {
     const { failures, events, wallMillis } = result;
     return JSON.stringify({
       scenario: result.scenario,
@@ -15,14 +15,17 @@ export const jsonReporter: CampaignReporter = {
       verdict: verdictOf(result),
       seedsRun: result.seedsRun,
       recorded: recorded.map(({ file, failure }) => ({ file, property: failure?.violation.property ?? null })),
-      failures: failures.map(({ seed, property, failure }) => ({
+      failures: failures.map(({ seed, property, title, failure }) => ({
         seed,
         property,
+        title,
         command: runLine(terminal, result.scenario, seed, options),
-        file: files.get(seed) ?? null,
-        smallFile: smallFiles.get(seed) ?? null,
+        file: files.get(keyOfFailure({ seed, title })) ?? null,
+        smallFile: smallFiles.get(keyOfFailure({ seed, title })) ?? null,
         story: failure?.story === undefined ? null : storyInLines(failure.story),
       })),
+      remarks: result.remarks,
+      acceptedButUnseen: unseen,
       undecided: result.undecided,
       error: result.broken ?? null,
       nondeterministic: result.nondeterministic,

@@ -1,6 +1,6 @@
 /**
  * Reports a campaign as JUnit XML, which most CI services read. The schema is that of Jenkins (`junit-10.xsd`). There is
- * one test case for each violated property, and one for the campaign, which fails if the campaign was not complete.
+ * one test case for each finding, and one for the campaign, which fails if the campaign was not complete.
  */
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';

@@ -1,5 +1,5 @@
 /** The result of a campaign, and the interface of the formats that report it. */
-import type { CampaignFailure, CampaignResult, SeedOptions } from '@barksim/fuzzer';
+import { keyOfFailure, type CampaignFailure, type CampaignResult, type SeedOptions } from '@barksim/fuzzer';
 import { NO_FAULTS, type Failure, type PlantedBug } from '@barksim/sim-core';
 import type { CodeCoverageReport } from './code-coverage.ts';
 import { replayLine, runLine } from './command-lines.ts';
@@ -16,15 +16,17 @@ export interface RecordedFailure {
 export interface CampaignReport {
   readonly result: CampaignResult;
   readonly recorded: readonly RecordedFailure[];
-  /** Failure files by seed. */
+  /** Failure files by `keyOfFailure`. */
   readonly files: ReadonlyMap<string, string>;
-  /** Files of the failures that were shrunk, by the seed that found them. */
+  /** Files of the failures that were shrunk, by the same key. */
   readonly smallFiles: ReadonlyMap<string, string>;
   readonly options: SeedOptions;
   readonly bug: PlantedBug | undefined;
   readonly workers: number;
   /** Coverage that the scenario expects and the campaign did not reach. */
   readonly uncovered: readonly string[];
+  /** The titles that the scenario accepts, and that no seed had. */
+  readonly unseen: readonly string[];
   /** Undefined without `--coverage`. */
   readonly codeCoverage: CodeCoverageReport | undefined;
   /** Whether the text has the tables of faults and coverage. */
@@ -41,25 +43,29 @@ export interface CampaignReporter {
   reportError?(scenario: string, message: string): string;
 }
 
-/** Returns the failures by violated property, in the order of their first seeds. */
-export function failuresByProperty({ failures }: CampaignResult): Map<string, [CampaignFailure, ...CampaignFailure[]]> {
-  const groups = new Map<string, [CampaignFailure, ...CampaignFailure[]]>();
+/** The seeds that have one finding. */
+export type FailureGroup = [CampaignFailure, ...CampaignFailure[]];
+
+/** Returns the failures by title: the checks of the scenario first, and otherwise in the order of their first seeds. */
+export function failuresByTitle({ failures }: CampaignResult): FailureGroup[] {
+  const groups = new Map<string, FailureGroup>();
   for (const failure of failures) {
-    const group = groups.get(failure.property);
-    if (group === undefined) groups.set(failure.property, [failure]);
+    const group = groups.get(failure.title);
+    if (group === undefined) groups.set(failure.title, [failure]);
     else group.push(failure);
   }
-  return groups;
+  const rankOf = ([{ property, title }]: FailureGroup): number => (property === title ? 0 : 1);
+  return [...groups.values()].sort((left, right) => rankOf(left) - rankOf(right));
 }
 
 /** Returns the command that runs a failure again: from its smallest file, if there is one. */
 export function reproduceLine(
   terminal: Terminal,
   { result, files, smallFiles, options }: CampaignReport,
-  seed: string,
+  failure: CampaignFailure,
 ): string {
-  const file = smallFiles.get(seed) ?? files.get(seed);
-  return file === undefined ? runLine(terminal, result.scenario, seed, options) : replayLine(terminal, file);
+  const file = smallFiles.get(keyOfFailure(failure)) ?? files.get(keyOfFailure(failure));
+  return file === undefined ? runLine(terminal, result.scenario, failure.seed, options) : replayLine(terminal, file);
 }
 
 /** Returns the command that shows the gaps again, if they are those of a single run. */

@@ -1,24 +1,27 @@
-/** Reports a campaign as text: the first failure, figures, what was tested, and all failures by property. */
-import { describeFailure, wrapped } from '@barksim/debugger';
-import { DEPENDENCE_IN_WORDS, type CampaignFailure, type CampaignResult } from '@barksim/fuzzer';
+/** Reports a campaign as text: the first failure, figures, what was tested, and all failures by title. */
+import { describeFailure, printable, wrapped } from '@barksim/debugger';
+import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, type CampaignResult } from '@barksim/fuzzer';
+import { titleOf } from '@barksim/sim-core';
 import {
-  failuresByProperty,
+  failuresByTitle,
   gapsLine,
   reproduceLine,
   type CampaignReport,
   type CampaignReporter,
+  type FailureGroup,
 } from './campaign-report.ts';
 import { describeCodeCoverage } from './code-coverage.ts';
 import { brokenSeedLine, replayLine, shrinkFurtherLines } from './command-lines.ts';
 import { describeDivergence } from './divergence-text.ts';
 import { faultTable, withoutFaults } from './fault-table.ts';
 import { counted, grouped, rate, span } from './numbers.ts';
+import { describeRemarks } from './remarks-text.ts';
 import { alignedRows, coverageTable } from './tables.ts';
 import type { Terminal } from './terminal.ts';
 import { describeFirstRun, describeGaps, describeTested } from './tested-text.ts';
 import { describeUnexpected } from './unexpected-text.ts';
 
-export const SHOWN_PER_PROPERTY = 3;
+export const SHOWN_PER_TITLE = 3;
 
 export const textReporter: CampaignReporter = {
   isDocument: false,
@@ -33,6 +36,7 @@ export const textReporter: CampaignReporter = {
       ...whatWasTested(terminal, report),
       codeCoverage === undefined ? '' : describeCodeCoverage(terminal, codeCoverage, showsDetails),
       ...failureGroups(terminal, report),
+      ...describeRemarks(terminal, result.remarks, report.unseen),
       describeUnexpected(terminal, bug, result.failures),
       inconclusiveSeeds(terminal, report),
       diagnosis(terminal, result),
@@ -91,8 +95,10 @@ function describeVerdict(style: Terminal['style'], result: CampaignResult): stri
   const seeds = counted(result.seedsRun, 'seed');
   if (nondeterministic.length > 0)
     return style.bad(`two runs differ for ${grouped(nondeterministic.length)} of ${seeds}`);
-  if (result.endedBy === 'first-run') return style.bad(describeFirstRun(result));
-  if (failures.length > 0) return style.bad(`${grouped(failures.length)} of ${seeds} failed`);
+  const failed = countFailedSeeds(failures);
+  if (result.endedBy === 'first-run' || (failed === 0 && failures.length > 0))
+    return style.bad(describeFirstRun(result));
+  if (failed > 0) return style.bad(`${grouped(failed)} of ${seeds} failed`);
   if (broken !== undefined) return style.bad(`stopped at seed ${broken.seed}, after ${seeds}`);
   if (result.gaps.length > 0 || result.undecided.length > 0) return style.bad(`${seeds}, inconclusive`);
   return result.seedsRun === 0 ? style.bad('no seed has run') : style.strong(`${seeds}, no failures`);
@@ -102,18 +108,22 @@ function firstFailure(terminal: Terminal, report: CampaignReport): string {
   const recorded = report.recorded.find(({ failure }) => failure !== undefined);
   if (recorded?.failure !== undefined)
     return describeFailure(recorded.failure, replayLine(terminal, recorded.file), terminal);
-  const first = report.result.failures.find((failure) => failure.failure !== undefined);
+  const first = failuresByTitle(report.result)
+    .flat()
+    .find(({ failure }) => failure !== undefined);
   if (first?.failure === undefined) return '';
-  const file = report.files.get(first.seed);
+  const file = report.files.get(keyOfFailure(first));
   return [
-    describeFailure(first.failure, reproduceLine(terminal, report, first.seed), terminal),
+    describeFailure(first.failure, reproduceLine(terminal, report, first), terminal),
     ...(file === undefined ? [] : shrinkFurtherLines(terminal, file, first.failure)),
   ].join('\n');
 }
 
 function recordedFailures({ style }: Terminal, { recorded }: CampaignReport): string {
   if (recorded.length === 0) return '';
-  const rows = recorded.flatMap(({ file, failure }) => (failure ? [[failure.violation.property, file]] : []));
+  const rows = recorded.flatMap(({ file, failure }) =>
+    failure ? [[printable(titleOf(failure.violation)), file]] : [],
+  );
   const title = style.strong('Recorded failures');
   if (rows.length === 0) return `${title}: ${recorded.length} fixed`;
   return `${title}: ${style.bad(`${rows.length} of ${recorded.length} not fixed`)}\n${alignedRows(rows)}`;
@@ -123,36 +133,48 @@ function failureGroups(terminal: Terminal, report: CampaignReport): string[] {
   const { failures } = report.result;
   const isFirst = report.recorded.every(({ failure }) => failure === undefined);
   // A single failure has already been reported in full.
-  if (isFirst && failures.length === 1 && failures[0]?.failure !== undefined) return [];
-  return [...failuresByProperty(report.result)].map(([property, group]) =>
-    describeGroup(terminal, report, property, group),
-  );
+  const isReported = isFirst && failures.length === 1 && failures[0]?.failure !== undefined;
+  const groups = isReported ? [] : failuresByTitle(report.result);
+  const advice =
+    "If you can live with a finding, give its title and your reason to the scenario: accept: { 'title': 'reason' }";
+  return [
+    ...groups.map((group, place) => describeGroup(terminal, report, group, isFirst && place === 0)),
+    failures.some(({ property, title }) => property !== title)
+      ? terminal.style.faint(wrapped(advice, terminal.width))
+      : '',
+  ];
 }
 
+/** `isReported`: whether its first failure has been shown in full. */
 function describeGroup(
   terminal: Terminal,
   report: CampaignReport,
-  property: string,
-  failures: readonly CampaignFailure[],
+  failures: FailureGroup,
+  isReported: boolean,
 ): string {
-  const { files } = report;
-  const shown = failures.slice(0, SHOWN_PER_PROPERTY);
-  const rows = shown.map(({ seed, eventIndex }) => [
-    `seed ${seed}`,
-    `event ${grouped(eventIndex)}`,
-    files.get(seed) ?? '',
+  const { style, width } = terminal;
+  const [first] = failures;
+  const shown = failures.slice(0, SHOWN_PER_TITLE);
+  const rows = shown.map((each) => [
+    `seed ${each.seed}`,
+    `event ${grouped(each.eventIndex)}`,
+    report.files.get(keyOfFailure(each)) ?? '',
   ]);
-  const lines = [`${terminal.style.bad(property)}: ${counted(failures.length, 'seed')}`, alignedRows(rows)];
-  if (failures.length > shown.length) lines.push(`  and ${counted(failures.length - shown.length, 'more seed')}`);
-  const [first] = shown as [CampaignFailure];
-  return [...lines, `  ${terminal.style.strong('Replay:')} ${reproduceLine(terminal, report, first.seed)}`].join('\n');
+  const [seen] = first.failure?.violation.seen.split('\n') ?? [];
+  return [
+    `${style.bad(printable(first.title))}${first.title === first.property ? ':' : ','} ${counted(failures.length, 'seed')}`,
+    ...(isReported || seen === undefined ? [] : [wrapped(printable(seen), width, '  ', '  ')]),
+    alignedRows(rows),
+    ...(failures.length > shown.length ? [`  and ${counted(failures.length - shown.length, 'more seed')}`] : []),
+    `  ${style.strong('Replay:')} ${reproduceLine(terminal, report, first)}`,
+  ].join('\n');
 }
 
 function inconclusiveSeeds({ width, style }: Terminal, { result }: CampaignReport): string {
   const { undecided: seeds } = result;
   if (seeds.length === 0) return '';
   const shown = seeds
-    .slice(0, SHOWN_PER_PROPERTY)
+    .slice(0, SHOWN_PER_TITLE)
     .map(({ seed, reasons }) => wrapped(`seed ${seed}: ${reasons.join('; ')}`, width, '  ', '    '));
   return [`${style.strong('Inconclusive')}: ${counted(seeds.length, 'seed')}`, ...shown].join('\n');
 }

@@ -1,7 +1,7 @@
 /** Describes the replay of a failure, as text and as JSON. */
 import { describeFailure, printable, storyInLines, wrapped, type ReportOptions } from '@barksim/debugger';
 import { OTHER_SEEDS, type Replay, type ReplayOutcome } from '@barksim/fuzzer';
-import type { Failure } from '@barksim/sim-core';
+import { titleOf, type Failure } from '@barksim/sim-core';
 import { replayLine } from './command-lines.ts';
 import { grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
@@ -47,7 +47,7 @@ function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay
 }
 
 function verdictOf({ recorded, replay, other }: ReplayReport): string {
-  const { property, eventIndex } = recorded.violation;
+  const [property, { eventIndex }] = [titleOf(recorded.violation), recorded.violation];
   const { outcome, report, isSameRun } = replay;
   const [found] = report.violations;
   if (other !== undefined)
@@ -60,7 +60,7 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
         ? 'Reproduced: same violation, same event, same fingerprint.'
         : 'Reproduced: the same property fails at the same event, but the run has changed.';
     case 'different':
-      return `Another property fails: ${found!.property} instead of ${property}.`;
+      return `Another property fails: ${titleOf(found!)} instead of ${property}.`;
     case 'inconclusive':
       return `Inconclusive: ${property} does not fail, but a check could not be decided: ${report.inconclusive.join('; ')}`;
     case 'nondeterministic':

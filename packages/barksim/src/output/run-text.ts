@@ -1,8 +1,9 @@
-/** The text output of `barksim run`, except for violations. */
-import { wrapped } from '@barksim/debugger';
+/** The text output of `barksim run`, except for the first violation. */
+import { printable, wrapped } from '@barksim/debugger';
 import type { Gap } from '@barksim/fuzzer';
-import { formatMicros, type RunReport } from '@barksim/sim-core';
+import { formatMicros, titleOf, type ReportedViolation, type RunReport } from '@barksim/sim-core';
 import { grouped, span } from './numbers.ts';
+import { describeRemarks } from './remarks-text.ts';
 import { coverageTable } from './tables.ts';
 import type { Terminal } from './terminal.ts';
 import { describeGaps, describeTested } from './tested-text.ts';
@@ -36,6 +37,20 @@ export function describeRun(
     ...(gaps.length === 0 ? [] : ['', describeGaps(terminal, gaps)]),
     '',
     describeTested(terminal, report),
+    ...describeRemarks(terminal, report.remarks).flatMap((text) => ['', text]),
     ...(showsDetails ? ['', style.strong('Coverage'), coverageTable(coverage, width)] : []),
   ].join('\n');
+}
+
+/** Lists the violations of a run that its report does not show in full. Returns no paragraph if there are none. */
+export function describeOtherViolations(
+  { style, width }: Pick<Terminal, 'style' | 'width'>,
+  others: readonly ReportedViolation[],
+): string[] {
+  return others.map((violation) =>
+    [
+      `${style.bad('Also')} ${printable(titleOf(violation))}`,
+      wrapped(printable(violation.seen), width, '  ', '  '),
+    ].join('\n'),
+  );
 }

@@ -1,15 +1,9 @@
 /** Says what runs have tested, and what they have not. */
 import { printable, wrapped } from '@barksim/debugger';
-import {
-  describeOutcomes,
-  outcomesOfOperations,
-  outcomesOfSteps,
-  totalActivity,
-  type CampaignResult,
-  type Gap,
-} from '@barksim/fuzzer';
-import { FAULT_KINDS, RECOVERED, REFUSED, RULES, type Counts, type NodeActivity, type Tested } from '@barksim/sim-core';
+import { describeOutcomes, outcomesOfOperations, totalActivity, type CampaignResult, type Gap } from '@barksim/fuzzer';
+import { FAULT_KINDS, RECOVERED, REFUSED, type Counts, type NodeActivity, type Tested } from '@barksim/sim-core';
 import { counted, grouped } from './numbers.ts';
+import { describeUnknownSteps } from './remarks-text.ts';
 import { alignedRows } from './tables.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -23,7 +17,8 @@ interface Result {
 }
 
 /** Returns boots and requests by node, how often each check ran, and the number of faults. */
-export function describeTested({ style, width }: Terminal, { tested: { nodes, checks }, coverage }: Result): string {
+export function describeTested({ style, width }: Terminal, { tested, coverage }: Result): string {
+  const { nodes, checks, steps } = tested;
   const nodeRows = Object.entries(nodes).flatMap(([group, members]) => {
     const named = Object.entries(members).sort(byName);
     if (named.length <= MAX_LISTED_NODES) return named.flatMap(([name, activity]) => rowsOf(name, activity));
@@ -32,9 +27,9 @@ export function describeTested({ style, width }: Terminal, { tested: { nodes, ch
   const checkRows = Object.entries(checks)
     .sort(byName)
     .map(([name, count]) => [printable(name), grouped(count)]);
-  const stepRows = [...outcomesOfSteps(coverage)]
+  const stepRows = Object.entries(steps)
     .sort(byName)
-    .map(([step, outcomes]) => [printable(step), describeOutcomes(outcomes)]);
+    .map(([step, { outcomes = {} }]) => [printable(step), describeOutcomes(outcomes)]);
   const notes = [describeFaults(coverage), ...describeRecoveries(coverage), ...describeRefusals(coverage)];
   return [
     style.strong('Tested'),
@@ -44,6 +39,7 @@ export function describeTested({ style, width }: Terminal, { tested: { nodes, ch
     checkRows.length === 0 ? '  no checks' : alignedRows([['check', 'runs'], ...checkRows], [1]),
     '',
     ...notes.map((line) => wrapped(line, width, '  ', '    ')),
+    ...describeUnknownSteps({ style, width }, tested).flatMap((text) => ['', text]),
   ].join('\n');
 }
 
@@ -59,8 +55,7 @@ function describeRecoveries(coverage: Counts): string[] {
   const checks = new Map<string, { runs: number; seconds: number }>();
   for (const [name, count] of Object.entries(coverage)) {
     const [, seconds, check] = (name.startsWith(RECOVERED) && /^\w+\/(\d+)s\/(.*)/s.exec(name)) || [];
-    // A built-in rule waits for every long poll and every pool.
-    if (check === undefined || (RULES as readonly string[]).includes(check)) continue;
+    if (check === undefined) continue;
     const before = checks.get(check) ?? { runs: 0, seconds: 0 };
     checks.set(check, { runs: before.runs + count, seconds: Math.max(before.seconds, Number(seconds)) });
   }

@@ -13,6 +13,8 @@ import {
 import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
+import { describeRemarks, describeUnknownSteps, findUnseen } from '../output/remarks-text.ts';
+import { describeOtherViolations } from '../output/run-text.ts';
 import { describeFirstRun, describeGaps } from '../output/tested-text.ts';
 import { runCampaign } from '../runs.ts';
 import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
@@ -21,6 +23,8 @@ import { explainUsage, SimulationError } from './simulation-error.ts';
 
 /** Maximum number of undecided seeds in a message. */
 const SHOWN_UNDECIDED = 5;
+
+const OUTPUT = { style: PLAIN, width: TEXT_WIDTH };
 
 interface FinishedTest extends SimulationTest {
   readonly choice: SeedChoice;
@@ -69,17 +73,21 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
   },
   async violation(test) {
     const { result, options, choice } = test;
-    const failure = result.failures[0]!.failure as Failure;
-    if (failure.violation.property === options.violates) return;
+    if (result.failures.some(({ property }) => property === options.violates)) return;
+    const [failure, ...others] = result.failures.map((each) => each.failure) as [Failure, ...Failure[]];
     const cause = await exceptionOf(test, failure.seed, replayOptions(failure));
     const how =
       result.endedBy === 'first-run'
         ? describeFirstRun(result)
         : `fails with seed ${failure.seed}${describeProgress(result.seedsRun - 1, choice.seeds.count)}`;
-    throw new SimulationError(await describeFailingSeed(test, failure, how), cause);
+    const also = describeOtherViolations(
+      OUTPUT,
+      others.map(({ violation }) => violation),
+    );
+    throw new SimulationError([await describeFailingSeed(test, failure, how), ...also].join('\n\n'), cause);
   },
   untested({ result, howToRepeat }) {
-    const gaps = describeGaps({ style: PLAIN, width: TEXT_WIDTH }, result.gaps);
+    const gaps = describeGaps(OUTPUT, result.gaps);
     throw new SimulationError(
       result.endedBy === 'first-run'
         ? `${result.scenario} ${describeFirstRun(result)}\n\n${gaps}\n\nReplay: ${howToRepeat(NO_FAULTS)}`
@@ -105,7 +113,7 @@ function exceptionOf({ scenario }: SimulationTest, seed: string, options: RunOpt
   return callFromEventLoop(() => runSeed(scenario, seed, options).exception).catch((error: unknown) => error);
 }
 
-function checkExpectations({ options, choice, result }: FinishedTest): void {
+function checkExpectations({ scenario, options, choice, result }: FinishedTest): void {
   const { violates, mustCover = [] } = options;
   const { variable, expectedCount } = choice;
   const isCutShort = result.seedsRun < expectedCount;
@@ -121,8 +129,14 @@ function checkExpectations({ options, choice, result }: FinishedTest): void {
     const names = missing.map((name) => `\n  ${name}${didYouMean(name, reached)}`);
     throw new SimulationError(`${ran}, but none reached these names of mustCover:${names.join('')}`);
   }
-  if (!isCutShort && missing.length === 0) return;
-  process.stderr.write(`barksim: ${ran}${missing.length === 0 ? '' : '; mustCover was not checked'}\n`);
+  const notes = [
+    ...describeUnknownSteps(OUTPUT, result.tested),
+    ...describeRemarks(OUTPUT, result.remarks, findUnseen(scenario, result)),
+  ];
+  if (!isCutShort && missing.length + notes.length === 0) return;
+  process.stderr.write(
+    `${[`barksim: ${ran}${missing.length === 0 ? '' : '; mustCover was not checked'}`, ...notes].join('\n')}\n`,
+  );
 }
 
 function describeUndecided({ scenario, seedsRun, undecided }: CampaignResult): string {

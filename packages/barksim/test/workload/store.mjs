@@ -1,5 +1,6 @@
 // A list of items. An item is ready DELAY_MILLIS after it was added. With RACE, the counter loses concurrent updates.
 // With FRAGILE, it answers only with errors after a restart. With LAST_COUNT, it exits when it has counted that far.
+// For WARMS_MILLIS after its start, it answers only with errors.
 import fs from 'node:fs';
 import http from 'node:http';
 import { text } from 'node:stream/consumers';
@@ -23,7 +24,7 @@ const routes = {
 
 async function answer(request, response) {
   const body = await text(request).catch(() => '');
-  if (isBroken) response.writeHead(500).end();
+  if (isBroken || performance.now() < Number(process.env.WARMS_MILLIS)) response.writeHead(500).end();
   else if (request.url in routes) response.end(JSON.stringify((await routes[request.url](body)) ?? null));
   else response.writeHead(request.url === '/missing' ? 404 : 503).end();
 }

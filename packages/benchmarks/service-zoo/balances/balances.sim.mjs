@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
@@ -9,7 +9,7 @@ async function read(account) {
 }
 
 export const [bug, twin] = withTwin('balances', 'balances/api.mjs', (api) => ({
-  nodes: { ledger: nodeProcess('balances/ledger.mjs'), api: nodeProcess(api) },
+  nodes: { ledger: stub('balances/ledger.mjs'), api: nodeProcess(api) },
   workload: { read: ({ random }) => read(random.int(1, 50)) },
   finalCheck: () => read(1),
 }));

@@ -1,11 +1,11 @@
-import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { nodeProcess, stub } from 'barksim';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('bookings', 'bookings/agency.mjs', (agency) => ({
   nodes: {
-    database: nodeProcess('lib/database.mjs'),
-    bank: nodeProcess('bookings/bank.mjs'),
+    database: nodeProcess('lib/database.mjs', SAVES_FILES),
+    bank: stub('bookings/bank.mjs'),
     agency: nodeProcess(agency),
-    customer: [2, nodeProcess('bookings/customer.mjs')],
+    customer: [2, stub('bookings/customer.mjs')],
   },
 }));

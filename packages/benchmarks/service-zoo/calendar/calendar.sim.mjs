@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 async function show(day) {
@@ -8,7 +8,7 @@ async function show(day) {
 }
 
 export const [bug, twin] = withTwin('calendar', 'calendar/calendar.mjs', (calendar) => ({
-  nodes: { provider: nodeProcess('calendar/provider.mjs'), calendar: nodeProcess(calendar) },
+  nodes: { provider: nodeProcess('calendar/provider.mjs', SAVES_FILES), calendar: nodeProcess(calendar, SAVES_FILES) },
   workload: { show: ({ random }) => show(random.pick(['monday', 'tuesday', 'friday'])) },
   finalCheck: () => show('monday'),
 }));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const saved = [];
@@ -11,7 +11,7 @@ async function read({ id, text }) {
 }
 
 export const [bug, twin] = withTwin('comments', 'comments/comments.mjs', (comments) => ({
-  nodes: { database: nodeProcess('lib/database.mjs'), comments: nodeProcess(comments) },
+  nodes: { database: nodeProcess('lib/database.mjs', SAVES_FILES), comments: nodeProcess(comments) },
   workload: {
     async write({ id, random }) {
       const text = random.pick(['Thank you! ', 'Schöne Grüße! ', 'ありがとうございます。']).repeat(random.int(1, 60));

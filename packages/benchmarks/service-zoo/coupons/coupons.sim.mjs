@@ -1,11 +1,11 @@
-import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { nodeProcess, stub } from 'barksim';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('coupons', 'coupons/shop.mjs', (shop) => ({
   nodes: {
-    database: nodeProcess('lib/database.mjs'),
+    database: nodeProcess('lib/database.mjs', SAVES_FILES),
     shop: nodeProcess(shop),
-    customer: [2, nodeProcess('coupons/customer.mjs')],
+    customer: [2, stub('coupons/customer.mjs')],
   },
   atTheEnd: {
     'a coupon buys one gift': ({ database }) => {

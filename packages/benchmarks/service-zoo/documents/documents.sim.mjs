@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const names = ['plan', 'budget'];
@@ -18,7 +18,7 @@ async function read(name) {
 }
 
 export const [bug, twin] = withTwin('documents', 'documents/documents.mjs', (documents) => ({
-  nodes: { database: nodeProcess('lib/database.mjs'), documents: nodeProcess(documents) },
+  nodes: { database: nodeProcess('lib/database.mjs', SAVES_FILES), documents: nodeProcess(documents) },
   async setup() {
     for (const name of names) await edit(name);
   },

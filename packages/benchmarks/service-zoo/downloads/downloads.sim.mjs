@@ -1,6 +1,7 @@
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('downloads', 'downloads/server.mjs', (server) => ({
-  nodes: { server: nodeProcess(server), visitor: nodeProcess('downloads/visitor.mjs') },
+  failOnWarnings: true,
+  nodes: { server: nodeProcess(server), visitor: stub('downloads/visitor.mjs') },
 }));

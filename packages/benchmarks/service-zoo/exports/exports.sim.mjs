@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const exported = [];
@@ -16,7 +16,7 @@ async function download({ id, csv }) {
 }
 
 export const [bug, twin] = withTwin('exports', 'exports/exports.mjs', (service) => ({
-  nodes: { storage: nodeProcess('exports/storage.mjs'), exports: nodeProcess(service) },
+  nodes: { storage: nodeProcess('exports/storage.mjs', SAVES_FILES), exports: nodeProcess(service) },
   workload: {
     create: ({ id, random }) => create(id, random.int(1, 5)),
     download: ({ random }) => download(random.pick(exported)),

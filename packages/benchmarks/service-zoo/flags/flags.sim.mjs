@@ -1,10 +1,10 @@
-import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { nodeProcess, stub } from 'barksim';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('flags', 'flags/app.mjs', (app) => ({
   nodes: {
-    database: nodeProcess('lib/database.mjs'),
+    database: nodeProcess('lib/database.mjs', SAVES_FILES),
     app: nodeProcess(app),
-    operator: nodeProcess('flags/operator.mjs'),
+    operator: stub('flags/operator.mjs'),
   },
 }));

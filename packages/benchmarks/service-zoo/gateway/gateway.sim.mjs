@@ -1,10 +1,11 @@
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('gateway', 'gateway/gateway.mjs', (gateway) => ({
+  failOnWarnings: true,
   nodes: {
-    reports: nodeProcess('gateway/reports.mjs'),
+    reports: stub('gateway/reports.mjs'),
     gateway: nodeProcess(gateway),
-    analyst: nodeProcess('gateway/analyst.mjs'),
+    analyst: stub('gateway/analyst.mjs'),
   },
 }));

@@ -1,9 +1,13 @@
 import { nodeProcess } from 'barksim';
 import { redisServer } from 'barksim/servers';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('invoices', 'invoices/biller.mjs', (biller) => ({
-  nodes: { redis: redisServer(), database: nodeProcess('lib/database.mjs'), biller: [2, nodeProcess(biller)] },
+  nodes: {
+    redis: redisServer(),
+    database: nodeProcess('lib/database.mjs', SAVES_FILES),
+    biller: [2, nodeProcess(biller)],
+  },
   duration: '30s',
   atTheEnd: {
     'an invoice number is used once': ({ database }) => {

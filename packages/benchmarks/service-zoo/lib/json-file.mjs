@@ -5,16 +5,22 @@ import fs from 'node:fs';
 export function load(file, initial) {
   if (!fs.existsSync(file)) return initial;
   // A process that was killed may have left a rename that is not durable yet.
-  syncDirectory();
+  orExit(syncDirectory);
   return JSON.parse(fs.readFileSync(file, 'utf8'));
 }
 
 /** Replaces a file, atomically and durably. A failure ends the process, whose memory is then ahead of the disk. */
 export function save(file, value) {
-  try {
+  orExit(() => {
     fs.writeFileSync(`${file}.tmp`, JSON.stringify(value), { flush: true });
     fs.renameSync(`${file}.tmp`, file);
     syncDirectory();
+  });
+}
+
+function orExit(useDisk) {
+  try {
+    useDisk();
   } catch (error) {
     console.error(error);
     process.exit(1);

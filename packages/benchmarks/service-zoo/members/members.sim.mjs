@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const customers = ['bakery', 'garage', 'library'];
@@ -9,7 +9,7 @@ const plans = ['free', 'basic', 'team', 'business'];
 const planOf = async (host, customer) => (await request('GET', `http://${host}/plans/${customer}`)).body;
 
 export const [bug, twin] = withTwin('members', 'members/members.mjs', (members) => ({
-  nodes: { billing: nodeProcess('members/billing.mjs'), members: nodeProcess(members) },
+  nodes: { billing: nodeProcess('members/billing.mjs', SAVES_FILES), members: nodeProcess(members, SAVES_FILES) },
   workload: {
     change: ({ random }) => request('PUT', `http://billing/plans/${random.pick(customers)}`, random.pick(plans)),
     read: ({ random }) => planOf('members', random.pick(customers)),

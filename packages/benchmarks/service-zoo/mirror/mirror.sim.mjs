@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
@@ -11,7 +11,7 @@ async function install(name) {
 }
 
 export const [bug, twin] = withTwin('mirror', 'mirror/mirror.mjs', (mirror) => ({
-  nodes: { registry: nodeProcess('mirror/registry.mjs'), mirror: nodeProcess(mirror) },
+  nodes: { registry: stub('mirror/registry.mjs'), mirror: nodeProcess(mirror) },
   workload: { install: ({ random }) => install(random.pick(names)) },
   async finalCheck() {
     for (const name of names) await install(name);

@@ -1,8 +1,8 @@
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('news', 'news/subscriber.mjs', (subscriber) => ({
-  nodes: { feed: nodeProcess('news/feed.mjs'), subscriber: nodeProcess(subscriber) },
+  nodes: { feed: stub('news/feed.mjs'), subscriber: nodeProcess(subscriber) },
   duration: '1800s',
   atTheEnd: {
     'news arrive': (nodes) => (nodes.subscriber.state.exposed.isSilent ? 'no news for ten minutes' : undefined),

@@ -1,11 +1,11 @@
-import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { nodeProcess, stub } from 'barksim';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('orders', 'orders/shop.mjs', (shop) => ({
   nodes: {
-    database: nodeProcess('lib/database.mjs'),
+    database: nodeProcess('lib/database.mjs', SAVES_FILES),
     shop: nodeProcess(shop),
-    customer: [2, nodeProcess('orders/customer.mjs')],
+    customer: [2, stub('orders/customer.mjs')],
   },
   atTheEnd: {
     'each order has an event': ({ database }) => {

@@ -1,13 +1,13 @@
 // Three versions of the queue have one bug each. They share their twin.
-import { nodeProcess } from 'barksim';
-import { scenario } from '../lib/scenarios.mjs';
+import { nodeProcess, stub } from 'barksim';
+import { SAVES_FILES, scenario } from '../lib/scenarios.mjs';
 
 const withQueue = (name, queue) =>
   scenario(name, {
     nodes: {
-      queue: nodeProcess(queue),
+      queue: nodeProcess(queue, SAVES_FILES),
       worker: [2, nodeProcess('queue/worker.mjs')],
-      producer: nodeProcess('queue/producer.mjs'),
+      producer: stub('queue/producer.mjs'),
     },
     duration: '30s',
     atTheEnd: {

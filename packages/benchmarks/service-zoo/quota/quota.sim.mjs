@@ -1,7 +1,7 @@
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { redisServer } from 'barksim/servers';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('quota', 'quota/api.mjs', (api) => ({
-  nodes: { redis: redisServer(), api: nodeProcess(api), user: [2, nodeProcess('quota/user.mjs')] },
+  nodes: { redis: redisServer(), api: nodeProcess(api), user: [2, stub('quota/user.mjs')] },
 }));

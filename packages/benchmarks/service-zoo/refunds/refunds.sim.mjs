@@ -1,10 +1,10 @@
-import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { nodeProcess, stub } from 'barksim';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('refunds', 'refunds/shop.mjs', (shop) => ({
   nodes: {
-    bank: nodeProcess('refunds/bank.mjs'),
+    bank: nodeProcess('refunds/bank.mjs', SAVES_FILES),
     shop: nodeProcess(shop),
-    customer: [2, nodeProcess('refunds/customer.mjs')],
+    customer: [2, stub('refunds/customer.mjs')],
   },
 }));

@@ -3,7 +3,7 @@ import http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { nodeProcess } from 'barksim';
 import * as rows from '../lib/rows.mjs';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 
 function join() {
   const headers = { connection: 'upgrade', upgrade: 'echo', session: 'guest' };
@@ -24,8 +24,8 @@ async function say(message) {
 }
 
 export const [bug, twin] = withTwin('rooms', 'rooms/rooms.mjs', (rooms) => ({
-  nodes: { database: nodeProcess('lib/database.mjs'), rooms: nodeProcess(rooms) },
+  nodes: { database: nodeProcess('lib/database.mjs', SAVES_FILES), rooms: nodeProcess(rooms) },
   setup: () => rows.put('sessions/guest', 'Guest'),
-  workload: { say: async ({ id }) => assert.ok(id.startsWith(await say(id))) },
+  workload: { say: async ({ id, attempt }) => assert.ok(id.startsWith(await attempt(() => say(id)))) },
   finalCheck: async () => assert.equal(await say('goodbye'), 'goodbye'),
 }));

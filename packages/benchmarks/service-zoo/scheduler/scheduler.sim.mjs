@@ -1,9 +1,9 @@
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('scheduler', 'scheduler/scheduler.mjs', (scheduler) => ({
   nodes: {
-    archive: nodeProcess('scheduler/archive.mjs'),
+    archive: stub('scheduler/archive.mjs'),
     scheduler: nodeProcess(scheduler, { env: { TZ: 'America/New_York' } }),
   },
   duration: '300s',

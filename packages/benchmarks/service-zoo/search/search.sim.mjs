@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
@@ -8,7 +8,7 @@ async function find(word) {
 }
 
 export const [bug, twin] = withTwin('search', 'search/search.mjs', (search) => ({
-  nodes: { index: nodeProcess('search/index.mjs'), search: nodeProcess(search) },
+  nodes: { index: stub('search/index.mjs'), search: nodeProcess(search) },
   workload: { find: ({ random }) => find(random.pick(['tea', 'coffee', 'milk'])) },
   finalCheck: () => find('tea'),
 }));

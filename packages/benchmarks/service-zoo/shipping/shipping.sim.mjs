@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
@@ -8,7 +8,7 @@ async function quote(kilos) {
 }
 
 export const [bug, twin] = withTwin('shipping', 'shipping/shipping.mjs', (shipping) => ({
-  nodes: { carrier: nodeProcess('shipping/carrier.mjs'), shipping: nodeProcess(shipping) },
+  nodes: { carrier: stub('shipping/carrier.mjs'), shipping: nodeProcess(shipping) },
   workload: { quote: ({ random }) => quote(random.int(1, 20)) },
   finalCheck: () => quote(1),
 }));

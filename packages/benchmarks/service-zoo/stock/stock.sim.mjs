@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
@@ -8,7 +8,7 @@ async function look(product) {
 }
 
 export const [bug, twin] = withTwin('stock', 'stock/shop.mjs', (shop) => ({
-  nodes: { warehouse: nodeProcess('stock/warehouse.mjs'), shop: nodeProcess(shop) },
+  nodes: { warehouse: stub('stock/warehouse.mjs'), shop: nodeProcess(shop) },
   workload: { look: ({ random }) => look(random.int(1, 9)) },
   finalCheck: () => look(1),
 }));

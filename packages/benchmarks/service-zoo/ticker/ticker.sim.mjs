@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const quotesOf = async (host) => (await request('GET', `http://${host}/quotes`)).body;
 
 export const [bug, twin] = withTwin('ticker', 'ticker/ticker.mjs', (ticker) => ({
-  nodes: { market: nodeProcess('ticker/market.mjs'), ticker: nodeProcess(ticker) },
+  nodes: { market: nodeProcess('ticker/market.mjs', SAVES_FILES), ticker: nodeProcess(ticker) },
   workload: {
     trade: ({ random }) =>
       request('POST', 'http://market/trades', { symbol: `S${random.int(0, 99)}`, price: random.int(50, 150) }),

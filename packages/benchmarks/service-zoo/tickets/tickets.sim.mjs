@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
 import { retry } from '../lib/call.mjs';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const paid = [];
@@ -18,7 +18,7 @@ async function show(order) {
 }
 
 export const [bug, twin] = withTwin('tickets', 'tickets/tickets.mjs', (tickets) => ({
-  nodes: { database: nodeProcess('lib/database.mjs'), tickets: nodeProcess(tickets) },
+  nodes: { database: nodeProcess('lib/database.mjs', SAVES_FILES), tickets: nodeProcess(tickets) },
   workload: { pay: ({ id, random }) => pay(id, random.int(1, 4)), show: ({ random }) => show(random.pick(paid)) },
   async finalCheck() {
     for (const order of paid) await show(order);

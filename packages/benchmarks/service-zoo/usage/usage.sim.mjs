@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 export const [bug, twin] = withTwin('usage', 'usage/usage.mjs', (usage) => ({
-  nodes: { meter: nodeProcess('usage/meter.mjs'), usage: nodeProcess(usage) },
+  nodes: { meter: nodeProcess('usage/meter.mjs', SAVES_FILES), usage: nodeProcess(usage, SAVES_FILES) },
   workload: {
     use: ({ random }) => request('POST', 'http://meter/records', random.int(1, 9)),
     read: () => request('GET', 'http://usage/total'),

@@ -1,10 +1,11 @@
-import { nodeProcess } from 'barksim';
+import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('webhooks', 'webhooks/sender.mjs', (sender) => ({
+  failOnWarnings: true,
   nodes: {
-    partner: nodeProcess('webhooks/partner.mjs'),
+    partner: stub('webhooks/partner.mjs'),
     sender: nodeProcess(sender),
-    shop: nodeProcess('webhooks/shop.mjs'),
+    shop: stub('webhooks/shop.mjs'),
   },
 }));

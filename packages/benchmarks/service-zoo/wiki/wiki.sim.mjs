@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const saved = [];
@@ -15,7 +15,7 @@ async function read(id) {
 }
 
 export const [bug, twin] = withTwin('wiki', 'wiki/wiki.mjs', (wiki) => ({
-  nodes: { wiki: nodeProcess(wiki) },
+  nodes: { wiki: nodeProcess(wiki, SAVES_FILES) },
   setup: () => write('home'),
   workload: { write: ({ id }) => write(id), read: ({ random }) => read(random.pick(saved)) },
   async finalCheck() {

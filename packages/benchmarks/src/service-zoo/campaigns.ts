@@ -91,7 +91,8 @@ export class Campaigns {
       const campaign = this.#fuzz(name, [`--seeds=${first + seeds}..${first + limit - 1}`, '--bail']);
       seeds += campaign.seeds;
       processorSeconds += campaign.processorSeconds;
-      const [alarm] = campaign.alarms;
+      // A seed may have several.
+      const alarm = campaign.alarms.find(({ property }) => properties.includes(property)) ?? campaign.alarms[0];
       if (alarm === undefined) break;
       if (properties.includes(alarm.property)) return { seeds, seed: alarm.seed, processorSeconds, others };
       if (alarm.seed === NO_FAULTS) throw new Error(`${name} violates "${alarm.property}" without faults`);

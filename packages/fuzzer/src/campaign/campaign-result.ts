@@ -1,8 +1,9 @@
 /** Adds up the results of the batches of a campaign. */
-import { addCounts, NOTHING_TESTED, type CodeCoverage, type Failure, type Tested } from '@barksim/sim-core';
+import { addCounts, NO_FAULTS, NOTHING_TESTED, type CodeCoverage, type Failure, type Tested } from '@barksim/sim-core';
 import type { Gap } from '../rules/gap.ts';
 import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
 import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
+import { addRemarks, type CountedRemark } from '../seeds/remark-tally.ts';
 import type { BatchResult, BrokenSeed, UndecidedSeed } from '../seeds/run-batch.ts';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import type { Dependence } from '../verify/diagnose.ts';
@@ -14,11 +15,14 @@ import type { Dependence } from '../verify/diagnose.ts';
 export const CAMPAIGN_ENDS = ['seeds', 'time', 'bail', 'first-run', 'interrupted', 'broken'] as const;
 export type CampaignEnd = (typeof CAMPAIGN_ENDS)[number];
 
+/** A violation of a seed. A seed may have several. */
 export interface CampaignFailure {
   readonly seed: string;
   readonly property: string;
+  /** The same for all seeds with this finding. For a check of the scenario, it is the property. */
+  readonly title: string;
   readonly eventIndex: number;
-  /** Undefined if the seed was not run again, because its property has failed too often (`examinedPerProperty`). */
+  /** Undefined if the seed was not run again, because its title has occurred too often (`examinedPerProperty`). */
   readonly failure: Failure | undefined;
 }
 
@@ -36,6 +40,8 @@ export interface CampaignResult {
   readonly endedBy: CampaignEnd;
   readonly seedsRun: number;
   readonly failures: readonly CampaignFailure[];
+  /** Warnings, and the findings that the scenario accepts, by title. */
+  readonly remarks: readonly CountedRemark[];
   readonly undecided: readonly UndecidedSeed[];
   readonly broken: BrokenSeed | undefined;
   readonly nondeterministic: readonly NondeterministicSeed[];
@@ -84,12 +90,23 @@ export function verdictOf(result: CampaignResult): CampaignVerdict {
   return result.undecided.length > 0 ? 'inconclusive' : 'pass';
 }
 
+/** Returns the key of a failure in maps of files. */
+export function keyOfFailure({ seed, title }: Pick<CampaignFailure, 'seed' | 'title'>): string {
+  return JSON.stringify([seed, title]);
+}
+
+/** Returns the number of seeds that have a violation. The run without faults is not one of the seeds of a campaign. */
+export function countFailedSeeds(failures: readonly CampaignFailure[]): number {
+  return new Set(failures.map(({ seed }) => seed).filter((seed) => seed !== NO_FAULTS)).size;
+}
+
 /** The fields that a batch and a shard share. */
 type BatchTotals = Pick<
   BatchResult & CampaignResult,
   | 'seedsRun'
   | 'events'
   | 'simulatedMicros'
+  | 'remarks'
   | 'undecided'
   | 'broken'
   | 'coverage'
@@ -107,6 +124,7 @@ export class CampaignTotals {
   simulatedMicros = 0;
   broken: BrokenSeed | undefined = undefined;
   tested = NOTHING_TESTED;
+  remarks: readonly CountedRemark[] = [];
   readonly gaps: Gap[] = [];
   readonly failures: CampaignFailure[] = [];
   readonly undecided: UndecidedSeed[] = [];
@@ -120,6 +138,7 @@ export class CampaignTotals {
     this.seedsRun += batch.seedsRun;
     this.events += batch.events;
     this.simulatedMicros += batch.simulatedMicros;
+    this.remarks = addRemarks(this.remarks, batch.remarks);
     this.undecided.push(...batch.undecided);
     this.tested = addCounts(this.tested, batch.tested);
     this.gaps.push(...batch.gaps);
@@ -138,6 +157,7 @@ export class CampaignTotals {
       endedBy,
       seedsRun: this.seedsRun,
       failures: this.failures,
+      remarks: this.remarks,
       undecided: this.undecided,
       broken: this.broken,
       nondeterministic: this.nondeterministic,

@@ -3,7 +3,9 @@
  * failures that run again (`examinedPerProperty`) applies to each shard.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { NO_FAULTS } from '@barksim/sim-core';
 import { InputFileError } from '../failure/versioned-file.ts';
+import { bySeed } from '../seeds/seed-sequence.ts';
 import { CAMPAIGN_ENDS, CampaignTotals, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
 import type { ShardResult } from './shard-file.ts';
 
@@ -66,27 +68,25 @@ function mergeResults(shards: readonly CampaignResult[]): CampaignResult {
     totals.verifiedSeeds += shard.verifiedSeeds;
   }
   for (const seeds of [totals.undecided, totals.nondeterministic]) seeds.sort(bySeed);
-  totals.failures.push(...withFirstStories(shards.flatMap(({ failures }) => failures).sort(bySeed)));
+  const isOfFirstRun = ({ seed }: CampaignFailure): boolean => seed === NO_FAULTS;
+  const ofSeeds = shards.flatMap(({ failures }) => failures.filter((each) => !isOfFirstRun(each))).sort(bySeed);
+  totals.failures.push(...withFirstStories([...shards[0]!.failures.filter(isOfFirstRun), ...ofSeeds]));
   [totals.broken] = shards.flatMap(({ broken }) => broken ?? []).sort(bySeed);
   const endedBy = CAMPAIGN_ENDS.findLast((end) => shards.some((shard) => shard.endedBy === end))!;
   return totals.result(shards[0]!.scenario, endedBy, Math.max(...shards.map(({ wallMillis }) => wallMillis)));
 }
 
-/** Each shard has told the story of its first failure of a property. Keeps the first one of all. */
+/** Each shard has told the story of its first failure of a title. Keeps the first one of all. */
 function withFirstStories(failures: readonly CampaignFailure[]): CampaignFailure[] {
   const told = new Set<string>();
   return failures.map((found) => {
-    const { failure, property } = found;
+    const { failure, title } = found;
     if (failure?.story === undefined) return found;
-    if (!told.has(property)) {
-      told.add(property);
+    if (!told.has(title)) {
+      told.add(title);
       return found;
     }
     const { story: _story, ...rest } = failure;
     return { ...found, failure: rest };
   });
-}
-
-function bySeed(left: { readonly seed: string }, right: { readonly seed: string }): number {
-  return left.seed.localeCompare(right.seed, 'en', { numeric: true });
 }

@@ -2,7 +2,8 @@
  * Runs a scenario with many seeds, without a trace. A failing seed runs again to record its last events. A
  * sample of the seeds also runs twice in strict mode. Both detect nondeterminism. `verify` checks more.
  *
- * The seed `no-faults` runs first. It counts only if it ends the campaign, with a violation or a gap.
+ * The seed `no-faults` runs first. It counts only if it ends the campaign, with a violation or a gap. The findings of
+ * built-in rules do not end it, if the run has gone on after them.
  *
  * The result depends only on the seeds, not on the number or speed of the workers: batches are added up in seed order.
  * A time budget or an interruption changes only the number of seeds.
@@ -20,7 +21,13 @@ import { StartError } from '../seeds/start-watch.ts';
 import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
 import { Verifier, type VerifyOptions } from '../verify/verifier.ts';
 import { BatchSize } from './batch-size.ts';
-import { CampaignTotals, type CampaignEnd, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
+import {
+  CampaignTotals,
+  countFailedSeeds,
+  type CampaignEnd,
+  type CampaignFailure,
+  type CampaignResult,
+} from './campaign-result.ts';
 
 const DEFAULT_EXAMINED_PER_PROPERTY = 200;
 
@@ -47,7 +54,7 @@ export interface CampaignOptions {
   readonly checksSample?: boolean;
   /** Runs every seed several times, and diagnoses mismatches. Needs `strict` in `run`. */
   readonly verify?: VerifyOptions;
-  /** Maximum number of failing seeds per property that run again. Further ones are only listed. Default: 200. */
+  /** Maximum number of failing seeds per title that run again. Further ones are only listed. Default: 200. */
   readonly examinedPerProperty?: number;
   /**
    * If a seed cannot run, return the result with the reason in `broken`. By default, `runCampaign` throws, because an
@@ -63,7 +70,7 @@ export interface CampaignOptions {
 
 /** Puts the findings of a campaign into words. Without it, they have no stories and no traces. */
 export interface CampaignTeller {
-  /** Called for the first failure of each property. */
+  /** Called for the first failure of each title. */
   readonly withStory: (scenario: Scenario, failure: Failure) => Failure;
   readonly describeTrace: DescribeTrace;
 }
@@ -132,8 +139,12 @@ class Campaign {
     if (bug !== undefined || plan !== undefined) return;
     const batch = await this.#runBatch([NO_FAULTS]);
     if (batch === undefined) return;
-    const { failing, gaps, nondeterministic, broken } = batch;
-    if (failing.length + gaps.length + nondeterministic.length === 0 && broken === undefined) return;
+    const { failing, remarks, gaps, nondeterministic, broken } = batch;
+    const mayGoOn = failing.every(({ hasGoneOn }) => hasGoneOn && this.#options.bail !== true);
+    if (mayGoOn && gaps.length + nondeterministic.length === 0 && broken === undefined) {
+      this.#totals.remarks = remarks.map((remark) => ({ ...remark, seeds: 0 }));
+      return callFromEventLoop(() => failing.forEach((each) => this.#addFailure(each)));
+    }
     await callFromEventLoop(() => this.#add(batch));
     this.#endedBy = broken === undefined ? 'first-run' : 'broken';
   }
@@ -216,28 +227,28 @@ class Campaign {
       this.#endedBy = 'bail';
     this.#options.onProgress?.({
       seedsRun: this.#totals.seedsRun,
-      failures: this.#totals.failures.length,
+      failures: countFailedSeeds(this.#totals.failures),
       events: this.#totals.events,
       wallMillis: this.#wallMillis(),
     });
   }
 
   #addFailure(failing: ViolatingSeed): void {
-    const { seed, property, eventIndex } = failing;
-    const examined = this.#examined.get(property) ?? 0;
+    const { seed, property, title, eventIndex } = failing;
+    const examined = this.#examined.get(title) ?? 0;
     const limit = this.#options.examinedPerProperty ?? DEFAULT_EXAMINED_PER_PROPERTY;
     // After an interruption, there is little time left.
     if (examined >= limit || (examined > 0 && this.#options.signal?.aborted === true)) {
-      this.#report({ seed, property, eventIndex, failure: undefined });
+      this.#report({ seed, property, title, eventIndex, failure: undefined });
       return;
     }
-    this.#examined.set(property, examined + 1);
+    this.#examined.set(title, examined + 1);
     const { scenario, run = {} } = this.#options;
     const options = failing.isStrict ? { ...run, strict: true } : run;
     const { failure, divergence } = examineFailure(scenario, seed, options, failing);
     if (divergence !== undefined && !this.#hasMismatch(seed)) this.#totals.nondeterministic.push({ seed, divergence });
     const told = examined === 0 ? failure && this.#teller?.withStory(scenario, failure) : undefined;
-    this.#report({ seed, property, eventIndex, failure: told ?? failure });
+    this.#report({ seed, property, title, eventIndex, failure: told ?? failure });
   }
 
   #addNondeterministic(seed: string, isInChildProcess = false): void {

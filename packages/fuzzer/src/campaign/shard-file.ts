@@ -34,14 +34,14 @@ import type { SeedOptions } from '../seeds/run-batch.ts';
 import { seedsAt, type SeedSequence, type Shard } from '../seeds/seed-sequence.ts';
 import { runStoppable } from '../seeds/stoppable.ts';
 import { DEPENDENCE_IN_WORDS } from '../verify/diagnose.ts';
-import { CAMPAIGN_ENDS, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
+import { CAMPAIGN_ENDS, keyOfFailure, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
 
 export interface ShardResult {
   readonly shard: Shard;
   readonly campaign: CampaignIdentity;
   readonly workers: number;
   readonly result: CampaignResult;
-  /** Failure files by seed. */
+  /** Failure files by `keyOfFailure`. */
   readonly files: ReadonlyMap<string, string>;
 }
 
@@ -75,11 +75,9 @@ export function identifyCampaign(scenario: Scenario, seeds: SeedSequence, option
 const tally = fields({ drawn: count, fired: count, mattered: count });
 
 const counts = recordOf(count);
-const activity = fields(
-  { boots: count, operations: recordOf(counts), requests: recordOf(counts) },
-  { actions: count, diskWrites: count },
-);
-const tested = fields({ nodes: recordOf(recordOf(activity)), events: count, checks: counts, skipped: counts });
+const activity = fields({ boots: count, operations: recordOf(counts), requests: recordOf(counts) }, { actions: count });
+const steps = recordOf(fields({}, { outcomes: counts, errors: counts, responses: recordOf(counts) }));
+const tested = fields({ nodes: recordOf(recordOf(activity)), events: count, checks: counts, skipped: counts, steps });
 
 const shardFile = fields({
   format: text,
@@ -97,7 +95,10 @@ const shardFile = fields({
       scenario: text,
       endedBy: oneOf(CAMPAIGN_ENDS),
       seedsRun: count,
-      failures: listOf(fields({ seed: text, property: text, eventIndex: count, file: textOrNull })),
+      failures: listOf(fields({ seed: text, property: text, title: text, eventIndex: count, file: textOrNull })),
+      remarks: listOf(
+        fields({ kind: oneOf(['warning', 'accepted']), title: text, seen: text, seed: text, seeds: count }),
+      ),
       undecided: listOf(fields({ seed: text, reasons: listOf(text) })),
       nondeterministic: listOf(
         fields({ seed: text, divergence: anything }, { dependence: oneOf(Object.keys(DEPENDENCE_IN_WORDS)) }),
@@ -144,9 +145,9 @@ export function writeShardFile(directory: string, { shard, campaign, workers, re
   const name = safeFileName(`${scenario.replaceAll('/', '-')}.${shard.number}-of-${shard.count}`);
   const hash = shortHash(JSON.stringify([scenario, seeds, options]));
   const file = path.join(directory, `${name}.${hash}${EXTENSION}`);
-  const failures = result.failures.map(({ seed, property, eventIndex }) => {
-    const failureFile = files.get(seed);
-    return { seed, property, eventIndex, file: failureFile === undefined ? null : path.basename(failureFile) };
+  const failures = result.failures.map(({ failure: _failure, ...found }) => {
+    const failureFile = files.get(keyOfFailure(found));
+    return { ...found, file: failureFile === undefined ? null : path.basename(failureFile) };
   });
   const nondeterministic = result.nondeterministic.map(toPlainJson);
   const stored = { ...result, failures, nondeterministic, wallMillis: Math.round(result.wallMillis) };
@@ -178,7 +179,7 @@ function readShardFile(file: string): ShardResult {
   const failures = stored.result.failures.map(({ file: name, ...failure }): CampaignFailure => {
     const failureFile = path.join(path.dirname(file), path.basename(name ?? ''));
     if (name === null || !fs.existsSync(failureFile)) return { ...failure, failure: undefined };
-    files.set(failure.seed, failureFile);
+    files.set(keyOfFailure(failure), failureFile);
     return { ...failure, failure: readFailureFile(failureFile) };
   });
   return { ...stored, files, result: { ...stored.result, failures } };

@@ -1,10 +1,12 @@
 /** Runs a failing seed again to record its last events, and checks that the run is the same. */
 import {
   failureOf,
+  focusOn,
   LAST_EVENTS_KEPT,
   runSeed,
   type Failure,
   type ReportedViolation,
+  type RunOptions,
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
@@ -16,17 +18,23 @@ import { findDivergence } from '../divergence/find-divergence.ts';
 const MAX_REPEATED_OVERTIME = 10_000;
 
 /** The facts about the first run that an examination needs. Plain data. */
-export interface FirstRun {
+export interface FirstRun extends Pick<RunOptions, 'focus'> {
   readonly fingerprint: string;
   /** Without last events. Only if the run has gone on for long after its violation. */
   readonly longFailure?: Failure;
 }
 
-/** `report` has a violation. */
-export function firstRunOf(scenario: Scenario, report: RunReport, options: SeedOptions): FirstRun {
-  const { fingerprint, events, violations } = report;
-  const isLong = events - violations[0]!.eventIndex > MAX_REPEATED_OVERTIME;
-  return { fingerprint, ...(isLong && { longFailure: failureOf(scenario, report, options)! }) };
+/** `violation` is one of those of the report. */
+export function firstRunOf(
+  scenario: Scenario,
+  report: RunReport,
+  options: SeedOptions,
+  violation: ReportedViolation,
+): FirstRun {
+  const { fingerprint, events } = report;
+  const isLong = events - violation.eventIndex > MAX_REPEATED_OVERTIME;
+  const longFailure = isLong ? failureOf(scenario, { ...report, violations: [violation] }, options) : undefined;
+  return { fingerprint, ...focusOn(violation), ...(longFailure && { longFailure }) };
 }
 
 export interface Examination {
@@ -41,10 +49,15 @@ export function examineFailure(
   scenario: Scenario,
   seed: string,
   options: SeedOptions,
-  { fingerprint, longFailure }: FirstRun,
+  { fingerprint, longFailure, focus }: FirstRun,
 ): Examination {
   const short = longFailure && { shortOvertime: { violation: longFailure.violation, laterEvents: 0 } };
-  const report = runSeed(scenario, seed, { ...options, ...short, lastEvents: LAST_EVENTS_KEPT });
+  const report = runSeed(scenario, seed, {
+    ...options,
+    ...short,
+    ...(focus !== undefined && { focus }),
+    lastEvents: LAST_EVENTS_KEPT,
+  });
   if (longFailure !== undefined && endsAt(report, longFailure.violation))
     return { failure: { ...longFailure, lastEvents: report.lastEvents }, divergence: undefined };
   return {

@@ -6,6 +6,7 @@ import {
   replayOptions,
   runSeed,
   StaleTapeError,
+  titleOf,
   usualEndMicros,
   withoutTapes,
   type Failure,
@@ -85,7 +86,7 @@ function tryTapes(scenario: Scenario, failure: Failure): { usable: Failure; fing
 }
 
 function outcomeOf({ violation }: Failure, { violations: [found], inconclusive }: RunReport): ReplayOutcome {
-  if (found !== undefined) return found.property === violation.property ? 'reproduced' : 'different';
+  if (found !== undefined) return titleOf(found) === titleOf(violation) ? 'reproduced' : 'different';
   // A shrunk failure is cut short, so skipped checks do not count.
   return inconclusive.length > 0 ? 'inconclusive' : 'gone';
 }

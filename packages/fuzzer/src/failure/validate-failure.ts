@@ -7,7 +7,7 @@ import { anything, count, fields, fingerprint, listOf, recordOf, text, textOrNul
 
 const violation = fields(
   { property: text, expected: text, seen: text, eventIndex: count, atMicros: count, nodes: listOf(text) },
-  { evidence: count },
+  { title: text, evidence: count },
 );
 
 const traceLine = fields(
@@ -45,7 +45,7 @@ const failure = fields(
         nodeCounts: anything,
         faultsEndMicros: count,
         workload,
-        patienceMicros: count,
+        focus: text,
         usualCalls: recordOf(count),
         usualRoutes: recordOf(listOf(text)),
         drawsNoFaults: trueOrFalse,

@@ -1,5 +1,5 @@
 /** Finds what none of the seeds of a campaign has tested. */
-import { EXPOSED, findFaultDefinition, type Scenario } from '@barksim/sim-core';
+import { EXPOSED, findFaultDefinition, UNEXPOSED, type Scenario } from '@barksim/sim-core';
 import { verdictOf, type CampaignResult } from '../campaign/campaign-result.ts';
 import {
   activityOfGroups,
@@ -33,20 +33,18 @@ function findCampaignGaps(scenario: Scenario, result: CampaignResult): Gap[] {
     const text = `In no seed has ${group} exchanged data, changed a file or run a check. Does any node call it, and does its main function run?`;
     gaps.push({ rule: 'process/takes-part', subject: group, text });
   }
-  return withoutDisabled(scenario, [...gaps, ...findUnexposed(scenario, result), ...findIdleFaults(result)]);
+  return withoutDisabled(scenario, [...gaps, ...findUnexposed(result), ...findIdleFaults(result)]);
 }
 
-function findUnexposed({ expectedCoverage }: Scenario, { coverage }: CampaignResult): Gap[] {
-  const namesIn = (all: readonly string[]): string[] =>
-    all.flatMap((name) => (name.startsWith(EXPOSED) ? [name.slice(EXPOSED.length)] : []));
-  const exposed = namesIn(Object.keys(coverage));
-  const known = exposed.length === 0 ? '' : ` They expose ${exposed.join(', ')}.`;
-  return namesIn(expectedCoverage)
-    .filter((name) => !exposed.includes(name))
+/** In the run without faults, such a read is a usage error. Only faults have led a check to these. */
+function findUnexposed({ coverage }: CampaignResult): Gap[] {
+  return Object.keys(coverage)
+    .flatMap((name) => (name.startsWith(UNEXPOSED) ? name.slice(UNEXPOSED.length) : []))
+    .filter((name) => coverage[EXPOSED + name] === undefined)
     .map((name) => ({
       rule: 'checks/read-exposed',
       subject: name,
-      text: `A check reads exposed.${name}, but the processes never expose it.${known}`,
+      text: `A check reads exposed.${name}, but the processes never expose it.`,
     }));
 }
 

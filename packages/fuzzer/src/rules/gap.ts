@@ -2,7 +2,6 @@
 import {
   addCounts,
   isRuleOn,
-  STEP_OUTCOME,
   type Counts,
   type NodeActivity,
   type Rule,
@@ -54,16 +53,6 @@ export function describeOutcomes(outcomes: Counts): string {
 /** Adds up the outcomes of all kinds of operations. */
 export function outcomesOfOperations({ operations }: NodeActivity): Counts {
   return Object.values(operations).reduce<Counts>(addCounts, {});
-}
-
-/** Returns the outcomes of the steps of a workload, by step. */
-export function outcomesOfSteps(coverage: Counts): Map<string, Counts> {
-  const steps = new Map<string, Counts>();
-  for (const [name, count] of Object.entries(coverage)) {
-    const [, outcome, step] = (name.startsWith(STEP_OUTCOME) && /^\w+\/([^/]+)\/(.*)/s.exec(name)) || [];
-    if (step !== undefined) steps.set(step, { ...steps.get(step), [outcome!]: count });
-  }
-  return steps;
 }
 
 /** This many operations of a kind without any result are no coincidence. */

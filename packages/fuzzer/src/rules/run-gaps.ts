@@ -1,5 +1,6 @@
 /** Examines a run without faults. If the system does not work even then, runs with faults test nothing. */
 import {
+  addCounts,
   formatMicros,
   MINUTE,
   RULES,
@@ -9,6 +10,7 @@ import {
   type RunOptions,
   type RunReport,
   type Scenario,
+  type StepActivity,
   type TraceLine,
 } from '@barksim/sim-core';
 import {
@@ -16,7 +18,6 @@ import {
   describeOutcomes,
   findFailedOperations,
   isIdleProcess,
-  outcomesOfSteps,
   totalActivity,
   withoutDisabled,
   type Gap,
@@ -49,8 +50,8 @@ export function findRunGaps(scenario: Scenario, report: RunReport, runAgain: Run
     () => findUnfinished(report, runAgain),
     () => findUnstarted(report),
     () => findFailedRequests(report),
-    () => findFailedSteps(report),
     () => findStoppedServers(report),
+    () => findFailedSteps(report),
     () => findBrokenRoutes(report),
     () => findFailedOperations(report.tested),
     () => findEmptyRun(report),
@@ -138,12 +139,16 @@ function findFailedRequests(report: RunReport): NodeGap[] {
   // A server may well not answer, as a collector of logs. Then only a check shows that it works.
   const successes = hasOwnChecks(report) ? [...SUCCESSES, 'one-way'] : SUCCESSES;
   const succeeds = (outcomes: Counts = {}): boolean => successes.some((outcome) => Object.hasOwn(outcomes, outcome));
+  const sendsOneWay = (from: string, to: string): boolean =>
+    groups.some(([group, { requests }]) => group === from && requests[to]?.['one-way'] !== undefined);
   return groups.flatMap(([group, { requests }]) =>
     Object.entries(requests).flatMap(([target, outcomes]): NodeGap[] => {
       // Such as the loser of a race, which gets status 409.
       const isTurnedDown =
         outcomes['4xx'] !== undefined && groups.some(([, other]) => succeeds(other.requests[target]));
-      if (succeeds(outcomes) || isTurnedDown) return [];
+      // Some protocols have one connection for each direction.
+      const isTwoWay = sendsOneWay(group, target) && sendsOneWay(target, group);
+      if (succeeds(outcomes) || isTurnedDown || isTwoWay) return [];
       const [server] = namesIn(report, target);
       const hosts = nodesOf(report).map(({ name }) => name);
       const others = `The hosts are ${hosts.join(', ')}.`;
@@ -168,11 +173,37 @@ function describeSelf(report: RunReport, group: string, hosts: string): string {
   return `${ports}\`localhost\` is ${group === TEST_NODE ? 'the test' : group} itself: use the name of a node. ${hosts}`;
 }
 
-function findFailedSteps({ coverage }: RunReport): NodeGap[] {
-  return [...outcomesOfSteps(coverage)].flatMap(([step, outcomes]): NodeGap[] => {
-    const text = `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).`;
-    return outcomes['ok'] === undefined ? [{ rule: 'steps/succeed', subject: step, text, nodes: [TEST_NODE] }] : [];
+function findFailedSteps({ tested: { steps }, inconclusive }: RunReport): NodeGap[] {
+  const all = Object.values(steps).reduce<StepActivity>(addCounts, {}).responses ?? {};
+  return Object.entries(steps).flatMap(([step, { outcomes = {}, errors = {}, responses = {} }]): NodeGap[] => {
+    const gap = { rule: 'steps/succeed', subject: step, nodes: [TEST_NODE] } as const;
+    // The test process has then seen that no fault or crash explains the error.
+    if (outcomes['unknown'] !== undefined && inconclusive.length > 0) {
+      const text = `The step '${step}' fails without any fault (${describeOutcomes(errors)}). If it may, catch the error in the step.`;
+      return [{ ...gap, text }];
+    }
+    if (outcomes['ok'] === undefined)
+      return [{ ...gap, text: `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).` }];
+    const route = findFailingRoute(Object.keys(responses), all);
+    if (route === undefined) return [];
+    return [
+      {
+        ...gap,
+        text: `The step '${step}' requests ${route}, which never succeeds (${describeStatuses(all[route]!)}).`,
+      },
+    ];
   });
+}
+
+/** A step may check that a request is refused. It tests nothing if no step ever gets through to any of its routes. */
+function findFailingRoute(routes: readonly string[], responses: Readonly<Record<string, Counts>>): string | undefined {
+  const staysAbove = (least: number) => (route: string) =>
+    Object.keys(responses[route]!).every((status) => Number(status) >= least);
+  return routes.every(staysAbove(400)) ? routes[0] : routes.find(staysAbove(500));
+}
+
+function describeStatuses(statuses: Counts): string {
+  return `status ${Object.keys(statuses).join(', ')}`;
 }
 
 /** Gives each port that refuses connections its own address, so that disabling the rule for it hides nothing else. */

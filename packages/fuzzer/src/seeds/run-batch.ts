@@ -11,6 +11,7 @@ import {
   NOTHING_TESTED,
   runSeed,
   ScenarioError,
+  titleOf,
   trapModules,
   type CodeCoverage,
   type FinishedRun,
@@ -26,6 +27,7 @@ import { findMismatches } from '../verify/verify-batch.ts';
 import { findColdMismatch } from './cold-runs.ts';
 import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
+import { addRemarks, remarksOf, type CountedRemark } from './remark-tally.ts';
 import { SeedTimeoutError } from './seed-watch.ts';
 import { sampledEventsOf } from './seed-sequence.ts';
 
@@ -46,13 +48,16 @@ export interface BatchTask {
   readonly throughImmer?: readonly string[];
 }
 
-/** A seed whose run violates a property. */
+/** One violation of a seed. */
 export interface ViolatingSeed extends FirstRun {
   readonly seed: string;
   readonly property: string;
+  readonly title: string;
   readonly eventIndex: number;
   /** Whether the violation is that of a strict run. */
   readonly isStrict: boolean;
+  /** Whether it is the finding of a built-in rule, after which the run has gone on to its end. */
+  readonly hasGoneOn: boolean;
 }
 
 export interface UndecidedSeed {
@@ -93,6 +98,7 @@ export interface BatchResult {
   /** See `FingerprintSum`. */
   readonly fingerprint: string;
   readonly failing: readonly ViolatingSeed[];
+  readonly remarks: readonly CountedRemark[];
   readonly undecided: readonly UndecidedSeed[];
   /** Seeds whose two strict runs differ. */
   readonly nondeterministic: readonly string[];
@@ -130,6 +136,7 @@ export function runBatch(
   let tested = NOTHING_TESTED;
   let codeCoverage: CodeCoverage | undefined = task.codeCoverage === true ? {} : undefined;
   let gaps: readonly Gap[] = [];
+  let remarks: readonly CountedRemark[] = [];
   let seedsRun = 0;
   let events = 0;
   let simulatedMicros = 0;
@@ -161,18 +168,24 @@ export function runBatch(
     faults.addRun(report);
     tested = addCounts(tested, report.tested);
     codeCoverage &&= addCounts(codeCoverage, report.codeCoverage ?? {});
+    remarks = addRemarks(remarks, remarksOf(report));
     const [violation] = judged.violations;
-    if (violation !== undefined) {
+    for (const each of judged.violations) {
+      const { property, eventIndex } = each;
+      const isStrict = judged.strict;
+      const hasGoneOn = each.title !== undefined && judged.simulatedMicros >= judged.untilMicros;
       failing.push({
         seed,
-        property: violation.property,
-        eventIndex: violation.eventIndex,
-        ...firstRunOf(scenario, judged, options),
-        isStrict: judged.strict,
+        property,
+        title: titleOf(each),
+        eventIndex,
+        isStrict,
+        hasGoneOn,
+        ...firstRunOf(scenario, judged, options, each),
       });
-    } else if (report.inconclusive.length > 0) {
-      undecided.push({ seed, reasons: report.inconclusive });
     }
+    if (violation === undefined && report.inconclusive.length > 0)
+      undecided.push({ seed, reasons: report.inconclusive });
     if (bail && (violation !== undefined || isMismatch)) break;
   }
   const runAgain = (seed: string, handlers: 'direct' | 'immer'): RunReport =>
@@ -189,6 +202,7 @@ export function runBatch(
     gaps,
     fingerprint: fingerprint.result(),
     failing,
+    remarks,
     undecided,
     nondeterministic,
     coldMismatch,
@@ -224,8 +238,10 @@ function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions
   const strict = run(strictOptions);
   const isMismatch = run(strictOptions).fingerprint !== strict.fingerprint;
   const report = options.strict === true ? strict : run(options);
-  const [own, usual] = [strict.violations[0], report.violations[0]];
-  const differs = own !== undefined && (own.property !== usual?.property || own.eventIndex !== usual.eventIndex);
+  const differs = strict.violations.some(
+    (own) =>
+      !report.violations.some(({ property, eventIndex }) => own.property === property && own.eventIndex === eventIndex),
+  );
   return { report, judged: differs ? strict : report, isMismatch };
 }
 

@@ -75,3 +75,7 @@ export function seedsAt(sequence: SeedSequence, start: number, length: number): 
   const { first, step = 1 } = sequence;
   return Array.from({ length }, (_, offset) => String(first + BigInt(step) * BigInt(start + offset)));
 }
+
+export function bySeed(left: { readonly seed: string }, right: { readonly seed: string }): number {
+  return left.seed.localeCompare(right.seed, 'en', { numeric: true });
+}

@@ -7,13 +7,18 @@ import {
   replayOptions,
   runSeed,
   SeededStreams,
+  titleOf,
+  titleOfFinding,
   usualEndMicros,
+  type EndRules,
   type Failure,
   type Micros,
   type Plan,
+  type ReportedViolation,
   type RunOptions,
   type RunReport,
   type Scenario,
+  type Suspicion,
   type TraceLine,
   withoutTapes,
 } from '@barksim/sim-core/internal';
@@ -98,10 +103,14 @@ export class CandidateRunner {
     this.events += this.#strategy.costOf(report, maxEvents);
     const violation = report?.violations[0];
     // A run that was stopped early may violate properties that must only hold at its end.
-    if (violation?.property !== this.#failure.violation.property || violation.eventIndex >= maxEvents) return undefined;
+    if (!this.#isWanted(violation) || violation.eventIndex >= maxEvents) return undefined;
     const { faultsFired, affectedCalls } = report as RunReport;
     const { eventIndex: events, atMicros } = violation;
     return { seed, plan: simplestPlan(report as RunReport), faultsFired, affectedCalls, events, atMicros };
+  }
+
+  #isWanted(violation: ReportedViolation | undefined): violation is ReportedViolation {
+    return violation !== undefined && titleOf(violation) === titleOf(this.#failure.violation);
   }
 
   /** Returns the trace of a run up to its violation. */
@@ -128,7 +137,7 @@ export class CandidateRunner {
     const options = { ...recorded, ...this.#optionsFor(plan), lastEvents: LAST_EVENTS_KEPT };
     const report = runSeed(this.#scenario, seed, options);
     const [violation] = report.violations;
-    if (violation?.property !== this.#failure.violation.property) return undefined;
+    if (!this.#isWanted(violation)) return undefined;
     const { eventIndex, atMicros } = violation;
     // A check at the end of the run may have found the violation long after it occurred.
     const untilMicros = Math.min(report.untilMicros, atMicros + 1);
@@ -152,7 +161,7 @@ export class CandidateRunner {
 
   #runWithinLimit({ seed, plan, maxEvents }: Candidate): Stoppable<RunReport> {
     const options = { ...this.#options, maxEvents, ...this.#optionsFor(plan) };
-    const scenario = withPatience(this.#scenario, this.#failure.violation.property, this.#patiencesMicros[0]);
+    const scenario = withPatience(this.#scenario, titleOf(this.#failure.violation), this.#patiencesMicros[0]);
     return withinLimit(() => runSeed(scenario, seed, options));
   }
 }
@@ -162,7 +171,7 @@ function withinLimit<Result>(work: () => Result): Stoppable<Result> {
 }
 
 /** Returns the scenario with a limit on the overtime of one property. Overtime often takes longer than the run itself. */
-function withPatience(scenario: Scenario, property: string, maxMicros: Micros | undefined): Scenario {
+function withPatience(scenario: Scenario, title: string, maxMicros: Micros | undefined): Scenario {
   if (maxMicros === undefined) return scenario;
   return {
     ...scenario,
@@ -170,11 +179,24 @@ function withPatience(scenario: Scenario, property: string, maxMicros: Micros | 
       const spec = scenario.build(plan, bug);
       const deadlines = (spec.deadlines ?? []).map((deadline) => {
         const { patience } = deadline;
-        if (deadline.property !== property || patience === undefined) return deadline;
+        if (deadline.property !== title || patience === undefined) return deadline;
         return { ...deadline, patience: { ...patience, limitMicros: Math.min(patience.limitMicros, maxMicros) } };
       });
-      return { ...spec, deadlines };
+      return { ...spec, deadlines, ...(spec.endRules && { endRules: withDueTime(spec.endRules, title, maxMicros) }) };
     },
+  };
+}
+
+/** The run ends with the finding, because other checks would go on with their full patience. */
+function withDueTime(endRules: EndRules, title: string, maxMicros: Micros): EndRules {
+  const shorten = (found: Suspicion): Suspicion => ({
+    ...found,
+    dueMicros: Math.min(found.dueMicros, endRules.atMicros + maxMicros),
+    endsRun: 'at once',
+  });
+  return {
+    ...endRules,
+    suspect: (view) => endRules.suspect(view).map((each) => (titleOfFinding(each) === title ? shorten(each) : each)),
   };
 }
 

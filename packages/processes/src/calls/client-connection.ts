@@ -6,6 +6,7 @@ import { MILLISECOND, type Interference, type Micros } from '@barksim/sim-core';
 import { ConnectionRecorder } from '../activity/connection-recorder.ts';
 import { CLOSED, type RecordedCall } from '../activity/recorded-call.ts';
 import type { Resource } from '../checks/resources.ts';
+import { reportGivenUp } from '../checks/stuck-calls.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { ConnectionError, ConnectionEvents, TcpConnection } from '../tcp/tcp-connection.ts';
 import { OutgoingCalls } from './outgoing-calls.ts';
@@ -122,6 +123,11 @@ export class ClientConnection implements ConnectionEvents {
     const step = this.#step;
     this.#step = undefined;
     this.#guest.enter(() => step?.());
+  }
+
+  /** Call this before the process learns that TCP has given up retransmitting. */
+  onGivenUp(): void {
+    if (this.#openProcess !== undefined) reportGivenUp(this.#guest, this.#record);
   }
 
   onOpen(): void {

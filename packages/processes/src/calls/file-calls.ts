@@ -35,7 +35,6 @@ export class FileCalls {
       this.#stopping = interference;
       return undefined;
     }
-    this.#guest.machine.hasDiskFault = true;
     return interference.action === 'cut-write' ? this.#cut(call) : { code: 'EIO' };
   }
 

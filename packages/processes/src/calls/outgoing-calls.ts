@@ -29,11 +29,12 @@ type Settle = (outcome: string) => void;
 export interface OpenCall extends Call {
   /** On the monotonic clock of the caller. */
   readonly startedAtMicros: Micros;
-  /** Set once the head of an HTTP/1 response has arrived. */
+  /** Set once the head of an HTTP response has arrived. */
   status?: number;
   hasLength?: boolean;
   /** The part of its body that has arrived. */
   body?: BodyOutline;
+  readonly isHttp?: boolean;
   readonly isRedis?: boolean;
   readonly isSql?: boolean;
 }
@@ -112,7 +113,13 @@ export class OutgoingCalls {
     const { server } = this.#caller;
     if (this.protocol === 'http2') {
       const calls = findHttp2Messages(bytes).map(({ start, stream }) =>
-        this.#begin({ kind: httpKind(server, start), medium: 'stream', settle: this.#startRequest(), stream }),
+        this.#begin({
+          kind: httpKind(server, start),
+          medium: 'stream',
+          isHttp: true,
+          settle: this.#startRequest(),
+          stream,
+        }),
       );
       this.#forgetResetStreams(bytes);
       return calls;
@@ -120,7 +127,9 @@ export class OutgoingCalls {
     const start = this.protocol === 'other' ? undefined : readStartLine(bytes);
     if (start !== undefined) {
       this.protocol = 'http';
-      return [this.#begin({ kind: httpKind(server, start), medium: 'http', settle: this.#startRequest() })];
+      return [
+        this.#begin({ kind: httpKind(server, start), medium: 'http', isHttp: true, settle: this.#startRequest() }),
+      ];
     }
     if (this.protocol === 'http') return [];
     if (this.protocol === undefined && isPostgresStart(bytes)) this.#sql = new SqlCalls(server, this.#caller.onSecret);
@@ -192,6 +201,7 @@ export class OutgoingCalls {
     for (const { stream, start: status } of findHttp2Messages(this.#tail + bytes)) {
       const at = /^[2-5]/.test(status) ? this.#open.findIndex((call) => call.stream === stream) : -1;
       if (at < 0) continue;
+      this.#open[at]!.status = Number.parseInt(status, 10);
       this.#open[at]!.settle(`${status[0]}xx`);
       this.#complete(at);
     }

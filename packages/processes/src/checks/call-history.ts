@@ -11,8 +11,8 @@ const SHORTEST_TIMEOUT: Micros = 100 * MILLISECOND;
 const NEAR: Micros = 50 * MILLISECOND;
 
 export class CallHistory {
-  /** Whether the process has tried to open a connection. */
-  hasConnected = false;
+  /** Gets each complete HTTP response. */
+  onResponse: ((route: string, status: number) => void) | undefined = undefined;
   /** Number of calls of the global `fetch` with an HTTP address. */
   fetchCount = 0;
   readonly #guest: Guest;
@@ -64,8 +64,6 @@ export class CallHistory {
   }
 
   noteConnect(socket: Resource): void {
-    this.hasConnected = true;
-    this.#guest.requests.noteWork();
     this.#tightLoops.noteAttempt(socket);
   }
 
@@ -80,6 +78,7 @@ export class CallHistory {
     const { kind, status = 0, startedAtMicros } = call;
     if (this.#nowMicros - startedAtMicros < IDLE && socket.isWebSocket !== true)
       this.#promptReplies.set(kind, (this.#promptReplies.get(kind) ?? 0) + 1);
+    if (status > 0) this.onResponse?.(kind, status);
     if (status === 101) socket.isWebSocket = true;
     this.#guest.cutResponses.noteComplete(call);
     if (status >= 500 || status === 429) this.#noteFailure(socket, `status ${status}`);

@@ -1,4 +1,7 @@
-/** The rule `process/no-cut-response`: a process does not pass on an incomplete body as a complete, successful response. */
+/**
+ * The rule `process/no-cut-response`: a process does not pass on an incomplete body as a complete, successful response. It
+ * compares the ends of bodies, which may be equal by chance, and so only warns.
+ */
 import type { BodyOutline } from '../calls/body-outline.ts';
 import type { OpenCall } from '../calls/outgoing-calls.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -40,17 +43,22 @@ export class CutResponses {
   }
 
   /** Call this when the process ends a response. */
-  check({ name, status = 0, body, length = body.bytes, hasStreamType, place }: IncomingRequest): void {
+  check({ name, route, status = 0, body, length = body.bytes, isLongLived, place }: IncomingRequest): void {
     // A client notices a body that is shorter than its `Content-Length`.
-    if (this.#cuts.length === 0 || status >= 300 || status === 206 || hasStreamType || length > body.bytes) return;
+    if (this.#cuts.length === 0 || status >= 300 || status === 206 || isLongLived || length > body.bytes) return;
     const cut = this.#cuts.find((each) => carries(body, each.body) && !this.#carriesWhole(body, each.kind));
-    const { options, probe, hostName } = this.#guest;
-    if (cut === undefined || options.isOn?.(RULE) !== true) return;
+    if (cut === undefined) return;
     const seen =
-      `${hostName} answers ${name} with status ${status}${at(locateCaller(currentStack()) ?? place)}, and with a body that was cut: ` +
+      `${this.#guest.hostName} answers ${name} with status ${status}${at(locateCaller(currentStack()) ?? place)}, and with a body that was cut: ` +
       `the response to its call ${cut.kind} broke off after ${cut.body.bytes} bytes. ` +
       "Check `complete` of that response or handle its 'error', and then send an error status or call destroy()";
-    probe.always(false, RULE, EXPECTED, seen);
+    this.#guest.report({
+      rule: RULE,
+      subject: `answers ${route} with a cut body`,
+      expected: EXPECTED,
+      seen,
+      isWarning: true,
+    });
   }
 
   /** A body that repeats itself ends like a part of it. */

@@ -2,13 +2,13 @@
 import { formatMicros, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
 import type { Machine } from '../machine/machine.ts';
-import type { IncomingRequest } from './incoming-requests.ts';
+import { adviseLongLived, type IncomingRequest } from './incoming-requests.ts';
 import { at } from './suspicion.ts';
 
 const RULE = 'process/stops-gracefully';
 const EXPECTED = 'a deploy drops no request that a process has accepted';
 
-/** A process that waits this long before it gives up on a request has a deadline, as it should. */
+/** A process that waits this long before it gives up on a request may have a deadline, as it should. */
 const SHORTEST_DEADLINE: Micros = SECOND;
 
 const WITHOUT_HANDLER =
@@ -17,23 +17,31 @@ const WITHOUT_HANDLER =
 const WITH_HANDLER = 'Exit only in the callback of server.close(), and close no connection that has a request';
 
 /** Call this when the main process has ended. Its children and sidecars end with it. */
-export function checkStop({ main: { guest: main }, lives, stopMicros, hasDiskFault }: Machine): void {
-  // An uncaught error has its own rule.
-  if (stopMicros === undefined || main.uncaught !== undefined || main.options.isOn?.(RULE) !== true) return;
-  if (main.clock.eventMicros - stopMicros >= SHORTEST_DEADLINE) return;
-  // A process may give up because of a failing disk, also while it stops.
-  if (hasDiskFault && main.signal === undefined && main.exitCode !== 0) return;
+export function checkStop({ main: { guest: main }, lives, stopMicros }: Machine): void {
+  if (stopMicros === undefined || hasCrashed(main)) return;
+  const waitedMicros = main.clock.eventMicros - stopMicros;
   const dropped = lives.flatMap(({ guest }) => findDropped(guest, stopMicros));
   if (dropped.length === 0) return;
-  const { name, place } = dropped[0]!;
-  const what = `${name}${dropped.length > 1 ? ` and ${dropped.length - 1} more` : ''}${at(place)}`;
-  const waited = formatMicros(main.clock.eventMicros - stopMicros);
+  const [first] = dropped as [IncomingRequest];
+  const what = `${first.name}${dropped.length > 1 ? ` and ${dropped.length - 1} more` : ''}${at(first.place)}`;
+  const hasDeadline = waitedMicros >= SHORTEST_DEADLINE;
   const seen =
-    main.signal === 'SIGTERM' && main.clock.eventMicros === stopMicros
+    main.signal === 'SIGTERM' && waitedMicros === 0
       ? `has no handler for SIGTERM, and drops the request ${what}. ${WITHOUT_HANDLER}`
-      : `exits ${waited} after SIGTERM, and drops the request ${what}. ${WITH_HANDLER}`;
-  const hint = `If its clients retry, disable the rule "${RULE}"`;
-  main.probe.always(false, RULE, EXPECTED, `${main.hostName} ${seen}. ${hint}`);
+      : `exits ${formatMicros(waitedMicros)} after SIGTERM, and drops the request ${what}. ${WITH_HANDLER}`;
+  main.report({
+    rule: RULE,
+    subject: hasDeadline ? 'gives up requests in a deploy' : 'drops requests in a deploy',
+    expected: EXPECTED,
+    seen: `${main.hostName} ${seen}. ${adviseLongLived(first)}`,
+    isWarning: hasDeadline,
+  });
+}
+
+/** An uncaught error has its own rule. A process that may exit with an error may also do so while it stops. */
+function hasCrashed({ uncaught, isStoppedByRule, signal, exitCode, options }: Guest): boolean {
+  const hasFailed = signal === undefined && exitCode !== 0;
+  return uncaught !== undefined || isStoppedByRule || (hasFailed && options.onError !== 'report-exits');
 }
 
 function findDropped({ requests, clock }: Guest, stopMicros: Micros): IncomingRequest[] {
@@ -44,10 +52,5 @@ function findDropped({ requests, clock }: Guest, stopMicros: Micros): IncomingRe
     broken === undefined
       ? connection?.hasPeerEnded !== true
       : !broken.isByClient && (isAround(broken.atMicros, stopMicros) || isAround(now, broken.atMicros));
-  // A long poll only waits for news. Its client asks again anyway.
-  const isParked = ({ name, status, hasStartedWork }: IncomingRequest): boolean =>
-    name.startsWith('GET ') && status === undefined && !hasStartedWork;
-  return [...requests.unfinished].filter(
-    (request) => isCutOff(request) && !requests.isLongLived(request) && !isParked(request),
-  );
+  return [...requests.unfinished].filter((request) => isCutOff(request) && !request.isLongLived);
 }

@@ -1,17 +1,13 @@
 /** Follows the HTTP/1 and HTTP/2 requests that a process has accepted, and its responses. */
-import { SECOND, type Micros } from '@barksim/sim-core';
+import { formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
 import { BodyOutline } from '../calls/body-outline.ts';
 import { httpKind } from '../calls/call-kinds.ts';
 import type { Guest } from '../guest/guest.ts';
 import { currentStack, locateCaller } from '../loader/source-positions.ts';
 import type { Resource } from './resources.ts';
 
-/** The headers of messages that are not meant to end. */
-const STREAM_TYPE = /^(?:text\/event-stream|application\/(?:grpc|x-ndjson|stream\+json)|multipart\/x-mixed-replace)/i;
-/** The words with which a URL or the header `Prefer` asks a server to wait for news. */
-const POLLING_WORD = /(?<![a-z])(?:(?:long)?poll(?:ing)?|wait|watch|subscribe)(?![a-z])/i;
-/** A timer of this length is taken for a timeout, not for work. */
-const SHORTEST_TIMEOUT: Micros = 5 * SECOND;
+/** No client is meant to wait this long for a route that is not long-lived. */
+export const LONG_WAIT_MICROS: Micros = MINUTE;
 
 type ReadHeader = (name: string) => string | undefined;
 
@@ -36,16 +32,12 @@ export class IncomingRequest {
   readonly route: string;
   readonly receivedMicros: Micros;
   readonly connection: Resource | undefined;
-  /** Whether the client has asked for a stream, or for a long poll. */
-  readonly asksToWait: boolean;
-  readonly isGrpc: boolean;
-  /** Whether the process has started a call, a short timer or a system call when the request arrived. */
-  hasStartedWork = false;
+  /** Whether the scenario says that the response may stay open for as long as its client likes. */
+  readonly isLongLived: boolean;
   /** Undefined until the response begins. */
   status: number | undefined = undefined;
   /** From the header `Content-Length`. */
   length: number | undefined = undefined;
-  hasStreamType = false;
   readonly body = new BodyOutline();
   /** When the process last added to the response. */
   writtenMicros: Micros;
@@ -60,14 +52,23 @@ export class IncomingRequest {
   /** The line that has written a part of the response. */
   place: string | undefined = undefined;
 
-  constructor(name: string, header: ReadHeader, connection: Resource | undefined, nowMicros: Micros) {
+  constructor(name: string, isLongLived: boolean, connection: Resource | undefined, nowMicros: Micros) {
     this.name = name;
     this.route = httpKind('', name);
     this.receivedMicros = this.writtenMicros = nowMicros;
     this.connection = connection;
-    this.isGrpc = header('content-type')?.startsWith('application/grpc') === true;
-    this.asksToWait = POLLING_WORD.test(`${name} ${header('prefer')}`) || header('accept') === 'text/event-stream';
+    this.isLongLived = isLongLived;
   }
+}
+
+/** Returns the pattern for a route of the option `longLived`, such as `GET /watch/*`. It matches with any query. */
+export function patternOfRoute(route: string): RegExp {
+  const parts = route.split('*').map((part) => part.replaceAll(/[^\w ]/g, String.raw`\$&`));
+  return new RegExp(`^${parts.join('[^?]*')}(?:\\?|$)`);
+}
+
+export function adviseLongLived({ route }: IncomingRequest): string {
+  return `If it is a stream or a long poll, add longLived: ['${route}'] to its nodeProcess()`;
 }
 
 export class IncomingRequests {
@@ -79,13 +80,9 @@ export class IncomingRequests {
   readonly errorsInARow = new Map<string, ErrorsInARow>();
   lastReceivedMicros: Micros = -1;
   lastAnswerMicros: Micros = -1;
-  slowestAnswerMicros: Micros = 0;
   readonly #guest: Guest;
-  readonly #endedRoutes = new Set<string>();
   /** The routes that have had a response without a server error. */
   readonly #workedRoutes = new Set<string>();
-  /** Those of the event at `lastReceivedMicros`. */
-  #newest: IncomingRequest[] = [];
 
   constructor(guest: Guest) {
     this.#guest = guest;
@@ -105,30 +102,34 @@ export class IncomingRequests {
     return [...this.errorsInARow].filter(([route]) => this.#workedRoutes.has(route));
   }
 
-  add(name: string, header: ReadHeader): IncomingRequest {
-    const request = new IncomingRequest(name, header, this.#guest.resources.activeConnection, this.#nowMicros);
-    if (this.lastReceivedMicros !== request.receivedMicros) this.#newest = [];
+  add(name: string): IncomingRequest {
+    const { options, resources, activity } = this.#guest;
+    const isLongLived = options.longLived?.some((pattern) => pattern.test(name)) === true;
+    const request = new IncomingRequest(name, isLongLived, resources.activeConnection, this.#nowMicros);
     this.lastReceivedMicros = request.receivedMicros;
-    this.#newest.push(request);
     this.unfinished.add(request);
-    this.#guest.activity?.noteRequest(request);
+    activity?.noteRequest(request);
     return request;
-  }
-
-  /** Call this when the process starts something that takes time. */
-  noteWork(delayMicros: Micros = 0): void {
-    if (delayMicros >= SHORTEST_TIMEOUT || this.lastReceivedMicros !== this.#nowMicros) return;
-    for (const request of this.#newest) request.hasStartedWork = true;
   }
 
   noteAnswer(request: IncomingRequest, status: number, header: ReadHeader): void {
     request.status = status;
     const length = header('content-length');
     request.length = length === undefined ? undefined : Number(length);
-    request.hasStreamType = STREAM_TYPE.test(header('content-type') ?? '');
     request.writtenMicros = this.lastAnswerMicros = this.#nowMicros;
-    this.slowestAnswerMicros = Math.max(this.slowestAnswerMicros, this.#nowMicros - request.receivedMicros);
     this.#noteStatus(request.route, status);
+    if (this.#nowMicros - request.receivedMicros >= LONG_WAIT_MICROS && !request.isLongLived) this.#warnOfWait(request);
+  }
+
+  #warnOfWait(request: IncomingRequest): void {
+    const waited = formatMicros(this.#nowMicros - request.receivedMicros);
+    this.#guest.report({
+      rule: 'process/answers',
+      subject: `answers ${request.route} late`,
+      expected: 'each HTTP request gets its response within a minute',
+      seen: `${this.#guest.hostName} answers ${request.name} after ${waited}. Give its calls a timeout: that of fetch is 300 s. ${adviseLongLived(request)}`,
+      isWarning: true,
+    });
   }
 
   #noteStatus(route: string, status: number): void {
@@ -153,7 +154,6 @@ export class IncomingRequests {
 
   noteEnd(request: IncomingRequest): void {
     if (!this.unfinished.delete(request) || request.broken !== undefined) return;
-    this.#endedRoutes.add(request.route);
     this.#guest.cutResponses.check(request);
     if (request.connection !== undefined) request.connection.hasAnswered = true;
     if ((request.status ?? 0) >= 400) this.failed.push({ request, atMicros: this.#nowMicros });
@@ -163,12 +163,5 @@ export class IncomingRequests {
     if (!this.unfinished.has(request) || request.broken !== undefined) return;
     request.broken = { atMicros: this.#nowMicros, isByClient };
     this.failed.push({ request, atMicros: this.#nowMicros });
-  }
-
-  /** Whether the response may stay open for as long as its client likes. */
-  isLongLived({ status, route, asksToWait, isGrpc, length, hasStreamType }: IncomingRequest): boolean {
-    if (asksToWait || hasStreamType) return true;
-    // Only earlier responses show that a method of gRPC, or a body without a length, is meant to end.
-    return (status === undefined ? isGrpc : length === undefined) && !this.#endedRoutes.has(route);
   }
 }

@@ -1,22 +1,26 @@
-/** The part of the rule `process/retries-subside` that finds calls which go on after the faults. */
+/** The part of the rule `process/retries-subside` that finds calls which go on after the faults. It only warns. */
 import { CALL_RATE_WINDOW, formatDuration } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
-import { at, type Surroundings, type Suspicion } from './suspicion.ts';
+import { at, inFile, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 
 /** Other seeds may make more calls than the one without faults: this many times as much, and a few more. */
 const FACTOR = 2;
 const MARGIN = 10;
 
-export function findLastingRetries(guest: Guest, surroundings: Surroundings): Suspicion[] {
-  return [...findForgottenRetries(guest), ...findRaisedRate(guest, surroundings)];
+export function findLastingRetries(guest: Guest, surroundings: Surroundings): ProcessSuspicion[] {
+  return [...findForgottenRetries(guest), ...findRaisedRate(guest, surroundings)].map((each) => ({
+    ...each,
+    isWarning: true,
+  }));
 }
 
 /** Finds intervals that a failed call has started, and that go on although a later one of the same code has ended. */
-function findForgottenRetries({ resources, callHistory }: Guest): Suspicion[] {
+function findForgottenRetries({ resources, callHistory }: Guest): ProcessSuspicion[] {
   return resources
     .list('interval')
     .filter(({ site, openedMicros }) => site.newestClosedMicros > openedMicros && callHistory.hasFailedAt(openedMicros))
     .map(({ site, target, openedMicros }) => ({
+      subject: `keeps an interval of a failed call${inFile(site.place)}`,
       seen:
         `still runs an interval of ${target}${at(site.place)} that it has started when a call failed. ` +
         'Clear the earlier interval before you start another one, or retry with setTimeout()',
@@ -24,7 +28,7 @@ function findForgottenRetries({ resources, callHistory }: Guest): Suspicion[] {
     }));
 }
 
-function findRaisedRate(guest: Guest, { group, usualCalls, faultsEndMicros }: Surroundings): Suspicion[] {
+function findRaisedRate(guest: Guest, { group, usualCalls, faultsEndMicros }: Surroundings): ProcessSuspicion[] {
   if (usualCalls === undefined) return [];
   const counts = group.map(({ callHistory }) => callHistory.recent.length);
   const total = counts.reduce((sum, count) => sum + count, 0);
@@ -35,5 +39,5 @@ function findRaisedRate(guest: Guest, { group, usualCalls, faultsEndMicros }: Su
   const seen =
     `${group.length > 1 ? 'and its group make' : 'makes'} ${total} calls in ${formatDuration(CALL_RATE_WINDOW)}, such as ${kind}${at(socket.site.place)}. ` +
     `Without faults, there are at most ${usualCalls}. Limit the retries, and start no second loop after an error or a reconnect`;
-  return [{ seen, sinceMicros: faultsEndMicros }];
+  return [{ subject: 'makes more calls after the faults', seen, sinceMicros: faultsEndMicros }];
 }

@@ -1,11 +1,12 @@
 /**
  * The rule `process/no-leak`. A number alone shows no leak, because pools and caches hold idle resources too. Each
- * function here looks for evidence that the program has forgotten one.
+ * function here looks for evidence that the program has forgotten one. Evidence from the pattern of use only warns. A
+ * resource that is held for a client which has left is a violation.
  */
 import { formatMicros, type Micros } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
 import { IDLE, type Resource, type Site } from './resources.ts';
-import { at, hasLongTimeout, hasSlowHeartbeat, type Surroundings, type Suspicion } from './suspicion.ts';
+import { at, inFile, WARNING_MICROS, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 import { findGrowingQueues } from './write-queues.ts';
 
 /** The number of steps that show growth. Intervals and different files need more, because each may belong to a key. */
@@ -21,14 +22,18 @@ const ADVICE = {
   interval: "Call clearInterval() in a `finally`, or on 'close' of the connection",
 } as const;
 
-export function findLeaks(guest: Guest, surroundings: Surroundings): Suspicion[] {
+type Evidence = Pick<ProcessSuspicion, 'seen' | 'sinceMicros'>;
+
+export function findLeaks(guest: Guest, surroundings: Surroundings): ProcessSuspicion[] {
   const sites = guest.resources.sites.filter(({ kind, open }) => kind !== 'accepted socket' && open.size > 0);
   const sessions = findSessions(guest);
   return [
     ...sites.flatMap((site) => {
       const spare = findSpare(guest, site, sessions);
       if (spare.length === 0) return [];
-      return findLeftByFailure(guest, spare) ?? findOrphans(guest, spare) ?? findGrowth(guest, spare) ?? [];
+      const found = findLeftByFailure(guest, spare) ?? findOrphans(guest, spare) ?? findGrowth(guest, spare);
+      const subject = `may leak ${site.kind}s${inFile(site.place)}`;
+      return found === undefined ? [] : { ...found, subject, isWarning: true };
     }),
     ...findLostWrites(guest),
     ...findDeadSockets(guest, surroundings),
@@ -56,8 +61,16 @@ function findSpare(guest: Guest, { open }: Site, sessions: readonly Micros[]): R
   );
   // After a slow call, a session opens its resource later.
   const olderSessions = sessions.filter((start) => start <= (idle.at(-1)?.openedMicros ?? -1));
-  const isExpiring = idle.length > 0 && hasLongTimeout(guest, idle[0]!.openedMicros, idle[0]!.usedMicros);
+  const isExpiring = idle.length > 0 && hasLongTimeout(guest, idle[0]!);
   return isExpiring || idle.length <= olderSessions.length ? [] : idle;
+}
+
+/** Whether the process has set a timeout for this resource that a warning does not wait for. */
+function hasLongTimeout({ timers }: Guest, { openedMicros, usedMicros }: Resource): boolean {
+  return timers.list().some(({ isInterval, delayMicros, setAtMicros = 0 }) => {
+    const isNear = setAtMicros > openedMicros - IDLE && setAtMicros < usedMicros + IDLE;
+    return !isInterval && isNear && delayMicros >= WARNING_MICROS;
+  });
 }
 
 function describe({ site, target }: Resource): string {
@@ -66,7 +79,7 @@ function describe({ site, target }: Resource): string {
 }
 
 /** Finds one that nothing has used since a failed request, although its kind is usually closed. */
-function findLeftByFailure({ requests }: Guest, spare: readonly Resource[]): Suspicion | undefined {
+function findLeftByFailure({ requests }: Guest, spare: readonly Resource[]): Evidence | undefined {
   for (const resource of spare) {
     const { site, stream, openedMicros, usedMicros } = resource;
     // A pool would have used this one, and a cache would have evicted it first.
@@ -89,7 +102,7 @@ function findLeftByFailure({ requests }: Guest, spare: readonly Resource[]): Sus
 }
 
 /** Finds intervals that outlive their connections, while later connections get new ones. */
-function findOrphans({ resources }: Guest, spare: readonly Resource[]): Suspicion | undefined {
+function findOrphans({ resources }: Guest, spare: readonly Resource[]): Evidence | undefined {
   const oldest = spare.find(({ owner }) => owner?.closedMicros !== undefined && owner.hasAnswered !== true);
   if (oldest?.site.kind !== 'interval') return undefined;
   const sinceMicros = oldest.owner!.closedMicros!;
@@ -102,7 +115,7 @@ function findOrphans({ resources }: Guest, spare: readonly Resource[]): Suspicio
 }
 
 /** Finds a site that opens more and more as traffic arrives, and never comes back to them. */
-function findGrowth({ resources, requests }: Guest, spare: readonly Resource[]): Suspicion | undefined {
+function findGrowth({ resources, requests }: Guest, spare: readonly Resource[]): Evidence | undefined {
   const [oldest, { site }] = [spare[0]!, spare[0]!];
   const newest = [...site.open].at(-1)!;
   const isOneTarget = site.kind !== 'interval' && spare.every(({ target }) => target === oldest.target);
@@ -129,31 +142,33 @@ function countSteps(resources: readonly Resource[]): number {
 }
 
 /** Finds streams whose timer or subscription outlives their client. */
-function findLostWrites({ requests, clock }: Guest): Suspicion[] {
-  return [...requests.unfinished].flatMap(({ name, place, broken, lostWrites, writtenMicros }) => {
+function findLostWrites({ requests, clock }: Guest): ProcessSuspicion[] {
+  return [...requests.unfinished].flatMap(({ name, route, place, broken, lostWrites, writtenMicros }) => {
     if (broken === undefined || lostWrites < 2) return [];
     const hasStopped = clock.eventMicros - writtenMicros > writtenMicros - broken.atMicros;
     if (hasStopped) return [];
     const seen =
       `still writes to the response to ${name}${at(place)}, ${formatMicros(writtenMicros - broken.atMicros)} after its client has left. ` +
       "Clear its timer or remove its listener in response.on('close')";
-    return { seen, sinceMicros: broken.atMicros };
+    return { subject: `keeps writing to ${route} after its client has left`, seen, sinceMicros: broken.atMicros };
   });
 }
 
 /** Finds accepted connections whose client is gone. */
-function findDeadSockets(guest: Guest, { isHalfOpen }: Surroundings): Suspicion[] {
+function findDeadSockets(guest: Guest, { isLost }: Surroundings): ProcessSuspicion[] {
   const { resources, clock } = guest;
   return resources.list('accepted socket').flatMap((socket) => {
     const { connection, hasPeerEnded, isWebSocket, usedMicros: sinceMicros } = socket;
-    const hasVanished =
-      isWebSocket === true && !resources.pushes && connection!.keepAliveMicros === undefined && isHalfOpen(connection!);
+    // TCP ends a connection that has something to send.
+    const hasVanished = isWebSocket === true && connection!.isAtRest && isLost(connection!);
     if ((hasPeerEnded !== true && !hasVanished) || clock.eventMicros - sinceMicros < IDLE) return [];
-    if (hasSlowHeartbeat(guest) || hasLongTimeout(guest, socket.openedMicros, sinceMicros)) return [];
     const seen = hasVanished
       ? `keeps ${describe(socket)} forever: the client has vanished without closing its WebSocket. ` +
         'Send a ping every 30 s and terminate the clients that do not answer, or call socket.setKeepAlive(true, 30_000)'
       : `still holds ${describe(socket)}, which the client has closed. ${ADVICE['accepted socket']}`;
-    return { seen, sinceMicros };
+    const subject = hasVanished
+      ? 'keeps the WebSocket of a vanished client'
+      : 'keeps a connection that its client has closed';
+    return { subject, seen, sinceMicros };
   });
 }

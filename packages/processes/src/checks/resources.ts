@@ -16,8 +16,6 @@ export class Site {
   readonly kind: ResourceKind;
   /** Such as `src/server.ts:12`. */
   readonly place: string | undefined;
-  /** Whether `fetch` or the package undici has opened its sockets. */
-  readonly isOfUndici: boolean;
   /** Oldest first. */
   readonly open = new Set<Resource>();
   /** How many the program has closed without an error, and when the newest of them was opened. */
@@ -31,7 +29,6 @@ export class Site {
   constructor(kind: ResourceKind, stack: string) {
     this.kind = kind;
     this.place = locateCaller(stack);
-    this.isOfUndici = /[:/]undici\//.test(stack);
   }
 }
 
@@ -72,8 +69,6 @@ export interface Resource {
 export class Resources {
   /** How often data has arrived on any socket. */
   inputCount = 0;
-  /** Whether the process writes to a WebSocket without being asked. A write shows that the peer is gone. */
-  pushes = false;
   readonly #guest: Guest;
   readonly #sites = new Map<string, Site>();
   #lastInput: { readonly connection: Resource; readonly atMicros: Micros } | undefined = undefined;
@@ -131,9 +126,7 @@ export class Resources {
   noteOutput(connection: Resource, bytes: string): void {
     this.use(connection);
     connection.awaitsReply = true;
-    if (connection.site.kind === 'socket') this.#guest.requests.noteWork();
-    else if (connection.isWebSocket === true) this.pushes ||= this.activeConnection !== connection;
-    else connection.isWebSocket = bytes.startsWith('HTTP/1.1 101');
+    if (connection.site.kind !== 'socket') connection.isWebSocket ||= bytes.startsWith('HTTP/1.1 101');
   }
 
   close(resource: Resource | undefined): void {

@@ -1,14 +1,14 @@
 /** The rule `process/calls-end`: no call waits forever for a reply. */
-import { formatMicros, SECOND, type Micros } from '@barksim/sim-core';
+import { formatMicros, type Micros } from '@barksim/sim-core';
 import type { OpenCall } from '../calls/outgoing-calls.ts';
 import type { Guest } from '../guest/guest.ts';
 import { IDLE, type Resource } from './resources.ts';
-import { at, hasLongTimeout, hasSlowHeartbeat, type Surroundings, type Suspicion } from './suspicion.ts';
+import { at, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 
-/** The commands of Redis that wait for data. */
-const BLOCKING_COMMAND = /^(?:B[LRZ]|XREAD|WAIT)/;
-/** Probes that start later, as after the two hours of Linux, help no call. */
-const LONGEST_KEEP_ALIVE: Micros = 600 * SECOND;
+export const CALLS_END = {
+  rule: 'process/calls-end',
+  expected: 'when all faults are over, each call gets a reply or an error',
+} as const;
 
 interface WaitingCall {
   readonly call: OpenCall;
@@ -28,36 +28,62 @@ export function describeCall({ call, socket }: WaitingCall): string {
   return `${call.kind}${at(socket.site.place)}`;
 }
 
-export function adviseTimeout({ call, socket }: WaitingCall): string {
-  if (call.isSql === true)
-    return 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` of pg';
-  const advice = 'Give the call a timeout, such as `signal: AbortSignal.timeout(5_000)`';
-  return socket.site.isOfUndici ? `By default, fetch and undici give up only after 300 s. ${advice}` : advice;
+export function adviseTimeout({ call }: WaitingCall): string {
+  return call.isSql === true
+    ? 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` of pg'
+    : 'Give the call a timeout, such as `signal: AbortSignal.timeout(5_000)`';
 }
 
-export function findStuckCalls(guest: Guest, { isHalfOpen }: Surroundings): Suspicion[] {
+/** A server that still has the call may hold it on purpose. If it speaks HTTP, `process/answers` judges that. */
+export function findStuckCalls(guest: Guest, { isLost }: Surroundings): ProcessSuspicion[] {
   return findWaitingCalls(guest).flatMap((waiting) => {
-    const { call, socket } = waiting;
-    const connection = socket.connection!;
-    const waitedMicros = guest.clock.eventMicros - socket.usedMicros;
-    // The calls of undici end after 300 s. They are slow, but not stuck.
-    if (waitedMicros < IDLE || socket.site.isOfUndici || !expectsReply(guest, call)) return [];
-    const isLost = isHalfOpen(connection) && (connection.keepAliveMicros ?? Infinity) > LONGEST_KEEP_ALIVE;
-    // A server that has the call may hold it on purpose. If it speaks HTTP, `process/answers` judges that.
-    if (!isLost && !(call.isRedis === true && connection.isAtRest)) return [];
-    if (hasSlowHeartbeat(guest) || hasLongTimeout(guest, socket.openedMicros, socket.usedMicros)) return [];
-    // Only HTTP/1 closes the connection of a call that the program gives up.
-    if (call.medium !== 'http' && guest.callHistory.hasTimedOut(call)) return [];
-    const reason = isLost ? `${socket.target} has lost the connection, and no reply can come` : 'Nothing ends the wait';
-    const seen = `has waited ${formatMicros(waitedMicros)} for its call ${describeCall(waiting)}. ${reason}. ${adviseTimeout(waiting)}`;
-    return { seen, sinceMicros: socket.usedMicros };
+    const connection = waiting.socket.connection!;
+    const isDead = isLost(connection) || connection.middlebox?.action === 'drop';
+    const sinceMicros = sinceOf(waiting);
+    if (!isDead || guest.clock.eventMicros - sinceMicros < IDLE) return [];
+    const found = describeWait(
+      guest,
+      waiting,
+      `The connection to ${waiting.socket.target} is lost, and no reply can come`,
+    );
+    return found === undefined ? [] : { ...found, sinceMicros };
   });
 }
 
-/** False for streams, and for messages that may need no reply. */
-function expectsReply({ callHistory }: Guest, { kind, medium, status, hasLength, isRedis, isSql }: OpenCall): boolean {
-  if (isSql === true) return true;
-  if (isRedis === true) return !BLOCKING_COMMAND.test(kind);
-  if (medium === 'http' && (status === undefined || hasLength === true)) return true;
-  return callHistory.getsReplies(kind);
+/**
+ * Call this when TCP gives up a connection, which takes 15 minutes. Otherwise a call would be stuck in a short run, and pass
+ * in a longer one.
+ */
+export function reportGivenUp(guest: Guest, socket: Resource): void {
+  const [call] = socket.connection!.client!.calls.open;
+  const found = call && describeWait(guest, { call, socket }, 'Only then TCP has given up the connection');
+  if (found !== undefined) guest.report({ ...CALLS_END, ...found, seen: `${guest.hostName} ${found.seen}` });
+}
+
+/** A call waits from its start, or from the last part of its reply. Later writes do not count. */
+function sinceOf({ call, socket }: WaitingCall): Micros {
+  return call.status === undefined ? call.startedAtMicros : socket.usedMicros;
+}
+
+/** Returns undefined for a stream, and for a message that needs no reply as far as barksim has seen. */
+function describeWait(
+  { callHistory, clock }: Guest,
+  waiting: WaitingCall,
+  reason: string,
+): Omit<ProcessSuspicion, 'sinceMicros'> | undefined {
+  const { call } = waiting;
+  if (!needsReply(call) && !callHistory.getsReplies(call.kind)) return undefined;
+  // Only HTTP closes the connection or the stream of a call that the program gives up.
+  const isCertain = needsReply(call) && (call.isHttp === true || !callHistory.hasTimedOut(call));
+  const waited = formatMicros(clock.eventMicros - sinceOf(waiting));
+  return {
+    subject: `${isCertain ? 'waits' : 'may wait'} forever for ${call.kind}`,
+    seen: `has waited ${waited} for its call ${describeCall(waiting)}. ${reason}. ${adviseTimeout(waiting)}`,
+    isWarning: !isCertain,
+  };
+}
+
+/** Whether the protocol says that more is to come. */
+function needsReply({ isHttp, status, hasLength, isRedis, isSql }: OpenCall): boolean {
+  return isHttp === true ? status === undefined || hasLength === true : isSql === true || isRedis === true;
 }

@@ -2,7 +2,7 @@
 import { formatMicros, MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
 import type { Resource } from './resources.ts';
-import { at } from './suspicion.ts';
+import { at, inFile } from './suspicion.ts';
 
 const RULE = 'process/retries-subside';
 const EXPECTED = 'a process waits before it repeats a call that keeps failing';
@@ -19,7 +19,6 @@ interface Streak {
   hasFailed: boolean;
   startMicros: Micros;
   failures: number;
-  successes: number;
 }
 
 export class TightLoops {
@@ -45,32 +44,33 @@ export class TightLoops {
     const isAtOnce =
       clock.eventMicros - streak.outcomeMicros < SHORTEST_DELAY && lastCauseMicros < streak.outcomeMicros;
     streak.outcomeMicros = undefined;
-    if (!streak.hasFailed) streak.successes += Number(isAtOnce);
     // A heartbeat that fires within a loop does not end it.
-    else streak.failures = isAtOnce ? streak.failures + 1 : Math.floor(streak.failures / 2);
+    if (streak.hasFailed) streak.failures = isAtOnce ? streak.failures + 1 : Math.floor(streak.failures / 2);
   }
 
   /** `failure` says what has gone wrong. */
   noteOutcome({ target, site }: Resource, failure: string | undefined): void {
-    const { clock, options, probe, hostName } = this.#guest;
-    const now = clock.eventMicros;
+    const now = this.#guest.clock.eventMicros;
     const streak = this.#streaks.get(target) ?? {
       outcomeMicros: now,
       hasFailed: false,
       startMicros: now,
       failures: 0,
-      successes: 0,
     };
     this.#streaks.set(target, streak);
     streak.outcomeMicros = now;
     streak.hasFailed = failure !== undefined;
     if (!streak.hasFailed) streak.failures = 0;
     if (streak.failures === 0) streak.startMicros = now;
-    // A load generator calls without a pause whatever the outcome is.
-    if (streak.failures < MAX_ATTEMPTS || streak.successes >= MAX_ATTEMPTS || options.isOn?.(RULE) !== true) return;
+    if (streak.failures < MAX_ATTEMPTS) return;
     const seen =
-      `${hostName} has tried ${target}${at(site.place)} ${MAX_ATTEMPTS} times in ${formatMicros(now - streak.startMicros)} without a pause, ` +
+      `${this.#guest.hostName} has tried ${target}${at(site.place)} ${MAX_ATTEMPTS} times in ${formatMicros(now - streak.startMicros)} without a pause, ` +
       `and gets ${failure} again. Wait before each retry, and double the wait each time`;
-    probe.always(false, RULE, EXPECTED, seen);
+    this.#guest.reportAndRestart({
+      rule: RULE,
+      subject: `retries without a pause${inFile(site.place)}`,
+      expected: EXPECTED,
+      seen,
+    });
   }
 }

@@ -3,16 +3,14 @@ import type { Micros } from '@barksim/sim-core';
 import type { Guest } from '../guest/guest.ts';
 import { currentStack, locateCaller } from '../loader/source-positions.ts';
 import { IDLE, type Backlog, type Resource } from './resources.ts';
-import { at, type Suspicion } from './suspicion.ts';
-
-const RULE = 'process/no-leak';
+import { at, inFile, type ProcessSuspicion } from './suspicion.ts';
 
 const MEBIBYTE = 2 ** 20;
 /** Programs that limit a queue usually allow this much, or a few times as much. */
 const USUAL_LIMIT_BYTES = MEBIBYTE;
 const HIGHEST_LIMIT_BYTES = 32 * MEBIBYTE;
 
-/** Call this before each write. Reports a huge queue at once, because it may soon fill the real memory. */
+/** Call this before each write. Restarts a process with a huge queue, because it may soon fill the real memory. */
 export function noteSocketWrite(guest: Guest, record: Resource, socket: Backlog['socket']): void {
   // Up to here, the writes of one event may fill the queue, whatever the peer does.
   if (!socket.writableNeedDrain || record.connection!.pendingBytes === 0) {
@@ -22,15 +20,25 @@ export function noteSocketWrite(guest: Guest, record: Resource, socket: Backlog[
   const now = guest.clock.eventMicros;
   record.backlog ??= { sinceMicros: now, lastMicros: now, place: locateCaller(currentStack()), socket };
   record.backlog.lastMicros = now;
-  if (isGrowing(record.backlog, now, HIGHEST_LIMIT_BYTES) && guest.options.isOn?.(RULE) === true)
-    guest.probe.always(false, RULE, 'write queues do not pile up', `${guest.hostName} ${describeQueue(record)}`);
+  if (!isGrowing(record.backlog, now, HIGHEST_LIMIT_BYTES)) return;
+  guest.reportAndRestart({
+    rule: 'process/no-leak',
+    subject: `fills a write queue${inFile(record.backlog.place)}`,
+    expected: 'write queues do not pile up',
+    seen: `${guest.hostName} ${describeQueue(record)}`,
+  });
 }
 
-export function findGrowingQueues({ resources, clock }: Guest): Suspicion[] {
+export function findGrowingQueues({ resources, clock }: Guest): ProcessSuspicion[] {
   return resources
     .list('socket', 'accepted socket')
     .filter(({ backlog }) => backlog !== undefined && isGrowing(backlog, clock.eventMicros, USUAL_LIMIT_BYTES))
-    .map((record) => ({ seen: describeQueue(record), sinceMicros: record.backlog!.sinceMicros }));
+    .map((record) => ({
+      subject: `may fill a write queue${inFile(record.backlog!.place)}`,
+      seen: describeQueue(record),
+      sinceMicros: record.backlog!.sinceMicros,
+      isWarning: true,
+    }));
 }
 
 function isGrowing({ sinceMicros, lastMicros, socket }: Backlog, nowMicros: Micros, limitBytes: number): boolean {

@@ -193,5 +193,5 @@ function reportUncaught(child: Guest): void {
   const { stdio, member } = child.options.child!;
   if (stdio[2] instanceof Pipe) stdio[2].put(Buffer.from(`${inspect(error)}\n`));
   if (member !== undefined) checkEnd(child);
-  else if (error instanceof Error && error.name === 'AssertionError') child.reportAssertion(description);
+  else if (error instanceof Error && error.name === 'AssertionError') child.reportAssertion(description, true);
 }

@@ -1,6 +1,7 @@
 /** Durability tests of a store in a module, for any test runner. */
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { Rule } from '@barksim/sim-core';
 import type { GuestOptions } from '../guest/guest-options.ts';
 import { packageDirectoryOf } from '../program-files.ts';
 import { checkDurability, findFailures } from './check-durability.ts';
@@ -49,6 +50,8 @@ export async function findDurabilityFailure(test: DurabilityTest): Promise<strin
     waitFor: [],
     hostNames: ['machine'],
     substitute,
+    // The runner judges the store itself.
+    isOn: (rule: Rule) => rule === 'process/no-busy-loop',
   };
   const report = await checkDurability({ process, findStore });
   const failures = findFailures(report, allowsLostWrites);

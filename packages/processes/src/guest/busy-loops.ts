@@ -1,4 +1,5 @@
 /** Detects processes that loop, or do nothing but call themselves. They would never wait for a message or a timer. */
+import { inFile } from '../checks/suspicion.ts';
 import type { CheckLoop } from '../loader/loop-counters.ts';
 import { currentStack, locateCall, locateCaller } from '../loader/source-positions.ts';
 import { stopReactions } from '../realm/promise-reactions.ts';
@@ -64,10 +65,13 @@ export class BusyLoops {
   }
 
   #report(seen: string, locate = locateCaller): void {
-    const place = locate(currentStack()) ?? 'an unknown place';
-    const expected = 'the process waits for an event';
-    this.#guest.use(({ probe }) => probe.always(false, 'process/no-busy-loop', expected, `${seen} ${place}`));
-    this.#guest.exitCode = 1;
+    const place = locate(currentStack());
+    this.#guest.reportAndRestart({
+      rule: 'process/no-busy-loop',
+      subject: `loops${inFile(place)}`,
+      expected: 'the process waits for an event',
+      seen: `${seen} ${place ?? 'an unknown place'}`,
+    });
   }
 
   /** Throws if a promise reaction was stopped. Node.js must handle this like an error: it still counts the reaction. */

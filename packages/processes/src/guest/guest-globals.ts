@@ -20,7 +20,6 @@ export function createGlobals(life: Life, getBuiltin: (name: string) => any): Gu
   const { guest } = life;
   const globals = Object.create(null) as GuestGlobals;
   const values = {
-    ...guest.options.globals,
     process: guest.process,
     console: guest.console,
     ...createPerformance(guest),

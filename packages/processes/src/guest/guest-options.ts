@@ -1,7 +1,7 @@
 import type { Rule } from '@barksim/sim-core';
 import type { CreateDevice } from '../device.ts';
 import type { ChildOptions } from '../machine/launch.ts';
-import type { JudgeEnd } from '../machine/process-end.ts';
+import type { ErrorPolicy } from '../machine/process-end.ts';
 import type { ProjectOptions } from '../modules/fs/project.ts';
 import type { AddonUse } from '../native/known-addons.ts';
 import type { FileCallHook } from '../node-internals/fs/system-calls.ts';
@@ -21,12 +21,18 @@ export interface GuestOptions extends ProjectOptions {
   readonly groups?: Readonly<Record<string, readonly number[]>>;
   /** The limit of open files and sockets. */
   readonly maxDescriptors?: number | undefined;
-  /** Whether a built-in rule applies to this process. Default: only `process/no-busy-loop` does. */
+  /** Whether a built-in rule applies to this process. Default: all do. */
   readonly isOn?: (rule: Rule) => boolean;
   /** Whether the program is a server of barksim. Reports do not tell how it works inside. */
   readonly isReadyMade?: boolean;
-  /** Says which ends of the process are violations. Default: none. */
-  readonly judgeEnd?: JudgeEnd;
+  /** Says which ends of the process are violations. */
+  readonly onError?: ErrorPolicy;
+  /** Runs in place of the rules when the process has failed. */
+  readonly onFailure?: (guest: Guest) => void;
+  /** Whether the run cannot go on if the process starts again. */
+  readonly isEssential?: boolean;
+  /** Match the requests that may stay open, such as `GET /events?since=7`. */
+  readonly longLived?: readonly RegExp[];
   /** Other programs on the same machine. */
   readonly sidecars?: readonly GuestOptions[];
   /** Only of a child process or a worker thread. Its `file` is that of its parent. */
@@ -36,8 +42,6 @@ export interface GuestOptions extends ProjectOptions {
   readonly fileCallHook?: FileCallHook;
   /** Returns the module that the program gets instead of the installed one, if any. */
   readonly substitute?: ((specifier: string) => object | undefined) | undefined;
-  /** Its values for global variables that the real process has besides those of Node.js. */
-  readonly globals?: Readonly<Record<string, unknown>>;
   /** Real files that the program gets instead of modules, by specifier without `node:`. */
   readonly substituteFiles?: ReadonlyMap<string, string>;
   /** Additions to the table of native addons, by the name of their package or file. */
@@ -48,6 +52,8 @@ export interface GuestOptions extends ProjectOptions {
   readonly nodeOptions?: readonly string[];
   /** Texts to replace in files, by absolute path. */
   readonly replacements?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Gets each rejection inside `attempt`, and each error with which the network or a signal ends a `fetch` or its body. */
+  readonly onUnknown?: (error: unknown) => void;
   /** Gets what the program file exports. */
   readonly onLoaded?: (exports: unknown, guest: Guest) => unknown;
 }

@@ -44,7 +44,6 @@ export class GuestSyncs {
   }
 
   onSyncFailed(error: DiskError): void {
-    this.#guest.machine.hasDiskFault = true;
     const callbacks = [...this.#waits.values()];
     this.#waits.clear();
     for (const callback of callbacks) this.#guest.enter(() => callback(error));

@@ -180,7 +180,6 @@ export class GuestTimers {
     if (this.#guest.probe.watchTimer !== undefined) this.#watch(timer);
     timer.place = this.#guest.activity?.locateCaller();
     this.arm(timer);
-    this.#guest.requests.noteWork(timer.delayMicros);
     return timer;
   }
 

@@ -14,7 +14,15 @@
  * - Limits of memory, and callbacks of the garbage collector. The real heap is not deterministic.
  */
 import { inspect, stripVTControlCharacters } from 'node:util';
-import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
+import {
+  checkArguments,
+  copyData,
+  type Host,
+  type NodeId,
+  type RuleFinding,
+  type RuntimeProbe,
+  type Typed,
+} from '@barksim/sim-core';
 import { GuestActivity } from '../activity/guest-activity.ts';
 import { FileCalls } from '../calls/file-calls.ts';
 import { CallHistory } from '../checks/call-history.ts';
@@ -124,6 +132,8 @@ export class Guest {
   waitsFor: string | undefined = undefined;
   /** Whether the process has ended by itself, without a call of `process.exit`. */
   hasRunOutOfWork = false;
+  /** Whether a built-in rule has ended the process. */
+  isStoppedByRule = false;
   #isExiting = false;
   /** Set while the `exit` listeners wait for the end of the promise reactions. */
   #isExitPostponed = false;
@@ -386,18 +396,45 @@ export class Guest {
       return line === undefined ? text : `${text} (${line})`;
     }, isDetail);
     // As after `main().catch(console.error)`, or in a route of Express.
-    if (/AssertionError( \[\w+\])?: /.test(text)) this.reportAssertion(text);
+    if (/AssertionError( \[\w+\])?: /.test(text)) this.reportAssertion(text, true);
   }
 
-  /** Reports an assertion that has failed without ending the process. */
-  reportAssertion(text: string): void {
-    if (this.options.isOn?.('process/assertions') === true)
-      this.probe.always(
-        false,
-        'process/assertions',
-        'no assertion fails (disable this rule if the program checks its input with assert)',
-        `${this.hostName}: ${describeOutput(text)}`,
-      );
+  /** Reports an assertion that has failed without ending the process. `isGuessed`: only its text says that it is one. */
+  reportAssertion(text: string, isGuessed = false): void {
+    this.report({
+      rule: 'process/assertions',
+      subject: isGuessed ? 'prints an AssertionError' : 'fails a console.assert()',
+      expected: 'no assertion fails (disable this rule if the program checks its input with assert)',
+      seen: `${this.hostName}: ${describeOutput(text)}`,
+      isWarning: isGuessed,
+    });
+  }
+
+  /** Whether an end of the process now means that the program cannot even start. Every check would then fail. */
+  get failsAtStart(): boolean {
+    return this.probe.isUndisturbed() && !this.machine.hasListened;
+  }
+
+  /** Reports a finding, if its rule is on. `subject` follows the name of the group. */
+  report(finding: RuleFinding): void {
+    const { isOn, groups = {} } = this.options;
+    if (isOn?.(finding.rule) === false) return;
+    const group = Object.keys(groups).find((name) => groups[name]!.includes(this.nodeId)) ?? this.hostName;
+    this.probe.report({ ...finding, subject: `${group} ${finding.subject}` });
+  }
+
+  /**
+   * The same for a process that would make the run very slow, or fill the memory. It starts again, as after a crash. Each
+   * occurrence takes processor time, so the second one ends the run.
+   */
+  reportAndRestart(finding: RuleFinding): void {
+    if (this.isDead || this.options.isOn?.(finding.rule) === false) return;
+    this.report({
+      ...finding,
+      endsRun: this.options.isEssential === true || this.failsAtStart ? 'at once' : 'if repeated',
+    });
+    this.isStoppedByRule = true;
+    this.exitCode = 1;
   }
 
   note(text: () => string, isDetail = false): void {

@@ -30,6 +30,15 @@ export function createInside(guest: Guest): Inside {
         probe.always(wrong === undefined, name, name, `${wrong} on ${guest.hostName}`);
       });
     },
+    async attempt<Result>(call: () => Result): Promise<Awaited<Result>> {
+      if (typeof call !== 'function') refuse('attempt() takes a function: expected attempt(() => client.call())');
+      try {
+        return await call();
+      } catch (error) {
+        guest.options.onUnknown?.(error);
+        throw error;
+      }
+    },
     sometimes(name, ...others: unknown[]) {
       if (typeof name !== 'string' || others.length > 0)
         refuse("sometimes() takes only a name: expected `if (condition) sometimes('name')`");

@@ -28,7 +28,6 @@ export class ThreadPool {
 
   /** Runs a system call in a thread of the pool, for a time that follows from the seed. The process waits for it. */
   call(call: () => void): void {
-    this.#guest.requests.noteWork();
     this.#lastCall += 1;
     this.#waitingCalls.set(this.#lastCall, call);
     this.#startCalls();

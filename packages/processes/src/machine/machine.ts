@@ -34,8 +34,8 @@ export class Machine {
   readonly main: Life;
   readonly tasks = new Tasks(this);
   readonly files = new SharedFileState();
-  /** Whether a fault of the disk has made a system call fail. */
-  hasDiskFault = false;
+  /** Whether a program has opened a port. */
+  hasListened = false;
   /** Whether a program has asked `Date` for the time, and the zones that programs have named to `Intl`. */
   readonly dates = { areRead: false, namedZones: new Set<string>() };
   /** When the main process has got SIGTERM from a deploy. */

@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
+import { finished } from 'node:stream';
 import vm from 'node:vm';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { outcomeOfError } from '../activity/guest-activity.ts';
@@ -152,11 +153,22 @@ export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch 
       guest.print(`sends ${method.toUpperCase()} ${url}`, true);
     }
     const fail = isHttp ? guest.activity?.announceUrl(method.toUpperCase(), url) : undefined;
-    return undici.fetch(input, withNewDispatcher(init, undici)).catch((error: unknown) => {
-      fail?.(outcomeOfError(error));
-      // Here, the stack includes the code that awaits the response.
-      if (error instanceof Error) Error.captureStackTrace(error);
-      throw error;
-    });
+    const { onUnknown } = guest.options;
+    const startMicros = guest.clock.eventMicros;
+    return undici.fetch(input, withNewDispatcher(init, undici)).then(
+      (response) => {
+        if (onUnknown !== undefined && response.body !== null)
+          finished(response.body as never, (error) => error && onUnknown(error));
+        return response;
+      },
+      (error: unknown) => {
+        fail?.(outcomeOfError(error));
+        // Invalid arguments fail at once, and the network takes its time.
+        if (guest.clock.eventMicros > startMicros || (init?.signal ?? request?.signal)?.aborted) onUnknown?.(error);
+        // Here, the stack includes the code that awaits the response.
+        if (error instanceof Error) Error.captureStackTrace(error);
+        throw error;
+      },
+    );
   };
 }

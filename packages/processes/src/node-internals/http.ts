@@ -75,10 +75,8 @@ class ServerResponse extends http.ServerResponse {
     const { requests } = findCurrentGuest() ?? {};
     if (requests === undefined) return;
     const [message] = args;
-    const { method, url, rawHeaders = [] } = message;
-    const header = (name: string): string | undefined =>
-      rawHeaders.find((_value, at) => at % 2 === 1 && rawHeaders[at - 1]!.toLowerCase() === name);
-    const request = requests.add(`${method} ${url}`, header);
+    const { method, url } = message;
+    const request = requests.add(`${method} ${url}`);
     request.awaitsBody = () => message.complete === false && message.readableLength < message.readableHighWaterMark;
     followed.set(this, { requests, request });
   }

@@ -37,9 +37,10 @@ const WINDOW = 64;
 /** Maximum number of bytes that the operating system takes from a process before they are acknowledged. */
 const SEND_BUFFER_BYTES = 128 * 1_024;
 const FIRST_TIMEOUT: Micros = 200 * MILLISECOND;
-const LAST_TIMEOUT: Micros = 60 * SECOND;
-/** Number of retransmissions before the connection fails. */
-const MAX_RETRIES = 12;
+/** `TCP_RTO_MAX` of Linux. */
+const LAST_TIMEOUT: Micros = 120 * SECOND;
+/** Number of retransmissions before the connection fails, after 924.6 s. This is `tcp_retries2` of Linux. */
+const MAX_RETRIES = 15;
 /** Number of further attempts to connect, one second after the first one, then after twice the time. */
 const MAX_CONNECT_RETRIES = 6;
 const ACK_DELAY: Micros = 20 * MILLISECOND;
@@ -458,6 +459,7 @@ export class TcpConnection {
   #onRetransmitTimeout(): void {
     this.#retries += 1;
     if (this.#retries > MAX_RETRIES) {
+      this.client?.onGivenUp();
       this.#fail('ETIMEDOUT');
       return;
     }

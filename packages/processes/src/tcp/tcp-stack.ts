@@ -85,6 +85,7 @@ export class TcpStack {
 
   listen(port: Port, listener: Listener): void {
     this.#listeners.set(port, listener);
+    this.#guest.machine.hasListened = true;
   }
 
   stopListening(port: Port): void {

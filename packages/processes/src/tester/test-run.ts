@@ -1,37 +1,37 @@
-/** Runs the setup, the steps and the final check of one run, as code of the test process. */
-import path from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
-import type { StepContext, TestFunctions } from '@barksim/authoring';
+/**
+ * Runs the setup, the steps and the final check of one run, as code of the test process. A step has three outcomes:
+ *
+ * - `ok`: it returns.
+ * - `unknown`: it throws an error that `UnknownOutcomes` has seen.
+ * - A violation: it throws anything else, or never ends.
+ */
+import { inspect, stripVTControlCharacters } from 'node:util';
+import type { StepContext, TestContext, TestFunctions } from '@barksim/authoring';
 import type { TesterOptions, TestProgress } from '@barksim/authoring/internal';
 import {
   copyData,
   idOfStep,
   MILLISECOND,
   MINUTE,
+  readCheckResult,
   SECOND,
   SeededStreams,
-  STEP_OUTCOME,
   type Micros,
   type PlannedStep,
   type RandomStream,
+  type ScenarioError,
 } from '@barksim/sim-core';
+import { titleOfError } from '../checks/error-title.ts';
 import { isServerError } from '../checks/incoming-requests.ts';
 import { Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
+import { createInside } from '../guest/inside-module.ts';
 import { withPlace } from '../loader/source-positions.ts';
-import {
-  adviseWaiting,
-  findIgnoredServerError,
-  findIgnoredStatus,
-  isBug,
-  isThrownBy,
-  locateOwnError,
-  mayComeFromFault,
-  problemIn,
-  shortenMessage,
-} from './step-errors.ts';
+import { adviseErrorListener } from '../node-internals/error-events.ts';
+import { shortenMessage } from './shorten-message.ts';
+import type { UnknownOutcomes } from './unknown-outcomes.ts';
 
-/** The pause before the final check is tried again: at least this, and a share of the time so far. */
+/** The pause before a check is tried again: at least this, and a share of the time so far. */
 const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
 const RETRY_DIVISOR = 3;
 /** A short time limit gets at least this many tries. */
@@ -49,39 +49,63 @@ const NOTHING_TO_PICK = new Error('there is nothing to pick');
 
 const MISSING_AWAIT = 'it calls fetch, and returns at once. Add `await`: assert.ok(promise) passes for every promise';
 
+const STEP_EXPECTED = 'the step does not throw. If a fault may make a call fail, wrap it: attempt(() => client.call())';
+
 export class TestRun {
-  /** Of all HTTP responses that the process has received. */
-  readonly statuses: number[] = [];
   readonly #guest: Guest;
   readonly #options: TesterOptions;
+  readonly #unknown: UnknownOutcomes;
+  readonly #refuse: (problem: string) => never;
+  readonly #context: TestContext;
+  /** All HTTP responses that the process has received. */
+  readonly #responses: { readonly route: string; readonly status: number }[] = [];
   /** The steps that got a server error when they last ran, or failed without a response. */
   readonly #failing = new Set<string>();
-  #progress: TestProgress = { stepMicros: {}, problem: 'the setup has not finished' };
+  #progress: TestProgress = { stepMicros: {}, openSteps: [], problem: 'the setup has not finished' };
 
-  constructor(guest: Guest, options: TesterOptions) {
+  /** `refuse` ends the run with a usage error. */
+  constructor(guest: Guest, options: TesterOptions, unknown: UnknownOutcomes, refuse: (problem: string) => never) {
     this.#guest = guest;
     this.#options = options;
+    this.#unknown = unknown;
+    this.#refuse = refuse;
+    this.#context = { settings: copyData(options.settings, 'settings'), attempt: createInside(guest).attempt };
   }
 
   async run({ setup, workload = {}, finalCheck }: TestFunctions): Promise<void> {
     const guest = this.#guest;
-    const { steps, faultsEndMicros } = this.#options;
-    const settings = copyData(this.#options.settings, 'settings');
+    const { steps, faultsEndMicros, healthChecks } = this.#options;
     guest.handles.add({ keepsRunning: true });
     guest.exposed.set('progress', { read: () => this.#progress, locate: () => undefined });
+    guest.callHistory.onResponse = (route, status) => this.#responses.push({ route, status });
     guest.process.on('uncaughtException', (error: unknown) => this.#onUncaught(error));
     guest.process.on('exit', () =>
-      this.#check('workload', 'the test does not end its process', 'process.exit() is called'),
+      this.#fail('workload', 'the test does not end its process', 'process.exit() is called'),
     );
 
-    if (setup !== undefined) await this.#setUp(() => setup({ settings }));
+    for (const url of healthChecks) await this.#waitUntilReady(url);
+    if (setup !== undefined) await this.#setUp(() => setup(this.#context));
     this.#update({ readyMicros: this.#nowMicros, problem: 'the workload has not finished' });
     const clients = [...new Set(steps.map(({ client }) => client))];
-    await Promise.all(clients.map((client) => this.#runClient(client, workload, settings)));
-    await this.sleep(faultsEndMicros - this.#nowMicros);
+    await Promise.all(clients.map((client) => this.#runClient(client, workload)));
+    await this.#sleep(faultsEndMicros - this.#nowMicros);
     this.#update({ checkingSinceMicros: this.#nowMicros, problem: finalCheck ? 'it has not returned' : null });
-    if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck({ settings }));
-    if (this.#options.repeatsFailedSteps && this.#progress.problem === null) await this.#repeat(workload, settings);
+    if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
+    if (this.#options.repeatsFailedSteps && this.#progress.problem === null) await this.#repeat(workload);
+  }
+
+  async #waitUntilReady(url: string): Promise<void> {
+    const sinceMicros = this.#nowMicros;
+    for (;;) {
+      this.#update({ problem: `the test waits for ${url}, which does not answer` });
+      const response = await this.#guest.globals!.fetch(url, { redirect: 'manual' }).catch(() => undefined);
+      await response?.arrayBuffer().catch(() => {});
+      if (response !== undefined && response.status < 400)
+        return this.#update({ problem: 'the setup has not finished' });
+      if (response !== undefined)
+        this.#update({ problem: `the test waits for ${url}, which has status ${response.status}` });
+      await this.#sleep(pauseAfter(this.#nowMicros - sinceMicros));
+    }
   }
 
   async #setUp(setup: () => unknown): Promise<void> {
@@ -91,76 +115,71 @@ export class TestRun {
       (error: unknown) => (problem = this.#describe(error)),
     );
     await this.#waitAtMost(done, SETUP_LIMIT_MICROS);
-    this.#check('setup', 'the setup succeeds', problem);
+    this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', problem ?? ''));
     if (problem !== undefined) await new Promise(() => {});
   }
 
-  async #runClient(client: number, workload: Steps, settings: unknown): Promise<void> {
+  async #runClient(client: number, workload: Steps): Promise<void> {
     const { steps, stepLimitMicros } = this.#options;
     for (const planned of steps.filter((each) => each.client === client)) {
-      await this.sleep(planned.atMicros - this.#nowMicros);
-      const context = contextOf(planned, settings);
-      let isGivenUp = false;
-      const ended = this.#runStep(planned.name, workload, context).then((outcome) => {
-        if (!isGivenUp) this.#count(planned.name, outcome);
-      });
-      isGivenUp = !(await this.#waitAtMost(ended, stepLimitMicros));
-      if (!isGivenUp) continue;
-      this.#count(planned.name, 'no result');
-      this.#guest.note(() => `client ${client} does not wait for ${planned.name} any longer (${context.id})`);
+      await this.#sleep(planned.atMicros - this.#nowMicros);
+      if (!(await this.#waitAtMost(this.#runStep(planned, workload), stepLimitMicros)))
+        this.#guest.note(() => `client ${client} does not wait for ${planned.name} any longer (${idOfStep(planned)})`);
     }
   }
 
-  /** Returns the outcome. */
-  async #runStep(name: string, workload: Steps, context: StepContext): Promise<string> {
-    const [startMicros, responsesBefore] = [this.#nowMicros, this.statuses.length];
-    const check = (problem?: string): void => this.#check(`step ${name}`, 'the assertions of the step hold', problem);
-    const fail = (reason: string, outcome = 'failed'): string => {
-      this.#guest.note(() => `${name} fails (${context.id}): ${reason}`);
-      return outcome;
-    };
-    const statuses = (): number[] => this.statuses.slice(responsesBefore);
-    const hasFaultStarted = (): boolean => this.#nowMicros >= (this.#options.faultsStartMicros ?? Infinity);
-    // The step has then mistaken an error page for a result.
-    const isExcused = (): boolean => hasFaultStarted() && statuses().some(mayComeFromFault);
-    this.#guest.note(() => `client ${context.client} starts ${name} (${context.id})`);
+  async #runStep(planned: PlannedStep, workload: Steps): Promise<void> {
+    const [{ name, client }, id] = [planned, idOfStep(planned)];
+    const [startMicros, responsesBefore] = [this.#nowMicros, this.#responses.length];
+    const { probe } = this.#guest;
+    this.#guest.note(() => `client ${client} starts ${name} (${id})`);
+    this.#update({ openSteps: [...this.#progress.openSteps, { name, id }] });
     try {
-      const result = await this.#call(name, workload, context);
-      if (result === false && isExcused()) return fail('it returns false');
-      check(result === false ? 'it returns false' : undefined);
-      const status =
-        findIgnoredStatus(workload[name]!, result, statuses()) ??
-        (this.#options.faultsStartMicros === null ? findIgnoredServerError(workload[name]!, statuses()) : undefined);
-      if (status !== undefined) return fail(`status ${status}`);
+      await this.#call(planned, workload);
+      probe.countStep(name, { outcomes: { ok: 1 } });
       this.#noteDuration(name, startMicros);
-      return 'ok';
     } catch (error) {
-      if (error === NOTHING_TO_PICK) return 'skipped';
-      const problem = this.#describe(error);
-      if (isExcused()) return fail(problem);
-      const hasErrorStatus = statuses().some((status) => status >= 400);
-      const place = hasErrorStatus ? undefined : locateOwnError(error, (file) => this.#guest.project.toHost(file));
-      if (isBug(error) || isThrownBy(workload[name]!, error)) check(problem + adviseWaiting(statuses()));
-      else if (place === undefined) return fail(problem);
-      // After a fault, a helper may have read an error in the body, or have given up waiting.
-      else if (hasFaultStarted()) return fail(problem, `Error at ${path.basename(place)}`);
-      else check(`${problem}. No fault or error status explains it. If it is expected, catch it in the step`);
-      return 'failed';
+      // `fetch` reports the error of a body in the next tick.
+      await new Promise((resolve) => process.nextTick(resolve));
+      if (error === NOTHING_TO_PICK) probe.countStep(name, { outcomes: { skipped: 1 } });
+      else if (this.#unknown.has(error)) this.#noteUnknown(planned, error);
+      else this.#fail(`step ${name}`, STEP_EXPECTED, this.#describe(error));
     }
+    this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
+    if (!this.#options.countsResponses) return;
+    for (const { route, status } of this.#responses.slice(responsesBefore))
+      probe.countStep(name, { responses: { [route]: { [status]: 1 } } });
+  }
+
+  #noteUnknown(planned: PlannedStep, error: unknown): void {
+    const { probe, mask } = this.#guest;
+    const { name } = planned;
+    const chain = error instanceof Error && error.cause instanceof Error ? [error, error.cause] : [error];
+    const title = chain.map((each) => titleOfError(each, mask)).join(', from ');
+    probe.countStep(name, { outcomes: { unknown: 1 }, errors: { [title]: 1 } });
+    this.#guest.note(() => `${name} fails (${idOfStep(planned)}): ${this.#describe(error)}`);
+    if (!probe.isUndisturbed() || !this.#options.mustSucceed.includes(name)) return;
+    probe.giveUp(
+      'steps/succeed',
+      `the step '${name}' fails before any fault: ${this.#describe(error)}. If it may, catch the error in the step`,
+    );
   }
 
   /** Calls a step, and notes whether it is failing. */
-  async #call(name: string, workload: Steps, context: StepContext): Promise<unknown> {
-    const responsesBefore = this.statuses.length;
+  async #call(planned: PlannedStep, workload: Steps): Promise<void> {
+    const { name, client } = planned;
+    const context: StepContext = { ...this.#context, client, id: idOfStep(planned), random: randomOf(planned) };
+    const responsesBefore = this.#responses.length;
     let hasThrown = false;
     try {
-      return await workload[name]!(context);
+      await workload[name]!(context);
     } catch (error) {
       hasThrown = error !== NOTHING_TO_PICK;
       throw error;
     } finally {
-      const statuses = this.statuses.slice(responsesBefore);
-      if (statuses.length === 0 ? hasThrown : statuses.some(isServerError)) this.#failing.add(name);
+      const responses = this.#responses.slice(responsesBefore);
+      if (responses.length === 0 ? hasThrown : responses.some(({ status }) => isServerError(status)))
+        this.#failing.add(name);
       else this.#failing.delete(name);
     }
   }
@@ -169,19 +188,18 @@ export class TestRun {
    * Runs the failing steps again until they work, so that `process/recovers` has responses to judge. Their
    * results do not count, because the final check may have closed their clients.
    */
-  async #repeat(workload: Steps, settings: unknown): Promise<void> {
+  async #repeat(workload: Steps): Promise<void> {
     const sinceMicros = this.#nowMicros;
     let number = Math.max(0, ...this.#options.steps.map((step) => step.number));
     while (this.#failing.size > 0) {
       for (const name of this.#failing) {
         number += 1;
         const planned = { name, number, client: 1, atMicros: this.#nowMicros, seed: number };
-        const context = contextOf(planned, settings);
-        this.#guest.note(() => `client 1 tries ${name} again (${context.id})`);
-        const ended = this.#call(name, workload, context).catch(() => {});
+        this.#guest.note(() => `client 1 tries ${name} again (${idOfStep(planned)})`);
+        const ended = this.#call(planned, workload).catch(() => {});
         await this.#waitAtMost(ended, this.#options.stepLimitMicros);
       }
-      await this.sleep(Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
+      await this.#sleep(Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
     }
   }
 
@@ -198,8 +216,7 @@ export class TestRun {
       });
       if (!(await this.#waitAtMost(tried, TRY_LIMIT_MICROS)) && isOpen())
         this.#update({ problem: 'it has not returned' });
-      const pauseMicros = Math.max(MIN_RETRY_MICROS, (this.#nowMicros - sinceMicros) / RETRY_DIVISOR);
-      if (isOpen()) await this.sleep(Math.min(pauseMicros, patienceMicros / MIN_TRIES));
+      if (isOpen()) await this.#sleep(Math.min(pauseAfter(this.#nowMicros - sinceMicros), patienceMicros / MIN_TRIES));
     }
   }
 
@@ -207,35 +224,36 @@ export class TestRun {
   async #try(finalCheck: () => unknown): Promise<string | null> {
     const { callHistory } = this.#guest;
     const [startMicros, fetchesBefore] = [this.#nowMicros, callHistory.fetchCount];
+    let result: unknown;
     try {
-      const result = await finalCheck();
-      // No response arrives in no time.
-      if (this.#nowMicros === startMicros && callHistory.fetchCount > fetchesBefore)
-        this.#check('finalCheck', 'the final check waits for its requests', MISSING_AWAIT);
-      return problemIn(result);
+      result = await finalCheck();
     } catch (error) {
       // No time heals a misspelled name.
-      if (error instanceof ReferenceError) this.#check('finalCheck', 'the final check passes', this.#describe(error));
+      if (error instanceof ReferenceError) this.#fail('finalCheck', 'the final check passes', this.#describe(error));
       return this.#describe(error);
+    }
+    // No response arrives in no time.
+    if (this.#nowMicros === startMicros && callHistory.fetchCount > fetchesBefore)
+      this.#fail('finalCheck', 'the final check waits for its requests', MISSING_AWAIT);
+    try {
+      return readFinalResult(result) ?? null;
+    } catch (error) {
+      return this.#refuse((error as ScenarioError).problem);
     }
   }
 
-  /** A client may emit an error when its connection breaks, or a step may not await a request. */
   #onUncaught(error: unknown): void {
-    if (isBug(error)) this.#check('workload', 'no assertion fails outside of a step', this.#describe(error));
-    else this.#guest.note(() => `ignores the uncaught ${this.#describe(error)}`);
+    if (this.#unknown.has(error))
+      return this.#guest.note(() => `nothing awaits the failed call: ${this.#describe(error)}`);
+    this.#fail('workload', 'nothing throws outside of a step', this.#describe(error) + adviseErrorListener(error));
   }
 
-  #check(property: string, expected: string, problem: string | undefined): void {
-    this.#guest.use(({ probe }) => probe.always(problem === undefined, property, expected, problem ?? ''));
-  }
-
-  #count(step: string, outcome: string): void {
-    this.#guest.probe.sometimes(`${STEP_OUTCOME}${outcome}/${step}`);
+  #fail(property: string, expected: string, seen: string): void {
+    this.#guest.use(({ probe }) => probe.always(false, property, expected, seen));
   }
 
   #describe(error: unknown): string {
-    if (!(error instanceof Error)) return String(error);
+    if (!(error instanceof Error)) return typeof error === 'string' ? error : inspect(error, { breakLength: Infinity });
     const { name, message } = withPlace(error, (file) => this.#guest.project.toHost(file));
     return `${name}: ${shortenMessage(stripVTControlCharacters(message))}`;
   }
@@ -255,7 +273,7 @@ export class TestRun {
     return this.#guest.clock.eventMicros;
   }
 
-  async sleep(micros: Micros): Promise<void> {
+  async #sleep(micros: Micros): Promise<void> {
     if (micros > 0) await this.#waitAtMost(new Promise(() => {}), micros);
   }
 
@@ -274,8 +292,16 @@ export class TestRun {
   }
 }
 
-function contextOf(planned: PlannedStep, settings: unknown): StepContext {
-  return { settings, client: planned.client, id: idOfStep(planned), random: randomOf(planned) };
+/** The result of `expect()` or of a last request says nothing. That of `Promise.all()` may have a `false`. */
+function readFinalResult(result: unknown): string | undefined {
+  if (Array.isArray(result)) return result.includes(false) ? 'it returns a list that contains false' : undefined;
+  return typeof result === 'object' && result !== null
+    ? undefined
+    : readCheckResult('finalCheck', result, 'it returns false');
+}
+
+function pauseAfter(waitedMicros: Micros): Micros {
+  return Math.max(MIN_RETRY_MICROS, waitedMicros / RETRY_DIVISOR);
 }
 
 function randomOf({ seed }: PlannedStep): RandomStream {

@@ -14,7 +14,19 @@ describe('process/calls-end', () => {
 
   it('reports a call without a timeout to a server that has lost power', async () => {
     expect(await verdictWith(`http.get('http://server/price', { agent: false });`)).toMatch(
-      /^process\/calls-end: client has waited .* for its call GET server\/price \(client.ts:2\)\. server has lost/,
+      /^process\/calls-end: client has waited .* for its call GET server\/price \(client.ts:2\)\. The connection to server is lost/,
+    );
+  });
+
+  it('reports it also in a run that is so long that TCP gives the connection up', async () => {
+    const agent = `const agent = new http.Agent({ keepAlive: true, keepAliveMsecs: 9e6 });`;
+    const server = `serve((_, response) => response.end()).keepAliveTimeout = 0;`;
+    const client = `${agent} await get('/', { agent }); await sleep(5000); await get('/price', { agent });`;
+    const faults: Fault[] = [{ kind: 'idle-drop', nodes: [1], peers: [0], idleMicros: SECOND, at: 2 * SECOND }];
+    const verdictWithin = (recoversWithin: string) => verdictOf({ server, client }, { faults, recoversWithin });
+    expect(await verdictWithin('1m')).toMatch(/^process\/calls-end: .* is lost/);
+    expect(await verdictWithin('30m')).toMatch(
+      /^process\/calls-end: client has waited 924\..* Only then TCP has given up/,
     );
   });
 
@@ -27,9 +39,12 @@ describe('process/calls-end', () => {
     expect(await verdictWith(client)).toBe('pass');
   });
 
-  it('reports a command that Redis never answers, unless it is a blocking one', async () => {
+  it('reports a command that Redis has lost, and none that it holds', async () => {
     const server = `net.createServer((socket) => socket.resume()).listen(6379);`;
-    expect(await verdictOf({ server, client: redis('GET') })).toContain('for its call GET k to server (client.ts:2)');
+    const programs = { server, client: redis('GET') };
+    expect(await verdictOf(programs, { faults: crashOf(0) })).toMatch(
+      /^process\/calls-end: .* its call GET k to server/,
+    );
     expect(await verdictOf({ server, client: redis('BLPOP') })).toBe('pass');
   });
 
@@ -87,15 +102,16 @@ describe('process/answers', () => {
     expect(verdict).toContain('process/answers: server has not answered POST /notes');
   });
 
-  it('names the call that a request waits for, and the timeout of fetch', async () => {
-    const server = `serve(async (_, response) => response.end(await (await fetch('http://origin/price')).text()));`;
-    expect(
-      await verdictOf({
-        origin: 'net.createServer((socket) => socket.resume()).listen(80);',
-        server,
-        client: `await get('/');`,
-      }),
-    ).toMatch(/server has not answered GET \/ .* It waits for its call GET origin\/price.* only after 300 s/);
+  it('warns of a request that only the timeout of fetch ends, and reports it if that is too late', async () => {
+    const programs = {
+      origin: 'net.createServer((socket) => socket.resume()).listen(80);',
+      server: `serve(async (_, response) => response.end(await fetch('http://origin/price').then(String, String)));`,
+      client: `await get('/');`,
+    };
+    expect(await verdictOf(programs)).toMatch(/^warning process\/answers: server answers GET \/ after 30\d/);
+    expect(await verdictOf(programs, { recoversWithin: '1m' })).toMatch(
+      /^process\/answers: server has not answered GET \/ .* It waits for its call GET origin\/price/,
+    );
   });
 });
 
@@ -161,9 +177,9 @@ describe('process/no-cut-response', () => {
     `response.end(JSON.stringify({ page: (await read()).text }));`,
     `ask((source) => source.on('close', () => response.end()).pipe(response));`,
     `try { for await (const part of (await fetch('http://origin', { signal: AbortSignal.timeout(80) })).body) response.write(part); } catch {} response.end();`,
-  ])('reports %s', async (text) => {
+  ])('warns of %s', async (text) => {
     expect(await viaProxy(text)).toContain(
-      'process/no-cut-response: server answers GET /page with status 200 (server.ts:2), and with a body that was cut',
+      'warning process/no-cut-response: server answers GET /page with status 200 (server.ts:2), and with a body that was cut',
     );
   });
 
@@ -192,24 +208,24 @@ describe('process/retries-subside', () => {
     expect(await verdictOf({ server, client: client('await sleep(50);') })).toBe('pass');
   });
 
-  it('reports an interval of retries that the next failure replaces', async () => {
+  it('warns of an interval of retries that the next failure replaces', async () => {
     const client = (clear: string): string =>
       `let timer; async function send() { if (!((await get('/')) instanceof Error)) return clearInterval(timer); ${clear} timer = setInterval(send, 4000); } void send();`;
     const server = `await sleep(5000); serve((_, response) => response.end());`;
     expect(await verdictOf({ server, client: client('') })).toContain(
-      'process/retries-subside: client still runs an interval of 4000 ms (client.ts:2)',
+      'warning process/retries-subside: client still runs an interval of 4000 ms (client.ts:2)',
     );
     expect(await verdictOf({ server, client: client('clearInterval(timer);') })).toBe('pass');
   });
 
-  it('reports loops that each error multiplies', async (context) => {
+  it('warns of loops that each error multiplies', async (context) => {
     skipUnlessLongRun(context);
     const client = (again: string): string =>
       `async function poll() { for (;;) { if ((await get('/')) instanceof Error) ${again}; await sleep(500); } } await poll();`;
     const server = `serve((_, response) => response.end());`;
     const faults: Fault[] = [{ kind: 'kill', nodes: [0], at: SECOND, until: 2.6 * SECOND }];
     expect(await verdictOf({ server, client: client('setTimeout(poll, 500)') }, { faults, isRehearsed: true })).toMatch(
-      /^process\/retries-subside: client makes \d+ calls in 2 ?s, such as GET server\/ \(client.ts:1\)/,
+      /^warning process\/retries-subside: client makes \d+ calls in 2 ?s, such as GET server\/ \(client.ts:1\)/,
     );
     expect(await verdictOf({ server, client: client('await sleep(100)') }, { faults, isRehearsed: true })).toBe('pass');
   });
@@ -258,10 +274,24 @@ const LONG_LIVED: Readonly<Record<string, readonly [string, string]>> = {
   ],
 };
 
-it.each(sampled(Object.entries(LONG_LIVED), 4))('no rule reports %s', async (_what, [server, client]) => {
-  const faults: Fault[] = [
-    ...crashOf(1),
-    { kind: 'deploy', nodes: [0], at: 3 * SECOND, until: 6 * SECOND, graceMicros: SECOND },
-  ];
-  expect(await verdictOf({ server, client }, { faults })).toBe('pass');
-});
+it.each(sampled(Object.entries(LONG_LIVED), 4))(
+  'no rule reports %s, if its route is declared',
+  async (_what, [server, client]) => {
+    const faults: Fault[] = [
+      ...crashOf(1),
+      { kind: 'deploy', nodes: [0], at: 3 * SECOND, until: 6 * SECOND, graceMicros: SECOND },
+    ];
+    const options = { longLived: ['GET /news', 'GET /changes', 'GET /poll', 'POST /'] };
+    expect(await verdictOf({ server, client }, { faults, options })).toBe('pass');
+  },
+);
+
+it.each(['/events', '/poll?wait=30', '/orders'])(
+  'no name excuses the route %s, which is not declared',
+  async (route) => {
+    const server = `serve((_, response) => ${EVENTS}.flushHeaders());`;
+    expect(await verdictOf({ server, client: `await get('${route}');` })).toMatch(
+      /^process\/answers: .*add longLived: \['GET \/\w+'\]/,
+    );
+  },
+);

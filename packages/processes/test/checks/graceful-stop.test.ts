@@ -9,13 +9,12 @@ const asking = (path: string): string => `await sleep(2000); await get('${path}'
 const SLOW = `const server = serve(async (_, response) => { await sleep(400); response.end(); });`;
 const onStop = (text: string): string => `${SLOW} process.on('SIGTERM', () => { ${text} });`;
 
-it('tells a server without a handler what to add, and how to turn the rule off', async () => {
+it('tells a server without a handler what to add', async () => {
   const programs = { server: SLOW, client: asking('/orders') };
   const verdict = await verdictOf(programs, { faults });
   expect(verdict).toContain('server has no handler for SIGTERM, and drops the request GET /orders. ');
   const [fix] = /process\.on\(.*\)\)\)/.exec(verdict)!;
   expect(await verdictOf({ ...programs, server: SLOW + fix }, { faults })).toBe('pass');
-  expect(verdict).toContain('disable the rule "process/stops-gracefully"');
   expect(await verdictOf(programs, { faults, disable: ['process/stops-gracefully:server'] })).toBe('pass');
 });
 
@@ -32,12 +31,16 @@ it.each([
   ['an idle connection', `serve((_, response) => response.end());`],
   ['events', `serve((_, response) => response.writeHead(200, { 'content-type': 'text/event-stream' }).write(':'));`],
   ['a long poll', `serve((_, response) => setTimeout(() => response.end(), 25_000));`],
-  [
-    'a request that misses the deadline of the handler',
-    onStop('setTimeout(process.exit, 2000);').replace('400', '4000'),
-  ],
-])('lets a process end with %s', async (_what, server) => {
-  expect(await verdictOf({ server, client: asking('/news') }, { faults })).toBe('pass');
+])('lets a process end with %s of a long-lived route', async (_what, server) => {
+  const options = { longLived: ['GET /news'] };
+  expect(await verdictOf({ server, client: asking('/news?since=7') }, { faults, options })).toBe('pass');
+});
+
+it('only warns of a request that misses the deadline of the handler', async () => {
+  const server = onStop('setTimeout(process.exit, 2000);').replace('400', '4000');
+  expect(await verdictOf({ server, client: asking('/news') }, { faults })).toMatch(
+    /^warning process\/stops-gracefully/,
+  );
 });
 
 it('does not blame a server whose client resets the connection during the stop', async () => {
@@ -52,10 +55,23 @@ it('does not blame a server whose client resets the connection during the stop',
 it.each([
   ['process.exit(1)', 'server.close(() => process.exit())', /^pass$/],
   ['', 'process.exit()', /^process\/stops-gracefully/],
-])('excuses only an exit that a failing disk has caused: catch { %s }, and %s', async (onError, handler, verdict) => {
-  const server = `
+])(
+  'allows an exit code that onError allows, and no other exit: catch { %s }, and %s',
+  async (onError, handler, verdict) => {
+    const server = `
     const save = () => { try { fs.writeFileSync('orders', '1'); } catch { ${onError} } };
     ${onStop(`setTimeout(save, 10); setTimeout(() => ${handler}, 20);`)}`;
-  const failing: Fault = { kind: 'call-fault', nodes: [0], call: 'write orders', action: 'fail', occurrence: 1, at: 0 };
-  expect(await verdictOf({ server, client: asking('/orders') }, { faults: [...faults, failing] })).toMatch(verdict);
-});
+    const failing: Fault = {
+      kind: 'call-fault',
+      nodes: [0],
+      call: 'write orders',
+      action: 'fail',
+      occurrence: 1,
+      at: 0,
+    };
+    const options = { onError: 'report' } as const;
+    expect(await verdictOf({ server, client: asking('/orders') }, { faults: [...faults, failing], options })).toMatch(
+      verdict,
+    );
+  },
+);

@@ -16,6 +16,8 @@ interface Leak {
   readonly client: string;
   readonly faults?: readonly Fault[];
   readonly seen: string;
+  /** Whether the run proves the leak. Otherwise it is a warning. */
+  readonly isCertain?: boolean;
 }
 
 const LEAKS: Readonly<Record<string, Leak>> = {
@@ -60,12 +62,14 @@ const LEAKS: Readonly<Record<string, Leak>> = {
     fix: `response.on('close', () => clearInterval(timer));`,
     client: `await leave('/events', 1500);`,
     seen: 'still writes to the response to GET /events (server.ts:2)',
+    isCertain: true,
   },
   'a socket that the client has closed': {
     server: `net.createServer({ allowHalfOpen: true }, (socket) => { socket.resume(); FIX }).listen(80);`,
     fix: `socket.on('end', () => socket.end());`,
     client: `net.connect(80, 'server').end();`,
     seen: 'still holds a connection from client (server.ts:2), which the client has closed',
+    isCertain: true,
   },
   'the WebSocket of a client that has vanished': {
     server: `serve().on('upgrade', (_, socket) => { socket.on('error', () => {}).resume().write('HTTP/1.1 101 OK\\r\\nconnection: upgrade\\r\\nupgrade: websocket\\r\\n\\r\\n'); FIX });`,
@@ -73,20 +77,23 @@ const LEAKS: Readonly<Record<string, Leak>> = {
     client: `http.get('http://server', { headers: { connection: 'upgrade', upgrade: 'websocket' } }).on('upgrade', (_, socket) => socket.resume());`,
     faults: [CLIENT_CRASHES],
     seen: 'keeps a connection from client (server.ts:1) forever',
+    isCertain: true,
   },
   'the queue of a client that does not read': {
     server: `net.createServer((socket) => { const chunk = Buffer.alloc(2 ** 21); setInterval(() => { FIX socket.write(chunk); }, 500); }).listen(80);`,
     fix: 'if (!socket.writableNeedDrain)',
     client: `net.connect(80, 'server').pause(); setInterval(() => {}, 60_000);`,
     seen: 'keeps writing to client (server.ts:2), which reads too slowly',
+    isCertain: true,
   },
 };
 
 it.each(sampled(Object.entries(LEAKS), 4))('reports %s, and passes its fix', async (_what, leak) => {
-  const { server, fix, client, seen, faults = [] } = leak;
+  const { server, fix, client, seen, faults = [], isCertain = false } = leak;
   const verdictWith = (text: string): Promise<string> =>
     verdictOf({ server: server.replace('FIX', text), client }, { faults });
-  expect(await verdictWith('')).toContain(`process/no-leak: server ${seen}`);
+  const expected = `${isCertain ? '' : 'warning '}process/no-leak: server ${seen}`;
+  expect((await verdictWith('')).slice(0, expected.length)).toBe(expected);
   expect(await verdictWith(fix)).toBe('pass');
 });
 

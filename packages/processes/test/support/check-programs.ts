@@ -1,5 +1,6 @@
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SeededStreams, type DisabledRule, type Fault } from '@barksim/sim-core';
+import type { ProcessOptions } from '../../src/index.ts';
 import { processOf } from './run-programs.ts';
 
 const PRELUDE = `
@@ -19,24 +20,36 @@ export interface CheckOptions {
   /** Makes the rules compare the run with one without faults. */
   readonly isRehearsed?: boolean;
   readonly disable?: readonly DisabledRule[];
+  readonly recoversWithin?: string;
+  /** For all programs. */
+  readonly options?: ProcessOptions;
 }
 
 /**
  * Runs each program on a node of its own, with the built-in rules. Line 1 of each file has the functions above.
- * Returns `pass`, or the violation with file names instead of paths.
+ * Returns the first violation, or else the first warning, or else `pass`. The text has file names instead of paths.
  */
 export async function verdictOf(
   programs: Readonly<Record<string, string>>,
-  { faults = [], disable = [], isRehearsed = false }: CheckOptions = {},
+  { faults = [], disable = [], isRehearsed = false, recoversWithin, options }: CheckOptions = {},
 ): Promise<string> {
   const nodes = Object.fromEntries(
-    Object.entries(programs).map(([name, text]) => [name, processOf(name, `${PRELUDE}\n${text}`)]),
+    Object.entries(programs).map(([name, text]) => [name, processOf(name, `${PRELUDE}\n${text}`, options)]),
   );
-  const scenario = defineScenario({ name: 'checks', nodes, faults: isRehearsed ? ['kill'] : [], disable });
+  const scenario = defineScenario({
+    name: 'checks',
+    nodes,
+    faults: isRehearsed ? ['kill'] : [],
+    disable,
+    ...(recoversWithin && { recoversWithin }),
+  });
   const {
     violations: [violation],
+    remarks: [warning] = [],
   } = await callFromEventLoop(() =>
     runSeed(scenario, '1', { plan: { ...scenario.draw(new SeededStreams('1')), faults } }),
   );
-  return violation === undefined ? 'pass' : `${violation.property}: ${violation.seen.replaceAll(/\([^\s()]*\//g, '(')}`;
+  const withoutPaths = (text: string): string => text.replaceAll(/\([^\s()]*\//g, '(');
+  if (violation !== undefined) return withoutPaths(`${violation.property}: ${violation.seen}`);
+  return warning === undefined ? 'pass' : withoutPaths(`warning ${warning.title.split(':')[0]}: ${warning.seen}`);
 }

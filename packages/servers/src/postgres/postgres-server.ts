@@ -51,5 +51,5 @@ export function postgresServerIn(
   const ofQueries = Object.entries(atTheEnd).map(([name, sql]) => propertyAtTheEnd(name, sql));
   if (Object.keys({ ...always, ...atTheEnd }).length > 0) ofQueries.unshift(CHECKS_SEE_CLIENTS);
   // An open transaction is the cause if requests wait for it, so these rules come first.
-  return Object.assign(server, { properties: [...DATABASE_RULES, ...server.properties, ...ofQueries] });
+  return Object.assign(server, { endRules: [...DATABASE_RULES, ...server.endRules], properties: ofQueries });
 }

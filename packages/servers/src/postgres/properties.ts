@@ -1,7 +1,8 @@
 /** The properties of a PostgreSQL server that are judged at the end of a run. */
 import type { NodeView, Property } from '@barksim/authoring';
+import type { EndRule } from '@barksim/authoring/internal';
 import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
-import { PATIENCE } from '@barksim/processes/internal';
+import { WARNING_MICROS } from '@barksim/processes/internal';
 import { findRelay } from '../real/real-server.ts';
 import { describeBatch, type ClientSession } from './client-session.ts';
 import { PostgresProtocol } from './postgres-protocol.ts';
@@ -10,11 +11,18 @@ import { expectationOf } from './sql-checks.ts';
 type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 
 /** Returns what has been open since this time or earlier, on the clock of the server. */
-type FindOpen = (protocol: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros) => string | undefined;
+type FindOpen = (protocol: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros) => Open | undefined;
 
-export const DATABASE_RULES: readonly Property[] = [
+interface Open {
+  /** Follows the name of the group in the title. */
+  readonly subject: string;
+  readonly seen: string;
+}
+
+export const DATABASE_RULES: readonly EndRule[] = [
   endRule('database/transactions-end', 'when all faults are over, each transaction ends', findOpenTransaction),
-  endRule('database/locks-end', 'when all faults are over, each advisory lock is released', findHeldLock),
+  // A leader may keep its lock, so this rule only warns.
+  endRule('database/locks-end', 'when all faults are over, each advisory lock is released', findHeldLock, true),
 ];
 
 /** A misspelled table or database must not give a pass. Faults may keep a program from creating its tables. */
@@ -45,39 +53,33 @@ export function propertyAtTheEnd(name: string, sql: string): Property {
   };
 }
 
-function listServers(groups: Groups): { group: string; node: NodeView; protocol: PostgresProtocol }[] {
-  return Object.entries(groups).flatMap(([group, members]) =>
+function listServers(groups: Groups): { node: NodeView; protocol: PostgresProtocol }[] {
+  return Object.values(groups).flatMap((members) =>
     [members].flat().flatMap((node) => {
       const protocol = findRelay(node.state)?.protocol;
-      return protocol instanceof PostgresProtocol ? { group, node, protocol } : [];
+      return protocol instanceof PostgresProtocol ? { node, protocol } : [];
     }),
   );
 }
 
-function endRule(rule: Rule, expected: string, findOpen: FindOpen): Property {
+function endRule(rule: Rule, expected: string, findOpen: FindOpen, isWarning = false): EndRule {
   return {
-    name: rule,
-    expected,
-    isChecked: 'eventually',
-    patienceMicros: PATIENCE,
-    check(groups: Groups, { view }, { durationMicros, isOn }) {
-      for (const { group, node, protocol } of listServers(groups)) {
-        // Later transactions and locks do not count. Otherwise, a client that polls would keep the run going.
-        const plannedEndMicros = durationMicros + node.clockMicros - view.nowMicros;
-        const seen =
-          node.isUp && isOn(rule, group) ? findOpen(protocol, plannedEndMicros, node.clockMicros) : undefined;
-        if (seen !== undefined) return { seen: `in ${node.name}, ${seen}`, nodes: [node.id] };
-      }
-      return undefined;
+    rule,
+    suspect(group, node, view, { durationMicros, limitMicros }) {
+      const protocol = view.isUp(node) ? findRelay(view.stateOf(node))?.protocol : undefined;
+      if (!(protocol instanceof PostgresProtocol)) return [];
+      // Later transactions and locks do not count. Otherwise, a client that polls would keep the run going.
+      const clockMicros = view.monotonicClockOf(node);
+      const found = findOpen(protocol, durationMicros + clockMicros - view.nowMicros, clockMicros);
+      if (found === undefined) return [];
+      const [subject, seen] = [`${group} ${found.subject}`, `in ${view.nameOf(node)}, ${found.seen}`];
+      const dueMicros = durationMicros + (isWarning ? WARNING_MICROS : limitMicros);
+      return [{ rule, expected, subject, seen, isWarning, node, dueMicros }];
     },
   };
 }
 
-function findOpenTransaction(
-  { sessions }: PostgresProtocol,
-  sinceMicros: Micros,
-  nowMicros: Micros,
-): string | undefined {
+function findOpenTransaction({ sessions }: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros): Open | undefined {
   const open = [...sessions].filter(({ transaction }) => (transaction?.startedAtMicros ?? Infinity) <= sinceMicros);
   // The cause is a session that waits for no other one.
   const session = open.find(({ blockers }) => blockers.length === 0) ?? open[0];
@@ -86,17 +88,21 @@ function findOpenTransaction(
   const age = formatMicros(nowMicros - transaction!.startedAtMicros);
   const waiters = [...sessions].filter((other) => other.blockers.includes(session));
   const effect = waiters.length === 0 ? '' : `. It holds up ${namesOf(waiters)}`;
-  if (running === undefined)
-    return `${name} has been open for ${age}, and is idle after: ${describeBatch(transaction!.lastBatch)}${effect}. End it with COMMIT or ROLLBACK on every path`;
+  if (running === undefined) {
+    const seen = `${name} has been open for ${age}, and is idle after: ${describeBatch(transaction!.lastBatch)}${effect}. End it with COMMIT or ROLLBACK on every path`;
+    return { subject: 'has an idle transaction', seen };
+  }
   const doing = blockers.length === 0 ? 'still runs' : `waits for a lock of ${namesOf(blockers)}`;
-  return `${name} ${doing} after ${age}: ${describeBatch({ ...running, results: [] })}${effect}`;
+  const seen = `${name} ${doing} after ${age}: ${describeBatch({ ...running, results: [] })}${effect}`;
+  return { subject: 'has a statement that does not end', seen };
 }
 
-function findHeldLock({ locks }: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros): string | undefined {
+function findHeldLock({ locks }: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros): Open | undefined {
   const lock = locks.find((each) => each.sinceMicros <= sinceMicros);
   if (lock === undefined) return undefined;
   const held = `${lock.session.client} has held the advisory lock ${lock.key} for ${formatMicros(nowMicros - lock.sinceMicros)}`;
-  return `${held}. Unlock it on the same connection, or disable this rule if a leader keeps the lock`;
+  const seen = `${held}. Unlock it on the same connection, or disable this rule if a leader keeps the lock`;
+  return { subject: 'has an advisory lock that stays held', seen };
 }
 
 function namesOf(sessions: readonly ClientSession[]): string {

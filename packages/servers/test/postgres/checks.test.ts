@@ -130,11 +130,14 @@ describe('the built-in rules', () => {
     expect(violation!.seen).toMatch(/transaction 1 of app has been open for .*balance = 1 .*\. It holds up waiter\./);
   });
 
-  it('find an advisory lock that is released on another connection', async () => {
+  it('warn of an advisory lock that is released on another connection', async () => {
     const unlock = "await ask(await connect(), 'select pg_advisory_unlock(42)');";
-    const violation = await violationOf(inOrder('select pg_advisory_lock(42)') + unlock + STAY);
-    expect(violation?.property).toBe('database/locks-end');
-    expect(violation!.seen).toContain('app has held the advisory lock 42 for');
+    const { report } = await run(scenarioOf(inOrder('select pg_advisory_lock(42)') + unlock + STAY));
+    expect(report).toMatchObject({
+      verdict: 'pass',
+      remarks: [{ title: expect.stringMatching(/^database\/locks-end/) }],
+    });
+    expect(report.remarks![0]!.seen).toContain('app has held the advisory lock 42 for');
   });
 
   it('miss an advisory lock that only a function takes, but a query of pg_locks finds it', async () => {

@@ -30,14 +30,15 @@ export class WorldSource {
   constructor(
     scenario: Scenario,
     seed: string,
-    options: Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'liveness' | 'shortOvertime'>,
+    options: Pick<RunOptions, 'plan' | 'focus' | 'bug' | 'untilMicros' | 'liveness' | 'shortOvertime'>,
   ) {
     this.scenario = scenario;
     this.seed = seed;
     this.bug = options.bug;
     this.#isPhaseForced = options.liveness === true;
     this.#shortOvertime = options.shortOvertime;
-    this.plan = options.plan ?? withGuards(() => drawPlan(scenario, seed, options.liveness === true));
+    const plan = options.plan ?? withGuards(() => drawPlan(scenario, seed, options.liveness === true));
+    this.plan = options.focus === undefined ? plan : { ...plan, focus: options.focus };
     this.untilMicros = options.untilMicros ?? usualEndMicros(scenario, this.plan);
     checkMicros(this.untilMicros, 'the end of the run (untilMicros)');
     const { schedule, inputs, interventions } = this.plan;
@@ -51,7 +52,8 @@ export class WorldSource {
   /** Returns a new world at time 0, in which no node has booted. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
-    const { faults, liveness, reseed, tapes } = this.plan;
+    const { faults, liveness, reseed, tapes, focus } = this.plan;
+    const { accept, failOnWarnings } = this.scenario;
     const interventions = this.#interventions;
     const fromPlan = {
       ...(liveness && { liveness, isPhaseForced: this.#isPhaseForced }),
@@ -61,6 +63,7 @@ export class WorldSource {
       allowsOvertime: allowsOvertime(this.scenario, this.plan, this.untilMicros),
       shortOvertime: this.#shortOvertime,
       learnedSecrets: this.#learnedSecrets,
+      findings: { accept, failOnWarnings, focus, endsAt: this.#shortOvertime?.violation.title },
     };
     const all = { ...options, ...fromPlan };
     return withGuards(() => new World(this.#spec, faults, this.seed, all));

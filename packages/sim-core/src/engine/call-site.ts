@@ -18,15 +18,22 @@ export function callSite(stack: string | undefined): string | undefined {
 
 /** Remembers who calls `callee` now. The result returns that file and line, which takes longer to find. */
 export function rememberCaller(callee: Function): () => string | undefined {
-  const readStack = rememberStack(callee);
-  return () => withoutGuards(() => callSite(readStack()));
-}
-
-/** Like `rememberCaller`, but the result returns the whole stack trace. */
-export function rememberStack(callee: Function): () => string {
   const trace: { stack?: string } = {};
   withoutGuards(() => Error.captureStackTrace?.(trace, callee));
-  return () => withoutGuards(() => trace.stack ?? '');
+  return () => withoutGuards(() => callSite(trace.stack));
+}
+
+/** Returns the paths or URLs of all modules that are on the stack below `callee`, innermost first. */
+export function listCallers(callee: Function): string[] {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const listFiles = (_error: Error, calls: NodeJS.CallSite[]): string[] =>
+    calls.flatMap((call) => call.getFileName() ?? []);
+  Object.assign(Error, { prepareStackTrace: listFiles, stackTraceLimit: Infinity });
+  const trace = { stack: [] as string[] };
+  withoutGuards(() => Error.captureStackTrace(trace, callee));
+  const { stack } = trace;
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  return stack;
 }
 
 /** Runs functions of a scenario, such as `draw`. Turns what they throw into a ScenarioError that names the line. */

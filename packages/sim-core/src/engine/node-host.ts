@@ -25,11 +25,13 @@ import type { ActivityTrace } from '../trace/call-records.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import { ContractError } from './contract-error.ts';
 import { readAlways } from '../properties/check-result.ts';
-import { increase, type Tally } from '../properties/tested.ts';
+import type { RuleFinding } from '../properties/findings.ts';
+import { addCounts, increase, type StepActivity, type Tally } from '../properties/tested.ts';
 import { rememberCaller } from './call-site.ts';
 import { ExitSignal } from './exit-signal.ts';
 import { SYNC, TIMER } from './event-kind.ts';
 import type { EventQueue } from './event-queue.ts';
+import type { FindingLog } from './finding-log.ts';
 import { NOTIFICATION } from './awaiting-sync-queue.ts';
 import type { SimNode } from './sim-node.ts';
 import type { Tape, Tapes } from './tapes.ts';
@@ -41,7 +43,7 @@ export type Sealing = (<T>(value: T) => T) | null;
 /** The parts of `World` that handlers affect through their host. */
 interface Surroundings {
   readonly nowMicros: Micros;
-  readonly quietFromMicros: Micros;
+  readonly eventCount: number;
   readonly queue: EventQueue;
   readonly codes: TypeCodes;
   readonly sealing: Sealing;
@@ -54,11 +56,13 @@ interface Surroundings {
   readonly secrets: Secrets;
   readonly tapes: Tapes;
   readonly interventions: InterventionController | null;
-  readonly faults: Pick<FaultController, 'calls'>;
+  readonly faults: Pick<FaultController, 'calls' | 'fired'>;
+  readonly findings: FindingLog;
   transmit(from: NodeId, to: NodeId, code: number, message: Typed): void;
   /** Throws ContractError if the node does not exist. */
   checkReceiver(to: NodeId): NodeId;
   violation(property: string, expected: string, seen: string, nodes: readonly NodeId[]): void;
+  giveUp(property: string, reason: string): void;
   sometimes(name: string): void;
 }
 
@@ -246,6 +250,20 @@ class HostProbe implements RuntimeProbe {
     this.#world.tally.countCheck(name, 0);
   }
 
+  report(finding: RuleFinding): void {
+    const { findings, eventCount, nowMicros } = this.#world;
+    findings.add(finding, this.#node.id, { eventIndex: eventCount, atMicros: nowMicros });
+  }
+
+  giveUp(property: string, reason: string): void {
+    this.#world.giveUp(property, reason);
+  }
+
+  countStep(name: string, activity: StepActivity): void {
+    const { tally } = this.#world;
+    tally.steps = addCounts(tally.steps, { [name]: activity });
+  }
+
   countRequest(target: NodeId | string): (outcome: string) => void {
     const { tally, nodes } = this.#world;
     return tally.countRequest(this.#node.id, typeof target === 'string' ? target : nodes[target]!.program.kind);
@@ -273,8 +291,11 @@ class HostProbe implements RuntimeProbe {
     return { addressChanges, isInRotation: replacement === undefined };
   }
 
-  microsSinceFaults(): Micros {
-    return this.#world.nowMicros - this.#world.quietFromMicros;
+  isUndisturbed(): boolean {
+    const { faults, interventions, nodes } = this.#world;
+    const hasFailed = ({ bootCount, downCount, hasExited }: SimNode): boolean =>
+      bootCount > 1 || (downCount > 0 && !hasExited);
+    return faults.fired.length === 0 && interventions?.isEmpty !== false && !nodes.some(hasFailed);
   }
 
   acceptsConnections(): boolean {

@@ -1,10 +1,13 @@
 /**
  * Overtime tells a system that is slow to recover from one that is stuck. If a patient deadline is missed, the run goes on.
- * All patient deadlines are then checked again and again, until they hold together, or one has used up its patience.
+ * All patient deadlines are then checked again and again, until they hold together, or one has used up its patience. The
+ * run also goes on while a built-in rule has a suspicion.
  */
+import { titleOf, type EndRules, type Suspicion } from '../properties/findings.ts';
 import type { Deadline, EventPosition } from '../properties/observer.ts';
 import { RECOVERED } from '../properties/rules.ts';
 import type { ShortOvertime } from '../run.ts';
+import type { WorldSpec } from '../scenario.ts';
 import { formatDuration, MILLISECOND, SECOND, type Micros } from '../time.ts';
 import { DEADLINE } from './event-kind.ts';
 import { LAST_TIE } from './event-queue.ts';
@@ -32,13 +35,18 @@ export class Overtime {
   untilMicros: Micros = 0;
   readonly #world: World;
   readonly #deadlines: readonly Deadline[];
+  readonly #endRules: EndRules | undefined;
+  /** The suspicions of the last check, by title. Only nodes without checkpoints have any. */
+  #suspected = new Map<string, { readonly at: EventPosition; readonly suspicion: Suspicion }>();
+  #hasCheckedEndRules = false;
   readonly #extendsRun: boolean;
   readonly #short: ShortOvertime | undefined;
 
   /** `extendsRun`: false if the run must end at its given time. */
-  constructor(world: World, deadlines: readonly Deadline[], extendsRun: boolean, short?: ShortOvertime) {
+  constructor(world: World, { deadlines = [], endRules }: WorldSpec, extendsRun: boolean, short?: ShortOvertime) {
     this.#world = world;
     this.#deadlines = deadlines;
+    this.#endRules = endRules;
     this.#extendsRun = extendsRun;
     this.#short = short;
   }
@@ -56,12 +64,30 @@ export class Overtime {
   /** The property of a deadline that does not hold yet, if there is one. */
   get awaited(): string | undefined {
     const [position] = this.state.failingSince.keys();
-    return position === undefined ? undefined : this.#deadlines[position]!.property;
+    return position === undefined
+      ? [...this.#suspected.values()][0]?.suspicion.rule
+      : this.#deadlines[position]!.property;
   }
 
   load(state: OvertimeState): void {
     this.state = state;
     if (this.#extendsRun) this.untilMicros = state.nextCheckMicros;
+  }
+
+  /** The rules do not run if their time is after `lastMicros`. */
+  scheduleEndRules(lastMicros: Micros): void {
+    if (this.#endRules === undefined || this.#endRules.atMicros > lastMicros) return;
+    const { atMicros, names } = this.#endRules;
+    for (const name of names) this.#world.tally.countCheck(name, 0);
+    this.#world.queue.push(atMicros, LAST_TIE, DEADLINE, -1, this.#deadlines.length + 1, 0, 0, undefined);
+  }
+
+  /** Executes an event that this class has scheduled. */
+  execute(position: number): void {
+    if (position === this.#deadlines.length) return this.#checkAgain();
+    this.#hasCheckedEndRules = true;
+    const times = this.#checkEndRules();
+    if (times.length > 0 && !this.isPending) this.#schedule(Math.min(...times));
   }
 
   /** Checks a patient deadline at its own time. */
@@ -72,13 +98,38 @@ export class Overtime {
   }
 
   /** Checks all patient deadlines whose time has come. One that has held before may have stopped holding. */
-  checkAgain(): void {
+  #checkAgain(): void {
     const { nowMicros, tally } = this.#world;
     const due = [...this.#deadlines.entries()].filter(([, each]) => each.patience && each.atMicros <= nowMicros);
-    const times = due.flatMap(([position]) => (this.#hasHeldInTime(position) ? [] : (this.#check(position) ?? [])));
+    const times = [
+      ...(this.#hasCheckedEndRules ? this.#checkEndRules() : []),
+      ...due.flatMap(([position]) => (this.#hasHeldInTime(position) ? [] : (this.#check(position) ?? []))),
+    ];
     this.state.nextCheckMicros = 0;
     if (times.length > 0) return this.#schedule(Math.min(...times));
     for (const [, { property }] of due) if (tally.checks.get(property) === 0) tally.countCheck(property);
+  }
+
+  /** Reports the suspicions that are due. Returns the time for the next check of each other one. */
+  #checkEndRules(): Micros[] {
+    const { view, nowMicros, eventCount, findings, tally } = this.#world;
+    const endRules = this.#endRules!;
+    const before = this.#suspected;
+    this.#suspected = new Map();
+    for (const found of endRules.suspect(view)) {
+      const title = findings.titleOf(found);
+      if (findings.has(title) || this.#suspected.has(title)) continue;
+      const { at = { eventIndex: eventCount, atMicros: nowMicros }, suspicion: last = found } = before.get(title) ?? {};
+      // The timer that has postponed it is gone once it fires, but its effects still need their time.
+      const suspicion = { ...found, dueMicros: Math.max(found.dueMicros, last.dueMicros) };
+      if (this.#isDecided(title, at)) findings.add({ ...found, seen: this.#short!.violation.seen }, found.node, at);
+      else if (suspicion.dueMicros <= nowMicros) findings.add(found, found.node, at);
+      else this.#suspected.set(title, { at, suspicion });
+    }
+    const open = [...this.#suspected.values()].map(({ suspicion }) => suspicion);
+    for (const name of endRules.names)
+      if (tally.checks.get(name) === 0 && !open.some(({ rule }) => rule === name)) tally.countCheck(name);
+    return open.map(({ dueMicros }) => Math.min(dueMicros, nowMicros + pauseAfter(nowMicros - endRules.atMicros)));
   }
 
   /** Whether a deadline has held when its patience ended. Another one, with more patience, keeps the run going. */
@@ -113,8 +164,9 @@ export class Overtime {
       return undefined;
     }
     const leftMicros = patience!.limitMicros - waitedMicros;
-    const pauseMicros = Math.max(MIN_PAUSE_MICROS, Math.floor(waitedMicros / PAUSE_DIVISOR));
-    if (leftMicros > 0) return nowMicros + Math.min(pauseMicros, leftMicros);
+    if (leftMicros > 0) return nowMicros + Math.min(pauseAfter(waitedMicros), leftMicros);
+    // The run goes on if the scenario accepts the violation.
+    failingSince.delete(position);
     const verdict = `${patience!.isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(patience!.limitMicros)}`;
     const separator = seen.includes('\n') ? '\n' : ' ';
     world.violation(property, expected, `${seen}${separator}(${verdict} without faults)`, [], { at });
@@ -122,13 +174,11 @@ export class Overtime {
   }
 
   /** Whether an earlier run has shown that this miss lasts, and this run has gone on for long enough. */
-  #isDecided(property: string, miss: EventPosition): boolean {
+  #isDecided(title: string, miss: EventPosition): boolean {
     if (this.#short === undefined) return false;
     const { violation, laterEvents } = this.#short;
     const isSame =
-      violation.property === property &&
-      violation.eventIndex === miss.eventIndex &&
-      violation.atMicros === miss.atMicros;
+      titleOf(violation) === title && violation.eventIndex === miss.eventIndex && violation.atMicros === miss.atMicros;
     return isSame && this.#world.eventCount - miss.eventIndex >= laterEvents;
   }
 
@@ -137,4 +187,8 @@ export class Overtime {
     if (this.#extendsRun) this.untilMicros = atMicros;
     this.#world.queue.push(atMicros, LAST_TIE, DEADLINE, -1, this.#deadlines.length, 0, 0, undefined);
   }
+}
+
+function pauseAfter(waitedMicros: Micros): Micros {
+  return Math.max(MIN_PAUSE_MICROS, Math.floor(waitedMicros / PAUSE_DIVISOR));
 }

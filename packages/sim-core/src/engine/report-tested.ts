@@ -20,6 +20,7 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
     events: eventCount - tally.engineEvents,
     checks: Object.fromEntries(checks),
     skipped: Object.fromEntries(skipped.map((name) => [name, 1])),
+    steps: tally.steps,
   };
 }
 
@@ -40,7 +41,6 @@ function activityByGroup({ nodes, history, tally }: World): Tested['nodes'] {
       operations: Object.fromEntries(operations[id]!),
       requests: tally.requestsOf(id),
       ...(nodeKind.countsActions === true && { actions: (tally.actions.get(id) ?? 0) + disk.writtenCount }),
-      ...(nodeKind.countsActions === true && disk.writtenCount > 0 && { diskWrites: disk.writtenCount }),
     };
   }
   return Object.fromEntries(groups);

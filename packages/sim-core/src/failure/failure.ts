@@ -33,7 +33,7 @@ export interface Failure {
   readonly fingerprint: string;
   /** The last lines of the trace, up to the violation. */
   readonly lastEvents: readonly TraceLine[];
-  /** A campaign tells only the story of the first failure of each property, because it takes as long as many runs. */
+  /** A campaign tells only the story of the first failure of each title, because it takes as long as many runs. */
   readonly story?: Story;
   /** Undelivered messages, timers that did not fire, and cycles, if a healed core did not converge. */
   readonly starvation?: Starvation;
@@ -69,7 +69,7 @@ export function failureOf(scenario: Scenario, report: RunReport, options?: RunOp
     ...(options !== undefined && options.plan === undefined && { failingSeed: seedRunOf(report.seed, options) }),
     options: { untilMicros: report.untilMicros, bug: report.bug ?? null, strict: report.strict },
     nodeNames: nodeNamesOf(scenario, report.plan, report.bug),
-    plan: report.tapes === undefined ? report.plan : { ...report.plan, tapes: report.tapes },
+    plan: { ...report.plan, ...focusOn(violation), ...(report.tapes && { tapes: report.tapes }) },
     ...(report.tapesWithCredentials && { tapesWithCredentials: report.tapesWithCredentials }),
     violation,
     events: report.events,
@@ -87,7 +87,12 @@ function seedRunOf(seed: string, { untilMicros, liveness }: RunOptions): SeedRun
 /** Returns the options that run a failure again. */
 export function replayOptions(failure: Failure): RunOptions {
   const { untilMicros, bug, strict } = failure.options;
-  return { untilMicros, strict, plan: failure.plan, ...(bug === null ? {} : { bug }) };
+  return { untilMicros, strict, plan: failure.plan, ...focusOn(failure.violation), ...(bug === null ? {} : { bug }) };
+}
+
+/** Returns the option with which a run reports this violation first. A check of the scenario needs none. */
+export function focusOn({ title }: Pick<ReportedViolation, 'title'>): Pick<RunOptions, 'focus'> {
+  return title === undefined ? {} : { focus: title };
 }
 
 /** Returns the number of faults in a plan. Each intervention counts as one. */

@@ -49,7 +49,11 @@ const ROLE_PPM = 480_000;
 const ANOTHER_NODE_PPM = 250_000;
 
 /** Whether a target can be a node with this feature. A role can be any node, which is also the default. */
-export function hasFeature({ nodeKinds = [] }: SwarmCluster, feature: NodeFeature, target?: Target): boolean {
+export function hasFeature(
+  { nodeKinds = [] }: Pick<SwarmCluster, 'nodeKinds'>,
+  feature: NodeFeature,
+  target?: Target,
+): boolean {
   return nodeKinds.some(
     ({ features }, id) => features.includes(feature) && (typeof target !== 'number' || target === id),
   );

@@ -51,6 +51,10 @@ export class InterventionController {
     }
   }
 
+  get isEmpty(): boolean {
+    return this.#interventions.length === 0;
+  }
+
   #add(intervention: Intervention): void {
     const { on } = intervention;
     const end = on.lastIndexOf(' ');

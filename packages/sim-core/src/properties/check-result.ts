@@ -27,11 +27,21 @@ export function readAlways(condition: unknown, name: unknown, seen: unknown, loc
     const problem = typeof condition === 'string' ? 'has its arguments in the wrong order' : 'has no name';
     throw new ScenarioError(`always() ${problem}: expected always(condition, 'name of the property')`, locate?.());
   }
+  if (condition === undefined)
+    throw new ScenarioError(
+      `always() gets undefined as the condition of '${name}': expected true or false`,
+      locate?.(),
+    );
   return readCheckResult(name, condition, String(seen ?? 'the condition is false'), locate);
 }
 
 /** Returns what is wrong, or undefined if the property holds. Throws ScenarioError if this is no `CheckResult`. */
-function readCheckResult(name: string, result: unknown, seenIfFalse: string, locate?: Locate): string | undefined {
+export function readCheckResult(
+  name: string,
+  result: unknown,
+  seenIfFalse: string,
+  locate?: Locate,
+): string | undefined {
   if (result === true || result === undefined) return undefined;
   if (result === false) return seenIfFalse;
   if (typeof result === 'string') return result === '' ? 'an empty text' : result;
@@ -43,7 +53,7 @@ function describeInvalid(result: unknown): string {
   const { then } = (result ?? {}) as Partial<PromiseLike<unknown>>;
   if (typeof then !== 'function') {
     const value = typeof result === 'object' && result !== null ? 'an object' : String(result);
-    return `gives ${value}: expected true or no result if it holds, and false or a text if it does not`;
+    return `gives ${value}: expected no result or true if it holds, and a throw or false if it does not. Put a body that only asserts into braces`;
   }
   // Otherwise its rejection ends the process before this error is shown.
   // oxlint-disable-next-line eslint/no-restricted-globals -- recognizes a promise in order to refuse it

@@ -83,6 +83,8 @@ export interface EventPosition {
 export interface Violation {
   /** Name of the property, such as `raft/election-safety`. */
   readonly property: string;
+  /** Only for a built-in rule. Tells its findings apart, and is the same in all seeds. */
+  readonly title?: string;
   /** Description of the condition that must hold. */
   readonly expected: string;
   /** Description of the observed state. */

@@ -39,9 +39,9 @@ export function isRuleOn(disabled: readonly DisabledRule[] | undefined, rule: Ru
 
 /** Starts the coverage name that counts the calls of `expose` for a value, such as `exposed/orders`. */
 export const EXPOSED = 'exposed/';
+/** Starts the coverage name of a value that a check has read in vain throughout a run, such as `unexposed/orders`. */
+export const UNEXPOSED = 'unexposed/';
 /** Starts the coverage name that counts the calls which a process was refused, such as `refused/WebSocket`. */
 export const REFUSED = 'refused/';
 /** Starts the coverage name that counts a check which held only in overtime, such as `recovered/12s/all are done`. */
 export const RECOVERED = 'recovered/';
-/** Starts the coverage name that counts an outcome of a step of the workload, such as `step/ok/order`. */
-export const STEP_OUTCOME = 'step/';

@@ -13,6 +13,18 @@ export interface Tested {
   readonly checks: Counts;
   /** Number of runs that were cut short before this check ran. */
   readonly skipped: Counts;
+  /** The steps of the workload, by name. */
+  readonly steps: Readonly<Record<string, StepActivity>>;
+}
+
+/** The calls of one step. */
+export interface StepActivity {
+  /** `ok`, `unknown`, or `skipped` if there was nothing to pick. */
+  readonly outcomes?: Counts;
+  /** The errors that have ended it as `unknown`, without their ids. */
+  readonly errors?: Counts;
+  /** Only in the run without faults: the statuses that it has got, by route, such as `GET shop/orders/*`. */
+  readonly responses?: Readonly<Record<string, Counts>>;
 }
 
 export interface NodeActivity {
@@ -23,8 +35,6 @@ export interface NodeActivity {
   readonly requests: Readonly<Record<string, Counts>>;
   /** Only for processes: how often they exchanged data, changed a file, ran a check or exposed a value. */
   readonly actions?: number;
-  /** Only for processes that have written to their disk: how often. */
-  readonly diskWrites?: number;
 }
 
 /** How often the user's code ran in processes, by the path of its file from the working directory. */
@@ -37,7 +47,7 @@ interface FileCoverage {
   readonly handlers: Counts;
 }
 
-export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skipped: {} };
+export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skipped: {}, steps: {} };
 
 /** The outcome of a request until it has another one. */
 const NO_RESPONSE = 'no response';
@@ -61,6 +71,7 @@ export class Tally {
   /** See `RunReport.extraWork`. */
   extraWork = 0;
   readonly actions = new Map<NodeId, number>();
+  steps: Tested['steps'] = {};
   readonly #requests = new Map<NodeId, Map<string, Map<string, number>>>();
 
   /** With a count of 0, this only declares the check. */

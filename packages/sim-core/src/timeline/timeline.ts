@@ -110,7 +110,8 @@ export class Timeline {
     this.plan = resolvedPlan(this.#source.plan, world);
     this.totalEvents = world.eventCount;
     this.endMicros = world.nowMicros;
-    this.violation = world.firstViolation === null ? undefined : reportViolation(world, world.firstViolation);
+    const [violation] = world.findings.violations;
+    this.violation = violation && reportViolation(world, violation);
     this.fingerprint = world.fingerprint.toString();
     world.dispose();
   }
@@ -416,7 +417,7 @@ function finishFork(world: World, untilMicros: Micros, eventsBefore: number): Fo
     world.finish();
   });
   world.dispose();
-  return { violation: world.firstViolation, events: world.eventCount - eventsBefore };
+  return { violation: world.findings.violations[0] ?? null, events: world.eventCount - eventsBefore };
 }
 
 /** The trace lines of an event: the event itself, and what happened during it. */

@@ -88,7 +88,10 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
         // The line of a logging package says nothing.
         const text = record ? record.text + (ownPrinters.has(`${eventIndex} ${node}`) ? record.place : '') : printed;
         facts.push({ kind: noteKind, at, node, text: `${node}: ${text}`, isRoutine: record?.isRoutine === true });
-      } else if (kind !== 'exit' || !exits.some((exit) => exit.eventIndex === eventIndex && exit.node === node)) {
+      } else if (
+        kind !== 'exit' ||
+        !activity.exits.some((exit) => exit.eventIndex === eventIndex && exit.node === node)
+      ) {
         const fact = describeLine(line, nodes);
         if (fact !== undefined) facts.push({ ...fact, at, node });
       }
@@ -127,7 +130,8 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
           order: moment.eventIndex + (moment.position ?? 0) * LINE_STEP,
         };
   const endsOfLives = [
-    ...crashes,
+    // The end of a process at the violation is its consequence.
+    ...crashes.filter(({ eventIndex }) => eventIndex < lastIndex),
     ...facts.filter(({ kind }) => kind === 'life').map(({ at, node }) => ({ ...at, node })),
   ];
   endsOfLives.sort((a, b) => a.eventIndex - b.eventIndex);

@@ -144,7 +144,6 @@ export class Volume {
       }
     });
     if ('result' in outcome) return outcome.result;
-    this.#guest.machine.hasDiskFault = true;
     const code = outcome.error.code === 'ENOSPC' ? 'ENOSPC' : 'EIO';
     throw fileError(code, syscall, name === undefined ? {} : { path: name }, outcome.error);
   }

@@ -70,7 +70,7 @@ export class Http2StreamHandle extends StreamHandle {
     if (fields === undefined) return;
     this.#requestFields = undefined;
     const name = `${valueOf(fields, ':method')} ${valueOf(fields, ':path')}`;
-    this.#request = this.#driver.guest.requests.add(name, (header) => valueOf(fields, header));
+    this.#request = this.#driver.guest.requests.add(name);
     this.#request.isBlocked = () => this.#pendingWrites.size > 0;
   }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shortenMessage } from '../src/tester/step-errors.ts';
+import { shortenMessage } from '../src/tester/shorten-message.ts';
 
 it('joins the lines of a message that has no diff', () => {
   expect(shortenMessage('wrong total\n\n1 !== 2\n (a.ts:3)')).toBe('wrong total 1 !== 2 (a.ts:3)');

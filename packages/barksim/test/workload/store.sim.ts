@@ -4,12 +4,14 @@ import http from 'node:http';
 import { json } from 'node:stream/consumers';
 import { defineScenario, type ScenarioOptions, type StepContext } from '@barksim/authoring';
 import { nodeProcess } from '@barksim/processes';
+import { attempt } from '@barksim/processes/inside';
 
 const request = (route: string, body = ''): Promise<http.IncomingMessage> =>
   new Promise((resolve, reject) =>
     http.request(`http://store${route}`, { method: 'POST' }, resolve).on('error', reject).end(body),
   );
-const call = async (route: string, body?: string): Promise<any> => json(await request(route, body));
+const call = async (route: string, body?: string): Promise<any> =>
+  attempt(async () => json(await request(route, body)));
 
 const added: string[] = [];
 const counts = new Set<number>();
@@ -82,35 +84,34 @@ export const unavailable = store('unavailable', {
   disable: ['requests/succeed'],
 });
 export const misspelled = store('misspelled', { workload: { read: async () => (await call('/ready')).items.length } });
-export const byHand = store('by-hand', {
-  workload: {
-    async read() {
-      if ((await call('/ready')).length === 0) throw new Error('it is empty');
-    },
-  },
+export const unwrapped = store('unwrapped', { workload: { add: () => request('/add') } });
+export const wrapped = store('wrapped', {});
+export const rewrapped = store('rewrapped', {
+  workload: { add: () => fetch('http://store/add').catch((cause) => Promise.reject(new Error('no store', { cause }))) },
 });
-async function checkNotEmpty(): Promise<void> {
-  if ((await call('/ready')).length === 0) throw new Error('it is empty');
-}
-async function checkStatus(): Promise<void> {
-  if ((await request('/missing')).statusCode !== 200) throw new Error('it is missing');
-}
-export const inHelper = store('in-helper', { workload: { ask: () => checkStatus(), read: () => checkNotEmpty() } });
+export const fetching = store('fetching', { workload: { add: async () => (await fetch('http://store/add')).text() } });
+export const rejecting = store('rejecting', {
+  workload: { add: () => void Promise.reject(new Error('nobody waits')) },
+});
+export const withEnvironment = store('with-environment', {
+  env: { COLOR: 'red' },
+  workload: { add },
+  setup: () => assert.deepEqual([process.env['COLOR'], process.env['VITEST']], ['red', undefined]),
+});
+export const notReady = defineScenario({
+  name: 'not-ready',
+  nodes: { store: nodeProcess('test/workload/store.mjs', { ready: 'http://localhost/unknown' }) },
+  workload: { add },
+});
+export const warming = defineScenario({
+  name: 'warming',
+  nodes: {
+    store: nodeProcess('test/workload/store.mjs', { env: { WARMS_MILLIS: '20000' }, ready: 'http://localhost/ready' }),
+  },
+  setup: async () => assert.equal((await request('/add')).statusCode, 200),
+});
 export const fragile = store('fragile', { faults: ['kill'], load: { steps: 10 } }, { FRAGILE: '1' });
-export const errorPage = store('error-page', {
-  faults: [{ kind: 'pause', nodes: ['store'], at: 2_000_000, until: 2_100_000 }],
-  workload: { add, read: async () => assert.equal((await request('/unknown')).statusCode, 200) },
-});
-export const refused = store('refused', {
-  workload: {
-    add,
-    unexpected: () => request('/missing'),
-    halfUnexpected: () => call('/ready').then(async () => void (await request('/unknown'))),
-    expected: async () => assert.equal((await request('/missing')).statusCode, 404),
-  },
-});
-export const falseStep = store('false-step', { workload: { read: async () => (await call('/ready')).length > 0 } });
-export const falseInList = store('false-in-list', { finalCheck: async () => [true, false], recoversWithin: '1s' });
+export const listOfResults = store('list-of-results', { finalCheck: async () => [true, false], recoversWithin: '1s' });
 export const unawaited = store('unawaited', { finalCheck: async () => assert.ok(fetch('http://store/missing')) });
 export const quitting = store(
   'quitting',
@@ -118,4 +119,8 @@ export const quitting = store(
   { LAST_COUNT: '14' },
 );
 export const badSetup = store('bad-setup', { setup: () => fetch('http://store:81') });
+export const falseStep = store('false-step', { workload: { add: (context) => add(context).then(() => false) } });
+export const lastResponse = store('last-response', { finalCheck: () => request('/ready') });
+export const counting = store('counting', { finalCheck: async () => 0 });
+export const falseCheck = store('false-check', { finalCheck: () => false, recoversWithin: '1s' });
 export const renamed = store(`renamed-${process.argv.length}-${process.pid}`, {});

@@ -1,0 +1,42 @@
+/** The built-in rules that a kind of node brings, and that judge its nodes at the end of a run. */
+import {
+  formatDuration,
+  type EndRules,
+  type Micros,
+  type NodeId,
+  type Rule,
+  type Suspicion,
+  type WorldView,
+} from '@barksim/sim-core';
+import type { Roster } from '../program.ts';
+import type { RunFacts } from './property.ts';
+
+export interface EndRule {
+  readonly rule: Rule;
+  /** Returns what is wrong with a node if it lasts. The node may be of any kind, and may be down. */
+  suspect(group: string, node: NodeId, view: WorldView, run: RuleFacts): readonly Suspicion[];
+}
+
+export interface RuleFacts extends RunFacts, Pick<Roster, 'groups'> {
+  /** The time that the system gets to recover. */
+  readonly limitMicros: Micros;
+}
+
+/** Returns the rules as the engine takes them, or undefined if none is on. */
+export function combineEndRules(all: readonly EndRule[], run: RuleFacts): EndRules | undefined {
+  const rules = all.filter(
+    ({ rule }) => run.isOn(rule) && (rule !== 'process/recovers' || run.usualRoutes !== undefined),
+  );
+  const verdict = ` (still so after ${formatDuration(run.limitMicros)} without faults, the time of \`recoversWithin\`)`;
+  const suspect = (view: WorldView, each: EndRule): Suspicion[] =>
+    Object.entries(run.groups)
+      .filter(([group]) => run.isOn(each.rule, group))
+      .flatMap(([group, nodes]) => nodes.flatMap((node) => each.suspect(group, node, view, run)))
+      .map((found) => (found.isWarning === true ? found : { ...found, seen: found.seen + verdict }));
+  if (rules.length === 0) return undefined;
+  return {
+    names: rules.map(({ rule }) => rule),
+    atMicros: run.durationMicros,
+    suspect: (view) => rules.flatMap((each) => suspect(view, each)),
+  };
+}

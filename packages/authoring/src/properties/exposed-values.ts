@@ -1,0 +1,89 @@
+/**
+ * Notices a check that reads a value which no process exposes, such as `exposed.ordres`. The read itself cannot throw,
+ * because checks also run before a process has started.
+ */
+import { didYouMean, ScenarioError, UNEXPOSED, type ObserverFactory, type WorldView } from '@barksim/sim-core';
+import type { Cluster, NodeView } from '../groups.ts';
+import type { Property } from './property.ts';
+
+type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
+
+/** Libraries look for these members on any object, to print or compare it. */
+const PROBED = ['then', 'toJSON', 'asymmetricMatch', 'nodeType', '$$typeof'];
+
+export class ExposedValues {
+  readonly #cluster: Cluster;
+  /** Whether a name that stays unknown is an error. Faults may keep a process from exposing it. */
+  readonly #isStrict: boolean;
+  readonly #locate: () => string | undefined;
+  /** For each world, by group: whether each name that a check has read has ever been there. */
+  readonly #reads = new WeakMap<WorldView, Map<string, Map<string, boolean>>>();
+
+  constructor(cluster: Cluster, isStrict: boolean, locate: () => string | undefined) {
+    this.#cluster = cluster;
+    this.#isStrict = isStrict;
+    this.#locate = locate;
+  }
+
+  /** Returns the property with a check whose reads are recorded. */
+  watch(property: Property): Property {
+    return {
+      ...property,
+      check: (groups: Groups, moment, run) => {
+        const watched = Object.entries(groups).map(([group, members]) => {
+          const watch = (node: NodeView): NodeView => this.#watchNode(node, group, moment.view);
+          return [group, Array.isArray(members) ? members.map(watch) : watch(members as NodeView)];
+        });
+        const finding = property.check(Object.fromEntries(watched), moment, run);
+        // The misspelled name is then the likely cause.
+        if (finding !== undefined && this.#isStrict) this.#refuseUnknown(moment.view);
+        return finding;
+      },
+    };
+  }
+
+  readonly observe: ObserverFactory = (view, report) => ({
+    afterEvent() {},
+    atTheEnd: () => {
+      if (this.#isStrict) this.#refuseUnknown(view);
+      for (const { name } of this.#findUnknown(view)) report.sometimes(UNEXPOSED + name);
+    },
+    countChecks: () => ({}),
+    save() {},
+    load() {},
+  });
+
+  #watchNode(node: NodeView, group: string, view: WorldView): NodeView {
+    const { id, name, state, isUp, disk, clockMicros } = node;
+    if (this.#cluster.nodeKinds[id]!.canCheckpoint || state?.exposed === undefined) return node;
+    const reads = this.#reads.get(view) ?? new Map<string, Map<string, boolean>>();
+    const names = reads.get(group) ?? new Map<string, boolean>();
+    this.#reads.set(view, reads.set(group, names));
+    const exposed = new Proxy(state.exposed, {
+      get(values, key) {
+        if (typeof key === 'string' && !PROBED.includes(key)) names.set(key, names.get(key) === true || key in values);
+        return values[key];
+      },
+    });
+    return { id, name, state: { ...state, exposed }, isUp, disk, clockMicros };
+  }
+
+  #findUnknown(view: WorldView): { group: string; name: string; known: string[] }[] {
+    return [...(this.#reads.get(view) ?? [])].flatMap(([group, names]) => {
+      const ids = this.#cluster.roster.groups[group]!;
+      const known = [...new Set(ids.flatMap((id) => Object.keys(view.stateOf(id)?.exposed ?? {})))];
+      return [...names].flatMap(([name, wasThere]) => (wasThere || known.includes(name) ? [] : { group, name, known }));
+    });
+  }
+
+  #refuseUnknown(view: WorldView): void {
+    const [unknown] = this.#findUnknown(view);
+    if (unknown === undefined) return;
+    const { group, name, known } = unknown;
+    const hint = didYouMean(name, known) || `: expected expose('${name}', …) when the program starts`;
+    throw new ScenarioError(
+      `a check reads exposed.${name}, which ${group} has not exposed in a run without faults${hint}`,
+      this.#locate(),
+    );
+  }
+}

@@ -1,0 +1,71 @@
+/** Lists what has happened in runs without failing them: warnings, accepted findings, and the errors of unknown steps. */
+import { printable, wrapped } from '@barksim/debugger';
+import type { CampaignResult, CountedRemark } from '@barksim/fuzzer';
+import type { Remark, Scenario, Tested } from '@barksim/sim-core';
+import { counted, grouped } from './numbers.ts';
+import type { Terminal } from './terminal.ts';
+
+type Output = Pick<Terminal, 'style' | 'width'>;
+
+/** Each step lists this many errors. They differ without end if their messages have random words. */
+const MAX_ERRORS = 20;
+
+/** Returns the accepted titles that no seed of a complete campaign had. */
+export function findUnseen({ accept = {} }: Scenario, { remarks, endedBy }: CampaignResult): string[] {
+  if (endedBy !== 'seeds' && endedBy !== 'time') return [];
+  return Object.keys(accept).filter((title) => !remarks.some((remark) => remark.title === title));
+}
+
+/** Returns a paragraph for each warning, and one for the accepted findings. */
+export function describeRemarks(
+  { style, width }: Output,
+  remarks: readonly (Remark | CountedRemark)[],
+  unseen: readonly string[] = [],
+): string[] {
+  const warnings = remarks
+    .filter(({ kind }) => kind === 'warning')
+    .map((remark) =>
+      [
+        `${style.strong('Warning')} ${printable(remark.title)}${describeSeeds(remark)}`,
+        wrapped(printable(remark.seen), width, '  ', '  '),
+      ].join('\n'),
+    );
+  const advice =
+    'A warning may be a false alarm. `failOnWarnings: true` gives it a full report, and `accept` hides it.';
+  const accepted = [
+    ...remarks
+      .filter(({ kind }) => kind === 'accepted')
+      .map((remark) => `  ${printable(remark.title)}${describeSeeds(remark)}`),
+    ...unseen.map(
+      (title) => `  ${printable(title)} ${style.strong('(in no seed: remove it from `accept` if it is fixed)')}`,
+    ),
+  ];
+  return [
+    ...warnings,
+    ...(warnings.length === 0 ? [] : [style.faint(wrapped(advice, width))]),
+    ...(accepted.length === 0 ? [] : [[style.strong('Accepted'), ...accepted].join('\n')]),
+  ];
+}
+
+function describeSeeds(remark: Remark | CountedRemark): string {
+  if (!('seeds' in remark)) return '';
+  return remark.seeds <= 1 ? ` (seed ${remark.seed})` : ` (${counted(remark.seeds, 'seed')}, first ${remark.seed})`;
+}
+
+/** Returns the distinct errors that have ended steps as unknown, the rarest first. A bug may hide among them. */
+export function describeUnknownSteps({ style, width }: Output, { steps }: Tested): string[] {
+  const lines = Object.entries(steps)
+    .sort(([left], [right]) => (left < right ? -1 : 1))
+    .flatMap(([step, { errors = {} }]) => {
+      const sorted = Object.entries(errors).sort(
+        ([leftText, left], [rightText, right]) => left - right || (leftText < rightText ? -1 : 1),
+      );
+      const more = sorted.length - MAX_ERRORS;
+      return [
+        ...sorted.slice(0, MAX_ERRORS).map(([error, count]) => `${step}: ${grouped(count)} × ${error}`),
+        ...(more > 0 ? [`${step}: ${counted(more, 'other error')}, which --json lists`] : []),
+      ];
+    })
+    .map((line) => wrapped(printable(line), width, '  ', '    '));
+  return lines.length === 0 ? [] : [[style.strong('Errors that ended steps as unknown'), ...lines].join('\n')];
+}

@@ -1,0 +1,26 @@
+/** Shortens the message of a failed assertion for a report. */
+
+const MAX_LINES = 16;
+const MAX_LINE_LENGTH = 160;
+/** Characters that are shown on each side of the first difference between two long lines. */
+const CONTEXT = 24;
+
+/**
+ * Keeps the lines of a diff, and joins those of any other message. Shows long lines of a diff around their first
+ * difference. A place at the end of the message moves to the first line.
+ */
+export function shortenMessage(message: string): string {
+  const [, text = '', place = ''] = /^(.*?)\s*( \([^()\s]+:\d+\))?$/s.exec(message)!;
+  const lines = text.split('\n').filter((line) => line.trim() !== '');
+  if (!lines.slice(1).some((line) => /^[+-] /.test(line))) return lines.map((line) => line.trim()).join(' ') + place;
+  const shortened = lines.map((line, index) => {
+    if (line.length <= MAX_LINE_LENGTH) return line;
+    const other = lines[line.startsWith('+') ? index + 1 : index - 1] ?? '';
+    let same = 1;
+    while (same < line.length && line[same] === other[same]) same += 1;
+    const start = Math.max(2, same - CONTEXT);
+    return `${line.slice(0, 2)}${start > 2 ? '…' : ''}${line.slice(start, same + CONTEXT)}…`;
+  });
+  const more = lines.length > MAX_LINES ? [`and ${lines.length - MAX_LINES} more lines`] : [];
+  return [shortened[0] + place, ...shortened.slice(1, MAX_LINES), ...more].join('\n');
+}

@@ -1,0 +1,71 @@
+/** Keeps the first occurrence of each finding of a run, and decides which of them fail it. */
+import type { NodeId } from '../node-contract.ts';
+import { titleOf, titleOfFinding, type FindingPolicy, type Remark, type RuleFinding } from '../properties/findings.ts';
+import type { EventPosition, Violation } from '../properties/observer.ts';
+import type { World } from './world.ts';
+
+export interface FindingOptions extends FindingPolicy {
+  /** See `Plan.focus`. */
+  readonly focus?: string | undefined;
+  /** The title of a finding after which nothing is of interest. */
+  readonly endsAt?: string | undefined;
+}
+
+export class FindingLog {
+  /** By title. */
+  readonly remarks = new Map<string, Remark>();
+  /** By title, in the order in which they were found. */
+  readonly #failing = new Map<string, { readonly violation: Violation; readonly error: unknown }>();
+  readonly #world: World;
+  readonly #options: FindingOptions;
+
+  constructor(world: World, options: FindingOptions = {}) {
+    this.#world = world;
+    this.#options = options;
+  }
+
+  /** All violations of the run: that of `focus`, then that of a check of the scenario, then those of built-in rules. */
+  get violations(): Violation[] {
+    const { firstViolation } = this.#world;
+    const ofRules = [...this.#failing.values()].map(({ violation }) => violation);
+    const all = firstViolation === null || ofRules.includes(firstViolation) ? ofRules : [firstViolation, ...ofRules];
+    const rankOf = (violation: Violation): number => (titleOf(violation) === this.#options.focus ? 0 : 1);
+    return all.sort((left, right) => rankOf(left) - rankOf(right));
+  }
+
+  /** Returns what the program has thrown, if that has caused the violation. */
+  errorOf(violation: Violation): unknown {
+    return this.#failing.get(titleOf(violation))?.error;
+  }
+
+  has(title: string): boolean {
+    return this.#failing.has(title) || this.remarks.has(title);
+  }
+
+  /** Returns the title without credentials. */
+  titleOf(finding: RuleFinding): string {
+    return this.#world.secrets.mask(titleOfFinding(finding));
+  }
+
+  add(finding: RuleFinding, node: NodeId, at: EventPosition): void {
+    const world = this.#world;
+    const { rule: property, expected, isWarning = false, endsRun, error } = finding;
+    const title = this.titleOf(finding);
+    if (endsRun !== undefined) world.firstViolation ??= this.#failing.get(title)?.violation ?? null;
+    if (this.has(title) || this.accepts(title, finding.seen)) return;
+    const seen = world.secrets.mask(finding.seen);
+    if (isWarning && this.#options.failOnWarnings !== true)
+      return void this.remarks.set(title, { kind: 'warning', title, seen });
+    const violation = { property, title, expected, seen, ...at, nodes: [node] };
+    this.#failing.set(title, { violation, error });
+    world.tracer?.within('violation', { type: property, data: { expected, seen } });
+    if (endsRun === 'at once' || title === this.#options.endsAt) world.firstViolation ??= violation;
+  }
+
+  /** Returns whether the scenario accepts this title, and records the occurrence if so. */
+  accepts(title: string, seen: string): boolean {
+    if (!Object.hasOwn(this.#options.accept ?? {}, title)) return false;
+    if (!this.has(title)) this.remarks.set(title, { kind: 'accepted', title, seen: this.#world.secrets.mask(seen) });
+    return true;
+  }
+}

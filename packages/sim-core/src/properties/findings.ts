@@ -1,0 +1,62 @@
+/**
+ * The findings of built-in rules. Unlike a violated check of the scenario, a finding does not stop the run, so that it
+ * hides no later one.
+ */
+import type { NodeId } from '../node-contract.ts';
+import type { Micros } from '../time.ts';
+import type { WorldView } from './observer.ts';
+import type { Rule } from './rules.ts';
+
+/** A defect that a built-in rule has seen. */
+export interface RuleFinding {
+  readonly rule: Rule;
+  /** Completes the title, such as `shop drops POST /orders/*`. It has no ids, times or line numbers. */
+  readonly subject: string;
+  readonly expected: string;
+  readonly seen: string;
+  /** Whether a correct program may cause it too. It then fails a run only with `failOnWarnings`. */
+  readonly isWarning?: boolean;
+  /** Set if the rest of the run would show only its consequences, or if each occurrence takes long to find. */
+  readonly endsRun?: 'at once' | 'if repeated';
+  /** What the program has thrown. Test runners show its stack. */
+  readonly error?: unknown;
+}
+
+/** Becomes a finding if it lasts. The run goes on until it is gone, or due. */
+export interface Suspicion extends RuleFinding {
+  readonly node: NodeId;
+  /** In virtual time. */
+  readonly dueMicros: Micros;
+}
+
+/** The built-in rules that judge the end of a run. */
+export interface EndRules {
+  readonly names: readonly Rule[];
+  /** The time of their first check. */
+  readonly atMicros: Micros;
+  suspect(view: WorldView): readonly Suspicion[];
+}
+
+/** A finding that fails no run: a warning, or one that the scenario accepts. */
+export interface Remark {
+  readonly kind: 'warning' | 'accepted';
+  readonly title: string;
+  readonly seen: string;
+}
+
+/** Says which findings fail a run. */
+export interface FindingPolicy {
+  /** The reason for each finding that fails no run, by title. */
+  readonly accept?: Readonly<Record<string, string>> | undefined;
+  readonly failOnWarnings?: boolean | undefined;
+}
+
+/** Returns such as `process/no-crash: shop throws Error: read ECONNRESET`. */
+export function titleOfFinding({ rule, subject }: RuleFinding): string {
+  return `${rule}: ${subject}`;
+}
+
+/** Returns the name under which reports list a violation. For a check of the scenario, this is its property. */
+export function titleOf({ property, title }: { readonly property: string; readonly title?: string }): string {
+  return title ?? property;
+}
