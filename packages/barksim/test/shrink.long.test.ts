@@ -41,7 +41,7 @@ describe('shrink', () => {
 });
 
 describe('fuzz', () => {
-  it('shrinks the first failure of each property, unless told otherwise', async () => {
+  it('shrinks the first failure of each finding, unless told otherwise', async () => {
     const campaign = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '2', '--json'];
     const [first, second] = parsed(await barksim(campaign)).failures;
     expect(first.smallFile).toBe(first.file.replace('.json', '.small.json'));

@@ -6,6 +6,7 @@ import { sampled } from '../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres } from '../../servers/test/installed-servers.ts';
 import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';
+import { recordedSeedOf } from '../src/service-zoo/results.ts';
 
 const bugs = readBugs();
 const names = [...new Set(bugs.flatMap(({ name, twin }) => [name, twin]))];
@@ -33,5 +34,12 @@ describe('the service zoo', () => {
     const scenario = scenarios.find(({ name }) => name === wanted)!;
     const { verdict, violations } = await runSeed(scenario, 'no-faults');
     expect({ verdict, violations }).toEqual({ verdict: 'pass', violations: [] });
+  });
+
+  // If runs have changed on purpose, `npm run zoo:services -- NAME --write` records another seed.
+  it.for(bugs)('shows $name in its recorded seed', async ({ name, properties, needsPostgres }, context) => {
+    if (needsPostgres) needPostgres(context);
+    const { violations } = await runSeed(scenarios.find((scenario) => scenario.name === name)!, recordedSeedOf(name)!);
+    expect(violations.filter(({ property }) => properties.includes(property))).not.toEqual([]);
   });
 });

@@ -203,12 +203,12 @@ describe('a campaign', () => {
     expect(failing).toEqual(result.failures.map((failure) => failure.seed));
   });
 
-  it('runs at most `examinedPerProperty` failing seeds per property again', async () => {
+  it('runs at most `examinedPerTitle` failing seeds per property again', async () => {
     const result = await runCampaign({
       scenario: tokenRing,
       seeds: firstSeeds(60),
       run: { bug: 'D1' },
-      examinedPerProperty: 3,
+      examinedPerTitle: 3,
     });
     expect(result.failures.length).toBeGreaterThan(3);
     expect(result.failures.map((failure) => failure.failure !== undefined)).toEqual(

@@ -1,4 +1,5 @@
 /** Ordinary Node.js programs as nodes of a scenario. */
+import { ScenarioError } from '@barksim/sim-core';
 import fs from 'node:fs';
 import path from 'node:path';
 import type { EndRule, PlacedProgram, RunRules, TestDefinition } from '@barksim/authoring/internal';
@@ -204,9 +205,11 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
  */
 export function stub(file: string | URL, options?: ProcessOptions): NodeProcess;
 export function stub(server: NodeProcess): NodeProcess;
-export function stub(given: string | URL | NodeProcess, options: ProcessOptions = {}): NodeProcess {
+export function stub(given: string | URL | NodeProcess, options?: ProcessOptions): NodeProcess {
   const isProcess = typeof given === 'object' && given !== null && 'createProgram' in given;
-  return { ...(isProcess ? given : describeFile(stub, given, options)), isStub: true };
+  if (isProcess && options !== undefined)
+    throw new ScenarioError('stub() of a server has no options: expected them in the server', rememberCaller(stub)());
+  return { ...(isProcess ? given : describeFile(stub, given, options ?? {})), isStub: true };
 }
 
 /** `file` is relative to the package of the code that calls `callee`. */
@@ -306,9 +309,11 @@ function describeProcess(file: string | URL, options: ProcessOptions, base: stri
 }
 
 function findSidecars(sidecars: readonly NodeProcess[]): CreateOptions[] {
-  if (Array.isArray(sidecars) && sidecars.every((each) => optionsByProcess.has(each)))
-    return sidecars.map((each) => optionsByProcess.get(each)!);
-  throw new ContractError("invalid sidecars: expected a list such as [nodeProcess('proxy.js')]");
+  if (!Array.isArray(sidecars) || !sidecars.every((each) => optionsByProcess.has(each)))
+    throw new ContractError("invalid sidecars: expected a list such as [nodeProcess('proxy.js')]");
+  if (sidecars.some(({ ready }) => ready !== undefined))
+    throw new ContractError('a sidecar has `ready`: expected it in the main program, which shares its ports');
+  return sidecars.map((each) => optionsByProcess.get(each)!);
 }
 
 function checkServers(servers: readonly string[], names: readonly string[]): readonly string[] {

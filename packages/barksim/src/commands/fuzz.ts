@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
-import { callFromEventLoop, type Failure } from '@barksim/sim-core';
+import { callFromEventLoop, titleOf, type Failure } from '@barksim/sim-core';
 import {
   describeError,
   findRecordedFailures,
@@ -59,7 +59,7 @@ const OPTIONS = {
   shrink: {
     type: 'boolean',
     default: true,
-    describe: 'Find a smaller run for the first failure of each property. --no-shrink saves time',
+    describe: 'Find a smaller run for the first failure of each finding. --no-shrink saves time',
   },
   ...RUN_OPTIONS,
   verify: { type: 'boolean', describe: 'Like --strict, but compare more runs, and find the cause if they differ' },
@@ -205,8 +205,8 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignRe
 }
 
 /**
- * Replaces the first failure of each property with a smaller one, which is saved beside it. Skips properties that a
- * recorded failure violates, because it is small already.
+ * Replaces the first failure of each finding with a smaller one, which is saved beside it. Skips the finding of a
+ * recorded failure, because that is small already.
  */
 async function shrinkFirstFailures(
   { terminal, scenario, args, signal }: FuzzPlan,
@@ -219,12 +219,11 @@ async function shrinkFirstFailures(
   // A smaller run of a nondeterministic scenario would not fail again.
   if (!args.shrink || result.endedBy === 'interrupted' || result.nondeterministic.length > 0)
     return { failures: result.failures, smallFiles };
-  const known = recorded.map(({ failure }) => failure?.violation.property);
+  const known = recorded.map(({ failure }) => failure && titleOf(failure.violation));
   for (const [first] of failuresByTitle(result)) {
-    const [{ property, failure }, key] = [first, keyOfFailure(first)];
+    const [{ title, failure }, key] = [first, keyOfFailure(first)];
     const file = files.get(key);
-    if (failure === undefined || file === undefined || signal.aborted || known.includes(property)) continue;
-    known.push(property);
+    if (failure === undefined || file === undefined || signal.aborted || known.includes(title)) continue;
     const small = await shrinkWithProgress(terminal, scenario, failure, { signal });
     const smallFile = small && saveShrunk(terminal, file, small);
     if (smallFile === undefined) continue;

@@ -11,7 +11,7 @@ import {
   wrapped,
 } from '@barksim/debugger';
 import { runAsFound } from '@barksim/fuzzer';
-import { callFromEventLoop, Timeline, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, Timeline, titleOf, type Failure, type Scenario } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import type { FailureWithScenario } from '../input/failure-file.ts';
 import { debugLine, fileLine } from '../output/command-lines.ts';
@@ -71,7 +71,7 @@ function openRun(terminal: Terminal, scenario: Scenario, failure: Failure, file:
   if (found !== undefined) {
     const timeline = new Timeline(scenario, found.seed, targetOfSeed(scenario, found.seed, found.options));
     const command = debugLine(terminal, scenario.name, found.seed, found.options);
-    if (timeline.violation?.property === failure.violation.property) return { timeline, command, isAsFound: true };
+    if (timeline.violation && titleOf(timeline.violation) === titleOf(failure.violation)) return { timeline, command, isAsFound: true };
   }
   const target = targetOfFailure(scenario, failure);
   const command = fileLine(terminal, 'debug', file);

@@ -90,7 +90,7 @@ async function runHunt(hunt: Hunt, pool: BatchRunner, concurrency: number, signa
     bail: true,
     returnsBroken: true,
     checksSample: false,
-    examinedPerProperty: 0,
+    examinedPerTitle: 0,
   });
   const { seedsRun, events, failures, broken } = result;
   return {

@@ -4,14 +4,7 @@
  *
  * Works in browsers too, so it imports no modules of Node.js.
  */
-import {
-  SECOND,
-  usualEndMicros,
-  type Micros,
-  type Plan,
-  type ReportedViolation,
-  type Timeline,
-} from '@barksim/sim-core';
+import { SECOND, titleOf, usualEndMicros, type Micros, type Plan, type ReportedViolation, type Timeline } from '@barksim/sim-core';
 import type { NodeSentence } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
 import type { BranchChange } from './change.ts';
@@ -65,7 +58,7 @@ function describeOutcome(timeline: Timeline, branch: Timeline, firstDifference: 
 function describeVerdict(before: ReportedViolation | undefined, after: ReportedViolation | undefined): string {
   if (after === undefined) return 'no violation';
   const { property, eventIndex } = after;
-  const isSame = before?.property === property;
+  const isSame = before !== undefined && titleOf(before) === titleOf(after);
   return isSame ? `the same violation, at event ${eventIndex}` : `violation of ${property} at event ${eventIndex}`;
 }
 

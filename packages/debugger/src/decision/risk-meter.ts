@@ -1,5 +1,5 @@
 /** Measures how likely a violation is after an event. */
-import { MILLISECOND, SECOND, type Micros, type ReportedViolation, type Timeline } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, titleOf, type Micros, type ReportedViolation, type Timeline } from '@barksim/sim-core';
 
 export interface RiskPoint {
   readonly event: number;
@@ -51,7 +51,7 @@ export class RiskMeter {
 
   /** Runs forks of an event until it has `forks` of them. */
   *measure(event: number, forks: number): Generator<DecisionProgress, void> {
-    const { eventIndex, atMicros, property } = this.#violation;
+    const { eventIndex, atMicros } = this.#violation;
     const counts = this.#counts.get(event) ?? { forks: 0, violations: 0 };
     if (event === eventIndex || counts.forks >= forks) return;
     this.#counts.set(event, counts);
@@ -59,7 +59,8 @@ export class RiskMeter {
     const deviation = maxDeviation(atMicros - point.atMicros);
     while (counts.forks < forks) {
       const { violation, events } = point.run(`fork ${counts.forks}`, atMicros + deviation);
-      if (violation?.property === property && violation.atMicros >= atMicros - deviation) counts.violations += 1;
+      const isSame = violation !== null && titleOf(violation) === titleOf(this.#violation);
+      if (isSame && violation.atMicros >= atMicros - deviation) counts.violations += 1;
       counts.forks += 1;
       this.#progress = { forks: this.#progress.forks + 1, events: this.#progress.events + events };
       yield this.#progress;

@@ -22,7 +22,7 @@ export interface CampaignFailure {
   /** The same for all seeds with this finding. For a check of the scenario, it is the property. */
   readonly title: string;
   readonly eventIndex: number;
-  /** Undefined if the seed was not run again, because its title has occurred too often (`examinedPerProperty`). */
+  /** Undefined if the seed was not run again, because its title has occurred too often (`examinedPerTitle`). */
   readonly failure: Failure | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Adds up the shards of a campaign. The result is the same as that of the campaign in one piece. Only the limit of
- * failures that run again (`examinedPerProperty`) applies to each shard.
+ * failures that run again (`examinedPerTitle`) applies to each shard.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { NO_FAULTS } from '@barksim/sim-core';

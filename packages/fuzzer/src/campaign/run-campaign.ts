@@ -55,7 +55,7 @@ export interface CampaignOptions {
   /** Runs every seed several times, and diagnoses mismatches. Needs `strict` in `run`. */
   readonly verify?: VerifyOptions;
   /** Maximum number of failing seeds per title that run again. Further ones are only listed. Default: 200. */
-  readonly examinedPerProperty?: number;
+  readonly examinedPerTitle?: number;
   /**
    * If a seed cannot run, return the result with the reason in `broken`. By default, `runCampaign` throws, because an
    * empty list of failures would be misleading.
@@ -236,7 +236,7 @@ class Campaign {
   #addFailure(failing: ViolatingSeed): void {
     const { seed, property, title, eventIndex } = failing;
     const examined = this.#examined.get(title) ?? 0;
-    const limit = this.#options.examinedPerProperty ?? DEFAULT_EXAMINED_PER_PROPERTY;
+    const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_PROPERTY;
     // After an interruption, there is little time left.
     if (examined >= limit || (examined > 0 && this.#options.signal?.aborted === true)) {
       this.#report({ seed, property, title, eventIndex, failure: undefined });

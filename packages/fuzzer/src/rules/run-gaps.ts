@@ -1,18 +1,5 @@
 /** Examines a run without faults. If the system does not work even then, runs with faults test nothing. */
-import {
-  addCounts,
-  formatMicros,
-  MINUTE,
-  RULES,
-  TEST_NODE,
-  type Counts,
-  type NodeActivity,
-  type RunOptions,
-  type RunReport,
-  type Scenario,
-  type StepActivity,
-  type TraceLine,
-} from '@barksim/sim-core';
+import { addCounts, formatMicros, MINUTE, REFUSED_AT_PORT, RULES, TEST_NODE, type Counts, type NodeActivity, type RunOptions, type RunReport, type Scenario, type StepActivity, type TraceLine } from '@barksim/sim-core';
 import {
   activityOfGroups,
   describeOutcomes,
@@ -139,15 +126,15 @@ function findFailedRequests(report: RunReport): NodeGap[] {
   // A server may well not answer, as a collector of logs. Then only a check shows that it works.
   const successes = hasOwnChecks(report) ? [...SUCCESSES, 'one-way'] : SUCCESSES;
   const succeeds = (outcomes: Counts = {}): boolean => successes.some((outcome) => Object.hasOwn(outcomes, outcome));
-  const sendsOneWay = (from: string, to: string): boolean =>
-    groups.some(([group, { requests }]) => group === from && requests[to]?.['one-way'] !== undefined);
+  const countSenders = (from: string, to: string): number =>
+    nodesOf(report).filter(({ group, requests }) => group === from && requests[to]?.['one-way'] !== undefined).length;
   return groups.flatMap(([group, { requests }]) =>
     Object.entries(requests).flatMap(([target, outcomes]): NodeGap[] => {
       // Such as the loser of a race, which gets status 409.
       const isTurnedDown =
         outcomes['4xx'] !== undefined && groups.some(([, other]) => succeeds(other.requests[target]));
       // Some protocols have one connection for each direction.
-      const isTwoWay = sendsOneWay(group, target) && sendsOneWay(target, group);
+      const isTwoWay = Math.min(countSenders(group, target), countSenders(target, group)) > Number(group === target);
       if (succeeds(outcomes) || isTurnedDown || isTwoWay) return [];
       const [server] = namesIn(report, target);
       const hosts = nodesOf(report).map(({ name }) => name);
@@ -210,7 +197,7 @@ function describeStatuses(statuses: Counts): string {
 function splitByAddress(target: string, outcomes: Counts): Map<string, Counts> {
   const byAddress = new Map<string, Counts>();
   for (const [outcome, count] of Object.entries(outcomes)) {
-    const port = /^refused at port (.+)/.exec(outcome)?.[1];
+    const port = isRefusal(outcome) ? outcome.slice(REFUSED_AT_PORT.length) : undefined;
     const address = port === undefined ? target : `${target}:${port}`;
     byAddress.set(address, { ...byAddress.get(address), [outcome]: count });
   }
@@ -239,7 +226,7 @@ function findStoppedServers(report: RunReport): NodeGap[] {
 }
 
 function isRefusal(outcome: string): boolean {
-  return outcome.startsWith('refused');
+  return outcome.startsWith(REFUSED_AT_PORT);
 }
 
 /** Runs with faults cannot report such a route: `process/recovers` judges only those that work without faults. */

@@ -1,7 +1,7 @@
 /** Names the kinds of calls. Calls that differ only in their ids and data have the same kind. */
 
-/** Numbers, and names with a digit or of great length. Not versions, such as `v1`. */
-const ID = /^(?!v\d$).*\d|^.{20}/;
+/** Numbers, and names with a digit or of great length. Not versions such as `v1`, or words such as `recalculate-inventory`. */
+const ID = /^(?!v\d$).*\d|^(?![a-z]+(?:[-_][a-z]+|[A-Z][a-z]{2,})+$).{20}/;
 /** The start of a Redis command: its name, and its first argument. */
 const REDIS_COMMAND = /^\*\d+\r\n\$\d+\r\n(\w+)\r\n(?:\$\d+\r\n([^\r]*))?/;
 /** Their first argument is not a key. It may be a secret. */

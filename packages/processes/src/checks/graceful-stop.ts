@@ -18,30 +18,28 @@ const WITH_HANDLER = 'Exit only in the callback of server.close(), and close no 
 
 /** Call this when the main process has ended. Its children and sidecars end with it. */
 export function checkStop({ main: { guest: main }, lives, stopMicros }: Machine): void {
-  if (stopMicros === undefined || hasCrashed(main)) return;
+  // `process/no-crash` or another rule has then reported the end.
+  const isReported = main.isStoppedByRule || (main.uncaught !== undefined && main.options.onError !== 'restart');
+  if (stopMicros === undefined || isReported) return;
   const waitedMicros = main.clock.eventMicros - stopMicros;
   const dropped = lives.flatMap(({ guest }) => findDropped(guest, stopMicros));
   if (dropped.length === 0) return;
   const [first] = dropped as [IncomingRequest];
   const what = `${first.name}${dropped.length > 1 ? ` and ${dropped.length - 1} more` : ''}${at(first.place)}`;
-  const hasDeadline = waitedMicros >= SHORTEST_DEADLINE;
+  // The process may have a deadline, or have met an error after which `onError` lets it end.
+  const mayFail = main.options.onError !== 'report-exits' && main.signal === undefined && main.exitCode !== 0;
+  const isWarning = waitedMicros >= SHORTEST_DEADLINE || mayFail;
   const seen =
     main.signal === 'SIGTERM' && waitedMicros === 0
       ? `has no handler for SIGTERM, and drops the request ${what}. ${WITHOUT_HANDLER}`
       : `exits ${formatMicros(waitedMicros)} after SIGTERM, and drops the request ${what}. ${WITH_HANDLER}`;
   main.report({
     rule: RULE,
-    subject: hasDeadline ? 'gives up requests in a deploy' : 'drops requests in a deploy',
+    subject: isWarning ? 'gives up requests in a deploy' : 'drops requests in a deploy',
     expected: EXPECTED,
     seen: `${main.hostName} ${seen}. ${adviseLongLived(first)}`,
-    isWarning: hasDeadline,
+    isWarning,
   });
-}
-
-/** An uncaught error has its own rule. A process that may exit with an error may also do so while it stops. */
-function hasCrashed({ uncaught, isStoppedByRule, signal, exitCode, options }: Guest): boolean {
-  const hasFailed = signal === undefined && exitCode !== 0;
-  return uncaught !== undefined || isStoppedByRule || (hasFailed && options.onError !== 'report-exits');
 }
 
 function findDropped({ requests, clock }: Guest, stopMicros: Micros): IncomingRequest[] {

@@ -18,7 +18,7 @@
  *
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
-import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
+import { MILLISECOND, REFUSED_AT_PORT, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
 import type { ClientConnection } from '../calls/client-connection.ts';
 import { USUAL_SEGMENT_BYTES } from '../guest/jitter.ts';
 import { KeepAlive, type KeepAliveSettings } from './keep-alive.ts';
@@ -532,7 +532,7 @@ export class TcpConnection {
   }
 
   #fail(code: ConnectionError): void {
-    if (code === 'ECONNREFUSED') this.client?.calls.onConnectFailed(`refused at port ${this.endpoints.remotePort}`);
+    if (code === 'ECONNREFUSED') this.client?.calls.onConnectFailed(REFUSED_AT_PORT + this.endpoints.remotePort);
     this.#forget();
     this.#stack.enter(() => this.events?.onError(code));
   }

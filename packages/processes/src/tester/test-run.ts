@@ -49,8 +49,6 @@ const NOTHING_TO_PICK = new Error('there is nothing to pick');
 
 const MISSING_AWAIT = 'it calls fetch, and returns at once. Add `await`: assert.ok(promise) passes for every promise';
 
-const STEP_EXPECTED = 'the step does not throw. If a fault may make a call fail, wrap it: attempt(() => client.call())';
-
 export class TestRun {
   readonly #guest: Guest;
   readonly #options: TesterOptions;
@@ -139,11 +137,9 @@ export class TestRun {
       probe.countStep(name, { outcomes: { ok: 1 } });
       this.#noteDuration(name, startMicros);
     } catch (error) {
-      // `fetch` reports the error of a body in the next tick.
-      await new Promise((resolve) => process.nextTick(resolve));
       if (error === NOTHING_TO_PICK) probe.countStep(name, { outcomes: { skipped: 1 } });
-      else if (this.#unknown.has(error)) this.#noteUnknown(planned, error);
-      else this.#fail(`step ${name}`, STEP_EXPECTED, this.#describe(error));
+      else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error);
+      else this.#fail(`step ${name}`, expectationFor(error), this.#describe(error));
     }
     this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
     if (!this.#options.countsResponses) return;
@@ -185,8 +181,8 @@ export class TestRun {
   }
 
   /**
-   * Runs the failing steps again until they work, so that `process/recovers` has responses to judge. Their
-   * results do not count, because the final check may have closed their clients.
+   * Runs the failing steps again until they work, so that `process/recovers` has responses to judge. What they throw is
+   * only a warning, because the final check may have closed their clients.
    */
   async #repeat(workload: Steps): Promise<void> {
     const sinceMicros = this.#nowMicros;
@@ -196,11 +192,28 @@ export class TestRun {
         number += 1;
         const planned = { name, number, client: 1, atMicros: this.#nowMicros, seed: number };
         this.#guest.note(() => `client 1 tries ${name} again (${idOfStep(planned)})`);
-        const ended = this.#call(planned, workload).catch(() => {});
+        const ended = this.#call(planned, workload).catch((error: unknown) => this.#warnOfRepeat(name, error));
         await this.#waitAtMost(ended, this.#options.stepLimitMicros);
       }
       await this.#sleep(Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
     }
+  }
+
+  async #warnOfRepeat(step: string, error: unknown): Promise<void> {
+    if (error === NOTHING_TO_PICK || (await this.#isUnknown(error))) return;
+    this.#guest.probe.report({
+      rule: 'process/recovers',
+      subject: `the step ${step} throws after the final check`,
+      expected: 'a step that has failed works again',
+      seen: this.#describe(error),
+      isWarning: true,
+    });
+  }
+
+  async #isUnknown(error: unknown): Promise<boolean> {
+    // `fetch` reports the error of a body in the next tick.
+    await new Promise((resolve) => process.nextTick(resolve));
+    return this.#unknown.has(error);
   }
 
   async #checkUntilPassed(finalCheck: () => unknown): Promise<void> {
@@ -243,8 +256,6 @@ export class TestRun {
   }
 
   #onUncaught(error: unknown): void {
-    if (this.#unknown.has(error))
-      return this.#guest.note(() => `nothing awaits the failed call: ${this.#describe(error)}`);
     this.#fail('workload', 'nothing throws outside of a step', this.#describe(error) + adviseErrorListener(error));
   }
 
@@ -290,6 +301,12 @@ export class TestRun {
       });
     });
   }
+}
+
+/** Only the advice depends on the error. To wrap an assertion would hide the bug. */
+function expectationFor(error: unknown): string {
+  if (error instanceof Error && error.name === 'AssertionError') return 'the assertions of the step hold';
+  return 'the step does not throw. If a fault may make a call fail, wrap it: attempt(() => client.call())';
 }
 
 /** The result of `expect()` or of a last request says nothing. That of `Promise.all()` may have a `false`. */

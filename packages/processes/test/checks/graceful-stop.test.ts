@@ -53,10 +53,10 @@ it('does not blame a server whose client resets the connection during the stop',
 });
 
 it.each([
-  ['process.exit(1)', 'server.close(() => process.exit())', /^pass$/],
+  ['process.exit(1)', 'server.close(() => process.exit())', /^warning process\/stops-gracefully/],
   ['', 'process.exit()', /^process\/stops-gracefully/],
 ])(
-  'allows an exit code that onError allows, and no other exit: catch { %s }, and %s',
+  'only warns after an exit code that onError allows: catch { %s }, and %s',
   async (onError, handler, verdict) => {
     const server = `
     const save = () => { try { fs.writeFileSync('orders', '1'); } catch { ${onError} } };

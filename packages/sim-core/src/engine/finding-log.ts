@@ -52,7 +52,8 @@ export class FindingLog {
     const { rule: property, expected, isWarning = false, endsRun, error } = finding;
     const title = this.titleOf(finding);
     if (endsRun !== undefined) world.firstViolation ??= this.#failing.get(title)?.violation ?? null;
-    if (this.has(title) || this.accepts(title, finding.seen)) return;
+    if (this.#failing.has(title) || (endsRun !== 'at once' && this.accepts(title, finding.seen))) return;
+    if (isWarning && this.remarks.has(title)) return;
     const seen = world.secrets.mask(finding.seen);
     if (isWarning && this.#options.failOnWarnings !== true)
       return void this.remarks.set(title, { kind: 'warning', title, seen });
