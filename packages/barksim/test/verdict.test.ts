@@ -13,6 +13,5 @@ it.each([
   ['a gateway in front of the service', pairs.gateway, 'Violation finalCheck'],
 ])('%s does not matter', async (_what, scenarios, message) => {
   const options = { seeds: 40, shrink: false, failures: temporaryFolder('verdict-') };
-  for (const scenario of scenarios)
-    await expect(assertHolds(scenario, options), scenario.name).rejects.toThrow(message);
+  for (const scenario of scenarios) await expect(assertHolds(scenario, options)).rejects.toThrow(message);
 });

@@ -39,7 +39,10 @@ describe('the service zoo', () => {
   // If runs have changed on purpose, `npm run zoo:services -- NAME --write` records another seed.
   it.for(bugs)('shows $name in its recorded seed', async ({ name, properties, needsPostgres }, context) => {
     if (needsPostgres) needPostgres(context);
-    const { violations } = await runSeed(scenarios.find((scenario) => scenario.name === name)!, recordedSeedOf(name)!);
+    const { violations } = await runSeed(
+      scenarios.find((scenario) => scenario.name === name)!,
+      recordedSeedOf(name)!,
+    );
     expect(violations.filter(({ property }) => properties.includes(property))).not.toEqual([]);
   });
 });

@@ -2,7 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { callFromEventLoop, runSeed, SECOND, Timeline } from '@barksim/sim-core';
+import { callFromEventLoop, runSeed, SECOND, Timeline, type Fault } from '@barksim/sim-core';
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 
 async function outputOf(program: string): Promise<readonly string[]> {

@@ -1,7 +1,7 @@
 /** Node's own `net` and `http`, over simulated connections. */
 import { createRequire } from 'node:module';
 import { expect, it, vi } from 'vitest';
-import { SECOND } from '@barksim/sim-core';
+import { SECOND, type Fault } from '@barksim/sim-core';
 import { runPrograms } from './support/run-programs.ts';
 
 interface Closable {
@@ -299,6 +299,15 @@ it.each([
     { faults: [{ kind: 'connection-reset', nodes: [0], ...closes, at: SECOND }] },
   );
   expect(output['client']).toEqual([`${ending} true`]);
+});
+
+it('gives a client no status 400 for a request that a fault has cut off', async () => {
+  const server = `import http from 'node:http'; http.createServer((_, response) => response.end()).listen(80);`;
+  const client = `import http from 'node:http';
+    const ask = () => http.get('http://server', ({ statusCode }) => console.log(statusCode));
+    setTimeout(() => ask().on('error', ({ code }) => console.log(code)), 2000);`;
+  const faults: Fault[] = [{ kind: 'connection-reset', nodes: [1], closes: true, at: SECOND }];
+  expect((await runPrograms({ server, client }, { faults })).output['client']).toEqual(['ECONNRESET']);
 });
 
 it('accepts connections while the process is paused, and answers later', async () => {

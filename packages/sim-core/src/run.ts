@@ -108,7 +108,7 @@ export interface RunReport {
   readonly violations: readonly ReportedViolation[];
   /** Warnings, and the findings that the scenario accepts. */
   readonly remarks: readonly Remark[];
-  /** What a program threw, if this is the first violation. Its stack leads to the line in the program. */
+  /** The error of a program, if this is the first violation. Its stack leads to the line in the program. */
   readonly exception: unknown;
   /** Checks that gave up, each with the reason. */
   readonly inconclusive: readonly string[];

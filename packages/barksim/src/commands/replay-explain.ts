@@ -71,7 +71,8 @@ function openRun(terminal: Terminal, scenario: Scenario, failure: Failure, file:
   if (found !== undefined) {
     const timeline = new Timeline(scenario, found.seed, targetOfSeed(scenario, found.seed, found.options));
     const command = debugLine(terminal, scenario.name, found.seed, found.options);
-    if (timeline.violation && titleOf(timeline.violation) === titleOf(failure.violation)) return { timeline, command, isAsFound: true };
+    if (timeline.violation && titleOf(timeline.violation) === titleOf(failure.violation))
+      return { timeline, command, isAsFound: true };
   }
   const target = targetOfFailure(scenario, failure);
   const command = fileLine(terminal, 'debug', file);

@@ -4,7 +4,15 @@
  *
  * Works in browsers too, so it imports no modules of Node.js.
  */
-import { SECOND, titleOf, usualEndMicros, type Micros, type Plan, type ReportedViolation, type Timeline } from '@barksim/sim-core';
+import {
+  SECOND,
+  titleOf,
+  usualEndMicros,
+  type Micros,
+  type Plan,
+  type ReportedViolation,
+  type Timeline,
+} from '@barksim/sim-core';
 import type { NodeSentence } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
 import type { BranchChange } from './change.ts';

@@ -1,5 +1,19 @@
 /** Examines a run without faults. If the system does not work even then, runs with faults test nothing. */
-import { addCounts, formatMicros, MINUTE, REFUSED_AT_PORT, RULES, TEST_NODE, type Counts, type NodeActivity, type RunOptions, type RunReport, type Scenario, type StepActivity, type TraceLine } from '@barksim/sim-core';
+import {
+  addCounts,
+  formatMicros,
+  MINUTE,
+  REFUSED_AT_PORT,
+  RULES,
+  TEST_NODE,
+  type Counts,
+  type NodeActivity,
+  type RunOptions,
+  type RunReport,
+  type Scenario,
+  type StepActivity,
+  type TraceLine,
+} from '@barksim/sim-core';
 import {
   activityOfGroups,
   describeOutcomes,

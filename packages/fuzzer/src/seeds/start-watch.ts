@@ -4,7 +4,7 @@
 const MIN_START_MILLIS = 30_000;
 const CHECK_MILLIS = 1_000;
 
-/** What a task goes through. `patience` is the limit of a phase, as a multiple of the time for a start. */
+/** The phases of a task. `patience` is the limit of a phase, as a multiple of the time for a start. */
 const PHASES = {
   queued: { patience: 1, problem: 'no worker thread has started' },
   loading: {

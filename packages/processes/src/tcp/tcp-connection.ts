@@ -18,7 +18,15 @@
  *
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
-import { MILLISECOND, REFUSED_AT_PORT, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
+import {
+  MILLISECOND,
+  REFUSED_AT_PORT,
+  SECOND,
+  STREAM_PIECES,
+  type Micros,
+  type NodeId,
+  type TimerId,
+} from '@barksim/sim-core';
 import type { ClientConnection } from '../calls/client-connection.ts';
 import { USUAL_SEGMENT_BYTES } from '../guest/jitter.ts';
 import { KeepAlive, type KeepAliveSettings } from './keep-alive.ts';
@@ -112,6 +120,8 @@ export class TcpConnection {
   #hasSentEnd = false;
   /** Whether a fault has cut off the last segment. A reset follows. */
   #isBreaking = false;
+  /** Whether a fault has closed the connection between its ends. No more data arrives, such as a status 400 for half a request. */
+  #isCutOff = false;
   /** Whether a fault keeps the written bytes from leaving. */
   #isHeld = false;
   #retries = 0;
@@ -239,7 +249,7 @@ export class TcpConnection {
     const cut = type === 'data' ? this.#stack.takeBreak(bytes.length) : undefined;
     if (cut?.how === 'close') {
       this.#unsent = '';
-      this.#hasEnded = true;
+      this.#hasEnded = this.#isCutOff = true;
     } else if (cut !== undefined) {
       this.#isBreaking = true;
       this.#startTimer('break', BREAK_DELAY);
@@ -365,7 +375,7 @@ export class TcpConnection {
   #deliver(): void {
     let bytes = '';
     for (let next = this.#takeNext('data'); next !== undefined; next = this.#takeNext('data')) bytes += next.bytes;
-    if (bytes !== '') this.#stack.enter(() => this.events?.onData(bytes));
+    if (bytes !== '' && !this.#isCutOff) this.#stack.enter(() => this.events?.onData(bytes));
     if (this.isClosed) return;
     if (this.#takeNext('fin') !== undefined) {
       this.#hasPeerEnded = true;

@@ -181,8 +181,8 @@ export class TestRun {
   }
 
   /**
-   * Runs the failing steps again until they work, so that `process/recovers` has responses to judge. What they throw is
-   * only a warning, because the final check may have closed their clients.
+   * Runs the failing steps again until they work, so that `process/recovers` has responses to judge. Their errors are
+   * only warnings, because the final check may have closed their clients.
    */
   async #repeat(workload: Steps): Promise<void> {
     const sinceMicros = this.#nowMicros;

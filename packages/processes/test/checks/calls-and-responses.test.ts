@@ -23,7 +23,7 @@ describe('process/calls-end', () => {
     const server = `serve((_, response) => response.end()).keepAliveTimeout = 0;`;
     const client = `${agent} await get('/', { agent }); await sleep(5000); await get('/price', { agent });`;
     const faults: Fault[] = [{ kind: 'idle-drop', nodes: [1], peers: [0], idleMicros: SECOND, at: 2 * SECOND }];
-    const verdictWithin = (recoversWithin: string) => verdictOf({ server, client }, { faults, recoversWithin });
+    const verdictWithin = (recoversWithin: '1m' | '30m') => verdictOf({ server, client }, { faults, recoversWithin });
     expect(await verdictWithin('1m')).toMatch(/^process\/calls-end: .* is lost/);
     expect(await verdictWithin('30m')).toMatch(
       /^process\/calls-end: client has waited 924\..* Only then TCP has given up/,

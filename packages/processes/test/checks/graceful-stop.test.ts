@@ -55,23 +55,20 @@ it('does not blame a server whose client resets the connection during the stop',
 it.each([
   ['process.exit(1)', 'server.close(() => process.exit())', /^warning process\/stops-gracefully/],
   ['', 'process.exit()', /^process\/stops-gracefully/],
-])(
-  'only warns after an exit code that onError allows: catch { %s }, and %s',
-  async (onError, handler, verdict) => {
-    const server = `
+])('only warns after an exit code that onError allows: catch { %s }, and %s', async (onError, handler, verdict) => {
+  const server = `
     const save = () => { try { fs.writeFileSync('orders', '1'); } catch { ${onError} } };
     ${onStop(`setTimeout(save, 10); setTimeout(() => ${handler}, 20);`)}`;
-    const failing: Fault = {
-      kind: 'call-fault',
-      nodes: [0],
-      call: 'write orders',
-      action: 'fail',
-      occurrence: 1,
-      at: 0,
-    };
-    const options = { onError: 'report' } as const;
-    expect(await verdictOf({ server, client: asking('/orders') }, { faults: [...faults, failing], options })).toMatch(
-      verdict,
-    );
-  },
-);
+  const failing: Fault = {
+    kind: 'call-fault',
+    nodes: [0],
+    call: 'write orders',
+    action: 'fail',
+    occurrence: 1,
+    at: 0,
+  };
+  const options = { onError: 'report' } as const;
+  expect(await verdictOf({ server, client: asking('/orders') }, { faults: [...faults, failing], options })).toMatch(
+    verdict,
+  );
+});

@@ -1,4 +1,4 @@
-import { defineScenario } from '@barksim/authoring';
+import { defineScenario, type Duration } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SeededStreams, type DisabledRule, type Fault } from '@barksim/sim-core';
 import type { ProcessOptions } from '../../src/index.ts';
 import { processOf } from './run-programs.ts';
@@ -20,7 +20,7 @@ export interface CheckOptions {
   /** Makes the rules compare the run with one without faults. */
   readonly isRehearsed?: boolean;
   readonly disable?: readonly DisabledRule[];
-  readonly recoversWithin?: string;
+  readonly recoversWithin?: Duration;
   /** For all programs. */
   readonly options?: ProcessOptions;
 }

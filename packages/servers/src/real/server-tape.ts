@@ -43,7 +43,7 @@ interface Recorded {
 /** By setup and node. They last as long as the thread. */
 const instances = new Map<string, Instance>();
 
-/** What the tapes of one run share. */
+/** The state that the tapes of one run share. */
 interface RunLog {
   /** The entries of all tapes, in the order of the run. `isPlayed`: the reply is that of a failure file. */
   readonly entries: (Entry & { readonly tape: ServerTape; readonly isPlayed: boolean })[];

@@ -18,7 +18,7 @@ export interface RuleFinding {
   readonly isWarning?: boolean;
   /** Set if the rest of the run would show only its consequences, or if each occurrence takes long to find. */
   readonly endsRun?: 'at once' | 'if repeated';
-  /** What the program has thrown. Test runners show its stack. */
+  /** The error that the program has thrown. Test runners show its stack. */
   readonly error?: unknown;
 }
 
