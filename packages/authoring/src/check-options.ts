@@ -156,6 +156,11 @@ function checkAccepted({ accept = {}, failOnWarnings = false }: Options): void {
     throw new ContractError(
       "invalid `accept`: expected a reason for each title, such as { 'process/stops-gracefully: shop drops requests in a deploy': 'clients retry' }",
     );
+  const broad = Object.keys(accept).find((title) => /^(?:\*|setup|workload|finalCheck|step .*)$/.test(title));
+  if (broad !== undefined)
+    throw new ContractError(
+      `\`accept\` has '${broad}', which would hide every error there: expected the known error to be handled in the function`,
+    );
   const fatal = [NO_EXCEPTION, NO_RUNAWAY].find((title) => Object.hasOwn(accept, title));
   if (fatal !== undefined)
     throw new ContractError(`\`accept\` has ${fatal}, after which no run can go on: expected a fix`);

@@ -61,6 +61,8 @@ it('lists each finding once, the check of the scenario first, and each has a fil
     status: 1,
     stdout: expect.stringMatching(/shop exits with code 3[^]*Reproduced/),
   });
+  writeScenario(ACCEPTED);
+  expect(await barksim(['replay', file])).toMatchObject({ status: 0, stdout: expect.stringMatching(/^Accepted/) });
 });
 
 it('passes with accepted findings and a warning, and names an accepted one that does not occur', async () => {
@@ -72,8 +74,8 @@ it('passes with accepted findings and a warning, and names an accepted one that 
   expect(stdout).toContain('process/answers: shop does not answer GET / (in no seed');
 });
 
-it('accepts no other finding of the same rule', async () => {
-  writeScenario({ accept: { [THROWS]: 'known' } });
+it('accepts any word for a *, but no other finding of the same rule', async () => {
+  writeScenario({ accept: { [THROWS.replace('odd', '*')]: 'known' } });
   expect(titlesIn(parsed(await fuzz('--json')).failures)).toEqual([EXITS]);
 });
 
@@ -82,7 +84,10 @@ it('fails with a warning if the scenario asks for that', async () => {
   expect(titlesIn(parsed(await fuzz('--json')).failures)).toEqual([PRINTS]);
 });
 
-it('accepts nothing without a reason', async () => {
-  writeScenario({ accept: { [THROWS]: '' } });
-  expect(await fuzz()).toMatchObject({ status: 2, stderr: expect.stringContaining('expected a reason') });
+it.each([
+  [{ [THROWS]: '' }, 'expected a reason'],
+  [{ 'step pay': 'known' }, 'would hide every error'],
+])('refuses to accept %j', async (accept, message) => {
+  writeScenario({ accept });
+  expect(await fuzz()).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
 });

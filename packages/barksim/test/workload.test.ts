@@ -108,6 +108,7 @@ describe('a workload', () => {
       'step read',
       /^TypeError: Cannot read properties of undefined .*store\.sim\.ts:\d+\)$/,
     ],
+    ['a body that fetch cannot decode', scenarios.undecodable, 'step add', /^TypeError: terminated/],
     ['a promise that nothing awaits', scenarios.rejecting, 'workload', /^Error: nobody waits/],
     ['a final check that returns false', scenarios.falseCheck, 'finalCheck', /^it returns false/],
     ['false among the results of a final check', scenarios.listOfResults, 'finalCheck', /list that contains false/],
@@ -120,12 +121,12 @@ describe('a workload', () => {
 
 describe('a step', () => {
   /** Runs one step while the store is down. */
-  async function runInOutage(scenario: Scenario): Promise<RunReport> {
+  async function runInOutage(scenario: Scenario, kind: 'kill' | 'pause' = 'kill'): Promise<RunReport> {
     const { plan } = await run(scenario, NO_FAULTS);
     const steps = [{ name: 'add', number: 1, client: 1, atMicros: 4 * SECOND, seed: 0 }];
-    const faults = [{ kind: 'kill', nodes: [0], at: 3.5 * SECOND, until: 4.5 * SECOND }] as const;
+    const faults = [{ kind, nodes: [0], at: 3.5 * SECOND, until: 4.5 * SECOND }];
     const workload = { ...plan.workload!, steps };
-    return run(scenario, '1', { plan: { ...plan, workload, faults, faultsEndMicros: 8 * SECOND } });
+    return run(scenario, '1', { plan: { ...plan, workload, faults, faultsEndMicros: 8 * SECOND }, trace() {} });
   }
 
   it('that returns is ok, whatever its result', async () => {
@@ -139,6 +140,11 @@ describe('a step', () => {
   ])('that ends with %s is unknown, and the run lists the error', async (_what, scenario, error) => {
     const { verdict, tested } = await runInOutage(scenario);
     expect([verdict, tested.steps['add']]).toEqual(['pass', { outcomes: { unknown: 1 }, errors: { [error]: 1 } }]);
+  });
+
+  it('that ends with the timeout of its signal is unknown', async () => {
+    const { verdict, tested } = await runInOutage(scenarios.impatientFetch, 'pause');
+    expect([verdict, tested.steps['add']!.outcomes]).toEqual(['pass', { unknown: 1 }]);
   });
 
   it.each([

@@ -15,7 +15,7 @@ it.each([
   const { report } = await runPrograms({ server: `setTimeout(async () => {\n  ${loop}\n}, 1_000);` });
   expect(report.violations[0]).toMatchObject({
     property: 'process/no-busy-loop',
-    seen: expect.stringMatching(/iterations in a row, of the loop at .*server\.ts:2$/),
+    seen: expect.stringMatching(/iterations of the loop at .*server\.ts:2$/),
   });
 });
 
@@ -36,8 +36,9 @@ it('ends a loop that catches the end of its process', async () => {
 });
 
 it.each([
-  ['a long computation', 'let n = 0; for (let at = 0; at < 1e8; at++) n++; return n', '100000000'],
-  ['many short loops', 'let n = 0; while (n < 3e7) { let k = 1e3; while (k--) n++ } return n', '30000000'],
+  ['a long computation', 'let n = 0; for (let at = 0; at < 9e7; at++) n++; return n', '90000000'],
+  ['the same with while', 'let n = 0; while (n < 9e7) n++; return n', '90000000'],
+  ['many short loops', 'let n = 0; while (n < 2e8) { let k = 1e3; while (k--) n++ } return n', '200000000'],
   ['labels', 'let n = 0; a: b: while (n < 3) for (;;) { n++; continue a } return n', '3'],
   ['a loop before else', 'let n = 0; if (n) while (n) n--; else do n++; while (n < 2) return n', '2'],
   ['a loop in a string', 'return "while (true);"', 'while (true);'],

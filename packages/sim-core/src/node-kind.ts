@@ -160,8 +160,8 @@ export interface ProcessStatus {
   readonly idleMicros: Readonly<Record<string, Micros>>;
   /** Its own time zone, and those that it has named to `Intl`. Empty if it has never read the date. */
   readonly timeZones: readonly string[];
-  /** By route that has worked before, such as `GET /orders/*`: the number of server errors since then, and the last status. */
-  readonly brokenRoutes: Readonly<Record<string, { readonly count: number; readonly status: number }>>;
+  /** By route that has worked before, such as `GET /orders/*`: the number of server errors since then, and the last status, if any. */
+  readonly brokenRoutes: Readonly<Record<string, { readonly count: number; readonly status: number | undefined }>>;
 }
 
 export interface NamedFile {

@@ -192,7 +192,10 @@ export class ScenarioTest {
       expected: 'the test starts, and each of its steps returns or throws',
       check(view) {
         const progress = progressOf(view);
-        if (progress === undefined) return `the test has not started: it waits for ${servers.join(', ') || 'its file'}`;
+        if (progress === undefined)
+          return servers.length === 0
+            ? 'the test has not started: its file does not finish loading'
+            : `the test waits for ${servers.join(', ')} to accept connections. Does the node start, and is \`ready\` its port?`;
         if (progress.checkingSinceMicros === undefined) return progress.problem!;
         const [step] = progress.openSteps;
         return step && `the step '${step.name}' with ${step.id} never ends. If its client has no timeout, give it one`;
@@ -224,6 +227,8 @@ function checkWorkload({ workload, load }: Options): void {
   const steps = Object.prototype.toString.call(workload) === '[object Object]' ? Object.values(workload) : [];
   if (steps.length === 0 || !steps.every((step) => typeof step === 'function'))
     throw new ContractError('invalid `workload`: expected steps by name, such as { async order({ id }) { … } }');
+  if (steps.some((step) => Object.prototype.toString.call(step).includes('Generator')))
+    throw new ContractError('a step is a generator, whose body would never run: expected a function without `*`');
   checkOptionNames(load ?? {}, { clients: true, steps: true, pause: true }, '`load`');
   for (const option of ['clients', 'steps'] as const) {
     const count = load?.[option] ?? 1;

@@ -1,7 +1,7 @@
 /** Describes the replay of a failure, as text and as JSON. */
 import { describeFailure, printable, storyInLines, wrapped, type ReportOptions } from '@barksim/debugger';
 import { OTHER_SEEDS, type Replay, type ReplayOutcome } from '@barksim/fuzzer';
-import { titleOf, type Failure } from '@barksim/sim-core';
+import { coversTitle, titleOf, type Failure } from '@barksim/sim-core';
 import { replayLine } from './command-lines.ts';
 import { grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
@@ -66,6 +66,8 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
     case 'nondeterministic':
       return 'Nondeterministic: two replays of the same file differ.';
     case 'gone':
+      if (report.remarks.some(({ title }) => coversTitle(title, property)))
+        return `Accepted: ${property} still occurs, but does not fail this scenario.`;
       return isSameRun
         ? `Gone: ${property} does not fail any more, in the same run.`
         : `Gone: ${property} does not fail any more, also not with the same faults and ${OTHER_SEEDS} other seeds.`;

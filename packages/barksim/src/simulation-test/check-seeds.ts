@@ -10,6 +10,7 @@ import {
   type Failure,
   type RunOptions,
 } from '@barksim/sim-core';
+import { failuresByTitle } from '../output/campaign-report.ts';
 import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
@@ -45,7 +46,7 @@ export async function checkSeeds(test: SimulationTest): Promise<void> {
     run,
     timeBudgetMillis: choice.timeMillis,
     seedLimitMillis: options.seedLimitMillis ?? SEED_LIMIT_MILLIS,
-    bail: true,
+    bail: options.violates ?? true,
     codeCoverage,
     returnsBroken: true,
   });
@@ -73,13 +74,14 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
   },
   async violation(test) {
     const { result, options, choice } = test;
-    if (result.failures.some(({ property }) => property === options.violates)) return;
-    const [failure, ...others] = result.failures.map((each) => each.failure) as [Failure, ...Failure[]];
+    if (result.failures.some(({ property, title }) => property === options.violates || title === options.violates))
+      return;
+    const [failure, ...others] = failuresByTitle(result).map(([first]) => first.failure) as [Failure, ...Failure[]];
     const cause = await exceptionOf(test, failure.seed, replayOptions(failure));
     const how =
       result.endedBy === 'first-run'
         ? describeFirstRun(result)
-        : `fails with seed ${failure.seed}${describeProgress(result.seedsRun - 1, choice.seeds.count)}`;
+        : `fails with seed ${failure.seed}${result.endedBy === 'bail' ? describeProgress(result.seedsRun - 1, choice.seeds.count) : ''}`;
     const also = describeOtherViolations(
       OUTPUT,
       others.map(({ violation }) => violation),

@@ -15,7 +15,7 @@ export interface SimulationOptions {
   readonly mustCover?: readonly string[];
   /** Writes the code coverage of processes to `coverage/barksim`, and prints the error handlers that no seed reached. */
   readonly codeCoverage?: boolean;
-  /** Expects that a seed violates this property. For tests that show that a planted bug is found. */
+  /** Expects that a seed violates this property, or has a finding with this title. For tests that show that a planted bug is found. */
   readonly violates?: string;
   /** Accepts checks that gave up without a result. By default, they fail the test. */
   readonly allowsUndecided?: boolean;

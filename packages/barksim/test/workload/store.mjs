@@ -25,6 +25,7 @@ const routes = {
 async function answer(request, response) {
   const body = await text(request).catch(() => '');
   if (isBroken || performance.now() < Number(process.env.WARMS_MILLIS)) response.writeHead(500).end();
+  else if (request.url === '/gzip') response.writeHead(200, { 'content-encoding': 'gzip' }).end('plain text');
   else if (request.url in routes) response.end(JSON.stringify((await routes[request.url](body)) ?? null));
   else response.writeHead(request.url === '/missing' ? 404 : 503).end();
 }

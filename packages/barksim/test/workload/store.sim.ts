@@ -90,6 +90,12 @@ export const rewrapped = store('rewrapped', {
   workload: { add: () => fetch('http://store/add').catch((cause) => Promise.reject(new Error('no store', { cause }))) },
 });
 export const fetching = store('fetching', { workload: { add: async () => (await fetch('http://store/add')).text() } });
+export const impatientFetch = store('impatient-fetch', {
+  workload: { add: () => fetch('http://store/add', { signal: AbortSignal.timeout(100) }) },
+});
+export const undecodable = store('undecodable', {
+  workload: { add: async () => (await fetch('http://store/gzip')).text() },
+});
 export const rejecting = store('rejecting', {
   workload: { add: () => void Promise.reject(new Error('nobody waits')) },
 });

@@ -15,7 +15,7 @@ import { findDivergence } from '../divergence/find-divergence.ts';
 import { examineFailure } from '../failure/examine-failure.ts';
 import { withCampaignGaps } from '../rules/campaign-gaps.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
-import { rejectBrokenSeed, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
+import { bails, rejectBrokenSeed, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
 import { checkSeeds, isAmongFirst, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
 import { StartError } from '../seeds/start-watch.ts';
 import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
@@ -29,7 +29,7 @@ import {
   type CampaignResult,
 } from './campaign-result.ts';
 
-const DEFAULT_EXAMINED_PER_PROPERTY = 200;
+const DEFAULT_EXAMINED_PER_TITLE = 200;
 
 export interface CampaignOptions {
   readonly scenario: Scenario;
@@ -40,8 +40,8 @@ export interface CampaignOptions {
   readonly run?: BatchTask['options'];
   /** Starts no new seeds after this wall-clock time. The first batch always runs. */
   readonly timeBudgetMillis?: number;
-  /** Stop at the first seed that fails, or whose runs differ. */
-  readonly bail?: boolean;
+  /** Stop at the first seed that fails, or whose runs differ. A string is the only property or title that counts as a failure. */
+  readonly bail?: boolean | string;
   /** Counts the lines and error handlers that processes reach. */
   readonly codeCoverage?: boolean;
   /** Without workers, seeds run in this thread. */
@@ -140,7 +140,7 @@ class Campaign {
     const batch = await this.#runBatch([NO_FAULTS]);
     if (batch === undefined) return;
     const { failing, remarks, gaps, nondeterministic, broken } = batch;
-    const mayGoOn = failing.every(({ hasGoneOn }) => hasGoneOn && this.#options.bail !== true);
+    const mayGoOn = failing.every(({ hasGoneOn }) => hasGoneOn) && !bails(this.#options.bail, batch);
     if (mayGoOn && gaps.length + nondeterministic.length === 0 && broken === undefined) {
       this.#totals.remarks = remarks.map((remark) => ({ ...remark, seeds: 0 }));
       return callFromEventLoop(() => failing.forEach((each) => this.#addFailure(each)));
@@ -223,8 +223,7 @@ class Campaign {
     for (const seed of batch.nondeterministic) this.#addNondeterministic(seed);
     for (const failing of batch.failing) this.#addFailure(failing);
     if (batch.broken !== undefined) this.#endedBy = 'broken';
-    else if (batch.failing.length + batch.nondeterministic.length > 0 && this.#options.bail === true)
-      this.#endedBy = 'bail';
+    else if (bails(this.#options.bail, batch)) this.#endedBy = 'bail';
     this.#options.onProgress?.({
       seedsRun: this.#totals.seedsRun,
       failures: countFailedSeeds(this.#totals.failures),
@@ -236,7 +235,7 @@ class Campaign {
   #addFailure(failing: ViolatingSeed): void {
     const { seed, property, title, eventIndex } = failing;
     const examined = this.#examined.get(title) ?? 0;
-    const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_PROPERTY;
+    const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_TITLE;
     // After an interruption, there is little time left.
     if (examined >= limit || (examined > 0 && this.#options.signal?.aborted === true)) {
       this.#report({ seed, property, title, eventIndex, failure: undefined });

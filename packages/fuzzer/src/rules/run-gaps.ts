@@ -247,7 +247,7 @@ function isRefusal(outcome: string): boolean {
 function findBrokenRoutes(report: RunReport): NodeGap[] {
   return nodesOf(report).flatMap(({ name, group }) =>
     Object.entries(report.processes[name]?.brokenRoutes ?? {}).flatMap(([route, { count, status }]): NodeGap[] => {
-      const text = `${route} stops working without any fault: ${name} answers its last ${count} requests with a server error (status ${status}).`;
+      const text = `${route} stops working without any fault: ${name} answers its last ${count} requests with a server error (status ${status ?? 'none'}).`;
       return count < BROKEN_AFTER ? [] : [{ rule: 'process/recovers', subject: group, text, nodes: [name] }];
     }),
   );

@@ -39,8 +39,8 @@ export interface BatchTask {
   readonly scenario: string;
   readonly seeds: readonly string[];
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
-  /** Stop at the first failing seed. */
-  readonly bail: boolean;
+  /** See `CampaignOptions.bail`. */
+  readonly bail: boolean | string;
   readonly codeCoverage?: boolean;
   /** Runs a sample twice in strict mode, which does not count in the totals. `first` has the first seeds of the campaign. */
   readonly sample?: { readonly first: readonly string[] };
@@ -186,7 +186,7 @@ export function runBatch(
     }
     if (violation === undefined && report.inconclusive.length > 0)
       undecided.push({ seed, reasons: report.inconclusive });
-    if (bail && (violation !== undefined || isMismatch)) break;
+    if (bails(bail, { failing, nondeterministic })) break;
   }
   const runAgain = (seed: string, handlers: 'direct' | 'immer'): RunReport =>
     run(scenario, seed, { ...options, handlers }, seeds.indexOf(seed));
@@ -254,4 +254,13 @@ function brokenSeed(seed: string, error: unknown): BrokenSeed {
 /** Describes an error without its stack. `barksim run` with the same seed prints the stack. */
 export function describeError(error: unknown): string {
   return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+}
+
+/** Whether these seeds end a campaign that has the option `bail`. */
+export function bails(
+  bail: BatchTask['bail'] = false,
+  { failing, nondeterministic }: Pick<BatchResult, 'failing' | 'nondeterministic'>,
+): boolean {
+  if (bail === false) return false;
+  return nondeterministic.length > 0 || failing.some(({ property, title }) => [true, property, title].includes(bail));
 }

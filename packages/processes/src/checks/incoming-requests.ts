@@ -1,5 +1,5 @@
 /** Follows the HTTP/1 and HTTP/2 requests that a process has accepted, and its responses. */
-import { formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
+import { ContractError, formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
 import { BodyOutline } from '../calls/body-outline.ts';
 import { httpKind } from '../calls/call-kinds.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -21,8 +21,8 @@ interface ErrorsInARow {
   readonly sinceMicros: Micros;
   readonly lastMicros: Micros;
   readonly count: number;
-  /** Of the last one. */
-  readonly status: number;
+  /** Of the last one. Undefined if the process has closed the connection instead. */
+  readonly status: number | undefined;
 }
 
 export class IncomingRequest {
@@ -63,6 +63,8 @@ export class IncomingRequest {
 
 /** Returns the pattern for a route of the option `longLived`, such as `GET /watch/*`. It matches with any query. */
 export function patternOfRoute(route: string): RegExp {
+  if (route.includes('/:'))
+    throw new ContractError(`invalid route '${route}' in longLived: expected * in place of a parameter`);
   const parts = route.split('*').map((part) => part.replaceAll(/[^\w ]/g, String.raw`\$&`));
   return new RegExp(`^${parts.join('[^?]*')}(?:\\?|$)`);
 }
@@ -132,8 +134,8 @@ export class IncomingRequests {
     });
   }
 
-  #noteStatus(route: string, status: number): void {
-    const [isError, lastMicros] = [isServerError(status), this.#nowMicros];
+  #noteStatus(route: string, status: number | undefined): void {
+    const [isError, lastMicros] = [status === undefined || isServerError(status), this.#nowMicros];
     if (isError) {
       const { sinceMicros = lastMicros, count = 0 } = this.errorsInARow.get(route) ?? {};
       this.errorsInARow.set(route, { sinceMicros, lastMicros, count: count + 1, status });
@@ -162,6 +164,7 @@ export class IncomingRequests {
   noteClose(request: IncomingRequest, isByClient: boolean): void {
     if (!this.unfinished.has(request) || request.broken !== undefined) return;
     request.broken = { atMicros: this.#nowMicros, isByClient };
+    if (!isByClient && !request.isLongLived && request.status === undefined) this.#noteStatus(request.route, undefined);
     this.failed.push({ request, atMicros: this.#nowMicros });
   }
 }

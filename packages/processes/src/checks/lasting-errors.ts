@@ -11,8 +11,9 @@ export function findLastingErrors(guest: Guest, { usualRoutes, faultsEndMicros }
   return usualRoutes.flatMap((route) => {
     const errors = guest.requests.errorsInARow.get(route);
     if (errors === undefined || errors.lastMicros < fromMicros) return [];
+    const how = errors.status === undefined ? 'by closing the connection' : `with status ${errors.status}`;
     const seen =
-      `answers each request ${route} with status ${errors.status}. The route works ` +
+      `answers each request ${route} ${how}. The route works ` +
       'without faults. Retry a failed start, and do not keep a rejected promise or a broken connection';
     return { subject: `keeps failing ${route}`, seen, sinceMicros: errors.sinceMicros };
   });

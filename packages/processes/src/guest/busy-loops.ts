@@ -12,12 +12,9 @@ const MAX_TURNS = 100_000;
 /** The same for promises. A single event may create many, for example for the lines of a large file. */
 const MAX_PROMISES = 1_000_000;
 /** The same for the iterations of one loop. */
-const MAX_ITERATIONS = 20_000_000;
-/** The same for a `for` loop with a condition and an update. Long computations use these. */
-const MAX_BOUNDED_ITERATIONS = 1_000_000_000;
+const MAX_ITERATIONS = 100_000_000;
 
-export const checkLoop: CheckLoop = (iterations, hasBounds) =>
-  findCurrentGuest()?.busyLoops.checkIterations(iterations, hasBounds ? MAX_BOUNDED_ITERATIONS : MAX_ITERATIONS);
+export const checkLoop: CheckLoop = (iterations) => findCurrentGuest()?.busyLoops.checkIterations(iterations);
 
 export class BusyLoops {
   readonly #guest: Guest;
@@ -53,10 +50,10 @@ export class BusyLoops {
   }
 
   /** The same for a loop. Also ends the loops of a dead process, which may catch the error that has ended it. */
-  checkIterations(iterations: number, limit: number): void {
+  checkIterations(iterations: number): void {
     if (this.#guest.isDead) throw new ProcessEnded();
-    if (iterations <= limit || !this.#isOn) return;
-    this.#report(`${limit} iterations in a row, of the loop at`, locateCall);
+    if (iterations <= MAX_ITERATIONS || !this.#isOn) return;
+    this.#report(`${MAX_ITERATIONS} iterations of the loop at`, locateCall);
     throw new ProcessEnded();
   }
 

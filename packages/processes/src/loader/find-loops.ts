@@ -9,8 +9,6 @@ export interface Loop {
   /** The position of its condition. */
   readonly condition: number;
   readonly hasCondition: boolean;
-  /** Whether it is a `for` loop with a condition and an update. */
-  readonly hasBounds: boolean;
 }
 
 const COMMENT = /\/\/.*|\/\*[^]*?\*\//;
@@ -64,8 +62,7 @@ export function findLoops(code: string): Loop[] {
       const [condition, update] = inner.semicolons;
       if (!inner.token.startsWith('for') || update === undefined) continue;
       const hasCondition = !isBlank(condition!, update - 1);
-      const hasBounds = hasCondition && !isBlank(update, start);
-      loops.push({ start: withLabels(inner.start), condition: condition!, hasCondition, hasBounds });
+      loops.push({ start: withLabels(inner.start), condition: condition!, hasCondition });
     } else if (token === '/') {
       const before = skipBack(code, comments, start);
       if (before === endOfHeader || matchAt(AFTER_VALUE, before) === null)
@@ -77,12 +74,7 @@ export function findLoops(code: string): Loop[] {
     } else if (token === '{' || token.endsWith('(')) {
       brackets.push({ token, start, semicolons: [], openLoops: [] });
       if (token.startsWith('while'))
-        loops.push({
-          start: withLabels(inner.openLoops.pop() ?? start),
-          condition: at,
-          hasCondition: true,
-          hasBounds: false,
-        });
+        loops.push({ start: withLabels(inner.openLoops.pop() ?? start), condition: at, hasCondition: true });
     }
   }
   return loops;

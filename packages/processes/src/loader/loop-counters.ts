@@ -11,8 +11,8 @@ import { applyWraps, type Wrap } from './wraps.ts';
 export const CHECK_LOOP = '__barksim_loop__';
 const COUNT = '__barksim_iterations__';
 
-/** Gets the iterations since the loop began, and whether it is a `for` loop with a condition and an update. */
-export type CheckLoop = (iterations: number, hasBounds: boolean) => void;
+/** Gets the iterations since the loop began. */
+export type CheckLoop = (iterations: number) => void;
 
 /** A loop calls `CheckLoop` once in this many iterations. */
 const CHECK_EVERY = 1_024;
@@ -28,9 +28,9 @@ const insert = (at: number, text: string): Wrap => ({ start: at, end: at, before
 export function addLoopCounters(code: string): string {
   // V8 would warn that a counter is not asm.js.
   if (!/\b(?:for|while)\s*\(/.test(code) || code.includes('use asm')) return code;
-  const wraps = findLoops(code).flatMap(({ start, condition, hasCondition, hasBounds }) => [
+  const wraps = findLoops(code).flatMap(({ start, condition, hasCondition }) => [
     insert(start, DECLARATION),
-    insert(condition, `${IS_DUE}&&${CHECK_LOOP}(${COUNT},${hasBounds}),${hasCondition ? '' : 'true'}`),
+    insert(condition, `${IS_DUE}&&${CHECK_LOOP}(${COUNT}),${hasCondition ? '' : 'true'}`),
   ]);
   return applyWraps(code, wraps);
 }

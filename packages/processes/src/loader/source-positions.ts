@@ -154,7 +154,10 @@ export function withPlace(error: Error, toHost: (file: string) => string): Error
   const cause = error.cause instanceof Error ? `: ${error.cause.message}` : '';
   const isImport = String((error as NodeJS.ErrnoException).code).startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING');
   const message = (isImport ? IMPORT_IN_EVAL : error.message) + cause + (place === undefined ? '' : ` (${place})`);
-  return Object.create(error, { message: { value: message }, stack: { value: stack } }) as Error;
+  // The getters of a DOMException refuse any other object.
+  const { name, code } = error as NodeJS.ErrnoException;
+  const inherited = error instanceof DOMException ? { name: { value: name }, code: { value: code } } : {};
+  return Object.create(error, { ...inherited, message: { value: message }, stack: { value: stack } }) as Error;
 }
 
 const isInPackage = (file: string): boolean => file.includes('/node_modules/');

@@ -140,6 +140,17 @@ function withNewDispatcher(init: RequestInit | undefined, { wrapHandler }: Undic
   return { ...init, dispatcher: { dispatch, isMockActive: given.isMockActive } } as RequestInit;
 }
 
+/** The codes of system calls, and those with which undici reports a broken or silent connection. */
+const NETWORK_CODE =
+  /^(?:E(?!RR_)|ERR_HTTP2_|UND_ERR_(?:SOCKET|INFO|\w+_TIMEOUT|RES_CONTENT_LENGTH_MISMATCH)|HPE_INVALID_EOF)/;
+
+/** Whether a fault can cause this error of `fetch`. It cannot cause invalid arguments, corrupt gzip or endless redirects. */
+function isNetworkError(error: unknown): boolean {
+  // These are the reasons of `AbortSignal.timeout()` and `abort()`. Any other reason is an error of the caller.
+  if (error instanceof DOMException) return error.name === 'TimeoutError' || error.name === 'AbortError';
+  return error instanceof TypeError && NETWORK_CODE.test(String((error.cause as NodeJS.ErrnoException)?.code));
+}
+
 /** Returns a `fetch` that also adds each request to the trace, with the line that has sent it. */
 export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch {
   return function fetch(input, init = undefined) {
@@ -154,17 +165,15 @@ export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch 
     }
     const fail = isHttp ? guest.activity?.announceUrl(method.toUpperCase(), url) : undefined;
     const { onUnknown } = guest.options;
-    const startMicros = guest.clock.eventMicros;
+    const noteError = (error: unknown): void => void (isNetworkError(error) && onUnknown?.(error));
     return undici.fetch(input, withNewDispatcher(init, undici)).then(
       (response) => {
-        if (onUnknown !== undefined && response.body !== null)
-          finished(response.body as never, (error) => error && onUnknown(error));
+        if (onUnknown !== undefined && response.body !== null) finished(response.body as never, noteError);
         return response;
       },
       (error: unknown) => {
         fail?.(outcomeOfError(error));
-        // Invalid arguments fail at once, and the network takes its time.
-        if (guest.clock.eventMicros > startMicros || (init?.signal ?? request?.signal)?.aborted) onUnknown?.(error);
+        noteError(error);
         // Here, the stack includes the code that awaits the response.
         if (error instanceof Error) Error.captureStackTrace(error);
         throw error;

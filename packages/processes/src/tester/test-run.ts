@@ -95,13 +95,15 @@ export class TestRun {
   async #waitUntilReady(url: string): Promise<void> {
     const sinceMicros = this.#nowMicros;
     for (;;) {
-      this.#update({ problem: `the test waits for ${url}, which does not answer` });
+      this.#update({ problem: `the test waits for ${url} (the option \`ready\`), which does not answer` });
       const response = await this.#guest.globals!.fetch(url, { redirect: 'manual' }).catch(() => undefined);
       await response?.arrayBuffer().catch(() => {});
       if (response !== undefined && response.status < 400)
         return this.#update({ problem: 'the setup has not finished' });
       if (response !== undefined)
-        this.#update({ problem: `the test waits for ${url}, which has status ${response.status}` });
+        this.#update({
+          problem: `the test waits for ${url} (the option \`ready\`), which has status ${response.status}`,
+        });
       await this.#sleep(pauseAfter(this.#nowMicros - sinceMicros));
     }
   }
@@ -139,7 +141,7 @@ export class TestRun {
     } catch (error) {
       if (error === NOTHING_TO_PICK) probe.countStep(name, { outcomes: { skipped: 1 } });
       else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error);
-      else this.#fail(`step ${name}`, expectationFor(error), this.#describe(error));
+      else this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed()), this.#describe(error));
     }
     this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
     if (!this.#options.countsResponses) return;
@@ -304,8 +306,9 @@ export class TestRun {
 }
 
 /** Only the advice depends on the error. To wrap an assertion would hide the bug. */
-function expectationFor(error: unknown): string {
+function expectationFor(error: unknown, isUndisturbed: boolean): string {
   if (error instanceof Error && error.name === 'AssertionError') return 'the assertions of the step hold';
+  if (isUndisturbed) return 'without faults, the step does not throw';
   return 'the step does not throw. If a fault may make a call fail, wrap it: attempt(() => client.call())';
 }
 

@@ -138,6 +138,14 @@ describe('process/recovers', () => {
     );
   });
 
+  it('reports a route that only closes connections since then', async () => {
+    const server = cached(0).replace(
+      'response.writeHead(await loaded).end()',
+      '((await loaded) ? response.end() : response.destroy())',
+    );
+    expect(await verdictWith(server)).toMatch(/^process\/recovers: .* by closing the connection/);
+  });
+
   it.each([
     ['refuses with a status 4xx', cached(409)],
     [

@@ -1,6 +1,13 @@
 /** Keeps the first occurrence of each finding of a run, and decides which of them fail it. */
 import type { NodeId } from '../node-contract.ts';
-import { titleOf, titleOfFinding, type FindingPolicy, type Remark, type RuleFinding } from '../properties/findings.ts';
+import {
+  coversTitle,
+  titleOf,
+  titleOfFinding,
+  type FindingPolicy,
+  type Remark,
+  type RuleFinding,
+} from '../properties/findings.ts';
 import type { EventPosition, Violation } from '../properties/observer.ts';
 import type { World } from './world.ts';
 
@@ -39,7 +46,7 @@ export class FindingLog {
   }
 
   has(title: string): boolean {
-    return this.#failing.has(title) || this.remarks.has(title);
+    return this.#failing.has(title) || this.remarks.has(this.#findAccepted(title) ?? title);
   }
 
   /** Returns the title without credentials. */
@@ -65,8 +72,14 @@ export class FindingLog {
 
   /** Returns whether the scenario accepts this title, and records the occurrence if so. */
   accepts(title: string, seen: string): boolean {
-    if (!Object.hasOwn(this.#options.accept ?? {}, title)) return false;
-    if (!this.has(title)) this.remarks.set(title, { kind: 'accepted', title, seen: this.#world.secrets.mask(seen) });
-    return true;
+    const accepted = this.#findAccepted(title);
+    if (accepted !== undefined && !this.remarks.has(accepted))
+      this.remarks.set(accepted, { kind: 'accepted', title: accepted, seen: this.#world.secrets.mask(seen) });
+    return accepted !== undefined;
+  }
+
+  #findAccepted(title: string): string | undefined {
+    const entries = Object.keys(this.#options.accept ?? {});
+    return entries.includes(title) ? title : entries.find((entry) => coversTitle(entry, title));
   }
 }

@@ -60,3 +60,9 @@ export function titleOfFinding({ rule, subject }: RuleFinding): string {
 export function titleOf({ property, title }: { readonly property: string; readonly title?: string }): string {
   return title ?? property;
 }
+
+/** Whether an entry of `accept` covers a title. A `*` in it stands for one word, or for one segment of a path. */
+export function coversTitle(entry: string, title: string): boolean {
+  const pattern = entry.replaceAll(/[^\w ]/g, (char) => (char === '*' ? String.raw`[^\s/]+` : `\\${char}`));
+  return new RegExp(`^${pattern}$`).test(title);
+}

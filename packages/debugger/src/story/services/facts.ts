@@ -77,6 +77,9 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
     const at = { eventIndex, atMicros, order: eventIndex + position * LINE_STEP };
     return { kind: 'life', at, node, text, isEssential };
   });
+  // A process that ends at the violation, without an exit of its own, does so because of it.
+  const isTold = (eventIndex: number, node: string): boolean =>
+    eventIndex === lastIndex || exits.some((exit) => exit.eventIndex === eventIndex && exit.node === node);
   for (const { index: eventIndex, atMicros, header, lines } of narration.events) {
     for (const [place, line] of [header, ...lines].entries()) {
       const at = { eventIndex, atMicros, order: eventIndex + (place + 1) * LINE_STEP };
@@ -88,10 +91,7 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
         // The line of a logging package says nothing.
         const text = record ? record.text + (ownPrinters.has(`${eventIndex} ${node}`) ? record.place : '') : printed;
         facts.push({ kind: noteKind, at, node, text: `${node}: ${text}`, isRoutine: record?.isRoutine === true });
-      } else if (
-        kind !== 'exit' ||
-        !activity.exits.some((exit) => exit.eventIndex === eventIndex && exit.node === node)
-      ) {
+      } else if (kind !== 'exit' || !isTold(eventIndex, node)) {
         const fact = describeLine(line, nodes);
         if (fact !== undefined) facts.push({ ...fact, at, node });
       }
