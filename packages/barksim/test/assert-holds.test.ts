@@ -156,7 +156,7 @@ dice ran 20 seeds, but none reached these names of mustCover:
       'dice ran 20 seeds without a violation of dice/fair; expected at least one',
     );
     expect((await errorOf(dice(), { bug: 'loaded', violates: 'dice/other' })).message).toMatch(
-      /^dice fails with seed 0, the first of 100\nThe test expects a violation of dice\/other\.\n\nViolation dice\/fair/,
+      /^dice fails with seed 0\nThe test expects a violation of dice\/other\.\n\nViolation dice\/fair/,
     );
   });
 

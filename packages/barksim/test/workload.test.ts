@@ -142,6 +142,11 @@ describe('a step', () => {
     expect([verdict, tested.steps['add']]).toEqual(['pass', { outcomes: { unknown: 1 }, errors: { [error]: 1 } }]);
   });
 
+  it('gets a warning if attempt excuses a status 4xx', async () => {
+    const { remarks } = await runInOutage(scenarios.excusing, 'pause');
+    expect(remarks).toMatchObject([{ kind: 'warning', title: expect.stringContaining('unknown after status 404') }]);
+  });
+
   it('that ends with the timeout of its signal is unknown', async () => {
     const { verdict, tested } = await runInOutage(scenarios.impatientFetch, 'pause');
     expect([verdict, tested.steps['add']!.outcomes]).toEqual(['pass', { unknown: 1 }]);

@@ -150,7 +150,7 @@ it('strict campaigns detect references that modules store when they are loaded',
     options: { strict: true },
     bail: false,
   };
-  const program = `const { default: run } = await import('${worker}'); process.stdout.write(JSON.stringify(await run({ ...${JSON.stringify(task)}, begun: new Int32Array(3) }).catch(String)));`;
+  const program = `const { default: run } = await import('${worker}'); process.stdout.write(JSON.stringify(await run({ ...${JSON.stringify(task)}, begun: new Int32Array(3), phase: new Int32Array(3) }).catch(String)));`;
   // In a child process, because traps are already set in this one.
   expect(execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' })).toContain(
     'Date.now was called during a run',

@@ -96,6 +96,9 @@ export const impatientFetch = store('impatient-fetch', {
 export const undecodable = store('undecodable', {
   workload: { add: async () => (await fetch('http://store/gzip')).text() },
 });
+export const excusing = store('excusing', {
+  workload: { add: () => attempt(async () => assert.equal((await request('/missing')).statusCode, 200)) },
+});
 export const rejecting = store('rejecting', {
   workload: { add: () => void Promise.reject(new Error('nobody waits')) },
 });

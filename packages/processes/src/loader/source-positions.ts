@@ -151,7 +151,8 @@ const IMPORT_IN_EVAL =
 export function withPlace(error: Error, toHost: (file: string) => string): Error {
   const stack = mapFiles(String(error.stack), toHost);
   const place = locateError(stack);
-  const cause = error.cause instanceof Error ? `: ${error.cause.message}` : '';
+  const hasCause = error.cause instanceof Error && error.cause.message !== error.message;
+  const cause = hasCause ? `: ${(error.cause as Error).message}` : '';
   const isImport = String((error as NodeJS.ErrnoException).code).startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING');
   const message = (isImport ? IMPORT_IN_EVAL : error.message) + cause + (place === undefined ? '' : ` (${place})`);
   // The getters of a DOMException refuse any other object.

@@ -5,6 +5,7 @@
 import { Console } from 'node:console';
 import { webcrypto } from 'node:crypto';
 import dgram from 'node:dgram';
+import fs from 'node:fs';
 import { SourceMap } from 'node:module';
 import { performance } from 'node:perf_hooks';
 import process from 'node:process';
@@ -106,6 +107,8 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   ...SIMULATED_COMPRESSORS,
   [WebAssembly, { compile: compileNow, instantiate: instantiateNow }],
   ...DEFINING_FUNCTIONS,
+  // A scenario may import graceful-fs, whose version reads the clock. The loader and real servers close files during a run.
+  [fs, { closeSync: fs.closeSync }],
 ];
 
 /** Undefined until the first run, because Node.js takes long to load its languages. */

@@ -56,7 +56,7 @@ export class TestRun {
   readonly #refuse: (problem: string) => never;
   readonly #context: TestContext;
   /** All HTTP responses that the process has received. */
-  readonly #responses: { readonly route: string; readonly status: number }[] = [];
+  readonly #responses: { readonly route: string; readonly status: number; readonly atMicros: Micros }[] = [];
   /** The steps that got a server error when they last ran, or failed without a response. */
   readonly #failing = new Set<string>();
   #progress: TestProgress = { stepMicros: {}, openSteps: [], problem: 'the setup has not finished' };
@@ -75,7 +75,8 @@ export class TestRun {
     const { steps, faultsEndMicros, healthChecks } = this.#options;
     guest.handles.add({ keepsRunning: true });
     guest.exposed.set('progress', { read: () => this.#progress, locate: () => undefined });
-    guest.callHistory.onResponse = (route, status) => this.#responses.push({ route, status });
+    guest.callHistory.onResponse = (route, status) =>
+      this.#responses.push({ route, status, atMicros: this.#nowMicros });
     guest.process.on('uncaughtException', (error: unknown) => this.#onUncaught(error));
     guest.process.on('exit', () =>
       this.#fail('workload', 'the test does not end its process', 'process.exit() is called'),
@@ -140,7 +141,7 @@ export class TestRun {
       this.#noteDuration(name, startMicros);
     } catch (error) {
       if (error === NOTHING_TO_PICK) probe.countStep(name, { outcomes: { skipped: 1 } });
-      else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error);
+      else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error, responsesBefore);
       else this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed()), this.#describe(error));
     }
     this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
@@ -149,13 +150,22 @@ export class TestRun {
       probe.countStep(name, { responses: { [route]: { [status]: 1 } } });
   }
 
-  #noteUnknown(planned: PlannedStep, error: unknown): void {
+  #noteUnknown(planned: PlannedStep, error: unknown, responsesBefore: number): void {
     const { probe, mask } = this.#guest;
     const { name } = planned;
     const chain = error instanceof Error && error.cause instanceof Error ? [error, error.cause] : [error];
     const title = chain.map((each) => titleOfError(each, mask)).join(', from ');
     probe.countStep(name, { outcomes: { unknown: 1 }, errors: { [title]: 1 } });
     this.#guest.note(() => `${name} fails (${idOfStep(planned)}): ${this.#describe(error)}`);
+    const last = this.#responses.slice(responsesBefore).at(-1);
+    if (last?.atMicros === this.#nowMicros && last.status >= 400 && last.status < 500)
+      probe.report({
+        rule: 'steps/succeed',
+        subject: `the step ${name} ends as unknown after status ${last.status}`,
+        expected: 'attempt() excuses only what a fault has caused',
+        seen: `${last.route} gets status ${last.status}, and attempt() excuses ${this.#describe(error)}. If that is a bug, catch the error inside of attempt(), and check the status outside`,
+        isWarning: true,
+      });
     if (!probe.isUndisturbed() || !this.#options.mustSucceed.includes(name)) return;
     probe.giveUp(
       'steps/succeed',
