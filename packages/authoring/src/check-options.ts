@@ -156,7 +156,9 @@ function checkAccepted({ accept = {}, failOnWarnings = false }: Options): void {
     throw new ContractError(
       "invalid `accept`: expected a reason for each title, such as { 'process/stops-gracefully: shop drops requests in a deploy': 'clients retry' }",
     );
-  const broad = Object.keys(accept).find((title) => /^(?:\*|setup|workload|finalCheck|step .*)$/.test(title));
+  const broad = Object.keys(accept).find((title) =>
+    /^(?:setup|workload|the workload ends|finalCheck|step .*)$/.test(title),
+  );
   if (broad !== undefined)
     throw new ContractError(
       `\`accept\` has '${broad}', which would hide every error there: expected the known error to be handled in the function`,

@@ -227,8 +227,6 @@ function checkWorkload({ workload, load }: Options): void {
   const steps = Object.prototype.toString.call(workload) === '[object Object]' ? Object.values(workload) : [];
   if (steps.length === 0 || !steps.every((step) => typeof step === 'function'))
     throw new ContractError('invalid `workload`: expected steps by name, such as { async order({ id }) { … } }');
-  if (steps.some((step) => Object.prototype.toString.call(step).includes('Generator')))
-    throw new ContractError('a step is a generator, whose body would never run: expected a function without `*`');
   checkOptionNames(load ?? {}, { clients: true, steps: true, pause: true }, '`load`');
   for (const option of ['clients', 'steps'] as const) {
     const count = load?.[option] ?? 1;
@@ -238,6 +236,9 @@ function checkWorkload({ workload, load }: Options): void {
 }
 
 function checkOtherOptions(options: Options): void {
+  const functions = [options.setup, options.finalCheck, ...Object.values(options.workload ?? {})];
+  if (functions.some((each) => Object.prototype.toString.call(each).includes('Generator')))
+    throw new ContractError('the body of a generator would never run: expected a function without `*`');
   const fixed = (['duration', 'faultsEnd', 'liveness'] as const).find((option) => options[option] !== undefined);
   if (fixed !== undefined)
     throw new ContractError(

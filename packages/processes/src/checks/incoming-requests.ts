@@ -143,7 +143,7 @@ export class IncomingRequests {
       this.errorsInARow.delete(route);
       this.#workedRoutes.add(route);
     }
-    this.#guest.probe.watchAnswer?.(route, isError);
+    if (status !== undefined) this.#guest.probe.watchAnswer?.(route, isError);
   }
 
   noteWrite(request: IncomingRequest, chunk: string | Uint8Array, isLast = false): void {

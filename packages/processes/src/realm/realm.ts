@@ -107,7 +107,7 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   ...SIMULATED_COMPRESSORS,
   [WebAssembly, { compile: compileNow, instantiate: instantiateNow }],
   ...DEFINING_FUNCTIONS,
-  // A scenario may import graceful-fs, whose version reads the clock. The loader and real servers close files during a run.
+  // A scenario may later import graceful-fs, whose version reads the clock. Real servers close files during a run.
   [fs, { closeSync: fs.closeSync }],
 ];
 

@@ -57,7 +57,7 @@ export class TestRun {
   readonly #context: TestContext;
   /** All HTTP responses that the process has received. */
   readonly #responses: { readonly route: string; readonly status: number; readonly atMicros: Micros }[] = [];
-  /** The steps that got a server error when they last ran, or failed without a response. */
+  /** The steps that got a server error when they last ran, or have thrown. */
   readonly #failing = new Set<string>();
   #progress: TestProgress = { stepMicros: {}, openSteps: [], problem: 'the setup has not finished' };
 
@@ -158,6 +158,7 @@ export class TestRun {
     probe.countStep(name, { outcomes: { unknown: 1 }, errors: { [title]: 1 } });
     this.#guest.note(() => `${name} fails (${idOfStep(planned)}): ${this.#describe(error)}`);
     const last = this.#responses.slice(responsesBefore).at(-1);
+    if (!this.#options.mustSucceed.includes(name)) return;
     if (last?.atMicros === this.#nowMicros && last.status >= 400 && last.status < 500)
       probe.report({
         rule: 'steps/succeed',
@@ -166,7 +167,7 @@ export class TestRun {
         seen: `${last.route} gets status ${last.status}, and attempt() excuses ${this.#describe(error)}. If that is a bug, catch the error inside of attempt(), and check the status outside`,
         isWarning: true,
       });
-    if (!probe.isUndisturbed() || !this.#options.mustSucceed.includes(name)) return;
+    if (!probe.isUndisturbed()) return;
     probe.giveUp(
       'steps/succeed',
       `the step '${name}' fails before any fault: ${this.#describe(error)}. If it may, catch the error in the step`,
@@ -186,8 +187,7 @@ export class TestRun {
       throw error;
     } finally {
       const responses = this.#responses.slice(responsesBefore);
-      if (responses.length === 0 ? hasThrown : responses.some(({ status }) => isServerError(status)))
-        this.#failing.add(name);
+      if (hasThrown || responses.some(({ status }) => isServerError(status))) this.#failing.add(name);
       else this.#failing.delete(name);
     }
   }

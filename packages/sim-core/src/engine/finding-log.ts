@@ -46,7 +46,7 @@ export class FindingLog {
   }
 
   has(title: string): boolean {
-    return this.#failing.has(title) || this.remarks.has(this.#findAccepted(title) ?? title);
+    return this.#failing.has(title) || this.remarks.has(this.#entryFor(title));
   }
 
   /** Returns the title without credentials. */
@@ -59,7 +59,8 @@ export class FindingLog {
     const { rule: property, expected, isWarning = false, endsRun, error } = finding;
     const title = this.titleOf(finding);
     if (endsRun !== undefined) world.firstViolation ??= this.#failing.get(title)?.violation ?? null;
-    if (this.#failing.has(title) || (endsRun !== 'at once' && this.accepts(title, finding.seen))) return;
+    if (this.#failing.has(title) || (endsRun !== 'at once' && this.accepts(this.#entryFor(title), finding.seen)))
+      return;
     if (isWarning && this.remarks.has(title)) return;
     const seen = world.secrets.mask(finding.seen);
     if (isWarning && this.#options.failOnWarnings !== true)
@@ -70,16 +71,17 @@ export class FindingLog {
     if (endsRun === 'at once' || title === this.#options.endsAt) world.firstViolation ??= violation;
   }
 
-  /** Returns whether the scenario accepts this title, and records the occurrence if so. */
+  /** Returns whether `accept` has exactly this title, and records the occurrence if so. */
   accepts(title: string, seen: string): boolean {
-    const accepted = this.#findAccepted(title);
-    if (accepted !== undefined && !this.remarks.has(accepted))
-      this.remarks.set(accepted, { kind: 'accepted', title: accepted, seen: this.#world.secrets.mask(seen) });
-    return accepted !== undefined;
+    if (!Object.hasOwn(this.#options.accept ?? {}, title)) return false;
+    if (!this.remarks.has(title))
+      this.remarks.set(title, { kind: 'accepted', title, seen: this.#world.secrets.mask(seen) });
+    return true;
   }
 
-  #findAccepted(title: string): string | undefined {
+  /** Returns the entry of `accept` that covers the title of a built-in rule, or else the title. */
+  #entryFor(title: string): string {
     const entries = Object.keys(this.#options.accept ?? {});
-    return entries.includes(title) ? title : entries.find((entry) => coversTitle(entry, title));
+    return entries.includes(title) ? title : (entries.find((entry) => coversTitle(entry, title)) ?? title);
   }
 }
