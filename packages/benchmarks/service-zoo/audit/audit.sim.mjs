@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { withTwin } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const confirmed = [];
@@ -13,7 +13,8 @@ async function list() {
 }
 
 export const [bug, twin] = withTwin('audit', 'audit/audit.mjs', (audit) => ({
-  nodes: { audit: nodeProcess(audit, SAVES_FILES) },
+  // It ends if it cannot open its log.
+  nodes: { audit: nodeProcess(audit, { onError: 'restart' }) },
   workload: {
     async record({ id, client }) {
       await request('POST', 'http://audit/entries', { id, actor: `user${client}@example.com`, action: 'sign-in' });
