@@ -65,7 +65,7 @@ describe('with program files, barksim', () => {
     ['a request without an answer', ['n2=silent.ts', 'client.ts'], 'process/answers'],
   ])('reports %s', async (_what, programs, property) => {
     const { failures } = parsed(await barksim(['fuzz', ...programs, ...ONE_SEED]));
-    expect(failures).toMatchObject([{ property }]);
+    expect(failures).toContainEqual(expect.objectContaining({ property }));
   });
 
   it('names the function of an infinite loop that has no counter', async () => {

@@ -15,6 +15,7 @@
  */
 import { inspect, stripVTControlCharacters } from 'node:util';
 import {
+  MINUTE,
   checkArguments,
   copyData,
   type Host,
@@ -412,7 +413,8 @@ export class Guest {
 
   /** Whether an end of the process now means that the program cannot even start. Every check would then fail. */
   get failsAtStart(): boolean {
-    return this.probe.isUndisturbed() && !this.machine.hasListened;
+    const { eventMicros, bootMicros } = this.clock;
+    return this.probe.isUndisturbed() && !this.machine.hasListened && eventMicros - bootMicros < MINUTE;
   }
 
   /** Reports a finding, if its rule is on. `subject` follows the name of the group. */
