@@ -134,8 +134,8 @@ export class ScheduledServer {
     this.isUsable = false;
     try {
       fs.writeFileSync(this.#requests, encodeRequest(request));
-    } catch {
-      this.#fail('was killed from outside');
+    } catch (error) {
+      this.#fail(`has ended unexpectedly, or was killed from outside (${(error as NodeJS.ErrnoException).code})`);
     }
     const reply = this.#readReply(request);
     // The lines of a successful start would hide the cause of a later error.
