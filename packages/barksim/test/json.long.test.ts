@@ -52,7 +52,15 @@ describe('--json prints only one object, on one line', () => {
     );
     expect(result).toMatchObject({ scenario: 'raft/steady', seedsRun: 3, endedBy: 'seeds' });
     expect(result.failures).toHaveLength(3);
-    expect(Object.keys(result.failures[0])).toEqual(['seed', 'property', 'command', 'file', 'smallFile', 'story']);
+    expect(Object.keys(result.failures[0])).toEqual([
+      'seed',
+      'property',
+      'title',
+      'command',
+      'file',
+      'smallFile',
+      'story',
+    ]);
     for (const name of ['events', 'simulatedMicros', 'eventsPerSecond', 'wallMillis'])
       expect(Number.isInteger(result[name])).toBe(true);
     expect(result.coverage).toBeTypeOf('object');

@@ -88,7 +88,7 @@ describe('a trace', () => {
 describe('standard output', () => {
   it.skipIf(process.platform === 'win32')('can be closed early without an error message', () => {
     const command = `"${process.execPath}" "${MAIN}" list --json | head -c 10; "${process.execPath}" "${MAIN}" list --built-in | head -n 1`;
-    const said = execFileSync('sh', ['-c', `{ ${command}; } 2>&1`], { encoding: 'utf8' });
+    const said = execFileSync('sh', ['-c', `{ ${command}; } 2>&1`], { cwd: workingDirectory(), encoding: 'utf8' });
     expect(said).toMatch(/^\{"scenario.*raft\/steady/s);
     expect(said).not.toMatch(/EPIPE|Error/);
   });
