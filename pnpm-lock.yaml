@@ -124,6 +124,9 @@ importers:
       '@barksim/servers':
         specifier: workspace:*
         version: link:../servers
+      '@barksim/services':
+        specifier: workspace:*
+        version: link:../services
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
@@ -282,6 +285,9 @@ importers:
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
+      '@barksim/wire':
+        specifier: workspace:*
+        version: link:../wire
       '@vscode/debugprotocol':
         specifier: 1.68.0
         version: 1.68.0
@@ -461,6 +467,9 @@ importers:
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
+      '@barksim/wire':
+        specifier: workspace:*
+        version: link:../wire
       '@sqlite.org/sqlite-wasm':
         specifier: 3.55.0-build1
         version: 3.55.0-build1
@@ -580,9 +589,15 @@ importers:
       '@barksim/processes':
         specifier: workspace:*
         version: link:../processes
+      '@barksim/services':
+        specifier: workspace:*
+        version: link:../services
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
+      '@barksim/wire':
+        specifier: workspace:*
+        version: link:../wire
       '@msgpack/msgpack':
         specifier: 3.1.3
         version: 3.1.3
@@ -614,6 +629,21 @@ importers:
       redis:
         specifier: 6.4.0
         version: 6.4.0(@node-rs/xxhash@1.7.8)(@opentelemetry/api@1.10.0)
+
+  packages/services:
+    dependencies:
+      '@barksim/authoring':
+        specifier: workspace:*
+        version: link:../authoring
+      '@barksim/processes':
+        specifier: workspace:*
+        version: link:../processes
+      '@barksim/sim-core':
+        specifier: workspace:*
+        version: link:../sim-core
+      '@barksim/wire':
+        specifier: workspace:*
+        version: link:../wire
 
   packages/sim-core:
     dependencies:
@@ -653,6 +683,8 @@ importers:
       preact:
         specifier: 11.3.0
         version: 11.3.0
+
+  packages/wire: {}
 
 packages:
 

@@ -1,0 +1,2 @@
+/** Tests Node.js services: workloads, stubs, built-in rules and aimed faults. */
+export {};
