@@ -215,9 +215,6 @@ importers:
       '@barksim/checkers':
         specifier: workspace:*
         version: link:../checkers
-      '@barksim/debugger':
-        specifier: workspace:*
-        version: link:../debugger
       '@barksim/explorer':
         specifier: workspace:*
         version: link:../explorer

@@ -46,7 +46,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
   'Understand a failure': [
     {
       usage: 'replay <file>',
-      summary: 'Run a saved failure again, or find the event that decided it',
+      summary: 'Run a saved failure again',
       load: async () => (await import('./commands/replay.ts')).replayCommand,
     },
     {

@@ -96,7 +96,7 @@ describe('every seed and command of a report reproduces its failure', () => {
 
     const page = read(`out/${filesIn('out').find((name) => name.endsWith('.html'))!}`).split('<script')[0]!;
     const replay = commandsIn(stdout).find((args) => args.startsWith('replay'))!;
-    const later = ['replay', 'replay --explain', 'debug', 'view --format svg'].map(
+    const later = ['replay', 'debug', 'view --format svg'].map(
       (command) => inShell(`$BARKSIM ${replay.replace('replay', command)} < /dev/null`).stdout,
     );
     const reports = [stdout, read('out/report.json'), read('out/report.xml'), page, ...later].join('\n');

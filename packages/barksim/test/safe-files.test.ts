@@ -33,7 +33,7 @@ describe.each([
 
     const file = inDirectory(failures[0].file);
     for (const args of [
-      ...['replay', 'replay --explain', 'shrink', 'view', 'view --format svg', 'debug'].map((command) => [
+      ...['replay', 'shrink', 'view', 'view --format svg', 'debug'].map((command) => [
         ...command.split(' '),
         file,
       ]),

@@ -13,9 +13,6 @@ export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } 
 export { storyOf, withStory } from './story/tell-story.ts';
 export type { BranchChange } from './branches/change.ts';
 export { openBranch, runBranch } from './branches/run-branch.ts';
-export { drawRisk, summarizeDecision, tellDecision } from './decision/describe-decision.ts';
-export { findDecision, findDecisionSync, type Decision } from './decision/find-decision.ts';
-export type { DecisionProgress, RiskPoint } from './decision/risk-meter.ts';
 export { failureIn } from './failure-in.ts';
 
 // Text

@@ -94,7 +94,7 @@ describe('help', () => {
     const names = [...list.matchAll(/^ {2}([a-z]+)/gm)].map((match) => match[1]!);
     const navigation = 'step back goto next previous violation';
     const inspection =
-      'where list state changed flight timers clocks faults why blame calls call message output disk query history explain';
+      'where list state changed flight timers clocks faults why blame calls call message output disk query history';
     const branches = 'branch branches compare save';
     expect(names.join(' ')).toBe(`${navigation} ${inspection} ${branches} help quit`);
     const answers = await Promise.all(names.map((name) => answerTo(target, `help ${name}`)));

@@ -1,4 +1,4 @@
-/** `barksim replay <file>`: runs a saved failure again, and compares it with the file or explains it. */
+/** `barksim replay <file>`: runs a saved failure again, and compares it with the file. */
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
@@ -21,7 +21,6 @@ import { replayAndSearch, type Limiter } from '../replay-and-search.ts';
 import { defineCommand, refuseOptions } from './command.ts';
 import { runLimited } from './limited-run.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
-import { explainFailure } from './replay-explain.ts';
 import { replayRecording } from './replay-recording.ts';
 import {
   EVENTS_OPTION,
@@ -33,15 +32,11 @@ import {
   TRACE_OPTION,
 } from './shared-options.ts';
 
-/** Options of the ordinary replay. */
-const ORDINARY = ['trace', 'notes', 'events', 'seed-time', 'out'];
-
 const OPTIONS = {
-  explain: { type: 'boolean', conflicts: ORDINARY, describe: 'Find the event that decided the failure' },
   'inspect-brk': {
     type: 'string',
     requiresArg: false,
-    conflicts: [...ORDINARY, 'explain', 'json'],
+    conflicts: ['trace', 'notes', 'events', 'seed-time', 'out', 'json'],
     describe: 'Wait for a debugger such as Chrome or VS Code. Stop before the first event, or before =EVENT',
   },
   trace: TRACE_OPTION,
@@ -62,7 +57,6 @@ export const replayCommand = defineCommand({
   options: OPTIONS,
   examples: [
     ['$0 replay sim/failures/FILE.json', 'Run the failure again'],
-    ['$0 replay sim/failures/FILE.json --explain', 'Show when it was decided, and what followed'],
     ['$0 replay sim/failures/FILE.json --inspect-brk', 'Stop at breakpoints in your files'],
     ['$0 replay sim/failures/FILE.json --inspect-brk=4711', 'Step through the handler of event 4711'],
   ],
@@ -70,11 +64,10 @@ export const replayCommand = defineCommand({
     const { catalog, terminal } = await withScenarioOptions(given, args);
     if (args.out !== undefined) checkOutDirectory(args.out);
     if (isRecordingFolder(args.file)) {
-      refuseOptions(args, ['explain', 'inspect-brk'], 'needs a failure file: replay the recording without it first');
+      refuseOptions(args, ['inspect-brk'], 'needs a failure file: replay the recording without it first');
       return replayRecording({ catalog, terminal }, args);
     }
-    const { file, explain, 'inspect-brk': breakAt } = args;
-    if (explain === true) return explainFailure(terminal, await readFailure(catalog, file, terminal), args);
+    const { file, 'inspect-brk': breakAt } = args;
     if (breakAt !== undefined) return replayInInspector(terminal, await readFailure(catalog, file, terminal), breakAt);
     return replay(terminal, await readFailureToReplay(catalog, file), args);
   },

@@ -6,7 +6,6 @@ import { unknownName, UsageError } from '../usage-error.ts';
 /** Words that users may take for commands. */
 const MODES = new Map([
   ['verify', 'fuzz --verify'],
-  ['explain', 'replay --explain'],
   ['export', 'view --format'],
 ]);
 

@@ -5,7 +5,7 @@
 import { performance } from 'node:perf_hooks';
 import { SingleBar } from 'cli-progress';
 import type { SearchProgress } from '@barksim/explorer';
-import { printable, type DecisionProgress } from '@barksim/debugger';
+import { printable } from '@barksim/debugger';
 import type { CampaignProgress, ShrinkProgress } from '@barksim/fuzzer';
 import { formatMicros, listenToHeartbeat, type Heartbeat } from '@barksim/sim-core';
 import { counted, grouped, rate } from './numbers.ts';
@@ -81,18 +81,6 @@ export function createSearchProgress(terminal: Terminal, maxStates: number): Pro
     found: `event ${depth}`,
     events: states,
     unit: 'states',
-  }));
-}
-
-/** Most searches for a decision need fewer runs. */
-const USUAL_FORKS = 600;
-
-export function createDecisionProgress(terminal: Terminal): ProgressDisplay<DecisionProgress> {
-  return display(terminal, { done: 'explaining' }, ({ forks, events }) => ({
-    fraction: Math.min(1, forks / USUAL_FORKS),
-    done: 'explaining',
-    found: counted(forks, 'run'),
-    events,
   }));
 }
 

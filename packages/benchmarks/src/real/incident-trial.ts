@@ -1,4 +1,4 @@
-/** The walk-through of docs/real/recording.md: a planted bug damages files on a real cluster, and barksim explains it. */
+/** The walk-through of docs/real/recording.md: a planted bug damages files on a real cluster, and barksim shrinks it. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -22,7 +22,6 @@ export async function incidentTrial(folder: string): Promise<void> {
   barksim('replay', 'barkfs-data/recording');
   const failure = `barksim-failures/${fs.readdirSync(path.join(folder, 'barksim-failures'))[0]}`;
   barksim('shrink', failure);
-  barksim('replay', '--explain', failure.replace(/json$/, 'small.json'));
   console.log(`\nThe recording and the failure files are in ${folder}.`);
 }
 

@@ -98,7 +98,7 @@ export interface ReplayRun {
 }
 
 /** Returns the run that the shrinker started with. Undefined if the failure is not shrunk, or if no seed gives that run. */
-export function runAsFound(failure: Failure): ReplayRun | undefined {
+function runAsFound(failure: Failure): ReplayRun | undefined {
   if (failure.foundIn === undefined || failure.failingSeed === undefined) return undefined;
   const { plan: _plan, untilMicros: _until, ...others } = replayOptions(failure);
   const { seed, ...options } = failure.failingSeed;

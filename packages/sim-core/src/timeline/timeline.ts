@@ -5,13 +5,12 @@
  * checkpoint before it and executes the run from there. The handlers of nearby events run through Immer, which records
  * the state changes.
  *
- * Properties are checked once, and again in forks: runs that continue from an event with other random numbers.
+ * Properties are checked only in the first execution.
  *
  * If a kind of node cannot be checkpointed (`NodeKind`), each world is executed from the start. The events of such a
  * run are recorded all at once, with their causes.
  */
 import { WorldSource } from '../engine/build-world.ts';
-import { FAULT } from '../engine/event-kind.ts';
 import { ImmerRunner, type StateChange } from '../engine/immer-runner.ts';
 import type { World } from '../engine/world.ts';
 import type { Violation } from '../properties/observer.ts';
@@ -21,7 +20,7 @@ import type { Plan, Scenario } from '../scenario.ts';
 import type { Micros } from '../time.ts';
 import { EVENT_KINDS } from '../trace/tracer.ts';
 import { CauseFinder, type Cause } from './causes.ts';
-import { loadWorld, saveWorld } from './checkpoint.ts';
+import { loadWorld } from './checkpoint.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
 import { EventHashes } from './event-hashes.ts';
 import { PlanChange } from './plan-change.ts';
@@ -141,13 +140,9 @@ export class Timeline {
    * Like all methods, throws RangeError if there is no such event, and DivergenceError if the run is nondeterministic.
    */
   worldAt(index: number, listen?: (world: World) => (line: TraceLine) => void): World {
-    return this.#worldAt(index, false, listen);
-  }
-
-  #worldAt(index: number, isObserved: boolean, listen?: (world: World) => (line: TraceLine) => void): World {
     this.#check(index);
     const tracing = listen === undefined ? {} : { trace: (line: TraceLine) => trace?.(line) };
-    const world: World = this.#source.create({ isObserved, countsOccurrences: true, ...tracing });
+    const world: World = this.#source.create({ isObserved: false, countsOccurrences: true, ...tracing });
     const trace = listen?.(world);
     const isBootTraced = listen !== undefined && index === 0;
     const checkpoint = isBootTraced ? undefined : this.#checkpoints?.findLast(({ eventCount }) => eventCount <= index);
@@ -190,39 +185,6 @@ export class Timeline {
   withPlan(plan: Plan, untilMicros: Micros = this.untilMicros): Timeline {
     const bug = this.bug === undefined ? {} : { bug: this.bug };
     return new Timeline(this.scenario, this.seed, { ...bug, plan, untilMicros }, this);
-  }
-
-  /** Lets runs continue after event `index`, with random numbers from other seeds and without further faults. */
-  forkAt(index: number): ForkPoint {
-    if (!this.hasCheckpoints) return this.#forkFromStartAt(index);
-    const origin = this.#worldAt(index, true);
-    const saved = saveWorld(origin);
-    origin.dispose();
-    const entries = saved.queue.entries.filter(({ kind }) => kind !== FAULT);
-    // The states of the streams are not needed, because each fork starts them again.
-    const streams = { ...saved.streams, streams: [] };
-    const checkpoint = { ...saved, queue: { ...saved.queue, entries }, streams };
-    const run = (seed: string, untilMicros: Micros): Fork => {
-      const world = this.#source.create();
-      loadWorld(world, checkpoint);
-      world.streams.reseed(seed);
-      return finishFork(world, untilMicros, index);
-    };
-    return { atMicros: saved.nowMicros, run };
-  }
-
-  /** Like `forkAt`, but executes each fork from the start. */
-  #forkFromStartAt(index: number): ForkPoint {
-    const { atMicros } = this.eventAt(index);
-    const faults = this.plan.faults.filter(({ at }) => at <= atMicros);
-    const bug = this.bug === undefined ? {} : { bug: this.bug };
-    const run = (seed: string, untilMicros: Micros): Fork => {
-      const plan = { ...this.plan, faults, reseed: { atMicros, seed } };
-      const world = new WorldSource(this.scenario, this.seed, { ...bug, plan, untilMicros }).create();
-      execute(world, () => world.bootAll());
-      return finishFork(world, untilMicros, 0);
-    };
-    return { atMicros, run };
   }
 
   /** Returns the index of the first event that differs from the other run, or undefined if none does. */
@@ -397,27 +359,6 @@ export class Timeline {
     }
     return undefined;
   }
-}
-
-/** A point of a run from which others continue. */
-export interface ForkPoint {
-  readonly atMicros: Micros;
-  run(seed: string, untilMicros: Micros): Fork;
-}
-
-export interface Fork {
-  readonly violation: Violation | null;
-  /** Number of events that were executed. */
-  readonly events: number;
-}
-
-function finishFork(world: World, untilMicros: Micros, eventsBefore: number): Fork {
-  execute(world, () => {
-    world.runUntil(untilMicros);
-    world.finish();
-  });
-  world.dispose();
-  return { violation: world.findings.violations[0] ?? null, events: world.eventCount - eventsBefore };
 }
 
 /** The trace lines of an event: the event itself, and what happened during it. */

@@ -61,11 +61,6 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
           onInput={({ currentTarget }) => state.search(currentTarget.value)}
           onKeyDown={({ key }) => key === 'Enter' && state.selectMatch()}
         />
-        {state.canBranch && violation !== null && failure.foundIn === undefined && (
-          <button type="button" disabled={state.isBusy.value} onClick={() => void state.decide()}>
-            When was it decided?
-          </button>
-        )}
         {state.tab.value.isBranch && violation !== null && (
           <button type="button" disabled={state.isBusy.value} onClick={() => void state.save()}>
             Save as a failure file

@@ -1,13 +1,11 @@
 /** Draws the whole run from left to right: a line for each node, faults, events and the violation. */
-import type { RiskPoint, RunOverview } from '@barksim/debugger';
+import type { RunOverview } from '@barksim/debugger';
 import type { Micros } from '@barksim/sim-core';
 import type { PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
 
 export interface StripScene {
   readonly run: RunOverview;
-  /** How likely the violation was after some of the events. Empty if unknown. */
-  readonly risk: readonly RiskPoint[];
   /** The part of the run in view. */
   readonly from: Micros;
   readonly to: Micros;
@@ -31,23 +29,19 @@ function laneHeight({ nodeNames }: RunOverview): number {
   return Math.max(MIN_LANE, Math.min(MAX_LANE, MAX_LANES_HEIGHT / nodeNames.length));
 }
 
-/** Height of the curve above the lanes. */
-const CURVE = 44;
-
-export function stripHeight(run: RunOverview, risk: readonly RiskPoint[]): number {
-  return (risk.length > 0 ? CURVE : 0) + TOP + run.nodeNames.length * laneHeight(run) + AXIS;
+export function stripHeight(run: RunOverview): number {
+  return TOP + run.nodeNames.length * laneHeight(run) + AXIS;
 }
 
 export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void {
-  const { run, risk, from, to, width, palette, font } = scene;
+  const { run, from, to, width, palette, font } = scene;
   const { events, nodeNames, phases, faults, violation } = run;
   const lane = laneHeight(run);
-  const height = stripHeight(run, risk);
-  const lanesTop = height - AXIS - nodeNames.length * lane;
+  const height = stripHeight(run);
   const right = width - STRIP_RIGHT;
   const scale = (right - STRIP_LEFT) / Math.max(1, to - from);
   const xOf = (at: Micros): number => Math.max(STRIP_LEFT, Math.min(right, STRIP_LEFT + (at - from) * scale));
-  const yOf = (node: number): number => lanesTop + (node + 0.5) * lane;
+  const yOf = (node: number): number => TOP + (node + 0.5) * lane;
   const firstIndex = events[0]!.index;
   const timeOf = (index: number): Micros => events[Math.max(0, index - firstIndex)]!.atMicros;
 
@@ -62,11 +56,6 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
     g.fillStyle = missing > 0 ? palette.busy : palette.fault;
     for (const node of nodes) g.fillRect(start - missing / 2, yOf(node) - lane / 2, length + missing, lane);
   }
-  paintRisk(
-    g,
-    palette,
-    risk.map(({ event, risk: share }) => [xOf(timeOf(event)), share]),
-  );
   g.textAlign = 'right';
   for (const [node, name] of nodeNames.entries()) {
     const y = yOf(node);
@@ -112,28 +101,4 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
     g.textAlign = tick === 0 ? 'left' : tick === ticks ? 'right' : 'center';
     g.fillText(`${(at / 1_000_000).toFixed(digits)}s`, xOf(at), height - AXIS / 2 + 1);
   }
-}
-
-/** Draws how likely the violation was, from left to right. */
-function paintRisk(
-  g: CanvasRenderingContext2D,
-  palette: PageColors,
-  points: readonly (readonly [x: number, share: number])[],
-): void {
-  const [first] = points;
-  if (first === undefined) return;
-  const yOf = (share: number): number => TOP + (1 - share) * (CURVE - TOP);
-  g.beginPath();
-  for (const [x, share] of points) g.lineTo(x, yOf(share));
-  g.strokeStyle = palette.bad;
-  g.lineWidth = 2;
-  g.stroke();
-  g.lineTo(points.at(-1)![0], yOf(0));
-  g.lineTo(first[0], yOf(0));
-  g.globalAlpha = 0.15;
-  g.fillStyle = palette.bad;
-  g.fill();
-  g.globalAlpha = 1;
-  g.textAlign = 'left';
-  g.fillText('Risk of the violation', STRIP_LEFT, TOP + 4);
 }

@@ -55,10 +55,9 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
   useSignalEffect(() => {
     const run = state.run.value;
     if (width.value <= STRIP_LEFT + STRIP_RIGHT || run.events.length === 0) return;
-    const { risk = [] } = state.tab.value;
-    const g = prepareCanvas(canvas.current!, width.value, stripHeight(run, risk));
+    const g = prepareCanvas(canvas.current!, width.value, stripHeight(run));
     const font = `11px ${FONT}`;
-    paintStrip(g, { run, risk, ...view.value, width: width.value, palette: palette.value, font });
+    paintStrip(g, { run, ...view.value, width: width.value, palette: palette.value, font });
   });
   useSignalEffect(() => {
     const { from, to } = view.value;

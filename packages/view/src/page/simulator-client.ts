@@ -32,7 +32,6 @@ export function showRecordings(runs: readonly FailureRun[]): SimulatorClient {
       },
     branch: rejectCall,
     save: rejectCall,
-    decide: rejectCall,
   };
 }
 
@@ -70,6 +69,5 @@ export function startSimulator(code: string): SimulatorClient {
     describe: call('describe'),
     branch: call('branch'),
     save: call('save'),
-    decide: call('decide'),
   };
 }

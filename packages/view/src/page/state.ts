@@ -1,6 +1,6 @@
 /** The state of the page. Components read the signals, and call the functions. */
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { BranchChange, EventDetails, OverviewEvent, RiskPoint, RunOverview } from '@barksim/debugger';
+import type { BranchChange, EventDetails, OverviewEvent, RunOverview } from '@barksim/debugger';
 import type { OpenRun } from '../simulator/simulator.ts';
 import type { FailureRun, PageContent } from './page-content.ts';
 import { chooseEvents, wordsOf, type Level } from './rows.ts';
@@ -16,10 +16,8 @@ export interface Tab {
   /** Undefined until the run is open. */
   readonly open: OpenRun | undefined;
   readonly isBranch: boolean;
-  /** The result of a branch, or the event that decided the violation. */
+  /** The result of a branch. */
   readonly sentence?: string;
-  /** How likely the violation was after some of the events. */
-  readonly risk?: readonly RiskPoint[];
 }
 
 export class PageState {
@@ -123,17 +121,6 @@ export class PageState {
     link.download = file.name;
     link.click();
     URL.revokeObjectURL(link.href);
-  }
-
-  /** Finds the event that decided the violation, and selects it. */
-  async decide(): Promise<void> {
-    const tab = this.tab.value;
-    if (tab.open === undefined) return;
-    const decision = await this.#wait(this.#simulator.decide(tab.open.id));
-    if (decision === undefined) return;
-    const { event, sentence, curve } = decision;
-    this.tabs.value = this.tabs.value.map((other) => (other === tab ? { ...tab, sentence, risk: curve } : other));
-    this.goTo(event);
   }
 
   /** Returns undefined if the simulator reports a problem. */

@@ -3,12 +3,10 @@ import {
   DebugCursor,
   describeDetails,
   failureIn,
-  findDecisionSync,
   openBranch,
   recordOverview,
   runBranch,
   storyOf,
-  summarizeDecision,
   type BranchChange,
   type EventDetails,
 } from '@barksim/debugger';
@@ -22,7 +20,6 @@ import {
 } from '@barksim/sim-core/internal';
 import type {
   FailureFile,
-  FoundDecision,
   OpenBranch,
   OpenRun,
   Simulator,
@@ -68,12 +65,6 @@ export class RunSimulator implements Simulator {
     const failure = failureIn(this.#open[run]!.cursor.timeline);
     if (failure === undefined) throw new Error('the run has no violation');
     return { name: failureFileName(failure).replace(/json$/, 'branch.json'), text: formatFailure(failure) };
-  }
-
-  decide(run: number): FoundDecision {
-    const decision = findDecisionSync(this.#open[run]!.cursor.timeline);
-    if (decision === undefined) throw new Error('the run has no violation');
-    return { ...decision, sentence: summarizeDecision(decision) };
   }
 
   #add(timeline: Timeline, origin: Failure): OpenRun {

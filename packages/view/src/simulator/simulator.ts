@@ -1,5 +1,5 @@
 /** Requests of the page to the simulator. A worker in the page replies, or a recording if the run needs Node.js. */
-import type { BranchChange, Decision, EventDetails, RunOverview } from '@barksim/debugger';
+import type { BranchChange, EventDetails, RunOverview } from '@barksim/debugger';
 import type { Failure } from '@barksim/sim-core';
 
 export interface Simulator {
@@ -10,8 +10,6 @@ export interface Simulator {
   branch(run: number, change: BranchChange): OpenBranch;
   /** Returns the failure file of a run that violates a property. */
   save(run: number): FailureFile;
-  /** Finds the event that decided the violation. Takes some seconds. */
-  decide(run: number): FoundDecision;
 }
 
 export interface OpenRun {
@@ -29,11 +27,6 @@ export interface OpenBranch extends OpenRun {
 export interface FailureFile {
   readonly name: string;
   readonly text: string;
-}
-
-export interface FoundDecision extends Decision {
-  /** Such as `Decided at event 5365: 19 % -> 87 %`. */
-  readonly sentence: string;
 }
 
 export interface SimulatorCall {

@@ -4,7 +4,6 @@ import { CommandError, type Command } from '../command.ts';
 import { BRANCHES } from './branches.ts';
 import { CALLS } from './calls.ts';
 import { CAUSES } from './causes.ts';
-import { explain } from './explain.ts';
 import { history } from './history.ts';
 import { disk, INSPECTION } from './inspection.ts';
 import { NAVIGATION } from './navigation.ts';
@@ -63,7 +62,6 @@ export const COMMANDS: readonly Command[] = [
   disk,
   query,
   history,
-  explain,
   ...BRANCHES,
   help,
   quit,
