@@ -33,10 +33,7 @@ describe.each([
 
     const file = inDirectory(failures[0].file);
     for (const args of [
-      ...['replay', 'shrink', 'view', 'view --format svg', 'debug'].map((command) => [
-        ...command.split(' '),
-        file,
-      ]),
+      ...['replay', 'shrink', 'view', 'view --format svg', 'debug'].map((command) => [...command.split(' '), file]),
       ...['replay', 'debug'].map((command) => [command, inDirectory('recording')]),
       ['merge', inDirectory('shard')],
     ]) {

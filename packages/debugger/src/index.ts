@@ -6,7 +6,7 @@ export {
   listExposed,
   type EventDetails,
   type ExposedValue,
-} from './model/event-details.ts';
+} from './cursor/event-details.ts';
 export { isLocal, isStatement } from './model/find-calls.ts';
 export { RunModel } from './model/run-model.ts';
 export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
@@ -17,17 +17,17 @@ export { failureIn } from './failure-in.ts';
 
 // Text
 export { describeEntryChange } from './rendering/file-text.ts';
-export { formatBody, formatJson, formatSql, isJson } from './rendering/format-body.ts';
+export { formatBody, formatJson, formatSql, isJson } from './calls/format-body.ts';
 export { escapeMarkup } from './rendering/markup.ts';
 export { createPalette, PLAIN, type Style } from './rendering/palette.ts';
 export { payloadDescriberOf } from './model/run-nodes.ts';
 export { describeTraceLine, formatTraceLines } from './rendering/trace-lines.ts';
 export { formatLatency, shortened } from './rendering/values.ts';
-export { printable, withPrintableTexts } from './report/printable.ts';
+export { printable, withPrintableTexts } from './rendering/printable.ts';
 export { nameRun } from './report/run-name.ts';
 export { formatStory, storyInLines } from './report/story-text.ts';
 export { describeFailure, type ReportOptions } from './report/violation-report.ts';
-export { wrapped } from './report/wrapped.ts';
+export { wrapped } from './rendering/wrapped.ts';
 
 // Front ends
 export { nameTarget, targetOfFailure, targetOfSeed, type DebugTarget } from './target.ts';

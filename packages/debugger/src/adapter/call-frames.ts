@@ -4,8 +4,8 @@ import type { CallContent, SourcePlace } from '@barksim/sim-core';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { findMainCall } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
-import { describeDuration, linesOf } from '../rendering/call-text.ts';
-import { formatBody } from '../rendering/format-body.ts';
+import { describeDuration, linesOf } from '../calls/call-text.ts';
+import { formatBody } from '../calls/format-body.ts';
 import type { Variables } from './variables.ts';
 
 /** A line of the user's code, and the call that it has made. */

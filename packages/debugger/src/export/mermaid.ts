@@ -1,6 +1,6 @@
 /** Formats a run as a sequence diagram of Mermaid, which GitHub and GitLab draw in issues and READMEs. */
 import { nodesIn, withoutLosses, type EventSentence } from '../model/run-event.ts';
-import { wrapped } from '../report/wrapped.ts';
+import { wrapped } from '../rendering/wrapped.ts';
 import type { ExportedRun } from './exported-run.ts';
 
 /** Maximum number of characters in a line of a note. Longer lines make the diagram wider. */

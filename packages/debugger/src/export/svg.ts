@@ -7,7 +7,7 @@ import { nodesIn, withoutLosses, type RunEvent } from '../model/run-event.ts';
 import { escapeMarkup } from '../rendering/markup.ts';
 import { shortened } from '../rendering/values.ts';
 import { nameRun } from '../report/run-name.ts';
-import { wrapped } from '../report/wrapped.ts';
+import { wrapped } from '../rendering/wrapped.ts';
 import type { ExportedRun } from './exported-run.ts';
 
 const WIDTH = 980;

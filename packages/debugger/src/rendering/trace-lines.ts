@@ -1,6 +1,6 @@
 /** Formats trace lines, for reports and for the debugger: an event on one line, and its effects indented below it. */
 import { EVENT_KINDS, formatMicros, type Fault, type TraceLine } from '@barksim/sim-core';
-import { printable } from '../report/printable.ts';
+import { printable } from './printable.ts';
 import { visibleLength } from './columns.ts';
 import { describeFault } from './fault-text.ts';
 import { PLAIN, type Palette, type Style } from './palette.ts';

@@ -1,7 +1,7 @@
 /** Formats the story of a failure. */
 import { formatMicros, type Story } from '@barksim/sim-core';
 import type { Style } from '../rendering/palette.ts';
-import { wrapped } from './wrapped.ts';
+import { wrapped } from '../rendering/wrapped.ts';
 
 /** Returns the events, with index and time, and the nodes below them. */
 export function formatStory({ lines, nodes }: Story, style: Style, width: number): string[] {

@@ -2,11 +2,11 @@
 import { countFaults, formatMicros, type Failure } from '@barksim/sim-core';
 import { PLAIN, type Style } from '../rendering/palette.ts';
 import { formatTraceLines } from '../rendering/trace-lines.ts';
-import { printable, withPrintableTexts } from './printable.ts';
+import { printable, withPrintableTexts } from '../rendering/printable.ts';
 import { nameRun } from './run-name.ts';
 import { describeStarvation } from './starvation-text.ts';
 import { formatStory } from './story-text.ts';
-import { wrapped } from './wrapped.ts';
+import { wrapped } from '../rendering/wrapped.ts';
 
 export interface ReportOptions {
   /** Default: plain text. */

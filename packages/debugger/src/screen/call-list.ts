@@ -1,7 +1,7 @@
 /** The table of calls, which the screen shows in place of the events. */
 import { findMainCall } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
-import { tabulateCalls } from '../rendering/call-text.ts';
+import { tabulateCalls } from '../calls/call-text.ts';
 import type { Palette } from '../rendering/palette.ts';
 
 export class CallList {

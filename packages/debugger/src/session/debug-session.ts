@@ -5,7 +5,7 @@ import type { ReportedViolation } from '@barksim/sim-core';
 import { BranchList } from '../branches/branch-list.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
-import { printable } from '../report/printable.ts';
+import { printable } from '../rendering/printable.ts';
 import type { StoryOptions } from '../story/tell-story.ts';
 import { nameTarget, type DebugTarget } from '../target.ts';
 import { CommandError, type CommandContext } from './command.ts';

@@ -18,14 +18,7 @@ import {
   type Scenario,
   type TimelineOptions,
 } from '@barksim/sim-core/internal';
-import type {
-  FailureFile,
-  OpenBranch,
-  OpenRun,
-  Simulator,
-  SimulatorAnswer,
-  SimulatorCall,
-} from './simulator.ts';
+import type { FailureFile, OpenBranch, OpenRun, Simulator, SimulatorAnswer, SimulatorCall } from './simulator.ts';
 
 /** Number of events whose state changes are recorded at once. */
 const WINDOW_SIZE = 2_000;

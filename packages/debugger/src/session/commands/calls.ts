@@ -1,7 +1,7 @@
 /** Commands that show the requests, statements and file operations of processes. */
 import { findMainCall, searchCalls } from '../../model/find-calls.ts';
 import type { RunCall } from '../../model/run-activity.ts';
-import { describeCall, tabulateCalls } from '../../rendering/call-text.ts';
+import { describeCall, tabulateCalls } from '../../calls/call-text.ts';
 import { CommandError, type Command, type CommandContext } from '../command.ts';
 
 const ROWS_SHOWN = 30;

@@ -3,7 +3,7 @@ import { findLastWrite } from '@barksim/sim-core/internal';
 import { formatPath, listPaths } from '../../rendering/paths.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
 import { inOneLine } from '../../rendering/values.ts';
-import { withPrintableTexts } from '../../report/printable.ts';
+import { withPrintableTexts } from '../../rendering/printable.ts';
 import { formatStory } from '../../report/story-text.ts';
 import { storyOf } from '../../story/tell-story.ts';
 import type { Command, CommandContext } from '../command.ts';

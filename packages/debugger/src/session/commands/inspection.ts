@@ -15,7 +15,7 @@ import {
 import type { DebugNode } from '../../cursor/debug-cursor.ts';
 import { describeBeforeAndAfter, describeChange } from '../../rendering/changes.ts';
 import { inColumns } from '../../rendering/columns.ts';
-import { describeDisk, RECORDS_SHOWN } from '../../rendering/disk-text.ts';
+import { describeDisk, RECORDS_SHOWN } from '../../cursor/disk-text.ts';
 import { describeFault } from '../../rendering/fault-text.ts';
 import { formatPath, parsePath, stepsFrom } from '../../rendering/paths.ts';
 import { describeEffect, describeEvent, showPayload } from '../../rendering/trace-lines.ts';

@@ -2,11 +2,11 @@ import { formatMicros, type ReportedViolation, type TraceLine } from '@barksim/s
 import type { DebugCursor } from '../../cursor/debug-cursor.ts';
 import { findSteps } from '../../model/find-calls.ts';
 import type { CrashedFile } from '../../model/run-activity.ts';
-import { describeStep, type CallStyle } from '../../rendering/call-text.ts';
+import { describeStep, type CallStyle } from '../../calls/call-text.ts';
 import { changedFields } from '../../rendering/changes.ts';
 import { describeEntryChange } from '../../rendering/file-text.ts';
 import { describeEffect, describeEvent } from '../../rendering/trace-lines.ts';
-import { printable } from '../../report/printable.ts';
+import { printable } from '../../rendering/printable.ts';
 import type { CommandContext } from '../command.ts';
 
 const DETAIL_LINES = 12;

@@ -1,7 +1,7 @@
 /** Commands that show text: the whole message of an event, and the output of nodes. */
 import { formatMicros, type TraceLine, type Typed } from '@barksim/sim-core';
 import type { OutputLine } from '../../model/run-activity.ts';
-import { describePlace, linesOf } from '../../rendering/call-text.ts';
+import { describePlace, linesOf } from '../../calls/call-text.ts';
 import type { Palette } from '../../rendering/palette.ts';
 import { inFull } from '../../rendering/values.ts';
 import { parseCount, type Command } from '../command.ts';

@@ -1,8 +1,8 @@
 /** Describes the contents of a node's disk, and what is durable. */
 import type { DiskSave, NamedFile } from '@barksim/sim-core/internal';
-import type { DebugNode } from '../cursor/debug-cursor.ts';
-import type { LineStyle } from './trace-lines.ts';
-import { inOneLine, textInOneLine } from './values.ts';
+import type { DebugNode } from './debug-cursor.ts';
+import type { LineStyle } from '../rendering/trace-lines.ts';
+import { inOneLine, textInOneLine } from '../rendering/values.ts';
 
 type DiskStyle = Pick<LineStyle, 'palette' | 'width'>;
 type LogSave = DiskSave['logs'][number][1];

@@ -3,11 +3,11 @@ import fs from 'node:fs';
 import { formatMicros, maskText, type CallContent, type SourcePlace } from '@barksim/sim-core';
 import { isLocal, type CallStep } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
-import { printable } from '../report/printable.ts';
-import { inColumns, visibleLength } from './columns.ts';
+import { printable } from '../rendering/printable.ts';
+import { inColumns, visibleLength } from '../rendering/columns.ts';
 import { formatBody } from './format-body.ts';
-import type { Palette } from './palette.ts';
-import { formatLatency, shortened } from './values.ts';
+import type { Palette } from '../rendering/palette.ts';
+import { formatLatency, shortened } from '../rendering/values.ts';
 
 export interface CallStyle {
   readonly palette: Palette;

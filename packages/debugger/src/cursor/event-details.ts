@@ -1,12 +1,12 @@
 /** An event in detail: what it changed, what it depends on, and the nodes after it. Plain JSON without credentials. */
 import { shownState, TEST_NODE, toPlainJson, type TimelineEvent, type World } from '@barksim/sim-core/internal';
-import type { DebugCursor } from '../cursor/debug-cursor.ts';
+import type { DebugCursor } from './debug-cursor.ts';
 import { describeChange, type ChangeLine } from '../rendering/changes.ts';
-import { describeDisk } from '../rendering/disk-text.ts';
+import { describeDisk } from './disk-text.ts';
 import { PLAIN } from '../rendering/palette.ts';
 import { listPaths } from '../rendering/paths.ts';
-import type { EventReasons, RunModel } from './run-model.ts';
-import { isWorthTelling } from './short-texts.ts';
+import type { EventReasons, RunModel } from '../model/run-model.ts';
+import { isWorthTelling } from '../model/short-texts.ts';
 
 export interface EventDetails {
   readonly index: number;
