@@ -2,15 +2,8 @@
 export * from '@barksim/authoring';
 
 // Ordinary Node.js programs
-export { assertDurable, durableFile, nodeProcess, stub } from '@barksim/processes';
-export type {
-  AddonUse,
-  DurabilityOptions,
-  NodeProcess,
-  ProcessContext,
-  ProcessOptions,
-  Store,
-} from '@barksim/processes';
+export { durableFile, nodeProcess, stub } from '@barksim/processes';
+export type { AddonUse, NodeProcess, ProcessContext, ProcessOptions } from '@barksim/processes';
 
 // Tests
 export { assertHolds, type SimulationOptions } from './assert-holds.ts';

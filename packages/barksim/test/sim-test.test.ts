@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 const PROJECT = fileURLToPath(new URL('./vitest-project', import.meta.url));
 const VITEST = fileURLToPath(new URL('../vitest.mjs', import.meta.resolve('vitest')));
 
-describe('simTest and durabilityTest in a terminal', () => {
+describe('simTest in a terminal', () => {
   let failures: string;
   let output: string;
 
@@ -30,7 +30,7 @@ describe('simTest and durabilityTest in a terminal', () => {
   afterAll(() => fs.rmSync(failures, { recursive: true }));
 
   it('passes, fails and skips tests', () => {
-    expect(output).toContain('3 failed | 4 passed | 1 skipped (8)');
+    expect(output).toContain('2 failed | 2 passed | 1 skipped (5)');
   });
 
   it('prints the violation with a command that repeats it, and neither a stack nor code', () => {
@@ -55,20 +55,6 @@ describe('simTest and durabilityTest in a terminal', () => {
     expect(again).toContain('[a recorded failure does not pass]');
     expect(again).toContain(
       String.raw`Replay: npx vitest run dice.spec.ts -t 'shows where a handler throws failure dice\.seed-no-faults\.small'`,
-    );
-  });
-
-  it('shows the system calls after which a store has lost its value', () => {
-    expect(output).toContain(
-      [
-        '  open settings',
-        '  write settings, 1 bytes',
-        '  close settings',
-        '  write(1) is accepted',
-        '  the power fails, and nothing survives that was not synced',
-        '  read() returns undefined',
-        'The value is lost, although it was accepted.',
-      ].join('\n'),
     );
   });
 });

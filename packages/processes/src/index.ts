@@ -4,6 +4,3 @@ export type { ErrorPolicy } from './machine/process-end.ts';
 export type { ProcessState } from './process-program.ts';
 export type { AddonUse } from './native/known-addons.ts';
 export type { Inside } from './inside.ts';
-export { assertDurable, findDurabilityFailure, type DurabilityOptions } from './durability/assert-durable.ts';
-export type { Store } from './durability/durability-run.ts';
-export { findInTestFile } from './durability/test-file.ts';

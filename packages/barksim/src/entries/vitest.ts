@@ -1,16 +1,14 @@
-/** Tests for vitest: `simTest` runs a scenario with many seeds, and `durabilityTest` a store with every disk fault. */
+/** Tests for vitest: `simTest` runs a scenario with many seeds. */
 import path from 'node:path';
 import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from 'vitest';
-import { findDurabilityFailure, findInTestFile, type DurabilityOptions, type Store } from '@barksim/processes';
 import { trapModules, type Scenario } from '@barksim/sim-core';
 import { findProject } from '../config/project.ts';
 import { quoted } from '../output/command-lines.ts';
 import { checkSeeds } from '../simulation-test/check-seeds.ts';
 import { checkArguments, type SimulationOptions } from '../simulation-test/options.ts';
 import { checkRecordedFailure, recordedFailuresOf } from '../simulation-test/recorded-failure.ts';
-import { explainUsage, SimulationError } from '../simulation-test/simulation-error.ts';
+import { explainUsage } from '../simulation-test/simulation-error.ts';
 
-export type { DurabilityOptions, Store } from '@barksim/processes';
 export type { SimulationOptions } from '../simulation-test/options.ts';
 
 // Before a scenario can keep a reference to a function of Node.js.
@@ -70,36 +68,6 @@ function simTestOf(add: TestAPI | TestAPI['only'], addGroup: SuiteAPI | SuiteAPI
 /** Returns the command that runs a test again. */
 function commandOf({ file }: RunnerTestCase, name: string): string {
   return `npx vitest run ${quoted(file.name)} -t ${quoted(escapeRegExp(name))}`;
-}
-
-type DurabilityTest = (name: string, store: Store, options?: DurabilityOptions) => void;
-
-/**
- * Adds a test that kills the process, cuts the power, fills the disk or fails a system call, at each system call of the
- * store. Each time, the store must still have the last accepted value, or the one that was being written.
- *
- * The test file runs again in a simulated process, with simulated files. There, everything else from vitest does nothing.
- *
- * @example
- * import fs from 'node:fs';
- * import { durabilityTest } from 'barksim/vitest';
- *
- * // Fails: a power loss can leave the file empty.
- * durabilityTest('a plain file', {
- *   write: (value) => fs.writeFileSync('value', String(value)),
- *   read: () => Number(fs.readFileSync('value', 'utf8')),
- * });
- */
-export const durabilityTest: DurabilityTest & { readonly only: DurabilityTest; readonly skip: DurabilityTest } =
-  Object.assign(durabilityTestOf(test), { only: durabilityTestOf(test.only), skip: durabilityTestOf(test.skip) });
-
-function durabilityTestOf(add: TestAPI | TestAPI['only']): DurabilityTest {
-  return (name, _store, options = {}) => {
-    add(name, { timeout: 0 }, async ({ task }) => {
-      const failure = await findDurabilityFailure({ ...options, ...findInTestFile(task.file.filepath, name) });
-      if (failure !== undefined) throw new SimulationError(`${name} ${failure}`);
-    });
-  };
 }
 
 /** vitest selects tests by a regular expression. */

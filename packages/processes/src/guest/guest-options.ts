@@ -4,7 +4,6 @@ import type { ChildOptions } from '../machine/launch.ts';
 import type { ErrorPolicy } from '../machine/process-end.ts';
 import type { ProjectOptions } from '../modules/fs/project.ts';
 import type { AddonUse } from '../native/known-addons.ts';
-import type { FileCallHook } from '../node-internals/fs/system-calls.ts';
 import type { Guest } from './guest.ts';
 
 /** The program of a simulated process, and its surroundings. */
@@ -38,8 +37,6 @@ export interface GuestOptions extends ProjectOptions {
   /** Only of a child process or a worker thread. Its `file` is that of its parent. */
   readonly child?: ChildOptions;
   readonly createDevice?: CreateDevice;
-  /** Can make system calls on files fail. */
-  readonly fileCallHook?: FileCallHook;
   /** Returns the module that the program gets instead of the installed one, if any. */
   readonly substitute?: ((specifier: string) => object | undefined) | undefined;
   /** Real files that the program gets instead of modules, by specifier without `node:`. */
@@ -54,6 +51,6 @@ export interface GuestOptions extends ProjectOptions {
   readonly replacements?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** Gets each rejection inside `attempt`, and each error with which the network or a signal ends a `fetch` or its body. */
   readonly onUnknown?: (error: unknown) => void;
-  /** Gets what the program file exports. */
-  readonly onLoaded?: (exports: unknown, guest: Guest) => unknown;
+  /** Called once the program file has been evaluated. */
+  readonly onLoaded?: (guest: Guest) => unknown;
 }

@@ -97,8 +97,8 @@ export class ModuleLoader {
     const main = this.#mainFile;
     const isEsModule = this.#formatOf(main) === 'module';
     if (!isEsModule && imports.length === 0) {
-      const exports = this.commonJs.load(main, null, true);
-      onLoaded?.(exports, guest);
+      this.commonJs.load(main, null, true);
+      onLoaded?.(guest);
       return;
     }
     const load = async (): Promise<unknown> => {
@@ -109,9 +109,9 @@ export class ModuleLoader {
     };
     guest.isLoading = true;
     load().then(
-      (exports) => {
+      () => {
         guest.isLoading = false;
-        onLoaded?.(exports, guest);
+        onLoaded?.(guest);
       },
       (error: unknown) => guest.fail(error, 'uncaughtException'),
     );

@@ -57,7 +57,7 @@ function optionsOfLife(definition: TestDefinition, plan: TesterOptions): Partial
     waitFor: plan.servers,
     isEssential: true,
     onUnknown: (error) => unknown.add(error),
-    onLoaded(_exports, guest) {
+    onLoaded(guest) {
       run = new TestRun(guest, plan, unknown, refuse);
       void run.run(module.findFunctions());
     },

@@ -40,9 +40,6 @@ export interface FileCallFault {
   readonly fittingBytes?: number;
 }
 
-/** Returns the fault of the call, or undefined if it works. */
-export type FileCallHook = (call: FileCall) => FileCallFault | undefined;
-
 interface OpenFile {
   readonly path: string;
   readonly number: number;
@@ -124,7 +121,7 @@ export class SystemCalls {
   ): number {
     if (this.#guest.isDead) throw new ProcessEnded();
     const call = { syscall, path: textOf(name), ...details };
-    const fault = this.#guest.options.fileCallHook?.(call) ?? this.#guest.fileCalls.begin(call, written);
+    const fault = this.#guest.fileCalls.begin(call, written);
     if (fault === undefined) return call.bytes ?? 0;
     if (fault.fittingBytes !== undefined && fault.fittingBytes > 0) return fault.fittingBytes;
     const { bytes: _bytes, syscall: _syscall, isWriting: _isWriting, ...paths } = call;
