@@ -598,9 +598,6 @@ importers:
       '@msgpack/msgpack':
         specifier: 3.1.3
         version: 3.1.3
-      '@types/memjs':
-        specifier: 1.3.3
-        version: 1.3.3
       '@types/pg':
         specifier: 8.15.5
         version: 8.15.5
@@ -617,9 +614,6 @@ importers:
       kafkajs:
         specifier: 2.2.4
         version: 2.2.4
-      memjs:
-        specifier: 1.3.2
-        version: 1.3.2
       pg:
         specifier: 8.23.1
         version: 8.23.1
@@ -2221,9 +2215,6 @@ packages:
   '@types/jsesc@2.5.1':
     resolution: {integrity: sha512-9VN+6yxLOPLOav+7PwjZbxiID2bVaeq0ED4qSQmdQTdjnXJSaCVKTR58t15oqH1H5t8Ng2ZX1SabJVoN9Q34bw==}
 
-  '@types/memjs@1.3.3':
-    resolution: {integrity: sha512-OqZuZ2T0ErrygA/WUqQjmsB1GpxAt84OCgKPKbsSWwYKA/oe/lTiqvqMgFOv/Ngl8p+nytgdhrdxJtikOgimCg==}
-
   '@types/node@20.19.43':
     resolution: {integrity: sha512-6oYBAi5ikg4Pl+kGsoYtawUMBT2zZMCvPNF7pVLnHZfd1zf38DRiWn/gT01RYCdUqkv7Fhr+C9ot4/tb+2sVvA==}
 
@@ -3608,10 +3599,6 @@ packages:
 
   memdown@1.4.1:
     resolution: {integrity: sha512-iVrGHZB8i4OQfM155xx8akvG9FIj+ht14DX5CQkCTG4EHzZ3d3sgckIf/Lm9ivZalEsFuEVnWv2B2WZvbrro2w==}
-
-  memjs@1.3.2:
-    resolution: {integrity: sha512-qUEg2g8vxPe+zPn09KidjIStHPtoBO8Cttm8bgJFWWabbsjQ9Av9Ky+6UcvKx6ue0LLb/LEhtcyQpRyKfzeXcg==}
-    engines: {node: '>=0.10.0'}
 
   merge-descriptors@2.0.0:
     resolution: {integrity: sha512-Snk314V5ayFLhp3fkUREub6WtjBfPdCPY1Ln8/8munuLuiYhsABgBVWsozAG+MWMbVEvcdcpbi9R7ww22l9Q3g==}
@@ -5899,10 +5886,6 @@ snapshots:
 
   '@types/jsesc@2.5.1': {}
 
-  '@types/memjs@1.3.3':
-    dependencies:
-      '@types/node': 20.19.43
-
   '@types/node@20.19.43':
     dependencies:
       undici-types: 6.21.0
@@ -7330,8 +7313,6 @@ snapshots:
       inherits: 2.0.4
       ltgt: 2.2.1
       safe-buffer: 5.1.2
-
-  memjs@1.3.2: {}
 
   merge-descriptors@2.0.0: {}
 

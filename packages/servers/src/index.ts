@@ -80,20 +80,6 @@ export function redisServer(options: RedisOptions = {}): NodeProcess {
 }
 
 /**
- * memcached 1.6, with its text protocol and its binary protocol. Port 11211.
- *
- * @example
- * import { memcachedServer } from 'barksim/servers';
- *
- * const nodes = { cache: memcachedServer() };
- */
-export function memcachedServer(options: ServerOptions = {}): NodeProcess {
-  checkOptions(memcachedServer, options, SERVER);
-  const program = new URL('../dist/memcached/main.js', import.meta.url);
-  return serverProcess(program, { port: 11_211, ...options } satisfies ListenOptions);
-}
-
-/**
  * Core NATS: subjects, queue groups, headers, request and reply, without JetStream. Port 4222.
  *
  * @example

@@ -19,11 +19,6 @@ export class InputBuffer {
     return request;
   }
 
-  /** Returns the next byte without removing it. */
-  peek(): number | undefined {
-    return this.#bytes[this.#position];
-  }
-
   /** Returns the text up to the end of the line, with one character for each byte. */
   readLine(): string | undefined {
     const end = this.#bytes.indexOf('\n', this.#position);

@@ -1,14 +1,14 @@
 /** How the servers fail if a scenario says so. */
 import { expect, it } from 'vitest';
-import { memcachedServer } from '../src/index.ts';
+import { redisServer } from '../src/index.ts';
 import { printedBy } from './run-client.ts';
 
 const CLIENT = `
   import net from 'node:net';
   const ask = () => new Promise((resolve) => {
-    const socket = net.connect(11211, 'server');
+    const socket = net.connect(6379, 'server');
     let reply = '';
-    socket.write('version\\r\\n');
+    socket.write('PING\\r\\n');
     socket.on('data', (bytes) => {
       reply += bytes;
       if (reply.endsWith('\\n')) resolve(reply.trim());
@@ -22,11 +22,11 @@ const CLIENT = `
 `;
 
 it.each([
-  ['no failure', 'VERSION 1.6.18 at once'],
+  ['no failure', '+PONG at once'],
   ['stall', 'no reply late'],
-  ['delay', 'VERSION 1.6.18 late'],
-  ['truncate', 'end after VERSION  at once'],
+  ['delay', '+PONG late'],
+  ['truncate', 'end after +PO at once'],
   ['refuse', 'ECONNREFUSED at once'],
 ])('%s: a client sees "%s"', async (failure, seen) => {
-  expect(await printedBy(CLIENT, memcachedServer({ failures: { [failure]: 1 } }), 11_211)).toEqual([seen]);
+  expect(await printedBy(CLIENT, redisServer({ failures: { [failure]: 1 } }), 6379)).toEqual([seen]);
 });

@@ -1,2 +1,2 @@
-/** Servers to test against, as nodes of a scenario: PostgreSQL, Redis, memcached, NATS, Kafka and a load balancer. */
+/** Servers to test against, as nodes of a scenario: PostgreSQL, Redis, NATS, Kafka and a load balancer. */
 export * from '@barksim/servers';

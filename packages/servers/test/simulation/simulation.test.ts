@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { defineScenario, uniqueResults } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SECOND, type RunReport } from '@barksim/sim-core';
 import { nodeProcess, type NodeProcess } from '@barksim/processes';
-import { kafkaServer, memcachedServer, natsServer, redisServer } from '../../src/index.ts';
+import { kafkaServer, natsServer, redisServer } from '../../src/index.ts';
 
 const client = (name: string, port: number): NodeProcess =>
   nodeProcess(new URL(`${name}-client.ts`, import.meta.url), { waitFor: [`server:${port}`] });
@@ -12,7 +12,6 @@ const run = (scenario: ReturnType<typeof defineScenario>, seed = '1', bug?: stri
   callFromEventLoop(() => runSeed(scenario, seed, bug === undefined ? {} : { bug }));
 
 it.each([
-  ['memcached', memcachedServer(), 11_211],
   ['nats', natsServer(), 4222],
   ['kafka', kafkaServer(), 9092],
 ])('serves a client of %s', async (name, server, port) => {
