@@ -41,7 +41,7 @@ describe('a usage error prints one line', () => {
     [['run', 'raft/swarm', '--trace', ''], /^invalid --trace "": expected a path$/],
     [['run', 'raft/swarm', '--out='], /^invalid --out "": expected a path$/],
     [['run', 'raft/swam'], /^unknown scenario "raft\/swam"; did you mean raft\/swarm\?$/],
-    [['run', 'swarm'], /^unknown scenario "swarm"; did you mean raft\/swarm or barkfs\/swarm or register\/swarm\?$/],
+    [['run', 'swarm'], /^unknown scenario "swarm"; did you mean raft\/swarm or barkfs\/swarm\?$/],
     [['fuzz', 'paxos'], /^unknown scenario "paxos"; run `barksim list` to see all scenarios$/],
     [['run', 'raft/swarm', '--bug', 'R99'], /^unknown bug "R99" of raft\/swarm; did you mean R9 or /],
     [

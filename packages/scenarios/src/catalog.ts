@@ -5,7 +5,6 @@ import { barkfsRecorded } from './barkfs/recorded.ts';
 import { raftScenarios } from './raft/index.ts';
 import { incidentScenarios } from './incidents/index.ts';
 import { mitScenarios } from './raft/mit/index.ts';
-import { registerScenarios } from './register/index.ts';
 
 export const scenarios: readonly Scenario[] = [
   ...raftScenarios,
@@ -13,7 +12,6 @@ export const scenarios: readonly Scenario[] = [
   barkfsRecorded,
   ...incidentScenarios,
   ...mitScenarios,
-  ...registerScenarios,
 ];
 
 export function findScenario(name: string): Scenario | undefined {

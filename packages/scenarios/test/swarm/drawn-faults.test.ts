@@ -12,13 +12,12 @@ import { describe, expect, it } from 'vitest';
 import { sized } from '../../../../test-kit.ts';
 import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
-import { registerSwarm } from '../../src/register/index.ts';
 
 const endOf = (fault: Fault): number =>
   ('until' in fault ? (fault.until as number) : fault.at) +
   ('healSpreadMicros' in fault ? (fault.healSpreadMicros ?? 0) : 0);
 
-describe.each([raftSwarm, barkfsSwarm, registerSwarm].map((scenario) => [scenario.name, scenario] as const))(
+describe.each([raftSwarm, barkfsSwarm].map((scenario) => [scenario.name, scenario] as const))(
   'the faults of %s',
   (_name, scenario) => {
     const plans: Plan[] = Array.from({ length: 150 }, (_, seed) => scenario.draw(new SeededStreams(`plan ${seed}`)));

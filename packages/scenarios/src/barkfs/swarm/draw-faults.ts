@@ -3,7 +3,7 @@
  *
  * - Monotonic clocks only drift, and stay within the bound of leases (docs/reference/barkfs.md, Clocks).
  * - `rollback-disk`, `sync-lies`, `misdirected-write` and `misdirected-read` are excluded. They can restore an old
- *   replica with correct checksums and the current version. `register/swarm` has them.
+ *   replica with correct checksums and the current version.
  * - Only chunk servers lose durable data. A master without its disk stays out of the cluster. Every chunk keeps a good
  *   replica.
  * - A single master has no torn or reordered writes, because its log has no other copy.
