@@ -4,14 +4,12 @@ import { barkfsScenarios } from './barkfs/index.ts';
 import { barkfsRecorded } from './barkfs/recorded.ts';
 import { raftScenarios } from './raft/index.ts';
 import { incidentScenarios } from './incidents/index.ts';
-import { mitScenarios } from './raft/mit/index.ts';
 
 export const scenarios: readonly Scenario[] = [
   ...raftScenarios,
   ...barkfsScenarios,
   barkfsRecorded,
   ...incidentScenarios,
-  ...mitScenarios,
 ];
 
 export function findScenario(name: string): Scenario | undefined {

@@ -13,16 +13,17 @@ import { MILLISECOND, runSeed, SECOND, type RunReport, type Scenario } from '@ba
 import { beforeAll, describe, expect, it } from 'vitest';
 import { IS_LONG_RUN, isUpdatingSnapshots, sampled, sized } from '../../../test-kit.ts';
 import { findScenario, scenarios } from '../src/index.ts';
+import { mitScenarios } from './raft/mit/labs/index.ts';
 
 const SECOND_PROCESS = fileURLToPath(new URL('./support/fingerprints.mjs', import.meta.url));
 const GOLDEN = fileURLToPath(new URL('./golden/fingerprints.txt', import.meta.url));
 
 type Run = readonly [scenario: string, seed: string, untilMicros: number];
 
-/** The runs of a swarm differ most. The MIT tests and the scenarios of BarkFS are many, and their runs are similar. */
+/** The runs of a swarm differ most. The scenarios of BarkFS are many, and their runs are similar. */
 function seedCount(name: string): number {
   if (name.endsWith('/swarm')) return sized(2, 150);
-  return name.startsWith('mit/') || name.startsWith('barkfs/') ? sized(1, 3) : sized(1, 22);
+  return name.startsWith('barkfs/') ? sized(1, 3) : sized(1, 22);
 }
 
 const COMPARED = [...new Set([...sampled(scenarios, 10), ...scenarios.filter(({ name }) => name.endsWith('/swarm'))])];
@@ -93,6 +94,8 @@ it('golden fingerprints do not change', { timeout: 0 }, async (context) => {
   const stored = readFileSync(GOLDEN, 'utf8').split('\n');
   const storedLongHash = ({ name }: Scenario) => stored.find((line) => line.startsWith(`${name} `))?.split(' ')[2];
   const secondHash = IS_LONG_RUN || isUpdatingSnapshots(context) ? longHash : storedLongHash;
-  const lines = scenarios.map((scenario) => `${scenario.name} ${shortHash(scenario)} ${secondHash(scenario)}\n`);
+  const lines = [...scenarios, ...mitScenarios].map(
+    (scenario) => `${scenario.name} ${shortHash(scenario)} ${secondHash(scenario)}\n`,
+  );
   await expect(lines.join('')).toMatchFileSnapshot(GOLDEN);
 });

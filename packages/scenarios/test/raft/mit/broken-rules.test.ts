@@ -11,8 +11,8 @@ import type { Scenario } from '@barksim/sim-core';
 import { MILLISECOND, runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { sized } from '../../../../../test-kit.ts';
-import { mitScenarios } from '../../../src/raft/mit/index.ts';
-import { AGREEMENT, LEADER, MESSAGE_BUDGET, STORAGE_BUDGET } from '../../../src/raft/mit/property-names.ts';
+import { mitScenarios } from './labs/index.ts';
+import { AGREEMENT, LEADER, MESSAGE_BUDGET, STORAGE_BUDGET } from './labs/property-names.ts';
 import { afterBoot, changesSent, withHost, type RaftWrapper } from '../../../src/raft/zoo/wrappers.ts';
 
 const SEEDS = sized(1, 3);

@@ -2,7 +2,7 @@
 import { runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { sampled } from '../../../../../test-kit.ts';
-import { mitScenarios } from '../../../src/raft/mit/index.ts';
+import { mitScenarios } from './labs/index.ts';
 
 /** Most bugs are found with the first seed. */
 const MAX_SEEDS = 40;

@@ -1,7 +1,7 @@
 import { loadWorld, runSeed, saveWorld, WorldSource } from '@barksim/sim-core/internal';
 import { expect, it } from 'vitest';
-import { mitScenarios } from '../../../src/raft/mit/index.ts';
-import { labScenario } from '../../../src/raft/mit/lab-test.ts';
+import { mitScenarios } from './labs/index.ts';
+import { labScenario } from './labs/lab-test.ts';
 
 const count = mitScenarios.find(({ name }) => name === 'mit/3b-count')!;
 

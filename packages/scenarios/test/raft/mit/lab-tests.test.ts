@@ -2,7 +2,7 @@
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../../../test-kit.ts';
-import { mitScenarios } from '../../../src/raft/mit/index.ts';
+import { mitScenarios } from './labs/index.ts';
 
 /** The tests of MIT 6.5840, 2025. */
 const TESTS = {

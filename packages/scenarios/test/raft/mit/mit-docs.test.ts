@@ -8,10 +8,10 @@ import { fileURLToPath } from 'node:url';
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { isUpdatingSnapshots } from '../../../../../test-kit.ts';
-import { mitScenarios } from '../../../src/raft/mit/index.ts';
-import { LONGEST_LOG } from '../../../src/raft/mit/lab-observer.ts';
-import type { LabSettings } from '../../../src/raft/mit/lab-settings.ts';
-import * as names from '../../../src/raft/mit/property-names.ts';
+import { mitScenarios } from './labs/index.ts';
+import { LONGEST_LOG } from './labs/lab-observer.ts';
+import type { LabSettings } from './labs/lab-settings.ts';
+import * as names from './labs/property-names.ts';
 
 const PAGE = fileURLToPath(new URL('../../../../../docs/internals/mit-tests.md', import.meta.url));
 const TABLE = /<!-- tests -->\n.*?<!-- end of tests -->/s;

@@ -5,7 +5,7 @@
 import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
 import { QUIET_LINK, type NetworkOptions } from '@barksim/authoring/faults';
-import type { RaftSettings } from '../settings.ts';
+import type { RaftSettings } from '../../../../src/raft/settings.ts';
 import type { TesterStep } from './tester.ts';
 
 /** A condition that must hold at a given time. `sequence` is the number of a command of the tester, from 1. */

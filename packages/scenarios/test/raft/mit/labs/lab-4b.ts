@@ -3,7 +3,7 @@ import { SECOND, type Scenario } from '@barksim/authoring';
 import { keyValueScenario } from './lab-kv.ts';
 import { ELECTION_MICROS, type LabScript } from './lab-script.ts';
 import { labScenario } from './lab-test.ts';
-import { DEFAULT_RAFT_SETTINGS } from '../settings.ts';
+import { DEFAULT_RAFT_SETTINGS } from '../../../../src/raft/settings.ts';
 
 /** The lab requires three operations per heartbeat interval of 100 ms. */
 const MICROS_PER_OPERATION = 33_000;

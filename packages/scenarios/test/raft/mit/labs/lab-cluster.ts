@@ -2,8 +2,8 @@
 import { group, MILLISECOND, type NodeId, type NodeView, type ScenarioOptions } from '@barksim/authoring';
 import type { Role } from '@barksim/authoring/faults';
 import type { Groups } from '@barksim/authoring/nodes';
-import { observeExtensions, raftNodes, serverKit } from '../cluster.ts';
-import { raftDeadlines } from '../deadlines.ts';
+import { observeExtensions, raftNodes, serverKit } from '../../../../src/raft/cluster.ts';
+import { raftDeadlines } from '../../../../src/raft/deadlines.ts';
 import { deadlineOf } from './demands.ts';
 import { LabObserver } from './lab-observer.ts';
 import type { LabSettings } from './lab-settings.ts';

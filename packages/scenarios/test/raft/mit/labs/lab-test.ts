@@ -1,9 +1,9 @@
 /** Turns a test of the MIT labs into a scenario. */
 import { defineScenario, MILLISECOND, type Micros, type RandomStream, type Scenario } from '@barksim/authoring';
 import type { DrawnRun } from '@barksim/authoring/faults';
-import { DEFAULT_RAFT_SETTINGS, type RaftSettings } from '../settings.ts';
-import { raftZoo } from '../zoo/index.ts';
-import type { PlantedRaftBug } from '../zoo/planted-raft-bug.ts';
+import { DEFAULT_RAFT_SETTINGS, type RaftSettings } from '../../../../src/raft/settings.ts';
+import { raftZoo } from '../../../../src/raft/zoo/index.ts';
+import type { PlantedRaftBug } from '../../../../src/raft/zoo/planted-raft-bug.ts';
 import { labCluster } from './lab-cluster.ts';
 import { LabScript } from './lab-script.ts';
 import type { LabSettings } from './lab-settings.ts';
