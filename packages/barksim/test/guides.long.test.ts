@@ -11,7 +11,7 @@
  * | `screen` | runs the line after `$` on a terminal, which must show the rest of the block |
  * | `stack` | must be the call stack that an editor shows with `.vscode/launch.json` |
  * | `mermaid` | must be what the last command printed |
- * | `text` | nothing: a picture, or an excerpt |
+ * | `text`, `shell` | nothing: a picture, an excerpt, or commands that need the reader's own project |
  *
  * The name of a failure file, such as `shop.seed-4.json`, must have the seed of the last report.
  *
@@ -150,7 +150,7 @@ function followBlock(block: string, language: string, file: string | undefined, 
     const typed = Array.from(content.matchAll(PROMPT), ([, line]) => line).join('');
     return `\`\`\`console\n${command}\n${excerpt(run(command.slice(2), typed).output)}\`\`\``;
   }
-  expect(language, `a block that the test cannot follow:\n${block}`).toBe('text');
+  expect(['text', 'shell'], `a block that the test cannot follow:\n${block}`).toContain(language);
   return block;
 }
 
@@ -194,14 +194,23 @@ function copyOrders(): void {
   linkPackages(['drizzle-orm', 'pg', '@types/pg']);
 }
 
+/** The front page has its commands in sentences and in a table. */
+function tryFrontPage(text: string): void {
+  const commands = Array.from(text.matchAll(/`(npx barksim [^`]+)`/g), ([, command]) => command!);
+  expect(commands.map((command) => run(command, 'quit\n'))).toEqual([
+    { status: 1, output: expect.stringMatching(/the note id1 is lost.*201 Created.*loses power.*404 Not Found/s) },
+    { status: 1, output: expect.stringMatching(/^Violation /m) },
+    { status: 1, output: expect.stringMatching(/^Violation /m) },
+    { status: 0, output: expect.stringContaining('raft/figure-8') },
+  ]);
+}
+
 describe('each block works as written', () => {
   it.for(PAGES)('%s', async (name, context) => {
     if (name === DATABASES_PAGE) needPostgres(context);
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     lastSeed = undefined;
-    // The front page shows the report before its files.
-    if (name === 'README.md') writeFilesOf(name, ['src/notes.ts', 'sim/notes.sim.ts']);
     if (name === FAILURES_PAGE || name === DEBUGGING_PAGE) copyShop();
     if (name === DEBUGGING_PAGE) run('npx barksim fuzz shop --bail');
     if (name === EXAMPLES_PAGE) copyProtocols();
@@ -214,6 +223,7 @@ describe('each block works as written', () => {
     await expect(
       name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,
     ).toMatchFileSnapshot(page);
+    if (name === 'README.md') tryFrontPage(text);
     // The declarations of Drizzle import the drivers of other databases.
     if (name === DATABASES_PAGE) expect(typeErrors({ skipLibCheck: true })).toBe('');
     // Express is installed without its types.
