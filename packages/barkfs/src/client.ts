@@ -10,9 +10,9 @@ import { SetupError } from 'barksim/host';
 import { readCluster } from './cluster/cluster-folder.ts';
 import type { ClusterStatus } from './cluster/status.ts';
 import { urlOf } from './gateway/gateway.ts';
-import { HttpError } from './gateway/http-error.ts';
+import { HttpError } from './http-error.ts';
 import { OPERATOR_PATH, type OperatorRequest } from './gateway/operator-requests.ts';
-import { encodePath, OWN_DIRECTORY, pathOfUrl } from './gateway/paths.ts';
+import { encodePath, OWN_DIRECTORY, pathOfUrl } from './files/paths.ts';
 import { elementsIn, parseXml, textIn } from './webdav/xml.ts';
 
 /** For requests that exceed the rate of the token. */

@@ -9,7 +9,7 @@ import { addFileCommands } from './commands/file-commands.ts';
 import { addOperatorCommands } from './commands/operator-commands.ts';
 import { addTokenCommands } from './commands/token-commands.ts';
 import { DEFAULT_FOLDER } from './commands/up.ts';
-import { HttpError } from './gateway/http-error.ts';
+import { HttpError } from './http-error.ts';
 
 /** Returns the exit status: 1 if an operation has failed, 2 for bad input. `up` starts the calling script for each node. */
 export async function runCommandLine(args: readonly string[], programs = CORRECT_PROGRAMS): Promise<number> {

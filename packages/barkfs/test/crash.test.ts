@@ -9,7 +9,7 @@ import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { sized } from '../../../test-kit.ts';
-import { ignoring } from '../src/gateway/http-error.ts';
+import { ignoring } from '../src/http-error.ts';
 import { mapInParallel } from '../src/in-parallel.ts';
 import { isComplete, type ClusterStatus } from '../src/index.ts';
 import { CHUNK_BYTES, startCluster, until } from './test-cluster.ts';

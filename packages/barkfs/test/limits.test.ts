@@ -1,11 +1,11 @@
 import net from 'node:net';
 import { expect, test } from 'vitest';
-import { ByteWindow } from '../src/gateway/byte-window.ts';
+import { ByteWindow } from '../src/files/byte-window.ts';
 import { Connections } from '../src/gateway/connections.ts';
-import { FileSystem, type FileEntry } from '../src/gateway/file-system.ts';
-import { HttpError } from '../src/gateway/http-error.ts';
-import type { RunOperation } from '../src/gateway/operations.ts';
-import { MAX_REQUESTS_IN_PROGRESS, RequestLimits } from '../src/gateway/request-limits.ts';
+import { FileSystem, type FileEntry } from '../src/files/file-system.ts';
+import { HttpError } from '../src/http-error.ts';
+import type { RunOperation } from '../src/files/operations.ts';
+import { MAX_REQUESTS_IN_PROGRESS, RequestLimits } from '../src/access/request-limits.ts';
 
 const options = { chunkBytes: 16, operationTimeoutMicros: 60e6 };
 const grant = { name: 'a', permissions: [], path: '/' };

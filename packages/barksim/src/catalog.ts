@@ -1,10 +1,9 @@
 /** Finds the scenarios that the command line can run: those of the user's project, and the built-in ones. */
 import path from 'node:path';
 import { didYouMean, type PlantedBug, type Scenario } from '@barksim/sim-core';
-import { findProject, type Project } from './config/project.ts';
+import { DEFAULT_OUT_DIRECTORY, findProject, type Project } from './config/project.ts';
 import { PROGRAMS_PREFIX, type Programs } from './config/programs.ts';
 import { loadScenarioFile, loadScenarioFiles } from './config/scenario-files.ts';
-import { DEFAULT_OUT_DIRECTORY } from './output/out-directory.ts';
 import { unknownName, UsageError } from './usage-error.ts';
 
 export interface Catalog {

@@ -4,7 +4,7 @@ import type { Catalog } from './catalog.ts';
 import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './commands/command.ts';
 import { EXIT, type ExitStatus } from './exit-status.ts';
 import { HarnessError, InterruptedError, isUsageError } from './harness-error.ts';
-import { explainUsage } from './input/explain-usage.ts';
+import { explainUsage } from './commands/explain-usage.ts';
 import { withCheckedOutput } from './output/checked-output.ts';
 import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
 import { UsageError } from './usage-error.ts';

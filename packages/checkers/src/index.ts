@@ -8,7 +8,7 @@ export {
   type LinearizabilityVerdict,
   type LinearizabilityViolation,
 } from './linearizability/check-linearizability.ts';
-export { checkPrefixes } from './linearizability/check-prefixes.ts';
+export { checkPrefixes } from './check-prefixes.ts';
 export {
   checkKeyValueHistory,
   checkRegisters,

@@ -1,3 +1,3 @@
 /** Raft, and a key-value store on top of it. See docs/reference/raft.md. */
 export * from '../raft/index.ts';
-export * from '../kv/index.ts';
+export * from '../raft/kv/index.ts';

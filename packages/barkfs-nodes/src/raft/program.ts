@@ -8,7 +8,7 @@
  */
 import type { NodeId } from '@barksim/authoring';
 import type { NodeProgram } from '@barksim/authoring/nodes';
-import { keyValueService } from '../kv/machine.ts';
+import { keyValueService } from './kv/machine.ts';
 import { onAppendEntries } from './append-entries.ts';
 import { onReadIndexReply } from './follower-reads.ts';
 import { onClientRequest } from './client-requests.ts';

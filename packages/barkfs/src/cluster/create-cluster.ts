@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { formatNode, makeDirectory, parseAddress, replaceFile, SetupError } from 'barksim/host';
-import { PERMISSIONS, TokenFile } from '../gateway/tokens.ts';
+import { PERMISSIONS, TokenFile } from '../access/tokens.ts';
 import { certifyNodes, ROLES, writeCluster, type BarkfsCluster, type BarkfsNode, type Role } from './cluster-folder.ts';
 import { nodeOptionsOf } from './node-options.ts';
 

@@ -4,7 +4,7 @@ import type { Argv } from 'yargs';
 import type { BarkfsClient, RemoteEntry } from '../client.ts';
 import { presentNodes } from '../cluster/cluster-folder.ts';
 import type { ClusterStatus } from '../cluster/status.ts';
-import { HttpError, ignoring } from '../gateway/http-error.ts';
+import { HttpError, ignoring } from '../http-error.ts';
 import { clientOf, GATEWAY_OPTIONS } from './gateway-options.ts';
 import { formatBytes } from './quantities.ts';
 import { download, pathInside, upload } from './transfers.ts';

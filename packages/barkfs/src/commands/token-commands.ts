@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import type { Argv } from 'yargs';
 import { readCluster } from '../cluster/cluster-folder.ts';
-import { DEFAULT_MAX_FILE_BYTES, DEFAULT_REQUESTS_PER_SECOND, PERMISSIONS, TokenFile } from '../gateway/tokens.ts';
+import { DEFAULT_MAX_FILE_BYTES, DEFAULT_REQUESTS_PER_SECOND, PERMISSIONS, TokenFile } from '../access/tokens.ts';
 import { formatBytes, integerUpTo, parseBytes } from './quantities.ts';
 
 const NAME = { type: 'string', demandOption: true } as const;

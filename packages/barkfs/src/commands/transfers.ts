@@ -7,8 +7,8 @@ import { pipeline } from 'node:stream/promises';
 import { SetupError } from 'barksim/host';
 import progress from 'cli-progress';
 import type { BarkfsClient, RemoteEntry } from '../client.ts';
-import { ignoring } from '../gateway/http-error.ts';
-import { isValidName } from '../gateway/paths.ts';
+import { ignoring } from '../http-error.ts';
+import { isValidName } from '../files/paths.ts';
 import { mapInParallel } from '../in-parallel.ts';
 import { formatBytes } from './quantities.ts';
 

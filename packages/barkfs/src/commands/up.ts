@@ -18,8 +18,8 @@ import {
 import { createCluster } from '../cluster/create-cluster.ts';
 import { isComplete } from '../cluster/status.ts';
 import { superviseNode } from '../cluster/supervisor.ts';
-import { ignoring } from '../gateway/http-error.ts';
-import { OWN_DIRECTORY } from '../gateway/paths.ts';
+import { ignoring } from '../http-error.ts';
+import { OWN_DIRECTORY } from '../files/paths.ts';
 
 export const DEFAULT_FOLDER = 'barkfs-data';
 export const DEFAULT_PORT = 7_400;

@@ -2,9 +2,9 @@
 import { json } from 'node:stream/consumers';
 import type { ClientOperation, OperatorOperation } from 'barksim/barkfs';
 import { bodyOf, type Exchange } from '../webdav/exchange.ts';
-import { HttpError } from './http-error.ts';
-import { isReserved, OWN_DIRECTORY } from './paths.ts';
-import { authorize } from './tokens.ts';
+import { HttpError } from '../http-error.ts';
+import { isReserved, OWN_DIRECTORY } from '../files/paths.ts';
+import { authorize } from '../access/tokens.ts';
 
 export const OPERATOR_PATH = `${OWN_DIRECTORY}/operate`;
 const MAX_BODY_BYTES = 16 * 1_024;

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BarkfsClient } from '../client.ts';
 import type { ClusterStatus } from '../cluster/status.ts';
-import { HttpError } from '../gateway/http-error.ts';
+import { HttpError } from '../http-error.ts';
 
 export const POLL_MILLIS = 250;
 const PATIENCE_MILLIS = 20_000;

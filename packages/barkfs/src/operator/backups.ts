@@ -7,8 +7,8 @@ import type { BarkfsClient } from '../client.ts';
 import { readBackup, writeBackup } from '../cluster/backup-file.ts';
 import { installNodes, readChangeableCluster, withNewNode, withoutNodes } from '../cluster/change-cluster.ts';
 import { presentNodes, type BarkfsCluster } from '../cluster/cluster-folder.ts';
-import { ignoring } from '../gateway/http-error.ts';
-import { OWN_DIRECTORY } from '../gateway/paths.ts';
+import { ignoring } from '../http-error.ts';
+import { OWN_DIRECTORY } from '../files/paths.ts';
 import { printNextSteps } from './servers.ts';
 
 export async function backUp(client: BarkfsClient, file: string): Promise<void> {

@@ -2,8 +2,8 @@
 import { posix } from 'node:path';
 import { hiddenPath, type DeletedFile, type ReportResult } from 'barksim/barkfs';
 import type { BarkfsClient } from '../client.ts';
-import { HttpError, ignoring } from '../gateway/http-error.ts';
-import { isReserved, isWithin } from '../gateway/paths.ts';
+import { HttpError, ignoring } from '../http-error.ts';
+import { isReserved, isWithin } from '../files/paths.ts';
 import { mapInParallel } from '../in-parallel.ts';
 
 const PARALLEL_FILES = 16;

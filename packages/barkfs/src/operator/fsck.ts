@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ReportResult, VerifyResult } from 'barksim/barkfs';
 import type { BarkfsClient } from '../client.ts';
 import { presentNodes } from '../cluster/cluster-folder.ts';
-import { HttpError, ignoring } from '../gateway/http-error.ts';
-import { isReserved } from '../gateway/paths.ts';
+import { HttpError, ignoring } from '../http-error.ts';
+import { isReserved } from '../files/paths.ts';
 import { awaitStatus, POLL_MILLIS } from './awaited-status.ts';
 
 /** Verifies all replicas, and lists the damaged files. Throws HttpError unless everything was verified and intact. */

@@ -5,8 +5,8 @@
 import { createHash } from 'node:crypto';
 import type { Element } from '@xmldom/xmldom';
 import type { Attributes } from 'barksim/barkfs';
-import type { Entry } from '../gateway/file-system.ts';
-import { HttpError } from '../gateway/http-error.ts';
+import type { Entry } from '../files/file-system.ts';
+import { HttpError } from '../http-error.ts';
 
 /** The attribute with the time that a client has set, in seconds since 1970. */
 export const MODIFIED = 'modified';

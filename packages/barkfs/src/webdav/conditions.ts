@@ -1,8 +1,8 @@
 /** Conditional requests: entity tags and dates (RFC 9110 §13), locks and the `If` header (RFC 4918 §10.4). */
 import type { ChangeCondition } from 'barksim/barkfs';
-import type { Entry, FileStart } from '../gateway/file-system.ts';
-import { HttpError } from '../gateway/http-error.ts';
-import { isWithin, pathOfUrl } from '../gateway/paths.ts';
+import type { Entry, FileStart } from '../files/file-system.ts';
+import { HttpError } from '../http-error.ts';
+import { isWithin, pathOfUrl } from '../files/paths.ts';
 import { modifiedSecondsOf } from './attributes.ts';
 import { headerOf, type Exchange } from './exchange.ts';
 import type { Lock } from './locks.ts';

@@ -1,9 +1,9 @@
 /** COPY and MOVE (RFC 4918 §9.8, §9.9). The master decides whether the destination exists, also between gateways. */
 import type { ChangeCondition, DoneResult } from 'barksim/barkfs';
-import type { Entry } from '../gateway/file-system.ts';
-import { HttpError, ignoring } from '../gateway/http-error.ts';
-import { isWithin, pathOfUrl } from '../gateway/paths.ts';
-import { authorize } from '../gateway/tokens.ts';
+import type { Entry } from '../files/file-system.ts';
+import { HttpError, ignoring } from '../http-error.ts';
+import { isWithin, pathOfUrl } from '../files/paths.ts';
+import { authorize } from '../access/tokens.ts';
 import { checkConditions } from './conditions.ts';
 import { headerOf, reply, requireParent, type Exchange } from './exchange.ts';
 

@@ -1,9 +1,9 @@
 /** GET and HEAD, with ranges and conditions (RFC 9110 §13, §14). */
 import { pipeline } from 'node:stream/promises';
 import parseRange from 'range-parser';
-import type { FileEntry } from '../gateway/file-system.ts';
-import { HttpError } from '../gateway/http-error.ts';
-import { OWN_DIRECTORY } from '../gateway/paths.ts';
+import type { FileEntry } from '../files/file-system.ts';
+import { HttpError } from '../http-error.ts';
+import { OWN_DIRECTORY } from '../files/paths.ts';
 import { changedSince, etagOf, isExpected, namesEntry } from './conditions.ts';
 import { headerOf, reply, type Exchange } from './exchange.ts';
 import { CONTENT_TYPE, lastModifiedOf } from './properties.ts';

@@ -3,10 +3,10 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { Element } from '@xmldom/xmldom';
-import type { FileSystem } from '../gateway/file-system.ts';
-import { HttpError, ignoring } from '../gateway/http-error.ts';
-import type { RequestLimits } from '../gateway/request-limits.ts';
-import type { Grant } from '../gateway/tokens.ts';
+import type { FileSystem } from '../files/file-system.ts';
+import { HttpError, ignoring } from '../http-error.ts';
+import type { RequestLimits } from '../access/request-limits.ts';
+import type { Grant } from '../access/tokens.ts';
 import type { Locks } from './locks.ts';
 import { parseXml } from './xml.ts';
 

@@ -3,8 +3,8 @@
  * gateway: other gateways do not know them, and a restart ends them.
  */
 import { posix } from 'node:path';
-import { HttpError } from '../gateway/http-error.ts';
-import { encodePath, isWithin } from '../gateway/paths.ts';
+import { HttpError } from '../http-error.ts';
+import { encodePath, isWithin } from '../files/paths.ts';
 import { element, textNode } from './xml.ts';
 
 const MAX_LOCKS_PER_CLIENT = 1_000;

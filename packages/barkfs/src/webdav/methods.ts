@@ -1,8 +1,8 @@
 /** The methods of WebDAV (RFC 4918 §9), and the permissions that they need. */
 import { randomUUID } from 'node:crypto';
-import { HttpError, ignoring } from '../gateway/http-error.ts';
-import { isWithin } from '../gateway/paths.ts';
-import { authorize, type Permission } from '../gateway/tokens.ts';
+import { HttpError, ignoring } from '../http-error.ts';
+import { isWithin } from '../files/paths.ts';
+import { authorize, type Permission } from '../access/tokens.ts';
 import { checkConditions, holdsLock } from './conditions.ts';
 import { copyOrMove } from './copy-and-move.ts';
 import { download } from './download.ts';

@@ -2,9 +2,9 @@
 import { STATUS_CODES } from 'node:http';
 import type { Element } from '@xmldom/xmldom';
 import { MAX_ATTRIBUTES_LENGTH, type Attributes } from 'barksim/barkfs';
-import type { Entry } from '../gateway/file-system.ts';
-import { HttpError } from '../gateway/http-error.ts';
-import { encodePath } from '../gateway/paths.ts';
+import type { Entry } from '../files/file-system.ts';
+import { HttpError } from '../http-error.ts';
+import { encodePath } from '../files/paths.ts';
 import {
   attributeNameOf,
   checksumsOf,

@@ -1,7 +1,7 @@
 /** PUT (RFC 4918 §9.7). The upload goes to a temporary file, which then replaces the old one in one step. */
 import type { Attributes } from 'barksim/barkfs';
-import { HttpError } from '../gateway/http-error.ts';
-import { DEFAULT_MAX_FILE_BYTES } from '../gateway/tokens.ts';
+import { HttpError } from '../http-error.ts';
+import { DEFAULT_MAX_FILE_BYTES } from '../access/tokens.ts';
 import { hashBody, MODIFIED, parseSeconds, storedPropertiesOf } from './attributes.ts';
 import { checkConditions } from './conditions.ts';
 import { refuseExisting } from './copy-and-move.ts';

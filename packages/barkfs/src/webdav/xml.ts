@@ -7,7 +7,7 @@ import {
   type Element,
   type Node,
 } from '@xmldom/xmldom';
-import { HttpError } from '../gateway/http-error.ts';
+import { HttpError } from '../http-error.ts';
 
 export function parseXml(text: string): Element {
   try {

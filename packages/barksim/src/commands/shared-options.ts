@@ -4,7 +4,7 @@ import { SEED_LIMIT_MILLIS, type SeedOptions } from '@barksim/fuzzer';
 import { LAST_EVENTS_KEPT, type Scenario } from '@barksim/sim-core';
 import { findBug } from '../catalog.ts';
 import { asInteger, asMicros, asMillis, asPath, expected } from '../input/option-values.ts';
-import { DEFAULT_OUT_DIRECTORY } from '../output/out-directory.ts';
+import { DEFAULT_OUT_DIRECTORY } from '../config/project.ts';
 import { UsageError } from '../usage-error.ts';
 
 export const FILE_ARGUMENT = { file: { type: 'string', demandOption: true, describe: 'A failure file' } } as const;

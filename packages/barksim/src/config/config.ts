@@ -1,5 +1,5 @@
 /** The config file of a project: `barksim.config.ts`. */
-import { checkOptions, type Fields } from '../input/option-values.ts';
+import { checkOptions, type Fields } from './check-options.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** The content of `barksim.config.ts`. */

@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { checkConfig } from './config.ts';
-import { DEFAULT_OUT_DIRECTORY } from '../output/out-directory.ts';
 import { importUserModule } from './import-user-module.ts';
 
 export interface Project {
@@ -17,6 +16,9 @@ const CONFIG_FILES = ['barksim.config.ts', 'barksim.config.js', 'barksim.config.
 
 const DEFAULT_SCENARIOS = '{*,{sim,src,test,tests}/**/*}.sim.{ts,mts,js,mjs,cjs}';
 const DEFAULT_FAILURES = 'sim/failures';
+
+/** The directory for failure files outside of a project, and for those of built-in scenarios. */
+export const DEFAULT_OUT_DIRECTORY = 'barksim-failures';
 
 /**
  * Returns the project of the nearest config file, in `start` or a directory above. Without a config file, the nearest

@@ -1,7 +1,6 @@
 /** Parses and checks the values of options and environment variables. The parsers are `coerce` functions of yargs. */
-import { inspect } from 'node:util';
 import type { SeedSequence, Shard } from '@barksim/fuzzer';
-import { checkOptionNames, parseMicros, type Micros } from '@barksim/sim-core';
+import { parseMicros, type Micros } from '@barksim/sim-core';
 import { UsageError } from '../usage-error.ts';
 
 /** The message describes the valid values. */
@@ -67,23 +66,4 @@ export function asShard(typed: string): Shard {
   if (number < 1 || number > count || count > MAX_SHARDS)
     expected('the number of the shard and of all shards, such as 1/4');
   return { number, count };
-}
-
-/** The valid values of each field of an object that the user writes. */
-export type Fields<Checked> = Readonly<
-  Record<keyof Checked, { readonly expected: string; readonly isValid: (value: unknown) => boolean }>
->;
-
-/** Throws UsageError if an option is unknown or invalid. `owner` is, for example, "the test". */
-export function checkOptions(given: unknown, fields: Fields<Record<string, unknown>>, owner: string): void {
-  try {
-    checkOptionNames(given, fields, owner);
-  } catch (error) {
-    throw new UsageError((error as Error).message);
-  }
-  for (const [name, value] of Object.entries(given as object)) {
-    const field = fields[name]!;
-    if (value !== undefined && !field.isValid(value))
-      throw new UsageError(`invalid option '${name}' of ${owner}: expected ${field.expected}, not ${inspect(value)}`);
-  }
 }

@@ -8,8 +8,6 @@ import type { Failure } from '@barksim/sim-core';
 import { UsageError } from '../usage-error.ts';
 import { printError, type Terminal } from './terminal.ts';
 
-export const DEFAULT_OUT_DIRECTORY = 'barksim-failures';
-
 /** A campaign writes many files, and one warning is enough. */
 const warnedTerminals = new WeakSet<Terminal>();
 

@@ -3,8 +3,9 @@ import { inspect } from 'node:util';
 import { firstSeeds, type SeedOptions, type SeedSequence } from '@barksim/fuzzer';
 import { NO_FAULTS, type Scenario } from '@barksim/sim-core';
 import { findBug } from '../catalog.ts';
+import { checkOptions, type Fields } from '../config/check-options.ts';
 import { isScenario } from '../config/scenario-files.ts';
-import { asMillis, asSeeds, checkOptions, parseValue, type Fields } from '../input/option-values.ts';
+import { asMillis, asSeeds, parseValue } from '../input/option-values.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** Options of `simTest` and `assertHolds`. */

@@ -6,20 +6,7 @@
 import { addToGroup } from '../history/group-by.ts';
 import { byInvocation, byReturn, isPending, type Operation } from '../history/operation.ts';
 import { count, describeWithoutKey } from '../history/describe-operation.ts';
-
-/** The values that operations produce and require. Values are compared as keys of a Map. */
-export interface ValueFlow {
-  /** Values that the operation may add to the object. Undefined if it may create any value. */
-  produces(operation: Operation): readonly unknown[] | undefined;
-  /** Values that the object must have contained for the operation's result, except for initial ones. */
-  requires(operation: Operation): readonly unknown[];
-  /** Whether an operation removes the values that it requires. */
-  readonly removes: boolean;
-  /** The values in the object, if the result has all of them. */
-  shows?(operation: Operation): ReadonlySet<unknown> | undefined;
-  /** Values that the operation may remove, if `shows` is defined. */
-  mayRemove?(operation: Operation): readonly unknown[];
-}
+import type { ValueFlow } from '../models/specification.ts';
 
 /** A violation that a few operations prove on their own. */
 export interface Contradiction {

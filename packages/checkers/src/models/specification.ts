@@ -1,5 +1,4 @@
 import type { Operation } from '../history/operation.ts';
-import type { ValueFlow } from '../linearizability/value-flow.ts';
 
 /** Returned by `apply` if the operation cannot have its result in the given state. */
 export const IMPOSSIBLE: unique symbol = Symbol('impossible');
@@ -44,4 +43,18 @@ export interface Specification<State = any> {
   /** Throws MalformedHistory if the operation is malformed. */
   validate?(operation: Operation): void;
   describeState?(state: State): string;
+}
+
+/** The values that operations produce and require. Values are compared as keys of a Map. */
+export interface ValueFlow {
+  /** Values that the operation may add to the object. Undefined if it may create any value. */
+  produces(operation: Operation): readonly unknown[] | undefined;
+  /** Values that the object must have contained for the operation's result, except for initial ones. */
+  requires(operation: Operation): readonly unknown[];
+  /** Whether an operation removes the values that it requires. */
+  readonly removes: boolean;
+  /** The values in the object, if the result has all of them. */
+  shows?(operation: Operation): ReadonlySet<unknown> | undefined;
+  /** Values that the operation may remove, if `shows` is defined. */
+  mayRemove?(operation: Operation): readonly unknown[];
 }

@@ -1,7 +1,7 @@
 /** The label of a disk: the file `label.json`, which says whose data the directory has, and in which format. */
 import fs from 'node:fs';
 import path from 'node:path';
-import type { NodeOptions } from '../node-options.ts';
+import type { Cluster } from '../cluster-file.ts';
 import { SetupError } from '../setup-error.ts';
 import { lockDirectory } from './directory-lock.ts';
 import { makeDirectory, replaceFile } from './system-calls.ts';
@@ -10,13 +10,20 @@ import { makeDirectory, replaceFile } from './system-calls.ts';
 const FORMAT_VERSION = 1;
 const LABEL_FILE = 'label.json';
 
-type Owner = Pick<NodeOptions, 'cluster' | 'name' | 'directory' | 'layout'>;
+/** The node that a disk belongs to. */
+interface DiskOwner {
+  readonly cluster: Pick<Cluster, 'id'>;
+  readonly name: string;
+  readonly directory: string;
+  /** Settings that the stored data depends on. */
+  readonly layout?: Readonly<Record<string, string | number>>;
+}
 
 /**
  * Locks the directory of a node, and labels it if it has no data. Returns a function that unlocks it. Throws SetupError,
  * and changes nothing, if the label does not fit.
  */
-export async function claimDisk(owner: Owner): Promise<() => void> {
+export async function claimDisk(owner: DiskOwner): Promise<() => void> {
   const { directory } = owner;
   checkLabel(owner);
   makeDirectory(directory);
@@ -31,12 +38,12 @@ export async function claimDisk(owner: Owner): Promise<() => void> {
   }
 }
 
-function labelOf({ cluster, name, layout }: Owner): Record<string, unknown> {
+function labelOf({ cluster, name, layout }: DiskOwner): Record<string, unknown> {
   return { format: FORMAT_VERSION, cluster: cluster.id ?? null, node: name, layout: layout ?? {} };
 }
 
 /** Returns false if the disk has neither a label nor data. */
-function checkLabel(owner: Owner): boolean {
+function checkLabel(owner: DiskOwner): boolean {
   const { cluster, name, directory, layout = {} } = owner;
   const refuse = (reason: string): never => {
     throw new SetupError(`cannot use the disk ${directory}: ${reason}. Nothing was changed`);

@@ -2,7 +2,7 @@
 import type { OperationId } from 'barksim';
 import type { ClientOperation, GatewayInput } from 'barksim/barkfs';
 import { startNode, type NodeOptions, type RealNode } from 'barksim/host';
-import { HttpError } from './http-error.ts';
+import { HttpError } from '../http-error.ts';
 
 /** Rejects with an HttpError. */
 export type RunOperation = <Result = unknown>(operation: ClientOperation) => Promise<Result>;

@@ -1,12 +1,12 @@
 /** Finds the first return in a history that cannot be right. */
-import { isPending, type Operation } from '../history/operation.ts';
-import type { Specification } from '../models/specification.ts';
-import { checkRegisters } from '../registers/check-registers.ts';
+import { isPending, type Operation } from './history/operation.ts';
+import type { Specification } from './models/specification.ts';
+import { checkRegisters } from './registers/check-registers.ts';
 import {
   checkLinearizability,
   type LinearizabilityOptions,
   type LinearizabilityVerdict,
-} from './check-linearizability.ts';
+} from './linearizability/check-linearizability.ts';
 
 const REGISTERS = ['register', 'cas-register', 'key-value'];
 

@@ -1,7 +1,12 @@
 import { ScriptedNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
-import type { KeyValueClientOptions, KeyValueClientState, KeyValueClientTimer, RaftMessage } from '../../src/index.ts';
-import { keyValueClient, PLAIN_CLIENT } from '../../src/index.ts';
+import type {
+  KeyValueClientOptions,
+  KeyValueClientState,
+  KeyValueClientTimer,
+  RaftMessage,
+} from '../../../src/index.ts';
+import { keyValueClient, PLAIN_CLIENT } from '../../../src/index.ts';
 
 const OPTIONS: KeyValueClientOptions = {
   serverCount: 5,

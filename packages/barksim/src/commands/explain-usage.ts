@@ -1,6 +1,6 @@
 /** Rewrites an error of the argument parser, so that it says what was expected. */
 import { didYouMean } from '@barksim/sim-core';
-import { nameOfCommand, type ListedCommand } from '../commands/command.ts';
+import { nameOfCommand, type ListedCommand } from './command.ts';
 import { unknownName, UsageError } from '../usage-error.ts';
 
 /** Words that users may take for commands. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { KeyValueCommand } from '../../src/index.ts';
-import { keyValueMachine } from '../../src/index.ts';
+import type { KeyValueCommand } from '../../../src/index.ts';
+import { keyValueMachine } from '../../../src/index.ts';
 
 const id = { session: 1, sequence: 1 };
 

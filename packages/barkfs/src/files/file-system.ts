@@ -5,10 +5,10 @@ import type { BarkfsOptions, ChangeCondition, ListResult, ReadResult, StatResult
 import { payloadBytes } from 'barksim/nodes';
 import { inParallel, mapInParallel } from '../in-parallel.ts';
 import { ByteWindow } from './byte-window.ts';
-import { HttpError, ignoring } from './http-error.ts';
+import { HttpError, ignoring } from '../http-error.ts';
 import type { RunOperation } from './operations.ts';
 import { isReserved, OWN_DIRECTORY } from './paths.ts';
-import { Turns } from './turns.ts';
+import { Turns } from '../turns.ts';
 
 const MAX_PIECE_BYTES = 2 ** 20;
 const PARALLEL_PIECES = 4;

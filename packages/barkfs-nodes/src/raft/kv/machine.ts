@@ -1,6 +1,6 @@
 /** The key-value store as a service on Raft. It is only a state machine. */
-import type { RaftService } from '../raft/service.ts';
-import type { StateMachine } from '../raft/state-machine.ts';
+import type { RaftService } from '../service.ts';
+import type { StateMachine } from '../state-machine.ts';
 import type { KeyValueCommand, KeyValueResult } from './operation.ts';
 
 /** Values by key. Null if the key was never written. */

@@ -13,8 +13,8 @@
  */
 import type { Micros, NodeId, OperationId, TimerId } from '@barksim/authoring';
 import type { Host, NodeProgram } from '@barksim/authoring/nodes';
-import type { ClientReply, NotLeader, RaftMessage, SessionExpired } from '../raft/messages.ts';
-import { NOBODY, RAFT_MESSAGE_TYPES } from '../raft/messages.ts';
+import type { ClientReply, NotLeader, RaftMessage, SessionExpired } from '../messages.ts';
+import { NOBODY, RAFT_MESSAGE_TYPES } from '../messages.ts';
 import type { KeyValueClientOptions } from './client-options.ts';
 import type { KeyValueCommand, KeyValueResult } from './operation.ts';
 

@@ -1,7 +1,7 @@
 /** Limits the requests of each token: their rate, with bursts of one second, and how many are in progress. */
-import { HttpError } from './http-error.ts';
+import { HttpError } from '../http-error.ts';
 import { DEFAULT_REQUESTS_PER_SECOND, type Grant } from './tokens.ts';
-import { Turns } from './turns.ts';
+import { Turns } from '../turns.ts';
 
 /** Bounds the memory, because each transfer holds a few pieces. */
 export const MAX_REQUESTS_IN_PROGRESS = 64;

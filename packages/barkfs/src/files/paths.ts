@@ -1,5 +1,5 @@
 /** Paths of files, and their form in URLs. */
-import { HttpError } from './http-error.ts';
+import { HttpError } from '../http-error.ts';
 
 /** In URLs, the status page. In the file system, uploads in progress. */
 export const OWN_DIRECTORY = '/.barkfs';

@@ -3,8 +3,8 @@ import { hash, randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { replaceFile, SetupError } from 'barksim/host';
-import { HttpError } from './http-error.ts';
-import { isReserved, isWithin } from './paths.ts';
+import { HttpError } from '../http-error.ts';
+import { isReserved, isWithin } from '../files/paths.ts';
 
 export const PERMISSIONS = ['read', 'write', 'status', 'operate'] as const;
 export type Permission = (typeof PERMISSIONS)[number];
