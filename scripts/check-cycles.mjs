@@ -11,7 +11,7 @@ import path from 'node:path';
 /** @typedef {Map<string, Map<string, string[]>>} Graph For each part: the parts that it imports, and the imports. */
 
 /** The formatter starts every static import on a line of its own. Examples in comments start with a star. */
-const RELATIVE_IMPORT = /^(?:(?:import|export)\b[^'"\n]*|\} from )'(\.[^']*)';$|\bimport\('(\.[^']*)'\)/gm;
+const RELATIVE_IMPORT = /^(?:(?:import|export)\b[^'"\n]*|\} from )'(\.[^']*)';|\bimport\('(\.[^']*)'\)/gm;
 const SHOWN_IMPORTS = 3;
 
 /**

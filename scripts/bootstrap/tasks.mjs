@@ -67,12 +67,13 @@ async function test(args, variables) {
   return status === 0 && results.failures.length > 0 ? 1 : status;
 }
 
-/** Reports formatting and lint errors together. */
+/** Reports formatting errors, lint errors and import cycles together. */
 async function lint() {
   const formatted = await tool('oxfmt --check');
   const linted = await tool('oxlint --type-aware --deny-warnings');
+  const acyclic = await tool('node scripts/check-cycles.mjs');
   if (formatted !== 0) console.error('Run `npm run format` to format these files.');
-  return formatted || linted;
+  return formatted || linted || acyclic;
 }
 
 async function typecheck() {

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
 const OXLINT = path.join(WORKSPACE_ROOT, 'node_modules', 'oxlint', 'bin', 'oxlint');
+const CHECK_CYCLES = path.join(WORKSPACE_ROOT, 'scripts', 'check-cycles.mjs');
 
 /** @type {string} */
 let root;
@@ -121,4 +122,43 @@ it('the linter forbids promises that are not awaited', () => {
 
 it('the linter allows real time in the command line', () => {
   expect(violations.get(CLOCK)).toBeUndefined();
+});
+
+describe('the check for cycles', () => {
+  /**
+   * Checks a package in which `upper/` imports `lower/`.
+   *
+   * @param {string} name of the package
+   * @param {string} code of a file in `lower/`
+   */
+  function check(name, code) {
+    write(`cycles/${name}/src/upper/a.ts`, "import { b } from '../lower/b.ts';\n");
+    write(`cycles/${name}/src/lower/b.ts`, `${code}\n`);
+    write(`cycles/${name}/src/lower/c.ts`, "import { b } from './b.ts';\n");
+    write(`cycles/${name}/src/index.ts`, "export * from './upper/a.ts';\n");
+    return spawnSync(process.execPath, [CHECK_CYCLES, `cycles/${name}`], { cwd: root, encoding: 'utf8' });
+  }
+
+  it.each([
+    ['an import', "import { a } from '../upper/a.ts';"],
+    ['an import of types', "import type { A } from '../upper/a.ts';"],
+    ['an import of several lines', "import {\n  a,\n  type A,\n} from '../upper/a.ts';"],
+    ['an import without names', "import '../upper/a.ts';"],
+    ['an import with a comment', "import { a } from '../upper/a.ts'; // why"],
+    ['a dynamic import', "const { a } = await import('../upper/a.ts');"],
+    ['an export', "export * from '../upper/a.ts';"],
+    ['a file directly in src', "import { a } from '../index.ts';"],
+  ])('refuses a cycle through %s', (name, code) => {
+    const { status, stderr } = check(name, code);
+    expect(stderr).toMatch(/has an import cycle between .*lower\/, upper\//);
+    expect(stderr).toContain(`${path.join('lower', 'b.ts')} imports `);
+    expect(status).toBe(1);
+  });
+
+  it.each([
+    ['a cycle inside one folder', "import { c } from './c.ts';"],
+    ['an example in a comment', "/**\n * import { a } from '../upper/a.ts';\n */"],
+  ])('allows %s', (name, code) => {
+    expect(check(name, code)).toMatchObject({ status: 0, stderr: '' });
+  });
 });
