@@ -21,7 +21,7 @@ const SCALE = 1.5;
  * @property {string} name the start of its file names
  * @property {string} scenario
  * @property {(directory: string) => void} writeProject
- * @property {RegExp} selected the row of the fault that the text beside the picture names
+ * @property {RegExp} [selected] the row that the text beside the picture names, if the page does not open with it
  * @property {{ width: number, height: number }} viewport
  */
 
@@ -31,7 +31,6 @@ const PICTURES = [
     name: 'lost-note',
     scenario: 'notes',
     writeProject: writeFrontPageFiles,
-    selected: /Fault: notes loses power/,
     viewport: { width: 1_200, height: 860 },
   },
   {
@@ -97,7 +96,7 @@ try {
     for (const colorScheme of ['light', 'dark']) {
       const page = await browser.newPage({ viewport, deviceScaleFactor: SCALE, colorScheme });
       await page.goto(url);
-      await page.getByRole('row', { name: selected }).click();
+      if (selected !== undefined) await page.getByRole('row', { name: selected }).click();
       await page.mouse.move(0, 0);
       // The lists scroll to the selected event in later frames.
       await page.waitForTimeout(1_000);
