@@ -1,4 +1,4 @@
-/** The option `liveness`. `sim-core/src/liveness/liveness.ts` describes the phase. */
+/** The option `liveness`. `sim-core/src/properties/liveness.ts` describes the phase. */
 import {
   callOptions,
   checkArguments,

@@ -2,7 +2,7 @@ import { NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { verdictOf } from '../src/campaign/campaign-result.ts';
 import { runCampaign } from '../src/campaign/run-campaign.ts';
-import { withCampaignGaps } from '../src/rules/campaign-gaps.ts';
+import { withCampaignGaps } from '../src/campaign/campaign-gaps.ts';
 import { firstSeeds } from '../src/seeds/seed-sequence.ts';
 import { tokenRing } from './support/token-ring.mjs';
 

@@ -1,15 +1,15 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { toPlainJson } from '@barksim/sim-core';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { keyOfFailure } from '../src/campaign/campaign-result.ts';
 import { mergeShards } from '../src/campaign/merge-shards.ts';
 import { runCampaign } from '../src/campaign/run-campaign.ts';
 import { identifyCampaign, readShardFiles, writeShardFile } from '../src/campaign/shard-file.ts';
 import { writeFailureFile } from '../src/failure/failure-file.ts';
+import type { SeedOptions } from '../src/seed-options.ts';
 import { firstSeeds, seedsAt, seedsOfShard, type SeedSequence } from '../src/seeds/seed-sequence.ts';
-import type { SeedOptions } from '../src/seeds/run-batch.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
 const PLANTED: SeedOptions = { bug: 'D1' };

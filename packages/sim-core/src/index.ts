@@ -1,7 +1,17 @@
 /** The main entry: writing scenarios, running them, and going through their runs. `internal.ts` adds the engine. */
+
 export * from './time.ts';
 export type * from './node-contract.ts';
+export type * from './ids.ts';
+export type * from './disk/disk.ts';
+export type * from './runtime-probe.ts';
 export * from './node-kind.ts';
+export type { Realm } from './guards/realm.ts';
+export type * from './engine/world-spec.ts';
+export type { DiskOptions } from './disk/sim-disk.ts';
+export type { DurableView } from './disk/durable-image.ts';
+export type { ShortOvertime } from './engine/overtime.ts';
+export type * from './trace/trace-line.ts';
 export { IDLE_LIMITS } from './faults/kinds/idle-drop.ts';
 export { LATEST_START_MILLIS } from './faults/kinds/start-date.ts';
 export * from './wrap-host.ts';
@@ -12,14 +22,14 @@ export type * from './narrator.ts';
 export type * from './trace/call-records.ts';
 export { NO_EXCEPTION, runSeed } from './run-seed.ts';
 export { NO_RUNAWAY } from './engine/runaway.ts';
-export { callFromEventLoop } from './engine/event-loop.ts';
+export { callFromEventLoop } from './guards/event-loop.ts';
 export { listenToHeartbeat, type Heartbeat } from './engine/heartbeat.ts';
-export { allowsOvertime, NO_FAULTS, usualEndMicros } from './engine/build-world.ts';
-export { ContractError, ScenarioError } from './engine/contract-error.ts';
-export { callOptions, checkArguments, listCallers, rememberCaller } from './engine/call-site.ts';
-export { checkMicros, checkPpm } from './engine/check-options.ts';
-export { didYouMean, similarNames } from './did-you-mean.ts';
-export { checkName, checkOptionNames, type OptionNames } from './option-names.ts';
+export { allowsOvertime, NO_FAULTS, usualEndMicros } from './build-world.ts';
+export { ContractError, ScenarioError } from './validation/contract-error.ts';
+export { callOptions, checkArguments, listCallers, rememberCaller } from './guards/call-site.ts';
+export { checkMicros, checkPpm } from './validation/check-options.ts';
+export { didYouMean, similarNames } from './validation/did-you-mean.ts';
+export { checkName, checkOptionNames, type OptionNames } from './validation/option-names.ts';
 export { DiskError, type DiskErrorCode, type DiskOperation } from './disk/disk-error.ts';
 export * from './network/network-options.ts';
 export { checkLinkOptions } from './network/check-link-options.ts';
@@ -32,26 +42,29 @@ export * from './properties/rules.ts';
 export {
   addCounts,
   NOTHING_TESTED,
-  type CodeCoverage,
   type Counts,
   type NodeActivity,
   type StepActivity,
   type Tested,
 } from './properties/tested.ts';
+export type { CodeCoverage } from './guards/realm.ts';
 export type { History, OperationRecord, Outcome } from './history/history.ts';
-export type { LivenessCore, LivenessDemand, LivenessPhase } from './liveness/liveness.ts';
-export type { NodeCycle, Starvation, UndeliveredMessages, UnfiredTimer } from './liveness/starvation.ts';
+export type { LivenessCore, LivenessDemand, LivenessPhase } from './properties/liveness.ts';
+export type { NodeCycle, Starvation, UndeliveredMessages, UnfiredTimer } from './starvation/starvation.ts';
 
 // Faults
-export { FAULT_DEFINITIONS, FAULT_KINDS, findFaultDefinition, type Fault, type FaultKind } from './faults/fault.ts';
-export type {
-  FaultDefinition,
-  FaultFamily,
-  FaultField,
-  FaultFrequency,
-  FieldType,
-  Target,
-} from './faults/fault-definition.ts';
+export {
+  BUILT_IN_FAULTS,
+  FAULT_DEFINITIONS,
+  FAULT_KINDS,
+  faultProblem,
+  findFaultDefinition,
+  targetsOf,
+  type Fault,
+  type FaultKind,
+} from './faults/fault.ts';
+export type { FaultDefinition, FaultFamily, FaultFrequency } from './faults/fault-definition.ts';
+export type { AnyFault, FaultField, FieldType, Target } from './fault-data.ts';
 export { hasFeature, shuffled, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
 export {
   canAffect,
@@ -61,12 +74,10 @@ export {
   type CallMedium,
   type Interference,
   CALL_RATE_WINDOW,
-} from './faults/calls.ts';
-export type { CallFault } from './faults/kinds/call-fault.ts';
-export { targetsOf } from './faults/check-fault.ts';
-export type { DamageLimit, FaultBudget } from './faults/fault-budget.ts';
-export type { ImpairmentLimit } from './faults/impairment-limit.ts';
-export { faultProblem } from './faults/fault-shape.ts';
+} from './calls.ts';
+export type { CallFault } from './engine/faults/call-interceptor.ts';
+export type { DamageLimit, FaultBudget } from './engine/faults/fault-budget.ts';
+export type { ImpairmentLimit } from './engine/faults/impairment-limit.ts';
 export { CRASH_POINTS, type CrashPoint } from './engine/crash-points.ts';
 
 // Interventions
@@ -79,12 +90,12 @@ export {
 
 // Determinism
 export { SeededStreams, type RandomStreams } from './random/seeded-streams.ts';
-export { Stream } from './random/stream.ts';
+export { Stream, type RandomStream } from './random/stream.ts';
 export { digest } from './fingerprint/digest.ts';
 export { deepFreeze } from './fingerprint/deep-freeze.ts';
 export { checkPlainData, containerOf, copyData } from './plain-data.ts';
 export { parseTaggedJson, toTaggedJson, type Tagged } from './tagged-json.ts';
-export { setTraps, trapModules } from './engine/traps.ts';
+export { setTraps, trapModules } from './guards/traps.ts';
 
 // Credentials
 export { isSecretColumn, maskText, maskVariable, STREAM_PIECES } from './trace/secrets.ts';

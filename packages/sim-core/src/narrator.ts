@@ -3,7 +3,7 @@
  *
  * Without a narrator, a story tells the notes of nodes, the operations of clients, and changes of the state.
  */
-import type { TraceLine } from './run.ts';
+import type { TraceLine } from './trace/trace-line.ts';
 
 /** Describes the nodes of one kind. Texts name nodes as in the trace. */
 export interface Narrator<State = any, Message = any> {

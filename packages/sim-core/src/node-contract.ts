@@ -10,28 +10,11 @@
  * 3. Time, randomness and I/O come from the host only.
  */
 import type { DiskError } from './disk/disk-error.ts';
-import type { Tape } from './engine/tapes.ts';
-import type { Call, Interference } from './faults/calls.ts';
+import type { Disk } from './disk/disk.ts';
+import type { NodeId, OperationId, TimerId, Typed } from './ids.ts';
 import type { NodeKind } from './node-kind.ts';
-import type { Payload } from './payload.ts';
-import type { RuleFinding } from './properties/findings.ts';
-import type { StepActivity } from './properties/tested.ts';
+import type { RandomStream } from './random/stream.ts';
 import type { Micros } from './time.ts';
-import type { ActivityTrace } from './trace/call-records.ts';
-
-/** Index of a node in the scenario's list of nodes. Traces and reports show names such as `n1` instead. */
-export type NodeId = number;
-
-/** Identifies a timer. Plain data, so a state may contain it. Never 0, so 0 can mean "no timer". */
-export type TimerId = number;
-
-/** Identifies an operation in the history. Never 0. */
-export type OperationId = number;
-
-/** A message or a timer. */
-export interface Typed {
-  readonly type: string;
-}
 
 /** A program on the node contract: three handlers that do everything through their host. */
 export interface NodeProgram<State, Message extends Typed, Timer extends Typed, Options> {
@@ -113,114 +96,6 @@ export interface NodeClock {
   monotonic(): Micros;
 }
 
-/** Random numbers that follow from the seed. */
-export interface RandomStream {
-  /** Returns a uniform 32-bit integer, from -2^31 to 2^31 - 1. */
-  next(): number;
-  /** Returns a uniform integer from `low` to `high`, both included. `high - low` is at most 2^53 - 1. */
-  int(low: number, high: number): number;
-  /** Returns true with a probability of `ppm` parts per million. */
-  chance(ppm: number): boolean;
-  /** Returns a uniformly chosen item. Throws RangeError if the array is empty. */
-  pick<T>(items: readonly T[]): T;
-}
-
-/**
- * The disk of a node, with logs, cells and files. Durable data survives a crash.
- *
- * Reads and writes may throw a `DiskError`. A failed write changes nothing. If a handler does not catch the error, the
- * program stops and restarts later.
- *
- * A write is durable once a sync that started after it has ended. A healthy disk makes writes durable in order. A fault
- * may reorder or tear the writes that a power loss interrupts.
- */
-export interface Disk {
-  /** Returns the log of that name. An unknown log is empty. Do not store the returned object in the state. */
-  log<Record = unknown>(name: string): Log<Record>;
-  /** Returns the cell of that name. */
-  cell<Value = unknown>(name: string): Cell<Value>;
-  /** Names of the cells that have a value, in order of creation. */
-  cellNames(): readonly string[];
-  /** Returns the file of that name. The first write or truncation creates it. */
-  file(name: string): File;
-  /** Names of the existing files, in order of creation. */
-  fileNames(): readonly string[];
-  /** Returns the free space. A simulated disk has `Number.MAX_SAFE_INTEGER` bytes, unless a fault limits it. */
-  freeBytes(): number;
-  /** Starts to make all earlier writes durable. Does nothing if there are none. */
-  sync(): void;
-  /** Orders writes without waiting: later ones can only become durable if all earlier ones do. */
-  barrier(): void;
-}
-
-/**
- * A list of records that grows at the end. Indexes start at 1 and do not change when the log is compacted. Each record
- * has a checksum, so reading a damaged record throws a `DiskError`.
- */
-export interface Log<Record> {
-  /** Index of the oldest record, or `lastIndex + 1` if the log is empty. */
-  readonly firstIndex: number;
-  /** Index of the newest record, or `firstIndex - 1` if the log is empty. */
-  readonly lastIndex: number;
-  /**
-   * Returns a record. Throws RangeError outside `firstIndex..lastIndex`, and DiskError if the record is unreadable:
-   *
-   * - `ETORN`: the record was never written completely. At the end of the log, it was never durable. Before intact
-   *   records, a sync may have reported it as durable by mistake.
-   * - `ECORRUPT`: the record was complete, and was damaged later.
-   *
-   * To repair the log, truncate it and append the records again.
-   */
-  get(index: number): Record;
-  /** Adds a record and returns its index. */
-  append(record: Record): number;
-  /**
-   * Writes an existing record again. Use this after a restart, if a sync may have failed before: a record can then be
-   * readable from the cache without being on disk. Throws what `get` throws.
-   */
-  rewrite(index: number): void;
-  /** Removes the record at `index` and all later ones. Throws RangeError if `index` is below `firstIndex`. */
-  truncateFrom(index: number): void;
-  /** Removes all records below `index`. If `index` is past the end, the log is empty and continues at `index`. */
-  compactTo(index: number): void;
-}
-
-/**
- * A single value. Writes are atomic: after a crash, the cell has either the old or the new value. After bit rot, `read`
- * throws `ECORRUPT`. A misdirected read or write can still give it another valid value.
- */
-export interface Cell<Value> {
-  read(): Value | undefined;
-  write(value: Value): void;
-  /** Removes the value, so that `read` returns undefined. Needs a sync to be durable, like a write. */
-  remove(): void;
-}
-
-/**
- * A file of bytes, without checksums. `read` and `write` copy the bytes. Handlers may use typed arrays, but states and
- * messages must not contain them: use a `Payload`.
- */
-export interface File {
-  /** Length in bytes, or 0 if the file does not exist. */
-  readonly length: number;
-  /** Returns up to `length` bytes from `offset`, fewer at the end of the file. */
-  read(offset: number, length: number): Uint8Array;
-  /** Like `read`, for messages, records and states. */
-  readPayload(offset: number, length: number): Payload;
-  /**
-   * Loads a range into the page cache, and then calls `onTimer` with `timer`. Reads in that handler do not wait for the
-   * disk, and show all writes up to then. Other reads may block the program until the disk replies. Errors only show
-   * when the program reads. A crash cancels the timer.
-   */
-  prefetch<Timer extends Typed>(offset: number, length: number, timer: Timer): void;
-  /** Overwrites bytes from `offset`. Fills a gap after the old end with zeros. */
-  write(offset: number, bytes: Uint8Array): void;
-  /** Shortens the file, or extends it with zeros. */
-  truncate(length: number): void;
-  /** Removes the file. Needs a sync to be durable, like a write. */
-  remove(): void;
-}
-
 /** Assertions, coverage and notes of a program. A production host can turn them into assertions, metrics and logs. */
 export interface Probe {
   /** Reports a violation of the property `name` if the condition is false. */
@@ -232,62 +107,6 @@ export interface Probe {
    * details.
    */
   note(text: string | (() => string), isDetail?: boolean): void;
-}
-
-/** The probe that the simulator gives to programs. Those that run other code also count what it does. */
-export interface RuntimeProbe extends Probe {
-  /** Says that the program contains this check. A campaign in which it never runs is not a pass. */
-  declareCheck(name: string): void;
-  /** Reports a finding of a built-in rule about this node. The run goes on. */
-  report(finding: RuleFinding): void;
-  /** Makes the run inconclusive. */
-  giveUp(property: string, reason: string): void;
-  /** Adds to the counts of a step of the workload. */
-  countStep(name: string, activity: StepActivity): void;
-  /** Counts a request to a node, or to a host that does not exist. Call the result with its outcome. */
-  countRequest(target: NodeId | string): (outcome: string) => void;
-  /** Reports a call that the program is about to make. Returns what a fault does to it, if anything. */
-  beginCall(call: Call): Interference | undefined;
-  /**
-   * Only set while barksim learns the timeouts of the program. Reports a timer, and the place in the code that sets it. Call
-   * the result if the timer turns out to be a timeout.
-   */
-  watchTimer?(site: string, delay: Micros): () => void;
-  /** Only set at the same time. Reports a response of the program to a route such as `GET /orders/*`. */
-  watchAnswer?(route: string, isError: boolean): void;
-  /** Returns where the program records its calls and its output, or undefined if nobody reads them. */
-  activityTrace(): ActivityTrace | undefined;
-  /** Counts that the process has done something that others can see. */
-  countAction(): void;
-  /** Counts slow work, such as loading a module, as the number of events that would take as long. */
-  countWork(events: number): void;
-  /** Says that the current event keeps the node busy for this long on its clock. Its other events wait, as in a pause. */
-  stall(delay: Micros): void;
-  /** Returns what the name service knows about a node. Deploys change it. */
-  lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
-  /** Returns true until a fault starts, or a program fails. */
-  isUndisturbed(): boolean;
-  /** Returns false while a fault keeps other nodes from connecting to this one. */
-  acceptsConnections(): boolean;
-  /** Returns what faults do to the database of this node now. */
-  databaseLoad(): DatabaseLoad;
-  /**
-   * Returns the tape of this node. `create` runs in its first life. It gets the tape of the plan, if there is one, and an
-   * object that is the same for all tapes of the run.
-   */
-  openTape<T extends Tape>(create: (recorded: string | undefined, run: object) => T): T;
-  /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
-  maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
-  /** Masks the value of a secret column in all reports, from now on. */
-  noteSecret(value: string): void;
-  /** Finds credentials by their place in what the node sends or prints, and masks them in all reports. */
-  searchForSecrets(text: string): void;
-}
-
-/** The effect of the faults `slow-commits` and `too-many-connections`. */
-export interface DatabaseLoad {
-  readonly extraCommitMicros: Micros;
-  readonly isFull: boolean;
 }
 
 /** Records the operations of a client. */

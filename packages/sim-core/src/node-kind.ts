@@ -5,8 +5,9 @@
  * A kind says what it can do and what it needs. Tools ask for that, and never which kind it is.
  */
 import type { DiskSave } from './disk/disk-save.ts';
-import type { Host, NodeId, Typed } from './node-contract.ts';
-import type { CodeCoverage } from './properties/tested.ts';
+import type { Realm } from './guards/realm.ts';
+import type { NodeId, Typed } from './ids.ts';
+import type { Host } from './node-contract.ts';
 import type { Micros } from './time.ts';
 import type { Holding } from './trace/call-records.ts';
 
@@ -178,24 +179,4 @@ export interface NamedFile {
 export interface EntryChange {
   readonly from: string | null;
   readonly to: string | null;
-}
-
-/** Replaces the clocks, timers and randomness of the platform by those of the node whose code is running. */
-export interface Realm {
-  /** Throws an error if programs cannot run here. */
-  checkCaller?(): void;
-  install(): void;
-  /** Restores the platform. */
-  remove(): void;
-  /** Throws an error if the events since its last call cannot be trusted. Runs after the last `remove`. */
-  checkRun?(): void;
-  /** Cleans up after a run whose execution was terminated. `remove` follows. */
-  endTerminatedRun?(): void;
-  /** Starts to watch programs for behavior that does not follow from the seed. Slows runs down. */
-  startDiagnosis?(): void;
-  /** Returns this behavior: a sentence for each place in the code. */
-  endDiagnosis?(): readonly string[];
-  /** Starts to count the code that programs execute. Runs before `install`, and does not change the run. */
-  startCodeCoverage?(): void;
-  endCodeCoverage?(): CodeCoverage;
 }

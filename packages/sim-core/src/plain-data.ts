@@ -3,7 +3,7 @@
  * these. The engine copies, hashes, stores and shows only plain data. It refuses everything else, with the path to it.
  */
 import { isDraft } from 'immer';
-import { ContractError } from './engine/contract-error.ts';
+import { ContractError } from './validation/contract-error.ts';
 
 export type Container = 'array' | 'object' | 'map' | 'set';
 

@@ -1,26 +1,19 @@
 /** Options and report of a run, and the lines of its trace. `runSeed` in `run-seed.ts` executes the run. */
-import type { AffectedCall } from './faults/calls.ts';
+import type { AffectedCall } from './calls.ts';
+import type { ShortOvertime } from './engine/overtime.ts';
 import type { Fault } from './faults/fault.ts';
-import type { Starvation } from './liveness/starvation.ts';
+import type { CodeCoverage } from './guards/realm.ts';
+import type { Starvation } from './starvation/starvation.ts';
 import type { ProcessStatus } from './node-kind.ts';
 import type { Remark } from './properties/findings.ts';
-import type { CodeCoverage, Tested } from './properties/tested.ts';
+import type { ReportedViolation } from './properties/observer.ts';
+import type { Tested } from './properties/tested.ts';
 import type { Plan } from './scenario.ts';
 import type { Micros } from './time.ts';
+import type { TraceLine } from './trace/trace-line.ts';
 
 /** The result of a run. `inconclusive`: there was no violation, but a check gave up or was skipped. */
 export type Verdict = 'pass' | 'violation' | 'inconclusive';
-
-/**
- * Spares most of the overtime when a failure runs again. A check that never holds is reported at its first miss, and
- * the wait for that verdict may have many times as many events. A run that has no such miss is not affected.
- */
-export interface ShortOvertime {
-  /** The result of a complete run. If the same event misses the same check, it becomes the result of this run. */
-  readonly violation: ReportedViolation;
-  /** The run ends at the first check that is at least this many events after the miss. */
-  readonly laterEvents: number;
-}
 
 /** Options of a run. */
 export interface RunOptions {
@@ -55,46 +48,6 @@ export interface RunOptions {
   readonly lastEvents?: number;
   /** Counts the lines and error handlers that processes reach. The run stays the same. */
   readonly codeCoverage?: boolean;
-}
-
-/**
- * A line of the trace. The first line of an event is the event itself. The other lines show what happened during it.
- */
-export interface TraceLine {
-  /** Index of the event, from 1. The nodes boot in event 0. */
-  readonly i: number;
-  readonly atMicros: Micros;
-  /**
-   * Events: `message`, `timer`, `sync`, `release`, `restart`, `fault`, `heal`, `fault-step`, `deadline`, `liveness`.
-   *
-   * During events: `boot`, `send`, `drop`, `duplicate`, `replay`, `hold`, `damage`, `note`, `invoke`, `return`, `exit`,
-   * `sync-failed`, `crash-point`, `violation`.
-   */
-  readonly kind: string;
-  /** Name of the node that the line is about. */
-  readonly node?: string;
-  /** Name of the sender. */
-  readonly from?: string;
-  /** Name of the receiver. */
-  readonly to?: string;
-  /** Type of the message or timer, kind of the fault, name of the property or outcome of the operation. */
-  readonly type?: string;
-  /** The message, timer, fault, operation or text. */
-  readonly data?: unknown;
-}
-
-/** A violation with the names of the nodes instead of their ids. */
-export interface ReportedViolation {
-  readonly property: string;
-  /** Only for a built-in rule. Tells its findings apart, and is the same in all seeds. */
-  readonly title?: string;
-  readonly expected: string;
-  readonly seen: string;
-  readonly eventIndex: number;
-  readonly atMicros: Micros;
-  readonly nodes: readonly string[];
-  /** Index of the other event of a conflict. */
-  readonly evidence?: number;
 }
 
 /** The result of a run. */

@@ -6,16 +6,14 @@
  *
  * A failure file contains the plan. To change a run, edit the plan and replay it.
  */
-import type { Narrator } from './narrator.ts';
-import type { AnyProgram, NodeId, Typed } from './node-contract.ts';
-import type { NodeKind } from './node-kind.ts';
+import type { Reseed, WorldSpec } from './engine/world-spec.ts';
 import type { Fault } from './faults/fault.ts';
-import type { FaultBudget } from './faults/fault-budget.ts';
+import type { NodeId } from './ids.ts';
 import type { Intervention } from './interventions/intervention.ts';
-import type { LivenessDemand, LivenessPhase } from './liveness/liveness.ts';
-import type { DelayShape, NetworkOptions } from './network/network-options.ts';
-import type { EndRules, FindingPolicy } from './properties/findings.ts';
-import type { Deadline, ObserverFactory, WorldView } from './properties/observer.ts';
+import type { LivenessPhase } from './properties/liveness.ts';
+import type { NodeKind } from './node-kind.ts';
+import type { FindingPolicy } from './properties/findings.ts';
+import type { WorldView } from './properties/observer.ts';
 import type { DisabledRule } from './properties/rules.ts';
 import type { RandomStreams } from './random/seeded-streams.ts';
 import type { NodeInput, Schedule } from './recording/recording.ts';
@@ -85,100 +83,6 @@ export interface PlannedStep {
 /** Returns the argument `id` of a step. */
 export function idOfStep({ number }: PlannedStep): string {
   return `id${number}`;
-}
-
-/** Starts all random streams of a run again. */
-export interface Reseed {
-  /** After the events at this time. */
-  readonly atMicros: Micros;
-  readonly seed: string;
-}
-
-export interface NodeClockOptions {
-  /** Initial offset of the wall clock. */
-  readonly wallOffsetMicros?: Micros;
-  /** Drift of both clocks. Positive: they run fast. */
-  readonly driftPpm?: number;
-}
-
-export interface DiskOptions {
-  /** Duration of a sync, drawn uniformly from this range. */
-  readonly syncMinMicros: Micros;
-  readonly syncMaxMicros: Micros;
-  /** Distribution of the sync duration, for disks with tail latency. Replaces the uniform range. */
-  readonly syncDelay?: DelayShape;
-  /** Duration of `File.prefetch`. Default: 50 to 150 microseconds. Other reads take no time. */
-  readonly readDelay?: DelayShape;
-  /** Delay before a program restarts after it has exited, or after a disk error that it did not catch. Default: 1 s. */
-  readonly restartMicros?: Micros;
-}
-
-/** Limits how many messages a node processes concurrently, and how many it queues. */
-export interface CapacityOptions {
-  /** Maximum number of messages in progress, at least 1. */
-  readonly workers: number;
-  /** Maximum number of queued messages. */
-  readonly queueLimit: number;
-  /** Which message to drop when the queue is full: the arriving one, the oldest one, or a random one. */
-  readonly dropPolicy: 'newest' | 'oldest' | 'random';
-  /** Service time: how long a worker is busy before it handles a message. */
-  readonly service: DelayShape;
-  /** Service times of single message types. */
-  readonly serviceByType?: Readonly<Record<string, DelayShape>>;
-}
-
-/** Another version of a node's program. */
-export interface ProgramVersion {
-  readonly program: AnyProgram;
-  /** Default: the options of the node. */
-  readonly options?: unknown;
-}
-
-/** Whether a program boots again after it has exited. `on-failure`: unless the exit code was 0. */
-export type RestartPolicy = 'always' | 'on-failure' | 'never';
-
-/** A node of a cluster. */
-export interface NodeSpec {
-  /** Unique name, such as `n1`, `c2` or `master`. */
-  readonly name: string;
-  readonly program: AnyProgram;
-  /** Passed to `start`. Plain data. */
-  readonly options: unknown;
-  readonly clock?: NodeClockOptions;
-  readonly disk?: DiskOptions;
-  /** Applies to `host.exit`. A power failure restarts the node in any case. Default: `on-failure`. */
-  readonly restart?: RestartPolicy;
-  /** Default: unlimited. Each message is handled when it arrives. */
-  readonly capacity?: CapacityOptions;
-  /** Versions that a `restart-as` fault can start, by name. For rolling upgrades. */
-  readonly versions?: Readonly<Record<string, ProgramVersion>>;
-  /** Returns a value that changes with the node's role, term or session. `late-delivery` faults wait for a change. */
-  readonly epoch?: (state: any) => number | string;
-  /** Describes the node in the story of a failure. */
-  readonly narrator?: Narrator;
-}
-
-/** A simulated cluster: nodes, network, disks and properties. */
-export interface WorldSpec {
-  readonly nodes: readonly NodeSpec[];
-  readonly network: NetworkOptions;
-  /** Returns the size of a message in bytes. Default: an estimate of a compact encoding (`network/message-size.ts`). */
-  readonly messageBytes?: (message: Typed) => number;
-  /** Default disk options. */
-  readonly disk: DiskOptions;
-  /**
-   * Finds the node that has a role when a fault starts. The fault does not start if the function returns undefined.
-   */
-  readonly roles?: Readonly<Record<string, (view: WorldView) => NodeId | undefined>>;
-  /** Limits how many nodes faults may damage or impair. A fault that exceeds the budget does not start. */
-  readonly budget?: FaultBudget;
-  readonly observer?: ObserverFactory;
-  readonly deadlines?: readonly Deadline[];
-  readonly endRules?: EndRules;
-  /** Property of the liveness phase. Required if the plan has one. */
-  readonly liveness?: LivenessDemand;
-  /** From this time on, some properties expect a run without faults, so interventions have no effect. Null: never. */
-  readonly quietFromMicros?: Micros | null;
 }
 
 /** A known bug that a scenario can contain on request. */

@@ -1,5 +1,6 @@
 /** Changes what a program does through its host, without changing the program. */
-import type { Host, NodeProgram, Typed } from './node-contract.ts';
+import type { Typed } from './ids.ts';
+import type { Host, NodeProgram } from './node-contract.ts';
 
 type HostChanges<Message extends Typed, Timer extends Typed> = Partial<Omit<Host<Message, Timer>, 'resolvesNames'>>;
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findCycle } from '../src/liveness/cycle.ts';
+import { findCycle } from '../src/starvation/cycle.ts';
 
 describe('the repeated pattern at the end of a sequence', () => {
   it.each([

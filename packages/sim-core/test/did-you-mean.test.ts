@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { didYouMean, similarNames } from '../src/did-you-mean.ts';
+import { didYouMean, similarNames } from '../src/validation/did-you-mean.ts';
 
 const SCENARIOS = ['raft/swarm', 'raft/steady', 'barkfs/swarm', 'barkfs/tour'];
 

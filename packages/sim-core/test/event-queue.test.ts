@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { EventQueue, LAST_TIE } from '../src/engine/event-queue.ts';
+import { EventQueue, LAST_TIE } from '../src/events/event-queue.ts';
 
 /** Reference implementation: searches a list for the smallest (time, tie, sequence). */
 class SortedReference {

@@ -8,7 +8,7 @@ import {
   type FaultKind,
   type RunReport,
 } from '../src/index.ts';
-import { damagedBy, isWithinBudget } from '../src/faults/fault-budget.ts';
+import { damagedBy, isWithinBudget } from '../src/engine/faults/fault-budget.ts';
 import { ringScenario } from './support/ring.ts';
 
 /** Allows damage to two of the nodes 0 to 2, and none to node 3. Node 4 is unlimited. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, Host, NodeProgram, Scenario } from '../src/index.ts';
 import { QUIET_LINK, runSeed } from '../src/index.ts';
-import { WorldSource } from '../src/engine/build-world.ts';
+import { WorldSource } from '../src/build-world.ts';
 
 /** Records the disk contents at each boot. */
 const settler: NodeProgram<{ found: unknown }, { type: 'none' }, { type: 'none' }, string> = {

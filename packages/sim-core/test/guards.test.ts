@@ -8,7 +8,7 @@ import {
   type Scenario,
   type TraceLine,
 } from '../src/internal.ts';
-import { withoutGuards } from '../src/engine/guards.ts';
+import { withoutGuards } from '../src/guards/guards.ts';
 import { recorder, scenarioOf } from './support/recorder.ts';
 
 type Call = [call: string, instead: string, attempt: () => unknown];

@@ -2,7 +2,7 @@
 import {
   findFaultDefinition,
   targetsOf,
-  type Fault,
+  type AnyFault,
   type FaultKind,
   type Reporter,
   type WorldView,
@@ -50,9 +50,9 @@ export interface Memory {
 }
 
 /** These lose no durable data, but a node cannot tell their effect from damage. */
-const LIKE_DAMAGE: readonly FaultKind[] = ['torn-write', 'reordered-writes', 'misdirected-read'];
+const LIKE_DAMAGE: readonly string[] = ['torn-write', 'reordered-writes', 'misdirected-read'] satisfies FaultKind[];
 
-function damagesDisk(fault: Fault): boolean {
+function damagesDisk(fault: AnyFault): boolean {
   return findFaultDefinition(fault.kind)!.damagesDurable?.(fault) === true;
 }
 
@@ -126,7 +126,7 @@ export class WatchedRun {
     return this.#hadFault(node, (fault) => fault.kind !== 'sync-fails' && damagesDisk(fault));
   }
 
-  #hadFault(node: number, counts: (fault: Fault) => boolean): boolean {
+  #hadFault(node: number, counts: (fault: AnyFault) => boolean): boolean {
     const id = this.reader.firstId + node;
     return this.world.startedFaults.some((fault) => counts(fault) && targetsOf(fault).includes(id));
   }

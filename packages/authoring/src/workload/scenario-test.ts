@@ -176,7 +176,7 @@ export class ScenarioTest {
       budget: {
         limits: [],
         ...spec.budget,
-        allows: (view, fault) => sparesTester(view, fault) && spec.budget?.allows?.(view, fault) !== false,
+        allows: (view, fault: Fault) => sparesTester(view, fault) && spec.budget?.allows?.(view, fault) !== false,
       },
       deadlines: deadlines.map((each) =>
         each.patience === undefined ? each : { ...each, patience: { ...each.patience, sinceMicros } },

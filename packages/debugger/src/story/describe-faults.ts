@@ -40,7 +40,7 @@ export function describeFaults(
     .sort((a, b) => Number(isHarmful(a)) - Number(isHarmful(b)) || a.at - b.at);
   const nodeNames = world.nodes.map(({ name }) => name);
   // The date explains events long after the start, so every story tells it.
-  const dates = world.faults.faults
+  const dates = (world.faults.faults as Fault[])
     .filter(({ kind }) => kind === 'start-date')
     .map((fault) => ({ eventIndex: 0, atMicros: 0, text: faultInWords(fault, nodeNames) }));
   const last = active.slice(-MAX_FAULTS).flatMap((fault) => {

@@ -5,8 +5,7 @@ import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
 import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
 import { addRemarks, type CountedRemark } from '../seeds/remark-tally.ts';
 import type { BatchResult, BrokenSeed, UndecidedSeed } from '../seeds/run-batch.ts';
-import type { Divergence } from '../divergence/compare-trails.ts';
-import type { Dependence } from '../verify/diagnose.ts';
+import type { NondeterministicSeed } from '../verify/verifier.ts';
 
 /**
  * Why a campaign ended. `first-run`: the run without faults has a violation or a gap. Sorted: if the shards of a campaign
@@ -24,14 +23,6 @@ export interface CampaignFailure {
   readonly eventIndex: number;
   /** Undefined if the seed was not run again, because its title has occurred too often (`examinedPerTitle`). */
   readonly failure: Failure | undefined;
-}
-
-/** A seed whose second run differed from the first. */
-export interface NondeterministicSeed {
-  readonly seed: string;
-  readonly divergence: Divergence;
-  /** The cause, if the campaign was verified and has diagnosed this seed. */
-  readonly dependence?: Dependence;
 }
 
 /** The result of a campaign. */

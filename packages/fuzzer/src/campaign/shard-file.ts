@@ -30,7 +30,7 @@ import {
   writeWithDirectory,
   type FileFormat,
 } from '../failure/versioned-file.ts';
-import type { SeedOptions } from '../seeds/run-batch.ts';
+import type { SeedOptions } from '../seed-options.ts';
 import { seedsAt, type SeedSequence, type Shard } from '../seeds/seed-sequence.ts';
 import { runStoppable } from '../seeds/stoppable.ts';
 import { DEPENDENCE_IN_WORDS } from '../verify/diagnose.ts';

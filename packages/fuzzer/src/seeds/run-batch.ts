@@ -20,19 +20,17 @@ import {
   type Scenario,
   type Tested,
 } from '@barksim/sim-core/internal';
-import { firstRunOf, type FirstRun } from '../failure/examine-failure.ts';
+import { firstRunOf, type FirstRun } from './examine-failure.ts';
 import type { Gap } from '../rules/gap.ts';
 import { findRunGaps } from '../rules/run-gaps.ts';
-import { findMismatches } from '../verify/verify-batch.ts';
+import type { SeedOptions } from '../seed-options.ts';
+import { findMismatches } from './verify-batch.ts';
 import { findColdMismatch } from './cold-runs.ts';
 import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
 import { addRemarks, remarksOf, type CountedRemark } from './remark-tally.ts';
-import { SeedTimeoutError } from './seed-watch.ts';
 import { sampledEventsOf } from './seed-sequence.ts';
-
-/** Run options of a campaign. Failure files contain them. */
-export type SeedOptions = Pick<RunOptions, 'untilMicros' | 'bug' | 'strict' | 'liveness'>;
+import { SeedTimeoutError } from './seed-watch.ts';
 
 /** Plain data, because it is sent to worker threads. */
 export interface BatchTask {

@@ -7,7 +7,7 @@ import { serialize } from 'node:v8';
 import { callFromEventLoop, recordTrail, runSeed, setTraps } from '@barksim/sim-core';
 import { loadScenario } from '../seeds/load-scenario.ts';
 import type { ProcessRequest } from './child-process.ts';
-import { fingerprintOrError } from './verify-batch.ts';
+import { fingerprintOrError } from '../seeds/verify-batch.ts';
 
 const REPLY = 3;
 

@@ -4,10 +4,10 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { deserialize } from 'node:v8';
 import { fileURLToPath } from 'node:url';
-import type { EventWindow, EventTrail } from '@barksim/sim-core';
-import type { SeedOptions } from '../seeds/run-batch.ts';
+import { deserialize } from 'node:v8';
+import type { EventTrail, EventWindow } from '@barksim/sim-core';
+import type { SeedOptions } from '../seed-options.ts';
 
 export type ProcessWork =
   | { readonly kind: 'fingerprints'; readonly seeds: readonly string[] }

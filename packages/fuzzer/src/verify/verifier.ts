@@ -8,13 +8,12 @@
  * The first mismatches are diagnosed in separate processes (`diagnose.ts`).
  */
 import type { Scenario } from '@barksim/sim-core';
-import type { NondeterministicSeed } from '../campaign/campaign-result.ts';
-import { unrecordedDivergence } from '../divergence/compare-trails.ts';
+import { unrecordedDivergence, type Divergence } from '../divergence/compare-trails.ts';
 import { comparedRuns } from '../divergence/find-divergence.ts';
-import type { SeedOptions } from '../seeds/run-batch.ts';
+import type { SeedOptions } from '../seed-options.ts';
 import { seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
 import { runInChildProcess } from './child-process.ts';
-import { diagnose } from './diagnose.ts';
+import { diagnose, type Dependence } from './diagnose.ts';
 
 /** Maximum number of mismatches to diagnose. The rest are only listed. */
 const MAX_DIAGNOSED = 3;
@@ -73,4 +72,12 @@ export class Verifier {
     const mismatch = { seed, isInChildProcess };
     return { seed, ...diagnose(this.#scenario, this.#options.catalogUrl, mismatch, this.#run, history) };
   }
+}
+
+/** A seed whose second run differed from the first. */
+export interface NondeterministicSeed {
+  readonly seed: string;
+  readonly divergence: Divergence;
+  /** The cause, if the campaign was verified and has diagnosed this seed. */
+  readonly dependence?: Dependence;
 }

@@ -2,10 +2,10 @@
  * Damages durable data: unreadable sectors and misdirected writes. The original data is kept. Damage lasts until the
  * data is rewritten, or until the fault with its label ends.
  */
-import type { RandomStream } from '../node-contract.ts';
+import type { RandomStream } from '../random/stream.ts';
+import { SECTOR_BYTES } from './damage.ts';
 import type { MisdirectedWrites } from './disk-conditions.ts';
 import { otherSector } from './disk-gate.ts';
-import { SECTOR_BYTES } from './damage.ts';
 import {
   APPEND,
   CELL_WRITE,

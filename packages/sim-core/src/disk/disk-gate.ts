@@ -3,14 +3,14 @@
  * observers. A healthy disk does not use this class.
  */
 import { estimateBytes } from '../network/message-size.ts';
-import type { RandomStream } from '../node-contract.ts';
+import type { RandomStream } from '../random/stream.ts';
+import { SECTOR_BYTES } from './damage.ts';
 import type { DiskConditions, OperationChance } from './disk-conditions.ts';
 import { DiskError } from './disk-error.ts';
-import { SECTOR_BYTES } from './damage.ts';
+import type { DiskOwner } from './disk-owner.ts';
 import type { Stored } from './pending-writes.ts';
 import type { SimCell } from './sim-cell.ts';
 import type { SimDisk } from './sim-disk.ts';
-import type { DiskOwner } from './disk-owner.ts';
 import type { SimFile } from './sim-file.ts';
 import type { SimLog } from './sim-log.ts';
 

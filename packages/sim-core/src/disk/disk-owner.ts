@@ -1,4 +1,4 @@
-import type { Typed } from '../node-contract.ts';
+import type { Typed } from '../ids.ts';
 import type { Stream } from '../random/stream.ts';
 import type { Micros } from '../time.ts';
 

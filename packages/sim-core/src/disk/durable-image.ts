@@ -1,6 +1,5 @@
 /** The durable data of a disk, for observers. This is what a power loss would leave. */
 import type { Payload } from '../payload.ts';
-import type { DurableView } from '../properties/observer.ts';
 import type { DiskErrorCode } from './disk-error.ts';
 import type { SimCell } from './sim-cell.ts';
 import type { SimFile } from './sim-file.ts';
@@ -76,4 +75,28 @@ export class DurableImage implements DurableView {
   readPayload(name: string, offset: number, length: number): Payload {
     return this.#files.get(name)?.readDurablePayload(offset, length) ?? '';
   }
+}
+
+/**
+ * Read-only view of the durable data of one disk. Data whose damage a program would detect (`ETORN`, `ECORRUPT`) is
+ * undefined. Undetected damage is returned as a program would read it. Bad sectors (`EIO`) are ignored.
+ */
+export interface DurableView {
+  /** Returns undefined if the cell has no durable value, or a corrupt one. */
+  readCell(name: string): any;
+  cellNames(): readonly string[];
+  /** 1 if the log does not exist. */
+  logFirstIndex(name: string): number;
+  /** 0 if the log does not exist. */
+  logLastIndex(name: string): number;
+  /** Returns undefined outside the log, and for a torn or corrupt record. */
+  getRecord(name: string, index: number): any;
+  /** Returns the error of reading a record, if there is one. */
+  recordError(name: string, index: number): DiskErrorCode | undefined;
+  fileNames(): readonly string[];
+  fileLength(name: string): number;
+  /** Returns a copy of the bytes, or undefined if the file does not exist. */
+  readFile(name: string, offset: number, length: number): Uint8Array | undefined;
+  /** Like `readFile`, but faster. Empty if the file does not exist. */
+  readPayload(name: string, offset: number, length: number): Payload;
 }

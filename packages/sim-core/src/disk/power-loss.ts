@@ -9,9 +9,9 @@
  *   file write is written, missing or garbled, as in FoundationDB's non-durable files. Rewriting a log record in place
  *   cannot tear it, because the bytes do not change.
  */
-import type { RandomStream } from '../node-contract.ts';
-import type { DiskConditions } from './disk-conditions.ts';
+import type { RandomStream } from '../random/stream.ts';
 import { SECTOR_BYTES } from './damage.ts';
+import type { DiskConditions } from './disk-conditions.ts';
 import {
   APPEND,
   CELL_WRITE,

@@ -1,7 +1,7 @@
 /** Delays the timers of `File.prefetch`, as a disk delays reads. */
+import type { Typed } from '../ids.ts';
 import { drawDelay } from '../network/delay.ts';
 import type { DelayShape } from '../network/network-options.ts';
-import type { Typed } from '../node-contract.ts';
 import type { Micros } from '../time.ts';
 import type { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';

@@ -2,9 +2,9 @@
  * A named value on a simulated disk, with a cached and a durable copy. Damage hides a value until the next write, or
  * until its fault ends.
  */
-import type { Cell } from '../node-contract.ts';
 import { withoutLabel } from './damage.ts';
 import { DiskError, type DiskErrorCode } from './disk-error.ts';
+import type { Cell } from './disk.ts';
 import { CELL_WRITE } from './pending-writes.ts';
 import type { SimDisk } from './sim-disk.ts';
 

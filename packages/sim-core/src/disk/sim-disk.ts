@@ -15,21 +15,21 @@
  *
  * Writes are numbered. A write is durable once `durableCount` has reached its number.
  */
-import type { Cell, Disk, File, Log } from '../node-contract.ts';
-import { SECOND, type Micros } from '../time.ts';
-import type { DiskOptions } from '../scenario.ts';
+import { checkDelay } from '../network/check-link-options.ts';
+import { drawDelay } from '../network/delay.ts';
+import { estimateBytes } from '../network/message-size.ts';
+import type { DelayShape } from '../network/network-options.ts';
 import type { Stream } from '../random/stream.ts';
-import { checkMicros, checkRange, checkSpread } from '../engine/check-options.ts';
+import { SECOND, type Micros } from '../time.ts';
+import { checkMicros, checkRange, checkSpread } from '../validation/check-options.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import { bytesOf, DiskGate } from './disk-gate.ts';
 import type { DiskOwner } from './disk-owner.ts';
 import { durableImageOf, type DiskContents, type DiskImage, type DiskSave } from './disk-save.ts';
+import type { Cell, Disk, File, Log } from './disk.ts';
 import { DurableImage } from './durable-image.ts';
 import { CELL_WRITE, FILE_REMOVE, FILE_TRUNCATE, FILE_WRITE, PendingWrites, type Stored } from './pending-writes.ts';
 import { writeBackPartially } from './power-loss.ts';
-import { checkDelay } from '../network/check-link-options.ts';
-import { drawDelay } from '../network/delay.ts';
-import { estimateBytes } from '../network/message-size.ts';
 import { ReadTimer } from './read-timer.ts';
 import { SimCell } from './sim-cell.ts';
 import { SimFile } from './sim-file.ts';
@@ -436,4 +436,16 @@ function namesOf(stored: ReadonlyMap<string, SimCell | SimFile>): string[] {
   const names: string[] = [];
   for (const [name, each] of stored) if (each.exists) names.push(name);
   return names;
+}
+
+export interface DiskOptions {
+  /** Duration of a sync, drawn uniformly from this range. */
+  readonly syncMinMicros: Micros;
+  readonly syncMaxMicros: Micros;
+  /** Distribution of the sync duration, for disks with tail latency. Replaces the uniform range. */
+  readonly syncDelay?: DelayShape;
+  /** Duration of `File.prefetch`. Default: 50 to 150 microseconds. Other reads take no time. */
+  readonly readDelay?: DelayShape;
+  /** Delay before a program restarts after it has exited, or after a disk error that it did not catch. Default: 1 s. */
+  readonly restartMicros?: Micros;
 }

@@ -2,11 +2,12 @@
  * A file on a simulated disk, with a cached and a durable copy. Damage hides bytes until they are rewritten, or until
  * its fault ends.
  */
-import type { File, Typed } from '../node-contract.ts';
+import type { Typed } from '../ids.ts';
 import { payloadText, type Payload } from '../payload.ts';
 import { ByteImage } from './byte-image.ts';
-import { DiskError } from './disk-error.ts';
 import { applyFilePatches, cutPatches, withoutLabel, type FilePatch } from './damage.ts';
+import { DiskError } from './disk-error.ts';
+import type { File } from './disk.ts';
 import { FILE_REMOVE, FILE_TRUNCATE, FILE_WRITE } from './pending-writes.ts';
 import type { SimDisk } from './sim-disk.ts';
 

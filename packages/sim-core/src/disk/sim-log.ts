@@ -2,9 +2,9 @@
  * A log on a simulated disk, with a cached and a durable copy. Each record has a checksum that covers its data and
  * index. Reads of a damaged record therefore fail, and never return wrong data.
  */
-import type { Log } from '../node-contract.ts';
 import { withoutLabel } from './damage.ts';
 import { DiskError, type DiskErrorCode } from './disk-error.ts';
+import type { Log } from './disk.ts';
 import { APPEND, COMPACT, REWRITE, TRUNCATE } from './pending-writes.ts';
 import type { SimDisk } from './sim-disk.ts';
 

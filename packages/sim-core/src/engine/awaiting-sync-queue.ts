@@ -4,7 +4,7 @@
  *
  * The arrays are reused, so that the queue does not allocate an object per item.
  */
-import type { NodeId, Typed } from '../node-contract.ts';
+import type { NodeId, Typed } from '../ids.ts';
 
 /** Replaces the receiver in a notification. */
 export const NOTIFICATION = -1;

@@ -1,8 +1,8 @@
 /** Validates the capacity of a node. */
 import { checkDelay } from '../network/check-link-options.ts';
-import type { CapacityOptions } from '../scenario.ts';
-import { checkCount } from './check-options.ts';
-import { ContractError } from './contract-error.ts';
+import { checkCount } from '../validation/check-options.ts';
+import { ContractError } from '../validation/contract-error.ts';
+import type { CapacityOptions } from './world-spec.ts';
 
 const POLICIES: readonly string[] = ['newest', 'oldest', 'random'];
 

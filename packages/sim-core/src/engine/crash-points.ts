@@ -5,17 +5,10 @@
  * at the chosen one. Earlier effects of the handler remain. Observers can inspect the state in `afterAbort` before the
  * node goes down.
  */
-import type {
-  Disk,
-  Host,
-  NodeClock,
-  NodeId,
-  OperationRecorder,
-  Probe,
-  RandomStream,
-  TimerId,
-  Typed,
-} from '../node-contract.ts';
+import type { Disk } from '../disk/disk.ts';
+import type { NodeId, TimerId, Typed } from '../ids.ts';
+import type { Host, NodeClock, OperationRecorder, Probe } from '../node-contract.ts';
+import type { RandomStream } from '../random/stream.ts';
 import type { Micros } from '../time.ts';
 import { CrashSignal } from './crash-signal.ts';
 import { beginOutageFor, type CrashLoss } from './node-life.ts';

@@ -1,5 +1,5 @@
 /** Keeps the first occurrence of each finding of a run, and decides which of them fail it. */
-import type { NodeId } from '../node-contract.ts';
+import type { NodeId } from '../ids.ts';
 import {
   coversTitle,
   titleOf,
@@ -8,7 +8,8 @@ import {
   type Remark,
   type RuleFinding,
 } from '../properties/findings.ts';
-import type { EventPosition, Violation } from '../properties/observer.ts';
+import type { Violation } from '../properties/observer.ts';
+import type { EventPosition } from '../trace/trace-line.ts';
 import type { World } from './world.ts';
 
 export interface FindingOptions extends FindingPolicy {

@@ -1,5 +1,5 @@
 /** Runs handlers through Immer, and checks that they are synchronous. */
-import { ContractError } from './contract-error.ts';
+import { ContractError } from '../validation/contract-error.ts';
 import type { HandlerRunner } from './immer-runner.ts';
 import type { SimNode } from './sim-node.ts';
 

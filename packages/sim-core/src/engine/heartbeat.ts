@@ -1,6 +1,6 @@
 /** Lets a tool show progress during a run. Runs are synchronous, so timers cannot do that. */
 import type { Micros } from '../time.ts';
-import { withoutGuards } from './guards.ts';
+import { withoutGuards } from '../guards/guards.ts';
 import { checkRunaway, RUNAWAY_MASK } from './runaway.ts';
 import type { World } from './world.ts';
 

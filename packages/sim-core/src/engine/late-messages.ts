@@ -2,7 +2,7 @@
  * The messages that `late-delivery` faults keep from one node until it has changed: it has restarted, or has another
  * epoch. They are still in the network, so they survive a crash of the node.
  */
-import type { RandomStream } from '../node-contract.ts';
+import type { RandomStream } from '../random/stream.ts';
 import type { ParkedEvent } from './work-queue.ts';
 
 /** The fields of a `late-delivery` fault that this file uses. */

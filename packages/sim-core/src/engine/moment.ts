@@ -1,11 +1,11 @@
 /** Describes which handler is running, for error messages. */
+import { MESSAGE, TIMER } from '../events/event-kind.ts';
+import type { EventQueue } from '../events/event-queue.ts';
+import { callSite } from '../guards/call-site.ts';
+import { takePromise } from '../guards/promise-watch.ts';
+import type { NodeId, Typed } from '../ids.ts';
 import { formatMicros, type Micros } from '../time.ts';
-import type { NodeId, Typed } from '../node-contract.ts';
-import { MESSAGE, TIMER } from './event-kind.ts';
-import type { EventQueue } from './event-queue.ts';
-import { callSite } from './call-site.ts';
-import { ContractError } from './contract-error.ts';
-import { takePromise } from './promise-watch.ts';
+import { ContractError } from '../validation/contract-error.ts';
 import type { SimNode } from './sim-node.ts';
 
 /** The event that a world is executing. `World` implements this interface. */

@@ -4,8 +4,8 @@
  */
 import type { SeededStreams } from '../random/seeded-streams.ts';
 import type { Micros } from '../time.ts';
-import { TIMER } from './event-kind.ts';
-import type { EventQueue } from './event-queue.ts';
+import { TIMER } from '../events/event-kind.ts';
+import type { EventQueue } from '../events/event-queue.ts';
 import type { SimNode } from './sim-node.ts';
 
 interface Surroundings {

@@ -1,40 +1,31 @@
 /** The host that a simulated node program uses. Each node has one. */
-import type {
-  DatabaseLoad,
-  Disk,
-  Host,
-  NodeClock,
-  NodeId,
-  OperationId,
-  OperationRecorder,
-  Probe,
-  RuntimeProbe,
-  RandomStream,
-  TimerId,
-  Typed,
-} from '../node-contract.ts';
+import type { Call, Interference } from '../calls.ts';
 import type { SimClock } from '../clock/sim-clock.ts';
-import type { Call, Interference } from '../faults/calls.ts';
-import type { FaultController } from '../faults/fault-controller.ts';
+import type { Disk } from '../disk/disk.ts';
+import { SYNC, TIMER } from '../events/event-kind.ts';
+import type { EventQueue } from '../events/event-queue.ts';
 import type { Fingerprint } from '../fingerprint/fingerprint.ts';
+import { rememberCaller } from '../guards/call-site.ts';
 import type { SimHistory } from '../history/history.ts';
+import type { NodeId, OperationId, TimerId, Typed } from '../ids.ts';
 import type { InterventionController } from '../interventions/intervention-controller.ts';
-import type { Micros } from '../time.ts';
-import type { Secrets, Variables } from '../trace/secrets.ts';
-import type { ActivityTrace } from '../trace/call-records.ts';
-import type { Tracer } from '../trace/tracer.ts';
-import { ContractError } from './contract-error.ts';
+import type { Host, NodeClock, OperationRecorder, Probe } from '../node-contract.ts';
 import { readAlways } from '../properties/check-result.ts';
 import type { RuleFinding } from '../properties/findings.ts';
 import { addCounts, increase, type StepActivity, type Tally } from '../properties/tested.ts';
-import { rememberCaller } from './call-site.ts';
-import { ExitSignal } from './exit-signal.ts';
-import { SYNC, TIMER } from './event-kind.ts';
-import type { EventQueue } from './event-queue.ts';
-import type { FindingLog } from './finding-log.ts';
+import type { RandomStream } from '../random/stream.ts';
+import type { DatabaseLoad, RuntimeProbe } from '../runtime-probe.ts';
+import type { Tape, Tapes } from '../tapes.ts';
+import type { Micros } from '../time.ts';
+import type { ActivityTrace } from '../trace/call-records.ts';
+import type { Secrets, Variables } from '../trace/secrets.ts';
+import type { Tracer } from '../trace/tracer.ts';
+import { ContractError } from '../validation/contract-error.ts';
 import { NOTIFICATION } from './awaiting-sync-queue.ts';
+import { ExitSignal } from './exit-signal.ts';
+import type { FaultController } from './faults/fault-controller.ts';
+import type { FindingLog } from './finding-log.ts';
 import type { SimNode } from './sim-node.ts';
-import type { Tape, Tapes } from './tapes.ts';
 import type { TypeCodes } from './type-codes.ts';
 
 /** Prepares values that a handler passes to its host: unwraps Immer drafts, and freezes in strict runs. Null: no-op. */

@@ -3,14 +3,14 @@
  * All patient deadlines are then checked again and again, until they hold together, or one has used up its patience. The
  * run also goes on while a built-in rule has a suspicion.
  */
+import { DEADLINE } from '../events/event-kind.ts';
+import { LAST_TIE } from '../events/event-queue.ts';
 import { titleOf, type EndRules, type Suspicion } from '../properties/findings.ts';
-import type { Deadline, EventPosition } from '../properties/observer.ts';
+import type { Deadline, ReportedViolation } from '../properties/observer.ts';
 import { RECOVERED } from '../properties/rules.ts';
-import type { ShortOvertime } from '../run.ts';
-import type { WorldSpec } from '../scenario.ts';
 import { formatDuration, MILLISECOND, SECOND, type Micros } from '../time.ts';
-import { DEADLINE } from './event-kind.ts';
-import { LAST_TIE } from './event-queue.ts';
+import type { EventPosition } from '../trace/trace-line.ts';
+import type { WorldSpec } from './world-spec.ts';
 import type { World } from './world.ts';
 
 const MIN_PAUSE_MICROS: Micros = 500 * MILLISECOND;
@@ -191,4 +191,15 @@ export class Overtime {
 
 function pauseAfter(waitedMicros: Micros): Micros {
   return Math.max(MIN_PAUSE_MICROS, Math.floor(waitedMicros / PAUSE_DIVISOR));
+}
+
+/**
+ * Spares most of the overtime when a failure runs again. A check that never holds is reported at its first miss, and
+ * the wait for that verdict may have many times as many events. A run that has no such miss is not affected.
+ */
+export interface ShortOvertime {
+  /** The result of a complete run. If the same event misses the same check, it becomes the result of this run. */
+  readonly violation: ReportedViolation;
+  /** The run ends at the first check that is at least this many events after the miss. */
+  readonly laterEvents: number;
 }

@@ -2,9 +2,9 @@
  * Ends runs that would never finish: nodes that exchange messages without any delay, or that fill the event queue. A
  * bug in a program can cause both, and would otherwise block a campaign.
  */
-import type { NodeId } from '../node-contract.ts';
+import type { EventQueue } from '../events/event-queue.ts';
+import type { NodeId } from '../ids.ts';
 import type { Micros } from '../time.ts';
-import type { EventQueue } from './event-queue.ts';
 
 /** The property that a runaway violates. */
 export const NO_RUNAWAY = 'run/no-runaway';

@@ -1,5 +1,5 @@
 /** Visits the parts of plain data, and finds the parts of a state that a handler changed. */
-import type { NodeId } from '../node-contract.ts';
+import type { NodeId } from '../ids.ts';
 import { ImmerRunner } from './immer-runner.ts';
 import type { World } from './world.ts';
 

@@ -7,7 +7,7 @@
  * The id of a timer is `token * SLOTS + slot`. The token is 0 once the timer has fired or was cancelled. A queue entry
  * fires the timer only if it has the ticket of the slot.
  */
-import type { TimerId, Typed } from '../node-contract.ts';
+import type { TimerId, Typed } from '../ids.ts';
 import type { Micros } from '../time.ts';
 
 /** Maximum number of pending timers of a node. Programs that reach it leak timers. */

@@ -2,8 +2,9 @@
  * Numbers the message and timer types, in the order in which the programs declare them. Numbering them at first use
  * would give other numbers in a world that is restored from a checkpoint.
  */
-import type { AnyProgram, Typed } from '../node-contract.ts';
-import { ContractError } from './contract-error.ts';
+import type { Typed } from '../ids.ts';
+import type { AnyProgram } from '../node-contract.ts';
+import { ContractError } from '../validation/contract-error.ts';
 
 export class TypeCodes {
   readonly messageNames: readonly string[];

@@ -1,16 +1,18 @@
 /** Implements `WorldView`, which observers, roles and deadlines receive. */
-import type { Disk, NodeId } from '../node-contract.ts';
-import type { Fault } from '../faults/fault.ts';
+import type { Disk } from '../disk/disk.ts';
+import type { DurableView } from '../disk/durable-image.ts';
+import { MESSAGE } from '../events/event-kind.ts';
+import type { AnyFault } from '../fault-data.ts';
 import type { History } from '../history/history.ts';
-import type { DurableView, WorldView } from '../properties/observer.ts';
+import type { NodeId } from '../ids.ts';
+import type { WorldView } from '../properties/observer.ts';
 import type { Micros } from '../time.ts';
-import { ScenarioError } from './contract-error.ts';
-import { MESSAGE } from './event-kind.ts';
+import { ScenarioError } from '../validation/contract-error.ts';
 import type { Execution } from './moment.ts';
 import type { SimNode } from './sim-node.ts';
 
 interface ViewedWorld extends Execution {
-  readonly faults: { readonly faults: readonly Fault[]; readonly fired: readonly number[] };
+  readonly faults: { readonly faults: readonly AnyFault[]; readonly fired: readonly number[] };
 }
 
 export class View implements WorldView {
@@ -88,7 +90,7 @@ export class View implements WorldView {
     return kind === MESSAGE ? source : -1;
   }
 
-  get startedFaults(): readonly Fault[] {
+  get startedFaults(): readonly AnyFault[] {
     const { faults, fired } = this.#world.faults;
     return fired.map((position) => faults[position]!);
   }

@@ -8,15 +8,15 @@
  *
  * Not modeled: priorities, and cancelling requests whose client has given up.
  */
-import type { NodeId } from '../node-contract.ts';
+import { MESSAGE } from '../events/event-kind.ts';
+import type { NodeId } from '../ids.ts';
 import { drawDelay } from '../network/delay.ts';
 import type { DelayShape } from '../network/network-options.ts';
 import type { SeededStreams } from '../random/seeded-streams.ts';
 import type { Stream } from '../random/stream.ts';
-import type { CapacityOptions } from '../scenario.ts';
 import type { Micros } from '../time.ts';
 import { checkCapacity } from './check-capacity.ts';
-import { MESSAGE } from './event-kind.ts';
+import type { CapacityOptions } from './world-spec.ts';
 
 /** An event that waits for its node, because the node is paused, busy or has a gray failure. */
 export interface ParkedEvent {

@@ -1,8 +1,10 @@
 /** A failing run: everything that is needed to reproduce it, its last events and its story. */
-import type { Starvation } from '../liveness/starvation.ts';
-import type { ReportedViolation, RunOptions, RunReport, TraceLine } from '../run.ts';
+import type { Starvation } from '../starvation/starvation.ts';
+import type { ReportedViolation } from '../properties/observer.ts';
+import type { RunOptions, RunReport } from '../run.ts';
 import type { Plan, Scenario } from '../scenario.ts';
 import type { Micros } from '../time.ts';
+import type { TraceLine } from '../trace/trace-line.ts';
 import type { Story } from './story.ts';
 
 export interface Failure {

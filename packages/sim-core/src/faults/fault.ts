@@ -1,4 +1,6 @@
-/** Faults are plain data: kind, time, duration and targets. `kinds/` defines each kind. */
+/** The built-in kinds of faults. `kinds/` defines each one. */
+import { shapeProblem } from '../engine/faults/fault-shape.ts';
+import { targetsIn, type AnyFault, type Target } from '../fault-data.ts';
 import type { FaultDefinition, FaultFamily } from './fault-definition.ts';
 import * as kinds from './kinds/index.ts';
 
@@ -20,7 +22,8 @@ export const FAULT_DEFINITIONS: readonly FaultDefinition[] = FAMILIES.flatMap((f
 /** Names of all kinds of faults. */
 export const FAULT_KINDS = FAULT_DEFINITIONS.map(({ kind }) => kind) as readonly FaultKind[];
 
-const BY_KIND: ReadonlyMap<unknown, FaultDefinition> = new Map(
+/** The same definitions, by kind. */
+export const BUILT_IN_FAULTS: ReadonlyMap<unknown, FaultDefinition> = new Map(
   FAULT_DEFINITIONS.map((definition) => [definition.kind, definition]),
 );
 
@@ -33,9 +36,22 @@ const BY_KIND: ReadonlyMap<unknown, FaultDefinition> = new Map(
  * findFaultDefinition('partition')?.family; // 'partitions'
  */
 export function findFaultDefinition(kind: unknown): FaultDefinition | undefined {
-  return BY_KIND.get(kind);
+  return BUILT_IN_FAULTS.get(kind);
 }
 
-export function faultDefinition(kind: FaultKind): FaultDefinition {
-  return BY_KIND.get(kind) as FaultDefinition;
+/**
+ * All targets of a fault, in the order of its fields.
+ *
+ * @example
+ * import { targetsOf } from 'barksim/faults';
+ *
+ * targetsOf({ kind: 'crash', at: 0, until: 1_000, nodes: [0, 2] }); // [0, 2]
+ */
+export function targetsOf(fault: AnyFault): readonly Target[] {
+  return targetsIn(fault, BUILT_IN_FAULTS.get(fault.kind)!.fields);
+}
+
+/** Returns a description of the first problem of a fault, or undefined. `where` is its path in the plan. */
+export function faultProblem(value: unknown, where: string): string | undefined {
+  return shapeProblem(value, where, BUILT_IN_FAULTS);
 }

@@ -1,7 +1,7 @@
 /** The history of a run: the operations that clients recorded, for the history checkers. */
-import type { NodeId, OperationId } from '../node-contract.ts';
-import type { EventPosition } from '../properties/observer.ts';
+import type { NodeId, OperationId } from '../ids.ts';
 import type { Micros } from '../time.ts';
+import type { EventPosition } from '../trace/trace-line.ts';
 
 /** How an operation ended. `unknown`: it may have taken effect, or may still do so. */
 export type Outcome = 'open' | 'ok' | 'failed' | 'unknown';

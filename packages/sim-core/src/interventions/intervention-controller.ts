@@ -2,10 +2,10 @@
  * Applies the interventions of a plan. Counts the messages, timers and operations that they name, or all of them. Most
  * worlds have no interventions, and then no controller.
  */
-import { ContractError } from '../engine/contract-error.ts';
 import type { SimHistory } from '../history/history.ts';
-import type { OperationId } from '../node-contract.ts';
+import type { OperationId } from '../ids.ts';
 import { SECOND, type Micros } from '../time.ts';
+import { ContractError } from '../validation/contract-error.ts';
 import { interventionProblem, type Intervention } from './intervention.ts';
 
 /** Delay of a timer that never fires: ten years, which is longer than any run. */

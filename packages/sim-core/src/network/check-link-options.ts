@@ -1,6 +1,6 @@
 /** Checks the network options of a scenario before the run starts. */
-import { checkCount, checkMicros, checkPpm, checkRange, checkSpread } from '../engine/check-options.ts';
-import { ContractError } from '../engine/contract-error.ts';
+import { checkCount, checkMicros, checkPpm, checkRange, checkSpread } from '../validation/check-options.ts';
+import { ContractError } from '../validation/contract-error.ts';
 import { DROP_POLICIES } from './send-queue.ts';
 import type { BurstLoss, DelayShape, LinkOptions, QueueLimit } from './network-options.ts';
 

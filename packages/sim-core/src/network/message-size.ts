@@ -2,8 +2,8 @@
  * Estimates the size of messages on the wire, as in a compact binary encoding that includes field names. A scenario can
  * provide `messageBytes` instead.
  */
-import { ContractError } from '../engine/contract-error.ts';
-import type { Typed } from '../node-contract.ts';
+import type { Typed } from '../ids.ts';
+import { ContractError } from '../validation/contract-error.ts';
 
 const NUMBER_BYTES = 8;
 const FRAMING_BYTES = 2;

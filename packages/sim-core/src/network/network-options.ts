@@ -1,8 +1,8 @@
 /** The options of a healthy network. */
-import type { NodeId } from '../node-contract.ts';
+import type { NodeId } from '../ids.ts';
 import type { Micros } from '../time.ts';
-import type { QueueLimit } from './send-queue.ts';
 import type { BurstLoss } from './burst-loss.ts';
+import type { QueueLimit } from './send-queue.ts';
 
 /** The distribution of a delay. */
 export type DelayShape =

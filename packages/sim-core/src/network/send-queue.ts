@@ -2,7 +2,8 @@
  * The send queue of a link with limited bandwidth. The first message is being transmitted, and the others wait. Limits
  * apply to waiting messages only.
  */
-import type { RandomStream, Typed } from '../node-contract.ts';
+import type { Typed } from '../ids.ts';
+import type { RandomStream } from '../random/stream.ts';
 
 /** Which message to drop when the queue is full. */
 export type DropPolicy = 'newest' | 'oldest' | 'random';

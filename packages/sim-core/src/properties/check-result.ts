@@ -1,7 +1,7 @@
 /** The meaning of a check. It is the same in scenarios, in handlers and inside processes. */
-import { callSite } from '../engine/call-site.ts';
-import { ContractError, ScenarioError } from '../engine/contract-error.ts';
-import { withoutGuards } from '../engine/guards.ts';
+import { callSite } from '../guards/call-site.ts';
+import { ContractError, ScenarioError } from '../validation/contract-error.ts';
+import { withoutGuards } from '../guards/guards.ts';
 
 /** `true` or no result: the property holds. `false`, or a text that says what is wrong: it is violated. */
 export type CheckResult = boolean | string | undefined | void;

@@ -5,12 +5,13 @@
  * An observer is called after every event, and should look only at the node that the event touched. Put all properties
  * of a protocol into one observer: a list of observers is twice as slow (docs/internals/performance.md).
  */
-import type { DiskErrorCode } from '../disk/disk-error.ts';
-import type { Fault } from '../faults/fault.ts';
+import type { Disk } from '../disk/disk.ts';
+import type { DurableView } from '../disk/durable-image.ts';
+import type { AnyFault } from '../fault-data.ts';
 import type { History } from '../history/history.ts';
-import type { Disk, NodeId } from '../node-contract.ts';
-import type { Payload } from '../payload.ts';
+import type { NodeId } from '../ids.ts';
 import type { Micros } from '../time.ts';
+import type { EventPosition } from '../trace/trace-line.ts';
 
 /** Read-only view of the whole cluster, for observers, deadlines and roles. Do not change the returned objects. */
 export interface WorldView {
@@ -45,38 +46,7 @@ export interface WorldView {
   readonly eventCount: number;
   readonly history: History;
   /** The faults that have started so far, with node ids instead of roles. A check can excuse a loss by them. */
-  readonly startedFaults: readonly Fault[];
-}
-
-/**
- * Read-only view of the durable data of one disk. Data whose damage a program would detect (`ETORN`, `ECORRUPT`) is
- * undefined. Undetected damage is returned as a program would read it. Bad sectors (`EIO`) are ignored.
- */
-export interface DurableView {
-  /** Returns undefined if the cell has no durable value, or a corrupt one. */
-  readCell(name: string): any;
-  cellNames(): readonly string[];
-  /** 1 if the log does not exist. */
-  logFirstIndex(name: string): number;
-  /** 0 if the log does not exist. */
-  logLastIndex(name: string): number;
-  /** Returns undefined outside the log, and for a torn or corrupt record. */
-  getRecord(name: string, index: number): any;
-  /** Returns the error of reading a record, if there is one. */
-  recordError(name: string, index: number): DiskErrorCode | undefined;
-  fileNames(): readonly string[];
-  fileLength(name: string): number;
-  /** Returns a copy of the bytes, or undefined if the file does not exist. */
-  readFile(name: string, offset: number, length: number): Uint8Array | undefined;
-  /** Like `readFile`, but faster. Empty if the file does not exist. */
-  readPayload(name: string, offset: number, length: number): Payload;
-}
-
-/** An event of the run. */
-export interface EventPosition {
-  /** Counted from 1. The nodes boot in event 0. */
-  readonly eventIndex: number;
-  readonly atMicros: Micros;
+  readonly startedFaults: readonly AnyFault[];
 }
 
 /** A property that does not hold. */
@@ -167,4 +137,18 @@ export interface Patience {
   readonly limitMicros: Micros;
   /** Whether the scenario has set the limit. Otherwise it is so long that a system which exceeds it is stuck. */
   readonly isBound: boolean;
+}
+
+/** A violation with the names of the nodes instead of their ids. */
+export interface ReportedViolation {
+  readonly property: string;
+  /** Only for a built-in rule. Tells its findings apart, and is the same in all seeds. */
+  readonly title?: string;
+  readonly expected: string;
+  readonly seen: string;
+  readonly eventIndex: number;
+  readonly atMicros: Micros;
+  readonly nodes: readonly string[];
+  /** Index of the other event of a conflict. */
+  readonly evidence?: number;
 }

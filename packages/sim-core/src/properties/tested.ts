@@ -1,5 +1,5 @@
 /** Counts what a run has tested: what the nodes did, and how often each check ran. None of it affects the run. */
-import type { NodeId } from '../node-contract.ts';
+import type { NodeId } from '../ids.ts';
 
 export type Counts = Readonly<Record<string, number>>;
 
@@ -35,16 +35,6 @@ export interface NodeActivity {
   readonly requests: Readonly<Record<string, Counts>>;
   /** Only for processes: how often they exchanged data, changed a file, ran a check or exposed a value. */
   readonly actions?: number;
-}
-
-/** How often the user's code ran in processes, by the path of its file from the working directory. */
-export type CodeCoverage = Readonly<Record<string, FileCoverage>>;
-
-interface FileCoverage {
-  /** By the number of each line that has a statement. */
-  readonly lines: Counts;
-  /** The error handlers, by line, column and kind, such as `12:5 catch`. */
-  readonly handlers: Counts;
 }
 
 export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skipped: {}, steps: {} };

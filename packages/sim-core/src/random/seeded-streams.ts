@@ -3,8 +3,7 @@
  * the other streams. Drawing from one stream therefore never changes another.
  */
 import seedrandom from 'seedrandom';
-import type { RandomStream } from '../node-contract.ts';
-import { Stream, type StreamState } from './stream.ts';
+import { Stream, type RandomStream, type StreamState } from './stream.ts';
 
 export interface RandomStreams {
   /** The seed of the run. The seeds of a campaign are consecutive integers. */

@@ -2,7 +2,6 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
 import type { RandomGenerator } from 'pure-rand/types/RandomGenerator';
-import type { RandomStream } from '../node-contract.ts';
 
 /** The state of a stream: 128 bits, as four signed 32-bit integers. */
 export type StreamState = readonly [number, number, number, number];
@@ -41,4 +40,16 @@ export class Stream implements RandomStream {
   load(state: StreamState): void {
     this.#generator = xoroshiro128plusFromState(state);
   }
+}
+
+/** Random numbers that follow from the seed. */
+export interface RandomStream {
+  /** Returns a uniform 32-bit integer, from -2^31 to 2^31 - 1. */
+  next(): number;
+  /** Returns a uniform integer from `low` to `high`, both included. `high - low` is at most 2^53 - 1. */
+  int(low: number, high: number): number;
+  /** Returns true with a probability of `ppm` parts per million. */
+  chance(ppm: number): boolean;
+  /** Returns a uniformly chosen item. Throws RangeError if the array is empty. */
+  pick<T>(items: readonly T[]): T;
 }

@@ -1,6 +1,6 @@
 /** Merges the recordings of all nodes into one order of events, in virtual time. */
 import type { Fault } from '../faults/fault.ts';
-import type { NodeId } from '../node-contract.ts';
+import type { NodeId } from '../ids.ts';
 import { SECOND, type Micros } from '../time.ts';
 import type { EventCause, HostCall, NodeInput, RecordedBoot, Schedule, ScheduledEvent, Tag } from './recording.ts';
 

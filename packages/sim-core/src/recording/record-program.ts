@@ -1,5 +1,6 @@
 /** Records the events of a program. Its messages and timers carry a tag, which tells where they come from. */
-import type { AnyProgram, Host, Typed } from '../node-contract.ts';
+import type { Typed } from '../ids.ts';
+import type { AnyProgram, Host } from '../node-contract.ts';
 import { payloadText } from '../payload.ts';
 import type { Micros } from '../time.ts';
 import type { EventCause, RecordingEntry, Tag } from './recording.ts';

@@ -2,7 +2,7 @@
  * Recordings of real clusters. A recording has the order and the time of each node's events, and what the host returned
  * to its handlers. It does not have the contents of messages, timers and disks: a replay computes them again.
  */
-import type { NodeId, Typed } from '../node-contract.ts';
+import type { NodeId, Typed } from '../ids.ts';
 import type { Micros } from '../time.ts';
 
 export const RECORDING_FORMAT = 'barksim-recording/1';

@@ -2,10 +2,11 @@
  * Makes a simulated cluster follow a recording. Every event of a schedule has a virtual time of its own, so the time
  * tells which event a handler repeats. A replay therefore has no state, and checkpoints work as in any other run.
  */
+import type { NodeSpec, WorldSpec } from '../engine/world-spec.ts';
+import type { NodeId, Typed } from '../ids.ts';
 import type { Intervention } from '../interventions/intervention.ts';
-import type { AnyProgram, Host, NodeId, Typed } from '../node-contract.ts';
+import type { AnyProgram, Host } from '../node-contract.ts';
 import type { WorldView } from '../properties/observer.ts';
-import type { NodeSpec, WorldSpec } from '../scenario.ts';
 import type { Micros } from '../time.ts';
 import type { CallKind, HostCall, NodeInput, Schedule, ScheduledEvent } from './recording.ts';
 import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost } from './tapped-host.ts';

@@ -1,9 +1,10 @@
 /** A disk for tests of a single node. The test decides when writes become durable, and what goes wrong. */
+import type { Cell, Disk, File, Log } from '../disk/disk.ts';
 import { SimDisk } from '../disk/sim-disk.ts';
 import type { SimFile } from '../disk/sim-file.ts';
 import type { SimLog } from '../disk/sim-log.ts';
 import { deepFreeze } from '../fingerprint/deep-freeze.ts';
-import type { Cell, Disk, File, Log, Typed } from '../node-contract.ts';
+import type { Typed } from '../ids.ts';
 import { SeededStreams } from '../random/seeded-streams.ts';
 import type { Micros } from '../time.ts';
 

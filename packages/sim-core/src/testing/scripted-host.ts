@@ -3,12 +3,13 @@
  * fires timers and ends syncs.
  */
 import { DiskError } from '../disk/disk-error.ts';
-import { ContractError } from '../engine/contract-error.ts';
 import { deepFreeze } from '../fingerprint/deep-freeze.ts';
 import { SimHistory, type OperationRecord } from '../history/history.ts';
-import type { Host, NodeClock, NodeId, OperationRecorder, Probe, TimerId, Typed } from '../node-contract.ts';
+import type { NodeId, TimerId, Typed } from '../ids.ts';
+import type { Host, NodeClock, OperationRecorder, Probe } from '../node-contract.ts';
 import { readAlways } from '../properties/check-result.ts';
 import type { Micros } from '../time.ts';
+import { ContractError } from '../validation/contract-error.ts';
 import { ScriptedDisk } from './scripted-disk.ts';
 import { ScriptedRandom } from './scripted-random.ts';
 

@@ -1,5 +1,6 @@
 /** A node for unit tests of its program. The test delivers messages, fires timers and ends syncs. */
-import type { NodeId, NodeProgram, Typed } from '../node-contract.ts';
+import type { NodeId, Typed } from '../ids.ts';
+import type { NodeProgram } from '../node-contract.ts';
 import { SeededStreams } from '../random/seeded-streams.ts';
 import type { Scenario } from '../scenario.ts';
 import { ScriptedHost } from './scripted-host.ts';

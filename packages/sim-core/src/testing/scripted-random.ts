@@ -1,5 +1,5 @@
 /** Random numbers that the test chooses. Without a choice, each draw returns the middle of its range. */
-import type { RandomStream } from '../node-contract.ts';
+import type { RandomStream } from '../random/stream.ts';
 
 /** Random numbers that the test chooses. */
 export class ScriptedRandom implements RandomStream {

@@ -4,12 +4,12 @@
  *
  * A corrupted message has no known cause, because corruption replaces the message object.
  */
-import type { EventQueue } from '../engine/event-queue.ts';
-import type { InterventionController } from '../interventions/intervention-controller.ts';
 import type { SimNode } from '../engine/sim-node.ts';
-import type { TimerId, Typed } from '../node-contract.ts';
-import type { TraceLine } from '../run.ts';
+import type { EventQueue } from '../events/event-queue.ts';
+import type { TimerId, Typed } from '../ids.ts';
+import type { InterventionController } from '../interventions/intervention-controller.ts';
 import type { Micros } from '../time.ts';
+import type { TraceLine } from '../trace/trace-line.ts';
 import { EVENT_KINDS } from '../trace/tracer.ts';
 
 export interface Cause {

@@ -2,11 +2,11 @@
  * Checkpoints: the complete state of a world, as plain data. A checkpoint can be loaded any number of times, into new
  * worlds of the same run.
  */
-import type { FaultSave } from '../faults/fault-controller.ts';
+import type { FaultSave } from '../engine/faults/fault-controller.ts';
 import type { HistorySave } from '../history/history.ts';
 import type { InterventionSave } from '../interventions/intervention-controller.ts';
-import type { LivenessSave } from '../liveness/liveness.ts';
-import type { QueueEntry } from '../engine/event-queue.ts';
+import type { LivenessSave } from '../properties/liveness.ts';
+import type { QueueEntry } from '../events/event-queue.ts';
 import type { OvertimeState } from '../engine/overtime.ts';
 import type { NodeSave, SimNode } from '../engine/sim-node.ts';
 import type { World } from '../engine/world.ts';

@@ -6,17 +6,18 @@
  * The hash covers the strict fingerprint, the trace lines of the event, the node's pending timers and its random
  * streams. So the runs diverge where a handler first does something else, not where its message arrives.
  */
-import { WorldSource } from '../engine/build-world.ts';
-import { ContractError } from '../engine/contract-error.ts';
+import { WorldSource } from '../build-world.ts';
 import { ImmerRunner } from '../engine/immer-runner.ts';
 import type { SimNode } from '../engine/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import { digest } from '../fingerprint/digest.ts';
 import { execute } from '../run-seed.ts';
-import type { RunOptions, TraceLine } from '../run.ts';
+import type { RunOptions } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
 import type { Micros } from '../time.ts';
+import type { TraceLine } from '../trace/trace-line.ts';
 import { EVENT_KINDS } from '../trace/tracer.ts';
+import { ContractError } from '../validation/contract-error.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 
 /** The events to record in detail, both ends included. */

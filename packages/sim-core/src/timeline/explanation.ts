@@ -2,10 +2,10 @@
 import type { SimNode } from '../engine/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import { digest } from '../fingerprint/digest.ts';
-import type { NodeId } from '../node-contract.ts';
+import type { NodeId } from '../ids.ts';
 import { CauseFinder, type Cause } from './causes.ts';
-import { ReadRecorder } from './read-recorder.ts';
 import { shownState } from './inspection.ts';
+import { ReadRecorder } from './read-recorder.ts';
 import { lookUp, type StatePath } from './state-path.ts';
 import type { Timeline } from './timeline.ts';
 

@@ -2,8 +2,8 @@
  * Finds out from which checkpoints of a run the same run with another plan can continue, and adapts them. A run of a
  * million events then does not start again from the beginning, only to lose one message near its end.
  */
-import { DEADLINE, FAULT, HEAL, RESEED, STEP } from '../engine/event-kind.ts';
-import type { QueueEntry } from '../engine/event-queue.ts';
+import { DEADLINE, FAULT, HEAL, RESEED, STEP } from '../events/event-kind.ts';
+import type { QueueEntry } from '../events/event-queue.ts';
 import type { World } from '../engine/world.ts';
 import type { Fault } from '../faults/fault.ts';
 import type { Intervention } from '../interventions/intervention.ts';

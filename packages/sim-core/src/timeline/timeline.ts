@@ -10,18 +10,19 @@
  * If a kind of node cannot be checkpointed (`NodeKind`), each world is executed from the start. The events of such a
  * run are recorded all at once, with their causes.
  */
-import { WorldSource } from '../engine/build-world.ts';
+import { WorldSource } from '../build-world.ts';
 import { ImmerRunner, type StateChange } from '../engine/immer-runner.ts';
 import type { World } from '../engine/world.ts';
-import type { Violation } from '../properties/observer.ts';
+import type { ReportedViolation, Violation } from '../properties/observer.ts';
 import { execute, reportExceptions, reportViolation, resolvedPlan } from '../run-seed.ts';
-import type { ReportedViolation, RunOptions, TraceLine } from '../run.ts';
+import type { RunOptions } from '../run.ts';
 import type { Plan, Scenario } from '../scenario.ts';
 import type { Micros } from '../time.ts';
+import type { TraceLine } from '../trace/trace-line.ts';
 import { EVENT_KINDS } from '../trace/tracer.ts';
 import { CauseFinder, type Cause } from './causes.ts';
-import { loadWorld } from './checkpoint.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
+import { loadWorld } from './checkpoint.ts';
 import { EventHashes } from './event-hashes.ts';
 import { PlanChange } from './plan-change.ts';
 

@@ -7,7 +7,7 @@
  * docs/reference/reports.md lists what is masked.
  */
 import { containerOf } from '../plain-data.ts';
-import type { TraceLine } from '../run.ts';
+import type { TraceLine } from './trace-line.ts';
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 

@@ -1,7 +1,6 @@
 /** Passes trace lines to a sink. A world without a trace has no tracer, and then only checks for null. */
-import type { EventPosition } from '../properties/observer.ts';
-import type { TraceLine } from '../run.ts';
 import type { Secrets } from './secrets.ts';
+import type { EventPosition, TraceLine } from './trace-line.ts';
 
 /** Kinds of the trace lines that show an event. All other lines show what happened during one. */
 export const EVENT_KINDS: ReadonlySet<string> = new Set([

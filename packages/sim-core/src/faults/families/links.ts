@@ -1,6 +1,7 @@
 /** Common parts of link faults: they affect all links, or those with certain senders or receivers. */
-import type { NodeId } from '../../node-contract.ts';
-import type { FaultField, LinkEnds, Target } from '../fault-definition.ts';
+import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
+import type { FaultField, Target } from '../../fault-data.ts';
+import type { NodeId } from '../../ids.ts';
 import { drawNodes, type FaultDrawing } from '../fault-drawing.ts';
 
 /** Absent: every node. */

@@ -5,11 +5,14 @@
  * By default, a partition heals at once. With `healSpreadMicros`, the separated pairs heal one after the other, in a
  * random order.
  */
+import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
 import type { World } from '../../engine/world.ts';
+import type { FaultField, FaultWindow } from '../../fault-data.ts';
+import type { NodeId } from '../../ids.ts';
 import type { Link } from '../../network/link.ts';
-import type { NodeId, RandomStream } from '../../node-contract.ts';
+import type { RandomStream } from '../../random/stream.ts';
 import type { Micros } from '../../time.ts';
-import type { FaultDefinition, FaultField, FaultWindow, LinkEnds } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import type { FaultDrawing } from '../fault-drawing.ts';
 
 export interface PartitionWindow extends FaultWindow {
@@ -79,7 +82,7 @@ function hasHealed<F extends PartitionFault>(
 }
 
 /** The schedule by which a partition heals. */
-export interface Healing {
+interface Healing {
   /** When each pair of nodes heals, by `pairOf`. Infinity if the pair is not separated. */
   readonly healedAtMicros: readonly Micros[];
   /** All of these times, and the end. */
@@ -88,13 +91,7 @@ export interface Healing {
 
 /** Cached in the fault controller, because every link needs it whenever link faults are applied. */
 function healingOf<F extends PartitionFault>(fault: F, world: World, separates: Separates<F>): Healing {
-  const { healings } = world.faults;
-  let healing = healings.get(fault);
-  if (healing === undefined) {
-    healing = scheduleHealing(fault, world, separates);
-    healings.set(fault, healing);
-  }
-  return healing;
+  return world.faults.derive(fault, () => scheduleHealing(fault, world, separates));
 }
 
 /** Spaces the pairs evenly over the healing time, in random order. */

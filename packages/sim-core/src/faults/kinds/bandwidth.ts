@@ -1,6 +1,7 @@
+import type { FaultWindow } from '../../fault-data.ts';
 import { DROP_POLICIES, type DropPolicy } from '../../network/send-queue.ts';
-import { LINK_FIELDS, drawLinks, matchesLink, type LinkFilter } from '../families/links.ts';
-import type { FaultDefinition, FaultWindow } from '../fault-definition.ts';
+import { drawLinks, LINK_FIELDS, matchesLink, type LinkFilter } from '../families/links.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 
 /** Each link has its own send queue. When the fault ends, queued messages are sent at once. */
 export interface BandwidthFault extends FaultWindow, LinkFilter {

@@ -1,9 +1,10 @@
 import { candidates, randomRecord } from '../../disk/damage-at-rest.ts';
 import type { SimDisk } from '../../disk/sim-disk.ts';
 import type { SimFile } from '../../disk/sim-file.ts';
-import type { RandomStream } from '../../node-contract.ts';
+import type { FaultWindow, Target } from '../../fault-data.ts';
+import type { RandomStream } from '../../random/stream.ts';
 import { PLACE_FIELDS, placesOf } from '../families/disks.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServer } from '../fault-drawing.ts';
 
 /**

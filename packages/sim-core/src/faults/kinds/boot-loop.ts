@@ -1,8 +1,8 @@
 import { beginOutageFor, endOutageFor } from '../../engine/node-life.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import { MILLISECOND, type Micros } from '../../time.ts';
-import { LOSS_FIELD, drawLoss, type WithLoss } from '../families/processes.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import { drawLoss, LOSS_FIELD, type WithLoss } from '../families/processes.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes } from '../fault-drawing.ts';
 
 /** The nodes stay up after the last crash. At `until` the loop ends, and nodes that are down boot. */

@@ -1,6 +1,5 @@
-import type { NodeId } from '../../node-contract.ts';
+import type { Target } from '../../fault-data.ts';
 import { definePartition, drawPartitionWindow, groupOf, type PartitionWindow } from '../families/partitions.ts';
-import type { Target } from '../fault-definition.ts';
 import { drawNode, shuffled } from '../fault-drawing.ts';
 
 export interface BridgePartitionFault extends PartitionWindow {
@@ -13,7 +12,7 @@ export interface BridgePartitionFault extends PartitionWindow {
  * The role of the bridge node while the partition lasts, so that other faults can target it. A scenario may define its
  * own role of this name.
  */
-export const BRIDGE_ROLE = 'bridge';
+const BRIDGE_ROLE = 'bridge';
 
 export const bridgePartition = definePartition<BridgePartitionFault>({
   kind: 'bridge-partition',
@@ -23,6 +22,7 @@ export const bridgePartition = definePartition<BridgePartitionFault>({
     { name: 'bridge', type: 'target', description: 'the node that reaches all groups' },
     { name: 'groups', type: 'groups', description: 'lists of nodes; they may include the bridge' },
   ],
+  roles: { [BRIDGE_ROLE]: ({ bridge }) => bridge },
   // Sometimes the bridge then crashes.
   draw(drawing) {
     const { random, at, until, cluster } = drawing;
@@ -41,11 +41,3 @@ export const bridgePartition = definePartition<BridgePartitionFault>({
     return fromGroup >= 0 && toGroup >= 0 && fromGroup !== toGroup;
   },
 });
-
-/**
- * The bridge of the last partition to start. `active`: the resolved active faults, in the order in which they started.
- */
-export function findBridge(active: readonly { readonly kind: string }[]): NodeId | undefined {
-  const partition = active.findLast((fault) => fault.kind === 'bridge-partition');
-  return (partition as BridgePartitionFault | undefined)?.bridge as NodeId | undefined;
-}

@@ -1,6 +1,7 @@
+import type { FaultWindow } from '../../fault-data.ts';
 import type { BurstLoss } from '../../network/burst-loss.ts';
-import { LINK_FIELDS, drawLinks, matchesLink, type LinkFilter } from '../families/links.ts';
-import type { FaultDefinition, FaultWindow } from '../fault-definition.ts';
+import { drawLinks, LINK_FIELDS, matchesLink, type LinkFilter } from '../families/links.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 
 /** Each link changes between a good and a bad state on its own. See `BurstLoss` for the model. */
 export interface BurstLossFault extends FaultWindow, LinkFilter, Pick<BurstLoss, 'enterPpm' | 'leavePpm'> {

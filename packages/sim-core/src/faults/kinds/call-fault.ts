@@ -1,29 +1,7 @@
-import type { Micros } from '../../time.ts';
-import { ACTIONS_BY_MEDIUM, CALL_ACTIONS, stopsCaller, type CallAction } from '../calls.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
+import { ACTIONS_BY_MEDIUM, CALL_ACTIONS, stopsCaller } from '../../calls.ts';
+import type { CallFault } from '../../engine/faults/call-interceptor.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServer } from '../fault-drawing.ts';
-
-/**
- * Affects calls that the nodes make while the fault lasts. It counts the calls of all its nodes together. When it affects
- * one, `call` and `occurrence` are set to that call, and `follows` is removed.
- */
-export interface CallFault extends FaultWindow {
-  readonly kind: 'call-fault';
-  readonly nodes: readonly Target[];
-  readonly action: CallAction;
-  /** Default: any kind of call. */
-  readonly call?: string;
-  /** Default: 1. */
-  readonly occurrence?: number;
-  /** Default: 1. */
-  readonly count?: number;
-  /** Default: 0. */
-  readonly durationMicros?: Micros;
-  /** Default: the kind of the held call. */
-  readonly awaits?: string;
-  /** Default: all calls count. */
-  readonly follows?: 'any-call' | 'new-call';
-}
 
 export const callFault: FaultDefinition<CallFault> = {
   kind: 'call-fault',

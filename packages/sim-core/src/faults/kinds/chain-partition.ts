@@ -1,5 +1,5 @@
+import type { Target } from '../../fault-data.ts';
 import { definePartition, drawPartitionWindow, type PartitionWindow } from '../families/partitions.ts';
-import type { Target } from '../fault-definition.ts';
 import { drawEveryNode, shuffled } from '../fault-drawing.ts';
 
 export interface ChainPartitionFault extends PartitionWindow {

@@ -1,5 +1,6 @@
+import type { FaultWindow, Target } from '../../fault-data.ts';
 import { formatDuration, MILLISECOND, SECOND, type Micros } from '../../time.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { clockStep } from './clock-step.ts';
 
 /** A `clock-step` that swarms draw without an end. */

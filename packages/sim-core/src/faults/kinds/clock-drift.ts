@@ -1,6 +1,6 @@
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import { CLOCK_FIELD, type WithClock } from '../families/clocks.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes } from '../fault-drawing.ts';
 
 /** Adds to the node's own drift. The time gained or lost remains after the fault. */

@@ -1,7 +1,7 @@
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import { MILLISECOND, type Micros } from '../../time.ts';
 import { CLOCK_FIELD, drawClock, type WithClock } from '../families/clocks.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes } from '../fault-drawing.ts';
 
 /** See `ClockJitter` for the model. A monotonic clock never runs backward, and timers are not affected. */

@@ -1,6 +1,6 @@
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import { MINUTE, SECOND, type Micros } from '../../time.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes, hasFeature } from '../fault-drawing.ts';
 
 export interface ClockStepFault extends FaultWindow {

@@ -1,6 +1,6 @@
+import { NODES_FIELD, type Target } from '../../fault-data.ts';
 import type { Micros } from '../../time.ts';
-import type { FaultDefinition, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes } from '../fault-drawing.ts';
 
 export interface ConnectionResetFault {

@@ -1,9 +1,9 @@
 import { beginOutageFor, endOutageFor } from '../../engine/node-life.ts';
 import type { SimNode } from '../../engine/sim-node.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import { MILLISECOND, WIDEST_SPREAD, type Micros } from '../../time.ts';
-import { LOSS_FIELD, drawLoss, type WithLoss } from '../families/processes.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import { drawLoss, LOSS_FIELD, type WithLoss } from '../families/processes.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 
 /** Models a rack that loses power, or a request that crashes every replica that handles it. */
 export interface CorrelatedCrashFault extends FaultWindow, WithLoss {

@@ -1,8 +1,8 @@
 import { armCrash, CRASH_POINTS, disarmCrash, type CrashPoint } from '../../engine/crash-points.ts';
 import { endOutageFor } from '../../engine/node-life.ts';
-import { LOSS_FIELD, drawLoss, type WithLoss } from '../families/processes.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import { drawLoss, LOSS_FIELD, type WithLoss } from '../families/processes.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 
 /**
  * Each node crashes once, when it reaches the given point. Effects of the handler before that point remain. Nodes that

@@ -1,7 +1,7 @@
 /** The faults of database servers. Their clients notice them, although the network and the machine are healthy. */
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import { formatDuration, MILLISECOND, SECOND, type Micros } from '../../time.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { hasFeature, type FaultDrawing } from '../fault-drawing.ts';
 
 export interface SlowCommitsFault extends FaultWindow {

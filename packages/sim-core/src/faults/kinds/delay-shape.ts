@@ -1,7 +1,8 @@
+import type { FaultWindow } from '../../fault-data.ts';
 import type { DelayShape } from '../../network/network-options.ts';
 import { MILLISECOND } from '../../time.ts';
-import { LINK_FIELDS, drawLinks, matchesLink, type LinkFilter } from '../families/links.ts';
-import type { FaultDefinition, FaultWindow } from '../fault-definition.ts';
+import { drawLinks, LINK_FIELDS, matchesLink, type LinkFilter } from '../families/links.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 
 /** If several such faults overlap, the last one to start determines the distribution. */
 export interface DelayShapeFault extends FaultWindow, LinkFilter {

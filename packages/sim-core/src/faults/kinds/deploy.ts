@@ -6,9 +6,9 @@
 import { endOutage, killProcess } from '../../engine/node-life.ts';
 import type { SimNode } from '../../engine/sim-node.ts';
 import type { World } from '../../engine/world.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../time.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { findUnknownVersion } from './restart-as.ts';
 
 /** An instance whose grace period would not end before `until` is left alone. */

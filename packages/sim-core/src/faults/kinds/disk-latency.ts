@@ -1,7 +1,7 @@
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import type { DelayShape } from '../../network/network-options.ts';
 import { MILLISECOND, SECOND } from '../../time.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServers } from '../fault-drawing.ts';
 
 export interface DiskLatencyFault extends FaultWindow {

@@ -1,4 +1,5 @@
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
+import type { FaultWindow, Target } from '../../fault-data.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawEveryNode, drawNodes } from '../fault-drawing.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { loseSector } from '../../disk/damage-at-rest.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import { PLACE_FIELDS, placesOf } from '../families/disks.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServer, endBeforeRestarts } from '../fault-drawing.ts';
 
 /** The data can be read again after the fault. */

@@ -1,5 +1,6 @@
-import { LINK_FIELDS, drawLinks, matchesLink, type LinkFilter } from '../families/links.ts';
-import type { FaultDefinition, FaultWindow } from '../fault-definition.ts';
+import type { FaultWindow } from '../../fault-data.ts';
+import { drawLinks, LINK_FIELDS, matchesLink, type LinkFilter } from '../families/links.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 
 export interface LossFault extends FaultWindow, LinkFilter {
   readonly kind: 'loss';

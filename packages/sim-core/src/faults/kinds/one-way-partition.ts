@@ -1,6 +1,6 @@
-import type { NodeId } from '../../node-contract.ts';
+import type { Target } from '../../fault-data.ts';
+import type { NodeId } from '../../ids.ts';
 import { definePartition, drawPartitionWindow, type PartitionWindow } from '../families/partitions.ts';
-import type { Target } from '../fault-definition.ts';
 import { drawNodes } from '../fault-drawing.ts';
 
 /** An empty list stands for all nodes that are not in the other list. */

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../node-contract.ts';
+import type { Target } from '../../fault-data.ts';
+import type { NodeId } from '../../ids.ts';
 import { definePartition, drawPartitionWindow, groupOf, type PartitionWindow } from '../families/partitions.ts';
-import type { Target } from '../fault-definition.ts';
 import { drawEveryNode } from '../fault-drawing.ts';
 
 export interface PartitionFault extends PartitionWindow {

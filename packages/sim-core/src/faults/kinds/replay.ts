@@ -1,6 +1,7 @@
+import type { FaultWindow } from '../../fault-data.ts';
 import { MILLISECOND, WIDEST_SPREAD, type Micros } from '../../time.ts';
-import { LINK_FIELDS, drawLinks, matchesLink, type LinkFilter } from '../families/links.ts';
-import type { FaultDefinition, FaultWindow } from '../fault-definition.ts';
+import { drawLinks, LINK_FIELDS, matchesLink, type LinkFilter } from '../families/links.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 
 /** Affects messages that are sent during the fault. Their second delivery may come after it. */
 export interface ReplayFault extends FaultWindow, LinkFilter {

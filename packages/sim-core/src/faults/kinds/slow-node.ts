@@ -1,6 +1,6 @@
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import type { Micros } from '../../time.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes } from '../fault-drawing.ts';
 
 /** Events wait in an unbounded queue while a handler runs. On nodes with a capacity, each worker is slower instead. */

@@ -1,6 +1,6 @@
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import { capacityProblem, drawLoadedServers } from '../families/load.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 
 /** The factors of overlapping faults multiply. */
 export interface SlowServiceFault extends FaultWindow {

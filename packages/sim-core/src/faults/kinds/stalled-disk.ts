@@ -1,5 +1,5 @@
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServers } from '../fault-drawing.ts';
 
 /** A sync in progress stops, and continues after the fault with its remaining time. New reads of the disk wait. */

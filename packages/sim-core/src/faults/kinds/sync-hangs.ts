@@ -1,5 +1,5 @@
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServers } from '../fault-drawing.ts';
 
 /** Unlike `stalled-disk`, a sync that is already in progress completes. */

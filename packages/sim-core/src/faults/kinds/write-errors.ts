@@ -1,6 +1,6 @@
+import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
 import { operationFields, type OperationFilter } from '../families/disks.ts';
-import type { FaultDefinition, FaultWindow, Target } from '../fault-definition.ts';
-import { NODES_FIELD } from '../fault-definition.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServers, endBeforeRestarts } from '../fault-drawing.ts';
 
 /** Affects all changes: writes, truncations and removals. */

@@ -1,15 +1,17 @@
 /** Builds the world of a run from a scenario and a seed. The same arguments give the same world. */
-import type { Plan, Scenario, WorldSpec } from '../scenario.ts';
-import { checkPlainData } from '../plain-data.ts';
-import type { RunOptions } from '../run.ts';
-import { SeededStreams } from '../random/seeded-streams.ts';
-import { arrivalsOf, withInputs, withSchedule } from '../recording/replay-world.ts';
-import type { Micros } from '../time.ts';
-import { checkMicros } from './check-options.ts';
-import { ContractError } from './contract-error.ts';
-import { withGuards } from './guards.ts';
-import { trapModules } from './traps.ts';
-import { World, type WorldOptions } from './world.ts';
+import type { WorldSpec } from './engine/world-spec.ts';
+import { World, type WorldOptions } from './engine/world.ts';
+import { BUILT_IN_FAULTS } from './faults/fault.ts';
+import { withGuards } from './guards/guards.ts';
+import { trapModules } from './guards/traps.ts';
+import { checkPlainData } from './plain-data.ts';
+import { SeededStreams } from './random/seeded-streams.ts';
+import { arrivalsOf, withInputs, withSchedule } from './recording/replay-world.ts';
+import type { RunOptions } from './run.ts';
+import type { Plan, Scenario } from './scenario.ts';
+import type { Micros } from './time.ts';
+import { checkMicros } from './validation/check-options.ts';
+import { ContractError } from './validation/contract-error.ts';
 
 /** The seed that draws no faults. Campaigns run it first. */
 export const NO_FAULTS = 'no-faults';
@@ -66,7 +68,7 @@ export class WorldSource {
       findings: { accept, failOnWarnings, focus, endsAt: this.#shortOvertime?.violation.title },
     };
     const all = { ...options, ...fromPlan };
-    return withGuards(() => new World(this.#spec, faults, this.seed, all));
+    return withGuards(() => new World(this.#spec, { faults, kinds: BUILT_IN_FAULTS }, this.seed, all));
   }
 }
 

@@ -6,7 +6,7 @@
  * Traps do not catch values that a module computes when it is loaded, such as the time zone or an Intl formatter. The
  * option `--verify` detects those by running the seed in another process.
  */
-import { ContractError } from './contract-error.ts';
+import { ContractError } from '../validation/contract-error.ts';
 import { describeRefusal, GUARDED_ALWAYS, GUARDED_MODULES, GUARDED_STRICTLY } from './guarded-calls.ts';
 import { areGuardsInstalled, guardedEnvironment, ownerOf } from './guards.ts';
 

@@ -1,6 +1,6 @@
 /** Refuses options that nothing would read, because JavaScript and most test runners do not check types. */
 import { didYouMean } from './did-you-mean.ts';
-import { ContractError } from './engine/contract-error.ts';
+import { ContractError } from './contract-error.ts';
 
 /** Lists every key of an options type. The compiler reports a missing or a superfluous one. */
 export type OptionNames<Options> = Readonly<Record<keyof Options, true>>;

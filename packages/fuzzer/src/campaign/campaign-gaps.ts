@@ -1,6 +1,6 @@
 /** Finds what none of the seeds of a campaign has tested. */
 import { EXPOSED, findFaultDefinition, UNEXPOSED, type Scenario } from '@barksim/sim-core';
-import { verdictOf, type CampaignResult } from '../campaign/campaign-result.ts';
+import { verdictOf, type CampaignResult } from './campaign-result.ts';
 import {
   activityOfGroups,
   findFailedOperations,
@@ -8,7 +8,7 @@ import {
   isIdleProcess,
   withoutDisabled,
   type Gap,
-} from './gap.ts';
+} from '../rules/gap.ts';
 
 /** Adds the gaps of a whole campaign. One shard may well miss a check that another one reaches. */
 export function withCampaignGaps(scenario: Scenario, result: CampaignResult): CampaignResult {

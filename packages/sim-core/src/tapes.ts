@@ -2,7 +2,7 @@
  * A node may run a real program outside of the simulation, such as a database server. Its tape has all replies of that
  * program. A failure keeps the tapes in its plan, and so replays where the program is not installed.
  */
-import { ContractError } from './contract-error.ts';
+import { ContractError } from './validation/contract-error.ts';
 
 /** It lasts for the whole run, across crashes of its node. */
 export interface Tape {

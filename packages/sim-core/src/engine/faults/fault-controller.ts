@@ -2,31 +2,35 @@
  * Starts and ends the faults of a run. Whenever a lasting fault starts or ends, restores the healthy values of what it
  * affects, and applies all active faults again.
  */
-import type { NodeId } from '../node-contract.ts';
-import { refreshHost } from '../engine/crash-points.ts';
-import { FAULT, HEAL, STEP } from '../engine/event-kind.ts';
-import { ContractError } from '../engine/contract-error.ts';
-import { settleClock } from '../engine/node-clock.ts';
-import type { SimNode } from '../engine/sim-node.ts';
-import type { World } from '../engine/world.ts';
-import type { LivenessCore } from '../liveness/liveness.ts';
-import type { Link } from '../network/link.ts';
-import type { WorldView } from '../properties/observer.ts';
-import type { Micros } from '../time.ts';
+import { FAULT, HEAL, STEP } from '../../events/event-kind.ts';
+import { targetsIn, type AnyFault, type FaultWindow, type Target } from '../../fault-data.ts';
+import type { NodeId } from '../../ids.ts';
+import type { Link } from '../../network/link.ts';
+import type { LivenessCore } from '../../properties/liveness.ts';
+import type { WorldView } from '../../properties/observer.ts';
+import type { Micros } from '../../time.ts';
+import { ContractError } from '../../validation/contract-error.ts';
+import { refreshHost } from '../crash-points.ts';
+import { settleClock } from '../node-clock.ts';
+import type { SimNode } from '../sim-node.ts';
+import type { World } from '../world.ts';
 import { CallInterceptor, type InterceptorSave } from './call-interceptor.ts';
-import { checkFault, checkNode, targetsOf } from './check-fault.ts';
-import { faultDefinition, type Fault } from './fault.ts';
-import type { FaultDefinition, Target } from './fault-definition.ts';
+import { checkFault, checkNode } from './check-fault.ts';
 import { isWithinBudget, type FaultBudget } from './fault-budget.ts';
+import type { FaultEffect, FaultEffects } from './fault-effect.ts';
 import type { StartedFault } from './impairment-limit.ts';
-import type { Healing, PartitionWindow } from './families/partitions.ts';
-import { BRIDGE_ROLE, findBridge } from './kinds/bridge-partition.ts';
 
 type Roles = Readonly<Record<string, (view: WorldView) => NodeId | undefined>>;
 
+/** The faults of a plan, and the kinds that they may have. */
+export interface PlannedFaults {
+  readonly faults: readonly AnyFault[];
+  readonly kinds: FaultEffects;
+}
+
 export class FaultController {
   /** The faults of the plan. When a fault starts, its roles are replaced with node ids. */
-  readonly faults: Fault[];
+  readonly faults: AnyFault[];
   /** Positions of the faults that have started, in order. */
   readonly fired: number[] = [];
   /** Positions of the lasting faults that have not ended, in the order in which they started. */
@@ -35,25 +39,41 @@ export class FaultController {
   linksAppliedAtMicros: Micros = 0;
   /** The core of the liveness phase, or null before it. From then on, no fault starts or ends. */
   core: LivenessCore | null = null;
-  /** Schedules of partitions that heal in steps. Computed from the fault and the seed, so they are not saved. */
-  readonly healings = new Map<PartitionWindow, Healing>();
   readonly calls: CallInterceptor;
   readonly #world: World;
+  readonly #kinds: FaultEffects;
   readonly #roles: Roles;
+  /** See `derive`. */
+  readonly #derived = new Map<FaultWindow, unknown>();
   readonly #budget: FaultBudget | undefined;
 
-  constructor(world: World, faults: readonly Fault[], roles: Roles, budget?: FaultBudget) {
+  constructor(world: World, { faults, kinds }: PlannedFaults, roles: Roles, budget?: FaultBudget) {
+    this.#kinds = kinds;
     this.#world = world;
     this.calls = new CallInterceptor(world);
     this.#roles = roles;
     this.#budget = budget;
     this.faults = [...faults];
-    const roleNames = Object.keys(roles);
+    const cast = { nodeCount: world.nodes.length, roles: Object.keys(roles) };
     for (const [position, fault] of faults.entries()) {
-      checkFault(fault, position, world.nodes.length, roleNames);
-      const problem = faultDefinition(fault.kind).problem?.(fault, world);
+      checkFault(fault, position, kinds, cast);
+      const problem = this.#effectOf(fault).problem?.(fault, world);
       if (problem !== undefined) throw new ContractError(`plan.faults[${position}].${problem}`);
     }
+  }
+
+  #effectOf({ kind }: AnyFault): FaultEffect {
+    return this.#kinds.get(kind)!;
+  }
+
+  #targetsOf(fault: AnyFault): readonly Target[] {
+    return targetsIn(fault, this.#effectOf(fault).fields);
+  }
+
+  /** Returns what a kind computes from a fault and the seed alone. It is computed once, and checkpoints leave it out. */
+  derive<Value>(fault: FaultWindow, compute: () => Value): Value {
+    if (!this.#derived.has(fault)) this.#derived.set(fault, compute());
+    return this.#derived.get(fault) as Value;
   }
 
   scheduleAll(): void {
@@ -61,14 +81,14 @@ export class FaultController {
   }
 
   /** Draws ties from a stream for the kind and time, so that removing one fault does not reorder the others. */
-  #schedule(at: Micros, kind: number, position: number, fault: Fault): void {
+  #schedule(at: Micros, kind: number, position: number, fault: AnyFault): void {
     const { queue, streams } = this.#world;
     const tie = streams.stream(`schedule/${fault.kind}/${fault.at}`).next() >>> 12;
     queue.push(at, tie, kind, -1, position, 0, 0, undefined);
   }
 
   fire(position: number): void {
-    const fault = this.#resolve(this.faults[position] as Fault);
+    const fault = this.#resolve(this.faults[position] as AnyFault);
     this.#world.tracer?.within('fault', {
       type: fault?.kind ?? 'nobody-plays-the-role',
       data: fault ?? this.faults[position],
@@ -77,34 +97,37 @@ export class FaultController {
       this.#world.sometimes('fault/role-not-played');
       return;
     }
-    if (this.#budget !== undefined && !isWithinBudget(this.#budget, this.#startedFaults(), fault, this.#world.view)) {
+    const effect = this.#effectOf(fault);
+    if (
+      this.#budget !== undefined &&
+      !isWithinBudget(this.#budget, this.#startedFaults(), { fault, effect }, this.#world.view)
+    ) {
       this.#world.sometimes('fault/vetoed-by-budget');
       return;
     }
-    const definition = faultDefinition(fault.kind);
     this.faults[position] = fault;
     this.fired.push(position);
     this.#world.sometimes(`fault/${fault.kind}`);
     const nodes = this.#nodesOf(fault);
-    if (definition.takesEffectImmediately === true && nodes.some(({ isUp }) => isUp))
+    if (effect.takesEffectImmediately === true && nodes.some(({ isUp }) => isUp))
       this.#world.sometimes(`effect/${fault.kind}`);
-    if (definition.isMomentary !== true) {
+    if (effect.isMomentary !== true) {
       this.active.push(position);
-      this.#reapply(definition, nodes);
+      this.#reapply(effect, nodes);
     }
-    definition.begin?.(fault, nodes, this.#world);
+    effect.begin?.(fault, nodes, this.#world);
     for (const instant of this.#healingInstants(fault)) this.#schedule(instant, HEAL, position, fault);
   }
 
   /** Schedules a call of the fault's `step`. Skipped if the fault has ended by then. */
-  scheduleStep(fault: Fault, at: Micros, step: number): void {
+  scheduleStep(fault: AnyFault, at: Micros, step: number): void {
     const { queue, streams } = this.#world;
     const tie = streams.stream(`schedule/${fault.kind}/${fault.at}/steps`).next() >>> 12;
     queue.push(at, tie, STEP, -1, this.faults.indexOf(fault), step, 0, undefined);
   }
 
   /** A unique name of the fault within the plan. Marks outages and damage that end with the fault. */
-  labelOf(fault: Fault): string {
+  labelOf(fault: AnyFault): string {
     const { kind, at } = fault;
     const earlier = this.faults
       .slice(0, this.faults.indexOf(fault))
@@ -113,31 +136,31 @@ export class FaultController {
   }
 
   step(position: number, step: number): void {
-    const fault = this.faults[position] as Fault;
+    const fault = this.faults[position] as AnyFault;
     const isOver = !this.active.includes(position);
     this.#world.tracer?.within('fault-step', { type: fault.kind, data: { step, isOver } });
-    if (!isOver) faultDefinition(fault.kind).step?.(fault, step, this.#nodesOf(fault), this.#world);
+    if (!isOver) this.#effectOf(fault).step?.(fault, step, this.#nodesOf(fault), this.#world);
   }
 
   heal(position: number): void {
-    const fault = this.faults[position] as Fault;
+    const fault = this.faults[position] as AnyFault;
     this.#world.tracer?.within('heal', { type: fault.kind, data: fault });
-    const definition = faultDefinition(fault.kind);
+    const effect = this.#effectOf(fault);
     if (this.#world.nowMicros < Math.max(...this.#healingInstants(fault))) {
       this.#applyLinkFaults();
       return;
     }
     const nodes = this.#nodesOf(fault);
     this.active = this.active.filter((other) => other !== position);
-    this.#reapply(definition, nodes);
-    definition.end?.(fault, nodes, this.#world);
+    this.#reapply(effect, nodes);
+    effect.end?.(fault, nodes, this.#world);
   }
 
   /** The time at which the fault ends, or all times at which a part of it heals. */
-  #healingInstants(fault: Fault): readonly Micros[] {
-    const definition = faultDefinition(fault.kind);
-    if (definition.healingInstants !== undefined) return definition.healingInstants(fault, this.#world);
-    return 'until' in fault && fault.until !== undefined ? [fault.until] : [];
+  #healingInstants(fault: AnyFault): readonly Micros[] {
+    const effect = this.#effectOf(fault);
+    if (effect.healingInstants !== undefined) return effect.healingInstants(fault, this.#world);
+    return fault.until !== undefined ? [fault.until] : [];
   }
 
   /** Starts the liveness phase: removes all faults from the core. All other nodes and links keep theirs. */
@@ -151,17 +174,17 @@ export class FaultController {
       this.#applyToNode(node);
     }
     for (const position of this.active) {
-      const fault = this.faults[position] as Fault;
+      const fault = this.faults[position] as AnyFault;
       const healed = this.#nodesOf(fault).filter(({ id }) => core.members.includes(id));
-      const definition = faultDefinition(fault.kind);
-      if (healed.length > 0) (definition.heal ?? definition.end)?.(fault, healed, this.#world);
+      const effect = this.#effectOf(fault);
+      if (healed.length > 0) (effect.heal ?? effect.end)?.(fault, healed, this.#world);
     }
   }
 
   /** Replaces roles with node ids. Returns undefined if no node has the role. */
-  #resolve(fault: Fault): Fault | undefined {
+  #resolve(fault: AnyFault): AnyFault | undefined {
     const resolved: Record<string, unknown> = { ...fault };
-    for (const { name, type } of faultDefinition(fault.kind).fields) {
+    for (const { name, type } of this.#effectOf(fault).fields) {
       const value = resolved[name];
       if (value === undefined) continue;
       if (type === 'target') {
@@ -182,7 +205,7 @@ export class FaultController {
         resolved[name] = pairs;
       }
     }
-    return resolved as unknown as Fault;
+    return resolved as unknown as AnyFault;
   }
 
   /** Both targets may resolve to the same node. */
@@ -205,23 +228,28 @@ export class FaultController {
   /** Returns undefined if no node has the role now. */
   #resolveRole(role: string): NodeId | undefined {
     const resolver = this.#roles[role];
-    if (resolver === undefined) return role === BRIDGE_ROLE ? findBridge(this.#activeFaults()) : undefined;
+    if (resolver === undefined) return this.#resolveRoleOfFault(role);
     const node = resolver(this.#world.view);
     if (node !== undefined) checkNode(node, this.#world.nodes.length);
     return node;
   }
 
+  #resolveRoleOfFault(role: string): NodeId | undefined {
+    const fault = this.#activeFaults().findLast((each) => this.#effectOf(each).roles?.[role] !== undefined);
+    return fault && (this.#effectOf(fault).roles![role]!(fault) as NodeId);
+  }
+
   /** The nodes that a resolved fault names. */
-  #nodesOf(fault: Fault): SimNode[] {
-    return targetsOf(fault).map((target) => this.#world.nodes[target as NodeId] as SimNode);
+  #nodesOf(fault: AnyFault): SimNode[] {
+    return this.#targetsOf(fault).map((target) => this.#world.nodes[target as NodeId] as SimNode);
   }
 
   /** Restores everything that a fault of this kind affects, and applies the active faults. */
-  #reapply(definition: FaultDefinition, nodes: readonly SimNode[]): void {
-    if (definition.applyToLink !== undefined) this.#applyLinkFaults();
-    if (definition.applyToDisk !== undefined) for (const node of nodes) this.#applyToDisk(node);
-    if (definition.applyToClock !== undefined) for (const node of nodes) this.#applyToClock(node);
-    if (definition.applyToNode !== undefined) for (const node of nodes) this.#applyToNode(node);
+  #reapply(effect: FaultEffect, nodes: readonly SimNode[]): void {
+    if (effect.applyToLink !== undefined) this.#applyLinkFaults();
+    if (effect.applyToDisk !== undefined) for (const node of nodes) this.#applyToDisk(node);
+    if (effect.applyToClock !== undefined) for (const node of nodes) this.#applyToClock(node);
+    if (effect.applyToNode !== undefined) for (const node of nodes) this.#applyToNode(node);
   }
 
   #applyLinkFaults(): void {
@@ -244,31 +272,30 @@ export class FaultController {
     if (this.active.length > 0) this.#applyToLink(link, this.#activeLinkFaults());
   }
 
-  #applyToLink(link: Link, faults: readonly Fault[]): void {
+  #applyToLink(link: Link, faults: readonly AnyFault[]): void {
     if (this.#isHealedLink(link)) return;
-    for (const fault of faults) faultDefinition(fault.kind).applyToLink?.(fault, link, this.#world);
+    for (const fault of faults) this.#effectOf(fault).applyToLink?.(fault, link, this.#world);
   }
 
-  #activeLinkFaults(): Fault[] {
-    return this.#activeFaults().filter(({ kind }) => faultDefinition(kind).applyToLink !== undefined);
+  #activeLinkFaults(): AnyFault[] {
+    return this.#activeFaults().filter((fault) => this.#effectOf(fault).applyToLink !== undefined);
   }
 
   #applyToDisk(node: SimNode): void {
     node.disk.restore();
-    for (const fault of this.#activeOn(node))
-      faultDefinition(fault.kind).applyToDisk?.(fault, node.disk, node, this.#world);
+    for (const fault of this.#activeOn(node)) this.#effectOf(fault).applyToDisk?.(fault, node.disk, node, this.#world);
   }
 
   #applyToClock(node: SimNode): void {
     node.clock.restore();
     for (const fault of this.#activeOn(node))
-      faultDefinition(fault.kind).applyToClock?.(fault, node.clock, node, this.#world);
+      this.#effectOf(fault).applyToClock?.(fault, node.clock, node, this.#world);
     settleClock(node, this.#world);
   }
 
   #applyToNode(node: SimNode): void {
     node.restore();
-    for (const fault of this.#activeOn(node)) faultDefinition(fault.kind).applyToNode?.(fault, node, this.#world);
+    for (const fault of this.#activeOn(node)) this.#effectOf(fault).applyToNode?.(fault, node, this.#world);
     this.#world.admission.settle(node);
     refreshHost(node, this.#world);
   }
@@ -285,21 +312,25 @@ export class FaultController {
   }
 
   /** The active faults that name the node, in the order in which they started. */
-  #activeOn(node: SimNode): Fault[] {
+  #activeOn(node: SimNode): AnyFault[] {
     if (this.isHealed(node.id)) return [];
-    return this.#activeFaults().filter((fault) => targetsOf(fault).includes(node.id));
+    return this.#activeFaults().filter((fault) => this.#targetsOf(fault).includes(node.id));
   }
 
   #startedFaults(): StartedFault[] {
     return this.fired.map((position) => {
-      const fault = this.faults[position] as Fault;
-      const isMomentary = faultDefinition(fault.kind).isMomentary === true;
-      return { fault, endMicros: isMomentary ? fault.at : (this.#healingInstants(fault).at(-1) ?? Infinity) };
+      const fault = this.faults[position] as AnyFault;
+      const effect = this.#effectOf(fault);
+      return {
+        fault,
+        effect,
+        endMicros: effect.isMomentary === true ? fault.at : (this.#healingInstants(fault).at(-1) ?? Infinity),
+      };
     });
   }
 
-  #activeFaults(): Fault[] {
-    return this.active.map((position) => this.faults[position] as Fault);
+  #activeFaults(): AnyFault[] {
+    return this.active.map((position) => this.faults[position] as AnyFault);
   }
 
   save(): FaultSave {
@@ -332,7 +363,7 @@ export class FaultController {
 }
 
 export interface FaultSave {
-  readonly faults: readonly Fault[];
+  readonly faults: readonly AnyFault[];
   readonly fired: readonly number[];
   readonly active: readonly number[];
   readonly linksAppliedAtMicros: Micros;

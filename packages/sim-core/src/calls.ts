@@ -2,8 +2,8 @@
  * Calls: what a node asks of the world outside it. A process makes requests and file operations, and a state machine sends
  * messages. A `call-fault` affects the calls of one kind.
  */
-import type { NodeId } from '../node-contract.ts';
-import { SECOND, type Micros } from '../time.ts';
+import type { NodeId } from './ids.ts';
+import { SECOND, type Micros } from './time.ts';
 
 export const CALL_ACTIONS = [
   'fail',

@@ -1,11 +1,11 @@
 /** Adds the lines `call`, `output`, `own-exit` and `crash` to a trace. Only `Timeline.traceActivity` has them. */
-import type { CrashLoss } from '../engine/node-life.ts';
-import type { SimNode } from '../engine/sim-node.ts';
-import type { NodeId } from '../node-contract.ts';
+import type { NodeId } from '../ids.ts';
 import type { NamedFile } from '../node-kind.ts';
-import type { ActivityTrace, OutputRecord, OwnExit } from './call-records.ts';
-import { shownBytes } from './shown-bytes.ts';
-import type { Tracer } from './tracer.ts';
+import type { ActivityTrace, OutputRecord, OwnExit } from '../trace/call-records.ts';
+import { shownBytes } from '../trace/shown-bytes.ts';
+import type { Tracer } from '../trace/tracer.ts';
+import type { CrashLoss } from './node-life.ts';
+import type { SimNode } from './sim-node.ts';
 
 /** A file has this many characters at most. The start and the end of a longer one remain. */
 const MAX_FILE_LENGTH = { changed: 64_000, kept: 8_000 };

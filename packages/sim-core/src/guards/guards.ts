@@ -9,10 +9,10 @@
  * Guards do not catch references that a module took before the run, such as `const { now } = Date` or functions
  * imported from `node:` modules. `traps.ts` catches them.
  */
-import type { Realm } from '../node-kind.ts';
-import { ContractError } from './contract-error.ts';
+import { ContractError } from '../validation/contract-error.ts';
 import { describeRefusal, GUARDED_ALWAYS, GUARDED_STRICTLY, type GuardedCall } from './guarded-calls.ts';
 import { unwatchPromises, watchPromises } from './promise-watch.ts';
+import type { Realm } from './realm.ts';
 
 type Owner = Record<string, unknown>;
 

@@ -1,19 +1,19 @@
 /** Checks a fault against its definition. People edit faults in failure files, so every field is checked. */
-import { ContractError } from '../engine/contract-error.ts';
-import { checkDelay } from '../network/check-link-options.ts';
-import type { FaultDefinition, FaultField } from './fault-definition.ts';
-import { FAULT_KINDS, findFaultDefinition } from './fault.ts';
+import type { FaultField } from '../../fault-data.ts';
+import { checkDelay } from '../../network/check-link-options.ts';
+import { ContractError } from '../../validation/contract-error.ts';
+import type { FaultEffect, FaultEffects } from './fault-effect.ts';
 
 const MILLION = 1_000_000;
 
 /** Returns a description of the first problem, or undefined. `where` is the path of the fault in the plan. */
-export function faultProblem(value: unknown, where: string): string | undefined {
+export function shapeProblem(value: unknown, where: string, kinds: FaultEffects): string | undefined {
   const fault = value as Readonly<Record<string, unknown>>;
   const kind = typeof value === 'object' && value !== null && 'kind' in value ? value.kind : undefined;
-  const definition = findFaultDefinition(kind);
+  const definition = kinds.get(kind);
   if (definition === undefined) {
     const found = kind === undefined ? `${where} has no kind` : `${where}.kind is ${formatValue(kind)}`;
-    return `${found}; expected one of ${FAULT_KINDS.join(', ')}`;
+    return `${found}; expected one of ${[...kinds.keys()].join(', ')}`;
   }
   return (
     missingField(definition, fault, where) ?? invalidField(definition, fault, where) ?? windowProblem(fault, where)
@@ -21,7 +21,7 @@ export function faultProblem(value: unknown, where: string): string | undefined 
 }
 
 function missingField(
-  definition: FaultDefinition,
+  definition: FaultEffect,
   fault: Readonly<Record<string, unknown>>,
   where: string,
 ): string | undefined {
@@ -33,7 +33,7 @@ function missingField(
 }
 
 function invalidField(
-  definition: FaultDefinition,
+  definition: FaultEffect,
   fault: Readonly<Record<string, unknown>>,
   where: string,
 ): string | undefined {
@@ -44,7 +44,7 @@ function invalidField(
   return undefined;
 }
 
-function problemOfField(definition: FaultDefinition, name: string, value: unknown, at: string): string | undefined {
+function problemOfField(definition: FaultEffect, name: string, value: unknown, at: string): string | undefined {
   if (name === 'at' || (name === 'until' && definition.isMomentary !== true)) {
     return integerProblem(value, at, 0, Number.MAX_SAFE_INTEGER);
   }

@@ -5,11 +5,10 @@
  * The budget is checked when a fault starts, because roles are resolved only then. A fault that exceeds the budget is
  * skipped. A node counts as damaged from its first damaging fault until the end of the run.
  */
-import type { NodeId } from '../node-contract.ts';
-import type { WorldView } from '../properties/observer.ts';
-import { targetsOf } from './check-fault.ts';
-import { faultDefinition, type Fault } from './fault.ts';
-import { allowsImpairment, type ImpairmentLimit, type StartedFault } from './impairment-limit.ts';
+import { targetsIn, type AnyFault } from '../../fault-data.ts';
+import type { NodeId } from '../../ids.ts';
+import type { WorldView } from '../../properties/observer.ts';
+import { allowsImpairment, type ImpairmentLimit, type ResolvedFault, type StartedFault } from './impairment-limit.ts';
 
 export interface DamageLimit {
   readonly nodes: readonly NodeId[];
@@ -18,30 +17,30 @@ export interface DamageLimit {
 }
 
 /** Limits the faults of a run to what the system survives. */
-export interface FaultBudget {
+export interface FaultBudget<F extends AnyFault = AnyFault> {
   /** All limits must hold. */
   readonly limits: readonly (DamageLimit | ImpairmentLimit)[];
   /** Whether damaging these nodes now would destroy the last intact copy of some data. Default: never. */
   losesLastCopy?(view: WorldView, damaged: readonly NodeId[]): boolean;
   /** Whether this fault may start now. Its roles are resolved. Default: yes. */
-  allows?(view: WorldView, fault: Fault): boolean;
+  allows?(view: WorldView, fault: F): boolean;
 }
 
 /** The nodes whose durable data a resolved fault may damage. */
-export function damagedBy(fault: Fault): readonly NodeId[] {
-  return faultDefinition(fault.kind).damagesDurable?.(fault) === true ? (targetsOf(fault) as readonly NodeId[]) : [];
+function damagedBy({ fault, effect }: ResolvedFault): readonly NodeId[] {
+  return effect.damagesDurable?.(fault) === true ? (targetsIn(fault, effect.fields) as readonly NodeId[]) : [];
 }
 
 /** `started` are the faults that have already started. All faults are resolved. */
 export function isWithinBudget(
   budget: FaultBudget,
   started: readonly StartedFault[],
-  fault: Fault,
+  fault: ResolvedFault,
   view: WorldView,
 ): boolean {
-  if (budget.allows?.(view, fault) === false) return false;
+  if (budget.allows?.(view, fault.fault) === false) return false;
   const added = damagedBy(fault);
-  const damaged = [...new Set([...started.flatMap((each) => damagedBy(each.fault)), ...added])];
+  const damaged = [...new Set([...started.flatMap(damagedBy), ...added])];
   const isWithinLimits = budget.limits.every((limit) =>
     'mostImpaired' in limit ? allowsImpairment(limit, started, fault, view) : allowsDamage(limit, damaged, added),
   );

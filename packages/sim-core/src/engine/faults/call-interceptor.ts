@@ -1,12 +1,19 @@
 /** Counts the calls of the nodes for the active `call-fault`s, and carries out what the engine can: see `calls.ts`. */
-import { StopSignal } from '../engine/exit-signal.ts';
-import { endOutage, pauseNode, resumeNode } from '../engine/node-life.ts';
-import type { SimNode } from '../engine/sim-node.ts';
-import type { World } from '../engine/world.ts';
-import type { NodeId, Typed } from '../node-contract.ts';
-import { formatMicros, MILLISECOND, type Micros } from '../time.ts';
-import { canAffect, stopsCaller, type AffectedCall, type Call, type CallAction, type Interference } from './calls.ts';
-import type { CallFault } from './kinds/call-fault.ts';
+import {
+  canAffect,
+  stopsCaller,
+  type AffectedCall,
+  type Call,
+  type CallAction,
+  type Interference,
+} from '../../calls.ts';
+import type { FaultWindow, Target } from '../../fault-data.ts';
+import type { NodeId, Typed } from '../../ids.ts';
+import { formatMicros, MILLISECOND, type Micros } from '../../time.ts';
+import { StopSignal } from '../exit-signal.ts';
+import { endOutage, pauseNode, resumeNode } from '../node-life.ts';
+import type { SimNode } from '../sim-node.ts';
+import type { World } from '../world.ts';
 
 /** A held call waits this long after the start of another kind of call, so that the other one arrives first. */
 const OVERTAKING_MICROS: Micros = 20 * MILLISECOND;
@@ -138,7 +145,8 @@ export class CallInterceptor {
     const { follows, ...fault } = this.#faultAt(aim.position);
     if (fault.call !== undefined && follows === undefined) return;
     aim.matched = aim.made.get(kind)!;
-    this.#world.faults.faults[aim.position] = { ...fault, call: kind, occurrence: aim.matched };
+    const resolved: CallFault = { ...fault, call: kind, occurrence: aim.matched };
+    this.#world.faults.faults[aim.position] = resolved;
   }
 
   /** Ends the holds that wait for this call. Returns whether there were any. */
@@ -257,4 +265,26 @@ function describeAction(action: CallAction, { kind, medium }: Call, duration: st
     case 'crash':
       return `loses power ${after}`;
   }
+}
+
+/**
+ * Affects calls that the nodes make while the fault lasts. It counts the calls of all its nodes together. When it affects
+ * one, `call` and `occurrence` are set to that call, and `follows` is removed.
+ */
+export interface CallFault extends FaultWindow {
+  readonly kind: 'call-fault';
+  readonly nodes: readonly Target[];
+  readonly action: CallAction;
+  /** Default: any kind of call. */
+  readonly call?: string;
+  /** Default: 1. */
+  readonly occurrence?: number;
+  /** Default: 1. */
+  readonly count?: number;
+  /** Default: 0. */
+  readonly durationMicros?: Micros;
+  /** Default: the kind of the held call. */
+  readonly awaits?: string;
+  /** Default: all calls count. */
+  readonly follows?: 'any-call' | 'new-call';
 }

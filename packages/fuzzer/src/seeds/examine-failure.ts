@@ -10,9 +10,9 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import type { SeedOptions } from '../seeds/run-batch.ts';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
+import type { SeedOptions } from '../seed-options.ts';
 
 /** More events than this after the violation do not run again. */
 const MAX_REPEATED_OVERTIME = 10_000;

@@ -3,8 +3,8 @@
  * repeat the same steps. Uses the trace of the liveness phase.
  */
 import type { SimNode } from '../engine/sim-node.ts';
-import type { TraceLine } from '../run.ts';
 import type { Micros } from '../time.ts';
+import type { TraceLine } from '../trace/trace-line.ts';
 import { findCycle } from './cycle.ts';
 
 export interface Starvation {

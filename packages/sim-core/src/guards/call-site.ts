@@ -1,9 +1,9 @@
 /** Finds lines of the user's code in stack traces. */
-import { ContractError, OutsideError, ScenarioError } from './contract-error.ts';
+import { ContractError, OutsideError, ScenarioError } from '../validation/contract-error.ts';
 import { withoutGuards } from './guards.ts';
 
 /** Frames of the engine's guards, and of Node.js. */
-const PLATFORM = /engine\/(guards|traps|promise-watch)\.[jt]s|[( ]node:|<anonymous>\)?$|at Array\./;
+const PLATFORM = /guards\/(guards|traps|promise-watch)\.[jt]s|[( ]node:|<anonymous>\)?$|at Array\./;
 
 /** Returns the file and line of the first frame outside of the engine's guards and Node.js, such as `server.ts:12`. */
 export function callSite(stack: string | undefined): string | undefined {

@@ -4,10 +4,11 @@
  * Protocols assume that enough nodes are up and reach each other. Of the nodes that are up, the largest group whose
  * members all reach each other is healthy. All other nodes are cut off.
  */
-import type { NodeId } from '../node-contract.ts';
-import type { WorldView } from '../properties/observer.ts';
-import type { Micros } from '../time.ts';
-import { faultDefinition, type Fault } from './fault.ts';
+import type { AnyFault } from '../../fault-data.ts';
+import type { NodeId } from '../../ids.ts';
+import type { WorldView } from '../../properties/observer.ts';
+import type { Micros } from '../../time.ts';
+import type { FaultEffect } from './fault-effect.ts';
 
 export interface ImpairmentLimit {
   readonly nodes: readonly NodeId[];
@@ -19,9 +20,13 @@ export interface ImpairmentLimit {
   readonly mustReach?: readonly NodeId[];
 }
 
-/** A fault that has started. All targets are resolved. */
-export interface StartedFault {
-  readonly fault: Fault;
+/** A fault whose targets are resolved, with its kind. */
+export interface ResolvedFault {
+  readonly fault: AnyFault;
+  readonly effect: FaultEffect;
+}
+
+export interface StartedFault extends ResolvedFault {
   /** Infinity if the fault lasts until the end of the run. */
   readonly endMicros: Micros;
 }
@@ -30,7 +35,7 @@ export interface StartedFault {
 export function allowsImpairment(
   limit: ImpairmentLimit,
   started: readonly StartedFault[],
-  fault: Fault,
+  fault: ResolvedFault,
   view: WorldView,
 ): boolean {
   if (countImpaired(limit, [fault], []) === 0) return true;
@@ -38,12 +43,12 @@ export function allowsImpairment(
   const current = started.filter(({ endMicros }) => endMicros + recoveryMicros >= view.nowMicros);
   // A program may also have stopped because of a disk error.
   const down = nodes.filter((node) => !view.isUp(node));
-  return countImpaired(limit, [...current.map((each) => each.fault), fault], down) <= mostImpaired;
+  return countImpaired(limit, [...current, fault], down) <= mostImpaired;
 }
 
 function countImpaired(
   { nodes, mustReach = [] }: ImpairmentLimit,
-  faults: readonly Fault[],
+  faults: readonly ResolvedFault[],
   down: readonly NodeId[],
 ): number {
   const isSeparated = (one: NodeId, other: NodeId): boolean => faults.some((fault) => separates(fault, one, other));
@@ -58,13 +63,13 @@ function countImpaired(
   return nodes.length - able.length + countCutOff(pairs);
 }
 
-function impairedBy(fault: Fault): readonly NodeId[] {
-  return (faultDefinition(fault.kind).impairs?.(fault) ?? []) as readonly NodeId[];
+function impairedBy({ fault, effect }: ResolvedFault): readonly NodeId[] {
+  return (effect.impairs?.(fault) ?? []) as readonly NodeId[];
 }
 
 /** Whether a fault cuts the link between two nodes in at least one direction. */
-function separates(fault: Fault, one: NodeId, other: NodeId): boolean {
-  const { cuts } = faultDefinition(fault.kind);
+function separates({ fault, effect }: ResolvedFault, one: NodeId, other: NodeId): boolean {
+  const { cuts } = effect;
   return cuts !== undefined && (cuts(fault, { from: one, to: other }) || cuts(fault, { from: other, to: one }));
 }
 

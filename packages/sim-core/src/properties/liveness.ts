@@ -5,15 +5,16 @@
  * This finds systems that make progress only when faults change. TigerBeetle's simulator has a similar liveness mode.
  * Normal loss and delays of the network continue within the core.
  */
-import { checkMicros } from '../engine/check-options.ts';
-import { ContractError } from '../engine/contract-error.ts';
-import { LIVENESS } from '../engine/event-kind.ts';
-import { LAST_TIE, type EventQueue } from '../engine/event-queue.ts';
-import type { NodeId, RandomStream } from '../node-contract.ts';
-import type { WorldView } from '../properties/observer.ts';
+import { LIVENESS } from '../events/event-kind.ts';
+import { LAST_TIE, type EventQueue } from '../events/event-queue.ts';
+import type { NodeId } from '../ids.ts';
+import type { WorldView } from './observer.ts';
 import type { RandomStreams } from '../random/seeded-streams.ts';
+import type { RandomStream } from '../random/stream.ts';
 import type { Micros } from '../time.ts';
 import type { Tracer } from '../trace/tracer.ts';
+import { checkMicros } from '../validation/check-options.ts';
+import { ContractError } from '../validation/contract-error.ts';
 
 /** The liveness phase of a plan. Plain JSON. */
 export interface LivenessPhase {
