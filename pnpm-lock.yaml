@@ -50,6 +50,9 @@ importers:
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
+      '@barksim/wire':
+        specifier: workspace:*
+        version: link:../wire
 
   packages/barkfs:
     dependencies:
@@ -133,6 +136,9 @@ importers:
       '@barksim/view':
         specifier: workspace:*
         version: link:../view
+      '@barksim/wire':
+        specifier: workspace:*
+        version: link:../wire
       '@types/cli-progress':
         specifier: 3.11.6
         version: 3.11.6

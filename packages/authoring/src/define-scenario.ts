@@ -23,6 +23,7 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
+import { Mask } from '@barksim/wire';
 import {
   checkDrawnRun,
   checkFaultTimes,
@@ -186,6 +187,7 @@ class Definition {
         return hasOvertime() ? durationOf : undefined;
       },
       build: (plan, bug) => callOptions(this.#locate, () => this.#build(plan, bug)),
+      createMask: (learned) => new Mask(learned),
     };
   }
 

@@ -1,6 +1,7 @@
 /** Describes processes for the debugger. */
 import path from 'node:path';
-import { maskVariable, type NodeInspector, type ProcessStatus } from '@barksim/sim-core/internal';
+import type { NodeInspector, ProcessStatus } from '@barksim/sim-core/internal';
+import { maskVariable, shownBytes, summarizePacket } from '@barksim/wire';
 import { listHoldings } from './activity/holdings.ts';
 import type { GuestTimers } from './guest/guest-timers.ts';
 import type { Guest } from './guest/guest.ts';
@@ -8,7 +9,6 @@ import type { Life, ProcessTimer } from './guest/life.ts';
 import { PROJECT_DIRECTORY } from './loader/source-positions.ts';
 import type { Machine } from './machine/machine.ts';
 import { filesOf } from './modules/fs/named-files.ts';
-import { summarizePacket } from './packet-text.ts';
 import type { ProcessState } from './process-program.ts';
 import type { Segment } from './tcp/segment.ts';
 import type { TcpConnection } from './tcp/tcp-connection.ts';
@@ -37,6 +37,7 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
         ? machineOf(state)?.main.guest.timers.list()[0]?.setAtMicros
         : undefined,
     filesOf,
+    showFile: shownBytes,
     holdingsOf(state, nowMicros, stateOf) {
       const machine = machineOf(state);
       if (machine?.main.guest.options.isReadyMade === true) return undefined;

@@ -1,7 +1,7 @@
 /** Names the messages and the exposed values of processes. Their calls and their output are told from the trace. */
 import { inspect } from 'node:util';
 import { STREAM_PIECES, type Narrator } from '@barksim/sim-core';
-import { findMessages, type MessageStart } from './http-text.ts';
+import { findMessages, type MessageStart } from '@barksim/wire';
 import type { ProcessState } from './process-program.ts';
 import type { Segment } from './tcp/segment.ts';
 import type { Datagram } from './udp/udp-stack.ts';

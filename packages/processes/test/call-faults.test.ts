@@ -1,8 +1,7 @@
+import { fileKind, httpKind, MessageReader, streamKind } from '@barksim/wire';
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, MILLISECOND, runSeed, SECOND, type CallFault } from '@barksim/sim-core';
-import { fileKind, httpKind, streamKind } from '../src/calls/call-kinds.ts';
-import { MessageReader } from '../src/calls/message-reader.ts';
 import { processOf, runPrograms } from './support/run-programs.ts';
 
 const server = `

@@ -1,10 +1,9 @@
 /** Processes in the debugger. */
+import { summarizePacket, summarizeText } from '@barksim/wire';
+import { encodeMessage } from '@barksim/wire/postgres';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { callFromEventLoop, Timeline, type TraceLine } from '@barksim/sim-core';
 import { shownState, type NodeInspector, type World } from '@barksim/sim-core/internal';
-import { summarizeText } from '../src/http-text.ts';
-import { summarizePacket } from '../src/packet-text.ts';
-import { encodeMessage } from '../src/postgres/messages.ts';
 import { scenarioOf } from './support/run-programs.ts';
 
 const SHOP = `

@@ -64,6 +64,7 @@ export class WorldSource {
       ...(tapes && { tapes }),
       allowsOvertime: allowsOvertime(this.scenario, this.plan, this.untilMicros),
       shortOvertime: this.#shortOvertime,
+      createMask: this.scenario.createMask,
       learnedSecrets: this.#learnedSecrets,
       findings: { accept, failOnWarnings, focus, endsAt: this.#shortOvertime?.violation.title },
     };

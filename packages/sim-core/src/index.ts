@@ -98,7 +98,7 @@ export { parseTaggedJson, toTaggedJson, type Tagged } from './tagged-json.ts';
 export { setTraps, trapModules } from './guards/traps.ts';
 
 // Credentials
-export { isSecretColumn, maskText, maskVariable, STREAM_PIECES } from './trace/secrets.ts';
+export { STREAM_PIECES } from './trace/secrets.ts';
 
 // Recordings of real clusters
 export * from './recording/recording.ts';
@@ -114,7 +114,6 @@ export type * from './failure/story.ts';
 
 // Going through a run
 export { readLogRecord } from './trace/log-records.ts';
-export { shownBytes } from './trace/shown-bytes.ts';
 export { EVENT_KINDS } from './trace/tracer.ts';
 export * from './timeline/timeline.ts';
 export * from './timeline/event-trail.ts';

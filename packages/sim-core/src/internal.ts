@@ -15,3 +15,4 @@ export * from './timeline/state-path.ts';
 export { OutsideError } from './validation/contract-error.ts';
 export { StaleTapeError, type Tape } from './tapes.ts';
 export { collectRuns, type FinishedRun } from './run-seed.ts';
+export { Secrets } from './trace/secrets.ts';

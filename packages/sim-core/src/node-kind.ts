@@ -129,6 +129,8 @@ export interface NodeInspector<State = any> {
   whenSet?(state: State, timer: Typed): Micros | undefined;
   /** Returns the files that the program sees on this disk. */
   filesOf?(disk: DiskSave): readonly NamedFile[];
+  /** Returns the content of such a file as text. Required with `filesOf`. */
+  showFile?(bytes: Uint8Array): string;
   statusOf?(state: State): ProcessStatus;
   /**
    * Returns the timers, connections and files of the program, the most notable first. `nowMicros` is on the monotonic

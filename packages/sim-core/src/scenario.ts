@@ -18,6 +18,7 @@ import type { DisabledRule } from './properties/rules.ts';
 import type { RandomStreams } from './random/seeded-streams.ts';
 import type { NodeInput, Schedule } from './recording/recording.ts';
 import type { Micros } from './time.ts';
+import type { CreateMask } from './trace/secrets.ts';
 
 /** The random choices made before a run. Plain JSON. */
 export interface Plan<Settings = any> {
@@ -199,6 +200,8 @@ export interface Scenario extends FindingPolicy {
   exploreScope?(): ExploreScope;
   /** Throws on a bug id that is not in `bugs`. */
   build(plan: Plan, bugId?: string): WorldSpec;
+  /** Finds the credentials in what a run shows. Without it, nothing is masked. */
+  readonly createMask?: CreateMask;
 }
 
 /** Returns the plan for a run that asks the real servers. */

@@ -1,5 +1,6 @@
 /** Program files that run together without a scenario, as the command line names them. */
-import { formatDuration, maskVariable, type FaultKind, type Micros } from '@barksim/sim-core';
+import { formatDuration, type FaultKind, type Micros } from '@barksim/sim-core';
+import { maskVariable } from '@barksim/wire';
 
 /** Plain data, because worker threads get it as JSON. */
 export interface Programs {

@@ -1,7 +1,8 @@
 /** Chooses the program of the page's worker. */
 import vm from 'node:vm';
-import { maskText, nodeKindsOf, type Failure } from '@barksim/sim-core';
+import { nodeKindsOf, type Failure } from '@barksim/sim-core';
 import type { OpenRun, SimulatorAnswer, SimulatorCall, WorkerScope } from '@barksim/view/simulator';
+import { maskText } from '@barksim/wire';
 import type { FoundScenario } from '../catalog.ts';
 import { packScenario } from './pack-scenario.ts';
 import { readPagePart } from './page-parts.ts';

@@ -1,10 +1,9 @@
 /** Records the calls on a connection that a process has opened. It gets the bytes as the process does, after all faults. */
 import type { CallStart, NodeId } from '@barksim/sim-core';
-import { isRedisCommand } from '../calls/call-kinds.ts';
-import { readStartLine } from '../http-text.ts';
-import { PREFACE } from '../http2/frames.ts';
+import { isRedisCommand, readStartLine } from '@barksim/wire';
+import { PREFACE } from '@barksim/wire/http2';
+import { isPostgresStart } from '@barksim/wire/postgres';
 import { HELLO_START } from '../modules/tls-handshake.ts';
-import { isPostgresStart } from '../postgres/messages.ts';
 import type { Delivery, GuestActivity } from './guest-activity.ts';
 import { Http2Recorder, HttpRecorder } from './http-recorders.ts';
 import { currentContext, type Context } from './origins.ts';

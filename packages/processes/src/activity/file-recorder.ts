@@ -1,7 +1,7 @@
 /** Records the system calls that read or change the files of a process. */
 import path from 'node:path/posix';
-import { shownBytes, type CallContent } from '@barksim/sim-core';
-import { fileKind } from '../calls/call-kinds.ts';
+import type { CallContent } from '@barksim/sim-core';
+import { fileKind, shownBytes } from '@barksim/wire';
 import { WORKING_DIRECTORY } from '../modules/fs/project.ts';
 import type { FileCall } from '../node-internals/fs/system-calls.ts';
 import type { GuestActivity } from './guest-activity.ts';

@@ -1,6 +1,6 @@
 /** Records the calls and the output of a process, as the process sees them. Only exists while a run records its activity. */
 import type { ActivityTrace, CallStart, NodeId } from '@barksim/sim-core';
-import { httpKind, streamKind } from '../calls/call-kinds.ts';
+import { httpKind, streamKind } from '@barksim/wire';
 import type { IncomingRequest } from '../checks/incoming-requests.ts';
 import type { Guest } from '../guest/guest.ts';
 import { placeOfCall, withProgramFrames } from '../loader/source-positions.ts';

@@ -1,11 +1,8 @@
 /** Records the requests of HTTP/1 and HTTP/2 on a connection, with their heads and decoded bodies. */
 import zlib from 'node:zlib';
-import { shownBytes, type CallContent } from '@barksim/sim-core';
-import { httpKind } from '../calls/call-kinds.ts';
-import { MessageReader } from '../calls/message-reader.ts';
-import { readHeader, readStartLine } from '../http-text.ts';
-import { FLAG, FRAME, FrameReader, ProtocolViolation, unpad, type Frame } from '../http2/frames.ts';
-import { FieldDecoder } from '../http2/hpack.ts';
+import type { CallContent } from '@barksim/sim-core';
+import { httpKind, MessageReader, readHeader, readStartLine, shownBytes } from '@barksim/wire';
+import { FieldDecoder, FLAG, FRAME, FrameReader, ProtocolViolation, unpad, type Frame } from '@barksim/wire/http2';
 import type { ConnectionRecorder, ProtocolRecorder } from './connection-recorder.ts';
 import { CLOSED, GIVEN_UP, keptContent, MAX_KEPT_BYTES, type RecordedCall } from './recorded-call.ts';
 import { TextRecorder, WebSocketRecorder } from './text-recorders.ts';
@@ -180,7 +177,7 @@ class FrameStream {
   read(bytes: string, visit: (frame: Frame, head: string | undefined) => void): void {
     if (this.#isBroken) return;
     try {
-      this.#frames.add(Buffer.from(bytes, 'latin1'));
+      this.#frames.add(bytes);
       for (let frame; (frame = this.#frames.next(MAX_FRAME_BYTES)) !== undefined;) visit(frame, this.#readHead(frame));
     } catch (error) {
       if (!(error instanceof ProtocolViolation)) throw error;
@@ -190,9 +187,9 @@ class FrameStream {
 
   #readHead(frame: Frame): string | undefined {
     if (frame.type !== FRAME.headers && frame.type !== FRAME.continuation) return undefined;
-    this.#block += unpad(frame).toString('latin1');
+    this.#block += unpad(frame);
     if ((frame.flags & FLAG.endHeaders) === 0) return undefined;
-    const fields = [...this.#decoder.decode(Buffer.from(this.#block, 'latin1'))];
+    const fields = [...this.#decoder.decode(this.#block)];
     this.#block = '';
     return fields.map(({ name, value }) => `\r\n${name}: ${value}`).join('');
   }
@@ -215,7 +212,7 @@ export class Http2Recorder implements ProtocolRecorder {
       const [method, path, host = ''] = [':method', ':path', ':authority'].map((name) => readHeader(head, name));
       if (method !== undefined)
         this.#open.set(frame.streamId, new Exchange(this.#connection, `${method} ${path ?? host}`, head, host));
-      if (frame.type === FRAME.data) this.#open.get(frame.streamId)?.addToRequest(unpad(frame).toString('latin1'));
+      if (frame.type === FRAME.data) this.#open.get(frame.streamId)?.addToRequest(unpad(frame));
       if (frame.type === FRAME.reset) this.#take(frame)?.break(GIVEN_UP);
     });
   }
@@ -232,7 +229,7 @@ export class Http2Recorder implements ProtocolRecorder {
       // Trailers, such as the status of gRPC.
       if (status === undefined) exchange.response.head += head ?? '';
       if (frame.type === FRAME.data && frame.payload.length > 0)
-        exchange.addToResponse(unpad(frame).toString('latin1'), this.#readCount);
+        exchange.addToResponse(unpad(frame), this.#readCount);
       if ((frame.flags & FLAG.endStream) !== 0) this.#take(frame)!.complete();
     });
   }

@@ -1,12 +1,6 @@
 /** A call in the trace of a run's activity. */
-import {
-  shownBytes,
-  type CallBodies,
-  type CallContent,
-  type CallStart,
-  type CallUpdate,
-  type SourcePlace,
-} from '@barksim/sim-core';
+import type { CallBodies, CallContent, CallStart, CallUpdate, SourcePlace } from '@barksim/sim-core';
+import { shownBytes } from '@barksim/wire';
 import type { IncomingRequest } from '../checks/incoming-requests.ts';
 import { placeOfCall } from '../loader/source-positions.ts';
 import type { GuestActivity } from './guest-activity.ts';

@@ -1,13 +1,5 @@
 /** Records the commands on a connection to Redis, their replies, and pushed messages. */
-import { streamKind } from '../calls/call-kinds.ts';
-import {
-  describeCommand,
-  describeReply,
-  findBlockingMicros,
-  readRedisValue,
-  scriptOf,
-  type RedisValue,
-} from '../redis-text.ts';
+import { describeCommand, describeReply, findBlockingMicros, readRedisValue, scriptOf, streamKind, type RedisValue } from '@barksim/wire';
 import type { ConnectionRecorder, ProtocolRecorder } from './connection-recorder.ts';
 import type { RecordedCall } from './recorded-call.ts';
 

@@ -1,9 +1,7 @@
 /** Records the statements on a connection to PostgreSQL, with their values and rows. */
 import type { CallContent } from '@barksim/sim-core';
-import { StatementKinds } from '../calls/sql-calls.ts';
-import { PostgresConversation, type SqlBatch, type SqlResult, type SqlStatement } from '../postgres/conversation.ts';
-import { maskParameters, maskRow } from '../postgres/secret-values.ts';
-import { describeResult, describeSqlError, describeStatement, quoteValue } from '../postgres/statement-text.ts';
+import { describeResult, describeSqlError, describeStatement, maskParameters, maskRow, quoteValue, type SqlResult, type SqlStatement } from '@barksim/wire';
+import { PostgresConversation, StatementKinds, type SqlBatch } from '@barksim/wire/postgres';
 import type { ConnectionRecorder, ProtocolRecorder } from './connection-recorder.ts';
 import type { RecordedCall } from './recorded-call.ts';
 

@@ -1,9 +1,7 @@
 /** Records the statements on a connection to SQLite, in the same form as those of PostgreSQL. */
 import path from 'node:path/posix';
+import { describeStatement, kindOfStatement, secretsOfRow, secretsOfStatement, type SqlValue as SqlText } from '@barksim/wire';
 import type { Guest } from '../guest/guest.ts';
-import type { SqlValue as SqlText } from '../postgres/conversation.ts';
-import { secretsOfRow, secretsOfStatement } from '../postgres/secret-values.ts';
-import { describeStatement, kindOfStatement } from '../postgres/statement-text.ts';
 import type { Connection } from '../sqlite/connection.ts';
 import type { Statement } from '../sqlite/statement.ts';
 import type { SqlValue } from '../sqlite/values.ts';

@@ -1,5 +1,5 @@
 /** Records the messages of WebSockets, and of protocols that barksim does not know. */
-import { streamKind } from '../calls/call-kinds.ts';
+import { streamKind } from '@barksim/wire';
 import type { ConnectionRecorder, ProtocolRecorder } from './connection-recorder.ts';
 import { decode, GIVEN_UP, keptContent, MAX_KEPT_BYTES, type RecordedCall } from './recorded-call.ts';
 

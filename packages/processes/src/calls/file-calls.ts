@@ -1,8 +1,8 @@
 /** Reports the system calls that change files to the engine, and carries out what a `call-fault` does to them. */
 import { stopsCaller, type Interference } from '@barksim/sim-core';
+import { fileKind } from '@barksim/wire';
 import type { Guest } from '../guest/guest.ts';
 import type { FileCall, FileCallFault } from '../node-internals/fs/system-calls.ts';
-import { fileKind } from './call-kinds.ts';
 
 /** `open` counts only if it opens the file for writing. */
 const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'rename', 'link', 'unlink']);

@@ -6,14 +6,11 @@
  * Such a connection counts as one request, which is one-way until the server sends any bytes.
  */
 import type { Call, Micros } from '@barksim/sim-core';
-import { findHttp2Messages, readStartLine } from '../http-text.ts';
-import { PREFACE } from '../http2/frames.ts';
+import { findHttp2Messages, httpKind, isRedisCommand, MessageReader, readStartLine, streamKind } from '@barksim/wire';
+import { PREFACE } from '@barksim/wire/http2';
+import { isPostgresStart, SqlCalls } from '@barksim/wire/postgres';
 import { HELLO_START } from '../modules/tls-handshake.ts';
-import { isPostgresStart } from '../postgres/messages.ts';
 import { BodyOutline } from './body-outline.ts';
-import { httpKind, isRedisCommand, streamKind } from './call-kinds.ts';
-import { MessageReader } from './message-reader.ts';
-import { SqlCalls } from './sql-calls.ts';
 
 /** The first frame of an HTTP/2 server, after its length. It can arrive before the client has sent anything. */
 const SETTINGS_HEADER = '\x04\0\0\0\0\0';

@@ -1,7 +1,7 @@
 /** Follows the HTTP/1 and HTTP/2 requests that a process has accepted, and its responses. */
 import { ContractError, formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
+import { httpKind } from '@barksim/wire';
 import { BodyOutline } from '../calls/body-outline.ts';
-import { httpKind } from '../calls/call-kinds.ts';
 import type { Guest } from '../guest/guest.ts';
 import { currentStack, locateCaller } from '../loader/source-positions.ts';
 import type { Resource } from './resources.ts';

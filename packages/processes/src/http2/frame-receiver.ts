@@ -1,24 +1,13 @@
 /** The receiving half of a session: checks each frame, updates the state, and tells the owner. */
 import { SECOND, type Micros } from '@barksim/sim-core';
+import { ERROR, FieldDecoder, fieldsStartOf, FLAG, FRAME, FrameReader, MAX_INT31, PRIORITY_BYTES, ProtocolViolation, sizeOf, unpad, type Field } from '@barksim/wire/http2';
 import type { FrameSender } from './frame-sender.ts';
-import {
-  ERROR,
-  FLAG,
-  FRAME,
-  FrameReader,
-  MAX_INT31,
-  NO_BYTES,
-  ProtocolViolation,
-  unpad,
-  type Frame,
-} from './frames.ts';
-import { FieldDecoder, sizeOf, type Field } from './hpack.ts';
+import { NO_BYTES, type Frame } from './frames.ts';
 import { dropInvalidFields, isValidRequest, valueOf } from './incoming-message.ts';
 import type { Failure, FieldsKind, Session } from './session.ts';
 import { checkSettings, decodeSettings, DEFAULT_SETTINGS, SETTING } from './settings.ts';
 import { Stream } from './stream.ts';
 
-const PRIORITY_BYTES = 5;
 
 /** For the types of frames that have such rules: whether they belong to a stream, and the length of their payload. */
 const SHAPES: Readonly<Record<number, { readonly hasStream?: boolean; readonly bytes?: number }>> = {
@@ -60,12 +49,12 @@ export class FrameReceiver {
   receive(bytes: Buffer): void {
     const session = this.#session;
     if (session.phase !== 'open') return;
-    if (!this.#reader.add(bytes)) return this.#fail('preface', ERROR.protocol);
+    if (!this.#reader.add(bytes.toString('latin1'))) return this.#fail('preface', ERROR.protocol);
     try {
       while (session.phase === 'open') {
         const frame = this.#reader.next(session.localSettings[SETTING.maxFrameSize]);
         if (frame === undefined) return;
-        this.#onFrame(frame);
+        this.#onFrame({ ...frame, payload: Buffer.from(frame.payload, 'latin1') });
       }
     } catch (error) {
       if (!(error instanceof ProtocolViolation)) throw error;
@@ -162,10 +151,10 @@ export class FrameReceiver {
     const frame = { type, flags: flags | (fragment.flags & FLAG.endHeaders), streamId, payload: block };
     this.#unfinished = (frame.flags & FLAG.endHeaders) === 0 ? frame : undefined;
     if (this.#unfinished !== undefined) return;
-    const start = type === FRAME.pushPromise ? 4 : (flags & FLAG.priority) === 0 ? 0 : PRIORITY_BYTES;
+    const start = fieldsStartOf(frame);
     check(block.length >= start, 'the frame is too short', ERROR.frameSize);
     const { limits, isServer } = this.#session;
-    const decoded = [...this.#decoder.decode(block.subarray(start))];
+    const decoded = [...this.#decoder.decode(block.toString('latin1', start))];
     const fields = dropInvalidFields(decoded, !limits.strictFieldWhitespaceValidation);
     if (type === FRAME.pushPromise) this.#onPromise(frame, fields);
     else if (isServer && streamId > this.#lastPeerStreamId) this.#onRequest(frame, fields);

@@ -1,6 +1,6 @@
 /** The sending half of a session. Frames wait in queues until the owner asks for bytes, and leave in nghttp2's order. */
-import { encodeFrame, encodeWords, ERROR, FLAG, FRAME, MAX_INT31, NO_BYTES, PREFACE, type Frame } from './frames.ts';
-import { encodeFields, type Field } from './hpack.ts';
+import { encodeFields, ERROR, FLAG, FRAME, MAX_INT31, PREFACE, type Field } from '@barksim/wire/http2';
+import { encodeFrame, encodeWords, NO_BYTES, type Frame } from './frames.ts';
 import type { Session } from './session.ts';
 import { decodeSettings, MIN_FRAME_BYTES, SETTING } from './settings.ts';
 import type { Stream } from './stream.ts';
@@ -163,7 +163,7 @@ export class FrameSender {
     const session = this.#session;
     session.addStream(promised, 'reserved');
     this.#regular.push(() => {
-      const payload = Buffer.concat([encodeWords(promised.id), encodeFields(fields)]);
+      const payload = Buffer.concat([encodeWords(promised.id), Buffer.from(encodeFields(fields), 'latin1')]);
       const frame = { type: FRAME.pushPromise, flags: 0, streamId: parent.id, payload };
       const isAllowed = parent.isLive && !parent.hasSentEnd && !session.hasReceivedGoaway && session.phase === 'open';
       if (!isAllowed || !this.#writeFields(frame, fields)) session.closeStream(promised, ERROR.internal);
@@ -241,5 +241,5 @@ export class FrameSender {
 
 function headersFrame({ id }: Stream, fields: readonly Field[], after: AfterFields): Frame {
   const flags = after === 'end' ? FLAG.endStream : 0;
-  return { type: FRAME.headers, flags, streamId: id, payload: encodeFields(fields) };
+  return { type: FRAME.headers, flags, streamId: id, payload: Buffer.from(encodeFields(fields), 'latin1') };
 }

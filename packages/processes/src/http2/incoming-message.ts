@@ -1,5 +1,5 @@
 /** Checks that the frames of a stream form a valid request or response (RFC 9113, section 8). */
-import type { Field } from './hpack.ts';
+import type { Field } from '@barksim/wire/http2';
 
 const NAME = /^:?[a-z\d!#$%&'*+.^_`|~-]+$/;
 const VALUE = /^[\t -~\x80-\xff]*$/;

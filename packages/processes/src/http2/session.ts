@@ -9,8 +9,8 @@
  * - Most limits against floods of frames.
  */
 import type { Micros } from '@barksim/sim-core';
-import { ERROR, MAX_INT31, type Frame } from './frames.ts';
-import type { Field } from './hpack.ts';
+import { ERROR, MAX_INT31, type Field } from '@barksim/wire/http2';
+import type { Frame } from './frames.ts';
 import { ReceiveWindow } from './receive-window.ts';
 import { DEFAULT_SETTINGS, INITIAL_WINDOW_BYTES, SETTING, type Settings } from './settings.ts';
 import { Stream } from './stream.ts';

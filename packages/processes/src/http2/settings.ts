@@ -1,5 +1,5 @@
 /** The settings of one end of a connection (RFC 9113, section 6.5). */
-import { ERROR, MAX_INT31, ProtocolViolation } from './frames.ts';
+import { ERROR, MAX_INT31, ProtocolViolation } from '@barksim/wire/http2';
 
 const UNLIMITED = 2 ** 32 - 1;
 const ENTRY_BYTES = 6;

@@ -10,6 +10,7 @@
 import http from 'node:http';
 import type net from 'node:net';
 import type { Micros } from '@barksim/sim-core';
+import { readHeader } from '@barksim/wire';
 import { outcomeOfError } from '../activity/guest-activity.ts';
 import { GIVEN_UP } from '../activity/recorded-call.ts';
 import type { IncomingRequest, IncomingRequests } from '../checks/incoming-requests.ts';
@@ -17,7 +18,6 @@ import { realModule } from '../confinement/modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
-import { readHeader } from '../http-text.ts';
 import { callableClass } from '../modules/callable-class.ts';
 import type { SimulatedNet } from './net.ts';
 import { assumeMembers, findSymbol } from './private-parts.ts';

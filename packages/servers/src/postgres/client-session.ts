@@ -1,14 +1,8 @@
 /** Follows the session of one client, and tells its statements by transaction. */
 import { formatDuration, MILLISECOND, type Micros } from '@barksim/sim-core';
-import {
-  describeResult,
-  describeSqlError,
-  describeStatement,
-  kindOfStatement,
-  PostgresConversation,
-  type DeviceHost,
-  type SqlBatch,
-} from '@barksim/processes/internal';
+import type { DeviceHost } from '@barksim/processes/internal';
+import { describeResult, describeSqlError, describeStatement, kindOfStatement } from '@barksim/wire';
+import { PostgresConversation, type SqlBatch } from '@barksim/wire/postgres';
 import type { Session } from '../real/relay.ts';
 
 /** A statement outside of BEGIN and COMMIT is a transaction of its own. */

@@ -1,5 +1,5 @@
 /** A session of barksim itself, for checks and for the debugger. It sees what has been committed. */
-import { encodeLogin, encodeMessage, PostgresConversation, type SqlBatch } from '@barksim/processes/internal';
+import { encodeLogin, encodeMessage, PostgresConversation, type SqlBatch } from '@barksim/wire/postgres';
 import type { ServerLink } from '../real/server-link.ts';
 
 export class Monitor {

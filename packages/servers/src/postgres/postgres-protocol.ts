@@ -1,6 +1,8 @@
 /** Watches one life of a PostgreSQL server: its sessions, who waits for whom, and the checks of the scenario. */
 import { MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
-import { describeSqlError, encodeMessage, maskRow, type DeviceHost, type SqlBatch } from '@barksim/processes/internal';
+import type { DeviceHost } from '@barksim/processes/internal';
+import { describeSqlError, maskRow } from '@barksim/wire';
+import { encodeMessage, type SqlBatch } from '@barksim/wire/postgres';
 import type { Protocol } from '../real/relay.ts';
 import type { ServerLink } from '../real/server-link.ts';
 import { ClientSession, describeBatch, type SessionEvents } from './client-session.ts';

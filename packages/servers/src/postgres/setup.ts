@@ -5,7 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import v8 from 'node:v8';
 import { ScenarioError } from '@barksim/sim-core';
-import { encodeLogin, encodeMessage } from '@barksim/processes/internal';
+import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';
 import { cached, digestOf } from '../real/cache.ts';
 import { captureImage, nameOfImage, packImage, unpackImage, type Image } from '../real/image.ts';
 import { findInstallation, type Installation } from '../real/installation.ts';

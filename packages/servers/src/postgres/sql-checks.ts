@@ -1,6 +1,7 @@
 /** Runs the checks of a scenario that are queries. A check holds if its query returns no rows. */
 import { ScenarioError } from '@barksim/sim-core';
-import { describeRows, describeSqlError, describeStatement, type DeviceHost } from '@barksim/processes/internal';
+import type { DeviceHost } from '@barksim/processes/internal';
+import { describeRows, describeSqlError, describeStatement } from '@barksim/wire';
 import type { Monitor } from './monitor.ts';
 import type { PostgresOptions } from './options.ts';
 

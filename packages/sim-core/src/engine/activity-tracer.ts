@@ -2,7 +2,6 @@
 import type { NodeId } from '../ids.ts';
 import type { NamedFile } from '../node-kind.ts';
 import type { ActivityTrace, OutputRecord, OwnExit } from '../trace/call-records.ts';
-import { shownBytes } from '../trace/shown-bytes.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import type { CrashLoss } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
@@ -41,10 +40,10 @@ export class ActivityTracer implements ActivityTrace {
   /** Call this before the crash, and its result after it. The line has the files that the crash changed first. */
   beginCrash(node: SimNode, loss: CrashLoss): () => void {
     const filesBefore = listFiles(node);
-    const before = contentsOf(filesBefore);
+    const before = contentsOf(node, filesBefore);
     const unsyncedEntries = new Map(filesBefore.map(({ path, unsyncedEntry }) => [path, unsyncedEntry]));
     return () => {
-      const after = contentsOf(listFiles(node));
+      const after = contentsOf(node, listFiles(node));
       const paths = [...new Set([...before.keys(), ...after.keys()])];
       const isKept = (path: string): number => Number(before.get(path) === after.get(path));
       const files = paths
@@ -78,6 +77,6 @@ function listFiles({ nodeKind, disk }: SimNode): readonly NamedFile[] {
   return nodeKind.inspector.filesOf?.(disk.save()) ?? [];
 }
 
-function contentsOf(files: readonly NamedFile[]): Map<string, string> {
-  return new Map(files.flatMap(({ path, bytes }) => (bytes === undefined ? [] : [[path, shownBytes(bytes)]])));
+function contentsOf({ nodeKind: { inspector } }: SimNode, files: readonly NamedFile[]): Map<string, string> {
+  return new Map(files.flatMap(({ path, bytes }) => (bytes === undefined ? [] : [[path, inspector.showFile!(bytes)]])));
 }

@@ -320,16 +320,16 @@ class HostProbe implements RuntimeProbe {
 
   maskSecrets(variables: Variables): <T>(value: T) => T {
     const { secrets } = this.#world;
-    secrets.watch(this.#node.name, variables);
+    secrets.texts?.watch(this.#node.name, variables);
     return secrets.mask;
   }
 
   noteSecret(value: string): void {
-    this.#world.secrets.add(value);
+    this.#world.secrets.texts?.add(value);
   }
 
   searchForSecrets(text: string): void {
-    this.#world.secrets.search(text);
+    this.#world.secrets.texts?.search(text);
   }
 }
 

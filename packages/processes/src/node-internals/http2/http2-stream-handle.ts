@@ -1,9 +1,9 @@
 /** The handle of an HTTP/2 stream, in place of the native `Http2Stream`. */
 import { AsyncResource } from 'node:async_hooks';
+import { ERROR, FRAME, type Field } from '@barksim/wire/http2';
 import type { IncomingRequest } from '../../checks/incoming-requests.ts';
 import type { AfterFields } from '../../http2/frame-sender.ts';
-import { encodeWords, ERROR, FRAME } from '../../http2/frames.ts';
-import type { Field } from '../../http2/hpack.ts';
+import { encodeWords } from '../../http2/frames.ts';
 import { valueOf } from '../../http2/incoming-message.ts';
 import type { Stream } from '../../http2/stream.ts';
 import { errnoOf } from '../../modules/system-error.ts';

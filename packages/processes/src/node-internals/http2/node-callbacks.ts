@@ -1,7 +1,7 @@
 /** Passes the events of a session on to the callbacks that Node's `http2` gives to its binding. */
 import type { Micros } from '@barksim/sim-core';
-import { copyOf, FLAG, FRAME, MAX_INT31, type Frame } from '../../http2/frames.ts';
-import type { Field } from '../../http2/hpack.ts';
+import { FLAG, FRAME, MAX_INT31, type Field } from '@barksim/wire/http2';
+import { copyOf, type Frame } from '../../http2/frames.ts';
 import type { Failure, FieldsKind, SessionEvents } from '../../http2/session.ts';
 import type { Stream } from '../../http2/stream.ts';
 import { errnoOf } from '../../modules/system-error.ts';

@@ -2,10 +2,10 @@
  * Moves bytes between a session and its socket, at the same moments as Node's native code: after each read, and in an
  * immediate after each call of the program. The order of events depends on these moments.
  */
+import { ERROR } from '@barksim/wire/http2';
 import type { Guest } from '../../guest/guest.ts';
 import { FrameReceiver } from '../../http2/frame-receiver.ts';
 import { FrameSender } from '../../http2/frame-sender.ts';
-import { ERROR } from '../../http2/frames.ts';
 import type { Session } from '../../http2/session.ts';
 import type { Stream } from '../../http2/stream.ts';
 import type { StreamHandle } from '../handles/stream-handle.ts';

@@ -2,8 +2,9 @@
 import process from 'node:process';
 import type { Readable } from 'node:stream';
 import type { Micros } from '@barksim/sim-core';
+import { FRAME, MAX_INT31 } from '@barksim/wire/http2';
 import type { Guest } from '../../guest/guest.ts';
-import { copyOf, encodeText, encodeWords, FRAME, MAX_INT31, NO_BYTES } from '../../http2/frames.ts';
+import { copyOf, encodeText, encodeWords, NO_BYTES } from '../../http2/frames.ts';
 import { valueOf } from '../../http2/incoming-message.ts';
 import { DEFAULT_LIMITS, Session, type Limits } from '../../http2/session.ts';
 import { DEFAULT_SETTINGS, SETTING } from '../../http2/settings.ts';

@@ -2,6 +2,7 @@
  * The messages of PostgreSQL's protocol, version 3 (its manual, "Frontend/Backend Protocol"). Like all bytes on simulated
  * connections, they are texts with one character for each byte.
  */
+import { decodeUtf8, encodeUtf8, encodeWord, toHex } from '../bytes.ts';
 
 export interface PostgresMessage {
   /** One letter. Empty for the first messages of a client, which have none. */
@@ -25,9 +26,8 @@ export function isLogin({ type, body }: PostgresMessage): boolean {
 
 /** `body` is Unicode text. */
 export function encodeMessage(type: string, body: string): string {
-  const bytes = Buffer.from(`${type}\0\0\0\0${body}`);
-  bytes.writeInt32BE(bytes.length - type.length, type.length);
-  return bytes.toString('latin1');
+  const bytes = encodeUtf8(body);
+  return type + encodeWord(4 + bytes.length) + bytes;
 }
 
 export function encodeLogin(parameters: Readonly<Record<string, string>>): string {
@@ -86,7 +86,7 @@ export class BodyReader {
   /** Reads a text that ends with a zero byte. */
   text(): string {
     const end = this.#body.indexOf('\0', this.#position);
-    return decodeText(this.bytes(Math.max(end, this.#position) + 1 - this.#position).slice(0, -1));
+    return decodeUtf8(this.bytes(Math.max(end, this.#position) + 1 - this.#position).slice(0, -1));
   }
 
   /** Reads a number of items, and then the items. */
@@ -99,10 +99,6 @@ export class BodyReader {
     const length = this.integer(4);
     if (length < 0) return null;
     const bytes = this.bytes(length);
-    return isBinary ? `\\x${Buffer.from(bytes, 'latin1').toString('hex')}` : decodeText(bytes);
+    return isBinary ? `\\x${toHex(bytes)}` : decodeUtf8(bytes);
   }
-}
-
-function decodeText(bytes: string): string {
-  return /[\x80-\xff]/.test(bytes) ? Buffer.from(bytes, 'latin1').toString() : bytes;
 }

@@ -1,5 +1,5 @@
 /** Puts SQL statements and their results into one line. It does not parse SQL: the texts are only names and stories. */
-import type { SqlError, SqlResult, SqlStatement, SqlValue } from './conversation.ts';
+import type { SqlError, SqlResult, SqlStatement, SqlValue } from './statement.ts';
 import { maskParameters, maskRow } from './secret-values.ts';
 
 /** Comments and literals, in which keywords mean nothing. */

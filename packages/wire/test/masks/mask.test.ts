@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { isSecretColumn, maskText, maskVariable, Secrets, STREAM_PIECES } from '../src/trace/secrets.ts';
+import { Mask, maskText, maskVariable } from '../../src/masks/mask.ts';
+import { isSecretColumn } from '../../src/secret-names.ts';
 
 /** Each `<…>` is a credential. Returns the text, and the text with its masks. */
 function marked(text: string): [string, string] {
@@ -7,10 +8,18 @@ function marked(text: string): [string, string] {
   return [text.replaceAll(credential, '$1'), text.replaceAll(credential, (_, part: string) => '*'.repeat(part.length))];
 }
 
-function secretsOf(variables: Record<string, string>): Secrets {
-  const secrets = new Secrets();
+/** Returns a function that masks a text, as a run does. */
+function maskWith(secrets: Mask): (text: string) => string {
+  return (text) => {
+    secrets.refresh();
+    return secrets.maskText(text);
+  };
+}
+
+function maskOf(variables: Record<string, string>): (text: string) => string {
+  const secrets = new Mask();
   secrets.watch('n1', variables);
-  return secrets;
+  return maskWith(secrets);
 }
 
 describe('a credential in its usual place', () => {
@@ -49,14 +58,6 @@ describe('a credential in its usual place', () => {
   ])('is not found in %j', (text) => {
     expect(maskText(text)).toBe(text);
   });
-
-  it('is masked in data, which keeps its identity where it has none', () => {
-    const { mask } = new Secrets();
-    const message = { type: 'get', headers: { cookie: 'a=1' }, sent: new Map([[1, '?secret=abc']]), body: { a: 1 } };
-    expect(mask(message)).toEqual({ ...message, headers: { cookie: '***' }, sent: new Map([[1, '?secret=***']]) });
-    expect(mask(message)).toBe(mask(message));
-    expect(mask(message).body).toBe(message.body);
-  });
 });
 
 describe('an environment variable', () => {
@@ -75,7 +76,7 @@ describe('an environment variable', () => {
   });
 
   const SECRET = 'zq7/Xk+ü"9vW2m?Lp4Rt';
-  const { mask } = secretsOf({ API_TOKEN: SECRET });
+  const mask = maskOf({ API_TOKEN: SECRET });
 
   it.each([
     ['text', SECRET],
@@ -96,21 +97,15 @@ describe('an environment variable', () => {
   });
 
   it('is not masked where it reappears if it is a placeholder', () => {
-    expect(secretsOf({ DB_PASSWORD: 'test' }).mask('test/db.js')).toBe('test/db.js');
+    expect(maskOf({ DB_PASSWORD: 'test' })('test/db.js')).toBe('test/db.js');
   });
 
   it('is masked if the process sets it later', () => {
     const variables: Record<string, string> = {};
-    const secrets = secretsOf(variables);
-    secrets.mask('');
+    const mask = maskOf(variables);
+    mask('');
     variables['DB_PASSWORD'] = 'hunter2';
-    expect(secrets.mask('is hunter2')).toBe('is *******');
-  });
-
-  it('is masked in an error', () => {
-    const error = Object.assign(new Error(SECRET, { cause: new Error(SECRET) }), { actual: [SECRET] });
-    secretsOf({ API_TOKEN: SECRET }).maskError(error);
-    expect([error.message, error.stack, error.actual, (error.cause as Error).stack].join()).not.toContain('zq7');
+    expect(mask('is hunter2')).toBe('is *******');
   });
 });
 
@@ -121,23 +116,12 @@ describe('a column', () => {
   });
 
   it.each([0, 300])('has its values masked everywhere, unless they are short or common (%i others)', (count) => {
-    const secrets = new Secrets();
+    const secrets = new Mask();
     for (let i = 0; i < count; i += 1) secrets.add(`other-${i}`);
-    secrets.mask('earlier');
+    maskWith(secrets)('earlier');
     for (const value of ['hunter2', '1', 'admin', 'postgres']) secrets.add(value);
-    expect(secrets.mask('1 admin of postgres has hunter2')).toBe('1 admin of postgres has *******');
+    expect(maskWith(secrets)('1 admin of postgres has hunter2')).toBe('1 admin of postgres has *******');
   });
-});
-
-it('a credential is masked wherever a stream is split', () => {
-  const [text, masked] = marked('GET / HTTP/1.1\r\nCookie: <a=abcdef>\r\n\r\n{"note":"<hunter2>"}');
-  const { mask } = secretsOf({ PASSWORD: 'hunter2' });
-  for (let at = 0; at <= text.length; at += 1) {
-    const [first, second] = [{ bytes: text.slice(0, at) }, { bytes: text.slice(at) }];
-    STREAM_PIECES.set(first, { before: '', after: second.bytes });
-    STREAM_PIECES.set(second, { before: first.bytes, after: '' });
-    expect(mask(first).bytes + mask(second).bytes).toBe(masked);
-  }
 });
 
 describe('a value that a program has sent or printed in the place of a credential', () => {
@@ -150,15 +134,9 @@ describe('a value that a program has sent or printed in the place of a credentia
     ['{"refresh_token":"abcd/1234"}', 'GET /refresh/<abcd%2F1234>'],
     ['{"token":"lease-of-n1"}', 'lease-of-n1'],
   ])('is masked elsewhere: %j', (seen, example) => {
-    const secrets = new Secrets();
+    const secrets = new Mask();
     secrets.search(seen);
     const [text, masked] = marked(example);
-    expect(secrets.mask(text)).toBe(masked);
-  });
-
-  it('is masked elsewhere after it was in a field of a message', () => {
-    const secrets = new Secrets();
-    secrets.mask({ type: 'login', password: 'abcd1234' });
-    expect(secrets.mask('wrong: abcd1234')).toBe('wrong: ********');
+    expect(maskWith(secrets)(text)).toBe(masked);
   });
 });

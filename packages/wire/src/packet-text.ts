@@ -1,11 +1,12 @@
 /** Reads a piece of a connection as text, for people. It knows nothing about earlier pieces. */
-import { shownBytes } from '@barksim/sim-core';
-import { findMessages, summarizeText } from './http-text.ts';
+import { shownBytes } from './bytes.ts';
+import { findMessages, summarizeText } from './http/http-text.ts';
 import { PostgresConversation } from './postgres/conversation.ts';
 import { BodyReader, encodeLogin, encodeMessage, isPostgresStart } from './postgres/messages.ts';
-import { describeResult, describeSqlError, describeStatement } from './postgres/statement-text.ts';
-import { describeCommand, describeReply, readRedisValue } from './redis-text.ts';
-import type { Side } from './tcp/segment.ts';
+import { describeResult, describeSqlError, describeStatement } from './sql/statement-text.ts';
+import { describeCommand, describeReply, readRedisValue } from './redis/redis-text.ts';
+
+type Side = 'client' | 'server';
 
 /** The type of a message of PostgreSQL, and the start of its length. */
 const POSTGRES_MESSAGE = /^[A-Za-z123]\0\0/;
@@ -15,7 +16,7 @@ const READY = encodeMessage('Z', 'I');
 export function summarizePacket(bytes: string, to: Side = 'server'): string {
   if (findMessages(bytes).length > 0) return summarizeText(bytes);
   const postgres = to === 'server' ? readPostgresRequest(bytes) : readPostgresReply(bytes);
-  return postgres || readRedis(bytes, to) || shownBytes(Buffer.from(bytes, 'latin1'));
+  return postgres || readRedis(bytes, to) || shownBytes(bytes);
 }
 
 /** Returns a conversation after its login. */

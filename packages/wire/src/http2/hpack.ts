@@ -44,10 +44,11 @@ function listHuffmanCodes(): Map<number, string> {
 
 let huffmanCodes: ReadonlyMap<number, string> | undefined;
 
-function decodeHuffman(bytes: Buffer): string {
+function decodeHuffman(bytes: string): string {
   huffmanCodes ??= listHuffmanCodes();
   let [text, code] = ['', 1];
-  for (const byte of bytes) {
+  for (let at = 0; at < bytes.length; at += 1) {
+    const byte = bytes.charCodeAt(at);
     for (let bit = 7; bit >= 0; bit -= 1) {
       code = 2 * code + ((byte >> bit) & 1);
       const character = huffmanCodes.get(code);
@@ -80,11 +81,11 @@ function isNeverIndexed({ name, value, isSensitive }: Field): boolean {
   return isSensitive === true || name === 'authorization' || (name === 'cookie' && value.length < 20);
 }
 
-export function encodeFields(fields: readonly Field[]): Buffer {
+export function encodeFields(fields: readonly Field[]): string {
   const literals = fields.map(
     (field) => (isNeverIndexed(field) ? '\x10' : '\0') + encodeString(field.name) + encodeString(field.value),
   );
-  return Buffer.from(literals.join(''), 'latin1');
+  return literals.join('');
 }
 
 /** Decodes the header blocks of one connection, in their order. */
@@ -92,14 +93,14 @@ export class FieldDecoder {
   /** Newest first. */
   readonly #table: Field[] = [];
   #maxTableSize = 4_096;
-  #block: Buffer = Buffer.alloc(0);
+  #block = '';
   #position = 0;
 
   /** Throws ProtocolViolation at the first invalid field. */
-  *decode(block: Buffer): Generator<Field> {
+  *decode(block: string): Generator<Field> {
     [this.#block, this.#position] = [block, 0];
     while (this.#position < block.length) {
-      const kind = block[this.#position]!;
+      const kind = block.charCodeAt(this.#position);
       if (kind >= 128) {
         yield this.#lookUp(this.#readInteger(7));
       } else if (kind >= 64) {
@@ -132,11 +133,11 @@ export class FieldDecoder {
   }
 
   #readString(): string {
-    const isCompressed = this.#block[this.#position]! >= 128;
+    const isCompressed = this.#block.charCodeAt(this.#position) >= 128;
     const length = this.#readInteger(7);
-    const bytes = this.#block.subarray(this.#position, (this.#position += length));
+    const bytes = this.#block.slice(this.#position, (this.#position += length));
     if (bytes.length !== length) throw invalid('length');
-    return isCompressed ? decodeHuffman(bytes) : bytes.toString('latin1');
+    return isCompressed ? decodeHuffman(bytes) : bytes;
   }
 
   #readInteger(prefixBits: number): number {
@@ -152,6 +153,6 @@ export class FieldDecoder {
 
   #readByte(): number {
     if (this.#position >= this.#block.length) throw invalid('end');
-    return this.#block[this.#position++]!;
+    return this.#block.charCodeAt(this.#position++);
   }
 }

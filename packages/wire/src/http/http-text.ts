@@ -1,6 +1,7 @@
 /** Reads HTTP messages as text, for people. */
-import { ProtocolViolation } from './http2/frames.ts';
-import { FieldDecoder } from './http2/hpack.ts';
+import { readUnsigned } from '../bytes.ts';
+import { ProtocolViolation } from '../http2/frames.ts';
+import { FieldDecoder } from '../http2/hpack.ts';
 
 /** The method and the path of a request, or the status of a response. */
 const START_LINE = /^(?:([A-Z]+ \S+) HTTP\/|HTTP\/\S+ (\d+[^\r]*))/;
@@ -31,10 +32,10 @@ export interface MessageStart {
 /** Returns the HTTP/2 messages that start in a piece of a connection. */
 export function findHttp2Messages(text: string): MessageStart[] {
   return [...text.matchAll(HEADERS_FRAME)].flatMap(({ 0: header, 1: length, 2: stream, index }) => {
-    const block = text.slice(index + header.length).slice(0, Buffer.from(length!, 'latin1').readUInt16BE());
+    const block = text.slice(index + header.length).slice(0, readUnsigned(length!, 0, 2));
     const { ':status': status, ':method': method, ':path': path, ':authority': authority } = readFields(block);
     const start = status ?? (method === undefined ? undefined : `${method} ${path ?? authority ?? ''}`);
-    return start === undefined ? [] : [{ start, stream: Buffer.from(stream!, 'latin1').readUInt32BE() }];
+    return start === undefined ? [] : [{ start, stream: readUnsigned(stream!, 0, 4) }];
   });
 }
 
@@ -42,7 +43,7 @@ export function findHttp2Messages(text: string): MessageStart[] {
 function readFields(block: string): Record<string, string | undefined> {
   const fields: Record<string, string> = {};
   try {
-    for (const { name, value } of new FieldDecoder().decode(Buffer.from(block, 'latin1'))) {
+    for (const { name, value } of new FieldDecoder().decode(block)) {
       if (!name.startsWith(':')) break;
       fields[name] = value;
     }

@@ -1,10 +1,10 @@
 /** Follows connections to PostgreSQL from their bytes. The tests of `servers` do so with the real server. */
 import { describe, expect, it } from 'vitest';
-import { SqlCalls } from '../src/calls/sql-calls.ts';
-import { PostgresConversation, type SqlBatch } from '../src/postgres/conversation.ts';
-import { encodeLogin, encodeMessage, isPostgresStart } from '../src/postgres/messages.ts';
-import { secretsOfStatement } from '../src/postgres/secret-values.ts';
-import { describeStatement, kindOfStatement } from '../src/postgres/statement-text.ts';
+import { SqlCalls } from '../../src/postgres/sql-calls.ts';
+import { PostgresConversation, type SqlBatch } from '../../src/postgres/conversation.ts';
+import { encodeLogin, encodeMessage, isPostgresStart } from '../../src/postgres/messages.ts';
+import { secretsOfStatement } from '../../src/sql/secret-values.ts';
+import { describeStatement, kindOfStatement } from '../../src/sql/statement-text.ts';
 
 const LOGIN = encodeLogin({ user: 'postgres' });
 const ENCRYPTION_REQUEST = '\0\0\0\x08\x04\xd2\x16\x2f';

@@ -1,7 +1,9 @@
 /** Reads the commands and replies of Redis as text, for people (RESP2 and RESP3). */
-import { createHash } from 'node:crypto';
-import { MILLISECOND, SECOND, shownBytes, type Micros } from '@barksim/sim-core';
+import { shownBytes } from '../bytes.ts';
+import { sha1 } from './sha1.ts';
 
+const MILLISECOND = 1_000;
+const SECOND = 1_000_000;
 /** As in the kind of an `EVALSHA`. */
 const HASH_LENGTH = 7;
 
@@ -39,7 +41,7 @@ export function readRedisValue(bytes: string, start = 0): RedisValue | undefined
 }
 
 function showWord(bytes: string): string {
-  const text = shownBytes(Buffer.from(bytes, 'latin1'));
+  const text = shownBytes(bytes);
   return text === '' || /\s/.test(text) ? `'${text}'` : text;
 }
 
@@ -57,7 +59,7 @@ function findSource([name = '', second = '', ...rest]: readonly string[]): numbe
 export function scriptOf(command: RedisValue): string | undefined {
   const words = wordsOf(command);
   const source = words[findSource(words)];
-  return source && shownBytes(Buffer.from(source, 'latin1'));
+  return source && shownBytes(source);
 }
 
 /** Names a script by the start of its SHA-1, so that `EVAL` and `EVALSHA` show the same name. */
@@ -66,15 +68,15 @@ function showWords(words: readonly string[]): string[] {
   const hashAt = /^EVALSHA(?:_RO)?$/i.test(words[0] ?? '') ? 1 : -1;
   return words.map((word, at) => {
     if (at !== sourceAt && at !== hashAt) return showWord(word);
-    const hash = at === hashAt ? word : createHash('sha1').update(word, 'latin1').digest('hex');
+    const hash = at === hashAt ? word : sha1(word);
     return `(script ${showWord(hash.slice(0, HASH_LENGTH))})`;
   });
 }
 
 /** Returns how long a command may wait for data, or undefined if it does not block. 0 is without a limit. */
-export function findBlockingMicros(command: RedisValue): Micros | undefined {
+export function findBlockingMicros(command: RedisValue): number | undefined {
   const [name = '', ...args] = wordsOf(command).map((word) => word.toUpperCase());
-  const micros = (count: string | undefined, unit: Micros): Micros => Math.round(Number(count) * unit) || 0;
+  const micros = (count: string | undefined, unit: number): number => Math.round(Number(count) * unit) || 0;
   if (/^B[LZ]MPOP$/.test(name)) return micros(args[0], SECOND);
   if (/^B(?:[LR]POP|RPOPLPUSH|LMOVE|ZPOPM(?:IN|AX))$/.test(name)) return micros(args.at(-1), SECOND);
   const blockAt = /^XREAD(?:GROUP)?$/.test(name) ? args.slice(0, args.indexOf('STREAMS')).lastIndexOf('BLOCK') : -1;
@@ -93,5 +95,5 @@ export function describeCommand(value: RedisValue): string {
 export function describeReply({ type, text, items }: RedisValue): string {
   if (items !== undefined) return `[${items.map(describeReply).join(', ')}]`;
   if (text === undefined) return 'nil';
-  return type === '$' ? showWord(text) : shownBytes(Buffer.from(text, 'latin1'));
+  return type === '$' ? showWord(text) : shownBytes(text);
 }

@@ -1,9 +1,11 @@
 /** Names the calls on a connection to PostgreSQL after their statements, such as `UPDATE account to db`. */
-import type { Call } from '@barksim/sim-core';
-import { PostgresConversation } from '../postgres/conversation.ts';
-import { kindOfStatement } from '../postgres/statement-text.ts';
+import { PostgresConversation } from './conversation.ts';
+import { kindOfStatement } from '../sql/statement-text.ts';
 
-type SqlCall = Pick<Call, 'kind' | 'isCommit'>;
+interface SqlCall {
+  readonly kind: string;
+  readonly isCommit?: boolean;
+}
 
 export class SqlCalls {
   readonly #server: string;

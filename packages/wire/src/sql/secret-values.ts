@@ -1,6 +1,7 @@
 /** Finds the values that a statement or a row has for columns with secret names, such as `password`. */
-import { isSecretColumn } from '@barksim/sim-core';
-import type { SqlStatement, SqlValue } from './conversation.ts';
+import { fromHex } from '../bytes.ts';
+import { isSecretColumn } from '../secret-names.ts';
+import type { SqlStatement, SqlValue } from './statement.ts';
 
 /** A fast test for the many statements without a secret column. */
 const HINT = /token|secret|pass|pwd|credential|cookie|jwt|dsn|key/i;
@@ -45,7 +46,7 @@ function findInserted(rows: string, isSecret: readonly boolean[]): string[] {
 /** A binary value is written like a `bytea`, but a packet has its bytes. */
 function spellingsOf(value: SqlValue | undefined): string[] {
   if (value === undefined || value === null) return [];
-  return value.startsWith('\\x') ? [value, Buffer.from(value.slice(2), 'hex').toString('latin1')] : [value];
+  return value.startsWith('\\x') ? [value, fromHex(value.slice(2))] : [value];
 }
 
 export function secretsOfStatement({ text, values }: SqlStatement): string[] {

@@ -1,0 +1,48 @@
+/** The engine walks through data, and masks it with the mask that `defineScenario` supplies. */
+import { Secrets, STREAM_PIECES } from '@barksim/sim-core/internal';
+import { describe, expect, it } from 'vitest';
+import { defineScenario, program } from '../src/index.ts';
+
+const SECRET = 'zq7/Xk+ü"9vW2m?Lp4Rt';
+const { createMask } = defineScenario({ name: 'idle', nodes: { idle: program({ start: () => ({}) }) } });
+
+function secretsOf(variables: Record<string, string> = {}): Secrets {
+  const secrets = new Secrets(createMask);
+  secrets.texts!.watch('n1', variables);
+  return secrets;
+}
+
+describe('a credential', () => {
+  it('is masked in data, which keeps its identity where it has none', () => {
+    const { mask } = secretsOf();
+    const message = { type: 'get', headers: { cookie: 'a=1' }, sent: new Map([[1, '?secret=abc']]), body: { a: 1 } };
+    expect(mask(message)).toEqual({ ...message, headers: { cookie: '***' }, sent: new Map([[1, '?secret=***']]) });
+    expect(mask(message)).toBe(mask(message));
+    expect(mask(message).body).toBe(message.body);
+  });
+
+  it('is masked in an error', () => {
+    const error = Object.assign(new Error(SECRET, { cause: new Error(SECRET) }), { actual: [SECRET] });
+    secretsOf({ API_TOKEN: SECRET }).maskError(error);
+    expect([error.message, error.stack, error.actual, (error.cause as Error).stack].join()).not.toContain('zq7');
+  });
+
+  it('is masked elsewhere after it was in a field of a message', () => {
+    const secrets = secretsOf();
+    secrets.mask({ type: 'login', password: 'abcd1234' });
+    expect(secrets.mask('wrong: abcd1234')).toBe('wrong: ********');
+  });
+});
+
+it('a credential is masked wherever a stream is split', () => {
+  const text = 'GET / HTTP/1.1\r\nCookie: a=abcdef\r\n\r\n{"note":"hunter2"}';
+  const masked = text.replace('a=abcdef', '********').replace('hunter2', '*******');
+  const { mask } = secretsOf({ PASSWORD: 'hunter2' });
+  for (let at = 0; at <= text.length; at += 1) {
+    const [first, second] = [{ bytes: text.slice(0, at) }, { bytes: text.slice(at) }];
+    STREAM_PIECES.set(first, { before: '', after: second.bytes });
+    STREAM_PIECES.set(second, { before: first.bytes, after: '' });
+    expect(mask(first).bytes + mask(second).bytes).toBe(masked);
+  }
+});
+

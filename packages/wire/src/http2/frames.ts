@@ -1,0 +1,109 @@
+/** The frames of HTTP/2 (RFC 9113, sections 4 and 6). */
+import { readUnsigned } from '../bytes.ts';
+
+/** The first bytes from a client. */
+export const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
+
+export const FRAME = {
+  data: 0,
+  headers: 1,
+  priority: 2,
+  reset: 3,
+  settings: 4,
+  pushPromise: 5,
+  ping: 6,
+  goaway: 7,
+  windowUpdate: 8,
+  continuation: 9,
+  /** RFC 7838. */
+  altsvc: 10,
+  /** RFC 8336. */
+  origin: 12,
+} as const;
+
+export const FLAG = { endStream: 1, ack: 1, endHeaders: 4, padded: 8, priority: 32 } as const;
+
+/** The codes in RST_STREAM and GOAWAY. */
+export const ERROR = {
+  none: 0,
+  protocol: 1,
+  internal: 2,
+  flowControl: 3,
+  streamClosed: 5,
+  frameSize: 6,
+  refusedStream: 7,
+  cancel: 8,
+  compression: 9,
+  enhanceYourCalm: 11,
+} as const;
+
+/** The largest stream id, and the largest window. */
+export const MAX_INT31 = 2 ** 31 - 1;
+export const HEADER_BYTES = 9;
+export const PRIORITY_BYTES = 5;
+
+export interface Frame<Bytes = string> {
+  readonly type: number;
+  readonly flags: number;
+  /** 0 for the connection itself. */
+  readonly streamId: number;
+  readonly payload: Bytes;
+}
+
+/** The peer has broken a rule, which ends the connection. */
+export class ProtocolViolation extends Error {
+  readonly code: number;
+
+  constructor(message: string, code: number = ERROR.protocol) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/** Returns the payload without its padding. */
+export function unpad<Bytes extends string | Uint8Array>({ flags, payload }: Frame<Bytes>): Bytes {
+  if ((flags & FLAG.padded) === 0) return payload;
+  const end = payload.length - (typeof payload === 'string' ? readUnsigned(payload, 0, 1) : (payload[0] ?? 0));
+  if (end < 1) throw new ProtocolViolation('the padding is longer than its frame');
+  return payload.slice(1, end) as Bytes;
+}
+
+/** Returns the number of bytes before the fields in a HEADERS or PUSH_PROMISE frame: a priority, or a promised stream. */
+export function fieldsStartOf({ type, flags }: Frame<unknown>): number {
+  return type === FRAME.pushPromise ? 4 : (flags & FLAG.priority) === 0 ? 0 : PRIORITY_BYTES;
+}
+
+/** Cuts the bytes of a connection into frames. */
+export class FrameReader {
+  #unread = '';
+  /** The part of the preface that has not arrived. */
+  #preface: string;
+  #hasSettings = false;
+
+  constructor(isFromClient: boolean) {
+    this.#preface = isFromClient ? PREFACE : '';
+  }
+
+  /** Returns false if the bytes are not those of an HTTP/2 client. */
+  add(bytes: string): boolean {
+    const start = bytes.slice(0, this.#preface.length);
+    if (!this.#preface.startsWith(start)) return false;
+    this.#preface = this.#preface.slice(start.length);
+    this.#unread += bytes.slice(start.length);
+    return true;
+  }
+
+  /** Returns the next complete frame. Throws ProtocolViolation. */
+  next(maxPayloadBytes: number): Frame | undefined {
+    const bytes = this.#unread;
+    if (bytes.length < HEADER_BYTES) return undefined;
+    const [length, type, flags] = [readUnsigned(bytes, 0, 3), bytes.charCodeAt(3), bytes.charCodeAt(4)];
+    this.#hasSettings ||= type === FRAME.settings && flags !== FLAG.ack;
+    if (!this.#hasSettings) throw new ProtocolViolation('the first frame is not SETTINGS');
+    if (length > maxPayloadBytes) throw new ProtocolViolation('the frame is too long', ERROR.frameSize);
+    const end = HEADER_BYTES + length;
+    if (bytes.length < end) return undefined;
+    this.#unread = bytes.slice(end);
+    return { type, flags, streamId: readUnsigned(bytes, 5, 4) & MAX_INT31, payload: bytes.slice(HEADER_BYTES, end) };
+  }
+}

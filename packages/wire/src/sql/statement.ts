@@ -1,0 +1,27 @@
+/** SQL statements and their results, of any database. */
+
+/** A parameter or a column, in the text form of PostgreSQL. */
+export type SqlValue = string | null;
+
+export interface SqlStatement {
+  /** With parameters such as `$1`. The text of a simple query may have several statements. */
+  readonly text: string;
+  readonly values: readonly SqlValue[];
+}
+
+export interface SqlResult {
+  /** Such as `UPDATE 1`. A COMMIT of a failed transaction has `ROLLBACK`. */
+  readonly tag: string;
+  /** Empty if the client has not asked for the names. */
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly SqlValue[])[];
+}
+
+export interface SqlError {
+  /** The SQLSTATE, such as `40001`. */
+  readonly code: string;
+  readonly message: string;
+  readonly detail: string | undefined;
+  /** The place in the text of the statement, in characters from 1. */
+  readonly position: number | undefined;
+}
