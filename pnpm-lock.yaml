@@ -227,12 +227,12 @@ importers:
       '@barksim/fuzzer':
         specifier: workspace:*
         version: link:../fuzzer
-      '@barksim/processes':
-        specifier: workspace:*
-        version: link:../processes
       '@barksim/scenarios':
         specifier: workspace:*
         version: link:../scenarios
+      '@barksim/services':
+        specifier: workspace:*
+        version: link:../services
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
@@ -516,9 +516,6 @@ importers:
       aedes:
         specifier: 1.2.0
         version: 1.2.0
-      aedes-persistence:
-        specifier: 11.0.0
-        version: 11.0.0
       atomically:
         specifier: 2.1.1
         version: 2.1.1
@@ -641,6 +638,16 @@ importers:
       '@barksim/wire':
         specifier: workspace:*
         version: link:../wire
+    devDependencies:
+      aedes:
+        specifier: 1.2.0
+        version: 1.2.0
+      aedes-persistence:
+        specifier: 11.0.0
+        version: 11.0.0
+      mqtt:
+        specifier: 5.17.0
+        version: 5.17.0
 
   packages/sim-core:
     dependencies:

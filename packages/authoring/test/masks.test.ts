@@ -45,4 +45,3 @@ it('a credential is masked wherever a stream is split', () => {
     expect(mask(first).bytes + mask(second).bytes).toBe(masked);
   }
 });
-

@@ -2,8 +2,10 @@
 export * from '@barksim/authoring';
 
 // Ordinary Node.js programs
-export { durableFile, nodeProcess, stub } from '@barksim/processes';
-export type { AddonUse, NodeProcess, ProcessContext, ProcessOptions } from '@barksim/processes';
+export { durableFile } from '@barksim/processes';
+export { nodeProcess, stub } from '@barksim/services';
+export type { AddonUse, ProcessContext } from '@barksim/processes';
+export type { NodeProcess, ProcessOptions } from '@barksim/services';
 
 // Tests
 export { assertHolds, type SimulationOptions } from './assert-holds.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { defineScenario, program } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { findRunGaps, replayFailure, shrinkFailure } from '@barksim/fuzzer';
-import { nodeProcess } from '@barksim/processes';
+import { nodeProcess } from '@barksim/services';
 import {
   callFromEventLoop,
   failureOf,

@@ -1,6 +1,6 @@
 /** Measures ordinary Node programs as simulated processes. All times are processor time. */
 import { defineScenario } from '@barksim/authoring';
-import { nodeProcess, type ProcessOptions } from '@barksim/processes';
+import { nodeProcess, type ProcessOptions } from '@barksim/services';
 import { callFromEventLoop, runSeed, SECOND, type Micros, type RunReport, type Scenario } from '@barksim/sim-core';
 import { processorSeconds } from './stopwatch.ts';
 

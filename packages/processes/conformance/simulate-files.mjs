@@ -2,7 +2,7 @@
 /** The child process of `SimulationWorker`: runs each file that it is told as a simulated process. */
 import path from 'node:path';
 import { callFromEventLoop, QUIET_LINK, runSeed, SECOND } from '@barksim/sim-core';
-import { createProcessProgram } from '../dist/process-program.js';
+import { createProcessProgram } from '../dist/index.js';
 import { createNodeTest } from './node-test.mjs';
 
 const suite = /** @type {string} */ (process.argv[2]);
@@ -30,6 +30,13 @@ function findFailure(file) {
     args: [],
     waitFor: [],
     hostNames: ['node'],
+    createListener: (guest) => ({
+      onBusy(step, limit) {
+        guest.note(() => `is busy with ${limit} ${step}`);
+        guest.exitCode = 1;
+        return true;
+      },
+    }),
     substitute: (specifier) => (specifier === 'test' ? nodeTest : undefined),
   });
   /** @type {string | undefined} */

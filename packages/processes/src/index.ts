@@ -1,6 +1,67 @@
-export { nodeProcess, stub, type NodeProcess, type ProcessContext, type ProcessOptions } from './node-process.ts';
+/** The runtime of Node.js programs. A package above it describes a program, gives it a listener, and makes it a node. */
+
+// A program as a node.
+export {
+  checkRuntime,
+  describeProgram,
+  PROGRAM_OPTION_NAMES,
+  type Environment,
+  type ProcessCluster,
+  type ProcessContext,
+  type ProgramOptions,
+} from './describe-program.ts';
+export { checkOptionTypes, type OptionTypes } from './option-types.ts';
+export { baseDirectoryOf, filesAmong, findFile, packageDirectoryOf } from './program-files.ts';
+export {
+  createProcessProgram,
+  emitInProcess,
+  findDevice,
+  findMachine,
+  MESSAGE_TYPES,
+  NODE_PROCESS,
+  type ProcessState,
+} from './process-program.ts';
 export { durableFile } from './durable-file.ts';
-export type { ErrorPolicy } from './machine/process-end.ts';
-export type { ProcessState } from './process-program.ts';
+export type { Device } from './device.ts';
+export type { GuestOptions } from './guest/guest-options.ts';
 export type { AddonUse } from './native/known-addons.ts';
+
+// Its events.
+export type * from './guest/guest-listener.ts';
+export type { ConnectionError, ConnectionEvents, Interceptor } from './tcp/tcp-connection.ts';
+
+// What a listener can look at.
+export { UNSETTLED_AWAIT, type Guest } from './guest/guest.ts';
+export { currentGuest, findCurrentGuest } from './guest/current-guest.ts';
+export { DEFAULT_START_MILLIS } from './guest/guest-clock.ts';
+export { Timeout } from './guest/guest-timers.ts';
+export { createInside } from './guest/inside-module.ts';
+export type { Life } from './guest/life.ts';
 export type { Inside } from './inside.ts';
+export type { Machine } from './machine/machine.ts';
+export { WORKING_DIRECTORY } from './modules/fs/project.ts';
+export { HostNames } from './modules/host-names.ts';
+export type { TcpConnection } from './tcp/tcp-connection.ts';
+
+// Its packets.
+export type { Segment, Side } from './tcp/segment.ts';
+export type { Datagram } from './udp/udp-stack.ts';
+export { HELLO_START } from './modules/tls-handshake.ts';
+
+// The lines of the program in stacks and errors.
+export {
+  currentCalls,
+  currentStack,
+  identifyCaller,
+  inOneLine,
+  lineOfCall,
+  locateCall,
+  locateCaller,
+  locateError,
+  ownerOfCall,
+  placeOfCall,
+  withPlace,
+  withProgramFrames,
+} from './loader/source-positions.ts';
+export { adviseErrorListener } from './node-internals/error-events.ts';
+export { isOfPromiseHooks, isOfWritableStreams } from './node-internals/ticks.ts';

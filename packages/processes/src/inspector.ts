@@ -2,7 +2,6 @@
 import path from 'node:path';
 import type { NodeInspector, ProcessStatus } from '@barksim/sim-core/internal';
 import { maskVariable, shownBytes, summarizePacket } from '@barksim/wire';
-import { listHoldings } from './activity/holdings.ts';
 import type { GuestTimers } from './guest/guest-timers.ts';
 import type { Guest } from './guest/guest.ts';
 import type { Life, ProcessTimer } from './guest/life.ts';
@@ -22,7 +21,9 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
       const { main, lives } = machine;
       return main.guest.mask({
         ...describeLife(main),
-        ...(lives.length > 1 && { others: lives.slice(1).map((life) => life.guest.mask(describeLife(life))) }),
+        ...(lives.length > 1 && {
+          others: lives.slice(1).map((life) => life.guest.mask(describeLife(life))),
+        }),
         ...(Object.keys(state.exposed).length > 0 && { exposed: state.exposed }),
       });
     },
@@ -38,11 +39,6 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
         : undefined,
     filesOf,
     showFile: shownBytes,
-    holdingsOf(state, nowMicros, stateOf) {
-      const machine = machineOf(state);
-      if (machine?.main.guest.options.isReadyMade === true) return undefined;
-      return machine ? listHoldings(machine, nowMicros, (node) => machineOf(stateOf(node) as ProcessState)) : [];
-    },
     statusOf(state) {
       const machine = machineOf(state)!;
       const { main, lives } = machine;
@@ -59,7 +55,7 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
         ports: [...ports],
         idleMicros: idleMicrosOf(machine),
         timeZones: timeZonesOf(machine),
-        brokenRoutes: Object.fromEntries(lives.flatMap(({ guest }) => guest.requests.brokenRoutes)),
+        brokenRoutes: {},
       };
     },
   };

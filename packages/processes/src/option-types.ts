@@ -1,4 +1,4 @@
-/** Checks the types of the options of `nodeProcess`, for scenarios that no compiler has checked. */
+/** Checks the types of the options of a program, for scenarios that no compiler has checked. */
 import { inspect } from 'node:util';
 import { ContractError } from '@barksim/sim-core/internal';
 import { RESERVED_DESCRIPTORS } from './guest/descriptors.ts';
@@ -12,21 +12,15 @@ const isRecordOf =
   (value) =>
     typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every(test);
 
-const TYPES: Readonly<Record<string, readonly [test: Test, expected: string]>> = {
+export type OptionTypes = Readonly<Record<string, readonly [test: Test, expected: string]>>;
+
+export const PROGRAM_OPTION_TYPES: OptionTypes = {
   args: [isListOfTexts, "a list of strings, such as ['--port', '80']"],
   nodeOptions: [
     (value) => isListOfTexts(value) && !(value as string[]).some((word) => /^-[\w-]+ /.test(word)),
     "a list with one string for each word, such as ['--require', './setup.cjs']",
   ],
   visibleFiles: [isListOfTexts, "a list of files, such as ['.env']"],
-  longLived: [
-    (value) => isListOfTexts(value) && (value as string[]).every((route) => /^[A-Z*]+ \/[^\s?]*$/.test(route)),
-    "a list of methods with paths, such as ['GET /events', 'GET /watch/*']",
-  ],
-  ready: [
-    (value) => (isText(value) ? /^http:\/\/localhost(?::\d+)?(?:\/|$)/.test(value as string) : Number.isInteger(value)),
-    "a port, or an address on the node itself, such as 'http://localhost:3000/health'",
-  ],
   substitutes: [
     isRecordOf((file) => isText(file) || file instanceof URL),
     "files by module, such as { level: 'sim/level.ts' }",
@@ -39,8 +33,8 @@ const TYPES: Readonly<Record<string, readonly [test: Test, expected: string]>> =
 };
 
 /** Throws ContractError. */
-export function checkOptionTypes(options: object): void {
-  for (const [name, [test, expected]] of Object.entries(TYPES)) {
+export function checkOptionTypes(options: object, types: OptionTypes): void {
+  for (const [name, [test, expected]] of Object.entries(types)) {
     const value: unknown = Reflect.get(options, name);
     if (value !== undefined && !test(value))
       throw new ContractError(`invalid ${name} ${inspect(value, { breakLength: Infinity })}: expected ${expected}`);

@@ -1,12 +1,10 @@
 /** The node program of all simulated processes. It passes messages and timers on to the machine of the node. */
 import type { Host, NodeKind, NodeProgram } from '@barksim/sim-core';
-import { checkStop } from './checks/graceful-stop.ts';
 import type { Device } from './device.ts';
 import type { GuestOptions } from './guest/guest-options.ts';
 import type { Life, ProcessTimer } from './guest/life.ts';
 import { createInspector } from './inspector.ts';
 import { Machine } from './machine/machine.ts';
-import { checkEnd } from './machine/process-end.ts';
 import { startPrograms } from './machine/programs.ts';
 import type { TaskTimer } from './machine/tasks.ts';
 import { findDateChanges } from './realm/date-changes.ts';
@@ -34,9 +32,8 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   protocolAdvice:
     'expected TCP or UDP. Write the sender as a nodeProcess() too; a client records its operations with `history` from barksim/inside',
   countsActions: true,
-  reportsCalls: true,
   realm: processRealm,
-  inspector: createInspector((state) => machines.get(state)),
+  inspector: createInspector(findMachine),
   onProcessEnd: (state, host) => machines.get(state)?.closeAll(host),
   onMessageAfterEnd(message, from, host) {
     const reply = message.type === 'udp' ? undefined : replyWithoutConnection(message as Segment);
@@ -96,10 +93,8 @@ function handle(state: ProcessState, host: Host, body: (machine: Machine) => voi
   }
   const { guest } = machine.main;
   if (guest.exitCode === undefined) return;
-  guest.activity?.noteExit();
   machine.closeAll(host);
-  checkEnd(guest);
-  checkStop(machine);
+  guest.listener.onEnd?.();
   host.exit(guest.exitCode);
 }
 

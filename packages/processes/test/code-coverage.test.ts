@@ -3,7 +3,7 @@ import path from 'node:path';
 import { buildSync } from 'esbuild';
 import { describe, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
-import { nodeProcess } from '../src/index.ts';
+import { testProcess } from './support/test-process.ts';
 import { processOf, scenarioOf, writeFiles } from './support/run-programs.ts';
 
 const run = (scenario: Scenario, codeCoverage = true): Promise<RunReport> =>
@@ -11,7 +11,7 @@ const run = (scenario: Scenario, codeCoverage = true): Promise<RunReport> =>
 
 /** Returns the coverage by the names of files. */
 async function coverageOf(folder: string, main: string): Promise<Record<string, any>> {
-  const { violations, codeCoverage = {} } = await run(scenarioOf({ a: nodeProcess(path.join(folder, main)) }));
+  const { violations, codeCoverage = {} } = await run(scenarioOf({ a: testProcess(path.join(folder, main)) }));
   expect(violations).toEqual([]);
   return Object.fromEntries(
     Object.entries(codeCoverage).map(([file, counts]) => [path.relative(folder, file), counts]),
@@ -157,7 +157,7 @@ describe('a run with code coverage', () => {
       const emitter = new (process.getBuiltinModule('node:events'))().on('error', twice);
       const seen = [twice(1), String(twice), emitter.off('error', twice).listenerCount('error')];
       Promise.reject(1).catch(twice).then((stack) => { throw new Error(JSON.stringify([seen, stack])); });`;
-    const scenario = scenarioOf({ a: nodeProcess(path.join(writeFiles({ [name]: text }), name)) });
+    const scenario = scenarioOf({ a: testProcess(path.join(writeFiles({ [name]: text }), name)) });
     const [counted, plain] = [await run(scenario), await run(scenario, false)];
     expect(plain.violations[0]?.seen).toContain(`at twice (/app/${name}:`);
     expect(counted.violations).toEqual(plain.violations);

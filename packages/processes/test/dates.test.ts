@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { findDateChanges } from '../src/realm/date-changes.ts';
-import { runsWith, violatedIn } from './support/campaign.ts';
+import { runsWith, violatedIn } from '../../services/test/support/campaign.ts';
 import { processOf, runPrograms } from './support/run-programs.ts';
 
 it('gives each process its own time zone', async () => {

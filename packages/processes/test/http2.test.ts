@@ -105,7 +105,9 @@ describe('header fields', () => {
   it('decodes the compressed requests of RFC 7541, appendix C.4', () => {
     const decoder = new FieldDecoder();
     const decode = (hex: string): string =>
-      [...decoder.decode(Buffer.from(hex, 'hex').toString('latin1'))].map(({ name, value }) => `${name}=${value}`).join(' ');
+      [...decoder.decode(Buffer.from(hex, 'hex').toString('latin1'))]
+        .map(({ name, value }) => `${name}=${value}`)
+        .join(' ');
     const first = ':method=GET :scheme=http :path=/ :authority=www.example.com';
     expect(decode('828684418cf1e3c2e5f23a6ba0ab90f4ff')).toBe(first);
     expect(decode('828684be5886a8eb10649cbf')).toBe(`${first} cache-control=no-cache`);

@@ -158,7 +158,7 @@ describe('an error that nobody catches', () => {
   it('starts the process again if the scenario says so', async () => {
     const { report, output } = await runPrograms(
       { main: `console.log('start'); setTimeout(() => { throw new Error('boom'); }, 6_000);` },
-      { onError: 'restart' },
+      { mayFail: true },
     );
     expect(report.verdict).toBe('pass');
     expect(output['main']!.filter((line) => line === 'start')).toHaveLength(2);

@@ -11,7 +11,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { sized } from '../../../test-kit.ts';
-import { nodeProcess } from '../src/index.ts';
+import { testProcess } from './support/test-process.ts';
 import { runPrograms, type ProgramRun } from './support/run-programs.ts';
 
 const SUITE = path.join(import.meta.dirname, 'like-node');
@@ -47,7 +47,7 @@ it.each(programs)('%s prints what it prints in Node.js', async (program) => {
   const nodeOptions = /^\/\/ node (.*)$/m.exec(fs.readFileSync(file, 'utf8'))?.[1]!.split(' ') ?? [];
   // The simulation comes first, so that Node.js would see a change of the real files.
   const runs = [];
-  for (const seed of SEEDS) runs.push(await runPrograms({ main: nodeProcess(file, { nodeOptions }) }, { seed }));
+  for (const seed of SEEDS) runs.push(await runPrograms({ main: testProcess(file, { nodeOptions }) }, { seed }));
   const printedInNode = (folder: string): string =>
     execFileSync(process.execPath, ['--no-warnings', ...nodeOptions, path.join(folder, program)], {
       cwd: folder,

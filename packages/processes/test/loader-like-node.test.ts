@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
-import { nodeProcess, type ProcessOptions } from '../src/index.ts';
+import { testProcess, type TestProcessOptions } from './support/test-process.ts';
 import { runPrograms } from './support/run-programs.ts';
 
 /** The first file is the program. */
@@ -24,8 +24,8 @@ function writeProject(files: Files): string {
   return path.join(folder, Object.keys(files)[0]!);
 }
 
-async function simulate(program: string, options: ProcessOptions = {}): Promise<readonly string[]> {
-  return (await runPrograms({ main: nodeProcess(program, options) })).output['main']!;
+async function simulate(program: string, options: TestProcessOptions = {}): Promise<readonly string[]> {
+  return (await runPrograms({ main: testProcess(program, options) })).output['main']!;
 }
 
 async function expectLikeNode(files: Files, nodeOptions: string[] = [], env: Files = {}): Promise<void> {
@@ -195,7 +195,7 @@ describe('the project', () => {
 
   it('hides local files, with one hint for settings', async () => {
     expect(await simulate(writeProject(files))).toEqual([
-      'barksim refused reading /app/.env (name it in the option visibleFiles of nodeProcess)',
+      'barksim refused reading /app/.env (name it in the option visibleFiles of testProcess)',
       'main.cjs,package.json false false',
     ]);
   });
@@ -238,7 +238,7 @@ describe('the project', () => {
       log: 'real',
     });
     const faults = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
-    expect((await runPrograms({ main: nodeProcess(program) }, { faults })).output['main']).toEqual(['real', 'real+']);
+    expect((await runPrograms({ main: testProcess(program) }, { faults })).output['main']).toEqual(['real', 'real+']);
   });
 });
 
@@ -253,7 +253,7 @@ it('gives a program substitutes for packages and builtin modules', async () => {
 });
 
 it('refuses other options of Node.js by name', () => {
-  expect(() => nodeProcess('src/index.ts', { nodeOptions: ['--inspect'] })).toThrow(
+  expect(() => testProcess('src/index.ts', { nodeOptions: ['--inspect'] })).toThrow(
     'the option --inspect of Node.js is not available',
   );
 });

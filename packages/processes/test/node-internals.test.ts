@@ -20,10 +20,10 @@ it('names a private part that this version of Node.js lacks', () => {
   expect(() => findSymbol({}, 'gone')).toThrow("lacks (the symbol 'gone')");
   // In a child process, because no process could start here any longer.
   const script = `
-    import { nodeProcess } from './dist/index.js';
+    import { checkRuntime } from './dist/index.js';
     import { assumeMembers } from './dist/node-internals/private-parts.js';
     assumeMembers('net.Server', {}, '_gone');
-    nodeProcess('src/index.ts');`;
+    checkRuntime();`;
   const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
   expect(stderr).toContain('lacks (_gone of net.Server)');
 });

@@ -10,7 +10,8 @@ import {
   rememberCaller,
   type OptionNames,
 } from '@barksim/sim-core';
-import { baseDirectoryOf, nodeProcess, type NodeProcess } from '@barksim/processes/internal';
+import { baseDirectoryOf } from '@barksim/processes';
+import { nodeProcess, type NodeProcess } from '@barksim/services/internal';
 import type { ServerFailures } from './failures.ts';
 import { PERSISTENCES, type Persistence } from './journal.ts';
 import type { KafkaSettings } from './kafka/server.ts';

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
-import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { nodeProcess, type NodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, type Fault, type TraceLine } from '@barksim/sim-core';
 import { temporaryFolder } from '../../../test-kit.ts';
 

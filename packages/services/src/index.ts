@@ -1,2 +1,2 @@
-/** Tests Node.js services: workloads, stubs, built-in rules and aimed faults. */
-export {};
+export { nodeProcess, stub, type NodeProcess, type ProcessOptions } from './node-process.ts';
+export type { ErrorPolicy } from './rules/process-end.ts';

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
-import { nodeProcess, stub, type NodeProcess } from '@barksim/processes';
+import { nodeProcess, stub, type NodeProcess } from '@barksim/services';
 import { RULES, SECOND, type DisabledRule, type Scenario } from '@barksim/sim-core';
 import { unknownName, UsageError } from '../usage-error.ts';
 import { PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
-import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { nodeProcess, type NodeProcess } from '@barksim/services';
 import { redisServer } from '@barksim/servers';
 import { postgresServerIn } from '@barksim/servers/internal';
 import { callFromEventLoop, NO_FAULTS, runSeed, ScenarioError, type RunReport, type Scenario } from '@barksim/sim-core';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import http from 'node:http';
 import { json } from 'node:stream/consumers';
 import { defineScenario, type ScenarioOptions, type StepContext } from '@barksim/authoring';
-import { nodeProcess } from '@barksim/processes';
+import { nodeProcess } from '@barksim/services';
 import { attempt } from '@barksim/processes/inside';
 
 const request = (route: string, body = ''): Promise<http.IncomingMessage> =>

@@ -12,7 +12,6 @@ import { USER_ID } from '../guest/process-credentials.ts';
 import { launch } from '../machine/launch.ts';
 import { createChannel } from '../machine/mailbox.ts';
 import { Pipe } from '../machine/pipe.ts';
-import { checkEnd } from '../machine/process-end.ts';
 import { checkSignal, sendSignal } from '../machine/signals.ts';
 import { checkType, invalidValue } from '../modules/argument-errors.ts';
 import { networkError } from '../modules/system-error.ts';
@@ -116,7 +115,7 @@ export class ChildProcess extends EventEmitter {
     }
     child.guest.workingDirectory = cwd;
     child.guest.onEnd.push(() => ownEnd.inbox.end());
-    child.guest.onEnd.unshift(() => reportUncaught(child.guest));
+    child.guest.onEnd.unshift(() => announceEnd(child.guest));
     stdio.passFiles(child.guest);
     this.#child = child;
     this.pid = child.guest.pid;
@@ -186,12 +185,9 @@ export class ChildProcess extends EventEmitter {
   }
 }
 
-/** The end of a child is for its parent to judge, except for failed assertions. The workers of a cluster are the service. */
-function reportUncaught(child: Guest): void {
-  if (child.uncaught === undefined) return;
-  const { thrown: error, description } = child.uncaught;
-  const { stdio, member } = child.options.child!;
-  if (stdio[2] instanceof Pipe) stdio[2].put(Buffer.from(`${inspect(error)}\n`));
-  if (member !== undefined) checkEnd(child);
-  else if (error instanceof Error && error.name === 'AssertionError') child.reportAssertion(description, true);
+function announceEnd(child: Guest): void {
+  const [, , stderr] = child.options.child!.stdio;
+  if (child.uncaught !== undefined && stderr instanceof Pipe)
+    stderr.put(Buffer.from(`${inspect(child.uncaught.thrown)}\n`));
+  child.listener.onEnd?.();
 }

@@ -1,9 +1,11 @@
-/** Detects processes that loop, or do nothing but call themselves. They would never wait for a message or a timer. */
-import { inFile } from '../checks/suspicion.ts';
+/**
+ * Detects processes that loop, or do nothing but call themselves. They would never wait for a message or a timer. The
+ * listener of the process decides whether that ends it.
+ */
 import type { CheckLoop } from '../loader/loop-counters.ts';
-import { currentStack, locateCall, locateCaller } from '../loader/source-positions.ts';
 import { stopReactions } from '../realm/promise-reactions.ts';
 import { findCurrentGuest } from './current-guest.ts';
+import type { BusyStep } from './guest-listener.ts';
 import type { Guest } from './guest.ts';
 import { ProcessEnded } from './process-ended.ts';
 
@@ -32,19 +34,16 @@ export class BusyLoops {
     this.#promises = 0;
   }
 
-  /** Reports a violation and ends the process if it is busy. */
+  /** Throws if the process is busy, and its listener has ended it. */
   countTurn(kind: 'immediates' | 'microtasks' | 'ticks'): void {
     this.#turns += 1;
-    if (this.#turns <= MAX_TURNS || !this.#isOn) return;
-    this.#report(`${MAX_TURNS} ${kind} in a row, set at`);
-    throw new ProcessEnded();
+    if (this.#turns > MAX_TURNS && this.#isStopped(kind, MAX_TURNS)) throw new ProcessEnded();
   }
 
   /** The same for promises. An error would not stop code that awaits in a loop. */
   countPromise(): void {
     this.#promises += 1;
-    if (this.#promises <= MAX_PROMISES || this.#guest.isDead || !this.#isOn) return;
-    this.#report(`${MAX_PROMISES} promises in a row, created at`);
+    if (this.#promises <= MAX_PROMISES || this.#guest.isDead || !this.#isStopped('promises', MAX_PROMISES)) return;
     this.#hasStoppedReaction = true;
     stopReactions();
   }
@@ -52,23 +51,11 @@ export class BusyLoops {
   /** The same for a loop. Also ends the loops of a dead process, which may catch the error that has ended it. */
   checkIterations(iterations: number): void {
     if (this.#guest.isDead) throw new ProcessEnded();
-    if (iterations <= MAX_ITERATIONS || !this.#isOn) return;
-    this.#report(`${MAX_ITERATIONS} iterations of the loop at`, locateCall);
-    throw new ProcessEnded();
+    if (iterations > MAX_ITERATIONS && this.#isStopped('iterations', MAX_ITERATIONS)) throw new ProcessEnded();
   }
 
-  get #isOn(): boolean {
-    return this.#guest.options.isOn?.('process/no-busy-loop') !== false;
-  }
-
-  #report(seen: string, locate = locateCaller): void {
-    const place = locate(currentStack());
-    this.#guest.reportAndRestart({
-      rule: 'process/no-busy-loop',
-      subject: `loops${inFile(place)}`,
-      expected: 'the process waits for an event',
-      seen: `${seen} ${place ?? 'an unknown place'}`,
-    });
+  #isStopped(step: BusyStep, limit: number): boolean {
+    return this.#guest.listener.onBusy?.(step, limit) === true;
   }
 
   /** Throws if a promise reaction was stopped. Node.js must handle this like an error: it still counts the reaction. */

@@ -19,7 +19,9 @@ export function createConsole(guest: Guest): Console {
     assert(condition?: boolean, ...details: unknown[]) {
       printAssertion(condition, ...details);
       if (!condition)
-        guest.reportAssertion(`${format('Assertion failed', ...details)} (${locateCaller(currentStack())})`);
+        guest.listener.onAssertionFailed?.(
+          `${format('Assertion failed', ...details)} (${locateCaller(currentStack())})`,
+        );
     },
     time(label = 'default') {
       startedAt.set(label, guest.clock.monotonicMicros());

@@ -1,9 +1,8 @@
-import type { Rule } from '@barksim/sim-core';
 import type { CreateDevice } from '../device.ts';
 import type { ChildOptions } from '../machine/launch.ts';
-import type { ErrorPolicy } from '../machine/process-end.ts';
 import type { ProjectOptions } from '../modules/fs/project.ts';
 import type { AddonUse } from '../native/known-addons.ts';
+import type { GuestListener } from './guest-listener.ts';
 import type { Guest } from './guest.ts';
 
 /** The program of a simulated process, and its surroundings. */
@@ -20,18 +19,10 @@ export interface GuestOptions extends ProjectOptions {
   readonly groups?: Readonly<Record<string, readonly number[]>>;
   /** The limit of open files and sockets. */
   readonly maxDescriptors?: number | undefined;
-  /** Whether a built-in rule applies to this process. Default: all do. */
-  readonly isOn?: (rule: Rule) => boolean;
-  /** Whether the program is a server of barksim. Reports do not tell how it works inside. */
-  readonly isReadyMade?: boolean;
-  /** Says which ends of the process are violations. */
-  readonly onError?: ErrorPolicy;
-  /** Runs in place of the rules when the process has failed. */
-  readonly onFailure?: (guest: Guest) => void;
-  /** Whether the run cannot go on if the process starts again. */
-  readonly isEssential?: boolean;
-  /** Match the requests that may stay open, such as `GET /events?since=7`. */
-  readonly longLived?: readonly RegExp[];
+  /** Returns the listener for one life of the process, or of one of its children and threads. */
+  readonly createListener?: (guest: Guest) => GuestListener;
+  /** Whether `Guest.topLevelCalls` follows the promises of the program file. */
+  readonly watchesTopLevelCalls?: boolean;
   /** Other programs on the same machine. */
   readonly sidecars?: readonly GuestOptions[];
   /** Only of a child process or a worker thread. Its `file` is that of its parent. */
@@ -49,8 +40,4 @@ export interface GuestOptions extends ProjectOptions {
   readonly nodeOptions?: readonly string[];
   /** Texts to replace in files, by absolute path. */
   readonly replacements?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Gets each rejection inside `attempt`, and each error with which the network or a signal ends a `fetch` or its body. */
-  readonly onUnknown?: (error: unknown) => void;
-  /** Called once the program file has been evaluated. */
-  readonly onLoaded?: (guest: Guest) => unknown;
 }

@@ -7,8 +7,6 @@
  */
 import type { Micros, TimerId } from '@barksim/sim-core';
 import TinyQueue from 'tinyqueue';
-import { currentStack, locateCall } from '../loader/source-positions.ts';
-import type { Resource } from '../checks/resources.ts';
 import { keepAsyncScope } from './async-scope.ts';
 import type { Guest } from './guest.ts';
 import { MAX_HICCUP_MICROS, TURN_MICROS } from './jitter.ts';
@@ -44,12 +42,8 @@ export class Timeout {
   run: (() => void) | null;
   /** Undefined while the timer is not armed. */
   deadline: Deadline | undefined = undefined;
-  /** Set while barksim learns timeouts. A timer is one if the program clears or moves it, or does not wait for it. */
-  markTimeout: (() => void) | undefined = undefined;
-  /** Only of an interval that the program has set. */
-  resource: Resource | undefined = undefined;
-  /** The user's line that has set it. Only known while a run records its activity. */
-  place: string | undefined = undefined;
+  /** The result of `onTimerSet` of the listener. */
+  onChange: (() => void) | undefined = undefined;
   readonly #timers: GuestTimers;
   #isReferenced = true;
 
@@ -81,12 +75,12 @@ export class Timeout {
   #setReferenced(isReferenced: boolean): void {
     if (isReferenced === this.#isReferenced) return;
     this.#isReferenced = isReferenced;
-    this.markTimeout?.();
+    this.onChange?.();
     if (this.deadline !== undefined) this.#timers.count(isReferenced ? 1 : -1);
   }
 
   refresh(): this {
-    this.markTimeout?.();
+    this.onChange?.();
     if (this.run !== null) this.#timers.arm(this);
     return this;
   }
@@ -177,20 +171,9 @@ export class GuestTimers {
     const inScope = keepAsyncScope(this.#guest, 'Timeout');
     const run = (): void => inScope(callback, timer, args);
     const timer: Timeout = new Timeout(this, run, Number(delayMillis), isInterval);
-    if (this.#guest.probe.watchTimer !== undefined) this.#watch(timer);
-    timer.place = this.#guest.activity?.locateCaller();
+    timer.onChange = this.#guest.listener.onTimerSet?.(timer);
     this.arm(timer);
     return timer;
-  }
-
-  /** Node.js sets the timeouts of sockets outside of the program's calls. Its own intervals do not matter. */
-  #watch(timer: Timeout): void {
-    const site = locateCall(currentStack());
-    if (site !== undefined || !timer.isInterval)
-      timer.markTimeout = this.#guest.probe.watchTimer!(
-        site ?? `${timer.delayMicros} us in Node.js`,
-        timer.delayMicros,
-      );
   }
 
   setImmediate(callback: unknown, args: readonly unknown[]): Immediate {
@@ -259,10 +242,10 @@ export class GuestTimers {
     }
     const timeout = timer instanceof Timeout ? timer : this.#byId.get(Number(timer));
     if (timeout === undefined) return;
-    timeout.markTimeout?.();
+    timeout.onChange?.();
     timeout.run = null;
     this.#disarm(timeout);
-    this.#guest.resources.close(timeout.resource);
+    this.#guest.listener.onTimerCleared?.(timeout);
   }
 
   idOf(timer: Timeout): number {
@@ -350,7 +333,7 @@ export class GuestTimers {
     this.#disarm(timer);
     const { run } = timer;
     this.#running = timer;
-    this.#guest.callHistory.noteTimer(timer);
+    this.#guest.listener.onTimerFired?.(timer);
     if (run !== null) this.#guest.enter(run);
     this.#running = undefined;
     if (timer.isInterval && timer.run !== null && timer.deadline === undefined && !this.#guest.isDead) this.arm(timer);

@@ -14,22 +14,7 @@
  * - Limits of memory, and callbacks of the garbage collector. The real heap is not deterministic.
  */
 import { inspect, stripVTControlCharacters } from 'node:util';
-import {
-  MINUTE,
-  checkArguments,
-  copyData,
-  type Host,
-  type NodeId,
-  type RuleFinding,
-  type RuntimeProbe,
-  type Typed,
-} from '@barksim/sim-core';
-import { GuestActivity } from '../activity/guest-activity.ts';
-import { FileCalls } from '../calls/file-calls.ts';
-import { CallHistory } from '../checks/call-history.ts';
-import { CutResponses } from '../checks/cut-responses.ts';
-import { IncomingRequests } from '../checks/incoming-requests.ts';
-import { Resources } from '../checks/resources.ts';
+import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
 import type { Device } from '../device.ts';
 import type { Inside } from '../inside.ts';
 import { currentStack, inOneLine, locateCaller, mapFiles, withPlace } from '../loader/source-positions.ts';
@@ -44,12 +29,12 @@ import { GuestBlocking } from './guest-blocking.ts';
 import { Descriptors } from './descriptors.ts';
 import { GuestClock } from './guest-clock.ts';
 import type { GuestGlobals } from './guest-globals.ts';
+import type { GuestListener } from './guest-listener.ts';
 import type { GuestOptions } from './guest-options.ts';
 import { GuestStalls } from './guest-stalls.ts';
 import { GuestSyncs } from './guest-syncs.ts';
 import { GuestTimers } from './guest-timers.ts';
 import { Jitter } from './jitter.ts';
-import { describeOutput, LastOutput } from './last-output.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { createProcess, type GuestProcess } from './process-object.ts';
 import { ThreadPool } from './thread-pool.ts';
@@ -84,24 +69,17 @@ export class Guest {
   readonly stalls = new GuestStalls(this);
   readonly blocking = new GuestBlocking(this);
   readonly threadPool = new ThreadPool(this);
-  readonly fileCalls = new FileCalls(this);
   readonly syncs = new GuestSyncs(this);
   readonly process: GuestProcess;
   /** Masks credentials in data that a report shows. */
   readonly mask: <T>(value: T) => T;
   readonly console: Console;
-  /** Set only while the run records calls and output. */
-  readonly activity: GuestActivity | undefined;
+  readonly listener: GuestListener;
   /** Set once the builtin modules exist. */
   globals: GuestGlobals | undefined = undefined;
   /** Everything that keeps the process running besides timers. */
   readonly handles = new Set<GuestHandle>();
   readonly descriptors: Descriptors;
-  readonly requests = new IncomingRequests(this);
-  readonly resources = new Resources(this);
-  readonly callHistory = new CallHistory(this);
-  readonly cutResponses = new CutResponses(this);
-  readonly lastOutput = new LastOutput();
   readonly topLevelCalls: TopLevelCalls;
   readonly busyLoops = new BusyLoops(this);
   readonly changes = new OwnChanges();
@@ -133,8 +111,6 @@ export class Guest {
   waitsFor: string | undefined = undefined;
   /** Whether the process has ended by itself, without a call of `process.exit`. */
   hasRunOutOfWork = false;
-  /** Whether a built-in rule has ended the process. */
-  isStoppedByRule = false;
   #isExiting = false;
   /** Set while the `exit` listeners wait for the end of the promise reactions. */
   #isExitPostponed = false;
@@ -159,8 +135,7 @@ export class Guest {
     this.process = createProcess(this);
     this.mask = this.probe.maskSecrets(this.process.env);
     this.console = createConsole(this);
-    const trace = this.probe.activityTrace();
-    this.activity = trace && new GuestActivity(this, trace);
+    this.listener = options.createListener?.(this) ?? {};
   }
 
   get isDead(): boolean {
@@ -198,13 +173,13 @@ export class Guest {
     try {
       if (!this.isDead) this.stalls.release();
       if (!this.isDead) body();
-      if (!this.isDead) this.fileCalls.stopIfDue();
+      if (!this.isDead) this.listener.beforeEffect?.();
       if (!this.isDead) this.stalls.endEvent();
       if (!this.isDead && !this.#hasWork()) this.#endIdle();
     } catch (error) {
       if (!(error instanceof ProcessEnded)) throw error;
     } finally {
-      this.activity?.endEvent();
+      this.listener.onEventEnd?.();
     }
   }
 
@@ -286,7 +261,7 @@ export class Guest {
     // The parent decides whether to print the error.
     const isDetail = this.mainThread !== this || this.options.child?.stdio[2] !== undefined;
     this.note(() => description, isDetail);
-    if (!isDetail && !this.isDead) this.activity?.print(description);
+    if (!isDetail && !this.isDead) this.listener.onUncaughtPrinted?.(description);
     this.uncaught ??= { error: placed, thrown: error, description };
     // As in Node.js, no `exit` listener runs after an error of the last resort.
     if (code === FAILED_HANDLER) this.#isExiting = true;
@@ -330,7 +305,7 @@ export class Guest {
   dispose(): void {
     this.exitCode ??= 137;
     this.changes.dispose();
-    this.activity?.dispose();
+    this.listener.onDispose?.();
     for (const handle of this.handles) handle.dispose?.();
     this.handles.clear();
   }
@@ -356,7 +331,7 @@ export class Guest {
   }
 
   send(to: NodeId, message: Typed): void {
-    this.fileCalls.stopIfDue();
+    this.listener.beforeEffect?.();
     this.countTransfer(message);
     // The message may follow from one that a blocked process has sent to this one.
     const isBlocked = this.machine.lives.some(({ guest }) => guest.syncs.isBlocked);
@@ -390,53 +365,11 @@ export class Guest {
   print(output: string, isDetail = false): void {
     const text = mapFiles(stripVTControlCharacters(output), (file) => this.project.toHost(file));
     this.probe.searchForSecrets(text);
-    if (!isDetail) this.lastOutput.add(text);
-    if (!isDetail && !this.isDead) this.activity?.print(text);
     this.note(() => {
       const line = locateCaller(currentStack());
       return line === undefined ? text : `${text} (${line})`;
     }, isDetail);
-    // As after `main().catch(console.error)`, or in a route of Express.
-    if (/AssertionError( \[\w+\])?: /.test(text)) this.reportAssertion(text, true);
-  }
-
-  /** Reports an assertion that has failed without ending the process. `isGuessed`: only its text says that it is one. */
-  reportAssertion(text: string, isGuessed = false): void {
-    this.report({
-      rule: 'process/assertions',
-      subject: isGuessed ? 'prints an AssertionError' : 'fails a console.assert()',
-      expected: 'no assertion fails (disable this rule if the program checks its input with assert)',
-      seen: `${this.hostName}: ${describeOutput(text)}`,
-      isWarning: isGuessed,
-    });
-  }
-
-  /** Whether an end of the process now means that the program cannot even start. Every check would then fail. */
-  get failsAtStart(): boolean {
-    const { eventMicros, bootMicros } = this.clock;
-    return this.probe.isUndisturbed() && !this.machine.hasListened && eventMicros - bootMicros < MINUTE;
-  }
-
-  /** Reports a finding, if its rule is on. `subject` follows the name of the group. */
-  report(finding: RuleFinding): void {
-    const { isOn, groups = {} } = this.options;
-    if (isOn?.(finding.rule) === false) return;
-    const group = Object.keys(groups).find((name) => groups[name]!.includes(this.nodeId)) ?? this.hostName;
-    this.probe.report({ ...finding, subject: `${group} ${finding.subject}` });
-  }
-
-  /**
-   * The same for a process that would make the run very slow, or fill the memory. It starts again, as after a crash. Each
-   * occurrence takes processor time, so the second one ends the run.
-   */
-  reportAndRestart(finding: RuleFinding): void {
-    if (this.isDead || this.options.isOn?.(finding.rule) === false) return;
-    this.report({
-      ...finding,
-      endsRun: this.options.isEssential === true || this.failsAtStart ? 'at once' : 'if repeated',
-    });
-    this.isStoppedByRule = true;
-    this.exitCode = 1;
+    this.listener.onOutput?.(text, isDetail);
   }
 
   note(text: () => string, isDetail = false): void {

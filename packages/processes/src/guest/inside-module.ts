@@ -35,7 +35,7 @@ export function createInside(guest: Guest): Inside {
       try {
         return await call();
       } catch (error) {
-        guest.options.onUnknown?.(error);
+        guest.listener.onAttemptFailed?.(error);
         throw error;
       }
     },

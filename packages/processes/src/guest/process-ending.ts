@@ -23,7 +23,7 @@ export function createEnding(guest: Guest): object {
   return {
     exit(code?: unknown): never {
       const exitCode = checkExitCode(code);
-      if (!guest.isDead) guest.activity?.noteExitCall();
+      if (!guest.isDead) guest.listener.onExitCall?.();
       guest.end(exitCode);
       throw new ProcessEnded();
     },

@@ -1,13 +1,25 @@
 /** The receiving half of a session: checks each frame, updates the state, and tells the owner. */
 import { SECOND, type Micros } from '@barksim/sim-core';
-import { ERROR, FieldDecoder, fieldsStartOf, FLAG, FRAME, FrameReader, MAX_INT31, PRIORITY_BYTES, ProtocolViolation, sizeOf, unpad, type Field } from '@barksim/wire/http2';
+import {
+  ERROR,
+  FieldDecoder,
+  fieldsStartOf,
+  FLAG,
+  FRAME,
+  FrameReader,
+  MAX_INT31,
+  PRIORITY_BYTES,
+  ProtocolViolation,
+  sizeOf,
+  unpad,
+  type Field,
+} from '@barksim/wire/http2';
 import type { FrameSender } from './frame-sender.ts';
 import { NO_BYTES, type Frame } from './frames.ts';
 import { dropInvalidFields, isValidRequest, valueOf } from './incoming-message.ts';
 import type { Failure, FieldsKind, Session } from './session.ts';
 import { checkSettings, decodeSettings, DEFAULT_SETTINGS, SETTING } from './settings.ts';
 import { Stream } from './stream.ts';
-
 
 /** For the types of frames that have such rules: whether they belong to a stream, and the length of their payload. */
 const SHAPES: Readonly<Record<number, { readonly hasStream?: boolean; readonly bytes?: number }>> = {

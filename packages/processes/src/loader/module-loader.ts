@@ -85,7 +85,7 @@ export class ModuleLoader {
   /** Runs the modules of `--require` and `--import`, and then the program file. */
   runMain(): void {
     const guest = this.#guest;
-    const { nodeOptions = [], onLoaded } = guest.options;
+    const { nodeOptions = [] } = guest.options;
     this.#loadEnvFiles(nodeOptions);
     const { requires, loaders, imports } = parseNodeOptions([
       ...splitNodeOptions(guest.process.env['NODE_OPTIONS']),
@@ -98,7 +98,7 @@ export class ModuleLoader {
     const isEsModule = this.#formatOf(main) === 'module';
     if (!isEsModule && imports.length === 0) {
       this.commonJs.load(main, null, true);
-      onLoaded?.(guest);
+      guest.listener.onLoaded?.();
       return;
     }
     const load = async (): Promise<unknown> => {
@@ -111,7 +111,7 @@ export class ModuleLoader {
     load().then(
       () => {
         guest.isLoading = false;
-        onLoaded?.(guest);
+        guest.listener.onLoaded?.();
       },
       (error: unknown) => guest.fail(error, 'uncaughtException'),
     );

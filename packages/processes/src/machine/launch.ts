@@ -55,8 +55,7 @@ export function launch({ env, args, nodeOptions, prepare, onEnd, ...child }: Lau
   if (machine.lives.length >= MAX_GUESTS)
     notSimulated(`more than ${MAX_GUESTS} processes and threads on one host`, 'start fewer in the simulation')();
   checkNodeOptions([...splitNodeOptions(env['NODE_OPTIONS']), ...nodeOptions]);
-  const { onLoaded: _onLoaded, ...inherited } = parent.options;
-  const life = machine.add({ ...inherited, env, args, nodeOptions, child }, thread && parent.mainThread);
+  const life = machine.add({ ...parent.options, env, args, nodeOptions, child }, thread && parent.mainThread);
   const { guest } = life;
   for (const output of stdio.slice(1)) if (output instanceof Pipe) output.addWriter(guest);
   guest.onEnd.push(() => machine.tasks.wake(parent, onEnd, wakeMicrosAfter(guest)));

@@ -4,7 +4,6 @@ import type { GuestOptions } from '../guest/guest-options.ts';
 import type { Life } from '../guest/life.ts';
 import { waitForServers } from '../wait-for-servers.ts';
 import type { Machine } from './machine.ts';
-import { checkEnd } from './process-end.ts';
 
 /** The time until a sidecar that has failed starts again. */
 const RESTART_MICROS = [SECOND, 2 * SECOND] as const;
@@ -18,7 +17,7 @@ export function startPrograms(machine: Machine): void {
 function addSidecar(machine: Machine, options: GuestOptions): Life {
   const life = machine.add(options);
   life.guest.onEnd.push(() => {
-    checkEnd(life.guest);
+    life.guest.listener.onEnd?.();
     if (life.guest.exitCode === 0) return;
     const next = addSidecar(machine, options);
     machine.tasks.wake(next.guest, () => start(next), RESTART_MICROS);
@@ -28,9 +27,9 @@ function addSidecar(machine: Machine, options: GuestOptions): Life {
 
 function start(life: Life): void {
   const { guest, tcp } = life;
-  const { waitFor, isOn } = guest.options;
+  const { waitFor, watchesTopLevelCalls = false } = guest.options;
   const isFirstLife = guest.clock.eventMicros === 0;
-  const watchCalls = (): void => void (guest.topLevelCalls.isWatching = isOn?.('process/finishes') === true);
+  const watchCalls = (): void => void (guest.topLevelCalls.isWatching = watchesTopLevelCalls);
   guest.enter(() =>
     waitForServers(guest, tcp, isFirstLife ? waitFor : [], () => guest.machine.runProgram(life, watchCalls)),
   );

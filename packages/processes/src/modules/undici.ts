@@ -11,7 +11,6 @@ import path from 'node:path';
 import { finished } from 'node:stream';
 import vm from 'node:vm';
 import { outsideOfGuests } from '../guest/current-guest.ts';
-import { outcomeOfError } from '../activity/guest-activity.ts';
 import type { Guest } from '../guest/guest.ts';
 
 /** The global classes that come from undici, as far as this version of Node.js has them. */
@@ -140,17 +139,6 @@ function withNewDispatcher(init: RequestInit | undefined, { wrapHandler }: Undic
   return { ...init, dispatcher: { dispatch, isMockActive: given.isMockActive } } as RequestInit;
 }
 
-/** The codes of system calls, and those with which undici reports a broken or silent connection. */
-const NETWORK_CODE =
-  /^(?:E(?!RR_)|ERR_HTTP2_|UND_ERR_(?:SOCKET|INFO|\w+_TIMEOUT|RES_CONTENT_LENGTH_MISMATCH)|HPE_INVALID_EOF)/;
-
-/** Whether a fault can cause this error of `fetch`. It cannot cause invalid arguments, corrupt gzip or endless redirects. */
-function isNetworkError(error: unknown): boolean {
-  // These are the reasons of `AbortSignal.timeout()` and `abort()`. Any other reason is an error of the caller.
-  if (error instanceof DOMException) return error.name === 'TimeoutError' || error.name === 'AbortError';
-  return error instanceof TypeError && NETWORK_CODE.test(String((error.cause as NodeJS.ErrnoException)?.code));
-}
-
 /** Returns a `fetch` that also adds each request to the trace, with the line that has sent it. */
 export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch {
   return function fetch(input, init = undefined) {
@@ -159,21 +147,18 @@ export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch 
     const url = request?.url ?? (typeof input === 'string' || input instanceof URL ? String(input) : '');
     const method = init?.method ?? request?.method ?? 'GET';
     const isHttp = /^https?:/i.test(url) && typeof method === 'string';
-    if (isHttp) {
-      guest.callHistory.fetchCount += 1;
-      guest.print(`sends ${method.toUpperCase()} ${url}`, true);
-    }
-    const fail = isHttp ? guest.activity?.announceUrl(method.toUpperCase(), url) : undefined;
-    const { onUnknown } = guest.options;
-    const noteError = (error: unknown): void => void (isNetworkError(error) && onUnknown?.(error));
+    if (isHttp) guest.print(`sends ${method.toUpperCase()} ${url}`, true);
+    const listener = isHttp ? guest.listener.onFetch?.(method.toUpperCase(), url) : undefined;
+    const { onFetchError } = guest.listener;
     return undici.fetch(input, withNewDispatcher(init, undici)).then(
       (response) => {
-        if (onUnknown !== undefined && response.body !== null) finished(response.body as never, noteError);
+        if (onFetchError !== undefined && response.body !== null)
+          finished(response.body as never, (error) => error && onFetchError(error));
         return response;
       },
       (error: unknown) => {
-        fail?.(outcomeOfError(error));
-        noteError(error);
+        listener?.onError(error);
+        onFetchError?.(error);
         // Here, the stack includes the code that awaits the response.
         if (error instanceof Error) Error.captureStackTrace(error);
         throw error;

@@ -11,11 +11,9 @@ import http from 'node:http';
 import type net from 'node:net';
 import type { Micros } from '@barksim/sim-core';
 import { readHeader } from '@barksim/wire';
-import { outcomeOfError } from '../activity/guest-activity.ts';
-import { GIVEN_UP } from '../activity/recorded-call.ts';
-import type { IncomingRequest, IncomingRequests } from '../checks/incoming-requests.ts';
 import { realModule } from '../confinement/modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
+import type { ClientRequestListener, ResponseListener } from '../guest/guest-listener.ts';
 import type { Guest } from '../guest/guest.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import { callableClass } from '../modules/callable-class.ts';
@@ -64,42 +62,35 @@ const isChunk = (chunk: unknown): chunk is string | Uint8Array =>
   typeof chunk === 'string' || chunk instanceof Uint8Array;
 
 /** Not a member of the response, because programs may call the methods below on other objects. */
-const followed = new WeakMap<object, { readonly requests: IncomingRequests; readonly request: IncomingRequest }>();
-
-/** Records that a request of a client has failed before it was written. */
-const announced = new WeakMap<object, (outcome: string) => void>();
+const responseListeners = new WeakMap<object, ResponseListener>();
+const requestListeners = new WeakMap<object, ClientRequestListener>();
 
 class ServerResponse extends http.ServerResponse {
   constructor(...args: ConstructorParameters<typeof http.ServerResponse>) {
     super(...args);
-    const { requests } = findCurrentGuest() ?? {};
-    if (requests === undefined) return;
     const [message] = args;
-    const { method, url } = message;
-    const request = requests.add(`${method} ${url}`);
-    request.awaitsBody = () => message.complete === false && message.readableLength < message.readableHighWaterMark;
-    followed.set(this, { requests, request });
+    const listener = findCurrentGuest()?.listener.onRequest?.({
+      name: `${message.method} ${message.url}`,
+      awaitsBody: () => message.complete === false && message.readableLength < message.readableHighWaterMark,
+    });
+    if (listener !== undefined) responseListeners.set(this, listener);
   }
 
   override write(...args: [any, any?, any?]): boolean {
-    const { requests, request } = followed.get(this) ?? {};
-    if (isChunk(args[0])) requests?.noteWrite(request!, args[0]);
+    if (isChunk(args[0])) responseListeners.get(this)?.onWrite(args[0], false);
     return super.write(...args);
   }
 
   override end(...args: [any?, any?, any?]): this {
-    const { requests, request } = followed.get(this) ?? {};
+    const listener = responseListeners.get(this);
     super.end(...args);
-    if (isChunk(args[0])) requests?.noteWrite(request!, args[0], true);
-    requests?.noteEnd(request!);
+    if (isChunk(args[0])) listener?.onWrite(args[0], true);
+    listener?.onEnd();
     return this;
   }
 
   override emit(event: string | symbol, ...args: any[]): boolean {
-    if (event === 'close') {
-      const { requests, request } = followed.get(this) ?? {};
-      requests?.noteClose(request!, request!.connection?.hasPeerEnded === true);
-    }
+    if (event === 'close') responseListeners.get(this)?.onClose('connection');
     return super.emit(event, ...args);
   }
 
@@ -108,8 +99,7 @@ class ServerResponse extends http.ServerResponse {
     const internals = http.ServerResponse.prototype as unknown as { _storeHeader(first: string, all: unknown): void };
     internals._storeHeader.call(this, firstLine, headers);
     const message = this as unknown as { _header: string };
-    const { requests, request } = followed.get(this) ?? {};
-    requests?.noteAnswer(request!, this.statusCode, (name) => readHeader(message._header, name));
+    responseListeners.get(this)?.onHead(this.statusCode, readHeader(message._header, 'content-length'));
     const start = this.sendDate && !hasDate(headers) ? message._header.indexOf(DATE) + DATE.length : 0;
     if (start < DATE.length) return;
     const date = new Date().toUTCString();
@@ -218,13 +208,13 @@ export function createHttp(guest: Guest, { module: simulatedNet, simulateServer 
       else if (typeof options === 'function') super(input, { _defaultAgent }, options);
       else super(input, { _defaultAgent, ...options }, callback);
       guest.print(`sends ${this.method} http://${String(this.getHeader('host'))}${this.path}`, true);
-      const fail = guest.activity?.announce(this.method, String(this.getHeader('host')), this.path);
-      if (fail !== undefined) announced.set(this, fail);
+      const listener = guest.listener.onClientRequest?.(this.method, String(this.getHeader('host')), this.path);
+      if (listener !== undefined) requestListeners.set(this, listener);
     }
 
     override emit(event: string | symbol, ...args: any[]): boolean {
-      if (event === 'error' || event === 'close')
-        announced.get(this)?.(event === 'error' ? outcomeOfError(args[0]) : GIVEN_UP);
+      if (event === 'error') requestListeners.get(this)?.onError(args[0]);
+      else if (event === 'close') requestListeners.get(this)?.onClose();
       return super.emit(event, ...args);
     }
   }

@@ -42,7 +42,7 @@ function answer(request: Request, failure: string | number, results: readonly un
 
 function getaddrinfo(request: Request, name: string, family: number, hints: number): number {
   const all = family === 6 && name === 'localhost' ? ['::1'] : new HostNames(currentGuest()).find(name);
-  if (all.length === 0) currentGuest().probe.countRequest(name)('unknown host');
+  if (all.length === 0) currentGuest().listener.onUnknownHost?.(name);
   const isMapped = family === 6 && (hints & V4MAPPED) !== 0;
   const addresses = all
     .map((address) => (isMapped && isIP(address) === 4 ? `::ffff:${address}` : address))

@@ -3,7 +3,6 @@
  * handle only if `_handle` is empty, and that `connect` resets a destroyed socket as `renewHandle` does.
  */
 import net from 'node:net';
-import { noteSocketWrite } from '../checks/write-queues.ts';
 import type { SharedAddress } from '../children/cluster-member.ts';
 import type { Timeout } from '../guest/guest-timers.ts';
 import { currentStack } from '../loader/source-positions.ts';
@@ -117,8 +116,8 @@ export function createNet(context: HandleContext): SimulatedNet {
     }
 
     override write(...args: [any, any?, any?]): boolean {
-      const { record } = ((this as unknown as SocketInternals)._handle ?? {}) as Partial<ConnectionHandle>;
-      if (record !== undefined) noteSocketWrite(guest, record, this);
+      const { listener } = ((this as unknown as SocketInternals)._handle ?? {}) as Partial<ConnectionHandle>;
+      listener?.onWriteCall(this);
       return super.write(...args);
     }
 

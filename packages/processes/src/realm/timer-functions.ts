@@ -2,7 +2,6 @@
 import { promisify } from 'node:util';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Timeout } from '../guest/guest-timers.ts';
-import { currentStack } from '../loader/source-positions.ts';
 
 interface WaitOptions {
   readonly signal?: AbortSignal | undefined;
@@ -12,9 +11,9 @@ interface WaitOptions {
 const setTimeout = (callback: unknown, delayMillis?: number, ...args: unknown[]): Timeout =>
   currentGuest().timers.setTimer(callback, delayMillis ?? 1, args);
 const setInterval = (callback: unknown, delayMillis?: number, ...args: unknown[]): Timeout => {
-  const { timers, resources } = currentGuest();
+  const { timers, listener } = currentGuest();
   const timer = timers.setTimer(callback, delayMillis ?? 1, args, true);
-  timer.resource = resources.open(resources.siteOf('interval', currentStack()), `${timer.delayMicros / 1_000} ms`);
+  listener.onIntervalSet?.(timer);
   return timer;
 };
 const setImmediate = (callback: unknown, ...args: unknown[]): unknown => {

@@ -1,7 +1,8 @@
 /** The statements of `addon-database.ts`. Programs use them directly. */
+import type { SqliteValue } from '../guest/guest-listener.ts';
 import type { Connection } from './connection.ts';
 import type { Column, Statement } from './statement.ts';
-import { toSqlValue, type SqlValue } from './values.ts';
+import { toSqlValue } from './values.ts';
 
 /** The state that a database shares with its statements. */
 export interface DatabaseState {
@@ -31,7 +32,7 @@ export function readSwitch(args: readonly unknown[]): boolean {
   return args[0] !== false;
 }
 
-export function fromSql(value: SqlValue, hasSafeIntegers: boolean): unknown {
+export function fromSql(value: SqliteValue, hasSafeIntegers: boolean): unknown {
   if (value instanceof Uint8Array) return Buffer.from(value.buffer);
   return typeof value === 'bigint' && !hasSafeIntegers ? Number(value) : value;
 }

@@ -1,5 +1,5 @@
 /** A connection to a database on the simulated disk. The interfaces of `node:sqlite` and of packages are built on it. */
-import { SqliteRecorder } from '../activity/sqlite-recorder.ts';
+import type { DatabaseListener } from '../guest/guest-listener.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { Machine } from '../machine/machine.ts';
 import * as code from './codes.ts';
@@ -42,8 +42,8 @@ export class Connection {
   /** The statements that are not finalized. */
   readonly statements = new Set<Statement>();
   isOpen = true;
-  /** Set only while the run records calls, and not for the statements of barksim itself. */
-  recorder: SqliteRecorder | undefined = undefined;
+  /** Not set for the statements of barksim itself. */
+  listener: DatabaseListener | undefined = undefined;
   readonly #system: VirtualFileSystem;
   readonly #options: ConnectionOptions;
   /** Undefined for a database in memory. */
@@ -65,7 +65,7 @@ export class Connection {
     });
     // The default of native builds.
     this.execute('PRAGMA page_size = 4096');
-    this.recorder = guest.activity && new SqliteRecorder(guest, this, name);
+    this.listener = guest.listener.onDatabaseOpen?.(this, name);
   }
 
   /** Throws if the result code of a call is an error, or if JavaScript has thrown during the call. */
@@ -126,12 +126,12 @@ export class Connection {
     if (level === undefined || file?.locks.usesIndex !== true) return;
     if (file.hasSynchronousSetting || this.isInTransaction) return;
     file.hasSynchronousSetting = true;
-    const { recorder } = this;
-    this.recorder = undefined;
+    const { listener } = this;
+    this.listener = undefined;
     try {
       this.execute(`PRAGMA synchronous = ${level}`);
     } finally {
-      this.recorder = recorder;
+      this.listener = listener;
     }
   }
 

@@ -1,6 +1,7 @@
 /** How `node:sqlite` checks arguments, converts values and reports errors. */
+import type { SqliteValue } from '../guest/guest-listener.ts';
 import { codedError } from '../modules/argument-errors.ts';
-import { toSqlValue, type SqlValue } from './values.ts';
+import { toSqlValue } from './values.ts';
 
 export const stateError = (message: string): Error => codedError('ERR_INVALID_STATE', message);
 export const typeError = (message: string): Error => codedError('ERR_INVALID_ARG_TYPE', message, TypeError);
@@ -39,7 +40,7 @@ export function readPath(path: unknown): string {
   throw typeError('The "path" argument must be a string, Uint8Array, or URL without null bytes.');
 }
 
-export function fromSql(value: SqlValue, readsBigInts: boolean): unknown {
+export function fromSql(value: SqliteValue, readsBigInts: boolean): unknown {
   if (typeof value !== 'bigint' || readsBigInts) return value;
   if (Number.isSafeInteger(Number(value))) return Number(value);
   throw codedError(
@@ -50,7 +51,7 @@ export function fromSql(value: SqlValue, readsBigInts: boolean): unknown {
 }
 
 /** Converts the result of a function of the program. */
-export function resultToSql(result: unknown): SqlValue {
+export function resultToSql(result: unknown): SqliteValue {
   const value = toSqlValue(result ?? null);
   if (value !== undefined) return value;
   if (typeof result === 'bigint')

@@ -1,10 +1,11 @@
 /** `StatementSync` of `node:sqlite`. */
+import type { SqliteValue } from '../guest/guest-listener.ts';
 import { notSimulated } from '../guest/not-simulated.ts';
 import { codedError } from '../modules/argument-errors.ts';
 import type { Connection } from './connection.ts';
 import { checkType, fromSql, readOption, stateError, typeError } from './node-conventions.ts';
 import type { Statement } from './statement.ts';
-import { toSqlValue, type SqlValue } from './values.ts';
+import { toSqlValue } from './values.ts';
 
 export const STATEMENT_DEFAULTS = {
   readBigInts: false,
@@ -166,7 +167,7 @@ function findParameter(parameters: readonly (string | null)[], name: string, all
   return first === undefined ? -1 : parameters.indexOf(first);
 }
 
-function parameterToSql(given: unknown, at: number): SqlValue {
+function parameterToSql(given: unknown, at: number): SqliteValue {
   const value = toSqlValue(given);
   if (value !== undefined) return value;
   if (typeof given === 'bigint')

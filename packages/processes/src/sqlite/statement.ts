@@ -1,8 +1,9 @@
 /** A compiled statement of a connection. */
+import type { SqliteValue } from '../guest/guest-listener.ts';
 import * as code from './codes.ts';
 import type { Connection } from './connection.ts';
 import type { Pointer, SqliteWasm } from './sqlite-wasm.ts';
-import { readValue, writeValue, type SqlValue } from './values.ts';
+import { readValue, writeValue } from './values.ts';
 
 /** All but `name` are null for the result of an expression. */
 export interface Column {
@@ -18,8 +19,8 @@ export class Statement {
   readonly #wasm: SqliteWasm;
   /** The `sqlite3_stmt`. SQLite treats 0 as a statement that is finalized. */
   #handle: Pointer;
-  /** The bound parameters. Only kept for the recorder. */
-  #values: SqlValue[] = [];
+  /** The bound parameters. Only kept for the listener. */
+  #values: SqliteValue[] = [];
 
   constructor(connection: Connection, handle: Pointer) {
     this.#connection = connection;
@@ -68,9 +69,9 @@ export class Statement {
   }
 
   /** Parameters count from 0. */
-  bind(parameter: number, value: SqlValue): void {
+  bind(parameter: number, value: SqliteValue): void {
     this.#connection.check(writeValue(this.#wasm, 'bind', [this.#handle, parameter + 1], value));
-    if (this.#connection.recorder !== undefined) this.#values[parameter] = value;
+    if (this.#connection.listener !== undefined) this.#values[parameter] = value;
   }
 
   clearBindings(): void {
@@ -79,15 +80,15 @@ export class Statement {
   }
 
   /** Runs the statement, and yields its rows. It is reset when the iteration ends. */
-  *rows(): Generator<SqlValue[], undefined> {
+  *rows(): Generator<SqliteValue[], undefined> {
     const [connection, wasm] = [this.#connection, this.#wasm];
     connection.applyWalDefault();
-    const recorded = connection.recorder?.begin(this, this.#values);
+    const execution = connection.listener?.onExecute(this, this.#values);
     const check = (status: number): number => {
       try {
         return connection.check(status);
       } catch (error) {
-        recorded?.fail(error);
+        execution?.onError(error);
         throw error;
       }
     };
@@ -97,7 +98,7 @@ export class Statement {
         const row = Array.from({ length: wasm.c.sqlite3_column_count(this.#handle) }, (_, at) =>
           readValue(wasm, wasm.c.sqlite3_column_value(this.#handle, at)),
         );
-        recorded?.addRow(row);
+        execution?.onRow(row);
         yield row;
       }
     } catch (error) {
@@ -107,7 +108,7 @@ export class Statement {
       // A reset commits a write whose rows were not all read, which can fail.
       const status = this.reset();
       if (!isFailing) check(status);
-      recorded?.end();
+      execution?.onEnd();
     }
   }
 

@@ -1,8 +1,9 @@
 /** Functions of a program that SQL can call. An error that one throws ends the statement, and reaches its caller. */
+import type { SqliteValue } from '../guest/guest-listener.ts';
 import * as code from './codes.ts';
 import type { Connection } from './connection.ts';
 import type { Pointer, SqliteWasm } from './sqlite-wasm.ts';
-import { readValue, writeValue, type SqlValue } from './values.ts';
+import { readValue, writeValue } from './values.ts';
 
 export interface FunctionOptions {
   readonly name: string;
@@ -11,9 +12,9 @@ export interface FunctionOptions {
   readonly deterministic: boolean;
   readonly directOnly: boolean;
   /** Converts an argument for the program. */
-  fromSql(value: SqlValue): unknown;
+  fromSql(value: SqliteValue): unknown;
   /** Converts a result of the program. */
-  toSql(value: unknown): SqlValue;
+  toSql(value: unknown): SqliteValue;
 }
 
 export interface Aggregate {

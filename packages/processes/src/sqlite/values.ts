@@ -1,20 +1,19 @@
 /** Moves values into SQLite and out of it. */
+import type { SqliteValue } from '../guest/guest-listener.ts';
 import { bytesOf } from '../native/helper-messages.ts';
 import * as code from './codes.ts';
 import type { Pointer, SqliteWasm } from './sqlite-wasm.ts';
 
 /** A `bigint` is an integer, and a `number` is a real number. */
-export type SqlValue = null | bigint | number | string | Uint8Array;
-
 /** Returns undefined if SQLite has no type for the value. */
-export function toSqlValue(value: unknown): SqlValue | undefined {
+export function toSqlValue(value: unknown): SqliteValue | undefined {
   if (ArrayBuffer.isView(value)) return bytesOf(value);
   if (typeof value === 'bigint') return BigInt.asIntN(64, value) === value ? value : undefined;
   return value === null || typeof value === 'number' || typeof value === 'string' ? value : undefined;
 }
 
 /** Reads a `sqlite3_value`. */
-export function readValue(wasm: SqliteWasm, value: Pointer): SqlValue {
+export function readValue(wasm: SqliteWasm, value: Pointer): SqliteValue {
   const { c } = wasm;
   switch (c.sqlite3_value_type(value)) {
     case code.INTEGER:
@@ -33,7 +32,7 @@ export function readValue(wasm: SqliteWasm, value: Pointer): SqlValue {
 }
 
 /** Calls the right one of the functions `sqlite3_bind_*` or `sqlite3_result_*`. `target` has their first arguments. */
-export function writeValue(wasm: SqliteWasm, family: 'bind' | 'result', target: number[], value: SqlValue): number {
+export function writeValue(wasm: SqliteWasm, family: 'bind' | 'result', target: number[], value: SqliteValue): number {
   const write = (type: string, ...args: unknown[]): number => wasm.c[`sqlite3_${family}_${type}`](...target, ...args);
   if (value === null) return write('null');
   if (typeof value === 'bigint') return write('int64', value);

@@ -18,16 +18,7 @@
  *
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
-import {
-  MILLISECOND,
-  REFUSED_AT_PORT,
-  SECOND,
-  STREAM_PIECES,
-  type Micros,
-  type NodeId,
-  type TimerId,
-} from '@barksim/sim-core';
-import type { ClientConnection } from '../calls/client-connection.ts';
+import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
 import { USUAL_SEGMENT_BYTES } from '../guest/jitter.ts';
 import { KeepAlive, type KeepAliveSettings } from './keep-alive.ts';
 import { Middlebox } from './middlebox.ts';
@@ -68,6 +59,22 @@ export interface ConnectionEvents {
   onError(code: ConnectionError): void;
 }
 
+/** Stands between a process and a connection that it has opened, like a proxy. It also replaces the connection's `events`. */
+export interface Interceptor {
+  /** Runs before the bytes are sent. */
+  onWrite(bytes: string): void;
+  /** The time of `setInterceptorTimer` has passed. */
+  onTimer(): void;
+  /** An attempt to connect has got no reply. */
+  onConnectUnanswered(): void;
+  /** Nothing listens on the port. Runs before `onError`. */
+  onRefused(): void;
+  /** TCP has given up retransmitting. Runs before `onError`. */
+  onGivenUp(): void;
+  /** The process closes the connection. */
+  onClose(): void;
+}
+
 interface Endpoints {
   readonly peer: NodeId;
   readonly id: number;
@@ -88,8 +95,7 @@ export class TcpConnection {
   readonly key: string;
   /** Undefined once the process has closed the connection. */
   events: ConnectionEvents | undefined = undefined;
-  /** Set if the program has opened the connection. */
-  client: ClientConnection | undefined = undefined;
+  interceptor: Interceptor | undefined = undefined;
   /** Only at the client, and only between machines. */
   readonly middlebox: Middlebox | undefined;
   isOpen = false;
@@ -180,7 +186,7 @@ export class TcpConnection {
   /** Calls `onAccepted` once all bytes fit in the send buffer, which may be at once. */
   write(bytes: string, onAccepted: () => void): void {
     this.#stack.searchForSecrets(bytes);
-    this.client?.onWrite(bytes);
+    this.interceptor?.onWrite(bytes);
     this.#unsent += bytes;
     this.#writtenBytes += bytes.length;
     this.#pendingWrites.push({ end: this.#writtenBytes, onAccepted });
@@ -425,12 +431,12 @@ export class TcpConnection {
     else if (purpose === 'retransmit') this.#onRetransmitTimeout();
     else if (purpose === 'break') this.breakBothEnds();
     else if (purpose === 'keepalive') this.#onKeepAliveDue();
-    else if (purpose === 'call') this.client?.onTimer();
+    else if (purpose === 'call') this.interceptor?.onTimer();
     else this.#onAckDue();
   }
 
-  /** Sets or moves the timer of `client`. */
-  setCallTimer(delay: Micros): void {
+  /** Sets or moves the timer of `interceptor`. */
+  setInterceptorTimer(delay: Micros): void {
     this.#stopTimer('call');
     this.#startTimer('call', delay);
   }
@@ -460,7 +466,7 @@ export class TcpConnection {
   }
 
   #onConnectTimeout(): void {
-    this.client?.calls.onConnectUnanswered();
+    this.interceptor?.onConnectUnanswered();
     this.#connectRetries += 1;
     if (this.#connectRetries > MAX_CONNECT_RETRIES) this.#fail('ETIMEDOUT');
     else this.startConnecting();
@@ -469,7 +475,7 @@ export class TcpConnection {
   #onRetransmitTimeout(): void {
     this.#retries += 1;
     if (this.#retries > MAX_RETRIES) {
-      this.client?.onGivenUp();
+      this.interceptor?.onGivenUp();
       this.#fail('ETIMEDOUT');
       return;
     }
@@ -542,7 +548,7 @@ export class TcpConnection {
   }
 
   #fail(code: ConnectionError): void {
-    if (code === 'ECONNREFUSED') this.client?.calls.onConnectFailed(REFUSED_AT_PORT + this.endpoints.remotePort);
+    if (code === 'ECONNREFUSED') this.interceptor?.onRefused();
     this.#forget();
     this.#stack.enter(() => this.events?.onError(code));
   }

@@ -49,7 +49,7 @@ export class UdpStack {
 
   send(to: NodeId, datagram: Datagram): void {
     this.#guest.send(to, datagram);
-    this.#guest.activity?.noteDatagram(to, datagram.bytes);
+    this.#guest.listener.onDatagram?.(to, datagram.bytes);
   }
 
   receive(from: NodeId, datagram: Datagram): void {

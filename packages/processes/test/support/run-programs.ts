@@ -12,7 +12,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { temporaryFolder } from '../../../../test-kit.ts';
-import { nodeProcess, type NodeProcess, type ProcessOptions } from '../../src/index.ts';
+import { testProcess, type TestProcess, type TestProcessOptions } from './test-process.ts';
 
 export interface ProgramRun {
   readonly report: RunReport;
@@ -22,7 +22,7 @@ export interface ProgramRun {
   readonly rawOutput: readonly string[];
 }
 
-interface Options extends ProcessOptions, RunOptions {
+interface Options extends TestProcessOptions, RunOptions {
   readonly faults?: readonly Fault[];
   /** Default: `1`. */
   readonly seed?: string;
@@ -35,18 +35,18 @@ interface Options extends ProcessOptions, RunOptions {
 }
 
 /** The text of ES modules in TypeScript, or finished processes, by the name of the node. */
-type Programs = Readonly<Record<string, string | NodeProcess>>;
+type Programs = Readonly<Record<string, string | TestProcess>>;
 
 /** Returns a process that runs the text. */
 export function processOf(
   name: string,
   text: string,
-  options: ProcessOptions = {},
+  options: TestProcessOptions = {},
   folder = temporaryFolder('programs-'),
-): NodeProcess {
+): TestProcess {
   const file = path.join(folder, `${name}.ts`);
   fs.writeFileSync(file, text);
-  return nodeProcess(file, options);
+  return testProcess(file, options);
 }
 
 /** Writes files into a new folder, and returns it. */
@@ -77,7 +77,7 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
     const process = typeof program === 'string' ? processOf(name, program, ofProcess, folder) : program;
     return {
       name,
-      program: process.createProgram(name, { names, groups }, { isOn: () => true, hasDrawnFaults: true }),
+      program: process.createProgram(name, { names, groups }),
       options: null,
     };
   });

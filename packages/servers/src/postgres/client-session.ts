@@ -1,6 +1,6 @@
 /** Follows the session of one client, and tells its statements by transaction. */
 import { formatDuration, MILLISECOND, type Micros } from '@barksim/sim-core';
-import type { DeviceHost } from '@barksim/processes/internal';
+import type { DeviceHost } from '@barksim/services/internal';
 import { describeResult, describeSqlError, describeStatement, kindOfStatement } from '@barksim/wire';
 import { PostgresConversation, type SqlBatch } from '@barksim/wire/postgres';
 import type { Session } from '../real/relay.ts';

@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { HOUR, MILLISECOND, type Micros } from '@barksim/sim-core';
-import { DEFAULT_START_MILLIS } from '@barksim/processes/internal';
+import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { PostgresConversation, type SqlBatch } from '@barksim/wire/postgres';
 import { packImage, unpackImage } from '../real/image.ts';
 import { ScheduledServer, type Launch, type ServerReply, type ServerRequest } from '../real/scheduled-server.ts';

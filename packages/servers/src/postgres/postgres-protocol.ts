@@ -1,6 +1,6 @@
 /** Watches one life of a PostgreSQL server: its sessions, who waits for whom, and the checks of the scenario. */
 import { MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
-import type { DeviceHost } from '@barksim/processes/internal';
+import type { DeviceHost } from '@barksim/services/internal';
 import { describeSqlError, maskRow } from '@barksim/wire';
 import { encodeMessage, type SqlBatch } from '@barksim/wire/postgres';
 import type { Protocol } from '../real/relay.ts';

@@ -1,5 +1,6 @@
 import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
-import { baseDirectoryOf, findFile, type NodeProcess } from '@barksim/processes/internal';
+import { baseDirectoryOf, findFile } from '@barksim/processes';
+import type { NodeProcess } from '@barksim/services/internal';
 import { checkInstallationOptions } from '../real/installation.ts';
 import { realServer } from '../real/real-server.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';

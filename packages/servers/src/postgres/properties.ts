@@ -2,7 +2,7 @@
 import type { NodeView, Property } from '@barksim/authoring';
 import type { EndRule } from '@barksim/authoring/internal';
 import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
-import { WARNING_MICROS } from '@barksim/processes/internal';
+import { WARNING_MICROS } from '@barksim/services/internal';
 import { findRelay } from '../real/real-server.ts';
 import { describeBatch, type ClientSession } from './client-session.ts';
 import { PostgresProtocol } from './postgres-protocol.ts';

@@ -1,6 +1,6 @@
 /** Runs the checks of a scenario that are queries. A check holds if its query returns no rows. */
 import { ScenarioError } from '@barksim/sim-core';
-import type { DeviceHost } from '@barksim/processes/internal';
+import type { DeviceHost } from '@barksim/services/internal';
 import { describeRows, describeSqlError, describeStatement } from '@barksim/wire';
 import type { Monitor } from './monitor.ts';
 import type { PostgresOptions } from './options.ts';

@@ -1,12 +1,7 @@
 /** A real server as a group of a scenario. */
 import type { NodeKind, QueryLanguage } from '@barksim/sim-core';
-import {
-  deviceProcess,
-  emitInProcess,
-  findDevice,
-  type NodeProcess,
-  type ProcessState,
-} from '@barksim/processes/internal';
+import { emitInProcess, findDevice, type ProcessState } from '@barksim/processes';
+import { deviceProcess, type NodeProcess } from '@barksim/services/internal';
 import type { ListenOptions } from '../listen.ts';
 import { SETTINGS_VARIABLE } from '../settings.ts';
 import { TERMINATE_SESSIONS } from './relay-contract.ts';

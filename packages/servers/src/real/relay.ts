@@ -1,6 +1,7 @@
 /** Passes bytes between the simulated clients of a node and its real server, and carries out the faults of databases. */
 import { SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
-import type { Device, DeviceHost } from '@barksim/processes/internal';
+import type { Device } from '@barksim/processes';
+import type { DeviceHost } from '@barksim/services/internal';
 import type { RelayInput, RelayOutput } from './relay-contract.ts';
 import type { ServerReply, ServerRequest } from './scheduled-server.ts';
 import { ServerLink, type Receiver, type ServerClock } from './server-link.ts';

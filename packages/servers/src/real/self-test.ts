@@ -1,6 +1,6 @@
 /** Tests whether a program runs deterministically under lockstep. Builds differ in where they get time and randomness. */
 import { SECOND } from '@barksim/sim-core';
-import { DEFAULT_START_MILLIS } from '@barksim/processes/internal';
+import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import type { Image } from './image.ts';
 import { ScheduledServer, type Launch } from './scheduled-server.ts';
 import { ServerError } from './server-error.ts';

@@ -1,7 +1,7 @@
 /** The real Redis, by the same mechanism as PostgreSQL. */
 import path from 'node:path';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
-import type { NodeProcess } from '@barksim/processes';
+import type { NodeProcess } from '@barksim/services';
 import { cached, digestOf } from '../real/cache.ts';
 import { nameOfImage, packImage, type Image } from '../real/image.ts';
 import {

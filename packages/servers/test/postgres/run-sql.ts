@@ -4,7 +4,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
-import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { nodeProcess, type NodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, type RunOptions, type RunReport, type Scenario } from '@barksim/sim-core';
 import { temporaryFolder } from '../../../../test-kit.ts';
 import { postgresServer, type PostgresOptions } from '../../src/index.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
-import { nodeProcess } from '@barksim/processes';
+import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, SECOND, type Fault, type RunReport } from '@barksim/sim-core';
 import { loadBalancer } from '../../src/index.ts';
 

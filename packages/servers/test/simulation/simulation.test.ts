@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { defineScenario, uniqueResults } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SECOND, type RunReport } from '@barksim/sim-core';
-import { nodeProcess, type NodeProcess } from '@barksim/processes';
+import { nodeProcess, type NodeProcess } from '@barksim/services';
 import { kafkaServer, natsServer, redisServer } from '../../src/index.ts';
 
 const client = (name: string, port: number): NodeProcess =>

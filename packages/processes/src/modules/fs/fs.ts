@@ -68,10 +68,7 @@ function withFunctionsOf(
       const stream = Reflect.construct(target, [name, complete], newTarget) as fs.ReadStream;
       // A stream opens its file later, without the program on the stack.
       const stack = currentStack();
-      return stream.once('open', (descriptor) => {
-        const record = systemCallsOf(guest).follow(descriptor, stack);
-        if (record !== undefined) record.stream = stream;
-      });
+      return stream.once('open', (descriptor) => systemCallsOf(guest).announceOpen(descriptor, stack, stream));
     },
   });
 }

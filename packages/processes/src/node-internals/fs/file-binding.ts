@@ -118,10 +118,10 @@ function simulate(name: string): Call {
       return original(MODE_POSITIONS.has(name) && isPath(args[0]) ? '' : args[0], ...args.slice(1));
     const calls = systemCallsOf(guest);
     const stack = name === 'open' || name === 'openFileHandle' ? currentStack() : undefined;
-    const recorded = (body: () => unknown): (() => unknown) => guest.activity?.files.follow(body) ?? body;
-    const call = recorded(() => {
+    const followed = (body: () => unknown): (() => unknown) => guest.listener.files?.follow(body) ?? body;
+    const call = followed(() => {
       const result = (calls as unknown as Record<string, Call>)[name]!(...args);
-      if (stack !== undefined) calls.follow((result as { fd?: number }).fd ?? (result as number), stack);
+      if (stack !== undefined) calls.announceOpen((result as { fd?: number }).fd ?? (result as number), stack);
       return result;
     });
     const position = args.findIndex((arg) => arg === kUsePromises || arg instanceof FSReqCallback);
@@ -134,7 +134,7 @@ function simulate(name: string): Call {
       else
         startCall(
           guest,
-          recorded(() => calls.syncLater(args[0], callBack)),
+          followed(() => calls.syncLater(args[0], callBack)),
           (error) => error !== null && callBack(error),
         );
     };

@@ -2,11 +2,11 @@
  * The system calls on files of one process. The methods have the names and parameters of the functions in Node's internal
  * `fs` binding, which `file-binding.ts` replaces by them.
  */
-import { constants } from 'node:fs';
+import { constants, type ReadStream, type WriteStream } from 'node:fs';
 import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
-import type { Resource } from '../../checks/resources.ts';
 import { RESERVED_DESCRIPTORS } from '../../guest/descriptors.ts';
+import type { FileCall, OpenFileListener } from '../../guest/guest-listener.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { USER_ID } from '../../guest/process-credentials.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
@@ -22,24 +22,6 @@ const SCRATCH = new Uint8Array(BLOCK_BYTES * 16);
 type Path = string | Uint8Array;
 type Encoding = BufferEncoding | 'buffer' | undefined;
 
-/** A system call that is about to run. */
-export interface FileCall {
-  readonly syscall: string;
-  readonly path: string;
-  /** The new name of `rename` and `link`. */
-  readonly dest?: string;
-  /** Number of bytes to write. */
-  readonly bytes?: number;
-  /** Whether `open` opens the file for writing. */
-  readonly isWriting?: boolean;
-}
-
-export interface FileCallFault {
-  readonly code: 'EIO' | 'ENOSPC';
-  /** A write on a nearly full disk writes this many bytes, and fails only if it is 0. */
-  readonly fittingBytes?: number;
-}
-
 interface OpenFile {
   readonly path: string;
   readonly number: number;
@@ -47,8 +29,7 @@ interface OpenFile {
   readonly inode: Inode;
   readonly flags: number;
   position: number;
-  /** Its record for the built-in rules. */
-  record?: Resource;
+  listener?: OpenFileListener | undefined;
 }
 
 /** The numbers that programs see for real files start here, above those of simulated files. */
@@ -121,7 +102,7 @@ export class SystemCalls {
   ): number {
     if (this.#guest.isDead) throw new ProcessEnded();
     const call = { syscall, path: textOf(name), ...details };
-    const fault = this.#guest.fileCalls.begin(call, written);
+    const fault = this.#guest.listener.onFileCall?.(call, written);
     if (fault === undefined) return call.bytes ?? 0;
     if (fault.fittingBytes !== undefined && fault.fittingBytes > 0) return fault.fittingBytes;
     const { bytes: _bytes, syscall: _syscall, isWriting: _isWriting, ...paths } = call;
@@ -133,7 +114,7 @@ export class SystemCalls {
     const file = this.#files.get(descriptor);
     if (file === undefined) throw fileError('EBADF', syscall);
     this.#begin(syscall, file.path);
-    if (syscall !== 'close') this.#guest.resources.use(file.record);
+    if (syscall !== 'close') file.listener?.onUse();
     return file;
   }
 
@@ -163,7 +144,7 @@ export class SystemCalls {
       if (((permissions >> 6) & needed) !== needed) throw fail('EACCES');
       if ((flags & O_TRUNC) !== 0 && isWriting && this.#volume.length(number) > 0) {
         this.#volume.truncate(number, 0);
-        this.#guest.activity?.files.noteTruncation();
+        this.#guest.listener.files?.onTruncated();
       }
     }
     do this.#nextDescriptor += 1;
@@ -173,12 +154,12 @@ export class SystemCalls {
     return this.#nextDescriptor;
   }
 
-  /** Says which call of the program has opened a file. Replaces an earlier record. */
-  follow(descriptor: number, stack: string): Resource | undefined {
-    const [file, { resources }] = [this.#files.get(descriptor), this.#guest];
-    if (file === undefined) return undefined;
-    file.record?.site.open.delete(file.record);
-    return (file.record = resources.open(resources.siteOf('file', stack), file.path));
+  /** Tells the listener which call of the program has opened a file. */
+  announceOpen(descriptor: number, stack: string, stream?: ReadStream | WriteStream): void {
+    const file = this.#files.get(descriptor);
+    if (file === undefined) return;
+    file.listener?.onReplaced();
+    file.listener = this.#guest.listener.onFileOpen?.(file.path, stack, stream);
   }
 
   /** False for standard streams that are not files. */
@@ -205,7 +186,7 @@ export class SystemCalls {
   }
 
   close(descriptor: number): void {
-    this.#guest.resources.close(this.#beginOn('close', descriptor).record);
+    this.#beginOn('close', descriptor).listener?.onClose();
     this.#files.delete(descriptor);
   }
 
@@ -220,7 +201,7 @@ export class SystemCalls {
     const offset = isPositioned ? Number(position) : file.position;
     const bytes = this.#volume.read(file.number, offset, target.length);
     // Real files, which have negative numbers, are the code of the project.
-    if (file.number >= 0) this.#guest.activity?.files.noteRead(bytes, offset);
+    if (file.number >= 0) this.#guest.listener.files?.onRead(bytes, offset);
     target.set(bytes);
     if (!isPositioned) file.position += bytes.length;
     return bytes.length;
@@ -234,13 +215,13 @@ export class SystemCalls {
     const file = this.#files.get(descriptor);
     if (file === undefined || (file.flags & ACCESS_MODES) === O_RDONLY) throw fileError('EBADF', 'write');
     const fitting = this.#begin('write', file.path, { bytes: bytes.length }, bytes);
-    this.#guest.resources.use(file.record);
+    file.listener?.onUse();
     const isAppending = (file.flags & O_APPEND) !== 0;
     const isPositioned = typeof position === 'number' && position >= 0 && !isAppending;
     if (isAppending) file.position = this.#volume.length(file.number);
     const offset = isPositioned ? position : file.position;
     const length = this.#volume.write(file.number, offset, bytes.subarray(0, fitting));
-    this.#guest.activity?.files.noteWritten(length);
+    this.#guest.listener.files?.onWritten(length);
     if (!isPositioned) file.position += length;
     if ((file.flags & (O_SYNC | O_DSYNC)) !== 0) this.fsync(descriptor);
     return length;
@@ -354,9 +335,9 @@ export class SystemCalls {
       this.#guest.machine.lives.some(({ guest }) =>
         [...systemCallsOf(guest).#files.values()].some((file) => file.number === number),
       );
-    const endRecord = this.#guest.activity?.files.postpone();
+    const onSynced = this.#guest.listener.files?.onPostponed();
     this.#volume.sync(isOpen, (error) => {
-      endRecord?.(error !== undefined);
+      onSynced?.(error !== undefined);
       callBack(error === undefined ? null : fileError('EIO', 'fsync', {}, error));
     });
   }

@@ -1,7 +1,5 @@
 /** The handle of a TCP connection, or of a connection to a Unix socket. */
-import { GIVEN_UP } from '../../activity/recorded-call.ts';
-import { ClientConnection } from '../../calls/client-connection.ts';
-import type { Resource, Site } from '../../checks/resources.ts';
+import type { AcceptListener, SocketListener } from '../../guest/guest-listener.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
 import { errnoOf } from '../../modules/system-error.ts';
 import { keepAliveSettings } from '../../tcp/keep-alive.ts';
@@ -14,8 +12,8 @@ import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-h
 export class ConnectionHandle extends StreamHandle implements GuestHandle {
   readonly resource = 'TCPSocketWrap';
   readonly hasDescriptor = true;
-  /** Its record for the built-in rules. Undefined before it connects. */
-  record: Resource | undefined = undefined;
+  /** Undefined before it connects. */
+  listener: SocketListener | undefined = undefined;
   /** The stack of the call of `connect`. */
   stack = '';
   readonly #context: HandleContext;
@@ -33,47 +31,14 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   #typeOfService = 0;
   #isClosed = false;
 
-  constructor(context: HandleContext, accepted?: TcpConnection, site?: Site) {
+  constructor(context: HandleContext, accepted?: TcpConnection, onAccept?: AcceptListener) {
     super();
     this.#context = context;
     this.#connection = accepted;
     if (accepted === undefined) return;
     accepted.events = this.#events;
     context.guest.handles.add(this);
-    this.#startRecord(accepted, site ?? context.guest.resources.siteOf('accepted socket', ''));
-    this.#noteInput();
-  }
-
-  #startRecord(connection: TcpConnection, site: Site): void {
-    const { resources, options } = this.#context.guest;
-    resources.close(this.record);
-    this.record = resources.open(site, options.hostNames[connection.endpoints.peer]!);
-    this.record.connection = connection;
-  }
-
-  #noteBreak(code: string): void {
-    const record = this.record!;
-    if (record.site.kind === 'socket' && record.hasPeerEnded !== true)
-      this.#context.guest.callHistory.noteBreak(record, code);
-    record.hasPeerEnded = true;
-  }
-
-  #endRecord(): void {
-    const [record, { resources, callHistory }] = [this.record, this.#context.guest];
-    // A process that closes a connection when data arrives has read all that it wants.
-    const isGivenUp =
-      record?.site.kind === 'socket' && !record.hasPeerEnded && resources.activeConnection === undefined;
-    if (isGivenUp) callHistory.noteBreak(record, 'no reply');
-    resources.close(record);
-  }
-
-  #noteInput(): void {
-    this.#context.guest.resources.noteInput(this.record!);
-  }
-
-  #noteArrival(length: number): void {
-    const { side, id } = this.record!.connection!.endpoints;
-    if (side === 'server') this.#context.guest.activity?.deliveries.get(id)?.noteArrival(length);
+    this.listener = onAccept?.(accepted);
   }
 
   /** Undefined after `process.exit`: the `catch` and `finally` blocks that still run must not change the connection. */
@@ -90,21 +55,20 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   get #events(): NonNullable<TcpConnection['events']> {
     return {
       onOpen: () => {
-        this.#noteInput();
+        this.listener?.onOpen();
         this.#completeConnect(0);
       },
       onData: (bytes) => {
-        this.#noteInput();
-        this.#noteArrival(bytes.length);
+        this.listener?.onData(bytes.length);
         this.#unread = Buffer.concat([this.#unread, Buffer.from(bytes, 'latin1')]);
         this.#passOn();
       },
       onEnd: () => {
-        this.#noteBreak('EOF');
+        this.listener?.onBreak('EOF');
         this.#endReading('EOF');
       },
       onError: (code) => {
-        this.#noteBreak(code);
+        this.listener?.onBreak(code);
         if (this.#connectRequest !== undefined) {
           this.#completeConnect(errnoOf(code));
           return;
@@ -188,14 +152,14 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     }
     const peer = isPath ? guest.nodeId : hostNames.nodeAt(address);
     if (peer === undefined) {
-      guest.probe.countRequest(address)('unknown host');
+      guest.listener.onUnknownHost?.(address);
       const giveUp = (): unknown => this.#connectRequest === request && this.#completeConnect(errnoOf('EHOSTUNREACH'));
       guest.timers.setTimer(giveUp, 3_000, []);
       return 0;
     }
     this.#connection = tcp.connect(peer, port, this.#events, this.#localPort);
-    this.#startRecord(this.#connection, guest.resources.siteOf('socket', this.stack, `${peer}:${port}`));
-    this.#connection.client = new ClientConnection(guest, this.#connection, this.record!);
+    this.listener?.onReplaced();
+    this.listener = guest.listener.onConnect?.(this.#connection, this.stack);
     return 0;
   }
 
@@ -247,7 +211,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.bytesWritten += bytes.length;
     let isAccepted = false;
     const text = bytes.toString('latin1');
-    this.#context.guest.resources.noteOutput(this.record!, text);
+    this.listener?.onTransmit(text);
     connection.write(text, () => {
       isAccepted = true;
       if (this.#pendingRequests.delete(request)) request.oncomplete(0, this, undefined);
@@ -280,7 +244,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     if (connection?.isOpen !== true || connection.isClosed) return undefined;
     this.#connection = undefined;
     connection.moveTo(context.tcp);
-    const handle = new ConnectionHandle(context, connection);
+    const handle = new ConnectionHandle(context, connection, context.guest.listener.onListen?.(''));
     handle.#unread = this.#unread;
     handle.#lastRead = this.#lastRead;
     return handle;
@@ -295,8 +259,8 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     if (this.#isClosed) return 0;
     this.#isClosed = true;
     this.#context.guest.handles.delete(this);
-    this.#endRecord();
-    this.#liveConnection?.client?.recorder?.onBreak(GIVEN_UP);
+    this.listener?.onClose();
+    this.#liveConnection?.interceptor?.onClose();
     this.#liveConnection?.close();
     this.#later(() => {
       this.#completeRequests(errnoOf('ECANCELED'));

@@ -43,14 +43,14 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     if (isPath && typeof port === 'number') return port;
     this.#port = port;
     if (tcp.isListening(port, this.sharedBy)) return errnoOf('EADDRINUSE');
-    const site = guest.resources.siteOf('accepted socket', this.stack);
+    const onAccept = guest.listener.onListen?.(this.stack);
     tcp.listen(this.#port, {
       isLocal: isPath || hostNames.isLoopback(this.#address),
       sharedBy: this.sharedBy,
       accept: (connection) => {
         // Without a free descriptor, libuv closes the connection and tells nobody.
         if (guest.descriptors.areUsedUp) connection.close();
-        else this.onconnection?.(0, new ConnectionHandle(this.#context, connection, site));
+        else this.onconnection?.(0, new ConnectionHandle(this.#context, connection, onAccept));
       },
     });
     guest.handles.add(this);

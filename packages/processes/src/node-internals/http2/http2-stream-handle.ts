@@ -1,7 +1,7 @@
 /** The handle of an HTTP/2 stream, in place of the native `Http2Stream`. */
 import { AsyncResource } from 'node:async_hooks';
 import { ERROR, FRAME, type Field } from '@barksim/wire/http2';
-import type { IncomingRequest } from '../../checks/incoming-requests.ts';
+import type { ResponseListener } from '../../guest/guest-listener.ts';
 import type { AfterFields } from '../../http2/frame-sender.ts';
 import { encodeWords } from '../../http2/frames.ts';
 import { valueOf } from '../../http2/incoming-message.ts';
@@ -45,7 +45,9 @@ export class Http2StreamHandle extends StreamHandle {
   #unreadBytes = 0;
   /** Only at a server, until the request ends or gets an answer. */
   #requestFields: readonly Field[] | undefined = undefined;
-  #request: IncomingRequest | undefined = undefined;
+  #listener: ResponseListener | undefined = undefined;
+  /** Whether the listener has got the head of the response. */
+  #hasAnswered = false;
 
   constructor(driver: SessionDriver, stream: Stream, handles: Map<Stream, Http2StreamHandle>) {
     super();
@@ -58,7 +60,7 @@ export class Http2StreamHandle extends StreamHandle {
     return this.#stream.id;
   }
 
-  // The built-in rules.
+  // Events for the listener.
 
   noteRequest(fields: readonly Field[]): void {
     this.#requestFields = fields;
@@ -70,20 +72,18 @@ export class Http2StreamHandle extends StreamHandle {
     if (fields === undefined) return;
     this.#requestFields = undefined;
     const name = `${valueOf(fields, ':method')} ${valueOf(fields, ':path')}`;
-    this.#request = this.#driver.guest.requests.add(name);
-    this.#request.isBlocked = () => this.#pendingWrites.size > 0;
+    this.#listener = this.#driver.guest.listener.onRequest?.({ name, isBlocked: () => this.#pendingWrites.size > 0 });
   }
 
   #noteAnswer(fields: readonly Field[]): void {
     this.#requestFields = undefined;
-    if (this.#request === undefined) return;
-    const status = Number(valueOf(fields, ':status'));
-    this.#driver.guest.requests.noteAnswer(this.#request, status, (header) => valueOf(fields, header));
+    this.#hasAnswered = this.#listener !== undefined;
+    this.#listener?.onHead(Number(valueOf(fields, ':status')), valueOf(fields, 'content-length'));
   }
 
   #noteEnd(): void {
     this.#requestFields = undefined;
-    if (this.#request !== undefined) this.#driver.guest.requests.noteEnd(this.#request);
+    this.#listener?.onEnd();
   }
 
   // Reading.
@@ -170,7 +170,7 @@ export class Http2StreamHandle extends StreamHandle {
   transmit(bytes: Buffer, request: PendingRequest): WriteOutcome {
     if (!this.#stream.isWritable || !this.#handles.has(this.#stream)) return errnoOf('EOF');
     this.bytesWritten += bytes.length;
-    if (this.#request !== undefined) this.#driver.guest.requests.noteWrite(this.#request, bytes);
+    this.#listener?.onWrite(bytes, false);
     this.#pendingWrites.add(request);
     this.#stream.writes.push({ bytes, onSent: () => this.#completeWrite(request, 0) });
     this.#scheduleFlush();
@@ -184,7 +184,7 @@ export class Http2StreamHandle extends StreamHandle {
   shutdown(): number {
     if (!this.#handles.has(this.#stream)) return errnoOf('EPIPE');
     this.#stream.isWritable = false;
-    if (this.#request?.status !== undefined) this.#noteEnd();
+    if (this.#hasAnswered) this.#noteEnd();
     this.#scheduleFlush();
     return IS_COMPLETE;
   }
@@ -200,7 +200,7 @@ export class Http2StreamHandle extends StreamHandle {
   destroy(): void {
     const [driver, stream] = [this.#driver, this.#stream];
     if (!this.#handles.delete(stream)) return;
-    if (this.#request !== undefined) driver.guest.requests.noteClose(this.#request, true);
+    this.#listener?.onClose('stream');
     driver.queuePostponedReset(stream);
     if (this.#pendingWrites.size === 0) return;
     driver.callLater(() => {

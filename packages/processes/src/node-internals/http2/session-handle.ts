@@ -74,7 +74,7 @@ export class SessionHandle {
     );
     stream.message.method = method;
     driver.guest.print(`sends ${method} ${scheme ?? 'http'}://${authority ?? ''}${path ?? ''}`, true);
-    if (path !== undefined) driver.guest.activity?.announce(String(method), authority ?? '', path);
+    if (path !== undefined) driver.guest.listener.onClientRequest?.(String(method), authority ?? '', path);
     const handle = new Http2StreamHandle(driver, stream, this.streamHandles);
     driver.sender.queueRequest(stream, fields, handle.applyOptions(options));
     driver.scheduleFlush();

@@ -1,0 +1,162 @@
+/** Turns the options that a user gives for a program into those of its process. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { checkName, ContractError, withoutGuards, type OptionNames } from '@barksim/sim-core/internal';
+import { checkNodeVersion } from './confinement/node-version.ts';
+import type { GuestOptions } from './guest/guest-options.ts';
+import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
+import { findReplacements } from './loader/replacements.ts';
+import { builtinName } from './loader/resolve-module.ts';
+import { WORKING_DIRECTORY } from './modules/fs/project.ts';
+import type { AddonUse } from './native/known-addons.ts';
+import { checkPrivateParts } from './node-internals/private-parts.ts';
+import { checkOptionTypes, PROGRAM_OPTION_TYPES } from './option-types.ts';
+import { findFile, packageDirectoryOf } from './program-files.ts';
+
+/** The nodes of a scenario. Their names are the host names of the simulated network. */
+export interface ProcessCluster {
+  /** By node id. */
+  readonly names: readonly string[];
+  /** The node ids by group. */
+  readonly groups: Readonly<Record<string, readonly number[]>>;
+}
+
+/** The surroundings of a process, for its settings. */
+export interface ProcessContext {
+  /** The names of the nodes in the group of this process. */
+  readonly peers: readonly string[];
+  /** The names of all nodes by group. */
+  readonly hosts: Readonly<Record<string, readonly string[]>>;
+}
+
+export type Environment = Readonly<Record<string, string>>;
+
+export interface ProgramOptions {
+  /** Environment variables. The process sees no others, except the defaults `NODE_ENV=production`, `HOME=/app` and `PATH`. */
+  readonly env?: Environment | ((context: ProcessContext) => Environment);
+  /** Command-line arguments. */
+  readonly args?: readonly string[];
+  /**
+   * Options of Node.js itself: `--import`, `--require`, `--loader`, `--env-file` and `--env-file-if-exists`. Their paths are relative to
+   * the package of the program. `NODE_OPTIONS` in `env` works too.
+   */
+  readonly nodeOptions?: readonly string[];
+  /**
+   * Files such as `.env` that the process may read, relative to the package of the program. They are hidden by default,
+   * because they have secrets and differ between machines.
+   */
+  readonly visibleFiles?: readonly string[];
+  /**
+   * Files that the process and its packages get in place of modules, such as `{ level: 'sim/level.ts' }`. The paths are
+   * relative, like that of the program. The substitute itself can import the original.
+   */
+  readonly substitutes?: Readonly<Record<string, string | URL>>;
+  /**
+   * Native addons that barksim does not know, by the name of their package, or of their file if they are in none.
+   * `run`: the addon runs, and you vouch that it uses no files, sockets, clocks or randomness. `hide`: loading it fails, so
+   * that its package falls back to JavaScript. By default, such an addon loads, and each call of it throws.
+   */
+  readonly addons?: Readonly<Record<string, AddonUse>>;
+  /**
+   * The limit of open files and sockets, like `ulimit -n`. Beyond it, calls fail with `EMFILE`. A low limit makes a leak
+   * show within a short run. Node.js itself uses 20. Default: 524,288.
+   */
+  readonly maxDescriptors?: number;
+  /**
+   * The program starts only when these servers accept connections: `({ hosts }) => hosts.server.map((name) => name + ':80')`.
+   * After a crash, it starts at once.
+   */
+  readonly waitFor?: readonly string[] | ((context: ProcessContext) => readonly string[]);
+  /**
+   * Plants a known bug: replaces texts in the program file, such as `{ 'await file.sync();': '' }`. The file has each text
+   * exactly once.
+   */
+  readonly replace?: Readonly<Record<string, string>>;
+  /**
+   * Tries a fix in a dependency: replaces texts in files of packages, such as
+   * `{ 'steno/lib/index.js': { 'old text': 'new text' } }`. Each file has each text exactly once. Only this process sees the
+   * change.
+   */
+  readonly patch?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+}
+
+export const PROGRAM_OPTION_NAMES: OptionNames<ProgramOptions> = {
+  env: true,
+  args: true,
+  nodeOptions: true,
+  visibleFiles: true,
+  substitutes: true,
+  addons: true,
+  maxDescriptors: true,
+  waitFor: true,
+  replace: true,
+  patch: true,
+};
+const ADDON_USES: readonly AddonUse[] = ['run', 'hide'];
+const DEFAULT_ENVIRONMENT: Environment = { NODE_ENV: 'production', HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
+
+/** Throws ScenarioError if this Node.js cannot run simulated processes. */
+export function checkRuntime(): void {
+  withoutGuards(() => checkNodeVersion());
+  checkPrivateParts();
+}
+
+/** Returns a function that places the program in a group. Paths are relative to `base`. Both throw ContractError. */
+export function describeProgram(
+  file: string | URL,
+  options: ProgramOptions,
+  base: string,
+): (group: string, cluster: ProcessCluster) => GuestOptions {
+  checkOptionTypes(options, PROGRAM_OPTION_TYPES);
+  const { env = {}, args = [], waitFor = [], replace = {}, patch = {} } = options;
+  const absolute = findFile('program file', file, base);
+  const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
+  for (const [name, use] of Object.entries(addons)) checkName(use, ADDON_USES, `value '${use}' for the addon ${name}`);
+  const { maxDescriptors } = options;
+  const envFiles = parseNodeOptions(nodeOptions).envFiles.map((each) => each.file);
+  const substituteFiles = new Map(
+    Object.entries(substitutes).map(([name, each]) => {
+      const substitute = findFile(`substitute for ${name}:`, each, base);
+      return [builtinName(name) ?? name, withoutGuards(() => fs.realpathSync(substitute))];
+    }),
+  );
+  const packageDirectory = withoutGuards(() => workingPackageOf(absolute, base));
+  for (const name of visibleFiles) findFile('visible file', name, packageDirectory);
+  const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
+  return (group, { names, groups }) => {
+    const hosts = Object.fromEntries(Object.entries(groups).map(([name, ids]) => [name, ids.map((id) => names[id]!)]));
+    const context = { peers: hosts[group]!, hosts };
+    const variables = typeof env === 'function' ? env(context) : env;
+    parseNodeOptions(splitNodeOptions(variables['NODE_OPTIONS']));
+    return {
+      file: absolute,
+      packageDirectory,
+      isMounted: true,
+      visibleFiles: [...visibleFiles, ...envFiles].map((name) => path.posix.normalize(name)),
+      nodeOptions,
+      substituteFiles,
+      addons,
+      env: { ...DEFAULT_ENVIRONMENT, ...variables },
+      args,
+      waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
+      hostNames: names,
+      groups,
+      maxDescriptors,
+      replacements,
+    };
+  };
+}
+
+function checkServers(servers: readonly string[], names: readonly string[]): readonly string[] {
+  if (!Array.isArray(servers) || !servers.every((server) => /^[^:]+:\d+$/.test(server)))
+    throw new ContractError(`invalid waitFor ${JSON.stringify(servers)}: expected a list such as ['server:80']`);
+  for (const server of servers)
+    if (!server.startsWith('localhost:')) checkName(server.split(':')[0]!, names, `node in waitFor '${server}'`);
+  return servers;
+}
+
+/** Returns the package that a program sees as its working directory. An installed command runs in the user's, as with `npx`. */
+function workingPackageOf(file: string, base: string): string {
+  const isUsers = (directory: string): boolean => !directory.split(path.sep).includes('node_modules');
+  return [packageDirectoryOf(file), base].find(isUsers) ?? process.cwd();
+}

@@ -1,0 +1,49 @@
+/** The runtime as a node of a scenario, with a listener that only tells tests of failed processes. */
+import type { NodeKind } from '@barksim/sim-core';
+import {
+  baseDirectoryOf,
+  createProcessProgram,
+  describeProgram,
+  MESSAGE_TYPES,
+  NODE_PROCESS,
+  type Guest,
+  type GuestListener,
+  type ProcessCluster,
+  type ProcessState,
+  type ProgramOptions,
+} from '../../src/index.ts';
+
+export interface TestProcess {
+  readonly nodeKind: NodeKind<ProcessState>;
+  readonly messageTypes: readonly string[];
+  createProgram(group: string, cluster: ProcessCluster): ReturnType<typeof createProcessProgram>;
+}
+
+export interface TestProcessOptions extends ProgramOptions {
+  /** Whether an uncaught error or an exit code other than 0 is no violation. */
+  readonly mayFail?: boolean;
+  readonly listen?: (guest: Guest) => GuestListener;
+}
+
+export function testProcess(file: string, options: TestProcessOptions = {}): TestProcess {
+  const place = describeProgram(file, options, baseDirectoryOf(testProcess));
+  const createListener = (guest: Guest): GuestListener => ({
+    ...(options.mayFail !== true && { onEnd: () => reportFailure(guest) }),
+    ...options.listen?.(guest),
+  });
+  return {
+    nodeKind: NODE_PROCESS,
+    messageTypes: MESSAGE_TYPES,
+    createProgram: (group, cluster) => createProcessProgram(group, { ...place(group, cluster), createListener }),
+  };
+}
+
+function reportFailure({ options, uncaught, exitCode, probe, hostName }: Guest): void {
+  if (options.child !== undefined || (uncaught === undefined && exitCode === 0)) return;
+  probe.report({
+    rule: 'process/no-crash',
+    subject: `${hostName} fails`,
+    expected: 'no error ends the process',
+    seen: uncaught?.description ?? `${hostName} exits with code ${exitCode}`,
+  });
+}

@@ -1,0 +1,268 @@
+/** Records the calls and the output of a process, as the process sees them. Only exists while a run records its activity. */
+import {
+  placeOfCall,
+  withProgramFrames,
+  type ClientRequestListener,
+  type Guest,
+  type Timeout,
+} from '@barksim/processes';
+import type { ActivityTrace, CallStart, NodeId } from '@barksim/sim-core';
+import { httpKind, streamKind } from '@barksim/wire';
+import type { IncomingRequest } from '../rules/incoming-requests.ts';
+import type { WatchedProcess } from '../rules/watched-process.ts';
+import { FileRecorder } from './file-recorder.ts';
+import {
+  currentContext,
+  enterRequest,
+  followOrigins,
+  forgetRunningOrigins,
+  type Context,
+  type Origin,
+} from './origins.ts';
+import { decode, GIVEN_UP, placesOf, RecordedCall } from './recorded-call.ts';
+
+/** The facts that the server of a connection can learn about its calls. */
+export interface Delivery {
+  /** The server has got this many more bytes. */
+  noteArrival(length: number): void;
+  /** Returns the id of the oldest HTTP request with this title that the server has not begun to handle. */
+  takeRequest(title: string): string | undefined;
+}
+
+/** Shared by the processes of a run. */
+interface SharedRecords {
+  callCount: number;
+  sqliteTransactionCount: number;
+  /** The numbers that PostgreSQL servers have given to transactions, by the server and the batch that begins each. */
+  readonly transactions: Map<string, number>;
+  /** By the id of the connection. */
+  readonly deliveries: Map<number, Delivery>;
+}
+
+const sharedByRun = new WeakMap<ActivityTrace, SharedRecords>();
+
+/** An HTTP request that the program has asked for, and that is not written yet. */
+interface Announcement {
+  readonly call: RecordedCall;
+  readonly title: string;
+  readonly host: string;
+}
+
+const withoutPort = (host: string): string => host.replace(/:\d+$/, '').toLowerCase();
+
+const activities = new WeakMap<Guest, GuestActivity>();
+
+/** Returns undefined unless the run records its activity. */
+export function findActivity(guest: Guest | null): GuestActivity | undefined {
+  return guest === null ? undefined : activities.get(guest);
+}
+
+export class GuestActivity {
+  readonly trace: ActivityTrace;
+  readonly node: NodeId;
+  readonly files = new FileRecorder(this);
+  /** The user's line that has set each timer. */
+  readonly timerPlaces = new WeakMap<Timeout, string | undefined>();
+  readonly #watched: WatchedProcess;
+  readonly #guest: Guest;
+  readonly #shared: SharedRecords;
+  #stopFollowing: (() => void) | undefined = followOrigins();
+  #announcements: Announcement[] = [];
+  /** Describes the first call of `process.exit`. */
+  #exitCall: string | undefined;
+
+  // Of the current event.
+  /** The calls whose origin is not certain. */
+  #candidates: { readonly call: RecordedCall; readonly origin: Origin }[] = [];
+  /** The calls that have got their replies. */
+  #answered: RecordedCall[] = [];
+  /** The origins of the promises that these replies have settled. */
+  #woken: Origin[] = [];
+  /** The lines that have run for a request. */
+  #handling: Origin[] = [];
+
+  constructor(watched: WatchedProcess, trace: ActivityTrace) {
+    const { guest } = watched;
+    activities.set(guest, this);
+    this.#watched = watched;
+    this.#guest = guest;
+    this.trace = trace;
+    this.node = guest.nodeId;
+    if (!sharedByRun.has(trace))
+      sharedByRun.set(trace, {
+        callCount: 0,
+        sqliteTransactionCount: 0,
+        transactions: new Map(),
+        deliveries: new Map(),
+      });
+    this.#shared = sharedByRun.get(trace)!;
+  }
+
+  get deliveries(): Map<number, Delivery> {
+    return this.#shared.deliveries;
+  }
+
+  /** Tells the client of this server the number of the transaction that a batch has begun. */
+  noteTransaction(batchId: string, number: number): void {
+    this.#shared.transactions.set(`${this.trace.nameOf(this.node)} ${batchId}`, number);
+  }
+
+  /** Returns undefined if the server is not a real one, such as a proxy. */
+  findTransaction(server: string, batchId: string): number | undefined {
+    return this.#shared.transactions.get(`${server} ${batchId}`);
+  }
+
+  nextSqliteTransaction(): number {
+    return (this.#shared.sqliteTransactionCount += 1);
+  }
+
+  /** Whether an HTTP request waits for a connection. */
+  get awaitsConnection(): boolean {
+    return this.#announcements.length > 0;
+  }
+
+  /** Returns the requests that the process is handling. */
+  listUnfinished(): IncomingRequest[] {
+    return [...this.#watched.requests.unfinished];
+  }
+
+  mask<Value>(value: Value): Value {
+    return this.#guest.mask(value);
+  }
+
+  dispose(): void {
+    this.#stopFollowing?.();
+    this.#stopFollowing = undefined;
+  }
+
+  /** `context` is that of the code that makes the call. */
+  start(start: Omit<CallStart, 'id'>, context: Context = currentContext()): RecordedCall {
+    this.#shared.callCount += 1;
+    const call = new RecordedCall(this, `c${this.#shared.callCount}`, start);
+    const { origin, isCertain, isOnStack } = context;
+    if (origin === undefined) return call;
+    if (isCertain === true) call.setOrigin(origin);
+    // A client that writes a batch does so in the context of its first call.
+    else if (isOnStack === true || !this.#candidates.some((each) => each.origin === origin))
+      this.#candidates.push({ call, origin });
+    return call;
+  }
+
+  /** Call this before the program gets the reply. */
+  noteAnswered(call: RecordedCall): void {
+    this.#answered.push(call);
+  }
+
+  noteWoken(origin: Origin): void {
+    if (this.#answered.length > 0) this.#woken.push(origin);
+  }
+
+  noteHandling(origin: Origin): void {
+    this.#handling.push(origin);
+  }
+
+  /** Takes a line for the origin of a call if it still waits after the call has started, or if the reply has woken it. */
+  endEvent(): void {
+    for (const { call, origin } of this.#candidates) if (origin.pendingPromises > 0) call.setOrigin(origin);
+    const woken = this.#answered.length === 1 ? [...new Set(this.#woken)] : this.#woken;
+    if (woken.length === this.#answered.length)
+      for (const [at, call] of this.#answered.entries()) if (!call.hasOrigin) call.setOrigin(woken[at]!);
+    this.#recordHandlers();
+    [this.#candidates, this.#answered, this.#woken, this.#handling] = [[], [], [], []];
+    forgetRunningOrigins();
+  }
+
+  /** A handler has reached the deepest of its lines that still wait, or else the deepest one that has run. */
+  #recordHandlers(): void {
+    const waits = ({ pendingPromises }: Origin): number => Number(pendingPromises > 0);
+    const ranked = this.#handling.toSorted((a, b) => waits(a) - waits(b) || a.calls.length - b.calls.length);
+    for (const [request, { calls }] of new Map(ranked.map((origin) => [origin.request!, origin])))
+      if (this.#watched.requests.unfinished.has(request.record))
+        this.trace.addCall(this.node, 'update', { id: request.id, handlerPlaces: placesOf(calls) });
+  }
+
+  /** Returns the innermost line of the user's code on the stack, such as `src/server.ts:12`. */
+  locateCaller(): string | undefined {
+    const { origin, isOnStack } = currentContext();
+    if (isOnStack !== true) return undefined;
+    const { file, line } = placeOfCall(origin!.calls[0]!);
+    return `${file}:${line}`;
+  }
+
+  /** Starts an HTTP request before it has a connection. */
+  announce(method: string, host: string, path: string): ClientRequestListener {
+    const [title, target] = [`${method} ${path}`, withoutPort(host)];
+    const start = { protocol: 'http', target, title, kind: httpKind(target, title), request: { body: '' } } as const;
+    const announcement = { call: this.start(start), title, host: target };
+    this.#announcements.push(announcement);
+    const fail = (outcome: string): void => {
+      if (this.#guest.isDead || !this.#announcements.includes(announcement)) return;
+      this.#announcements = this.#announcements.filter((each) => each !== announcement);
+      announcement.call.end(outcome, true);
+    };
+    return { onError: (error) => fail(outcomeOfError(error)), onClose: () => fail(GIVEN_UP) };
+  }
+
+  announceUrl(method: string, url: string): ClientRequestListener | undefined {
+    if (!URL.canParse(url)) return undefined;
+    const { host, pathname, search } = new URL(url);
+    return this.announce(method, host, pathname + search);
+  }
+
+  /** Returns the call of a request that is being written, if it was announced. */
+  takeAnnounced(title: string, host: string): RecordedCall | undefined {
+    const at = this.#announcements.findIndex(
+      (each) => each.title.toUpperCase() === title.toUpperCase() && each.host === withoutPort(host),
+    );
+    return at < 0 ? undefined : this.#announcements.splice(at, 1)[0]!.call;
+  }
+
+  /** Call this before the program gets a request. */
+  noteRequest(request: IncomingRequest): void {
+    const connection = request.connection?.connection?.endpoints.id;
+    const id = this.deliveries.get(connection ?? -1)?.takeRequest(request.name);
+    enterRequest(id === undefined ? undefined : { id, record: request });
+  }
+
+  noteDatagram(to: NodeId, bytes: string): void {
+    const [target, body] = [this.trace.nameOf(to), decode(bytes)];
+    const kind = streamKind(target, bytes);
+    this.start({ protocol: 'other', target, title: `UDP ${body}`, kind, request: { body } }).end('sent', false);
+  }
+
+  noteExitCall(): void {
+    const line = this.locateCaller();
+    this.#exitCall ??= `it calls process.exit${line === undefined ? '' : ` (${line})`}`;
+  }
+
+  /** Records the end of the main process, unless a deploy has asked for it. */
+  noteExit(): void {
+    const { exitCode, uncaught, machine } = this.#guest;
+    if (machine.stopMicros !== undefined) return;
+    const reason = this.#watched.options.isReadyMade === true ? undefined : this.#explainExit();
+    this.trace.addExit(this.node, { code: exitCode!, ...(reason && { reason }), isUncaught: uncaught !== undefined });
+  }
+
+  #explainExit(): string | undefined {
+    const { uncaught, signal, hasRunOutOfWork } = this.#guest;
+    if (uncaught !== undefined) return 'nothing catches an error';
+    if (signal !== undefined) return `it gets ${signal}`;
+    return this.#exitCall ?? (hasRunOutOfWork ? 'its event loop is empty' : undefined);
+  }
+
+  print(text: string): void {
+    const { origin, isOnStack } = currentContext();
+    this.trace.addOutput(this.node, {
+      text: withProgramFrames(text),
+      ...(isOnStack === true && { place: placeOfCall(origin!.calls[0]!) }),
+    });
+  }
+}
+
+/** Names why a request of `fetch` or `node:http` has failed, such as `ECONNREFUSED`. */
+function outcomeOfError(error: unknown): string {
+  const { name, code, cause } = Object(error) as { name?: unknown; code?: unknown; cause?: unknown };
+  if (name === 'AbortError' || name === 'TimeoutError') return GIVEN_UP;
+  if (typeof code === 'string') return code;
+  return cause === undefined ? 'failed' : outcomeOfError(cause);
+}

@@ -1,0 +1,82 @@
+/** Describes what a process still holds: its connections, timers and files. Stories tell it at a hang or a leak. */
+import type { Guest, Machine, Timeout } from '@barksim/processes';
+import { formatDuration, MILLISECOND, SECOND, type Holding, type Micros, type NodeId } from '@barksim/sim-core';
+import { IDLE, type Resource } from '../rules/resources.ts';
+import { at } from '../rules/suspicion.ts';
+import { watchedOf } from '../rules/watched-process.ts';
+import { findActivity } from './guest-activity.ts';
+
+const ORDER: readonly Holding['kind'][] = ['lost connection', 'timer', 'file', 'connection'];
+
+/** One timer, connection or file. Items with the same noun and detail are told together. */
+interface Item {
+  readonly kind: Holding['kind'];
+  readonly noun: 'timer' | 'interval' | 'connection' | 'file';
+  /** Such as ` to db (src/pool.ts:4)`. */
+  readonly detail: string;
+  /** Such as `idle for 70s`. May be empty. */
+  readonly state: string;
+}
+
+export function listHoldings(
+  { lives }: Machine,
+  nowMicros: Micros,
+  machineOf: (node: NodeId) => Machine | undefined,
+): Holding[] {
+  const isLost = ({ connection }: Resource, node: NodeId): boolean => {
+    if (connection?.isAtRest !== true) return false;
+    const { peer, id, side } = connection.endpoints;
+    return machineOf(peer)?.lives.some(({ tcp }) => tcp.hasOtherEnd(node, id, side)) !== true;
+  };
+  const items = lives.flatMap(({ guest }) => [
+    ...guest.timers.list().flatMap((timer) => describeTimer(guest, timer, nowMicros) ?? []),
+    ...watchedOf(guest)
+      .resources.list('file', 'socket', 'accepted socket')
+      .map((resource) => describeResource(resource, nowMicros, isLost(resource, guest.nodeId))),
+  ]);
+  const groups = new Map<string, Item[]>();
+  for (const item of items) {
+    const key = `${item.kind} ${item.noun}${item.detail}`;
+    groups.set(key, [...(groups.get(key) ?? []), item]);
+  }
+  return [...groups.values()].map(describeGroup).sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
+}
+
+function describeGroup(items: readonly Item[]): Holding {
+  const { kind, noun, detail, state } = items[0]!;
+  const isOne = items.length === 1;
+  const count = isOne ? `${noun === 'interval' ? 'an' : 'a'} ${noun}` : `${items.length} ${noun}s`;
+  return { kind, text: `${count}${detail}${state === '' ? '' : `, ${isOne ? '' : 'the first '}${state}`}` };
+}
+
+/** Returns undefined for the intervals of Node.js itself. */
+function describeTimer(guest: Guest, timer: Timeout, nowMicros: Micros): Item | undefined {
+  const { isInterval, delayMicros, deadline } = timer;
+  const resource = watchedOf(guest).resources.findInterval(timer);
+  const place = findActivity(guest)?.timerPlaces.get(timer);
+  if (isInterval)
+    return (
+      resource && {
+        kind: 'timer',
+        noun: 'interval',
+        detail: ` of ${formatDuration(delayMicros)}${at(place ?? resource.site.place)}`,
+        state: '',
+      }
+    );
+  const state = `due in ${roughly(Math.max(0, deadline!.wantedMicros - nowMicros))}`;
+  return { kind: 'timer', noun: 'timer', detail: place === undefined ? ' of Node.js or a package' : at(place), state };
+}
+
+function describeResource({ site, target, usedMicros }: Resource, nowMicros: Micros, isLost: boolean): Item {
+  const state = nowMicros - usedMicros < IDLE ? '' : `idle for ${roughly(nowMicros - usedMicros)}`;
+  if (site.kind === 'file') return { kind: 'file', noun: 'file', detail: ` ${target}${at(site.place)}`, state };
+  // The place of an accepted connection is only the line that listens.
+  const peer = site.kind === 'socket' ? ` to ${target}${at(site.place)}` : ` from ${target}`;
+  const detail = isLost ? `${peer} whose other end is gone` : peer;
+  return { kind: isLost ? 'lost connection' : 'connection', noun: 'connection', detail, state };
+}
+
+function roughly(micros: Micros): string {
+  const unit = micros < SECOND ? MILLISECOND : SECOND;
+  return formatDuration(Math.max(1, Math.round(micros / unit)) * unit);
+}

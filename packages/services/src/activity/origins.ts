@@ -1,0 +1,154 @@
+/**
+ * Finds the line of the user's code from which the running code follows, also after promises, ticks and timers. This takes a
+ * stack trace for each of them, so it only runs while a run records its activity.
+ *
+ * Pools and queues run the call of one line in the context of another. An origin is therefore only certain by itself if
+ * no package and no stream has had control since that line. `guest-activity.ts` looks for evidence in the other cases.
+ */
+import { createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
+import { promiseHooks } from 'node:v8';
+import {
+  currentCalls,
+  findCurrentGuest,
+  isOfPromiseHooks,
+  isOfWritableStreams,
+  lineOfCall,
+  ownerOfCall,
+} from '@barksim/processes';
+import type { IncomingRequest } from '../rules/incoming-requests.ts';
+import { findActivity } from './guest-activity.ts';
+
+/** A request that a process handles. */
+export interface HandledRequest {
+  readonly id: string;
+  readonly record: IncomingRequest;
+}
+
+/** One execution of a line of the user's code. */
+export interface Origin {
+  /** The line, and then its callers in the user's code. */
+  readonly calls: readonly NodeJS.CallSite[];
+  readonly request: HandledRequest | undefined;
+  /** Number of promises that were created during it, and are not settled. */
+  pendingPromises: number;
+}
+
+export interface Context {
+  readonly origin?: Origin | undefined;
+  readonly request?: HandledRequest | undefined;
+  /** Whether the line is on the stack. */
+  readonly isOnStack?: boolean;
+  /** Whether only Node.js has had control since the line, and none of its streams has queued a write. */
+  readonly isCertain?: boolean;
+}
+
+const contexts = new WeakMap<object, Context>();
+/** The origins that count a promise as pending. */
+const creators = new WeakMap<object, Origin>();
+/** The origins of the running callback, by their place. */
+let running = { id: -1, origins: new Map<string, Origin>() };
+
+function inheritedContext(): Context {
+  return contexts.get(executionAsyncResource()) ?? {};
+}
+
+export function currentContext(calls: readonly NodeJS.CallSite[] = currentCalls()): Context {
+  const inherited = inheritedContext();
+  let [hasPackage, hasStream] = [false, false];
+  for (const call of calls) {
+    if (call.isAsync()) break;
+    const owner = ownerOfCall(call);
+    if (owner === 'user') {
+      const { request } = inherited;
+      return {
+        origin: originAt(usersCalls(calls), request),
+        request,
+        isOnStack: true,
+        isCertain: !hasPackage,
+      };
+    }
+    hasPackage ||= owner === 'package';
+    hasStream ||= isOfWritableStreams(call.getFileName() ?? '');
+  }
+  return { ...inherited, isOnStack: false, isCertain: inherited.isCertain === true && !hasPackage && !hasStream };
+}
+
+/** Leaves out each `new Promise` whose executor is among them. */
+function usersCalls(calls: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
+  const isOfUser = (at: number): boolean => at >= 0 && ownerOfCall(calls[at]!) === 'user';
+  return calls.filter((_, at) => isOfUser(at) && !(isOfUser(at - 2) && calls[at - 1]!.getFunctionName() === 'Promise'));
+}
+
+function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | undefined): Origin {
+  if (running.id !== executionAsyncId()) forgetRunningOrigins();
+  // A deep stack has no room for the callers that await it.
+  const key = `${calls
+    .filter((call) => !call.isAsync())
+    .map((call) => `${call.getFileName()}:${lineOfCall(call)}`)
+    .join()} ${request?.id}`;
+  const known = running.origins.get(key);
+  if (known !== undefined) return known;
+  const origin = { calls, request, pendingPromises: 0 };
+  running.origins.set(key, origin);
+  if (request !== undefined) findActivity(findCurrentGuest())?.noteHandling(origin);
+  return origin;
+}
+
+/** Call this after each event, because all events start in the same callback of Node.js. */
+export function forgetRunningOrigins(): void {
+  running = { id: executionAsyncId(), origins: new Map() };
+}
+
+/** Says that the running callback, and all that follows from it, handles this request. */
+export function enterRequest(request: HandledRequest | undefined): void {
+  const resource = executionAsyncResource();
+  // Any other resource is the one in which the whole run executes.
+  if (contexts.has(resource)) contexts.set(resource, { request });
+}
+
+/**
+ * An async function creates its promise in its first line. A query that it returns starts in the context of that promise,
+ * and so belongs to the line that has called the function.
+ */
+function withoutEntry(calls: readonly NodeJS.CallSite[]): readonly NodeJS.CallSite[] {
+  const creator = calls.findLastIndex((call) => isOfPromiseHooks(call.getFileName() ?? '')) + 1;
+  return calls[creator] !== undefined && ownerOfCall(calls[creator]) === 'user' ? calls.toSpliced(creator, 1) : calls;
+}
+
+const hook = createHook({
+  init(_id, type, triggerId, resource) {
+    if (findActivity(findCurrentGuest()) === undefined) return;
+    const isUnchained = type === 'PROMISE' && triggerId === executionAsyncId();
+    const context = currentContext(isUnchained ? withoutEntry(currentCalls()) : currentCalls());
+    contexts.set(resource, context);
+    if (type !== 'PROMISE' || context.isOnStack !== true) return;
+    creators.set(resource, context.origin!);
+    context.origin!.pendingPromises += 1;
+  },
+});
+
+function onSettled(promise: Promise<unknown>): void {
+  const creator = creators.get(promise);
+  if (creators.delete(promise)) creator!.pendingPromises -= 1;
+  const origin = contexts.get(promise)?.origin;
+  if (origin !== undefined && inheritedContext().origin === undefined)
+    findActivity(findCurrentGuest())?.noteWoken(origin);
+}
+
+let followers = 0;
+let stopWatching: Function | undefined;
+
+/** Follows the contexts until the result is called. */
+export function followOrigins(): () => void {
+  followers += 1;
+  if (followers === 1) {
+    hook.enable();
+    stopWatching = promiseHooks.onSettled(onSettled);
+  }
+  return () => {
+    followers -= 1;
+    if (followers > 0) return;
+    hook.disable();
+    stopWatching!();
+  };
+}

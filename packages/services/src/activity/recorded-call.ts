@@ -1,0 +1,111 @@
+/** A call in the trace of a run's activity. */
+import type { CallBodies, CallContent, CallStart, CallUpdate, SourcePlace } from '@barksim/sim-core';
+import { shownBytes } from '@barksim/wire';
+import { placeOfCall } from '@barksim/processes';
+import type { IncomingRequest } from '../rules/incoming-requests.ts';
+import type { GuestActivity } from './guest-activity.ts';
+import type { Origin } from './origins.ts';
+
+const MAX_CALLERS = 4;
+const MAX_TITLE_LENGTH = 400;
+const MAX_CONTENT_LENGTH = 32_000;
+/** Recorders keep this many bytes of a request or a reply. It leaves room for compression and for masking. */
+export const MAX_KEPT_BYTES = 128 * 1_024;
+
+/** Decodes bytes as connections carry them: one character for each. */
+export function decode(bytes: string): string {
+  return shownBytes(Buffer.from(bytes, 'latin1'));
+}
+
+/** Returns the line of an origin, and then its nearest callers. */
+export function placesOf(calls: Origin['calls']): SourcePlace[] {
+  // A line with a callback is on the stack twice.
+  const places = new Map(calls.map(placeOfCall).map((each) => [`${each.file}:${each.line}`, each]));
+  return [...places.values()].slice(0, 1 + MAX_CALLERS);
+}
+
+/** Returns the content of a body of `wholeBytes` bytes, of which a recorder may have kept only the start. */
+export function keptContent(body: string, wholeBytes: number): CallContent {
+  return wholeBytes > MAX_KEPT_BYTES ? { body, wholeBytes } : { body };
+}
+
+export class RecordedCall {
+  readonly id: string;
+  hasOrigin = false;
+  hasEnded = false;
+  readonly #activity: GuestActivity;
+  /** The requests that the process was handling at the start. A timer may outlive the request that has set it. */
+  readonly #unfinished: readonly IncomingRequest[];
+
+  constructor(activity: GuestActivity, id: string, { title, request, ...start }: Omit<CallStart, 'id'>) {
+    this.id = id;
+    this.#activity = activity;
+    this.#unfinished = activity.listUnfinished();
+    activity.trace.addCall(activity.node, 'start', {
+      id,
+      ...start,
+      title: this.#cut(title, MAX_TITLE_LENGTH).replace(/\s*\n\s*/g, ' '),
+      request: this.#shorten(request),
+    });
+  }
+
+  update({ request, ...facts }: Omit<CallUpdate, 'id'>): void {
+    this.#activity.trace.addCall(this.#activity.node, 'update', {
+      id: this.id,
+      ...facts,
+      ...(request && { request: this.#shorten(request) }),
+    });
+  }
+
+  /** Notes that a body has grown. `read` is called at most once, however many pieces follow. */
+  updateBodies(read: () => CallBodies): void {
+    this.update({
+      readBodies: () => {
+        const { request, partialReply } = read();
+        return this.#activity.mask({
+          request: this.#shorten(request),
+          ...(partialReply && { partialReply: this.#shorten(partialReply) }),
+        });
+      },
+    });
+  }
+
+  setOrigin({ calls, request }: Origin): void {
+    const [place, ...callers] = placesOf(calls);
+    this.hasOrigin = true;
+    this.update({
+      place: place!,
+      callers,
+      ...(request !== undefined && this.#unfinished.includes(request.record) && { parent: request.id }),
+    });
+  }
+
+  arrive(): void {
+    this.#activity.trace.addCall(this.#activity.node, 'arrival', { id: this.id });
+  }
+
+  end(outcome: string, isFailed: boolean, reply?: CallContent): void {
+    this.hasEnded = true;
+    this.#activity.trace.addCall(this.#activity.node, 'end', {
+      id: this.id,
+      outcome: this.#cut(outcome, MAX_TITLE_LENGTH).replace(/\s*\n\s*/g, ' '),
+      isFailed,
+      ...(reply && { reply: this.#shorten(reply) }),
+    });
+  }
+
+  #shorten({ head, body, wholeBytes }: CallContent): CallContent {
+    const size = wholeBytes ?? (body.length > MAX_CONTENT_LENGTH ? Buffer.byteLength(body) : undefined);
+    const content = { body: this.#cut(body, MAX_CONTENT_LENGTH), ...(size !== undefined && { wholeBytes: size }) };
+    return head === undefined ? content : { head: this.#cut(head, MAX_CONTENT_LENGTH), ...content };
+  }
+
+  /** Masks first, because a credential is only recognized while it is whole. */
+  #cut(text: string, length: number): string {
+    return text.length <= length ? text : `${this.#activity.mask(text.slice(0, MAX_KEPT_BYTES)).slice(0, length)}…`;
+  }
+}
+
+/** The outcomes of calls whose connection ends without an error: at the server, and at the caller. */
+export const CLOSED = 'connection closed';
+export const GIVEN_UP = 'given up';

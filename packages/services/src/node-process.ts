@@ -1,0 +1,226 @@
+/** Ordinary Node.js programs as nodes of a scenario. */
+import type { EndRule, PlacedProgram, RunRules, TestDefinition } from '@barksim/authoring/internal';
+import {
+  baseDirectoryOf,
+  checkOptionTypes,
+  checkRuntime,
+  describeProgram,
+  MESSAGE_TYPES,
+  packageDirectoryOf,
+  PROGRAM_OPTION_NAMES,
+  type Device,
+  type Environment,
+  type OptionTypes,
+  type ProcessCluster,
+  type ProcessState,
+  type ProgramOptions,
+} from '@barksim/processes';
+import { ScenarioError } from '@barksim/sim-core';
+import {
+  checkArguments,
+  checkName,
+  checkOptionNames,
+  ContractError,
+  rememberCaller,
+  type Narrator,
+  type NodeKind,
+  type NodeProgram,
+  type OptionNames,
+  type Rule,
+} from '@barksim/sim-core/internal';
+import { hostOf, type DeviceHost } from './process/device-host.ts';
+import { processNarrator } from './process/narrator.ts';
+import { createServiceProgram, SERVICE, type ServiceOptions } from './process/service-program.ts';
+import { END_RULES } from './rules/end-rules.ts';
+import { patternOfRoute } from './rules/incoming-requests.ts';
+import type { ErrorPolicy } from './rules/process-end.ts';
+import { createTester } from './tester/tester.ts';
+
+export interface ProcessOptions extends ProgramOptions {
+  /**
+   * Says when the program is ready for `setup` and `workload`: once this port accepts connections, or once an address such as
+   * `'http://localhost:3000/health'` answers with a status below 400. Default: once the ports are open on which it listens
+   * after ten seconds of a run without faults.
+   */
+  readonly ready?: number | string;
+  /**
+   * The routes whose requests may stay open, such as `['GET /events', 'GET /watch/*']`: streams and long polls. They need no
+   * answer, and a deploy may end them. `*` stands for any text. WebSockets need no entry.
+   */
+  readonly longLived?: readonly string[];
+  /**
+   * Other programs on the same host, such as `[nodeProcess('proxy.js')]`. They share `localhost`, the ports, the disk and
+   * all faults with this program. They start before it and end with it. One that fails starts again by itself.
+   */
+  readonly sidecars?: readonly NodeProcess[];
+  /**
+   * Which ends of the process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
+   * `report`: only the error. `restart`: none. The process starts again in any case.
+   * Default: `report-exits`.
+   */
+  readonly onError?: ErrorPolicy;
+}
+
+/** A process as a group of a scenario. */
+export interface NodeProcess {
+  readonly nodeKind: NodeKind<ProcessState>;
+  readonly messageTypes: readonly string[];
+  /** Returns the program of a group. Scenarios call this. */
+  createProgram(group: string, cluster: ProcessCluster, rules: RunRules): NodeProgram<ProcessState, any, any, unknown>;
+  readonly narrator: Narrator;
+  /** Set for the servers of `barksim/servers`, which get no deploys by default. */
+  readonly isReadyMade?: boolean;
+  /** Set by `stub`. */
+  readonly isStub?: boolean;
+  /** The option `ready`. */
+  readonly ready?: PlacedProgram['ready'];
+  /** The rules that judge the end of each run. */
+  readonly endRules: readonly EndRule[];
+  /** Returns the process that runs `setup`, `workload` and `finalCheck`. Scenarios call this. */
+  createTester(definition: TestDefinition): PlacedProgram;
+}
+
+const OPTION_NAMES: OptionNames<ProcessOptions> = {
+  ...PROGRAM_OPTION_NAMES,
+  ready: true,
+  longLived: true,
+  sidecars: true,
+  onError: true,
+};
+const OPTION_TYPES: OptionTypes = {
+  longLived: [
+    (value) =>
+      Array.isArray(value) && value.every((route) => typeof route === 'string' && /^[A-Z*]+ \/[^\s?]*$/.test(route)),
+    "a list of methods with paths, such as ['GET /events', 'GET /watch/*']",
+  ],
+  ready: [
+    (value) =>
+      typeof value === 'string' ? /^http:\/\/localhost(?::\d+)?(?:\/|$)/.test(value) : Number.isInteger(value),
+    "a port, or an address on the node itself, such as 'http://localhost:3000/health'",
+  ],
+};
+const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'restart'];
+/** Users cannot change a ready-made server, and a stub is not what they test. */
+const RULES_FOR_OWN_CODE: readonly Rule[] = [
+  'process/answers',
+  'process/recovers',
+  'process/calls-end',
+  'process/no-leak',
+  'process/no-cut-response',
+  'process/retries-subside',
+  'process/stops-gracefully',
+];
+
+/** A fault may well end a process, or keep a function from returning. */
+const RULES_WITHOUT_FAULTS: readonly Rule[] = ['process/stays-up', 'process/finishes'];
+
+type CreateOptions = (...args: Parameters<NodeProcess['createProgram']>) => ServiceOptions;
+
+/** Lets a process be the sidecar of another one. */
+const optionsByProcess = new WeakMap<NodeProcess, CreateOptions>();
+
+/**
+ * Runs a program file, in TypeScript or JavaScript, as it is: with its packages from `node_modules`, and with simulated
+ * clocks, network and disk. `file` is relative to the nearest directory with a `package.json` above the file that calls
+ * this. Throws ScenarioError if it does not exist, or if an option is invalid.
+ *
+ * @example
+ * import { nodeProcess } from 'barksim';
+ *
+ * const server = nodeProcess('src/server.ts', { env: ({ peers }) => ({ PEERS: peers.join() }) });
+ */
+export function nodeProcess(file: string | URL, options: ProcessOptions = {}): NodeProcess {
+  return describeFile(nodeProcess, file, options);
+}
+
+/**
+ * Like `nodeProcess`, for a part of the test: a stand-in for a service of another company, or a client. Faults disturb its
+ * connections, but they never crash, pause or deploy it, so it keeps its memory. It also takes a server of `barksim/servers`.
+ *
+ * @example
+ * import { nodeProcess, stub } from 'barksim';
+ *
+ * const nodes = { shop: nodeProcess('src/shop.ts'), bank: stub('sim/bank.ts') };
+ */
+export function stub(file: string | URL, options?: ProcessOptions): NodeProcess;
+export function stub(server: NodeProcess): NodeProcess;
+export function stub(given: string | URL | NodeProcess, options?: ProcessOptions): NodeProcess {
+  const isProcess = typeof given === 'object' && given !== null && 'createProgram' in given;
+  if (isProcess && options !== undefined)
+    throw new ScenarioError('stub() of a server has no options: expected them in the server', rememberCaller(stub)());
+  return { ...(isProcess ? given : describeFile(stub, given, options ?? {})), isStub: true };
+}
+
+/** `file` is relative to the package of the code that calls `callee`. */
+function describeFile(callee: Function, file: string | URL, options: ProcessOptions): NodeProcess {
+  const locate = rememberCaller(callee);
+  const base = baseDirectoryOf(callee);
+  const createOptions = checkArguments(locate, () => describeProcess(file, options, base));
+  const described = Object.assign(createNodeProcess(createOptions, locate), { ready: readReady(options.ready) });
+  optionsByProcess.set(described, createOptions);
+  return described;
+}
+
+function readReady(ready: ProcessOptions['ready']): NodeProcess['ready'] {
+  if (typeof ready !== 'string') return ready === undefined ? undefined : { port: ready };
+  const { port, pathname, search } = new URL(ready);
+  return { port: Number(port || 80), path: pathname + search };
+}
+
+/** Returns a process of barksim whose program calls a device. It cannot be a sidecar. */
+export function deviceProcess(file: URL, env: Environment, createDevice: (host: DeviceHost) => Device): NodeProcess {
+  const createOptions = describeProcess(file, { env }, baseDirectoryOf(deviceProcess));
+  return createNodeProcess(
+    (...args) => {
+      const options = createOptions(...args);
+      return { ...options, guest: { ...options.guest, createDevice: (guest) => createDevice(hostOf(guest)) } };
+    },
+    () => undefined,
+  );
+}
+
+function createNodeProcess(createOptions: CreateOptions, locate: () => string | undefined): NodeProcess {
+  checkRuntime();
+  return {
+    nodeKind: SERVICE,
+    messageTypes: MESSAGE_TYPES,
+    narrator: processNarrator,
+    endRules: END_RULES,
+    createTester: (definition) =>
+      createTester(definition, (main, env) => describeProcess(main, { env }, packageDirectoryOf(main))),
+    createProgram(group, cluster, rules) {
+      const { isReadyMade = false, isStub = false } = this;
+      const isOn: RunRules['isOn'] = (rule, subject) =>
+        rules.isOn(rule, subject) && !((isReadyMade || isStub) && RULES_FOR_OWN_CODE.includes(rule));
+      const options = checkArguments(locate, () => createOptions(group, cluster, { ...rules, isOn }));
+      return createServiceProgram(group, { ...options, rules: { ...options.rules, isReadyMade } });
+    },
+  };
+}
+
+function describeProcess(file: string | URL, options: ProcessOptions, base: string): CreateOptions {
+  checkOptionNames(options, OPTION_NAMES, 'nodeProcess()');
+  checkOptionTypes(options, OPTION_TYPES);
+  const { onError = 'report-exits' } = options;
+  checkName(onError, ERROR_POLICIES, `value '${onError}' of onError`);
+  const place = describeProgram(file, options, base);
+  const longLived = (options.longLived ?? []).map(patternOfRoute);
+  const sidecars = findSidecars(options.sidecars ?? []);
+  return (group, cluster, rules) => ({
+    guest: { ...place(group, cluster), startDateMillis: rules.startDateMillis },
+    rules: {
+      isOn: (rule) => rules.isOn(rule, group) && !(rules.hasDrawnFaults && RULES_WITHOUT_FAULTS.includes(rule)),
+      onError,
+      longLived,
+    },
+    sidecars: sidecars.map((each) => each(group, cluster, rules)).flatMap((each) => [...each.sidecars, each]),
+  });
+}
+
+function findSidecars(sidecars: readonly NodeProcess[]): CreateOptions[] {
+  if (!Array.isArray(sidecars) || !sidecars.every((each) => optionsByProcess.has(each)))
+    throw new ContractError("invalid sidecars: expected a list such as [nodeProcess('proxy.js')]");
+  if (sidecars.some(({ ready }) => ready !== undefined))
+    throw new ContractError('a sidecar has `ready`: expected it in the main program, which shares its ports');
+  return sidecars.map((each) => optionsByProcess.get(each)!);
+}

@@ -1,0 +1,30 @@
+/** What the device of a server knows about its node. */
+import { HostNames, type Guest } from '@barksim/processes';
+import type { Micros, RandomStream, RuntimeProbe } from '@barksim/sim-core';
+import { findActivity } from '../activity/guest-activity.ts';
+
+export interface DeviceHost {
+  readonly name: string;
+  readonly random: RandomStream;
+  readonly probe: RuntimeProbe;
+  monotonicMicros(): Micros;
+  /** Since 1970. */
+  wallMicros(): number;
+  /** Returns the name of the node with this IP address. */
+  nameOf(address: string): string | undefined;
+  /** Gives the recorded calls of a client the number of the transaction that a batch has begun. */
+  noteTransaction(batchId: string, number: number): void;
+}
+
+export function hostOf(guest: Guest): DeviceHost {
+  const { clock, random } = guest.machine.host;
+  return {
+    name: guest.hostName,
+    random,
+    probe: guest.probe,
+    monotonicMicros: () => clock.monotonic(),
+    wallMicros: () => guest.clock.startMillis * 1_000 + clock.wall(),
+    nameOf: (address) => new HostNames(guest).nameOf(address),
+    noteTransaction: (batchId, number) => findActivity(guest)?.noteTransaction(batchId, number),
+  };
+}

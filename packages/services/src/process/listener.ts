@@ -1,0 +1,106 @@
+/** Passes the events of a process on to the rules, to the faults that aim at calls, and to the recorders. */
+import { currentStack, locateCall, type Guest, type GuestListener, type Timeout } from '@barksim/processes';
+import { GuestActivity } from '../activity/guest-activity.ts';
+import { SqliteRecorder } from '../activity/sqlite-recorder.ts';
+import { ClientConnection } from '../call-faults/client-connection.ts';
+import { FileCalls } from '../call-faults/file-calls.ts';
+import { checkOutput, reportAssertion } from '../rules/assertions.ts';
+import { stopBusyProcess } from '../rules/busy-loops.ts';
+import { checkStop } from '../rules/graceful-stop.ts';
+import { checkEnd } from '../rules/process-end.ts';
+import { WatchedProcess, type RuleOptions } from '../rules/watched-process.ts';
+import { WatchedSocket } from '../rules/watched-socket.ts';
+
+export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
+  const watched = new WatchedProcess(guest, options);
+  const trace = guest.probe.activityTrace();
+  const activity = trace && new GuestActivity(watched, trace);
+  const fileCalls = new FileCalls(guest, activity?.files);
+  const { requests, resources, callHistory, lastOutput } = watched;
+  return {
+    beforeEffect: () => fileCalls.stopIfDue(),
+    onBusy: (step, limit) => stopBusyProcess(watched, step, limit),
+    onEnd() {
+      const isMain = guest === guest.machine.main.guest;
+      if (isMain) activity?.noteExit();
+      checkEnd(watched);
+      if (isMain) checkStop(watched);
+    },
+
+    onOutput(text, isDetail) {
+      if (!isDetail) lastOutput.add(text);
+      if (!isDetail && !guest.isDead) activity?.print(text);
+      checkOutput(watched, text);
+    },
+    onAssertionFailed: (text) => reportAssertion(watched, text),
+
+    onTimerSet(timer) {
+      activity?.timerPlaces.set(timer, activity.locateCaller());
+      return watchTimer(guest, timer);
+    },
+    onIntervalSet: (timer) => resources.openInterval(timer, currentStack()),
+    onTimerCleared: (timer) => resources.close(resources.findInterval(timer)),
+    onTimerFired: (timer) => callHistory.noteTimer(timer),
+
+    onConnect(connection, stack) {
+      const { peer, remotePort } = connection.endpoints;
+      const socket = new WatchedSocket(watched, connection, resources.siteOf('socket', stack, `${peer}:${remotePort}`));
+      connection.interceptor = new ClientConnection(watched, activity, socket.record);
+      return socket;
+    },
+    onListen(stack) {
+      const site = resources.siteOf('accepted socket', stack);
+      return (connection) => {
+        const { side, id } = connection.endpoints;
+        const onArrival =
+          side === 'server'
+            ? activity && ((length: number) => activity.deliveries.get(id)?.noteArrival(length))
+            : undefined;
+        const socket = new WatchedSocket(watched, connection, site, onArrival);
+        socket.onOpen();
+        return socket;
+      };
+    },
+    onUnknownHost: (name) => guest.probe.countRequest(name)('unknown host'),
+
+    onRequest(served) {
+      const request = requests.add(served);
+      activity?.noteRequest(request);
+      return requests.listenTo(request);
+    },
+    onFetch(method, url) {
+      callHistory.fetchCount += 1;
+      return activity?.announceUrl(method, url);
+    },
+
+    onFileCall: (call, written) => fileCalls.begin(call, written),
+    onFileOpen: (path, stack, stream) => resources.openFile(path, stack, stream),
+    ...(activity && listenForActivity(guest, activity)),
+  };
+}
+
+/** Returns the methods that only a run needs which records its activity. */
+function listenForActivity(guest: Guest, activity: GuestActivity): GuestListener {
+  return {
+    onEventEnd: () => activity.endEvent(),
+    onExitCall: () => activity.noteExitCall(),
+    onDispose: () => activity.dispose(),
+    onUncaughtPrinted: (description) => activity.print(description),
+    onDatagram: (to, bytes) => activity.noteDatagram(to, bytes),
+    onClientRequest: (method, host, path) => activity.announce(method, host, path),
+    files: activity.files,
+    onDatabaseOpen: (database, name) => new SqliteRecorder(guest, activity, database, name),
+  };
+}
+
+/**
+ * Shows a timer to a rehearsal. The result marks it as a timeout. Node.js sets the timeouts of sockets outside of the
+ * program's calls. Its own intervals do not matter.
+ */
+function watchTimer({ probe }: Guest, { isInterval, delayMicros }: Timeout): (() => void) | undefined {
+  if (probe.watchTimer === undefined) return undefined;
+  const site = locateCall(currentStack());
+  return site === undefined && isInterval
+    ? undefined
+    : probe.watchTimer(site ?? `${delayMicros} us in Node.js`, delayMicros);
+}

@@ -1,0 +1,40 @@
+/** Names the messages and the exposed values of processes. Their calls and their output are told from the trace. */
+import { inspect } from 'node:util';
+import type { Datagram, ProcessState, Segment } from '@barksim/processes';
+import { STREAM_PIECES, type Narrator } from '@barksim/sim-core';
+import { findMessages, type MessageStart } from '@barksim/wire';
+
+const MAX_SHOWN_BYTES = 140;
+/** Bytes without control characters that end with the first bytes of a character. */
+const ENDS_INSIDE_CHARACTER = /^[\t\n\r -~\x80-\xF4]*(?:[\xC2-\xF4]|[\xE0-\xF4][\x80-\xBF]|[\xF0-\xF4][\x80-\xBF]{2})$/;
+
+export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {
+  event: ({ node, hasBooted }) => (hasBooted ? [{ text: `${node} restarts`, importance: 3 }] : []),
+  message(sent) {
+    if (sent.type === 'udp') return describeDatagram(sent);
+    return startsIn(sent)[0]?.start ?? (sent.type === 'syn' ? 'connection request' : sent.type);
+  },
+  isRoutine: (sent) => sent.type === 'udp' || (sent.type !== 'syn' && startsIn(sent).length === 0),
+  piece(sent) {
+    if (sent.type !== 'data') return undefined;
+    if (ENDS_INSIDE_CHARACTER.test(sent.bytes))
+      return { text: 'in pieces, one of which ends inside a UTF-8 character', isSuspicious: true };
+    return STREAM_PIECES.get(sent)?.after ? { text: 'in several pieces', isSuspicious: false } : undefined;
+  },
+  node: ({ exposed }) =>
+    Object.entries(exposed)
+      .map(([name, value]) => `${name} is ${inspect(value, { depth: 5, breakLength: Infinity, compact: true })}`)
+      .join(', '),
+};
+
+/** Shows a datagram that is text, without the middle of a long one. */
+function describeDatagram({ type, bytes }: Datagram): string {
+  if (!/^[ -~]+$/.test(bytes)) return type;
+  const half = MAX_SHOWN_BYTES / 2;
+  return bytes.length <= MAX_SHOWN_BYTES ? bytes : `${bytes.slice(0, half)}…${bytes.slice(-half)}`;
+}
+
+/** Returns the HTTP messages that start in the segment. */
+function startsIn(segment: Segment): MessageStart[] {
+  return segment.type === 'data' ? findMessages(segment.bytes) : [];
+}

@@ -1,0 +1,59 @@
+/** The node program of a service: a process of the runtime, with the rules and the recorders as its listener. */
+import {
+  createProcessProgram,
+  findMachine,
+  NODE_PROCESS,
+  type Guest,
+  type GuestListener,
+  type GuestOptions,
+  type ProcessState,
+} from '@barksim/processes';
+import type { NodeKind } from '@barksim/sim-core';
+import { listHoldings } from '../activity/holdings.ts';
+import { watchedOf, type RuleOptions } from '../rules/watched-process.ts';
+import { listenTo } from './listener.ts';
+
+/** A program in its place in a scenario. */
+export interface ServiceOptions {
+  readonly guest: GuestOptions;
+  readonly rules: RuleOptions;
+  /** Other programs on the same machine. */
+  readonly sidecars: readonly ServiceOptions[];
+  /** Listens to events that neither the rules nor the recorders need. */
+  readonly listen?: (guest: Guest) => Pick<GuestListener, 'onLoaded' | 'onAttemptFailed' | 'onFetchError'>;
+}
+
+const inspector = NODE_PROCESS.inspector!;
+
+export const SERVICE: NodeKind<ProcessState> = {
+  ...NODE_PROCESS,
+  reportsCalls: true,
+  inspector: {
+    ...inspector,
+    holdingsOf(state, nowMicros, stateOf) {
+      const machine = findMachine(state);
+      if (machine === undefined) return [];
+      if (watchedOf(machine.main.guest).options.isReadyMade === true) return undefined;
+      return listHoldings(machine, nowMicros, (node) => findMachine(stateOf(node) as ProcessState));
+    },
+    statusOf: (state) => ({
+      ...inspector.statusOf!(state),
+      brokenRoutes: Object.fromEntries(
+        findMachine(state)!.lives.flatMap(({ guest }) => watchedOf(guest).requests.brokenRoutes),
+      ),
+    }),
+  },
+};
+
+export function createServiceProgram(group: string, options: ServiceOptions): ReturnType<typeof createProcessProgram> {
+  return { ...createProcessProgram(group, withListener(options)), nodeKind: SERVICE };
+}
+
+function withListener({ guest: options, rules, sidecars, listen }: ServiceOptions): GuestOptions {
+  return {
+    ...options,
+    createListener: (guest) => Object.assign(listenTo(guest, rules), listen?.(guest)),
+    watchesTopLevelCalls: rules.isOn('process/finishes'),
+    sidecars: sidecars.map(withListener),
+  };
+}

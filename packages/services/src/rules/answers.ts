@@ -1,0 +1,57 @@
+/** The rule `process/answers`: each request gets a response, and each response ends. */
+import { formatMicros, type Micros } from '@barksim/sim-core';
+import { adviseLongLived, LONG_WAIT_MICROS, type IncomingRequest } from './incoming-requests.ts';
+import { IDLE } from './resources.ts';
+import { adviseTimeout, describeCall, findWaitingCalls } from './stuck-calls.ts';
+import { at, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
+import type { WatchedProcess } from './watched-process.ts';
+
+export function findUnanswered(watched: WatchedProcess, surroundings: Surroundings): ProcessSuspicion[] {
+  return [...watched.requests.unfinished].flatMap((request) => {
+    // It is the start of the request until the response begins.
+    const waitedMicros = watched.clock.eventMicros - request.writtenMicros;
+    if (request.isLongLived || request.served.awaitsBody?.() === true || waitedMicros < IDLE) return [];
+    if (!isStillOwed(request, watched, surroundings)) return [];
+    return request.status === undefined
+      ? describeSilence(request, waitedMicros, watched)
+      : (findMissingEnd(request, waitedMicros) ?? []);
+  });
+}
+
+/**
+ * A process may drop its work when the client leaves. It still owes a response if the request was open for long after
+ * the faults, or if it has answered nobody since such a request.
+ */
+function isStillOwed(
+  request: IncomingRequest,
+  { requests }: WatchedProcess,
+  { faultsEndMicros }: Surroundings,
+): boolean {
+  const { broken, status, writtenMicros } = request;
+  if (broken === undefined) return true;
+  if (broken.atMicros - Math.max(writtenMicros, faultsEndMicros) >= LONG_WAIT_MICROS) return true;
+  return (
+    broken.isByClient && status === undefined && writtenMicros > Math.max(faultsEndMicros, requests.lastAnswerMicros)
+  );
+}
+
+function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched: WatchedProcess): ProcessSuspicion {
+  const { name, route, place, receivedMicros } = request;
+  const waiting = findWaitingCalls(watched).find(({ call }) => call.startedAtMicros >= receivedMicros);
+  const reason =
+    waiting === undefined
+      ? `Send a response on every path, also after an error. ${adviseLongLived(request)}`
+      : `It waits for its call ${describeCall(waiting)}. ${adviseTimeout(waiting)}`;
+  const seen = `has not answered ${name} for ${formatMicros(waitedMicros)}${at(place)}. ${reason}`;
+  return { subject: `does not answer ${route}`, seen, sinceMicros: receivedMicros };
+}
+
+function findMissingEnd(request: IncomingRequest, waitedMicros: Micros): ProcessSuspicion | undefined {
+  const { name, route, place, writtenMicros, connection, body, length } = request;
+  const waitsForClient = (connection?.connection?.pendingBytes ?? 0) > 0 || request.served.isBlocked?.() === true;
+  if (waitsForClient || body.bytes === length) return undefined;
+  const seen =
+    `has begun the response to ${name}${at(place)}, and has added nothing for ${formatMicros(waitedMicros)}. ` +
+    `If its source fails, call response.destroy(). pipeline() does this, and pipe() does not. ${adviseLongLived(request)}`;
+  return { subject: `does not end its response to ${route}`, seen, sinceMicros: writtenMicros };
+}

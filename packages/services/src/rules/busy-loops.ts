@@ -1,0 +1,20 @@
+/** The rule `process/no-busy-loop`: a process waits for an event now and then. */
+import { currentStack, locateCall, locateCaller, type BusyStep } from '@barksim/processes';
+import { inFile } from './suspicion.ts';
+import type { WatchedProcess } from './watched-process.ts';
+
+const RULE = 'process/no-busy-loop';
+
+/** Ends a busy process, and returns true, unless the rule is off. */
+export function stopBusyProcess(watched: WatchedProcess, step: BusyStep, limit: number): boolean {
+  if (!watched.options.isOn(RULE)) return false;
+  const place = (step === 'iterations' ? locateCall : locateCaller)(currentStack());
+  const where = step === 'iterations' ? 'of the loop at' : `in a row, ${step === 'promises' ? 'created' : 'set'} at`;
+  watched.reportAndRestart({
+    rule: RULE,
+    subject: `loops${inFile(place)}`,
+    expected: 'the process waits for an event',
+    seen: `${limit} ${step} ${where} ${place ?? 'an unknown place'}`,
+  });
+  return true;
+}

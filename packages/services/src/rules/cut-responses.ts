@@ -1,0 +1,81 @@
+/**
+ * The rule `process/no-cut-response`: a process does not pass on an incomplete body as a complete, successful response. It
+ * compares the ends of bodies, which may be equal by chance, and so only warns.
+ */
+import { currentStack, locateCaller } from '@barksim/processes';
+import type { BodyOutline } from '../calls/body-outline.ts';
+import type { OpenCall } from '../calls/outgoing-calls.ts';
+import type { IncomingRequest } from './incoming-requests.ts';
+import { at } from './suspicion.ts';
+import type { WatchedProcess } from './watched-process.ts';
+
+const RULE = 'process/no-cut-response';
+const EXPECTED = 'a body that has arrived incomplete is not sent on as a complete response';
+
+/** Shorter texts may well occur in a response by chance. */
+const SHORTEST_QUOTE_BYTES = 8;
+const QUOTE_BYTES = 32;
+/** Only the newest cuts are compared with each response. */
+const MAX_CUTS = 16;
+/** The text after the last value of a JSON text or an HTML page. */
+const CLOSING = /^(?:["\]}\s]|<\/\w+>)+$/;
+
+export class CutResponses {
+  readonly #watched: WatchedProcess;
+  #cuts: { readonly kind: string; readonly body: BodyOutline }[] = [];
+  /** The last complete body, by kind of call. */
+  readonly #complete = new Map<string, BodyOutline>();
+
+  constructor(watched: WatchedProcess) {
+    this.#watched = watched;
+  }
+
+  noteComplete({ kind, body }: OpenCall): void {
+    if (body !== undefined) this.#complete.set(kind, body);
+  }
+
+  /** Call this if a connection ends during a response. */
+  noteCut({ kind, status = 0, body, hasLength }: OpenCall): void {
+    if (body === undefined || status >= 300) return;
+    // Perhaps only the mark after the last chunk is missing. A program that parses JSON can tell.
+    const mayBeWhole = !hasLength && (/[\]}]\s*$/.test(body.tail) || this.#complete.get(kind)?.bytes === body.bytes);
+    if (!mayBeWhole) this.#cuts = [...this.#cuts.slice(1 - MAX_CUTS), { kind, body }];
+  }
+
+  /** Call this when the process ends a response. */
+  check({ name, route, status = 0, body, length = body.bytes, isLongLived, place }: IncomingRequest): void {
+    // A client notices a body that is shorter than its `Content-Length`.
+    if (this.#cuts.length === 0 || status >= 300 || status === 206 || isLongLived || length > body.bytes) return;
+    const cut = this.#cuts.find((each) => carries(body, each.body) && !this.#carriesWhole(body, each.kind));
+    if (cut === undefined) return;
+    const seen =
+      `${this.#watched.hostName} answers ${name} with status ${status}${at(locateCaller(currentStack()) ?? place)}, and with a body that was cut: ` +
+      `the response to its call ${cut.kind} broke off after ${cut.body.bytes} bytes. ` +
+      "Check `complete` of that response or handle its 'error', and then send an error status or call destroy()";
+    this.#watched.report({
+      rule: RULE,
+      subject: `answers ${route} with a cut body`,
+      expected: EXPECTED,
+      seen,
+      isWarning: true,
+    });
+  }
+
+  /** A body that repeats itself ends like a part of it. */
+  #carriesWhole(sent: BodyOutline, kind: string): boolean {
+    const whole = this.#complete.get(kind);
+    return whole !== undefined && carries(sent, whole);
+  }
+}
+
+/** Whether a body is the cut one, or has it as its last value. The whole data, from a retry or a cache, goes on after it. */
+function carries(sent: BodyOutline, cut: BodyOutline): boolean {
+  if (sent.bytes === cut.bytes) return cut.bytes > 1 && sent.tail === cut.tail;
+  if (cut.bytes < SHORTEST_QUOTE_BYTES || sent.bytes < cut.bytes) return false;
+  const quote = cut.tail.slice(-QUOTE_BYTES);
+  return [quote, JSON.stringify(quote).slice(1, -1)].some((text) => {
+    const start = sent.tail.lastIndexOf(text);
+    const rest = sent.tail.slice(start + text.length);
+    return start >= 0 && !sent.head.startsWith(cut.head) && sent.bytes - rest.length > cut.bytes && CLOSING.test(rest);
+  });
+}

@@ -1,0 +1,106 @@
+/**
+ * The built-in rules that judge processes at the end of a run. While one has a suspicion, the run goes on.
+ *
+ * No timer excuses a suspicion. The run instead waits until the timers of the node have fired, and then looks again.
+ */
+import type { EndRule, RuleFacts } from '@barksim/authoring/internal';
+import { findMachine, type Life, type TcpConnection } from '@barksim/processes';
+import { HOUR, MINUTE, SECOND, type Micros, type NodeId, type Rule, type WorldView } from '@barksim/sim-core';
+import { findUnanswered } from './answers.ts';
+import { findLastingErrors } from './lasting-errors.ts';
+import { findLastingRetries } from './lasting-retries.ts';
+import { findLeaks } from './leaks.ts';
+import { CALLS_END, findStuckCalls } from './stuck-calls.ts';
+import { WARNING_MICROS, type FindSuspicions } from './suspicion.ts';
+import { watchedOf } from './watched-process.ts';
+
+/** The run does not wait for a timer that fires later than this. It would help no client. */
+const LONGEST_WAIT_MICROS: Micros = HOUR;
+/** The time that a process gets to act after its timer has fired. */
+const REACTION_MICROS: Micros = 2 * SECOND;
+/** Node.js gives up a connection ten seconds after its first keepalive probe. */
+const PROBING_MICROS: Micros = MINUTE;
+
+/** A stuck call comes first, because it is the cause if a request waits for it. */
+export const END_RULES: readonly EndRule[] = [
+  endRule(CALLS_END.rule, CALLS_END.expected, findStuckCalls),
+  endRule('process/answers', 'when all faults are over, each HTTP request gets a complete response', findUnanswered),
+  endRule('process/no-leak', 'files, sockets, timers and write queues do not pile up', findLeaks),
+  endRule('process/retries-subside', 'when all faults are over, calls return to their usual rate', findLastingRetries),
+  recoveryRule(),
+];
+
+/** A node that is down has no process to suspect, so this rule also looks at nodes. */
+function recoveryRule(): EndRule {
+  const [rule, expected] = ['process/recovers', 'when all faults are over, each route works again'] as const;
+  const ofProcesses = endRule(rule, expected, findLastingErrors);
+  return {
+    rule,
+    suspect(group, node, view, run) {
+      const lives = livesOf(view, node);
+      if (run.usualRoutes?.[group] === undefined || lives.some(({ tcp }) => tcp.listeningPorts.length > 0))
+        return ofProcesses.suspect(group, node, view, run);
+      const state = view.isUp(node) ? 'runs, but listens on no port' : 'is down';
+      const seen = `${view.nameOf(node)} ${state}. It serves requests without faults. Retry a failed start, or exit with an error`;
+      const aheadMicros = view.monotonicClockOf(node) - view.nowMicros;
+      const dueMicros = findDueMicros(lives, run.faultsEndMicros + aheadMicros, run) - aheadMicros;
+      return [{ rule, expected, subject: `${group} does not serve again`, seen, node, dueMicros }];
+    },
+  };
+}
+
+function livesOf(view: WorldView, id: NodeId): readonly Life[] {
+  return view.isUp(id) ? (findMachine(view.stateOf(id))?.lives ?? []) : [];
+}
+
+function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
+  return {
+    rule,
+    suspect(group, node, view, run) {
+      const lives = livesOf(view, node);
+      const aheadMicros = view.monotonicClockOf(node) - view.nowMicros;
+      const faultsEndMicros = run.faultsEndMicros + aheadMicros;
+      const surroundings = {
+        faultsEndMicros,
+        group: run.groups[group]!.flatMap((id) => livesOf(view, id).map(({ guest }) => watchedOf(guest))),
+        usualCalls: run.usualCalls?.[group],
+        usualRoutes: run.usualRoutes?.[group] ?? [],
+        isLost: ({ endpoints: { peer, id, side } }: TcpConnection): boolean =>
+          !livesOf(view, peer).some(({ tcp }) => tcp.hasOtherEnd(node, id, side)),
+      };
+      const suspicions = lives
+        .map(({ guest }) => watchedOf(guest))
+        .flatMap((watched) => (watched.options.isOn(rule) ? find(watched, surroundings) : []))
+        // Otherwise, new requests would keep the run going.
+        .filter(({ sinceMicros }) => sinceMicros <= run.durationMicros + aheadMicros);
+      return suspicions.map(({ subject, seen, sinceMicros, isWarning = false }) => ({
+        rule,
+        expected,
+        subject: `${group} ${subject}`,
+        seen: `${view.nameOf(node)} ${seen}`,
+        isWarning,
+        node,
+        dueMicros: isWarning
+          ? run.durationMicros + WARNING_MICROS
+          : findDueMicros(lives, Math.max(sinceMicros, faultsEndMicros), run) - aheadMicros,
+      }));
+    },
+  };
+}
+
+/**
+ * Returns when a wait that began at `sinceMicros` counts as endless: after the time to recover, and after each timer that
+ * the node has set by then. An interval gets two turns, which a heartbeat needs. All times are on the clock of the node.
+ */
+function findDueMicros(lives: readonly Life[], sinceMicros: Micros, { limitMicros }: RuleFacts): Micros {
+  const usualMicros = sinceMicros + limitMicros;
+  const wakeUps = lives.flatMap(({ guest, tcp }) => [
+    ...guest.timers.list().flatMap(({ isInterval, delayMicros, setAtMicros = 0 }) => {
+      if (setAtMicros > usualMicros) return [];
+      return isInterval ? Math.max(sinceMicros, setAtMicros) + 2 * delayMicros : setAtMicros + delayMicros;
+    }),
+    ...tcp.connections.map(({ keepAliveMicros = Infinity }) => sinceMicros + keepAliveMicros + PROBING_MICROS),
+  ]);
+  const awaited = wakeUps.filter((atMicros) => atMicros <= sinceMicros + LONGEST_WAIT_MICROS);
+  return awaited.reduce((latest, atMicros) => Math.max(latest, atMicros + REACTION_MICROS), usualMicros);
+}

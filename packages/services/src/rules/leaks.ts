@@ -1,0 +1,174 @@
+/**
+ * The rule `process/no-leak`. A number alone shows no leak, because pools and caches hold idle resources too. Each
+ * function here looks for evidence that the program has forgotten one. Evidence from the pattern of use only warns. A
+ * resource that is held for a client which has left is a violation.
+ */
+import { formatMicros, type Micros } from '@barksim/sim-core';
+import { IDLE, type Resource, type Site } from './resources.ts';
+import { at, inFile, WARNING_MICROS, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
+import type { WatchedProcess } from './watched-process.ts';
+import { findGrowingQueues } from './write-queues.ts';
+
+/** The number of steps that show growth. Intervals and different files need more, because each may belong to a key. */
+const GROWTH_STEPS = 5;
+const GROWTH_STEPS_WITH_KEYS = 8;
+/** Growth has leveled off if it has ended within this share of all traffic. */
+const LEVELED_SHARE = 0.7;
+
+const ADVICE = {
+  file: 'Close it in a `finally`, or connect its stream with pipeline(), which closes it after an error',
+  socket: 'Close it in a `finally`, or share one client between all requests',
+  'accepted socket': "Call socket.destroy() or socket.end() on 'end'",
+  interval: "Call clearInterval() in a `finally`, or on 'close' of the connection",
+} as const;
+
+type Evidence = Pick<ProcessSuspicion, 'seen' | 'sinceMicros'>;
+
+export function findLeaks(watched: WatchedProcess, surroundings: Surroundings): ProcessSuspicion[] {
+  const sites = watched.resources.sites.filter(({ kind, open }) => kind !== 'accepted socket' && open.size > 0);
+  const sessions = findSessions(watched);
+  return [
+    ...sites.flatMap((site) => {
+      const spare = findSpare(watched, site, sessions);
+      if (spare.length === 0) return [];
+      const found = findLeftByFailure(watched, spare) ?? findOrphans(watched, spare) ?? findGrowth(watched, spare);
+      const subject = `may leak ${site.kind}s${inFile(site.place)}`;
+      return found === undefined ? [] : { ...found, subject, isWarning: true };
+    }),
+    ...findLostWrites(watched),
+    ...findDeadSockets(watched, surroundings),
+    ...findGrowingQueues(watched),
+  ];
+}
+
+/** Returns the start of each request in progress, and of each connection of a client that is not plain HTTP. */
+function findSessions({ requests, resources }: WatchedProcess): Micros[] {
+  const { open } = requests;
+  const isSession = (socket: Resource): boolean =>
+    socket.isWebSocket === true ||
+    (socket.hasAnswered !== true && !open.some(({ connection }) => connection === socket));
+  const sockets = resources.list('accepted socket').filter(isSession);
+  return [...open.map(({ receivedMicros }) => receivedMicros), ...sockets.map(({ openedMicros }) => openedMicros)];
+}
+
+/** Returns the idle resources of a site that no session and no timeout accounts for, oldest first. */
+function findSpare(watched: WatchedProcess, { open }: Site, sessions: readonly Micros[]): Resource[] {
+  const idle = [...open].filter(
+    ({ usedMicros, openedMicros, awaitsReply }) =>
+      watched.clock.eventMicros - usedMicros >= IDLE &&
+      awaitsReply !== true &&
+      !sessions.some((start) => start <= openedMicros && openedMicros < start + IDLE),
+  );
+  // After a slow call, a session opens its resource later.
+  const olderSessions = sessions.filter((start) => start <= (idle.at(-1)?.openedMicros ?? -1));
+  const isExpiring = idle.length > 0 && hasLongTimeout(watched, idle[0]!);
+  return isExpiring || idle.length <= olderSessions.length ? [] : idle;
+}
+
+/** Whether the process has set a timeout for this resource that a warning does not wait for. */
+function hasLongTimeout({ guest }: WatchedProcess, { openedMicros, usedMicros }: Resource): boolean {
+  return guest.timers.list().some(({ isInterval, delayMicros, setAtMicros = 0 }) => {
+    const isNear = setAtMicros > openedMicros - IDLE && setAtMicros < usedMicros + IDLE;
+    return !isInterval && isNear && delayMicros >= WARNING_MICROS;
+  });
+}
+
+function describe({ site, target }: Resource): string {
+  const names = { file: 'the file', socket: 'a connection to', 'accepted socket': 'a connection from' };
+  return `${site.kind === 'interval' ? 'an interval of' : names[site.kind]} ${target}${at(site.place)}`;
+}
+
+/** Finds one that nothing has used since a failed request, although its kind is usually closed. */
+function findLeftByFailure({ requests }: WatchedProcess, spare: readonly Resource[]): Evidence | undefined {
+  for (const resource of spare) {
+    const { site, stream, openedMicros, usedMicros } = resource;
+    // A pool would have used this one, and a cache would have evicted it first.
+    const isOvertaken = site.closedCount > 1 && site.newestClosedMicros > usedMicros;
+    const isTransfer = stream !== undefined && !String((stream as { flags?: unknown }).flags).startsWith('a');
+    if (!isOvertaken && !isTransfer) continue;
+    const failure = requests.failed.findLast(
+      ({ request, atMicros }) =>
+        (isOvertaken || request.broken !== undefined) &&
+        request.receivedMicros <= openedMicros &&
+        usedMicros < atMicros + (request.broken === undefined ? 1 : IDLE),
+    );
+    if (failure === undefined) continue;
+    const { name, broken, status } = failure.request;
+    const how = broken === undefined ? `got status ${status}` : 'lost its connection';
+    const seen = `still holds ${describe(resource)} from the request ${name}, which ${how}. ${ADVICE[site.kind]}`;
+    return { seen, sinceMicros: usedMicros };
+  }
+  return undefined;
+}
+
+/** Finds intervals that outlive their connections, while later connections get new ones. */
+function findOrphans({ resources }: WatchedProcess, spare: readonly Resource[]): Evidence | undefined {
+  const oldest = spare.find(({ owner }) => owner?.closedMicros !== undefined && owner.hasAnswered !== true);
+  if (oldest?.site.kind !== 'interval') return undefined;
+  const sinceMicros = oldest.owner!.closedMicros!;
+  const { open } = oldest.site;
+  const successors = [...open].filter(({ owner }) => owner !== undefined && owner.openedMicros >= sinceMicros);
+  const connections = resources.list(oldest.owner!.site.kind).length;
+  if (new Set(successors.map(({ owner }) => owner)).size < 2 || open.size <= connections) return undefined;
+  const seen = `starts ${describe(oldest)} for each connection, and ${open.size} of them still run. ${ADVICE.interval}`;
+  return { seen, sinceMicros };
+}
+
+/** Finds a site that opens more and more as traffic arrives, and never comes back to them. */
+function findGrowth({ resources, requests }: WatchedProcess, spare: readonly Resource[]): Evidence | undefined {
+  const [oldest, { site }] = [spare[0]!, spare[0]!];
+  const newest = [...site.open].at(-1)!;
+  const isOneTarget = site.kind !== 'interval' && spare.every(({ target }) => target === oldest.target);
+  // A cache that evicts has a limit.
+  if (site.isReused || (site.kind === 'file' && site.closedCount > 0 && site.newestClosedMicros < oldest.openedMicros))
+    return undefined;
+  if (countSteps(spare) < (isOneTarget ? GROWTH_STEPS : GROWTH_STEPS_WITH_KEYS)) return undefined;
+  const isStartup = newest.openedMicros - oldest.openedMicros < IDLE && requests.lastReceivedMicros < 0;
+  const hasLeveledOff = newest.inputsBefore < LEVELED_SHARE * (resources.inputCount - site.inputCount);
+  if (isStartup || hasLeveledOff) return undefined;
+  const seen = `holds ${describe(oldest)} and ${site.open.size - 1} more like it, and their number grows with the traffic. ${ADVICE[site.kind]}`;
+  return { seen, sinceMicros: oldest.usedMicros };
+}
+
+/** Counts how often new traffic has opened one more while the one before lay idle. A pool would have used that one. */
+function countSteps(resources: readonly Resource[]): number {
+  let [steps, before] = [1, resources[0]!];
+  for (const each of resources) {
+    if (each.openedMicros <= before.usedMicros || each.inputsBefore === before.inputsBefore) continue;
+    steps += 1;
+    before = each;
+  }
+  return steps;
+}
+
+/** Finds streams whose timer or subscription outlives their client. */
+function findLostWrites({ requests, clock }: WatchedProcess): ProcessSuspicion[] {
+  return [...requests.unfinished].flatMap(({ name, route, place, broken, lostWrites, writtenMicros }) => {
+    if (broken === undefined || lostWrites < 2) return [];
+    const hasStopped = clock.eventMicros - writtenMicros > writtenMicros - broken.atMicros;
+    if (hasStopped) return [];
+    const seen =
+      `still writes to the response to ${name}${at(place)}, ${formatMicros(writtenMicros - broken.atMicros)} after its client has left. ` +
+      "Clear its timer or remove its listener in response.on('close')";
+    return { subject: `keeps writing to ${route} after its client has left`, seen, sinceMicros: broken.atMicros };
+  });
+}
+
+/** Finds accepted connections whose client is gone. */
+function findDeadSockets(watched: WatchedProcess, { isLost }: Surroundings): ProcessSuspicion[] {
+  const { resources, clock } = watched;
+  return resources.list('accepted socket').flatMap((socket) => {
+    const { connection, hasPeerEnded, isWebSocket, usedMicros: sinceMicros } = socket;
+    // TCP ends a connection that has something to send.
+    const hasVanished = isWebSocket === true && connection!.isAtRest && isLost(connection!);
+    if ((hasPeerEnded !== true && !hasVanished) || clock.eventMicros - sinceMicros < IDLE) return [];
+    const seen = hasVanished
+      ? `keeps ${describe(socket)} forever: the client has vanished without closing its WebSocket. ` +
+        'Send a ping every 30 s and terminate the clients that do not answer, or call socket.setKeepAlive(true, 30_000)'
+      : `still holds ${describe(socket)}, which the client has closed. ${ADVICE['accepted socket']}`;
+    const subject = hasVanished
+      ? 'keeps the WebSocket of a vanished client'
+      : 'keeps a connection that its client has closed';
+    return { subject, seen, sinceMicros };
+  });
+}

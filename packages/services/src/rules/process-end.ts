@@ -1,0 +1,79 @@
+/** Decides whether the end of a process is a violation. */
+import { adviseErrorListener, locateError, UNSETTLED_AWAIT, type Guest } from '@barksim/processes';
+import { reportAssertion } from './assertions.ts';
+import { titleOfError } from './error-title.ts';
+import { inFile } from './suspicion.ts';
+import type { WatchedProcess } from './watched-process.ts';
+
+/**
+ * Which ends of a process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
+ * `report`: only the error. `restart`: none. The process starts again after other ends than exit code 0.
+ */
+export type ErrorPolicy = 'report-exits' | 'report' | 'restart';
+
+/** Reports the end of a process, unless the scenario allows it. */
+export function checkEnd(watched: WatchedProcess): void {
+  const { guest, options } = watched;
+  const { uncaught, exitCode, machine } = guest;
+  const { child } = guest.options;
+  // The end of a child is for its parent to judge, except for failed assertions. The workers of a cluster are the service.
+  if (child !== undefined && (uncaught === undefined || child.member === undefined)) {
+    if (uncaught?.thrown instanceof Error && uncaught.thrown.name === 'AssertionError')
+      reportAssertion(watched, uncaught.description, true);
+    return;
+  }
+  if (watched.isStoppedByRule) return;
+  // A process that was asked to stop may end with any code, such as 143.
+  if (uncaught !== undefined || (exitCode !== 0 && machine.stopMicros === undefined)) {
+    if (options.onFailure === undefined) reportFailure(watched);
+    else options.onFailure(guest);
+  }
+  const pending = exitCode === 0 && guest.hasRunOutOfWork ? guest.topLevelCalls.findPending() : undefined;
+  if (pending === undefined) return;
+  watched.report({
+    rule: 'process/finishes',
+    subject: `exits while a call${inFile(pending)} still waits`,
+    expected: 'the functions that a program starts return (disable this rule for a loop in the background)',
+    seen: `${watched.hostName} exits with nothing left to do, but the call at ${pending} still waits`,
+  });
+}
+
+function reportFailure(watched: WatchedProcess): void {
+  const { guest, options } = watched;
+  const { uncaught, probe } = guest;
+  const isAllowed = options.onError === 'restart' || (options.onError === 'report' && uncaught === undefined);
+  const isReported = !isAllowed && options.isOn('process/no-crash');
+  const policy = uncaught === undefined ? 'report' : 'restart';
+  const advice = probe.isUndisturbed() ? '' : ` (if it is meant to end and start again, set onError: '${policy}')`;
+  watched.report({
+    // Without faults, no value of `onError` allows an end.
+    rule: isReported ? 'process/no-crash' : 'process/stays-up',
+    expected: isReported ? `no error ends the process${advice}` : 'without faults, no error ends the process',
+    ...(uncaught === undefined ? describeExit(watched) : describeError(uncaught, guest.mask)),
+    ...(watched.failsAtStart && { endsRun: 'at once' }),
+    error: uncaught?.error,
+  });
+}
+
+interface Description {
+  readonly subject: string;
+  readonly seen: string;
+}
+
+function describeError(
+  { error, thrown, description }: NonNullable<Guest['uncaught']>,
+  mask: Guest['mask'],
+): Description {
+  const place = error instanceof Error ? locateError(String(error.stack)) : undefined;
+  return {
+    subject: `throws ${titleOfError(thrown, mask)}${inFile(place)}`,
+    seen: description + adviseErrorListener(thrown),
+  };
+}
+
+function describeExit({ guest, lastOutput }: WatchedProcess): Description {
+  const { hostName, isLoading, exitCode } = guest;
+  const reason = isLoading && exitCode === UNSETTLED_AWAIT ? ', because its top-level await can never end' : '';
+  const subject = `exits with code ${exitCode}`;
+  return { subject, seen: `${hostName} ${subject}${reason}; ${lastOutput.describe()}` };
+}

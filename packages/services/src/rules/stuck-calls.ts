@@ -1,0 +1,88 @@
+/** The rule `process/calls-end`: no call waits forever for a reply. */
+import { formatMicros, type Micros } from '@barksim/sim-core';
+import type { OpenCall } from '../calls/outgoing-calls.ts';
+import { IDLE, type Resource } from './resources.ts';
+import { at, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
+import type { WatchedProcess } from './watched-process.ts';
+
+export const CALLS_END = {
+  rule: 'process/calls-end',
+  expected: 'when all faults are over, each call gets a reply or an error',
+} as const;
+
+interface WaitingCall {
+  readonly call: OpenCall;
+  readonly socket: Resource;
+}
+
+/** Returns the oldest open call of each connection. */
+export function findWaitingCalls({ resources }: WatchedProcess): WaitingCall[] {
+  return resources.list('socket').flatMap((socket) => {
+    const [call] = socket.calls!.open;
+    return call === undefined || socket.connection!.isClosed || socket.hasPeerEnded === true ? [] : { call, socket };
+  });
+}
+
+export function describeCall({ call, socket }: WaitingCall): string {
+  return `${call.kind}${at(socket.site.place)}`;
+}
+
+export function adviseTimeout({ call }: WaitingCall): string {
+  return call.isSql === true
+    ? 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` of pg'
+    : 'Give the call a timeout, such as `signal: AbortSignal.timeout(5_000)`';
+}
+
+/** A server that still has the call may hold it on purpose. If it speaks HTTP, `process/answers` judges that. */
+export function findStuckCalls(watched: WatchedProcess, { isLost }: Surroundings): ProcessSuspicion[] {
+  return findWaitingCalls(watched).flatMap((waiting) => {
+    const connection = waiting.socket.connection!;
+    const isDead = isLost(connection) || connection.middlebox?.action === 'drop';
+    const sinceMicros = sinceOf(waiting);
+    if (!isDead || watched.clock.eventMicros - sinceMicros < IDLE) return [];
+    const found = describeWait(
+      watched,
+      waiting,
+      `The connection to ${waiting.socket.target} is lost, and no reply can come`,
+    );
+    return found === undefined ? [] : { ...found, sinceMicros };
+  });
+}
+
+/**
+ * Call this when TCP gives up a connection, which takes 15 minutes. Otherwise a call would be stuck in a short run, and pass
+ * in a longer one.
+ */
+export function reportGivenUp(watched: WatchedProcess, socket: Resource): void {
+  const [call] = socket.calls!.open;
+  const found = call && describeWait(watched, { call, socket }, 'Only then TCP has given up the connection');
+  if (found !== undefined) watched.report({ ...CALLS_END, ...found, seen: `${watched.hostName} ${found.seen}` });
+}
+
+/** A call waits from its start, or from the last part of its reply. Later writes do not count. */
+function sinceOf({ call, socket }: WaitingCall): Micros {
+  return call.status === undefined ? call.startedAtMicros : socket.usedMicros;
+}
+
+/** Returns undefined for a stream, and for a message that needs no reply as far as barksim has seen. */
+function describeWait(
+  { callHistory, clock }: WatchedProcess,
+  waiting: WaitingCall,
+  reason: string,
+): Omit<ProcessSuspicion, 'sinceMicros'> | undefined {
+  const { call } = waiting;
+  if (!needsReply(call) && !callHistory.getsReplies(call.kind)) return undefined;
+  // Only HTTP closes the connection or the stream of a call that the program gives up.
+  const isCertain = needsReply(call) && (call.isHttp === true || !callHistory.hasTimedOut(call));
+  const waited = formatMicros(clock.eventMicros - sinceOf(waiting));
+  return {
+    subject: `${isCertain ? 'waits' : 'may wait'} forever for ${call.kind}`,
+    seen: `has waited ${waited} for its call ${describeCall(waiting)}. ${reason}. ${adviseTimeout(waiting)}`,
+    isWarning: !isCertain,
+  };
+}
+
+/** Whether the protocol says that more is to come. */
+function needsReply({ isHttp, status, hasLength, isRedis, isSql }: OpenCall): boolean {
+  return isHttp === true ? status === undefined || hasLength === true : isSql === true || isRedis === true;
+}

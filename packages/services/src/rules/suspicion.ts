@@ -1,0 +1,45 @@
+/** The findings of the built-in rules at the end of a run. */
+import type { TcpConnection } from '@barksim/processes';
+import { SECOND, type Micros } from '@barksim/sim-core';
+import type { WatchedProcess } from './watched-process.ts';
+
+/** A warning waits this long. It exceeds the usual timeouts of 60 s, and Fastify's 72 s. */
+export const WARNING_MICROS: Micros = 80 * SECOND;
+
+/** Something that is wrong if it lasts. A timeout of the program may still end it. */
+export interface ProcessSuspicion {
+  /** Follows the name of the group in the title. It has no ids, times or line numbers. */
+  readonly subject: string;
+  /** Follows the name of the node: what it does, where, and what to do about it. */
+  readonly seen: string;
+  /** On the clock of the node. */
+  readonly sinceMicros: Micros;
+  /** Whether a correct program may do this too. */
+  readonly isWarning?: boolean;
+}
+
+/** Facts about the run outside of the process. */
+export interface Surroundings {
+  /** On the clock of the node. */
+  readonly faultsEndMicros: Micros;
+  /** The processes of its group. */
+  readonly group: readonly WatchedProcess[];
+  /** The most calls of the group within `CALL_RATE_WINDOW` of a run without faults, if that is known. */
+  readonly usualCalls: number | undefined;
+  /** The routes of the group that must work again after the faults. */
+  readonly usualRoutes: readonly string[];
+  /** Whether the other end has the connection no more. */
+  isLost(connection: TcpConnection): boolean;
+}
+
+export type FindSuspicions = (watched: WatchedProcess, surroundings: Surroundings) => ProcessSuspicion[];
+
+/** Returns ` (src/server.ts:12)`, or nothing if no line of the program is known. */
+export function at(place: string | undefined): string {
+  return place === undefined ? '' : ` (${place})`;
+}
+
+/** Returns ` in src/server.ts`, or nothing. A title has no line number, so that an edit above that line keeps it. */
+export function inFile(place: string | undefined): string {
+  return place === undefined ? '' : ` in ${place.replace(/:\d+$/, '').replace(/^.*node_modules\//, '')}`;
+}

@@ -1,0 +1,76 @@
+/** The part of the rule `process/retries-subside` that finds retries without a delay. */
+import { formatMicros, MILLISECOND, type Micros } from '@barksim/sim-core';
+import type { Resource } from './resources.ts';
+import { at, inFile } from './suspicion.ts';
+import type { WatchedProcess } from './watched-process.ts';
+
+const RULE = 'process/retries-subside';
+const EXPECTED = 'a process waits before it repeats a call that keeps failing';
+
+/** A shorter wait does not relieve a server. */
+const SHORTEST_DELAY: Micros = 5 * MILLISECOND;
+/** More than a limit of retries would allow. */
+const MAX_ATTEMPTS = 200;
+
+/** The attempts on one server that have each followed the previous outcome at once. */
+interface Streak {
+  /** Set from an outcome until the next attempt. */
+  outcomeMicros: Micros | undefined;
+  hasFailed: boolean;
+  startMicros: Micros;
+  failures: number;
+}
+
+export class TightLoops {
+  readonly #watched: WatchedProcess;
+  readonly #streaks = new Map<string, Streak>();
+  #lastWakeUpMicros: Micros = -1;
+
+  constructor(watched: WatchedProcess) {
+    this.#watched = watched;
+  }
+
+  /** Call this when a timer fires. */
+  noteTimer(delayMicros: Micros): void {
+    if (delayMicros >= SHORTEST_DELAY) this.#lastWakeUpMicros = this.#watched.clock.eventMicros;
+  }
+
+  noteAttempt({ target }: Resource): void {
+    const streak = this.#streaks.get(target);
+    if (streak?.outcomeMicros === undefined) return;
+    const { requests, clock } = this.#watched;
+    // A timer or a new request may have caused the attempt.
+    const lastCauseMicros = Math.max(this.#lastWakeUpMicros, requests.lastReceivedMicros);
+    const isAtOnce =
+      clock.eventMicros - streak.outcomeMicros < SHORTEST_DELAY && lastCauseMicros < streak.outcomeMicros;
+    streak.outcomeMicros = undefined;
+    // A heartbeat that fires within a loop does not end it.
+    if (streak.hasFailed) streak.failures = isAtOnce ? streak.failures + 1 : Math.floor(streak.failures / 2);
+  }
+
+  /** `failure` says what has gone wrong. */
+  noteOutcome({ target, site }: Resource, failure: string | undefined): void {
+    const now = this.#watched.clock.eventMicros;
+    const streak = this.#streaks.get(target) ?? {
+      outcomeMicros: now,
+      hasFailed: false,
+      startMicros: now,
+      failures: 0,
+    };
+    this.#streaks.set(target, streak);
+    streak.outcomeMicros = now;
+    streak.hasFailed = failure !== undefined;
+    if (!streak.hasFailed) streak.failures = 0;
+    if (streak.failures === 0) streak.startMicros = now;
+    if (streak.failures < MAX_ATTEMPTS) return;
+    const seen =
+      `${this.#watched.hostName} has tried ${target}${at(site.place)} ${MAX_ATTEMPTS} times in ${formatMicros(now - streak.startMicros)} without a pause, ` +
+      `and gets ${failure} again. Wait before each retry, and double the wait each time`;
+    this.#watched.reportAndRestart({
+      rule: RULE,
+      subject: `retries without a pause${inFile(site.place)}`,
+      expected: EXPECTED,
+      seen,
+    });
+  }
+}

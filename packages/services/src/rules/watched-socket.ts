@@ -1,0 +1,57 @@
+/** Keeps the record of one connection of a process up to date. */
+import type { SocketListener, TcpConnection, WriteQueue } from '@barksim/processes';
+import type { Resource, Site } from './resources.ts';
+import type { WatchedProcess } from './watched-process.ts';
+import { noteSocketWrite } from './write-queues.ts';
+
+export class WatchedSocket implements SocketListener {
+  readonly record: Resource;
+  readonly #watched: WatchedProcess;
+  readonly #onArrival: ((length: number) => void) | undefined;
+
+  /** `onArrival` gets the number of bytes that have arrived. */
+  constructor(watched: WatchedProcess, connection: TcpConnection, site: Site, onArrival?: (length: number) => void) {
+    this.#watched = watched;
+    this.#onArrival = onArrival;
+    this.record = watched.resources.open(site, watched.guest.options.hostNames[connection.endpoints.peer]!);
+    this.record.connection = connection;
+  }
+
+  /** Whether the process has opened the connection, and the server has not ended it. */
+  get #isCalling(): boolean {
+    return this.record.site.kind === 'socket' && this.record.hasPeerEnded !== true;
+  }
+
+  onOpen(): void {
+    this.#watched.resources.noteInput(this.record);
+  }
+
+  onData(length: number): void {
+    this.#watched.resources.noteInput(this.record);
+    this.#onArrival?.(length);
+  }
+
+  onBreak(code: string): void {
+    if (this.#isCalling) this.#watched.callHistory.noteBreak(this.record, code);
+    this.record.hasPeerEnded = true;
+  }
+
+  onWriteCall(socket: WriteQueue): void {
+    noteSocketWrite(this.#watched, this.record, socket);
+  }
+
+  onTransmit(bytes: string): void {
+    this.#watched.resources.noteOutput(this.record, bytes);
+  }
+
+  onClose(): void {
+    const { resources, callHistory } = this.#watched;
+    // A process that closes a connection when data arrives has read all that it wants.
+    if (this.#isCalling && resources.activeConnection === undefined) callHistory.noteBreak(this.record, 'no reply');
+    resources.close(this.record);
+  }
+
+  onReplaced(): void {
+    this.#watched.resources.close(this.record);
+  }
+}

@@ -1,0 +1,54 @@
+/** Finds sockets to which a process keeps writing, although the peer does not take the data. */
+import { currentStack, locateCaller } from '@barksim/processes';
+import type { Micros } from '@barksim/sim-core';
+import { IDLE, type Backlog, type Resource } from './resources.ts';
+import { at, inFile, type ProcessSuspicion } from './suspicion.ts';
+import type { WatchedProcess } from './watched-process.ts';
+
+const MEBIBYTE = 2 ** 20;
+/** Programs that limit a queue usually allow this much, or a few times as much. */
+const USUAL_LIMIT_BYTES = MEBIBYTE;
+const HIGHEST_LIMIT_BYTES = 32 * MEBIBYTE;
+
+/** Call this before each write. Restarts a process with a huge queue, because it may soon fill the real memory. */
+export function noteSocketWrite(watched: WatchedProcess, record: Resource, socket: Backlog['socket']): void {
+  // Up to here, the writes of one event may fill the queue, whatever the peer does.
+  if (!socket.writableNeedDrain || record.connection!.pendingBytes === 0) {
+    record.backlog = undefined;
+    return;
+  }
+  const now = watched.clock.eventMicros;
+  record.backlog ??= { sinceMicros: now, lastMicros: now, place: locateCaller(currentStack()), socket };
+  record.backlog.lastMicros = now;
+  if (!isGrowing(record.backlog, now, HIGHEST_LIMIT_BYTES)) return;
+  watched.reportAndRestart({
+    rule: 'process/no-leak',
+    subject: `fills a write queue${inFile(record.backlog.place)}`,
+    expected: 'write queues do not pile up',
+    seen: `${watched.hostName} ${describeQueue(record)}`,
+  });
+}
+
+export function findGrowingQueues({ resources, clock }: WatchedProcess): ProcessSuspicion[] {
+  return resources
+    .list('socket', 'accepted socket')
+    .filter(({ backlog }) => backlog !== undefined && isGrowing(backlog, clock.eventMicros, USUAL_LIMIT_BYTES))
+    .map((record) => ({
+      subject: `may fill a write queue${inFile(record.backlog!.place)}`,
+      seen: describeQueue(record),
+      sinceMicros: record.backlog!.sinceMicros,
+      isWarning: true,
+    }));
+}
+
+function isGrowing({ sinceMicros, lastMicros, socket }: Backlog, nowMicros: Micros, limitBytes: number): boolean {
+  return lastMicros - sinceMicros >= IDLE && nowMicros - lastMicros < 2 * IDLE && socket.writableLength > limitBytes;
+}
+
+function describeQueue({ backlog, target, site }: Resource): string {
+  return (
+    `keeps writing to ${target}${at(backlog!.place ?? site.place)}, which reads too slowly: ` +
+    `${Math.floor(backlog!.socket.writableLength / MEBIBYTE)} MiB wait in memory. ` +
+    "When write() returns false, wait for 'drain' or close the connection"
+  );
+}

@@ -1,0 +1,346 @@
+/**
+ * Runs the setup, the steps and the final check of one run, as code of the test process. A step has three outcomes:
+ *
+ * - `ok`: it returns.
+ * - `unknown`: it throws an error that `UnknownOutcomes` has seen.
+ * - A violation: it throws anything else, or never ends.
+ */
+import { inspect, stripVTControlCharacters } from 'node:util';
+import type { StepContext, TestContext, TestFunctions } from '@barksim/authoring';
+import type { TesterOptions, TestProgress } from '@barksim/authoring/internal';
+import { adviseErrorListener, createInside, Timeout, withPlace, type Guest } from '@barksim/processes';
+import {
+  copyData,
+  idOfStep,
+  MILLISECOND,
+  MINUTE,
+  readCheckResult,
+  SECOND,
+  SeededStreams,
+  type Micros,
+  type PlannedStep,
+  type RandomStream,
+  type ScenarioError,
+} from '@barksim/sim-core';
+import { titleOfError } from '../rules/error-title.ts';
+import { isServerError } from '../rules/incoming-requests.ts';
+import { watchedOf } from '../rules/watched-process.ts';
+import { shortenMessage } from './shorten-message.ts';
+import type { UnknownOutcomes } from './unknown-outcomes.ts';
+
+/** The pause before a check is tried again: at least this, and a share of the time so far. */
+const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
+const RETRY_DIVISOR = 3;
+/** A short time limit gets at least this many tries. */
+const MIN_TRIES = 20;
+/** A try that takes longer stays in progress beside the next one. */
+const TRY_LIMIT_MICROS: Micros = MINUTE;
+const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
+/** The longest pause before failed steps run again. `process/recovers` needs a request every 30 s. */
+const MAX_REPEAT_MICROS: Micros = 10 * SECOND;
+
+type Steps = NonNullable<TestFunctions['workload']>;
+
+/** Thrown by `random.pick` in a step that has nothing to work on yet. */
+const NOTHING_TO_PICK = new Error('there is nothing to pick');
+
+const MISSING_AWAIT = 'it calls fetch, and returns at once. Add `await`: assert.ok(promise) passes for every promise';
+
+export class TestRun {
+  readonly #guest: Guest;
+  readonly #options: TesterOptions;
+  readonly #unknown: UnknownOutcomes;
+  readonly #refuse: (problem: string) => never;
+  readonly #context: TestContext;
+  /** All HTTP responses that the process has received. */
+  readonly #responses: { readonly route: string; readonly status: number; readonly atMicros: Micros }[] = [];
+  /** The steps that got a server error when they last ran, or have thrown. */
+  readonly #failing = new Set<string>();
+  #progress: TestProgress = { stepMicros: {}, openSteps: [], problem: 'the setup has not finished' };
+
+  /** `refuse` ends the run with a usage error. */
+  constructor(guest: Guest, options: TesterOptions, unknown: UnknownOutcomes, refuse: (problem: string) => never) {
+    this.#guest = guest;
+    this.#options = options;
+    this.#unknown = unknown;
+    this.#refuse = refuse;
+    this.#context = { settings: copyData(options.settings, 'settings'), attempt: createInside(guest).attempt };
+  }
+
+  async run({ setup, workload = {}, finalCheck }: TestFunctions): Promise<void> {
+    const guest = this.#guest;
+    const { steps, faultsEndMicros, healthChecks } = this.#options;
+    guest.handles.add({ keepsRunning: true });
+    guest.exposed.set('progress', { read: () => this.#progress, locate: () => undefined });
+    watchedOf(guest).callHistory.onResponse = (route, status) =>
+      this.#responses.push({ route, status, atMicros: this.#nowMicros });
+    guest.process.on('uncaughtException', (error: unknown) => this.#onUncaught(error));
+    guest.process.on('exit', () =>
+      this.#fail('workload', 'the test does not end its process', 'process.exit() is called'),
+    );
+
+    for (const url of healthChecks) await this.#waitUntilReady(url);
+    if (setup !== undefined) await this.#setUp(() => setup(this.#context));
+    this.#update({ readyMicros: this.#nowMicros, problem: 'the workload has not finished' });
+    const clients = [...new Set(steps.map(({ client }) => client))];
+    await Promise.all(clients.map((client) => this.#runClient(client, workload)));
+    await this.#sleep(faultsEndMicros - this.#nowMicros);
+    this.#update({ checkingSinceMicros: this.#nowMicros, problem: finalCheck ? 'it has not returned' : null });
+    if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
+    if (this.#options.repeatsFailedSteps && this.#progress.problem === null) await this.#repeat(workload);
+  }
+
+  async #waitUntilReady(url: string): Promise<void> {
+    const sinceMicros = this.#nowMicros;
+    for (;;) {
+      this.#update({ problem: `the test waits for ${url} (the option \`ready\`), which does not answer` });
+      const response = await this.#guest.globals!.fetch(url, { redirect: 'manual' }).catch(() => undefined);
+      await response?.arrayBuffer().catch(() => {});
+      if (response !== undefined && response.status < 400)
+        return this.#update({ problem: 'the setup has not finished' });
+      if (response !== undefined)
+        this.#update({
+          problem: `the test waits for ${url} (the option \`ready\`), which has status ${response.status}`,
+        });
+      await this.#sleep(pauseAfter(this.#nowMicros - sinceMicros));
+    }
+  }
+
+  async #setUp(setup: () => unknown): Promise<void> {
+    let problem: string | undefined = 'it has not returned';
+    const done = (async () => setup())().then(
+      () => (problem = undefined),
+      (error: unknown) => (problem = this.#describe(error)),
+    );
+    await this.#waitAtMost(done, SETUP_LIMIT_MICROS);
+    this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', problem ?? ''));
+    if (problem !== undefined) await new Promise(() => {});
+  }
+
+  async #runClient(client: number, workload: Steps): Promise<void> {
+    const { steps, stepLimitMicros } = this.#options;
+    for (const planned of steps.filter((each) => each.client === client)) {
+      await this.#sleep(planned.atMicros - this.#nowMicros);
+      if (!(await this.#waitAtMost(this.#runStep(planned, workload), stepLimitMicros)))
+        this.#guest.note(() => `client ${client} does not wait for ${planned.name} any longer (${idOfStep(planned)})`);
+    }
+  }
+
+  async #runStep(planned: PlannedStep, workload: Steps): Promise<void> {
+    const [{ name, client }, id] = [planned, idOfStep(planned)];
+    const [startMicros, responsesBefore] = [this.#nowMicros, this.#responses.length];
+    const { probe } = this.#guest;
+    this.#guest.note(() => `client ${client} starts ${name} (${id})`);
+    this.#update({ openSteps: [...this.#progress.openSteps, { name, id }] });
+    try {
+      await this.#call(planned, workload);
+      probe.countStep(name, { outcomes: { ok: 1 } });
+      this.#noteDuration(name, startMicros);
+    } catch (error) {
+      if (error === NOTHING_TO_PICK) probe.countStep(name, { outcomes: { skipped: 1 } });
+      else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error, responsesBefore);
+      else this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed()), this.#describe(error));
+    }
+    this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
+    if (!this.#options.countsResponses) return;
+    for (const { route, status } of this.#responses.slice(responsesBefore))
+      probe.countStep(name, { responses: { [route]: { [status]: 1 } } });
+  }
+
+  #noteUnknown(planned: PlannedStep, error: unknown, responsesBefore: number): void {
+    const { probe, mask } = this.#guest;
+    const { name } = planned;
+    const chain = error instanceof Error && error.cause instanceof Error ? [error, error.cause] : [error];
+    const title = chain.map((each) => titleOfError(each, mask)).join(', from ');
+    probe.countStep(name, { outcomes: { unknown: 1 }, errors: { [title]: 1 } });
+    this.#guest.note(() => `${name} fails (${idOfStep(planned)}): ${this.#describe(error)}`);
+    const last = this.#responses.slice(responsesBefore).at(-1);
+    if (!this.#options.mustSucceed.includes(name)) return;
+    if (last?.atMicros === this.#nowMicros && last.status >= 400 && last.status < 500)
+      probe.report({
+        rule: 'steps/succeed',
+        subject: `the step ${name} ends as unknown after status ${last.status}`,
+        expected: 'attempt() excuses only what a fault has caused',
+        seen: `${last.route} gets status ${last.status}, and attempt() excuses ${this.#describe(error)}. If that is a bug, catch the error inside of attempt(), and check the status outside`,
+        isWarning: true,
+      });
+    if (!probe.isUndisturbed()) return;
+    probe.giveUp(
+      'steps/succeed',
+      `the step '${name}' fails before any fault: ${this.#describe(error)}. If it may, catch the error in the step`,
+    );
+  }
+
+  /** Calls a step, and notes whether it is failing. */
+  async #call(planned: PlannedStep, workload: Steps): Promise<void> {
+    const { name, client } = planned;
+    const context: StepContext = { ...this.#context, client, id: idOfStep(planned), random: randomOf(planned) };
+    const responsesBefore = this.#responses.length;
+    let hasThrown = false;
+    try {
+      await workload[name]!(context);
+    } catch (error) {
+      hasThrown = error !== NOTHING_TO_PICK;
+      throw error;
+    } finally {
+      const responses = this.#responses.slice(responsesBefore);
+      if (hasThrown || responses.some(({ status }) => isServerError(status))) this.#failing.add(name);
+      else this.#failing.delete(name);
+    }
+  }
+
+  /**
+   * Runs the failing steps again until they work, so that `process/recovers` has responses to judge. Their errors are
+   * only warnings, because the final check may have closed their clients.
+   */
+  async #repeat(workload: Steps): Promise<void> {
+    const sinceMicros = this.#nowMicros;
+    let number = Math.max(0, ...this.#options.steps.map((step) => step.number));
+    while (this.#failing.size > 0) {
+      for (const name of this.#failing) {
+        number += 1;
+        const planned = { name, number, client: 1, atMicros: this.#nowMicros, seed: number };
+        this.#guest.note(() => `client 1 tries ${name} again (${idOfStep(planned)})`);
+        const ended = this.#call(planned, workload).catch((error: unknown) => this.#warnOfRepeat(name, error));
+        await this.#waitAtMost(ended, this.#options.stepLimitMicros);
+      }
+      await this.#sleep(Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
+    }
+  }
+
+  async #warnOfRepeat(step: string, error: unknown): Promise<void> {
+    if (error === NOTHING_TO_PICK || (await this.#isUnknown(error))) return;
+    this.#guest.probe.report({
+      rule: 'process/recovers',
+      subject: `the step ${step} throws after the final check`,
+      expected: 'a step that has failed works again',
+      seen: this.#describe(error),
+      isWarning: true,
+    });
+  }
+
+  async #isUnknown(error: unknown): Promise<boolean> {
+    // `fetch` reports the error of a body in the next tick.
+    await new Promise((resolve) => process.nextTick(resolve));
+    return this.#unknown.has(error);
+  }
+
+  async #checkUntilPassed(finalCheck: () => unknown): Promise<void> {
+    const { patienceMicros } = this.#options;
+    const sinceMicros = this.#nowMicros;
+    const isOpen = (): boolean => this.#progress.problem !== null && this.#nowMicros <= sinceMicros + patienceMicros;
+    while (isOpen()) {
+      const tried = this.#try(finalCheck).then((problem) => {
+        if (!isOpen()) return;
+        if (problem !== null && problem !== this.#progress.problem)
+          this.#guest.note(() => `the final check fails: ${problem}`);
+        this.#update({ problem });
+      });
+      if (!(await this.#waitAtMost(tried, TRY_LIMIT_MICROS)) && isOpen())
+        this.#update({ problem: 'it has not returned' });
+      if (isOpen()) await this.#sleep(Math.min(pauseAfter(this.#nowMicros - sinceMicros), patienceMicros / MIN_TRIES));
+    }
+  }
+
+  /** Returns what is wrong, or null. */
+  async #try(finalCheck: () => unknown): Promise<string | null> {
+    const { callHistory } = watchedOf(this.#guest);
+    const [startMicros, fetchesBefore] = [this.#nowMicros, callHistory.fetchCount];
+    let result: unknown;
+    try {
+      result = await finalCheck();
+    } catch (error) {
+      // No time heals a misspelled name.
+      if (error instanceof ReferenceError) this.#fail('finalCheck', 'the final check passes', this.#describe(error));
+      return this.#describe(error);
+    }
+    // No response arrives in no time.
+    if (this.#nowMicros === startMicros && callHistory.fetchCount > fetchesBefore)
+      this.#fail('finalCheck', 'the final check waits for its requests', MISSING_AWAIT);
+    try {
+      return readFinalResult(result) ?? null;
+    } catch (error) {
+      return this.#refuse((error as ScenarioError).problem);
+    }
+  }
+
+  #onUncaught(error: unknown): void {
+    this.#fail('workload', 'nothing throws outside of a step', this.#describe(error) + adviseErrorListener(error));
+  }
+
+  #fail(property: string, expected: string, seen: string): void {
+    this.#guest.use(({ probe }) => probe.always(false, property, expected, seen));
+  }
+
+  #describe(error: unknown): string {
+    if (!(error instanceof Error)) return typeof error === 'string' ? error : inspect(error, { breakLength: Infinity });
+    const { name, message } = withPlace(error, (file) => this.#guest.project.toHost(file));
+    return `${name}: ${shortenMessage(stripVTControlCharacters(message))}`;
+  }
+
+  #noteDuration(step: string, startMicros: Micros): void {
+    const { stepMicros } = this.#progress;
+    this.#update({
+      stepMicros: { ...stepMicros, [step]: Math.max(stepMicros[step] ?? 0, this.#nowMicros - startMicros) },
+    });
+  }
+
+  #update(change: Partial<TestProgress>): void {
+    this.#progress = { ...this.#progress, ...change };
+  }
+
+  get #nowMicros(): Micros {
+    return this.#guest.clock.eventMicros;
+  }
+
+  async #sleep(micros: Micros): Promise<void> {
+    if (micros > 0) await this.#waitAtMost(new Promise(() => {}), micros);
+  }
+
+  /** Returns whether the work has ended in time. */
+  #waitAtMost(work: Promise<unknown>, micros: Micros): Promise<boolean> {
+    const { timers } = this.#guest;
+    return new Promise((resolve) => {
+      // `setTimer` would let a rehearsal take it for a timeout of the system.
+      const timer = new Timeout(timers, () => resolve(false), Math.ceil(micros / MILLISECOND), false);
+      timers.arm(timer);
+      void work.then(() => {
+        timers.clear(timer);
+        resolve(true);
+      });
+    });
+  }
+}
+
+/** Only the advice depends on the error. To wrap an assertion would hide the bug. */
+function expectationFor(error: unknown, isUndisturbed: boolean): string {
+  if (error instanceof Error && error.name === 'AssertionError') return 'the assertions of the step hold';
+  if (isUndisturbed) return 'without faults, the step does not throw';
+  return 'the step does not throw. If a fault may make a call fail, wrap it: attempt(() => client.call())';
+}
+
+/** The result of `expect()` or of a last request says nothing. That of `Promise.all()` may have a `false`. */
+function readFinalResult(result: unknown): string | undefined {
+  if (Array.isArray(result)) return result.includes(false) ? 'it returns a list that contains false' : undefined;
+  return typeof result === 'object' && result !== null
+    ? undefined
+    : readCheckResult('finalCheck', result, 'it returns false');
+}
+
+function pauseAfter(waitedMicros: Micros): Micros {
+  return Math.max(MIN_RETRY_MICROS, waitedMicros / RETRY_DIVISOR);
+}
+
+function randomOf({ seed }: PlannedStep): RandomStream {
+  let stream: RandomStream | undefined;
+  const random = (): RandomStream => (stream ??= new SeededStreams(String(seed)).stream('step'));
+  return {
+    next: () => random().next(),
+    int: (low, high) => random().int(low, high),
+    chance: (ppm) => random().chance(ppm),
+    pick(items) {
+      if (items.length === 0) throw NOTHING_TO_PICK;
+      return random().pick(items);
+    },
+  };
+}

@@ -1,0 +1,29 @@
+/** The codes of system calls, and those with which undici reports a broken or silent connection. */
+const NETWORK_CODE =
+  /^(?:E(?!RR_)|ERR_HTTP2_|UND_ERR_(?:SOCKET|INFO|\w+_TIMEOUT|RES_CONTENT_LENGTH_MISMATCH)|HPE_INVALID_EOF)/;
+
+/** Whether a fault can cause this error of `fetch`. It cannot cause invalid arguments, corrupt gzip or endless redirects. */
+export function isNetworkError(error: unknown): boolean {
+  // These are the reasons of `AbortSignal.timeout()` and `abort()`. Any other reason is an error of the caller.
+  if (error instanceof DOMException) return error.name === 'TimeoutError' || error.name === 'AbortError';
+  return error instanceof TypeError && NETWORK_CODE.test(String((error.cause as NodeJS.ErrnoException)?.code));
+}
+
+/**
+ * Remembers the errors after which a call may or may not have taken effect: the network errors of `fetch`, and all
+ * rejections inside `attempt`. It knows them by their identity, and never looks at their class or message.
+ */
+export class UnknownOutcomes {
+  readonly #errors = new WeakSet<object>();
+  /** A client may reject with a string. */
+  readonly #primitives = new Set<unknown>();
+
+  add(error: unknown): void {
+    if (Object(error) === error) this.#errors.add(error as object);
+    else this.#primitives.add(error);
+  }
+
+  has(error: unknown): boolean {
+    return this.#errors.has(error as object) || this.#primitives.has(error);
+  }
+}

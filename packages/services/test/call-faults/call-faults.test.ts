@@ -1,0 +1,169 @@
+import { fileKind, httpKind, MessageReader, streamKind } from '@barksim/wire';
+import { describe, expect, it } from 'vitest';
+import { defineScenario } from '@barksim/authoring';
+import { callFromEventLoop, MILLISECOND, runSeed, SECOND, type CallFault } from '@barksim/sim-core';
+import { processOf, runPrograms } from '../support/run-programs.ts';
+
+const server = `
+  import http from 'node:http';
+  http.createServer((request, response) => {
+    console.log(request.url, Math.round(performance.now() / 100) * 100);
+    response.end('0123456789');
+  }).listen(80);`;
+
+/** Makes one request after the given time. */
+const clientAfter = (millis: number, path: string): string => `
+  await new Promise((resolve) => setTimeout(resolve, ${millis}));
+  const outcome = await fetch('http://server${path}', { method: 'POST', signal: AbortSignal.timeout(1000) })
+    .then(async (response) => response.status + ' ' + (await response.text().catch(() => 'cut')))
+    .catch((error) => error.cause?.code ?? error.name);
+  console.log(outcome, Math.round(performance.now() / 100) * 100);`;
+
+type Aim = Omit<CallFault, 'kind' | 'at' | 'nodes'>;
+
+async function run(programs: Readonly<Record<string, string>>, aim: Aim): Promise<Record<string, string[]>> {
+  const fault = { kind: 'call-fault', nodes: [0], at: 0, until: 5 * SECOND, ...aim } as const;
+  const { output, report } = await runPrograms(programs, { faults: [fault], durationMicros: 6 * SECOND });
+  expect(report.violations).toEqual([]);
+  const isOwn = (line: string): boolean => !/^(?:gets|sends|pauses|is killed|loses power|runs out) /.test(line);
+  return Object.fromEntries(Object.entries(output).map(([name, lines]) => [name, lines.filter(isOwn)]));
+}
+
+describe('a fault that aims at a request', () => {
+  const call = 'POST server/pay/*';
+  const client = clientAfter(100, '/pay/7?fast=1');
+  const served = ['/pay/7?fast=1 100'];
+
+  it.each([
+    ['fail', ['ECONNRESET 100'], []],
+    ['answer-503', ['503 no healthy upstream 100'], []],
+    ['answer-429', ['429 rate limit exceeded 100'], []],
+    ['lose-reply', ['ECONNRESET 100'], served],
+    ['cut-reply', ['200 cut 100'], served],
+    ['delay', ['TimeoutError 1100'], ['/pay/7?fast=1 2100']],
+    ['delay-reply', ['TimeoutError 1100'], served],
+  ] as const)('%s', async (action, ofClient, ofServer) => {
+    const staying = `${client}; setTimeout(() => {}, 9000);`;
+    const output = await run({ client: staying, server }, { call, action, durationMicros: 2 * SECOND });
+    expect(output).toEqual({ client: ofClient, server: ofServer });
+  });
+
+  it('aborts a request while the server handles it', async () => {
+    const slow = `import http from 'node:http';
+      http.createServer((_, response) => response.on('close', () => console.log(response.writableEnded))).listen(80);`;
+    const output = await run({ client, server: slow }, { call, action: 'abort', durationMicros: 200 * MILLISECOND });
+    expect(output).toEqual({ client: ['ECONNRESET 300'], server: ['false'] });
+  });
+
+  it('kills the caller before it sees the reply', async () => {
+    const output = await run({ client, server }, { call, action: 'kill', durationMicros: SECOND });
+    expect(output['server']).toHaveLength(2);
+    expect(output['client']).toHaveLength(1);
+  });
+
+  it('pauses the caller after the reply', async () => {
+    const later = `${client}; setTimeout(() => console.log(Math.round(performance.now() / 100) * 100), 10);`;
+    const output = await run({ client: later, server }, { call, action: 'pause', durationMicros: 500 * MILLISECOND });
+    expect(output['client']!.at(-1)).toBe('600');
+  });
+
+  it('holds it until another client makes the same kind of call', async () => {
+    const other = clientAfter(700, '/pay/8');
+    const output = await run({ client, other, server }, { call, action: 'hold', durationMicros: 4 * SECOND });
+    expect(output['server']!.toSorted()).toEqual(['/pay/7?fast=1 700', '/pay/8 700']);
+  });
+
+  it('spares other kinds of calls', async () => {
+    const output = await run({ client, server }, { call: 'POST server/refund/*', action: 'fail' });
+    expect(output['client']).toEqual(['200 0123456789 100']);
+  });
+});
+
+describe('a fault that aims at a file operation', () => {
+  const writer = `
+    import fs from 'node:fs';
+    if (fs.existsSync('state')) console.log(JSON.stringify(fs.readFileSync('state', 'utf8')));
+    else {
+      fs.writeFileSync('state', 'old');
+      setTimeout(() => { try { fs.writeFileSync('state', 'new'); } catch (error) { console.log(error.code); } }, 100);
+      setTimeout(() => {}, 9000);
+    }`;
+
+  it.each([
+    ['open state', 'kill', ['""']],
+    ['write state', 'kill', ['"new"']],
+    ['write state', 'fail', ['EIO']],
+  ] as const)('%s: %s', async (call, action, expected) => {
+    expect(await run({ writer }, { call, action })).toEqual({ writer: expected });
+  });
+
+  it('leaves the start of a cut write in the file, and lets later writes succeed', async () => {
+    const appender = `
+      import fs from 'node:fs';
+      setTimeout(() => {
+        try { fs.appendFileSync('log', 'aaaa'); } catch (error) { console.log(error.code); }
+        fs.appendFileSync('log', 'b');
+        console.log(fs.readFileSync('log', 'utf8'));
+      }, 100);`;
+    expect(await run({ appender }, { call: 'write log', action: 'cut-write' })).toEqual({
+      appender: ['ENOSPC', expect.stringMatching(/^a{1,3}b$/)],
+    });
+  });
+});
+
+it('delays many calls in a run of their own, each within its timeout', async () => {
+  const worker = `
+    import { always } from 'barksim/inside';
+    setInterval(() => {
+      const controller = new AbortController();
+      const timeout = setTimeout(() => controller.abort(), 300);
+      fetch('http://server/', controller).catch(() => always(false, 'no call fails')).finally(() => clearTimeout(timeout));
+    }, 200);`;
+  const nodes = { server: processOf('server', server), worker: processOf('worker', worker) };
+  const scenario = defineScenario({ name: 'slow', nodes });
+  const { plan, affectedCalls, violations } = await callFromEventLoop(() => runSeed(scenario, '9'));
+  expect(plan.faults.every((fault) => fault.kind === 'call-fault' && fault.action.startsWith('delay'))).toBe(true);
+  expect(affectedCalls.length).toBeGreaterThan(3);
+  expect(violations).toEqual([]);
+});
+
+it('names kinds of calls without their ids and secrets', () => {
+  expect([
+    httpKind('shop', 'GET /v1/orders/a7f3/items?token=secret'),
+    httpKind('proxy', 'CONNECT shop:443'),
+    streamKind('redis', '*3\r\n$3\r\nset\r\n$9\r\nlock:job7\r\n$1\r\n1\r\n'),
+    streamKind('redis', '*2\r\n$4\r\nAUTH\r\n$6\r\nsecret\r\n'),
+    streamKind('peer', '{"id":3,"type":"vote"}\n'),
+    streamKind('nats', 'PUB orders 2\r\n{}\r\n'),
+    streamKind('db', '\0\x01\x02'),
+    fileKind('rename', 'data/jobs.json.4711.tmp'),
+  ]).toEqual([
+    'GET shop/v1/orders/*/items',
+    'CONNECT proxy',
+    'SET lock:* to redis',
+    'AUTH to redis',
+    'vote to peer',
+    'PUB to nats',
+    'data to db',
+    'rename data/jobs.json.*.tmp',
+  ]);
+});
+
+it.each([1, 3, 1_000])('finds the ends of responses that arrive in pieces of %i bytes', (size) => {
+  const text = [
+    'HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\nHTTP/1.1 500',
+    'HTTP/1.1 204 No Content\r\n\r\n',
+    'HTTP/1.1 201 Created\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n\r\n\r\n0\r\nTrailer: 1\r\n\r\n',
+    'HTTP/1.0 404 Not Found\r\n\r\nuntil the close',
+  ].join('');
+  const seen: unknown[] = [];
+  const reader = new MessageReader('response', {
+    onHead: (status) => seen.push(status) > 0,
+    onBody() {},
+    onComplete: () => seen.push('end'),
+  });
+  for (let at = 0; at < text.length; at += size) reader.read(text.slice(at, at + size));
+  expect(seen).toEqual([200, 'end', 204, 'end', 201, 'end', 404]);
+  reader.end();
+  expect(seen.at(-1)).toBe('end');
+});

@@ -1,0 +1,24 @@
+import { describe, expect, it } from 'vitest';
+import { processNarrator } from '../../services/src/narrator.ts';
+
+describe('the narrator of processes', () => {
+  it('shows a datagram if it is text', () => {
+    const name = (bytes: string) => processNarrator.message!({ type: 'udp', port: 1, fromPort: 1, bytes });
+    expect([name('{"term":2}'), name('\u0000\u00ff')]).toEqual(['{"term":2}', 'udp']);
+    expect(name(`start${'.'.repeat(500)}end`)).toMatch(/^start\.{1,70}…\.{1,70}end$/);
+  });
+
+  it('points out a packet that ends inside a character', () => {
+    const bytes = Buffer.from('{"text":"ありがとう').toString('latin1');
+    const piece = (length: number) =>
+      processNarrator.piece!({
+        type: 'data',
+        connection: 1,
+        to: 'server',
+        sequence: 0,
+        ack: 0,
+        bytes: bytes.slice(0, length),
+      });
+    expect([12, 13, 14, 15].map((length) => piece(length)?.isSuspicious)).toEqual([undefined, true, true, undefined]);
+  });
+});

@@ -1,0 +1,56 @@
+/** An endless loop of a program is a violation. Other loops run as in Node.js. */
+import { expect, it } from 'vitest';
+import { runPrograms } from '../support/run-programs.ts';
+
+it.each([
+  ['while', 'while (true);'],
+  ['do', 'do {} while (true);'],
+  ['for', 'for (;;) {}'],
+  ['for with a step of 0', 'for (let at = 0; at < 1; at += 0);'],
+  ['a loop with a label', 'again: while (true) for (const each of [1]) continue again;'],
+  ['a generator', 'for (const each of (function* () { while (true) yield; })());'],
+  ['a loop that catches errors', 'for (;;) try { while (true); } catch {}'],
+  ['a loop that would await', 'while (true) if (Number.isNaN(0)) await null;'],
+])('reports %s, with its line', async (_what, loop) => {
+  const { report } = await runPrograms({ server: `setTimeout(async () => {\n  ${loop}\n}, 1_000);` });
+  expect(report.violations[0]).toMatchObject({
+    property: 'process/no-busy-loop',
+    seen: expect.stringMatching(/iterations of the loop at .*server\.ts:2$/),
+  });
+});
+
+it('names the line in a package, and stops at the same iteration in each run', async () => {
+  const files = { 'node_modules/spin/index.js': 'module.exports = (state) => {\n  while (true) state.count += 1\n}' };
+  const main = `
+    import spin from 'spin';
+    const state = { count: 0 };
+    spin(state);`;
+  const [first, second] = [await runPrograms({ main }, { files }), await runPrograms({ main }, { files })];
+  expect(first.report.violations[0]!.seen).toMatch(/spin\/index\.js:2$/);
+  expect(second.report.fingerprint).toBe(first.report.fingerprint);
+});
+
+it('ends a loop that catches the end of its process', async () => {
+  const { report } = await runPrograms({ main: 'for (;;) try { process.exit(0); } catch {}' });
+  expect(report.violations).toEqual([]);
+});
+
+it.each([
+  ['a long computation', 'let n = 0; for (let at = 0; at < 9e7; at++) n++; return n', '90000000'],
+  ['the same with while', 'let n = 0; while (n < 9e7) n++; return n', '90000000'],
+  ['many short loops', 'let n = 0; while (n < 2e8) { let k = 1e3; while (k--) n++ } return n', '200000000'],
+  ['labels', 'let n = 0; a: b: while (n < 3) for (;;) { n++; continue a } return n', '3'],
+  ['a loop before else', 'let n = 0; if (n) while (n) n--; else do n++; while (n < 2) return n', '2'],
+  ['a loop in a string', 'return "while (true);"', 'while (true);'],
+  ['a loop in a template', 'return `${/`/.source + `while (a);`} for (;;);`', '`while (a); for (;;);'],
+  ['a loop after a regular expression', `if (1) /'/.test(''); return 4 / 2 + '/ while (a);'`, '2/ while (a);'],
+  ['a method named while', 'return { while(n) { return n } }.while(1)', '1'],
+  ['the text of a function', 'return (0, eval)(`(${() => { let n = 0; while (n < 5e3) n++; return n }})`)()', '5000'],
+])('does not change %s', async (_what, body, result) => {
+  const files = { 'compute.cjs': `module.exports = () => { ${body} }` };
+  const { output } = await runPrograms(
+    { main: `import compute from './compute.cjs'; console.log(compute());` },
+    { files },
+  );
+  expect(output['main']).toEqual([result]);
+});

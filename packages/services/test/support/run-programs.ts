@@ -1,0 +1,117 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import {
+  callFromEventLoop,
+  QUIET_LINK,
+  runSeed,
+  SECOND,
+  type Fault,
+  type Micros,
+  type RunOptions,
+  type RunReport,
+  type Scenario,
+} from '@barksim/sim-core';
+import { temporaryFolder } from '../../../../test-kit.ts';
+import { nodeProcess, type NodeProcess, type ProcessOptions } from '../../src/index.ts';
+
+export interface ProgramRun {
+  readonly report: RunReport;
+  /** What each node printed, without the lines of the program. */
+  readonly output: Readonly<Record<string, readonly string[]>>;
+  /** The same with the lines. */
+  readonly rawOutput: readonly string[];
+}
+
+interface Options extends ProcessOptions, RunOptions {
+  readonly faults?: readonly Fault[];
+  /** Default: `1`. */
+  readonly seed?: string;
+  /** Default: ten virtual seconds. */
+  readonly durationMicros?: Micros;
+  /** Further groups of the nodes, by name. */
+  readonly groups?: Readonly<Record<string, readonly number[]>>;
+  /** Further files that the programs import, by name. */
+  readonly files?: Readonly<Record<string, string | Uint8Array>>;
+}
+
+/** The text of ES modules in TypeScript, or finished processes, by the name of the node. */
+type Programs = Readonly<Record<string, string | NodeProcess>>;
+
+/** Returns a process that runs the text. */
+export function processOf(
+  name: string,
+  text: string,
+  options: ProcessOptions = {},
+  folder = temporaryFolder('programs-'),
+): NodeProcess {
+  const file = path.join(folder, `${name}.ts`);
+  fs.writeFileSync(file, text);
+  return nodeProcess(file, options);
+}
+
+/** Writes files into a new folder, and returns it. */
+export function writeFiles(files: Readonly<Record<string, string | Uint8Array>>): string {
+  const folder = temporaryFolder('programs-');
+  for (const [name, text] of Object.entries(files)) {
+    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    fs.writeFileSync(path.join(folder, name), text);
+  }
+  return folder;
+}
+
+export function scenarioOf(programs: Programs, options: Options = {}): Scenario {
+  const {
+    faults = [],
+    files = {},
+    groups: otherGroups,
+    durationMicros = 10 * SECOND,
+    seed: _seed,
+    strict: _strict,
+    handlers: _handlers,
+    ...ofProcess
+  } = options;
+  const folder = writeFiles(files);
+  const names = Object.keys(programs);
+  const groups = { ...Object.fromEntries(names.map((name, id) => [name, [id]])), ...otherGroups };
+  const nodes = Object.entries(programs).map(([name, program]) => {
+    const process = typeof program === 'string' ? processOf(name, program, ofProcess, folder) : program;
+    return {
+      name,
+      program: process.createProgram(name, { names, groups }, { isOn: () => true, hasDrawnFaults: true }),
+      options: null,
+    };
+  });
+  return {
+    name: 'test/programs',
+    summary: '',
+    description: '',
+    durationMicros,
+    bugs: [],
+    expectedCoverage: [],
+    draw: () => ({ settings: null, faults }),
+    build: () => ({
+      nodes,
+      network: { defaults: QUIET_LINK },
+      disk: { syncMinMicros: 1_000, syncMaxMicros: 1_000, restartMicros: SECOND },
+    }),
+  };
+}
+
+/** Runs each program on a node of its own. */
+export async function runPrograms(programs: Programs, options: Options = {}): Promise<ProgramRun> {
+  const { seed = '1', strict = false, handlers = 'direct' } = options;
+  const rawOutput: string[] = [];
+  const output: Record<string, string[]> = Object.fromEntries(Object.keys(programs).map((name) => [name, []]));
+  const report = await callFromEventLoop(() =>
+    runSeed(scenarioOf(programs, options), seed, {
+      strict,
+      handlers,
+      trace({ kind, type, node, data }) {
+        if (kind !== 'note' || type === 'detail') return;
+        rawOutput.push(data as string);
+        output[node!]!.push((data as string).replace(/ \([^ ]+:\d+\)$/, ''));
+      },
+    }),
+  );
+  return { report, output, rawOutput };
+}
