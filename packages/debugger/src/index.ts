@@ -8,6 +8,7 @@ export {
   type ExposedValue,
 } from './cursor/event-details.ts';
 export { isLocal, isStatement } from './model/find-calls.ts';
+export { inWords, type EventSentence } from './model/run-event.ts';
 export { RunModel } from './model/run-model.ts';
 export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
 export { storyOf, withStory } from './story/tell-story.ts';

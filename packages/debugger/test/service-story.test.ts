@@ -2,11 +2,13 @@ import { expect, it } from 'vitest';
 import { findFaultDefinition, readLogRecord, SeededStreams, type Fault } from '@barksim/sim-core';
 import { faultInWords } from '../src/model/describe-event.ts';
 import type { RunCall } from '../src/model/run-activity.ts';
+import { inWords } from '../src/model/run-event.ts';
 import { explainFault } from '../src/rendering/fault-text.ts';
-import { describeLosses, excerpt } from '../src/story/services/excerpts.ts';
+import { excerpt } from '../src/story/services/excerpts.ts';
 import type { CallFact, Fact, Moment } from '../src/story/services/facts.ts';
 import { findFirstDifference } from '../src/story/services/first-difference.ts';
 import { tellServices } from '../src/story/services/service-story.ts';
+import { tellLife } from '../src/story/services/tell-lives.ts';
 
 /** Events are 30 ms apart. */
 const at = (eventIndex: number): Moment => ({ eventIndex, atMicros: eventIndex * 30_000, order: eventIndex });
@@ -40,11 +42,12 @@ function call(start: number, title: string, reply?: string, end = start + 1): Ca
   };
 }
 
-const fault = (index: number, text: string): Fact => ({
+/** Faults of different lengths are different faults. */
+const fault = (index: number, kind: 'pause' | 'kill', seconds = 1): Fact => ({
   kind: 'fault',
   at: at(index),
   node: '',
-  text,
+  fault: { type: 'planned', plan: { kind, nodes: [1], at: at(index).atMicros, until: seconds * 1_000_000 } },
   targets: ['queue'],
 });
 const others = (first: number): Fact[] =>
@@ -65,7 +68,7 @@ function storyOf(
     tester: undefined,
     activity: { calls: [], output: [], crashes: [], exits: [] },
   };
-  return tellServices(run).lines.map(({ eventIndex, text }) => `#${eventIndex} ${text}`);
+  return tellServices(run).lines.map((line) => `#${line.eventIndex} ${inWords(line)}`);
 }
 
 it('follows an identifier of the violation, and the identifiers that it leads to', () => {
@@ -137,9 +140,9 @@ it('tells polling in one line', () => {
 });
 
 it('tells a reply apart from its request if a fault lies between them', () => {
-  expect(storyOf('job1', [call(1, 'GET /jobs/job1', 'done', 11), fault(5, 'Fault pause')])).toEqual([
+  expect(storyOf('job1', [call(1, 'GET /jobs/job1', 'done', 11), fault(5, 'pause')])).toEqual([
     '#1 worker calls queue: GET /jobs/job1',
-    '#5 Fault pause',
+    '#5 Fault: queue pauses until 1.000000s',
     '#11 worker: GET /jobs/job1 of #1 -> 200 done [after 0.3s]',
   ]);
 });
@@ -151,7 +154,7 @@ it('tells the call that still waits', () => {
 });
 
 it('tells every fault of a shrunk run, and only counts the unrelated ones of another run', () => {
-  const faults = [1, 2, 3, 4, 5, 6].map((n) => fault(n, `Fault ${n}`));
+  const faults = [1, 2, 3, 4, 5, 6].map((n) => fault(n, 'pause', n));
   const facts = [...faults, ...others(100)];
   expect(storyOf('wrong', facts).filter((line) => line.includes('Fault'))).toHaveLength(6);
   const story = storyOf('wrong', facts, { isShrunk: false });
@@ -160,7 +163,7 @@ it('tells every fault of a shrunk run, and only counts the unrelated ones of ano
 
 it('names the first call that the run without faults has, and this one lacks', () => {
   const [count, expire] = [call(1, 'INCR hits', '1'), call(4, 'EXPIRE hits', '1')];
-  expect(storyOf('wrong', [count, fault(3, 'Fault kill')], { healthyCalls: [count.call, expire.call] }).at(-1)).toMatch(
+  expect(storyOf('wrong', [count, fault(3, 'kill')], { healthyCalls: [count.call, expire.call] }).at(-1)).toMatch(
     /^#3 First difference: .*worker calls queue: EXPIRE hits$/,
   );
 });
@@ -181,13 +184,14 @@ it.each([
   const list = call(1, 'GET /jobs', `${uuid(1)} ${uuid(2)}`);
   const callsWith = (value: string): CallFact[] => [call(5, 'POST /leases', value), call(7, `PUT /log/${value}`, '')];
   const healthy = [list, ...callsWith(usual)].map((fact) => fact.call);
-  const difference = findFirstDifference([list, fault(3, 'Fault pause'), ...callsWith(other)], healthy);
+  const difference = findFirstDifference([list, fault(3, 'pause'), ...callsWith(other)], healthy);
   expect(difference?.atMicros).toBe(isDifference ? at(6).atMicros : undefined);
 });
 
 it('shows where a file differs after a crash', () => {
   const before = `${'old\n'.repeat(50)}{"id":"job1"}\n`;
-  expect(describeLosses([{ path: 'log', before, after: before.slice(0, -6) }])[0]).toMatch(
+  const files = [{ path: 'log', before, after: before.slice(0, -6) }];
+  expect(tellLife({ node: 'queue', change: { type: 'lost-write', files } }).text).toMatch(
     /log had `….*\{"id":"job1"\}\\n`, and now has `….*\{"id":"j`$/,
   );
 });
@@ -222,13 +226,13 @@ it.each<[Fault, string]>([
     'Fault write-errors on queue: some writes fail with EIO and change nothing [probability for each write: 2.5 %]',
   ],
 ])('tells a fault in words and units, without its defaults', (told, text) => {
-  expect(explainFault(told, findFaultDefinition(told.kind)!, ['worker', 'queue'])).toBe(text);
+  expect(inWords(explainFault(told, findFaultDefinition(told.kind)!, ['worker', 'queue']))).toBe(text);
 });
 
 it('tells the last output of a node that refuses the last call, however many faults the story has', () => {
   const last = call(999, 'GET /jobs', '');
   const refused = { ...last, call: { ...last.call, end: { ...at(1000), outcome: 'ECONNREFUSED', isFailed: true } } };
-  const faults = Array.from({ length: 12 }, (_, n) => fault(n + 1, `Fault: trouble ${n}`));
+  const faults = Array.from({ length: 12 }, (_, n) => fault(n + 1, 'pause', n + 1));
   const output: Fact = { kind: 'output', at: at(50), node: 'queue', text: 'queue: waiting for the store' };
   expect(storyOf('no reply', [...faults, output, ...others(100), refused])).toContain(
     '#50 queue: waiting for the store',

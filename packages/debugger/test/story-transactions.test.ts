@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { inWords } from '../src/model/run-event.ts';
 import { chooseSentences } from '../src/story/choose-sentences.ts';
 
 const transaction = (number: number, ...statements: string[]): string[] =>
@@ -8,7 +9,7 @@ const polls = (first: number): string[] => [0, 1, 2, 3, 4].flatMap((n) => transa
 function storyOf(violation: string, texts: readonly string[]): string[] {
   const sentences = texts.map((text, n) => ({ text, importance: 2 as const, eventIndex: n, atMicros: n, node: 'db' }));
   const explained = { violation, nodeNames: ['db', 'app'], evidence: undefined, isDeadline: false };
-  return chooseSentences(sentences, explained).map(({ text }) => text);
+  return chooseSentences(sentences, explained).map(inWords);
 }
 
 it('tells the transactions that a violation names whole, and no others', () => {

@@ -20,6 +20,8 @@ export * from './scenario.ts';
 export type * from './run.ts';
 export type * from './narrator.ts';
 export type * from './trace/call-records.ts';
+export * from './trace/facts.ts';
+export { describeCallFault } from './engine/faults/call-interceptor.ts';
 export { NO_EXCEPTION, runSeed } from './run-seed.ts';
 export { NO_RUNAWAY } from './engine/runaway.ts';
 export { callFromEventLoop } from './guards/event-loop.ts';

@@ -6,12 +6,15 @@ import type { RuleFinding } from './properties/findings.ts';
 import type { StepActivity } from './properties/tested.ts';
 import type { Tape } from './tapes.ts';
 import type { Micros } from './time.ts';
+import type { TraceFact } from './trace/facts.ts';
 import type { ActivityTrace } from './trace/call-records.ts';
 
 /** The probe that the simulator gives to programs. Those that run other code also count what it does. */
 export interface RuntimeProbe extends Probe {
   /** Says that the program contains this check. A campaign in which it never runs is not a pass. */
   declareCheck(name: string): void;
+  /** Adds a note with a fact to the trace. `inWords` writes its text. Both are called only if there is a trace. */
+  tell<Fact extends TraceFact>(fact: () => Fact, inWords: (fact: Fact) => string, isDetail?: boolean): void;
   /** Reports a finding of a built-in rule about this node. The run goes on. */
   report(finding: RuleFinding): void;
   /** Makes the run inconclusive. */

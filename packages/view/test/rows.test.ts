@@ -19,7 +19,7 @@ const RUN: RunOverview = {
       losses: [],
       routineLosses: [],
       ...(cause !== undefined && { cause }),
-      ...(index === 2 && { story: 'n2 votes for n1' }),
+      ...(index === 2 && { story: [{ text: 'n2 votes for n1' }] }),
     };
   }),
   phases: [[], []],

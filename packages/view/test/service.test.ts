@@ -41,10 +41,10 @@ it.each([
 
 it('an event shows the call that its heading names, not another one that starts in it', () => {
   const calls = [
-    { title: 'POST /reserve', start: { eventIndex: 1 }, arrival: { eventIndex: 2 } },
-    { title: 'GET /ping', start: { eventIndex: 2 } },
+    { id: 'c1', title: 'POST /reserve', start: { eventIndex: 1 }, arrival: { eventIndex: 2 } },
+    { id: 'c2', title: 'GET /ping', start: { eventIndex: 2 } },
   ] as RunCall[];
-  expect(callsAt(calls, 2, 'test calls service: POST /reserve {}')).toEqual(calls);
+  expect(callsAt(calls, 2, [{ text: 'test calls service', call: 'c1' }])).toEqual(calls);
 });
 
 it('a page gets the code of the user, but no dependency and no settings, also not through a link', () => {

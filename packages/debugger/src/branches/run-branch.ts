@@ -13,7 +13,7 @@ import {
   type ReportedViolation,
   type Timeline,
 } from '@barksim/sim-core';
-import type { NodeSentence } from '../model/run-event.ts';
+import { inWords, type NodeSentence } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
 import type { BranchChange } from './change.ts';
 import { changePlan } from './change-plan.ts';
@@ -27,6 +27,8 @@ export interface Branch {
   readonly violation: ReportedViolation | undefined;
   /** Index of the first event that differs from the run. Undefined if the change has no effect. */
   readonly firstDifference: number | undefined;
+  /** Such as `without n1's vote request of term 2 to n3`. */
+  readonly description: string;
   /** Such as `without n1's vote request of term 2 to n3: no violation; n2 becomes leader of term 2`. */
   readonly sentence: string;
 }
@@ -42,7 +44,16 @@ export function runBranch(timeline: Timeline, change: BranchChange): Branch {
   const { totalEvents: events, violation } = branch;
   const firstDifference = timeline.firstDifference(branch);
   const outcome = describeOutcome(timeline, branch, firstDifference);
-  return { change, plan, untilMicros, events, violation, firstDifference, sentence: `${description}: ${outcome}` };
+  return {
+    change,
+    plan,
+    untilMicros,
+    events,
+    violation,
+    firstDifference,
+    description,
+    sentence: `${description}: ${outcome}`,
+  };
 }
 
 /** Returns the events of a branch. `timeline` is the run that it started from. */
@@ -82,10 +93,11 @@ function findTurningPoint(timeline: Timeline, branch: Timeline, firstDifference:
   const known = new Set(tell(timeline).map(withoutTimes));
   const told = tell(branch).filter((event) => !known.has(withoutTimes(event)));
   const importance = Math.max(...told.map((event) => event.importance));
-  return told.find((event) => event.importance === importance)?.text;
+  const turningPoint = told.find((event) => event.importance === importance);
+  return turningPoint && inWords(turningPoint);
 }
 
 /** Times differ a little in every branch. */
-function withoutTimes({ text }: NodeSentence): string {
-  return text.replaceAll(/\d+\.\d+s/g, '');
+function withoutTimes(sentence: NodeSentence): string {
+  return inWords(sentence).replaceAll(/\d+\.\d+s/g, '');
 }

@@ -5,21 +5,23 @@ import type { RunCall } from './run-activity.ts';
 export interface CallSentence extends Sentence {
   readonly eventIndex: number;
   readonly node: string;
+  /** The id of the call. */
+  readonly call: string;
 }
 
-export function describeCall({ protocol, node, target, title, arrival, end }: RunCall): CallSentence[] {
+export function describeCall({ id: call, protocol, node, target, title, arrival, end }: RunCall): CallSentence[] {
   if (protocol !== 'http') return [];
   const sentences: CallSentence[] = [];
   if (arrival !== undefined) {
     const text = `${target} receives ${title} from ${node}`;
-    sentences.push({ eventIndex: arrival.eventIndex, node: target, text, importance: 2 });
+    sentences.push({ eventIndex: arrival.eventIndex, node: target, text, importance: 2, call });
   }
   if (end !== undefined) {
     const text =
       end.reply === undefined
         ? `${node} gets no response to ${title} from ${target}: ${end.outcome}`
         : `${node} receives ${end.outcome} from ${target} for ${title}`;
-    sentences.push({ eventIndex: end.eventIndex, node, text, importance: 2 });
+    sentences.push({ eventIndex: end.eventIndex, node, text, importance: 2, call });
   }
   return sentences;
 }

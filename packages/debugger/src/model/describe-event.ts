@@ -1,10 +1,19 @@
 /** Turns the trace lines of an event into a `RunEvent`. Needs no states, and is therefore fast. */
-import { findFaultDefinition, type Fault, type Target, type TimelineEvent, type TraceLine } from '@barksim/sim-core';
+import {
+  describeCallFault,
+  findFaultDefinition,
+  type CallFaultFact,
+  type Fault,
+  type Target,
+  type TimelineEvent,
+  type TraceLine,
+} from '@barksim/sim-core';
 import { describeFault } from '../rendering/fault-text.ts';
 import type { MessageFates } from './message-fates.ts';
 import type { EventSentence, RunEvent, RunMessage } from './run-event.ts';
 import type { RunNodes } from './run-nodes.ts';
 import { describeValue } from './short-texts.ts';
+import { factOf } from './trace-facts.ts';
 
 /** Event 0, without the lines of the boot. */
 export const START: TimelineEvent = {
@@ -23,6 +32,7 @@ export function toRunEvent(nodes: RunNodes, event: TimelineEvent, sentences?: re
   const { index, atMicros, header, lines, cause } = event;
   const { kind, type, node, data } = header;
   const notes = lines.filter((line) => line.kind === 'note' && line.type !== 'detail');
+  const faultedCalls = notes.flatMap((note) => factOf(note, 'call-fault')?.kind ?? []);
   return {
     index,
     atMicros,
@@ -37,6 +47,7 @@ export function toRunEvent(nodes: RunNodes, event: TimelineEvent, sentences?: re
     ...(kind === 'message' && { arrival: toRunMessage(nodes, header) }),
     ...(kind === 'message' && nodes.isRoutineEvent(header) && { isRoutineArrival: true }),
     ...((kind === 'fault' || kind === 'heal') && { targets: nodes.targetsOf(data as Fault) }),
+    ...(faultedCalls.length > 0 && { faultedCalls }),
     ...(notes.length > 0 && { output: notes.map((note) => String(note.data)).join('\n') }),
   };
 }
@@ -84,7 +95,7 @@ export function faultInWords(fault: Fault, nodeNames: readonly string[]): string
   return `Fault ${fault.kind}: ${words ?? describeFault(fault, nodeNames, describeValue)}`;
 }
 
-/** Such as `Fault: shop is killed right after write orders.json`. `note` is the data of a note of the type `fault`. */
-export function callFaultInWords(node: string, note: unknown): string {
-  return `Fault: ${node} ${String(note)}`;
+/** Such as `Fault: shop is killed right after write orders.json`. */
+export function callFaultInWords(node: string, fault: CallFaultFact): string {
+  return `Fault: ${node} ${describeCallFault(fault)}`;
 }

@@ -5,7 +5,7 @@ import { toRunEvent, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
 import { PlainNarrator, type PlainSentence } from './plain-narrator.ts';
 import { recordEvents, type RecordedEvent } from './recorded-events.ts';
-import { groupByEvent, withRemark, type NodeSentence, type PlacedSentence, type TracedEvent } from './run-event.ts';
+import { groupByEvent, type NodeSentence, type PlacedSentence, type TracedEvent } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 import type { RunNodes } from './run-nodes.ts';
 
@@ -55,23 +55,28 @@ export class Narration {
       this.#states.set(node, change.after);
       const narrated = { ...event, ...change, nodeNames: nodes.names, stateOf, memory: this.#memory };
       const sentences: PlainSentence[] = [
-        ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({ ...sentence, isNarrated: true })),
+        ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({
+          ...sentence,
+          isNarrated: !change.hasBooted,
+        })),
         ...(this.#calls.get(eventIndex) ?? []).filter((sentence) => sentence.node === node),
         ...this.#plain.get(node)!.event(narrated),
       ];
       const lost = nodes.listSent(node, losses);
       // A message that waits for a sync is sent later than its reason is told.
-      if (lost !== '' && sentences.length === 0) sentences.push({ text: `${node} sends ${lost}`, importance: 1 });
+      const tellsOnlyLoss = lost !== '' && sentences.length === 0;
+      if (tellsOnlyLoss) sentences.push({ text: `${node} sends ${lost}`, importance: 1 });
       // A process reads the segments of a stream in order, however they arrive.
       const arrival = nodes.narratorOf(node).piece === undefined ? this.#fates.describeArrival(eventIndex) : '';
-      const loss = sentences[0]?.text === `${node} sends ${lost}` ? 'lost' : `lost: ${lost}`;
+      const loss = tellsOnlyLoss ? 'lost' : `lost: ${lost}`;
       const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost === '' ? [] : [loss])];
       return sentences.map((sentence, place) => ({
         ...sentence,
-        text: (place === 0 ? remarks : []).reduce(withRemark, this.#mask(sentence.text)),
+        text: this.#mask(sentence.text),
         eventIndex,
         atMicros,
         node,
+        ...(remarks.length > 0 && place === 0 && { remarks }),
         ...(lost !== '' && place === 0 && { loss }),
       }));
     });

@@ -17,14 +17,16 @@ import {
   isWorthTelling,
   type ValueDifference,
 } from './short-texts.ts';
+import { factOf, firstLineOf } from './trace-facts.ts';
 
 const MAX_CHANGES = 3;
 /** Longer messages are not shown. Their effect tells more. */
 const MAX_CONTENT_LENGTH = 24;
 
 export interface PlainSentence extends Sentence {
-  /** Whether a narrator of the scenario has said it. */
+  /** Whether a narrator of the scenario has said it, about another event than the boot of its node. */
   readonly isNarrated?: boolean;
+  readonly isFault?: boolean;
   /** The operation that the sentence is about. */
   readonly startOf?: OperationId;
   readonly endOf?: OperationId;
@@ -49,10 +51,9 @@ export class PlainNarrator implements Narrator {
     const { lines, node, header } = event;
     const sentences: PlainSentence[] = [];
     // Several nodes can boot in one event.
-    for (const { kind, type, data } of lines.filter((line) => (line.node ?? node) === node)) {
-      if (kind === 'note' && type === 'fault') sentences.push({ text: callFaultInWords(node, data), importance: 2 });
-      else if (kind === 'note' && type !== 'detail')
-        sentences.push({ text: `${node}: ${String(data).split('\n', 1)[0]}`, importance: 2 });
+    for (const line of lines.filter((each) => (each.node ?? node) === node)) {
+      const { kind, type, data } = line;
+      if (kind === 'note' && type !== 'detail') sentences.push(describeNote(node, line));
       if (kind === 'return') sentences.push(...this.#end(node, type as string, data as EndedOperation));
       if (kind === 'invoke') sentences.push(this.#start(node, data as StartedOperation, header.atMicros));
     }
@@ -112,6 +113,12 @@ interface StartedOperation {
 interface EndedOperation {
   readonly id: OperationId;
   readonly result: unknown;
+}
+
+function describeNote(node: string, note: TraceLine): PlainSentence {
+  const fault = factOf(note, 'call-fault');
+  if (fault !== undefined) return { text: callFaultInWords(node, fault), importance: 2, isFault: true };
+  return { text: `${node}: ${firstLineOf(String(note.data))}`, importance: 2 };
 }
 
 function describeHandler({ header, node, hasBooted, before, after, lines }: NarratedEvent): Sentence[] {

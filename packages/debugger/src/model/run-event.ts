@@ -1,5 +1,5 @@
 /** An event as all front ends show it: stories, the terminal, the page, editors and exports. */
-import type { EventLines, Micros, StoryLine } from '@barksim/sim-core';
+import type { EventLines, Micros, SourcePlace, StoryLine } from '@barksim/sim-core';
 import type { PlainSentence } from './plain-narrator.ts';
 
 /** Plain JSON, because a worker or a file passes it to the page. */
@@ -25,6 +25,8 @@ export interface RunEvent {
   readonly losses: readonly RunMessage[];
   /** The other lost messages, such as heartbeats. */
   readonly routineLosses: readonly RunMessage[];
+  /** The kinds of the calls of its node that a `call-fault` affects in this event. */
+  readonly faultedCalls?: readonly string[];
   /** Text that nodes printed or noted. */
   readonly output?: string;
 }
@@ -42,10 +44,18 @@ export interface RunMessage {
 export interface EventSentence {
   /** Missing for a fault, and for a sentence about the whole run. */
   readonly node?: string;
-  /** Starts with the name of the node, if there is one. May end with remarks in brackets. */
+  /** Starts with the name of the node, if there is one. */
   readonly text: string;
-  /** The remark about lost messages. */
+  /** `inWords` adds them to the text. */
+  readonly remarks?: readonly string[];
+  /** The one of the remarks that is about lost messages. */
   readonly loss?: string;
+  /** Whether the sentence tells a fault or an intervention. */
+  readonly isFault?: boolean;
+  /** The id of the call that the sentence tells. */
+  readonly call?: string | undefined;
+  /** The line of the user's code that the sentence names for this call. */
+  readonly place?: SourcePlace | undefined;
 }
 
 /** A sentence with the index and the time of its event. */
@@ -56,15 +66,18 @@ export interface NodeSentence extends PlacedSentence, PlainSentence {
   readonly node: string;
 }
 
-/** Adds a remark in brackets. */
-export function withRemark(text: string, remark: string): string {
-  return text.endsWith(']') ? `${text.slice(0, -1)}; ${remark}]` : `${text} [${remark}]`;
+export function withRemark<Told extends EventSentence>(sentence: Told, remark: string): Told {
+  return { ...sentence, remarks: [...(sentence.remarks ?? []), remark] };
+}
+
+/** Returns the text of a sentence, and its remarks in brackets. */
+export function inWords({ text, remarks = [] }: EventSentence): string {
+  return remarks.length === 0 ? text : `${text} [${remarks.join('; ')}]`;
 }
 
 /** Returns the sentence without the lost messages, for front ends that draw or list them. */
-export function withoutLosses({ text, loss }: EventSentence): string {
-  if (loss === undefined) return text;
-  return text.replace(` [${loss}]`, '').replace(`; ${loss}`, '').replace(`[${loss}; `, '[');
+export function withoutLosses({ text, remarks = [], loss }: EventSentence): string {
+  return inWords({ text, remarks: remarks.filter((remark) => remark !== loss) });
 }
 
 /** Returns the sentences of an event as one text, without the lost messages. */

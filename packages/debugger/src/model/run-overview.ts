@@ -6,7 +6,6 @@ import {
   targetsOf,
   type Micros,
   type ReportedViolation,
-  type StoryLine,
   type TimelineEvent,
   type TraceLine,
   type World,
@@ -14,7 +13,13 @@ import {
 import { START, toRunEvent, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
 import type { RunActivity } from './run-activity.ts';
-import { groupByEvent, type NodeSentence, type RunEvent } from './run-event.ts';
+import {
+  groupByEvent,
+  type EventSentence,
+  type NodeSentence,
+  type PlacedSentence,
+  type RunEvent,
+} from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 
 export interface RunOverview {
@@ -31,7 +36,7 @@ export interface RunOverview {
 
 export interface OverviewEvent extends RunEvent {
   /** The lines of the story about this event. Missing for events that are not part of it. */
-  readonly story?: string;
+  readonly story?: readonly EventSentence[];
 }
 
 export interface NodePhase {
@@ -58,7 +63,7 @@ const MAX_EVENTS = 200_000;
 const MAX_TOLD = 5_000;
 
 /** `story` explains the violation. A run without one tells its turning points. */
-export function recordOverview(model: RunModel, story: readonly StoryLine[] | undefined): RunOverview {
+export function recordOverview(model: RunModel, story: readonly PlacedSentence[] | undefined): RunOverview {
   const { timeline, nodes, violation = null } = model;
   const fates = new MessageFates();
   const sentences = tellEnd(model);
@@ -68,8 +73,8 @@ export function recordOverview(model: RunModel, story: readonly StoryLine[] | un
   const { phases, faults } = traceRun(model, (traced) => {
     fates.add(traced);
     const event = toRunEvent(nodes, traced, told.get(traced.index));
-    const lines = chosen.get(traced.index)?.map(({ text }) => text);
-    described.push(lines === undefined ? event : { ...event, story: lines.join('\n') });
+    const lines = chosen.get(traced.index);
+    described.push(lines === undefined ? event : { ...event, story: lines });
   });
   const events = described.map((event) => withLosses(nodes, fates, event));
   return {

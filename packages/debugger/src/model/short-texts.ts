@@ -57,9 +57,3 @@ function entriesOf(value: unknown): ReadonlyMap<unknown, unknown> | undefined {
   if (typeof value !== 'object' || value === null || value instanceof Set) return undefined;
   return new Map(Object.entries(value).map(([key, item]) => [INDEX.test(key) ? Number(key) : key, item]));
 }
-
-/** Whether a note ends with the start of what the violation has seen. */
-export function isEchoOf(seen: string, note: string): boolean {
-  const start = seen.split('\n', 1)[0]!.replace(/ \([^()]*still so after[^()]*\)$/, '');
-  return start.length > 10 && note.includes(start);
-}

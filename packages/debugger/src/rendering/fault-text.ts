@@ -35,7 +35,7 @@ export function explainFault(
   fault: Fault,
   { summary, fields }: Pick<FaultDefinition, 'summary' | 'fields'>,
   nodeNames: readonly string[],
-): string {
+): { text: string; remarks: string[] } {
   const values: Readonly<Record<string, unknown>> = { ...fault };
   const given = fields.filter((field) => values[field.name] !== undefined && values[field.name] !== field.default);
   const places = given
@@ -45,7 +45,7 @@ export function explainFault(
   const details = given
     .filter(({ type }) => !TYPES_WITH_NODES.includes(type))
     .map((field) => explainField(field, values[field.name]));
-  return `Fault ${fault.kind}${places.join('')}${until}: ${summary}${details.length === 0 ? '' : ` [${details.join('; ')}]`}`;
+  return { text: `Fault ${fault.kind}${places.join('')}${until}: ${summary}`, remarks: details };
 }
 
 function explainField({ name, type, description }: FaultField, value: unknown): string {

@@ -1,5 +1,5 @@
 /** Formats trace lines, for reports and for the debugger: an event on one line, and its effects indented below it. */
-import { EVENT_KINDS, formatMicros, type Fault, type TraceLine } from '@barksim/sim-core';
+import { EVENT_KINDS, formatMicros, type Fault, type ProgramEndFact, type TraceLine } from '@barksim/sim-core';
 import { printable } from './printable.ts';
 import { visibleLength } from './columns.ts';
 import { describeFault } from './fault-text.ts';
@@ -138,7 +138,7 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
     case 'boot':
       return [[node, 'boots']];
     case 'exit':
-      return [[node, palette.bad(String(data))]];
+      return [[node, palette.bad(describeProgramEnd(line.fact as ProgramEndFact | undefined))]];
     case 'sync-failed':
       return [[node, palette.bad('sync failed: its writes are lost')]];
     case 'violation':
@@ -146,4 +146,11 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
     default:
       return [[node, kind, type], fields];
   }
+}
+
+/** Continues a sentence that starts with the name of the node. */
+export function describeProgramEnd(end: ProgramEndFact | undefined): string {
+  if (end?.type === 'disk-error') return `stops after a disk error: ${end.message}`;
+  // The last events of a failure file may be edited.
+  return end === undefined ? 'exits' : `exits with code ${end.code}`;
 }

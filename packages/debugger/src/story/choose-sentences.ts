@@ -2,8 +2,8 @@
  * Chooses the sentences that explain a violation: those about the same subjects, such as `key "x"`, `entry 7` or
  * `term 3`. Subjects that few sentences mention count more, and so do turning points and recent events.
  */
-import { withRemark } from '../model/run-event.ts';
-import { describeCount, predicateOf, type MergedSentence } from './merge-sentences.ts';
+import { inWords, withRemark } from '../model/run-event.ts';
+import { predicateOf, type MergedSentence } from './merge-sentences.ts';
 import { tellTransactions, transactionsIn } from './transactions.ts';
 
 /**
@@ -42,7 +42,7 @@ export interface Explained {
 /** Returns the chosen sentences in their order. */
 export function chooseSentences(all: readonly MergedSentence[], explained: Explained): MergedSentence[] {
   const events = all.length <= MAX_SENTENCES ? all : all.filter(({ importance }) => importance > 0);
-  if (events.length <= MAX_SENTENCES) return events.map(describeCount);
+  if (events.length <= MAX_SENTENCES) return [...events];
   const scores = scoreAll(events, explained);
   const repeats = findRepeats(events);
   const chosen = new Map<MergedSentence, MergedSentence>();
@@ -65,14 +65,14 @@ export function chooseSentences(all: readonly MergedSentence[], explained: Expla
     }
     const repeat = repeats.get(patternOf(event))!;
     const isRepeated = !isSpecific && repeat.count > MAX_REPEATS;
-    if ((isRepeated && event !== repeat.last) || texts.has(event.text)) continue;
-    texts.add(event.text);
+    if ((isRepeated && event !== repeat.last) || texts.has(inWords(event))) continue;
+    texts.add(inWords(event));
     const start = predicateOf(event).split(' ', 3).join(' ');
     const count = alike.get(start) ?? 0;
     if (count === MAX_ALIKE) continue;
     alike.set(start, count + 1);
-    const text = withRemark(event.text, `${repeat.count} times like this since #${repeat.first.eventIndex}`);
-    chosen.set(event, isRepeated ? { ...event, text } : describeCount(event));
+    const remark = `${repeat.count} times like this since #${repeat.first.eventIndex}`;
+    chosen.set(event, isRepeated ? withRemark({ ...event, count: 1 }, remark) : event);
   }
   const statements = tellTransactions(transactions, events);
   return events.flatMap((event) => chosen.get(event) ?? statements.get(event) ?? []);
@@ -99,7 +99,7 @@ function findRepeats(events: readonly MergedSentence[]): Map<string, Repeat> {
 
 /** Returns the sentence without numbers and remarks. The names of nodes stay. */
 function patternOf({ text }: MergedSentence): string {
-  return text.replace(/ \[.*\]$/, '').replace(/(?<![\w-])[\d.]+s?(?!\w)/g, '#');
+  return text.replace(/(?<![\w-])[\d.]+s?(?!\w)/g, '#');
 }
 
 interface Score {
@@ -112,7 +112,7 @@ function scoreAll(
   events: readonly MergedSentence[],
   { violation, nodeNames, evidence, isDeadline, stepIds = [] }: Explained,
 ): Map<MergedSentence, Score> {
-  const subjects = events.map(({ text }) => subjectsOf(text, nodeNames));
+  const subjects = events.map((event) => subjectsOf(inWords(event), nodeNames));
   const mentions = new Map<string, number>();
   for (const subject of subjects.flatMap((each) => [...each])) mentions.set(subject, (mentions.get(subject) ?? 0) + 1);
   const wanted = subjectsOf(violation, nodeNames);

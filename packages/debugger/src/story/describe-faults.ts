@@ -6,11 +6,12 @@ import {
   type Intervention,
   type Micros,
   type NodeId,
-  type StoryLine,
   type TimelineEvent,
 } from '@barksim/sim-core';
 import { faultStatuses, type World } from '@barksim/sim-core/internal';
 import { callFaultInWords, faultInWords } from '../model/describe-event.ts';
+import type { PlacedSentence } from '../model/run-event.ts';
+import { factOf } from '../model/trace-facts.ts';
 
 const MAX_FAULTS = 3;
 const MAX_CALL_FAULTS = 4;
@@ -32,7 +33,7 @@ export function describeFaults(
   world: World,
   events: readonly TimelineEvent[],
   relevant: RelevantFaults | undefined,
-): StoryLine[] {
+): PlacedSentence[] {
   const active = faultStatuses(world)
     .filter(({ fault, status }) => (status === 'active' || status === 'over') && isRelevant(fault, relevant))
     .map(({ fault }) => fault)
@@ -42,21 +43,22 @@ export function describeFaults(
   // The date explains events long after the start, so every story tells it.
   const dates = (world.faults.faults as Fault[])
     .filter(({ kind }) => kind === 'start-date')
-    .map((fault) => ({ eventIndex: 0, atMicros: 0, text: faultInWords(fault, nodeNames) }));
+    .map((fault) => ({ eventIndex: 0, atMicros: 0, text: faultInWords(fault, nodeNames), isFault: true }));
   const last = active.slice(-MAX_FAULTS).flatMap((fault) => {
     const event = events.find(({ atMicros, header }) => atMicros === fault.at && header.type === fault.kind);
     if (event === undefined) return [];
-    return [{ eventIndex: event.index, atMicros: fault.at, text: faultInWords(fault, nodeNames) }];
+    return [{ eventIndex: event.index, atMicros: fault.at, text: faultInWords(fault, nodeNames), isFault: true }];
   });
   return [...dates, ...last];
 }
 
 /** Returns a line for each of the last calls that a `call-fault` has affected. Of several alike, the first one counts. */
-export function describeCallFaults(events: readonly TimelineEvent[]): StoryLine[] {
+export function describeCallFaults(events: readonly TimelineEvent[]): PlacedSentence[] {
   const told = events.flatMap(({ index, atMicros, lines }) =>
-    lines
-      .filter(({ kind, type }) => kind === 'note' && type === 'fault')
-      .map(({ node, data }) => ({ eventIndex: index, atMicros, text: callFaultInWords(node!, data) })),
+    lines.flatMap((line) => {
+      const fault = factOf(line, 'call-fault');
+      return fault ? { eventIndex: index, atMicros, text: callFaultInWords(line.node!, fault), isFault: true } : [];
+    }),
   );
   return told.filter(({ text }, at) => told.findIndex((line) => line.text === text) === at).slice(-MAX_CALL_FAULTS);
 }
@@ -69,7 +71,7 @@ export function describeInterventions(
   all: readonly Intervention[],
   events: readonly TimelineEvent[],
   limit = MAX_INTERVENTIONS,
-): StoryLine[] {
+): PlacedSentence[] {
   const firstDrop = events.find(({ lines }) =>
     lines.some(({ kind, data }) => kind === 'drop' && (data as { readonly reason: string }).reason === 'intervention'),
   );
@@ -83,6 +85,7 @@ export function describeInterventions(
       eventIndex: index,
       atMicros,
       text: `Fault ${action}: ${names.slice(0, limit).join('; ')}${more}`,
+      isFault: true,
     };
   });
 }

@@ -1,5 +1,5 @@
 /** Merges sentences that repeat, so that a story needs fewer lines. */
-import { withRemark, type NodeSentence, type PlacedSentence } from '../model/run-event.ts';
+import { inWords, withRemark, type NodeSentence, type PlacedSentence } from '../model/run-event.ts';
 
 /** Sentences further apart are not merged. */
 const MAX_DISTANCE = 20;
@@ -31,7 +31,7 @@ function mergeRepeated(events: readonly MergedSentence[]): MergedSentence[] {
   const lastOfNode = new Map<string, (typeof runs)[number]>();
   for (const event of events) {
     const last = lastOfNode.get(event.node);
-    if (last?.first.text === event.text) {
+    if (last !== undefined && inWords(last.first) === inWords(event)) {
       last.count += 1;
       last.lastIndex = event.eventIndex;
       continue;
@@ -48,7 +48,7 @@ function mergeNodes(events: readonly MergedSentence[]): MergedSentence[] {
   const groups: { readonly members: MergedSentence[]; readonly place: number }[] = [];
   const latest = new Map<string, (typeof groups)[number]>();
   for (const [place, event] of events.entries()) {
-    const predicate = `${predicateOf(event)} ${event.count}`;
+    const predicate = `${inWords({ ...event, text: predicateOf(event) })} ${event.count}`;
     const same = latest.get(predicate);
     const isOperation = event.startOf !== undefined || event.endOf !== undefined;
     const isNear =
@@ -75,7 +75,7 @@ function subjectOf(members: readonly NodeSentence[]): string {
 
 /**
  * Makes the order of a story true. A sentence about several nodes is split where another line lies between them. A
- * sentence that repeats beyond the next line says until when.
+ * sentence that repeats says how often, and until when if that is beyond the next line.
  */
 export function keepOrder<Line extends PlacedSentence & Partial<MergedSentence>>(lines: readonly Line[]): Line[] {
   const parts = lines.flatMap((line) => (line.members ?? [line]).map((member) => ({ line, member })));
@@ -89,17 +89,11 @@ export function keepOrder<Line extends PlacedSentence & Partial<MergedSentence>>
     const { eventIndex, atMicros, node } = members[0]!;
     const lastIndex = Math.max(...members.map((member) => member.lastIndex ?? 0));
     const goesOn = lastIndex > (runs[place + 1]?.members[0]!.eventIndex ?? Infinity);
-    const ending = (text: string): string => (goesOn ? text.replace(/ times\]$/, ` times until #${lastIndex}]`) : text);
-    if (line.members === undefined) return { ...line, text: ending(line.text) };
-    const text = ending(subjectOf(members) + line.text.slice(subjectOf(line.members).length));
-    return { ...line, eventIndex, atMicros, node, text, members };
+    const { count = 1 } = line;
+    const told = count === 1 ? line : withRemark(line, `${count} times${goesOn ? ` until #${lastIndex}` : ''}`);
+    if (line.members === undefined) return told;
+    return { ...told, eventIndex, atMicros, node, text: subjectOf(members) + predicateOf(members[0]!), members };
   });
-}
-
-/** Adds the number of times to a merged sentence. */
-export function describeCount(event: MergedSentence): MergedSentence {
-  const { count = 1, text } = event;
-  return count === 1 ? event : { ...event, text: withRemark(text, `${count} times`) };
 }
 
 /** Omits the start of an operation if its end follows soon. */

@@ -10,12 +10,12 @@ import {
 import type { World } from '@barksim/sim-core/internal';
 import { describeInGeneral } from '../model/describe-event.ts';
 import { Narration } from '../model/narration.ts';
-import type { PlacedSentence, TracedEvent } from '../model/run-event.ts';
+import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
 import { chooseSentences } from './choose-sentences.ts';
-import { describeExits } from './describe-exits.ts';
 import { describeCallFaults, describeFaults, describeInterventions } from './describe-faults.ts';
 import { describeSilence } from './describe-silence.ts';
+import { describeExit, listExits } from './exits.ts';
 import { keepOrder, mergeSentences, type MergedSentence } from './merge-sentences.ts';
 import { excerpt } from './services/excerpts.ts';
 import { listFacts } from './services/facts.ts';
@@ -26,19 +26,28 @@ import { tellServices } from './services/service-story.ts';
 const MAX_EVENTS = 10_000;
 const STATE_WIDTH = 170;
 
+/** Its lines also say which call or fault they tell. Their texts have their remarks. */
+export interface LinkedStory extends Story {
+  readonly lines: readonly PlacedSentence[];
+}
+
 /** Adds the story to a failure, unless there is nothing to tell. */
 export function withStory(scenario: Scenario, failure: Failure): Failure {
-  const story = orProblem(failure.violation, () => tellStory(RunModel.ofFailure(scenario, failure), failure).story);
-  return story.lines.length === 0 ? failure : { ...failure, story };
+  const { lines, nodes } = orProblem(
+    failure.violation,
+    () => tellStory(RunModel.ofFailure(scenario, failure), failure).story,
+  );
+  const story = { lines: lines.map(({ eventIndex, atMicros, text }) => ({ eventIndex, atMicros, text })), nodes };
+  return lines.length === 0 ? failure : { ...failure, story };
 }
 
 /** Returns the story of a run that has a violation. */
-export function storyOf(model: RunModel, options?: StoryOptions): Story {
+export function storyOf(model: RunModel, options?: StoryOptions): LinkedStory {
   return orProblem(model.violation!, () => tellStory(model, options).story);
 }
 
 /** If a narrator throws, the story says so, because the failure matters more. */
-function orProblem({ eventIndex, atMicros }: ReportedViolation, tell: () => Story): Story {
+function orProblem({ eventIndex, atMicros }: ReportedViolation, tell: () => LinkedStory): LinkedStory {
   try {
     return tell();
   } catch (error) {
@@ -52,7 +61,7 @@ export interface StoryOptions extends Pick<Failure, 'foundIn'> {
 }
 
 export interface ToldStory {
-  readonly story: Story;
+  readonly story: LinkedStory;
   /** All events that the story covers. */
   readonly narration: Narration;
   /** Returns the events of the story, with its sentences. */
@@ -72,8 +81,8 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
     involved,
     shorten = (text) => text,
   } = tell({ model, narration, world, isShrunk: foundIn !== undefined });
-  const story: Story = {
-    lines: lines.map(({ eventIndex: index, atMicros, text }) => ({ eventIndex: index, atMicros, text })),
+  const story: LinkedStory = {
+    lines: lines.map(toStoryLine),
     nodes: involved
       .map((id) => {
         const name = model.nodes.names[id] as string;
@@ -89,6 +98,11 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
     narration,
     chosenEvents: () => narration.describeEvents(sentences).filter(({ isMinor }) => !isMinor),
   };
+}
+
+function toStoryLine(line: PlacedSentence): PlacedSentence {
+  const { eventIndex, atMicros, isFault, call, place } = line;
+  return { eventIndex, atMicros, text: inWords(line), ...(isFault && { isFault }), ...(call && { call, place }) };
 }
 
 /** A run at its violation. */
@@ -110,10 +124,7 @@ interface Telling {
 function isAboutServices({ activity }: RunModel, { sentences }: Narration): boolean {
   return (
     activity.calls.length + activity.output.length > 0 &&
-    !sentences.some(
-      ({ node, text, importance, isNarrated }) =>
-        isNarrated === true && importance >= 2 && !text.startsWith(`${node} restarts`),
-    )
+    !sentences.some(({ importance, isNarrated }) => isNarrated === true && importance >= 2)
   );
 }
 
@@ -168,7 +179,7 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
       chosen.push({ eventIndex: last.index, atMicros, ...describeInGeneral(nodes, last) });
   }
 
-  const words = new Set([expected, seen, ...chosen.map(({ text }) => text)].join(' ').split(/[^\w-]+/));
+  const words = new Set([expected, seen, ...chosen.map(inWords)].join(' ').split(/[^\w-]+/));
   const involved = nodeNames.flatMap((name, id) => (words.has(name) || violation.nodes.includes(name) ? [id] : []));
   // The first sentences are often about the background.
   const sinceMicros = chosen[(chosen.length - 1) >> 1]?.atMicros ?? 0;
@@ -176,10 +187,12 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
   const tellsAll = isShrunk || plan.faults.length === 1;
   const faults = [
     ...describeFaults(world, events, tellsAll ? undefined : { nodes: involved, sinceMicros }),
-    ...describeCallFaults(events).filter((line) => !chosen.some(({ text }) => text.startsWith(line.text))),
+    ...describeCallFaults(events).filter((line) => !chosen.some(({ text }) => text === line.text)),
     ...describeInterventions(plan.interventions ?? [], events),
   ];
-  const exits = describeExits(model.activity, eventIndex).filter(({ isEssential }) => isEssential);
+  const exits = listExits(model.activity, eventIndex)
+    .filter(({ isEssential }) => isEssential)
+    .map((exit) => ({ eventIndex: exit.eventIndex, atMicros: exit.atMicros, ...describeExit(exit) }));
   const running = involved.filter((id) => world.view.isUp(id)).map((id) => nodeNames[id] as string);
   const silence = isDeadline ? describeSilence(events, running, atMicros) : [];
   const ending = silence.map((text) => ({ eventIndex, atMicros, text }));

@@ -1,6 +1,6 @@
 /** A story tells a transaction whole, or not at all. Sentences name one as `transaction 7 of app1`. */
 import { withRemark } from '../model/run-event.ts';
-import { describeCount, type MergedSentence } from './merge-sentences.ts';
+import type { MergedSentence } from './merge-sentences.ts';
 
 const NAME = /\btransaction \d+ of [\w-]+/g;
 const MAX_TRANSACTIONS = 4;
@@ -25,11 +25,11 @@ export function tellTransactions(
     const sentences = all.filter(({ text }) => transactionsIn(text)[0] === name);
     const blockers = sentences.flatMap(({ text }) => transactionsIn(text));
     const omitted = sentences.splice(MAX_SENTENCES / 2, Math.max(0, sentences.length - MAX_SENTENCES));
-    for (const sentence of sentences) told.set(sentence, describeCount(sentence));
+    for (const sentence of sentences) told.set(sentence, sentence);
     const [first] = omitted;
     if (first !== undefined) {
       const remark = `${omitted.length - 1} more until #${omitted.at(-1)!.eventIndex}`;
-      told.set(first, omitted.length === 1 ? first : { ...first, text: withRemark(first.text, remark) });
+      told.set(first, omitted.length === 1 ? first : withRemark(first, remark));
     }
     for (const blocker of blockers) tell(blocker);
   };

@@ -9,6 +9,8 @@ function leaf(expected: string, isValid: (value: unknown) => boolean): Check {
 
 export const anything: Check = () => undefined;
 export const text = leaf('a string', (value) => typeof value === 'string');
+/** Its other fields depend on the type. */
+export const fact = leaf('an object with a type', (value) => typeof Object(value).type === 'string');
 export const textOrNull = leaf('a string or null', (value) => typeof value === 'string' || value === null);
 export const trueOrFalse = leaf('true or false', (value) => typeof value === 'boolean');
 export const count = leaf('an integer >= 0', (value) => Number.isSafeInteger(value) && (value as number) >= 0);

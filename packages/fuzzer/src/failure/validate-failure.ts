@@ -3,16 +3,27 @@
  * run.
  */
 import { faultProblem, interventionProblem } from '@barksim/sim-core';
-import { anything, count, fields, fingerprint, listOf, recordOf, text, textOrNull, trueOrFalse } from './checks.ts';
+import {
+  anything,
+  count,
+  fact,
+  fields,
+  fingerprint,
+  listOf,
+  recordOf,
+  text,
+  textOrNull,
+  trueOrFalse,
+} from './checks.ts';
 
 const violation = fields(
   { property: text, expected: text, seen: text, eventIndex: count, atMicros: count, nodes: listOf(text) },
-  { title: text, evidence: count },
+  { title: text, evidence: count, about: listOf(fact) },
 );
 
 const traceLine = fields(
   { i: count, atMicros: count, kind: text },
-  { node: text, from: text, to: text, type: text, data: anything },
+  { node: text, from: text, to: text, type: text, data: anything, fact },
 );
 
 const story = fields({

@@ -88,7 +88,8 @@ export class FileRecorder implements FileListener {
 
   #start({ syscall, path: name, dest }: FileCall, written?: Uint8Array): RecordedCall {
     const { trace, node } = this.#activity;
-    const title = `${syscall} ${shortPath(name)}${dest === undefined ? '' : ` to ${shortPath(dest)}`}`;
+    const file = { action: syscall, path: shortPath(name), ...(dest !== undefined && { to: shortPath(dest) }) };
+    const title = `${syscall} ${file.path}${file.to === undefined ? '' : ` to ${file.to}`}`;
     const request = written === undefined ? { body: '' } : contentOf(written);
     const start = {
       protocol: 'file',
@@ -96,6 +97,7 @@ export class FileRecorder implements FileListener {
       title,
       kind: fileKind(syscall, name),
       request,
+      file,
     } as const;
     const { isCertain, isOnStack, origin } = this.#context!;
     // An asynchronous call runs in a later event than its function, so a line that has a promise now has waited for it.

@@ -1,5 +1,5 @@
 /** The rule `process/answers`: each request gets a response, and each response ends. */
-import { formatMicros, type Micros } from '@barksim/sim-core';
+import { aboutRequest, formatMicros, type Micros } from '@barksim/sim-core';
 import { adviseLongLived, LONG_WAIT_MICROS, type IncomingRequest } from './incoming-requests.ts';
 import { IDLE } from './resources.ts';
 import { adviseTimeout, describeCall, findWaitingCalls } from './stuck-calls.ts';
@@ -43,7 +43,7 @@ function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched
       ? `Send a response on every path, also after an error. ${adviseLongLived(request)}`
       : `It waits for its call ${describeCall(waiting)}. ${adviseTimeout(waiting)}`;
   const seen = `has not answered ${name} for ${formatMicros(waitedMicros)}${at(place)}. ${reason}`;
-  return { subject: `does not answer ${route}`, seen, sinceMicros: receivedMicros };
+  return { subject: `does not answer ${route}`, seen, about: aboutRequest(name), sinceMicros: receivedMicros };
 }
 
 function findMissingEnd(request: IncomingRequest, waitedMicros: Micros): ProcessSuspicion | undefined {
@@ -53,5 +53,10 @@ function findMissingEnd(request: IncomingRequest, waitedMicros: Micros): Process
   const seen =
     `has begun the response to ${name}${at(place)}, and has added nothing for ${formatMicros(waitedMicros)}. ` +
     `If its source fails, call response.destroy(). pipeline() does this, and pipe() does not. ${adviseLongLived(request)}`;
-  return { subject: `does not end its response to ${route}`, seen, sinceMicros: writtenMicros };
+  return {
+    subject: `does not end its response to ${route}`,
+    seen,
+    about: aboutRequest(name),
+    sinceMicros: writtenMicros,
+  };
 }

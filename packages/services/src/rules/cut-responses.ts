@@ -2,6 +2,7 @@
  * The rule `process/no-cut-response`: a process does not pass on an incomplete body as a complete, successful response. It
  * compares the ends of bodies, which may be equal by chance, and so only warns.
  */
+import { aboutRequest } from '@barksim/sim-core';
 import { currentStack, locateCaller } from '@barksim/processes';
 import type { BodyOutline } from '../calls/body-outline.ts';
 import type { OpenCall } from '../calls/outgoing-calls.ts';
@@ -57,6 +58,7 @@ export class CutResponses {
       subject: `answers ${route} with a cut body`,
       expected: EXPECTED,
       seen,
+      about: aboutRequest(name),
       isWarning: true,
     });
   }

@@ -73,11 +73,12 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
         .flatMap((watched) => (watched.options.isOn(rule) ? find(watched, surroundings) : []))
         // Otherwise, new requests would keep the run going.
         .filter(({ sinceMicros }) => sinceMicros <= run.durationMicros + aheadMicros);
-      return suspicions.map(({ subject, seen, sinceMicros, isWarning = false }) => ({
+      return suspicions.map(({ subject, seen, about, sinceMicros, isWarning = false }) => ({
         rule,
         expected,
         subject: `${group} ${subject}`,
         seen: `${view.nameOf(node)} ${seen}`,
+        about,
         isWarning,
         node,
         dueMicros: isWarning

@@ -1,5 +1,5 @@
 /** The rule `process/stops-gracefully`: a process that a deploy asks to stop first finishes the requests that it has accepted. */
-import { formatMicros, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
+import { aboutRequest, formatMicros, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
 import { adviseLongLived, type IncomingRequest } from './incoming-requests.ts';
 import { at } from './suspicion.ts';
 import { watchedOf, type WatchedProcess } from './watched-process.ts';
@@ -39,6 +39,7 @@ export function checkStop(main: WatchedProcess): void {
     subject: isWarning ? 'gives up requests in a deploy' : 'drops requests in a deploy',
     expected: EXPECTED,
     seen: `${main.hostName} ${seen}. ${adviseLongLived(first)}`,
+    about: aboutRequest(first.name),
     isWarning,
   });
 }

@@ -1,6 +1,6 @@
 /** Follows the HTTP/1 and HTTP/2 requests that a process has accepted, and its responses. */
 import { currentStack, locateCaller, type ResponseListener, type ServedRequest } from '@barksim/processes';
-import { ContractError, formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
+import { aboutRequest, ContractError, formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
 import { httpKind } from '@barksim/wire';
 import { BodyOutline } from '../calls/body-outline.ts';
 import type { Resource } from './resources.ts';
@@ -133,6 +133,7 @@ export class IncomingRequests {
       subject: `answers ${request.route} late`,
       expected: 'each HTTP request gets its response within a minute',
       seen: `${this.#watched.hostName} answers ${request.name} after ${waited}. Give its calls a timeout: that of fetch is 300 s. ${adviseLongLived(request)}`,
+      about: aboutRequest(request.name),
       isWarning: true,
     });
   }

@@ -3,7 +3,7 @@
  * function here looks for evidence that the program has forgotten one. Evidence from the pattern of use only warns. A
  * resource that is held for a client which has left is a violation.
  */
-import { formatMicros, type Micros } from '@barksim/sim-core';
+import { aboutRequest, formatMicros, type Micros } from '@barksim/sim-core';
 import { IDLE, type Resource, type Site } from './resources.ts';
 import { at, inFile, WARNING_MICROS, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 import type { WatchedProcess } from './watched-process.ts';
@@ -22,7 +22,7 @@ const ADVICE = {
   interval: "Call clearInterval() in a `finally`, or on 'close' of the connection",
 } as const;
 
-type Evidence = Pick<ProcessSuspicion, 'seen' | 'sinceMicros'>;
+type Evidence = Pick<ProcessSuspicion, 'seen' | 'about' | 'sinceMicros'>;
 
 export function findLeaks(watched: WatchedProcess, surroundings: Surroundings): ProcessSuspicion[] {
   const sites = watched.resources.sites.filter(({ kind, open }) => kind !== 'accepted socket' && open.size > 0);
@@ -96,7 +96,7 @@ function findLeftByFailure({ requests }: WatchedProcess, spare: readonly Resourc
     const { name, broken, status } = failure.request;
     const how = broken === undefined ? `got status ${status}` : 'lost its connection';
     const seen = `still holds ${describe(resource)} from the request ${name}, which ${how}. ${ADVICE[site.kind]}`;
-    return { seen, sinceMicros: usedMicros };
+    return { seen, about: aboutRequest(name), sinceMicros: usedMicros };
   }
   return undefined;
 }
@@ -150,7 +150,12 @@ function findLostWrites({ requests, clock }: WatchedProcess): ProcessSuspicion[]
     const seen =
       `still writes to the response to ${name}${at(place)}, ${formatMicros(writtenMicros - broken.atMicros)} after its client has left. ` +
       "Clear its timer or remove its listener in response.on('close')";
-    return { subject: `keeps writing to ${route} after its client has left`, seen, sinceMicros: broken.atMicros };
+    return {
+      subject: `keeps writing to ${route} after its client has left`,
+      seen,
+      about: aboutRequest(name),
+      sinceMicros: broken.atMicros,
+    };
   });
 }
 

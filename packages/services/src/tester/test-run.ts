@@ -8,7 +8,7 @@
 import { inspect, stripVTControlCharacters } from 'node:util';
 import type { StepContext, TestContext, TestFunctions } from '@barksim/authoring';
 import type { TesterOptions, TestProgress } from '@barksim/authoring/internal';
-import { adviseErrorListener, createInside, Timeout, withPlace, type Guest } from '@barksim/processes';
+import { inOneLine, adviseErrorListener, createInside, Timeout, withPlace, type Guest } from '@barksim/processes';
 import {
   copyData,
   idOfStep,
@@ -21,6 +21,7 @@ import {
   type PlannedStep,
   type RandomStream,
   type ScenarioError,
+  type FailedCheckFact,
 } from '@barksim/sim-core';
 import { titleOfError } from '../rules/error-title.ts';
 import { isServerError } from '../rules/incoming-requests.ts';
@@ -233,7 +234,10 @@ export class TestRun {
       const tried = this.#try(finalCheck).then((problem) => {
         if (!isOpen()) return;
         if (problem !== null && problem !== this.#progress.problem)
-          this.#guest.note(() => `the final check fails: ${problem}`);
+          this.#guest.probe.tell(
+            (): FailedCheckFact => ({ type: 'failed-check', problem }),
+            () => `the final check fails: ${inOneLine(problem)}`,
+          );
         this.#update({ problem });
       });
       if (!(await this.#waitAtMost(tried, TRY_LIMIT_MICROS)) && isOpen())

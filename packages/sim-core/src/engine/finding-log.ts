@@ -57,7 +57,7 @@ export class FindingLog {
 
   add(finding: RuleFinding, node: NodeId, at: EventPosition): void {
     const world = this.#world;
-    const { rule: property, expected, isWarning = false, endsRun, error } = finding;
+    const { rule: property, expected, isWarning = false, endsRun, error, about } = finding;
     const title = this.titleOf(finding);
     if (endsRun !== undefined) world.firstViolation ??= this.#failing.get(title)?.violation ?? null;
     if (this.#failing.has(title) || (endsRun !== 'at once' && this.accepts(this.#entryFor(title), finding.seen)))
@@ -66,7 +66,7 @@ export class FindingLog {
     const seen = world.secrets.mask(finding.seen);
     if (isWarning && this.#options.failOnWarnings !== true)
       return void this.remarks.set(title, { kind: 'warning', title, seen });
-    const violation = { property, title, expected, seen, ...at, nodes: [node] };
+    const violation = { property, title, expected, seen, ...at, nodes: [node], ...(about && { about }) };
     this.#failing.set(title, { violation, error });
     world.tracer?.within('violation', { type: property, data: { expected, seen } });
     if (endsRun === 'at once' || title === this.#options.endsAt) world.firstViolation ??= violation;

@@ -17,6 +17,7 @@ import type { RandomStream } from '../random/stream.ts';
 import type { DatabaseLoad, RuntimeProbe } from '../runtime-probe.ts';
 import type { Tape, Tapes } from '../tapes.ts';
 import type { Micros } from '../time.ts';
+import type { TraceFact } from '../trace/facts.ts';
 import type { ActivityTrace } from '../trace/call-records.ts';
 import type { Secrets, Variables } from '../trace/secrets.ts';
 import type { Tracer } from '../trace/tracer.ts';
@@ -316,6 +317,13 @@ class HostProbe implements RuntimeProbe {
     if (tracer === null) return;
     const data = typeof text === 'string' ? text : text();
     tracer.within('note', { node: this.#node.name, ...(isDetail && { type: 'detail' }), data });
+  }
+
+  tell<Fact extends TraceFact>(create: () => Fact, inWords: (fact: Fact) => string, isDetail = false): void {
+    const { tracer } = this.#world;
+    if (tracer === null) return;
+    const fact = create();
+    tracer.within('note', { node: this.#node.name, ...(isDetail && { type: 'detail' }), data: inWords(fact), fact });
   }
 
   maskSecrets(variables: Variables): <T>(value: T) => T {

@@ -122,7 +122,8 @@ export class Overtime {
       const { at = { eventIndex: eventCount, atMicros: nowMicros }, suspicion: last = found } = before.get(title) ?? {};
       // The timer that has postponed it is gone once it fires, but its effects still need their time.
       const suspicion = { ...found, dueMicros: Math.max(found.dueMicros, last.dueMicros) };
-      if (this.#isDecided(title, at)) findings.add({ ...found, seen: this.#short!.violation.seen }, found.node, at);
+      const { seen, about } = this.#short?.violation ?? found;
+      if (this.#isDecided(title, at)) findings.add({ ...found, seen, about }, found.node, at);
       else if (suspicion.dueMicros <= nowMicros) findings.add(found, found.node, at);
       else this.#suspected.set(title, { at, suspicion });
     }

@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../ids.ts';
 import type { Micros } from '../time.ts';
+import type { TraceFact } from '../trace/facts.ts';
 import type { WorldView } from './observer.ts';
 import type { Rule } from './rules.ts';
 
@@ -14,6 +15,8 @@ export interface RuleFinding {
   readonly subject: string;
   readonly expected: string;
   readonly seen: string;
+  /** The things that `seen` names, such as a request. Stories read these, and not the words. */
+  readonly about?: readonly TraceFact[] | undefined;
   /** Whether a correct program may cause it too. It then fails a run only with `failOnWarnings`. */
   readonly isWarning?: boolean;
   /** Set if the rest of the run would show only its consequences, or if each occurrence takes long to find. */

@@ -11,6 +11,7 @@ import type { AnyFault } from '../fault-data.ts';
 import type { History } from '../history/history.ts';
 import type { NodeId } from '../ids.ts';
 import type { Micros } from '../time.ts';
+import type { TraceFact } from '../trace/facts.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
 
 /** Read-only view of the whole cluster, for observers, deadlines and roles. Do not change the returned objects. */
@@ -66,6 +67,8 @@ export interface Violation {
   readonly nodes: readonly NodeId[];
   /** Index of the other event of a conflict, such as the commit of an entry that a later leader lacks. */
   readonly evidence?: number;
+  /** The things that `seen` names, such as a request, as plain data. */
+  readonly about?: readonly TraceFact[];
 }
 
 /** The events of a violation. */
@@ -151,4 +154,6 @@ export interface ReportedViolation {
   readonly nodes: readonly string[];
   /** Index of the other event of a conflict. */
   readonly evidence?: number;
+  /** The things that `seen` names, such as a request, as plain data. */
+  readonly about?: readonly TraceFact[];
 }

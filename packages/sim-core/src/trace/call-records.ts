@@ -31,12 +31,23 @@ export interface CallStart {
   /** As in a `call-fault`, such as `POST shop/orders/*`. */
   readonly kind: string;
   readonly request: CallContent;
+  /** Only for the protocol `file`. */
+  readonly file?: FileAccess;
   /** Set if the target holds the call until it has data, as for `BLPOP`: for how long at most. 0 is without a limit. */
   readonly blocksMicros?: number;
   /** Missing if it is not known for certain. */
   readonly place?: SourcePlace;
   /** The user's lines that have called `place`, innermost first. Helpful if `place` is in a function that makes all calls. */
   readonly callers?: readonly SourcePlace[];
+}
+
+/** A system call on a file. Paths in the working directory are relative to it. */
+export interface FileAccess {
+  /** Such as `read`, `write` or `rename`. */
+  readonly action: string;
+  readonly path: string;
+  /** The new name, for `rename` and `link`. */
+  readonly to?: string;
 }
 
 /** The data of a line of the type `end`. It has what the caller has got, which after a fault is not what the server sent. */

@@ -1,5 +1,6 @@
 /** The lines of a trace, and the position of their event in the run. */
 import type { Micros } from '../time.ts';
+import type { TraceFact } from './facts.ts';
 
 /**
  * A line of the trace. The first line of an event is the event itself. The other lines show what happened during it.
@@ -25,6 +26,8 @@ export interface TraceLine {
   readonly type?: string;
   /** The message, timer, fault, operation or text. */
   readonly data?: unknown;
+  /** What an `exit` or a `note` says, as plain data with a `type`. Most notes have none. */
+  readonly fact?: TraceFact;
 }
 
 /** An event of the run. */

@@ -16,7 +16,7 @@ export const EVENT_KINDS: ReadonlySet<string> = new Set([
   'liveness',
 ]);
 
-export type LineDetails = Pick<TraceLine, 'node' | 'from' | 'to' | 'type' | 'data'>;
+export type LineDetails = Pick<TraceLine, 'node' | 'from' | 'to' | 'type' | 'data' | 'fact'>;
 
 export class Tracer {
   readonly #sink: (line: TraceLine) => void;
@@ -34,6 +34,7 @@ export class Tracer {
     const { eventIndex, atMicros } = this.#position();
     const line = { i: eventIndex, atMicros, kind, ...details };
     if (details.data !== undefined) line.data = this.#secrets.mask(details.data);
+    if (details.fact !== undefined) line.fact = this.#secrets.mask(details.fact);
     this.#sink(line);
   }
 }

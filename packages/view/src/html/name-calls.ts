@@ -1,17 +1,17 @@
 /** Describes the events of a service by their calls, where they would only speak of packets. */
-import { isLocal, shortened, type OverviewEvent, type RunOverview } from '@barksim/debugger';
+import { isLocal, shortened, type EventSentence, type OverviewEvent, type RunOverview } from '@barksim/debugger';
 
 const MAX_TITLE = 100;
 
 export function withCallNames(run: RunOverview): RunOverview {
-  const sentences = new Map<number, { node: string; text: string }[]>();
+  const sentences = new Map<number, EventSentence[]>();
   const arrows = new Map<number, string>();
-  const tell = (index: number, node: string, text: string): void => {
-    sentences.set(index, [...(sentences.get(index) ?? []), { node, text }]);
-  };
   for (const call of run.activity.calls) {
     const { node, target, start, arrival, end } = call;
     const title = shortened(call.title, MAX_TITLE);
+    const tell = (index: number, teller: string, text: string): void => {
+      sentences.set(index, [...(sentences.get(index) ?? []), { node: teller, text, call: call.id }]);
+    };
     if (isLocal(call)) {
       tell(start.eventIndex, node, `${node}: ${title}`);
       continue;

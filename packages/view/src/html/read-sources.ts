@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { RunOverview } from '@barksim/debugger';
+import { inWords, type RunOverview } from '@barksim/debugger';
 import type { EventPlace, SourceFile } from '../page/page-content.ts';
 
 /** A page never contains other files, such as `.env` or a key. */
@@ -16,7 +16,7 @@ const PLACE_IN_TEXT = /(?<![^\s(])((?:[\w@-][\w@.-]*\/)*[\w@-][\w@.-]*\.[cm]?[jt
 
 /** Returns the places of calls and output, and those in the story and the violation. They are ordered by event. */
 export function listPlaces({ activity, events, violation }: RunOverview): EventPlace[] {
-  const inText = (eventIndex: number, text = ''): EventPlace[] =>
+  const inText = (eventIndex: number, text: string): EventPlace[] =>
     [...text.matchAll(PLACE_IN_TEXT)].map(([, file, line]) => ({ eventIndex, file: file!, line: Number(line) }));
   const recorded = [
     ...activity.calls.flatMap(({ start, place, callers = [] }) =>
@@ -27,7 +27,7 @@ export function listPlaces({ activity, events, violation }: RunOverview): EventP
   return [
     ...(violation === null ? [] : inText(violation.eventIndex, `${violation.seen} ${violation.expected}`)),
     ...recorded.flatMap(({ eventIndex, place }) => (place === undefined ? [] : { eventIndex, ...place })),
-    ...events.flatMap(({ index, story }) => inText(index, story)),
+    ...events.flatMap(({ index, story = [] }) => story.flatMap((line) => inText(index, inWords(line)))),
   ].sort((left, right) => left.eventIndex - right.eventIndex);
 }
 

@@ -1,5 +1,5 @@
 /** The rows of a run: shown events, and gaps that stand for the events between them. */
-import type { OverviewEvent, RunCall, RunOverview } from '@barksim/debugger';
+import { inWords, type OverviewEvent, type RunCall, type RunOverview } from '@barksim/debugger';
 
 /** `causes`: the events of the story, and those that led to them. */
 export type Level = 'story' | 'causes' | 'all';
@@ -48,7 +48,7 @@ export function chooseEvents(
 
 /** Returns the sentences of an event, each on a line. Those of the story may differ. */
 export function textOf({ sentences, story }: OverviewEvent, tellsStory = false): string {
-  return (tellsStory ? story : undefined) ?? sentences.map(({ text }) => text).join('\n');
+  return ((tellsStory ? story : undefined) ?? sentences).map(inWords).join('\n');
 }
 
 /** Returns the text of an event's row. The sentences of the story stay in a search, unless only the others match. */
@@ -58,8 +58,8 @@ export function rowTextOf(event: OverviewEvent, level: Level, words: readonly st
 }
 
 function contentOf(event: OverviewEvent): string {
-  const { index, kind, type = '', arrival, story = '' } = event;
-  return `#${index} ${kind} ${type} ${arrival?.name ?? ''} ${textOf(event)} ${story}`;
+  const { index, kind, type = '', arrival, story = [] } = event;
+  return `#${index} ${kind} ${type} ${arrival?.name ?? ''} ${textOf(event)} ${story.map(inWords).join('\n')}`;
 }
 
 /** Returns the words of a search in lower case. */

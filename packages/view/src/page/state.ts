@@ -104,8 +104,7 @@ export class PageState {
     const branch = await this.#wait(this.#simulator.branch(open.id, change));
     if (branch === undefined) return;
     const { firstDifference, run } = branch;
-    const sentence = branch.sentence[0]!.toUpperCase() + branch.sentence.slice(1);
-    const title = sentence.slice(0, sentence.indexOf(':'));
+    const [title, sentence] = [capitalized(branch.description), capitalized(branch.sentence)];
     const tab: Tab = { title, events: run.events.at(-1)!.index, source, open: branch, isBranch: true, sentence };
     this.tabs.value = [...this.tabs.value, tab];
     await this.openTab(this.tabs.value.length - 1, run.violation?.eventIndex ?? firstDifference);
@@ -214,4 +213,8 @@ const EMPTY_RUN: RunOverview = {
 
 function positionOf({ events }: RunOverview, index: number): number {
   return Math.max(0, Math.min(events.length - 1, index - (events[0]?.index ?? 0)));
+}
+
+function capitalized(text: string): string {
+  return text[0]!.toUpperCase() + text.slice(1);
 }

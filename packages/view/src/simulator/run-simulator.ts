@@ -50,8 +50,8 @@ export class RunSimulator implements Simulator {
   branch(run: number, change: BranchChange): OpenBranch {
     const { cursor, origin } = this.#open[run]!;
     const branch = runBranch(cursor.timeline, change);
-    const { sentence, firstDifference } = branch;
-    return { ...this.#add(openBranch(cursor.timeline, branch), origin), sentence, firstDifference };
+    const { description, sentence, firstDifference } = branch;
+    return { ...this.#add(openBranch(cursor.timeline, branch), origin), description, sentence, firstDifference };
   }
 
   save(run: number): FailureFile {

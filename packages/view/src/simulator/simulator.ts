@@ -18,6 +18,8 @@ export interface OpenRun {
 }
 
 export interface OpenBranch extends OpenRun {
+  /** Such as `without n1's vote request of term 2 to n3`. */
+  readonly description: string;
   /** Such as `without n1's vote request of term 2 to n3: no violation; n2 becomes leader of term 2`. */
   readonly sentence: string;
   /** Index of the first event that differs. Undefined if the change has no effect. */

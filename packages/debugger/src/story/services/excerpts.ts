@@ -1,6 +1,6 @@
 /** Shortens bodies and the contents of files to the parts that matter. */
 import type { CrashedFile } from '../../model/run-activity.ts';
-import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
+import type { CrashEffect } from './facts.ts';
 
 const MAX_FILES = 3;
 const FILE_WIDTH = 90;
@@ -64,41 +64,20 @@ function cutAround(text: string, index: number, width: number): string {
   return `${start > 0 ? '…' : ''}${text.slice(start, end)}${end < text.length ? '…' : ''}`;
 }
 
-/** Returns a sentence for lost data, and one for lost changes of directories. Each lacks the name of the node. */
-export function describeLosses(changed: readonly CrashedFile[]): string[] {
-  const written = changed.filter(({ lostEntry }) => lostEntry === undefined);
-  const entries = changed.filter(({ lostEntry }) => lostEntry !== undefined);
-  // A rename changes two files. The new name comes first.
-  entries.sort((left, right) => Number(left.before === null) - Number(right.before === null));
-  const changes = [...new Set(entries.map(({ lostEntry }) => describeEntryChange(lostEntry!)))];
-  const lost = changes.length > MAX_FILES ? `${changes.length} changes of file names` : changes.join(' and ');
-  return [
-    ...(written.length === 0 ? [] : [`loses writes that were not synced: ${listChanges(written)}`]),
-    ...(entries.length === 0 ? [] : [`loses ${lost}, because the directory was not synced: ${listChanges(entries)}`]),
-  ];
-}
-
-function listChanges(files: readonly CrashedFile[]): string {
-  const more = files.length > MAX_FILES ? `; and ${files.length - MAX_FILES} more files` : '';
-  return files.slice(0, MAX_FILES).map(describeChange).join('; ') + more;
-}
-
-/** Continues a sentence that starts with the name of the node. */
-export function describeFiles(files: readonly CrashedFile[]): string {
-  const named = files
-    .slice(0, 2 * MAX_FILES)
-    .map(({ path, after }) => `${nameOf(path)} with ${quote(after!, 0, FILE_WIDTH / 3)}`);
-  return `leaves on its disk: ${named.join('; ')}${files.length > named.length ? '; and more' : ''}`;
-}
-
-function describeChange({ path, before, after }: CrashedFile): string {
+/** Returns the content of a file before and after a crash, from where they differ. Null stands for a missing file. */
+export function excerptChange({ before, after }: CrashedFile): [before: string | null, after: string | null] {
   let same = 0;
   while (same < (before?.length ?? 0) && before![same] === after?.[same]) same += 1;
-  const show = (content: string): string => quote(content, same, FILE_WIDTH);
-  if (before === null) return `${nameOf(path)} is back, with ${show(after!)}`;
-  return `${nameOf(path)} had ${show(before)}, and ${after === null ? 'is gone' : `now has ${show(after)}`}`;
+  const show = (content: string | null): string | null => content && inOneLine(cutAround(content, same, FILE_WIDTH));
+  return [show(before), show(after)];
 }
 
-function quote(content: string, index: number, width: number): string {
-  return content === '' ? 'no content' : `\`${inOneLine(cutAround(content, index, width))}\``;
+/** Returns the start of a file that a crash has left. */
+export function excerptContent({ after }: CrashedFile): string {
+  return inOneLine(cutAround(after!, 0, FILE_WIDTH / 3));
+}
+
+/** Returns the files that a story shows. */
+export function shownFilesOf({ type, files }: CrashEffect): readonly CrashedFile[] {
+  return files.slice(0, type === 'kept-files' ? 2 * MAX_FILES : MAX_FILES);
 }

@@ -1,19 +1,23 @@
-/** Lists everything that the story of a service may tell: calls, output, faults, crashes and restarts. */
+/**
+ * Lists everything that the story of a service may tell, as data: calls, output, faults, crashes and restarts. `Teller`
+ * writes the sentences, after the story has chosen its facts.
+ */
 import {
-  findFaultDefinition,
-  formatMicros,
   readLogRecord,
   SECOND,
+  type CallFaultFact,
   type Fault,
+  type ProgramEndFact,
+  type SourcePlace,
+  type TraceFact,
   type TraceLine,
 } from '@barksim/sim-core';
-import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { Narration } from '../../model/narration.ts';
-import type { EventMoment, OutputLine, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
+import type { CrashedFile, EventMoment, OutputLine, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
+import { inWords } from '../../model/run-event.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
-import { explainFault } from '../../rendering/fault-text.ts';
-import { describeExits } from '../describe-exits.ts';
-import { describeFiles, describeLosses } from './excerpts.ts';
+import { factOf, firstLineOf } from '../../model/trace-facts.ts';
+import { listExits, type ToldExit } from '../exits.ts';
 import { withOwnPlaces } from './own-places.ts';
 
 export interface Moment extends EventMoment {
@@ -41,23 +45,41 @@ export interface CallFact extends FactBase {
   readonly cuts: readonly string[];
 }
 
-/** A `life` is a crash, an exit or a restart. A `note` is from barksim, and `output` from the program. */
+export interface FaultFact extends FactBase {
+  readonly kind: 'fault';
+  readonly fault: { readonly type: 'planned'; readonly plan: Fault } | CallFaultFact;
+  /** The nodes that it affects. Empty: all. */
+  readonly targets: readonly string[];
+}
+
+/** The files of a node after its crash. */
+export interface CrashEffect {
+  /** `lost-write`: data was not synced. `lost-entry`: a directory was not synced. `kept-files`: the files are unchanged. */
+  readonly type: 'lost-write' | 'lost-entry' | 'kept-files';
+  readonly files: readonly CrashedFile[];
+}
+
+/** A crash, an exit or a restart. */
+export interface LifeFact extends FactBase {
+  readonly kind: 'life';
+  readonly change: { readonly type: 'restart' } | ProgramEndFact | ToldExit | CrashEffect;
+}
+
+/** A `note` is from barksim, and `output` from the program. A story only searches their texts for identifiers. */
 export interface TextFact extends FactBase {
-  readonly kind: 'fault' | 'life' | 'note' | 'output' | 'statement' | 'operation';
+  readonly kind: 'note' | 'output' | 'statement' | 'operation';
   readonly text: string;
-  /** The nodes that a fault affects. Empty: all. */
-  readonly targets?: readonly string[];
+  /** That of its trace line. */
+  readonly fact?: TraceFact | undefined;
   /** The client's side of a statement, if it is known. */
   readonly sentAs?: RunCall;
   /** Whether an equal call may have sent the statement instead. */
   readonly isAmbiguous?: boolean;
   /** Whether this is a log record below the level of a warning. */
   readonly isRoutine?: boolean;
-  /** Whether every story tells it. */
-  readonly isEssential?: boolean;
 }
 
-export type Fact = CallFact | TextFact;
+export type Fact = CallFact | FaultFact | LifeFact | TextFact;
 
 /** The lines of an event are less than one apart in `order`. */
 const LINE_STEP = 2 ** -14;
@@ -72,10 +94,11 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
   const printerOf = ({ eventIndex, node }: OutputLine): string => `${eventIndex} ${node}`;
   const printers = new Set(activity.output.map(printerOf));
   const ownPrinters = new Set(activity.output.filter(({ place }) => place !== undefined).map(printerOf));
-  const exits = describeExits(activity, lastIndex);
-  const facts: Fact[] = exits.map(({ eventIndex, atMicros, position = 0, node, text, isEssential }) => {
+  const exits = listExits(activity, lastIndex);
+  const facts: Fact[] = exits.map((exit) => {
+    const { eventIndex, atMicros, position = 0, node } = exit;
     const at = { eventIndex, atMicros, order: eventIndex + position * LINE_STEP };
-    return { kind: 'life', at, node, text, isEssential };
+    return { kind: 'life', at, node, change: exit };
   });
   // A process that ends at the violation, without an exit of its own, does so because of it.
   const isTold = (eventIndex: number, node: string): boolean =>
@@ -83,24 +106,25 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
   for (const { index: eventIndex, atMicros, header, lines } of narration.events) {
     for (const [place, line] of [header, ...lines].entries()) {
       const at = { eventIndex, atMicros, order: eventIndex + (place + 1) * LINE_STEP };
-      const { kind, type, node = '', data } = line;
-      if (kind === 'note' && type !== 'detail' && type !== 'fault') {
+      const { kind, type, node = '', data, fact } = line;
+      if (kind === 'note' && type !== 'detail' && !factOf(line, 'call-fault')) {
         const noteKind = databases.has(node) ? 'statement' : printers.has(`${eventIndex} ${node}`) ? 'output' : 'note';
-        const printed = String(data).split('\n', 1)[0]!;
+        const printed = firstLineOf(String(data));
         const record = readLogRecord(printed);
         // The line of a logging package says nothing.
         const text = record ? record.text + (ownPrinters.has(`${eventIndex} ${node}`) ? record.place : '') : printed;
-        facts.push({ kind: noteKind, at, node, text: `${node}: ${text}`, isRoutine: record?.isRoutine === true });
+        facts.push({ kind: noteKind, at, node, text: `${node}: ${text}`, fact, isRoutine: record?.isRoutine === true });
       } else if (kind !== 'exit' || !isTold(eventIndex, node)) {
-        const fact = describeLine(line, nodes);
-        if (fact !== undefined) facts.push({ ...fact, at, node });
+        facts.push(...readLine(line, at, nodes));
       }
     }
   }
-  for (const { eventIndex, atMicros, node, text, isNarrated, endOf } of narration.sentences) {
+  for (const sentence of narration.sentences) {
+    const { eventIndex, atMicros, node, isNarrated, endOf } = sentence;
+    const text = inWords(sentence);
     const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
     if (endOf !== undefined) facts.push({ kind: 'operation', at, node, text });
-    else if (isNarrated === true && !text.startsWith(`${node} restarts`)) facts.push({ kind: 'note', at, node, text });
+    else if (isNarrated === true) facts.push({ kind: 'note', at, node, text });
   }
   const pieces = narration.events.flatMap(({ index, header: { kind, from, node, data } }) => {
     const piece = kind === 'message' ? nodes.narratorOf(from).piece?.(data) : undefined;
@@ -114,11 +138,11 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
   const failsAtBoot = (node: string): boolean =>
     narration.events.some(({ index, lines }) => {
       const has = (kind: string): boolean => lines.some((line) => line.kind === kind && line.node === node);
-      return has('boot') && (has('exit') || index === lastIndex) && !lines.some(({ type }) => type === 'fault');
+      return has('boot') && (has('exit') || index === lastIndex) && !lines.some((line) => factOf(line, 'call-fault'));
     });
   facts.push(
     ...crashes.flatMap((crash) =>
-      describeCrash(crash, crash === crashes.find(({ node }) => node === crash.node) && failsAtBoot(crash.node)),
+      readCrash(crash, crash === crashes.find(({ node }) => node === crash.node) && failsAtBoot(crash.node)),
     ),
   );
   const momentOf = (moment: EventMoment | undefined): Moment | undefined =>
@@ -168,49 +192,44 @@ function mayBlock({ blocksMicros }: RunCall, waitedMicros: number): boolean {
   return blocksMicros !== undefined && (blocksMicros === 0 || waitedMicros <= blocksMicros + REPLY_MICROS);
 }
 
-function describeLine(line: TraceLine, nodes: RunNodes): Pick<TextFact, 'kind' | 'text' | 'targets'> | undefined {
+function readLine(line: TraceLine, at: Moment, nodes: RunNodes): Fact[] {
   const { kind, type, node = '', data } = line;
-  if (kind === 'note' && type === 'fault')
-    return { kind: 'fault', text: callFaultInWords(node, data), targets: [node] };
-  if (kind === 'boot') return { kind: 'life', text: `${node} restarts` };
-  if (kind === 'exit') return { kind: 'life', text: `${node} ${String(data)}` };
+  const [hit, end] = [factOf(line, 'call-fault'), factOf(line, 'exit', 'disk-error')];
+  if (hit !== undefined) return [{ kind: 'fault', at, node, fault: hit, targets: [node] }];
+  if (end !== undefined) return [{ kind: 'life', at, node, change: end }];
+  if (kind === 'boot') return [{ kind: 'life', at, node, change: { type: 'restart' } }];
   // A `call-fault` is told when it affects a call.
-  if (kind !== 'fault' || type === 'call-fault') return undefined;
-  const fault = data as Fault;
-  return { kind: 'fault', text: describeFault(fault, nodes), targets: nodes.targetsOf(fault) };
+  if (kind !== 'fault' || type === 'call-fault') return [];
+  const plan = data as Fault;
+  return [{ kind: 'fault', at, node, fault: { type: 'planned', plan }, targets: nodes.targetsOf(plan) }];
 }
 
-/** The verbs of the most common faults, for one node and for several. */
-const OUTAGES: Partial<Record<Fault['kind'], readonly [string, string]>> = {
-  crash: ['loses power', 'lose power'],
-  kill: ['is killed, and stays down', 'are killed, and stay down'],
-  pause: ['pauses', 'pause'],
-};
-
-function describeFault(fault: Fault, nodes: RunNodes): string {
-  const [targets, verbs] = [nodes.targetsOf(fault), OUTAGES[fault.kind]];
-  if (verbs !== undefined) {
-    const until = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
-    return `Fault: ${targets.join(' and ')} ${verbs[targets.length === 1 ? 0 : 1]} until ${until}`;
-  }
-  const definition = findFaultDefinition(fault.kind);
-  if (definition !== undefined && definition.inWords === undefined) return explainFault(fault, definition, nodes.names);
-  // A deploy is usually over long before its `until`.
-  const until = 'until' in fault && fault.kind !== 'deploy' ? fault.until : undefined;
-  return faultInWords(fault, nodes.names) + (until === undefined ? '' : `, until ${formatMicros(until)}`);
-}
-
-function describeCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): Fact[] {
+function readCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): LifeFact[] {
   const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
   const changed = files.filter(({ before, after }) => before !== after);
-  const left = listsFiles ? files.filter(({ before, after }) => after !== null && after === before) : [];
-  const texts = [...describeLosses(changed), ...(left.length > 0 ? [describeFiles(left)] : [])];
-  return texts.map((text) => ({ kind: 'life', at, node, text: `${node} ${text}` }));
+  const entries = changed.filter(({ lostEntry }) => lostEntry !== undefined);
+  // A rename changes two files. The new name comes first.
+  entries.sort((left, right) => Number(left.before === null) - Number(right.before === null));
+  const effects: CrashEffect[] = [
+    { type: 'lost-write', files: changed.filter(({ lostEntry }) => lostEntry === undefined) },
+    { type: 'lost-entry', files: entries },
+    {
+      type: 'kept-files',
+      files: files.filter(({ before, after }) => listsFiles && after !== null && after === before),
+    },
+  ];
+  return effects.filter((effect) => effect.files.length > 0).map((change) => ({ kind: 'life', at, node, change }));
+}
+
+/** Returns the line of the user's code that has made a call, if it is known. */
+export function ownPlaceOf({ place }: RunCall): SourcePlace | undefined {
+  return place === undefined || /\bbarksim\/bundle\//.test(place.file) ? undefined : place;
 }
 
 /** Returns ` (src/shop.ts:12)`, or nothing if no line of the user is known. */
-export function placeOf({ place }: RunCall): string {
-  return place === undefined || /\bbarksim\/bundle\//.test(place.file) ? '' : ` (${place.file}:${place.line})`;
+export function placeOf(call: RunCall): string {
+  const place = ownPlaceOf(call);
+  return place === undefined ? '' : ` (${place.file}:${place.line})`;
 }
 
 /** Adds the call and the line of the client to each statement that a database tells. */
@@ -248,4 +267,42 @@ export function isCall(fact: Fact): fact is CallFact {
 
 export function isFileCall(fact: Fact): boolean {
   return isCall(fact) && fact.call.protocol === 'file';
+}
+
+export function isFault(fact: Fact): fact is FaultFact {
+  return fact.kind === 'fault';
+}
+
+export function isLife(fact: Fact): fact is LifeFact {
+  return fact.kind === 'life';
+}
+
+/** Returns the files whose content or name a crash has lost. */
+export function lostFilesOf({ change }: LifeFact): readonly CrashedFile[] {
+  return change.type === 'lost-write' || change.type === 'lost-entry' ? change.files : [];
+}
+
+const patterns = new WeakMap<Fact, string>();
+
+/** Equal for facts that differ only in their time. */
+export function patternOf(fact: Fact): string {
+  if (!patterns.has(fact)) patterns.set(fact, JSON.stringify(contentOf(fact)));
+  return patterns.get(fact)!;
+}
+
+function contentOf(fact: Fact): unknown {
+  switch (fact.kind) {
+    case 'call': {
+      const { node, target, title, request, end } = fact.call;
+      return [node, target, title, request.body, fact.end && end!.outcome, (fact.end && end!.reply?.body) ?? ''];
+    }
+    case 'fault':
+      return [fact.node, fact.fault.type === 'planned' ? { ...fact.fault.plan, at: 0 } : fact.fault];
+    case 'life': {
+      const { node, change } = fact;
+      return [node, change.type === 'own-exit' ? [change.code, change.reason, change.others] : change];
+    }
+    default:
+      return fact.text;
+  }
 }

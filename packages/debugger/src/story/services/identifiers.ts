@@ -1,5 +1,7 @@
 /** Follows identifiers, such as `job1`, through calls and output, and on to the identifiers that appear with them. */
-import { isCall, isFileCall, type Fact } from './facts.ts';
+import { nameOf } from '../../rendering/file-text.ts';
+import { excerptChange, excerptContent, shownFilesOf } from './excerpts.ts';
+import { isCall, isFileCall, type Fact, type LifeFact } from './facts.ts';
 
 const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
 /** Places in the code, the names of scripts, times, and the keys of JSON. */
@@ -21,10 +23,29 @@ function wordsIn(text: string): string[] {
   return text.replaceAll(NO_VALUE, ' ').match(WORD) ?? [];
 }
 
+/** Returns the texts in which a fact may have identifiers. */
 function textsOf(fact: Fact): string[] {
-  if (!isCall(fact)) return [fact.text.slice(fact.text.indexOf(' '))];
-  const { title, request, end } = fact.call;
-  return [title, request.body, (fact.end && end?.reply?.body) ?? ''];
+  switch (fact.kind) {
+    case 'call': {
+      const { title, request, end } = fact.call;
+      return [title, request.body, (fact.end && end?.reply?.body) ?? ''];
+    }
+    case 'fault':
+      return [];
+    case 'life':
+      return textsOfLife(fact);
+    default:
+      // It starts with the name of the node.
+      return [fact.text.slice(fact.text.indexOf(' '))];
+  }
+}
+
+function textsOfLife({ change }: LifeFact): string[] {
+  if (!('files' in change)) return change.type === 'disk-error' ? [change.message] : [];
+  return shownFilesOf(change).flatMap((file) => [
+    nameOf(file.path),
+    ...(change.type === 'kept-files' ? [excerptContent(file)] : excerptChange(file).map((text) => text ?? '')),
+  ]);
 }
 
 export class Identifiers {
@@ -37,7 +58,7 @@ export class Identifiers {
 
   constructor(facts: readonly Fact[], nodeNames: readonly string[]) {
     this.#nodeNames = nodeNames;
-    for (const fact of facts.filter(({ kind }) => kind !== 'fault')) {
+    for (const fact of facts) {
       const texts = textsOf(fact);
       const words = texts.flatMap(wordsIn);
       // The plain words of a sentence are prose, and those of a call are data.

@@ -1,8 +1,21 @@
 /** Rates how much each fact explains a violation, from 0 to 1. */
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
-import { isEchoOf } from '../../model/short-texts.ts';
+import { isEchoOf, isNamedBy } from '../../model/trace-facts.ts';
+import { nameOf } from '../../rendering/file-text.ts';
 import { transactionsIn } from '../transactions.ts';
-import { isCall, isFileCall, isNetworkCall, type CallFact, type Fact, type TextFact } from './facts.ts';
+import {
+  isCall,
+  isFault,
+  isFileCall,
+  isLife,
+  isNetworkCall,
+  lostFilesOf,
+  patternOf,
+  type CallFact,
+  type Fact,
+  type FaultFact,
+  type LifeFact,
+} from './facts.ts';
 import type { Identifiers } from './identifiers.ts';
 
 /** The rating of a fact that every story tells. */
@@ -60,13 +73,13 @@ export class Ratings {
   readonly ending: readonly Fact[];
   readonly #facts: readonly Fact[];
   readonly #calls: readonly CallFact[];
-  readonly #lives: readonly TextFact[];
+  readonly #lives: readonly LifeFact[];
   readonly #ratings = new Map<Fact, number>();
 
   constructor(facts: readonly Fact[], identifiers: Identifiers, { violation, isShrunk, tester }: Rated) {
     this.#facts = facts;
     this.#calls = facts.filter(isCall);
-    this.#lives = facts.filter((fact): fact is TextFact => fact.kind === 'life');
+    this.#lives = facts.filter(isLife);
     const rateSubjects = (): void => {
       for (const fact of facts) {
         const basis = hasFailed(fact) ? FAILED_CALL : isRoutine(fact) ? 0 : BY_KIND[fact.kind];
@@ -99,7 +112,9 @@ export class Ratings {
     this.#rateLostWrites();
     const faults = this.#chooseFaults(isShrunk, violation);
     // The first of equal faults says how often it repeats.
-    for (const fault of faults.filter((each) => each === faults.find(({ text }) => text === each.text))) {
+    for (const fault of faults.filter(
+      (each) => each === faults.find((other) => patternOf(other) === patternOf(each)),
+    )) {
       this.#raise(fault, ESSENTIAL);
       const hit = this.#findHit(fault);
       for (const call of hit) {
@@ -116,8 +131,9 @@ export class Ratings {
       if (last !== undefined) this.#raise(last, LAST_OF_NODE);
     }
     for (const life of this.#lives) {
-      if (life.isEssential === true) this.#rateExit(life);
-      else if (!life.text.includes(' exits with code 0')) this.#raise(life, isShrunk ? 1 : LAST_OF_NODE);
+      const { change } = life;
+      if (change.type === 'own-exit' && change.isEssential) this.#rateExit(life);
+      else if (!('code' in change && change.code === 0)) this.#raise(life, isShrunk ? 1 : LAST_OF_NODE);
     }
     this.#rateFamilies();
     this.#rateChecks();
@@ -146,7 +162,7 @@ export class Ratings {
   /** A node that refuses the last call has not got as far as listening, or has stopped to. Rates how its life has gone. */
   #rateRefusingNodes(): void {
     for (const { call } of this.ending.filter(isCall).filter((fact) => fact.call.end?.outcome === 'ECONNREFUSED')) {
-      const restart = this.#lives.findLast(({ node, text }) => node === call.target && text.endsWith(' restarts'));
+      const restart = this.#lives.findLast(({ node, change }) => node === call.target && change.type === 'restart');
       const own = this.#facts.filter(({ node, at }) => node === call.target && at.order > (restart?.at.order ?? 0));
       const told = [own.findLast(isNetworkCall), own.findLast(hasFailed), own.findLast(isNotableOutput)];
       for (const fact of told) if (fact !== undefined) this.#raise(fact, 1);
@@ -154,7 +170,7 @@ export class Ratings {
   }
 
   /** Rates an exit that every story tells, and the last request that it cuts off. */
-  #rateExit(exit: TextFact): void {
+  #rateExit(exit: LifeFact): void {
     this.#raise(exit, ESSENTIAL);
     const { order } = exit.at;
     const cut = this.#calls.findLast(
@@ -169,31 +185,31 @@ export class Ratings {
 
   /** Whether a call writes a file that a crash then changes, or reads a file while its node restarts. */
   #touchesDamage({ node, at, call }: CallFact): boolean {
-    const [action, file] = call.title.split(' ');
+    const { action, path } = call.file!;
     return this.#lives.some(
       (life) =>
         life.node === node &&
         (action === 'read'
           ? life.at.eventIndex === at.eventIndex
-          : life.at.order > at.order && life.text.includes(` ${file} had `)),
+          : life.at.order > at.order && losesContentOf(life, path)),
     );
   }
 
   /** Rates the last calls that have changed a file which the last loss affects, also under an earlier name. */
   #rateLostWrites(): void {
-    const losses = this.#lives.filter(({ text }) => text.includes(' not synced: '));
+    const losses = this.#lives.filter((life) => lostFilesOf(life).length > 0);
     const loss = losses.at(-1);
     if (loss === undefined) return;
     const ofLastCrash = losses.filter(({ node, at }) => node === loss.node && at.eventIndex === loss.at.eventIndex);
-    const isLost = (file: string | undefined): boolean =>
-      ofLastCrash.some(({ text }) => text.includes(` ${file} had `));
+    const isLost = (name: string | undefined): boolean => ofLastCrash.some((life) => losesContentOf(life, name));
     const changes = this.#calls
       .filter((fact) => isFileCall(fact) && fact.node === loss.node && fact.at.order < loss.at.order)
-      .map((fact) => ({ fact, words: fact.call.title.split(' ') }))
-      .filter(({ words }) => words[0] !== 'read');
-    const renamed = changes.filter(({ words }) => words[0] === 'rename' && isLost(words[3]));
-    const names = new Set(renamed.map(({ words }) => words[1]));
-    const lost = changes.filter(({ words: [, file] }) => names.has(file) || isLost(file));
+      .map((fact) => ({ fact, ...fact.call.file! }))
+      .filter(({ action }) => action !== 'read');
+    const names = new Set(
+      changes.filter(({ action, to }) => action === 'rename' && isLost(to)).map(({ path }) => path),
+    );
+    const lost = changes.filter(({ path }) => names.has(path) || isLost(path));
     for (const { fact } of lost.slice(-LOST_WRITES)) this.#raise(fact, LOST_WRITE);
   }
 
@@ -221,7 +237,8 @@ export class Ratings {
     }
   }
 
-  #findEnding({ eventIndex, atMicros, evidence, nodes, seen }: ReportedViolation): Fact[] {
+  #findEnding(violation: ReportedViolation): Fact[] {
+    const { eventIndex, atMicros, evidence, nodes, seen } = violation;
     const open = this.#calls.filter(({ at, end, orphaned }) => !end && !orphaned && atMicros - at.atMicros > SECOND);
     // A call that waits for data only matters if it may hold up another one.
     const waiting = open.filter(({ node, call }) =>
@@ -230,17 +247,14 @@ export class Ratings {
     const isAt = (fact: Fact, index: number | undefined): boolean =>
       (isCall(fact) ? [fact.arrival, fact.end] : [fact.at]).some((moment) => moment && moment.eventIndex === index);
     // A final check notes its problem before the deadline reports it.
-    const report = this.#facts.findLast((fact) => fact.kind === 'note' && isEchoOf(seen, fact.text));
+    const report = this.#facts.findLast((fact) => fact.kind === 'note' && isEchoOf(seen, fact.text, fact));
     const causes = [eventIndex, evidence, report?.at.eventIndex].flatMap(
       (index) => this.#facts.findLast((fact) => isNetworkCall(fact) && isAt(fact, index)) ?? [],
     );
     const last = this.#calls.findLast(
       (fact) => isNetworkCall(fact) && nodes.includes(fact.node) && fact.end !== undefined,
     );
-    const named = this.#calls.findLast(
-      ({ arrival, end, call }) =>
-        arrival && !end && seen.startsWith(`${call.target} `) && seen.includes(` ${call.title}`),
-    );
+    const named = this.#calls.findLast(({ arrival, end, call }) => arrival && !end && isNamedBy(violation, call));
     return [
       ...(named === undefined ? [] : [named]),
       ...waiting.slice(0, nodes.length === 0 ? MAX_WAITING : 0),
@@ -248,11 +262,11 @@ export class Ratings {
     ];
   }
 
-  #chooseFaults(isShrunk: boolean, { nodes }: ReportedViolation): TextFact[] {
-    const faults = this.#facts.filter((fact): fact is TextFact => fact.kind === 'fault');
+  #chooseFaults(isShrunk: boolean, { nodes }: ReportedViolation): FaultFact[] {
+    const faults = this.#facts.filter(isFault);
     if (isShrunk) return faults;
-    const lastOfViolator = faults.findLast(({ targets = [] }) => targets.some((target) => nodes.includes(target)));
-    const relevanceOf = (fault: TextFact): number => {
+    const lastOfViolator = faults.findLast(({ targets }) => targets.some((target) => nodes.includes(target)));
+    const relevanceOf = (fault: FaultFact): number => {
       const losses = this.#lives.filter(({ at }) => at.eventIndex === fault.at.eventIndex);
       const effects = [...this.#findHit(fault), ...losses].map((effect) => this.of(effect));
       const stopsViolator = fault === lastOfViolator && losses.length > 0;
@@ -270,12 +284,13 @@ export class Ratings {
   }
 
   /** Returns the call at which a fault aims, and then the calls of its nodes that are in progress if it stops them. */
-  #findHit({ at, node, text, targets = [] }: TextFact): CallFact[] {
+  #findHit({ at, node, fault, targets }: FaultFact): CallFact[] {
     const aimed = this.#calls.findLast(
       (fact) =>
         fact.node === node &&
         fact.at.eventIndex <= at.eventIndex &&
-        text.includes(fact.call.kind) &&
+        fault.type === 'call-fault' &&
+        fault.kind === fact.call.kind &&
         fact.call.fault !== undefined,
     );
     const interrupted = this.#calls.filter((fact) => {
@@ -288,8 +303,8 @@ export class Ratings {
   }
 
   /** Rates what the nodes of a fault do right before it, and how they go on. Returns their next calls that are slow. */
-  #rateSurroundings(fault: TextFact, hit: CallFact | undefined): CallFact[] {
-    return (fault.targets ?? []).flatMap((node) => {
+  #rateSurroundings(fault: FaultFact, hit: CallFact | undefined): CallFact[] {
+    return fault.targets.flatMap((node) => {
       const own = this.#calls.filter(
         (fact) => fact !== hit && isNetworkCall(fact) && [fact.node, fact.call.target].includes(node),
       );
@@ -299,7 +314,7 @@ export class Ratings {
         this.#raise(fact, BEFORE_FAULT[place]!);
       for (const [place, fact] of after.slice(0, AFTER_FAULT.length).entries()) this.#raise(fact, AFTER_FAULT[place]!);
       const lives = this.#lives.filter((life) => life.node === node && life.at.eventIndex >= fault.at.eventIndex);
-      const restart = lives.findIndex(({ text }) => text.endsWith(' restarts'));
+      const restart = lives.findIndex(({ change }) => change.type === 'restart');
       for (const life of lives.slice(0, restart + 1)) this.#raise(life, 1);
       return after.slice(0, 1).filter((fact) => fact.node === node && isSlow(fact));
     });
@@ -345,12 +360,17 @@ export class Ratings {
   }
 }
 
+/** Whether a crash has changed or removed a file that existed. */
+function losesContentOf(life: LifeFact, name: string | undefined): boolean {
+  return lostFilesOf(life).some(({ path, before }) => before !== null && nameOf(path) === name);
+}
+
 function hasFailed(fact: Fact): boolean {
   return isCall(fact) && fact.end !== undefined && fact.call.end!.isFailed;
 }
 
 function isRoutine(fact: Fact): boolean {
-  return !isCall(fact) && fact.isRoutine === true;
+  return 'isRoutine' in fact && fact.isRoutine === true;
 }
 
 function isNotableOutput(fact: Fact): boolean {

@@ -1,15 +1,16 @@
 /** Tells the failure of services from their calls, their output and their crashes. */
-import { formatMicros, SECOND, type ReportedViolation, type StoryLine } from '@barksim/sim-core';
+import { formatMicros, SECOND, type ReportedViolation } from '@barksim/sim-core';
 import type { RunActivity, RunCall } from '../../model/run-activity.ts';
+import type { PlacedSentence } from '../../model/run-event.ts';
 import { tellTransactions, transactionsIn } from '../transactions.ts';
 import { describeAftermath } from './aftermath.ts';
-import { isCall, type Fact, type TextFact } from './facts.ts';
+import { isCall, patternOf, type Fact, type TextFact } from './facts.ts';
 import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
 import { describeHandler, describeHoldings, findUnanswered } from './stuck-nodes.ts';
 import { describeReply, type ToldLine } from './tell-calls.ts';
-import { patternOf, Teller } from './teller.ts';
+import { Teller } from './teller.ts';
 
 /** A fact with this rating is told if the story then has at most `lines`, or `more` than its essential lines. */
 const LIMITS = [
@@ -33,7 +34,7 @@ export interface ServiceRun extends Rated {
 }
 
 export interface ServiceStory {
-  readonly lines: readonly StoryLine[];
+  readonly lines: readonly PlacedSentence[];
   /** The identifiers that the story follows, the most important first. */
   readonly followed: readonly string[];
 }
@@ -42,7 +43,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const { facts, violation, nodeNames, healthyCalls } = run;
   const identifiers = new Identifiers(facts, nodeNames);
   const ratings = new Ratings(facts, identifiers, run);
-  const teller = new Teller(facts, violation, identifiers.followed);
+  const teller = new Teller(facts, violation, nodeNames, identifiers.followed);
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls, identifiers.followed);
   const chosen = new Set(chooseTransactions(facts, ratings, violation, teller));
   const extra: ToldLine[] = [];
@@ -95,7 +96,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
     );
   return {
     lines: [
-      ...lines.map(({ at, text }) => ({ eventIndex: at.eventIndex, atMicros: at.atMicros, text })),
+      ...lines.map(({ at, ...sentence }) => ({ ...sentence, eventIndex: at.eventIndex, atMicros: at.atMicros })),
       ...closing.map((text) => ({ eventIndex, atMicros, text })),
     ],
     followed: identifiers.followed,
@@ -137,7 +138,7 @@ function chooseTransactions(
   const told = tellTransactions(names.length === 0 ? last : names, [...sentences.keys()]);
   return [...sentences].flatMap(([sentence, fact]) => {
     if (!told.has(sentence)) return [];
-    teller.replaceText(fact, told.get(sentence)!.text);
+    teller.setRemarks(fact, told.get(sentence)!.remarks ?? []);
     return [fact];
   });
 }
@@ -185,6 +186,7 @@ function findFirstRepeats(facts: readonly Fact[]): Map<Fact, Fact> {
 
 /** Equal for facts that differ only in their data. */
 function kindOf(fact: Fact): string {
-  if (!isCall(fact)) return fact.text.replaceAll(/\d+/g, '#');
+  if (fact.kind === 'life') return `${fact.node} ${fact.change.type}`;
+  if (!isCall(fact)) return patternOf(fact).replaceAll(/\d+/g, '#');
   return `${fact.node} ${fact.call.kind} ${fact.end && fact.call.end!.isFailed}`;
 }

@@ -1,6 +1,7 @@
 /** Tells the state of the nodes that explain a hang or a leak: how far a handler has come, and what a node still holds. */
 import { SECOND, type Holding, type ReportedViolation } from '@barksim/sim-core';
 import type { RunActivity, RunCall } from '../../model/run-activity.ts';
+import { isNamedBy } from '../../model/trace-facts.ts';
 import { isCall, type CallFact, type Fact } from './facts.ts';
 import type { Difference } from './first-difference.ts';
 
@@ -8,7 +9,7 @@ const MAX_NODES = 2;
 const MAX_HOLDINGS = 3;
 /** A little less than the usual timeout of one second, which starts before the request arrives. */
 const HANG_MICROS = 0.9 * SECOND;
-/** The built-in rules for hangs and leaks. Their `seen` text starts with the name of the node. */
+/** The built-in rules for hangs and leaks. */
 const ABOUT_HOLDINGS = /^process\/(?:calls-end|answers|no-leak|retries-subside)$/;
 
 export interface Symptoms {
@@ -25,7 +26,7 @@ export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact
   return ending.filter(isCall).filter(({ arrival, end, call, isIdle }) => {
     if (isIdle || arrival === undefined || arrival.eventIndex === violation.eventIndex) return false;
     // A stream may stay open on purpose.
-    const isStream = call.partialReply !== undefined && !violation.seen.includes(call.title);
+    const isStream = call.partialReply !== undefined && !isNamedBy(violation, call);
     const hasReply = end === undefined ? isStream : call.end!.reply !== undefined;
     return !hasReply && !lives.some(({ node, at }) => node === call.target && at.order > arrival.order);
   });
@@ -49,7 +50,7 @@ export function describeHoldings(symptoms: Symptoms, holdings: RunActivity['hold
 function findStuckNodes(symptoms: Symptoms, holdings: NonNullable<RunActivity['holdings']>): string[] {
   const { violation, facts, ending, difference } = symptoms;
   if (violation.property.startsWith('process/'))
-    return ABOUT_HOLDINGS.test(violation.property) ? violation.seen.split(' ', 1) : [];
+    return ABOUT_HOLDINGS.test(violation.property) ? [...violation.nodes] : [];
   if (ending.length > 0 || violation.nodes.length > 0)
     return findUnanswered(symptoms)
       .filter(({ arrival, end }) => (end ?? violation).atMicros - arrival!.atMicros >= HANG_MICROS)

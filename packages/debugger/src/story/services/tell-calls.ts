@@ -1,12 +1,12 @@
 /** Tells a call: in one line, or in two or three if something that the story tells happens while it is in progress. */
 import { formatMicros, MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
+import type { EventSentence } from '../../model/run-event.ts';
 import { excerpt, excerptScriptCall } from './excerpts.ts';
-import { placeOf, type CallFact, type Moment } from './facts.ts';
+import { ownPlaceOf, placeOf, type CallFact, type Moment } from './facts.ts';
 
-export interface ToldLine {
+export interface ToldLine extends EventSentence {
   readonly at: Moment;
-  readonly text: string;
 }
 
 /** A longer way or wait is worth telling. */
@@ -35,6 +35,13 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
   const { node, target } = call;
   const at = momentOf(fact);
   const request = describeRequest(call, wanted) + placeOf(call);
+  const lineOf = (moment: Moment, text: string, notes: readonly string[] = []): ToldLine => ({
+    at: moment,
+    text,
+    remarks: notes,
+    call: call.id,
+    place: ownPlaceOf(call),
+  });
   if (isPushed(call)) return [lineOf(at, request, remarks)];
   const name = `${describeTitle(call, wanted)} of #${at.eventIndex}`;
   const lines: ToldLine[] = [];
@@ -42,7 +49,7 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
   if (arrival !== undefined && arrival.order !== at.order) {
     const late = `${describeDuration(arrival.atMicros - at.atMicros)} after it was sent`;
     if (isInterrupted(at, arrival) || (end !== undefined && end.order < arrival.order))
-      lines.push({ at: arrival, text: `${target} receives ${name} from ${node}, ${late}` });
+      lines.push(lineOf(arrival, `${target} receives ${name} from ${node}, ${late}`));
     else ofRequest.push(`arrives ${late}`);
   }
   const tookMicros = (end?.atMicros ?? endMicros) - fact.at.atMicros;
@@ -61,10 +68,6 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
   if (isApart)
     return [lineOf(at, request, ofRequest), ...lines, lineOf(end, `${node}: ${name} -> ${result}`, ofResult)];
   return [lineOf(at, result === '' ? request : `${request} -> ${result}`, [...ofResult, ...ofRequest]), ...lines];
-}
-
-function lineOf(at: Moment, text: string, remarks: readonly string[]): ToldLine {
-  return { at, text: remarks.length === 0 ? text : `${text} [${remarks.join('; ')}]` };
 }
 
 /** Such as `shop calls bank: POST /refunds {"order":7}`. */

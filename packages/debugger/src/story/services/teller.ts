@@ -1,36 +1,37 @@
 /** Turns the chosen facts into the lines of a story. */
 import { formatMicros, MILLISECOND, type ReportedViolation } from '@barksim/sim-core';
-import { withRemark } from '../../model/run-event.ts';
-import { isEchoOf } from '../../model/short-texts.ts';
+import type { EventSentence } from '../../model/run-event.ts';
+import { isEchoOf } from '../../model/trace-facts.ts';
 import { transactionsIn } from '../transactions.ts';
 import { excerpt } from './excerpts.ts';
-import { isCall, isNetworkCall, type CallFact, type Fact, type Moment, type TextFact } from './facts.ts';
+import { isCall, isNetworkCall, patternOf, type CallFact, type Fact, type Moment } from './facts.ts';
 import { momentOf, tellCall, type ToldLine } from './tell-calls.ts';
+import { tellFault, tellLife } from './tell-lives.ts';
 
 const NOTE_WIDTH = 240;
 const MAX_FAILURES = 6;
 /** A shorter call is split only by a fault, or by what its target does meanwhile. */
 const BRIEF_MICROS = 20 * MILLISECOND;
 
-/** Equal for facts that are told in the same words. */
-export function patternOf(fact: Fact): string {
-  if (!isCall(fact)) return fact.text;
-  const { node, target, title, request, end } = fact.call;
-  return [node, target, title, request.body, fact.end && end!.outcome, fact.end && end!.reply?.body].join('\n');
-}
-
 const whenOf = (fact: Fact): Moment => (isCall(fact) ? momentOf(fact) : fact.at);
 
 export class Teller {
   readonly #violation: ReportedViolation;
+  readonly #nodeNames: readonly string[];
   readonly #wanted: readonly string[];
   /** For each fact, all equal facts in their order. */
   readonly #repeats = new Map<Fact, Fact[]>();
   readonly #resultRemarks = new Map<Fact, string[]>();
   readonly #shortcuts: ReadonlyMap<Fact, Shortcut>;
-  readonly #texts = new Map<Fact, string>();
+  readonly #remarks = new Map<Fact, readonly string[]>();
 
-  constructor(facts: readonly Fact[], violation: ReportedViolation, wanted: readonly string[]) {
+  constructor(
+    facts: readonly Fact[],
+    violation: ReportedViolation,
+    nodeNames: readonly string[],
+    wanted: readonly string[],
+  ) {
+    this.#nodeNames = nodeNames;
     this.#violation = violation;
     this.#wanted = wanted;
     const byPattern = new Map<string, Fact[]>();
@@ -47,8 +48,8 @@ export class Teller {
     this.#resultRemarks.set(fact, [...(this.#resultRemarks.get(fact) ?? []), remark]);
   }
 
-  replaceText(fact: Fact, text: string): void {
-    this.#texts.set(fact, text);
+  setRemarks(fact: Fact, remarks: readonly string[]): void {
+    this.#remarks.set(fact, remarks);
   }
 
   tell(chosen: ReadonlySet<Fact>): ToldLine[] {
@@ -57,7 +58,10 @@ export class Teller {
     const told = sorted.filter((fact, place) => place === 0 || !this.#isSame(fact, sorted[place - 1]!));
     return told.flatMap((fact) => {
       const remarks = [...describeParent(fact, told), ...this.#describeRepeats(fact, told)];
-      if (!isCall(fact)) return { at: fact.at, text: remarks.reduce(withRemark, this.#textOf(fact)) };
+      if (!isCall(fact)) {
+        const sentence = this.#sentenceOf(fact);
+        return { ...sentence, at: fact.at, remarks: [...(sentence.remarks ?? []), ...remarks] };
+      }
       const isInterrupted = (from: Moment, to: Moment): boolean =>
         told.some((other) => {
           const isBetween = (moment: Moment | undefined): boolean =>
@@ -100,11 +104,13 @@ export class Teller {
     );
   }
 
-  #textOf(fact: TextFact): string {
-    const text = this.#texts.get(fact) ?? fact.text;
-    if (fact.kind === 'fault' || fact.kind === 'life' || fact.kind === 'statement') return text;
-    const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#violation.seen, text);
-    return excerpt(text, isLongEcho ? NOTE_WIDTH / 2 : NOTE_WIDTH);
+  #sentenceOf(fact: Exclude<Fact, CallFact>): EventSentence {
+    if (fact.kind === 'fault') return tellFault(fact, this.#nodeNames);
+    if (fact.kind === 'life') return tellLife(fact);
+    const { text } = fact;
+    if (fact.kind === 'statement') return { text, remarks: this.#remarks.get(fact) ?? [] };
+    const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#violation.seen, text, fact);
+    return { text: excerpt(text, isLongEcho ? NOTE_WIDTH / 2 : NOTE_WIDTH) };
   }
 
   /** Counts the equal facts up to the next one that is told. */
@@ -183,7 +189,7 @@ function describeParent(fact: Fact, told: readonly Fact[]): string[] {
       ? fact.sentAs
       : undefined;
   // The name of a transaction already groups its statements.
-  if (made === undefined || (!isCall(fact) && transactionsIn(fact.text).length > 0)) return [];
+  if (made === undefined || (fact.kind === 'statement' && transactionsIn(fact.text).length > 0)) return [];
   const open = told
     .filter(isNetworkCall)
     .filter(

@@ -10,6 +10,7 @@ import {
 import type { FaultWindow, Target } from '../../fault-data.ts';
 import type { NodeId, Typed } from '../../ids.ts';
 import { formatMicros, MILLISECOND, type Micros } from '../../time.ts';
+import type { CallFaultFact } from '../../trace/facts.ts';
 import { StopSignal } from '../exit-signal.ts';
 import { endOutage, pauseNode, resumeNode } from '../node-life.ts';
 import type { SimNode } from '../sim-node.ts';
@@ -86,7 +87,7 @@ export class CallInterceptor {
     return {
       action,
       durationMicros: this.#durationOf(position),
-      describe: () => this.#describe(position, call),
+      describe: () => describeCallFault(this.#factOf(position, call)),
       onCompetitor: (release) => this.#addEffect({ position, node: node.id, awaits, release }),
       stopCaller: () => this.#stopCaller(position, node, call),
     };
@@ -208,12 +209,15 @@ export class CallInterceptor {
 
   #tell(position: number, { name }: SimNode, call: Call): void {
     this.#world.countEffect('call-fault');
-    this.#world.tracer?.within('note', { node: name, type: 'fault', data: this.#describe(position, call) });
+    const { tracer } = this.#world;
+    if (tracer === null) return;
+    const fact = this.#factOf(position, call);
+    tracer.within('note', { node: name, data: describeCallFault(fact), fact });
   }
 
-  #describe(position: number, call: Call): string {
-    const { action, awaits = call.kind } = this.#faultAt(position);
-    return describeAction(action, call, formatMicros(this.#durationOf(position)), awaits);
+  #factOf(position: number, { kind, medium }: Call): CallFaultFact {
+    const { action, awaits = kind } = this.#faultAt(position);
+    return { type: 'call-fault', action, kind, medium, durationMicros: this.#durationOf(position), awaits };
   }
 
   save(): InterceptorSave {
@@ -235,7 +239,8 @@ export class CallInterceptor {
 }
 
 /** Continues a sentence that starts with the name of the caller. */
-function describeAction(action: CallAction, { kind, medium }: Call, duration: string, awaits: string): string {
+export function describeCallFault({ action, kind, medium, durationMicros, awaits }: CallFaultFact): string {
+  const duration = formatMicros(durationMicros);
   const after = `right after ${medium === 'http' || medium === 'stream' ? 'the reply to ' : ''}${kind}`;
   switch (action) {
     case 'fail':

@@ -3,6 +3,7 @@ import {
   describeEntryChange,
   formatLatency,
   type CrashedFile,
+  type EventSentence,
   type ExposedValue,
   type OutputLine,
   type OverviewEvent,
@@ -13,9 +14,6 @@ import {
 import type { SourcePlace } from '@barksim/sim-core';
 import type { RunRecording } from '../page-content.ts';
 import { containsAll } from '../rows.ts';
-
-/** A heading may shorten the title of a call, but has this many of its characters. */
-const NAMING_LENGTH = 24;
 
 /** The items that the panes list. */
 export interface PaneItems {
@@ -72,27 +70,27 @@ export function eventsOf({ calls, output, crashes }: PaneItems): Set<number> {
 }
 
 /** Returns the calls that start, end or arrive in an event: first those in its heading, then those with a fault. */
-export function callsAt(calls: readonly RunCall[], index: number | undefined, heading = ''): RunCall[] {
+export function callsAt(
+  calls: readonly RunCall[],
+  index: number | undefined,
+  heading: readonly EventSentence[] = [],
+): RunCall[] {
   const found = (['start', 'end', 'arrival'] as const).flatMap((moment) =>
     calls.filter((call) => index !== undefined && call[moment]?.eventIndex === index),
   );
   const ordered = [...found.filter(({ fault }) => fault !== undefined), ...found];
-  const named = ordered.filter(({ title }) => heading.includes(title.slice(0, NAMING_LENGTH)));
+  const named = ordered.filter(({ id }) => heading.some(({ call }) => call === id));
   return [...new Set([...named, ...ordered])];
 }
 
 /** Returns the line of a call that the story names, which may be that of a caller. */
-export function placeOf(
-  { place, callers = [], start, arrival, end }: RunCall,
-  { events }: RunOverview,
-): SourcePlace | undefined {
+export function placeOf({ id, place, start, arrival, end }: RunCall, { events }: RunOverview): SourcePlace | undefined {
   const first = events[0]!.index;
   const during = events.slice(
     Math.max(0, start.eventIndex - first),
     Math.max(0, (end ?? arrival ?? start).eventIndex + 1 - first),
   );
-  const told = during.map(({ story }) => story).join();
-  return [place, ...callers].find((each) => each && told.includes(`(${each.file}:${each.line})`)) ?? place;
+  return during.flatMap(({ story = [] }) => story).find((line) => line.call === id && line.place)?.place ?? place;
 }
 
 /** Returns the calls that have started before an event, and have no end yet. The event may end their caller. */
@@ -121,8 +119,13 @@ export function findCause({ events }: RunOverview): number | undefined {
 }
 
 /** A fault that aims at a call has no event of its own. */
-export function isFault({ kind, story = '' }: OverviewEvent): boolean {
-  return kind === 'fault' || /^Fault\b/m.test(story);
+export function isFault({ kind, story = [] }: OverviewEvent): boolean {
+  return kind === 'fault' || story.some((line) => line.isFault === true);
+}
+
+/** Whether a fault that aims at calls takes effect on this one in an event. */
+export function isHitIn({ node, faultedCalls = [] }: OverviewEvent, call: RunCall): boolean {
+  return call.fault !== undefined && call.node === node && faultedCalls.includes(call.kind);
 }
 
 /** Says how a call has ended, or why it has not. */

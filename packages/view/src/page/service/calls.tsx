@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { formatBody, isLocal, isStatement, type RunCall, type RunOverview } from '@barksim/debugger';
 import type { CallContent } from '@barksim/sim-core';
 import type { PageState } from '../state.ts';
-import { durationOf, outcomeOf } from './activity.ts';
+import { durationOf, outcomeOf, isFault, isHitIn } from './activity.ts';
 import { ItemTable } from './item-table.tsx';
 import { Marked } from './marked.tsx';
 
@@ -63,7 +63,8 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
   const reply = end?.reply ?? call.partialReply;
   const parent = service.items.value.calls.find(({ id }) => id === call.parent);
   const moments = isLocal(call) ? [] : Object.entries({ sent: start, arrived: arrival, ended: end });
-  const isTold = fault !== undefined && state.event.value?.story?.includes(fault) === true;
+  const event = state.event.value;
+  const isTold = event !== undefined && isFault(event) && isHitIn(event, call);
   const body = formatBody(call, request, true);
   // The body of a query or a command has all that its title has.
   const hasTitle = body === '' || (!isStatement(call) && protocol !== 'redis');

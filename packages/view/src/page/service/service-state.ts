@@ -2,9 +2,8 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { RunCall } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
-import { textOf } from '../rows.ts';
 import type { PageState } from '../state.ts';
-import { callsAt, callsInProgress, listItems, placeOf, searchItems, type PaneItems } from './activity.ts';
+import { callsAt, callsInProgress, isHitIn, listItems, placeOf, searchItems, type PaneItems } from './activity.ts';
 
 export type Pane = keyof PaneItems;
 
@@ -39,17 +38,15 @@ export class ServiceState {
   readonly #chosen = computed(() => (this.#choice.value.index === this.#index.value ? this.#choice.value : undefined));
   readonly call = computed((): RunCall | undefined => {
     const event = this.#page.event.value;
-    const heading = event && textOf(event, true);
+    const heading = event?.story ?? event?.sentences;
     const calls = [this.found, this.items].flatMap(({ value }) => callsAt(value.calls, event?.index, heading));
     return calls.find((call) => call === this.#chosen.value?.call) ?? this.#faultedCall.value ?? calls[0];
   });
   readonly callsInProgress = computed(() => callsInProgress(this.#page.run.value, this.#index.value ?? 0));
   /** A fault can take effect long after its call has started. */
   readonly #faultedCall = computed(() => {
-    const { output = '', node: affected } = this.#page.event.value ?? {};
-    return this.callsInProgress.value.find(
-      ({ node, fault }) => node === affected && fault !== undefined && output.includes(fault),
-    );
+    const event = this.#page.event.value;
+    return event && this.callsInProgress.value.find((call) => isHitIn(event, call));
   });
   /** The line of the user's code at the selected event. */
   readonly place = computed((): SourcePlace | undefined => {

@@ -1,0 +1,48 @@
+/** Reads the facts of trace lines and violations. No code of the debugger reads the words that come with them. */
+import type { EngineFact, ReportedViolation, TraceFact } from '@barksim/sim-core';
+import type { RunCall } from './run-activity.ts';
+
+/** The facts that the debugger knows. It ignores others. */
+export type KnownFact = EngineFact;
+
+interface WithFact {
+  readonly fact?: TraceFact | undefined;
+}
+
+type FactOfType<Type> = Extract<KnownFact, { readonly type: Type }>;
+
+/** Returns the fact of a line, if it has one of these types. */
+export function factOf<Type extends KnownFact['type']>(
+  { fact }: WithFact,
+  ...types: readonly Type[]
+): FactOfType<Type> | undefined {
+  return fact !== undefined && types.includes(fact.type as Type) ? (fact as FactOfType<Type>) : undefined;
+}
+
+/** Returns the things of one type that a violation is about. */
+export function subjectsOf<Type extends KnownFact['type']>(
+  { about = [] }: Pick<ReportedViolation, 'about'>,
+  type: Type,
+): FactOfType<Type>[] {
+  return about.flatMap((fact) => factOf({ fact }, type) ?? []);
+}
+
+/** Whether a violation is about this request. */
+export function isNamedBy(violation: ReportedViolation, { target, title }: RunCall): boolean {
+  return violation.nodes.includes(target) && subjectsOf(violation, 'request').some((named) => named.title === title);
+}
+
+/** A shorter problem may be in a note by chance. */
+const MIN_ECHO_LENGTH = 11;
+
+/** Whether a note tells the problem of a violation: a failed try of its check, or output of the program that has it. */
+export function isEchoOf(seen: string, text: string, note: WithFact): boolean {
+  const check = factOf(note, 'failed-check');
+  if (check !== undefined) return seen.startsWith(firstLineOf(check.problem));
+  const problem = firstLineOf(seen);
+  return problem.length >= MIN_ECHO_LENGTH && text.includes(problem);
+}
+
+export function firstLineOf(text: string): string {
+  return text.split('\n', 1)[0]!;
+}

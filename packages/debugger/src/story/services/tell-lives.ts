@@ -1,0 +1,79 @@
+/** Writes the sentences about faults, crashes, exits and restarts. */
+import { findFaultDefinition, formatMicros, type Fault } from '@barksim/sim-core';
+import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
+import type { CrashedFile } from '../../model/run-activity.ts';
+import type { EventSentence } from '../../model/run-event.ts';
+import { explainFault } from '../../rendering/fault-text.ts';
+import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
+import { describeProgramEnd } from '../../rendering/trace-lines.ts';
+import { describeExit } from '../exits.ts';
+import { excerptChange, excerptContent, shownFilesOf } from './excerpts.ts';
+import type { CrashEffect, FaultFact, LifeFact } from './facts.ts';
+
+const MAX_ENTRY_CHANGES = 3;
+
+/** The verbs of the most common faults, for one node and for several. */
+const OUTAGES: Partial<Record<Fault['kind'], readonly [string, string]>> = {
+  crash: ['loses power', 'lose power'],
+  kill: ['is killed, and stays down', 'are killed, and stay down'],
+  pause: ['pauses', 'pause'],
+};
+
+export function tellFault({ node, fault, targets }: FaultFact, nodeNames: readonly string[]): EventSentence {
+  if (fault.type === 'planned') return { ...describePlanned(fault.plan, targets, nodeNames), isFault: true };
+  return { text: callFaultInWords(node, fault), isFault: true };
+}
+
+function describePlanned(fault: Fault, targets: readonly string[], nodeNames: readonly string[]): EventSentence {
+  const verbs = OUTAGES[fault.kind];
+  if (verbs !== undefined) {
+    const until = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
+    return { text: `Fault: ${targets.join(' and ')} ${verbs[targets.length === 1 ? 0 : 1]} until ${until}` };
+  }
+  const definition = findFaultDefinition(fault.kind);
+  if (definition !== undefined && definition.inWords === undefined) return explainFault(fault, definition, nodeNames);
+  // A deploy is usually over long before its `until`.
+  const until = 'until' in fault && fault.kind !== 'deploy' ? fault.until : undefined;
+  return { text: faultInWords(fault, nodeNames) + (until === undefined ? '' : `, until ${formatMicros(until)}`) };
+}
+
+export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): EventSentence {
+  switch (change.type) {
+    case 'restart':
+      return { text: `${node} restarts` };
+    case 'own-exit':
+      return describeExit(change);
+    case 'exit':
+    case 'disk-error':
+      return { text: `${node} ${describeProgramEnd(change)}` };
+    case 'lost-write':
+      return { text: `${node} loses writes that were not synced: ${listChanges(change)}` };
+    case 'lost-entry': {
+      const entries = [...new Set(change.files.map(({ lostEntry }) => describeEntryChange(lostEntry!)))];
+      const lost =
+        entries.length > MAX_ENTRY_CHANGES ? `${entries.length} changes of file names` : entries.join(' and ');
+      return { text: `${node} loses ${lost}, because the directory was not synced: ${listChanges(change)}` };
+    }
+    case 'kept-files': {
+      const named = shownFilesOf(change).map((file) => `${nameOf(file.path)} with ${quote(excerptContent(file))}`);
+      const more = change.files.length > named.length ? '; and more' : '';
+      return { text: `${node} leaves on its disk: ${named.join('; ')}${more}` };
+    }
+  }
+}
+
+function listChanges(effect: CrashEffect): string {
+  const changes = shownFilesOf(effect).map(describeChange);
+  const more = effect.files.length - changes.length;
+  return changes.join('; ') + (more > 0 ? `; and ${more} more files` : '');
+}
+
+function describeChange(file: CrashedFile): string {
+  const [before, after] = excerptChange(file);
+  if (before === null) return `${nameOf(file.path)} is back, with ${quote(after!)}`;
+  return `${nameOf(file.path)} had ${quote(before)}, and ${after === null ? 'is gone' : `now has ${quote(after)}`}`;
+}
+
+function quote(content: string): string {
+  return content === '' ? 'no content' : `\`${content}\``;
+}

@@ -1,0 +1,45 @@
+/**
+ * Facts say as data what a trace line or a violation says in words. Code reads the fact, and only people read the words.
+ *
+ * A fact is plain JSON. The engine carries facts of any type, such as those of a database server, and knows only these.
+ */
+import type { Call, CallAction } from '../calls.ts';
+import type { Micros } from '../time.ts';
+
+export interface TraceFact {
+  readonly type: string;
+}
+
+/** The fact of a `note`: a `call-fault` affects a call of the node. */
+export interface CallFaultFact extends Pick<Call, 'kind' | 'medium'> {
+  readonly type: 'call-fault';
+  readonly action: CallAction;
+  readonly durationMicros: Micros;
+  /** The kind of call that ends a hold. */
+  readonly awaits: string;
+}
+
+/** The fact of a `note`: a check fails, and is tried again. The `seen` of its violation starts with the last problem. */
+export interface FailedCheckFact {
+  readonly type: 'failed-check';
+  readonly problem: string;
+}
+
+/** The fact of an `exit`: the program has ended by itself, or has not caught an error of its disk. */
+export type ProgramEndFact =
+  | { readonly type: 'exit'; readonly code: number }
+  | { readonly type: 'disk-error'; readonly message: string };
+
+/** A fact of a violation: it is about a request that its node has got. */
+export interface RequestFact {
+  readonly type: 'request';
+  /** As in `CallStart`. */
+  readonly title: string;
+}
+
+export type EngineFact = CallFaultFact | FailedCheckFact | ProgramEndFact | RequestFact;
+
+/** Returns the `about` of a finding that names this request. */
+export function aboutRequest(title: string): RequestFact[] {
+  return [{ type: 'request', title }];
+}
