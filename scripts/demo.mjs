@@ -79,7 +79,7 @@ chapter(
   'This distributed file system loses a chunk server, a master and a replica. These are the main events.',
 );
 barksim(
-  `run barkfs/tour --out ${OUT}`,
+  `run barkfs/tour --notes --out ${OUT}`,
   PASS,
   /^Pass| fault |leads the|writes|counts as dead|new replica|by a checksum|has read every/,
 );

@@ -7,12 +7,14 @@ const scenario = (name, count) =>
     nodes: { n: [count, nodeProcess(`./${name}.mjs`, { env: ({ peers }) => ({ SERVERS: peers.join() }) })] },
     duration: '5s',
     // Neither package stores its term or its vote, so no node restarts.
-    kit: raftKit({
-      group: 'n',
-      view: (state) => state.exposed.raft,
-      contentOf: ({ command }) => command,
-      disk: 'none',
-    }),
+    checks: [
+      raftKit({
+        group: 'n',
+        view: (state) => state.exposed.raft,
+        contentOf: ({ command }) => command,
+        disk: 'none',
+      }),
+    ],
   });
 
 export const liferaft = scenario('liferaft', 3);

@@ -11,7 +11,7 @@ export default defineScenario({
   },
   duration: '5s',
   faults: 'all',
-  properties: [uniqueResults(), progress()],
+  checks: [uniqueResults(), progress()],
   bugs: {
     'no-fsync': { server: server({ '{ flush: true }': '{}', 'fsyncSync(directory);': '' }) },
     'ignores-votes': { server: server({ 'latestOf(votes)': 'state' }) },

@@ -16,12 +16,10 @@ const client = storeClients<StoreRequest | { type: 'answer'; id: number; result?
 
 export default defineScenario({
   name: 'etcd-raft',
-  summary: 'a key-value store on etcd/raft, as WebAssembly',
+  description: 'a key-value store on etcd/raft, as WebAssembly',
   settings: (random) => ({ preVote: random.chance(500_000), checkQuorum: random.chance(500_000) }),
   nodes: (options) => ({ n: [3, serverWith(options)], c: [2, client] }),
-  kit,
-  faults: 'all',
+  checks: [kit, linearizable(), progress({ within: '3s' })],
+  faults: { kinds: 'all', until: '3s' },
   duration: '6s',
-  faultsEnd: '3s',
-  properties: [linearizable(), progress({ within: '3s' })],
 });

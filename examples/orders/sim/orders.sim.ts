@@ -15,13 +15,13 @@ export default defineScenario({
           from products join orders on product = name group by name having stock + count(*) <> delivered`,
         'a cart is ordered once': 'select cart, count(*) from orders group by cart having count(*) > 1',
       },
-      atTheEnd: { 'the outbox is empty': 'select * from outbox' },
+      eventually: { 'the outbox is empty': 'select * from outbox' },
     }),
     shop: nodeProcess('./src/shop.ts', { env }),
     worker: [2, nodeProcess('./src/worker.ts', { env })],
     mail: stub('./sim/mail.ts'),
   },
-  load: { steps: 10 },
+  test: { steps: 10 },
   workload: {
     async order({ id, random }) {
       const response = await fetch(`http://shop/carts/${id}/${random.pick(['tea', 'coffee'])}`, { method: 'POST' });

@@ -62,7 +62,7 @@ export default defineScenario({
   duration: '5s',
   nodes: { server: [3, createServer()], client: [3, createClient()] },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
-  properties: [linearizable(), progress({ within: '1s' })],
+  checks: [linearizable(), progress({ within: '1s' })],
   bugs: {
     'reads-anywhere': { client: createClient((servers, node) => node.random.pick(servers)) },
     'executes-retries': { server: createServer(() => true) },

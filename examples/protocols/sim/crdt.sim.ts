@@ -2,7 +2,7 @@
  * A counter and a set without conflicts: replicas accept updates at once, also during a partition, and agree when they
  * have exchanged their states (Shapiro et al., "Conflict-free Replicated Data Types", 2011).
  */
-import { defineScenario, MILLISECOND, program, type Node, type NodeId } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
 const UPDATES = 10;
 
@@ -74,25 +74,26 @@ export default defineScenario({
   duration: '2s',
   nodes: { replica: [3, createReplica()] },
   faults: ['crash', 'partition', 'loss', 'duplication', 'reorder', 'pause'],
-  always: {
-    'no update is counted twice': ({ replica }) => {
+  checks: [
+    always('no update is counted twice', ({ replica }) => {
       const updates = sum(replica.map(({ state }) => state.updates));
       const wrong = replica.find(({ state }) => sum(Object.values(state.counts)) > updates);
       return wrong === undefined || `${wrong.name} has counted more than ${updates} updates`;
-    },
-    'an added element is in the set': ({ replica }) => {
+    }),
+    always('an added element is in the set', ({ replica }) => {
       const wrong = replica.find(({ state }) => state.justAdded !== null && !elements(state).includes(state.justAdded));
       return wrong === undefined || `${wrong.name} has added ${wrong.state.justAdded}, and does not have it`;
-    },
-  },
-  atTheEnd: {
-    'all updates are counted': ({ replica }) =>
-      replica.every(({ state }) => sum(Object.values(state.counts)) >= UPDATES * replica.length) || 'one is missing',
-    'all replicas have the same set': ({ replica }) => {
+    }),
+    eventually(
+      'all updates are counted',
+      ({ replica }) =>
+        replica.every(({ state }) => sum(Object.values(state.counts)) >= UPDATES * replica.length) || 'one is missing',
+    ),
+    eventually('all replicas have the same set', ({ replica }) => {
       const sets = replica.map(({ state }) => elements(state).toSorted().join(' '));
       return new Set(sets).size <= 1 || `the sets are: ${sets.join('; ')}`;
-    },
-  },
+    }),
+  ],
   bugs: {
     'adds-counts': { replica: createReplica({ ...rules, mergeCounts: (mine, theirs) => mine + theirs }) },
     'tags-by-name': { replica: createReplica({ ...rules, tagOf: (element) => element }) },

@@ -4,7 +4,7 @@
  *
  * The algorithm needs links that keep the order of messages, and workers that do not crash.
  */
-import { defineScenario, MILLISECOND, program, type Node, type NodeId } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
 const VISITS = 5;
 
@@ -81,15 +81,16 @@ export default defineScenario({
   nodes: { worker: [4, worker()] },
   network: { fifo: true },
   faults: ['slow-link', 'pause'],
-  always: {
-    'one worker is inside': ({ worker }) => {
+  checks: [
+    always('one worker is inside', ({ worker }) => {
       const inside = worker.filter(({ state }) => state.isInside);
       return inside.length <= 1 || `${inside.map(({ name }) => name).join(' and ')} are inside`;
-    },
-  },
-  atTheEnd: {
-    'all workers get in': ({ worker }) => worker.every(({ state }) => state.visits >= VISITS) || 'a worker still waits',
-  },
+    }),
+    eventually(
+      'all workers get in',
+      ({ worker }) => worker.every(({ state }) => state.visits >= VISITS) || 'a worker still waits',
+    ),
+  ],
   bugs: {
     'enters-too-early': { worker: worker({ ...rules, hasHeard: () => true }) },
     'ignores-ties': { worker: worker({ ...rules, isFirst: (mine, theirs) => mine <= theirs }) },

@@ -2,7 +2,7 @@
  * MapReduce: workers count the words of some texts (Dean and Ghemawat, 2004). The master gives each task to another
  * worker if no result arrives, so that a task can have several results.
  */
-import { defineScenario, MILLISECOND, program, type Node } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
 
 const TEXTS = ['the dog barks', 'the cat sleeps', 'a dog barks at the cat', 'the dog sleeps', 'a cat', 'the end'];
 
@@ -76,19 +76,20 @@ export default defineScenario({
   duration: '2s',
   nodes: { master: createMaster(), worker: [3, worker] },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
-  always: {
-    'each count is right': ({ master }) => {
+  checks: [
+    always('each count is right', ({ master }) => {
       const words = TEXTS.join(' ').split(' ');
       const wrong = master.state.reduced.find(
         ([word, count]) => words.filter((each) => each === word).length !== count,
       );
       return wrong === undefined || `master counts '${wrong[0]}' ${wrong[1]} times`;
-    },
-  },
-  atTheEnd: {
-    'all words are counted': ({ master }) =>
-      master.state.reduced.length >= new Set(TEXTS.join(' ').split(' ')).size || 'master has not counted all words',
-  },
+    }),
+    eventually(
+      'all words are counted',
+      ({ master }) =>
+        master.state.reduced.length >= new Set(TEXTS.join(' ').split(' ')).size || 'master has not counted all words',
+    ),
+  ],
   bugs: {
     'accepts-all-results': { master: createMaster({ ...rules, isOpen: () => true }) },
     'reduces-too-early': { master: createMaster({ ...rules, mayReduce: (done) => done.length > 3 }) },

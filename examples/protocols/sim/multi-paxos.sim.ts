@@ -2,7 +2,7 @@
  * Multi-Paxos: servers agree on a log (Lamport, "Paxos Made Simple", 2001). A leader asks for earlier votes once. Then
  * each entry takes one round trip.
  */
-import { defineScenario, MILLISECOND, program, type Node, type NodeId } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
 type Vote = { ballot: number; slot: number; value: string };
 type Message =
@@ -81,18 +81,16 @@ export default defineScenario({
   duration: '2s',
   nodes: { server: [3, createServer()] },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
-  always: {
-    'all servers learn the same log': (_nodes, { node, memory }) => {
+  checks: [
+    always('all servers learn the same log', (_nodes, { node, memory }) => {
       for (const [slot, value] of Object.entries(node?.state.log ?? {})) {
         if (!memory.has(slot)) memory.set(slot, value);
         if (memory.get(slot) !== value) return `${node!.name} learns ${value}, but others ${memory.get(slot)}`;
       }
       return undefined;
-    },
-  },
-  atTheEnd: {
-    'the log grows': ({ server }) => server.some(({ state }) => 20 in state.log) || 'there is no entry 20',
-  },
+    }),
+    eventually('the log grows', ({ server }) => server.some(({ state }) => 20 in state.log) || 'there is no entry 20'),
+  ],
   bugs: {
     'ignores-votes': { server: createServer({ ...rules, valueFor: (_votes, own) => own }) },
     'needs-no-majority': { server: createServer({ ...rules, isChosen: () => true }) },

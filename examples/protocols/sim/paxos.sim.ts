@@ -3,7 +3,7 @@
  *
  * A proposer first asks a majority for their votes so far. It may propose its own value only if there are none.
  */
-import { defineScenario, MILLISECOND, program, type Node, type NodeId } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
 interface Vote {
   ballot: number;
@@ -82,15 +82,16 @@ export default defineScenario({
   nodes: { server: [5, server()] },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
   explore: { timers: 2 },
-  always: {
-    'all nodes learn the same value': ({ server }) => {
+  checks: [
+    always('all nodes learn the same value', ({ server }) => {
       const values = new Set(server.map(({ state }) => state.chosen).filter((value) => value !== null));
       return values.size <= 1 || `${[...values].join(' and ')} were both chosen`;
-    },
-  },
-  atTheEnd: {
-    'a value is chosen': ({ server }) => server.some(({ state }) => state.chosen !== null) || 'no node knows a value',
-  },
+    }),
+    eventually(
+      'a value is chosen',
+      ({ server }) => server.some(({ state }) => state.chosen !== null) || 'no node knows a value',
+    ),
+  ],
   bugs: {
     'ignores-votes': { server: server({ ...rules, valueFor: (_votes, own) => own }) },
     'breaks-promises': { server: server({ ...rules, isOver: () => false }) },

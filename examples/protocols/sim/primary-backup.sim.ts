@@ -95,6 +95,6 @@ export default defineScenario({
   nodes: { monitor, server: [2, createServer()], client: [3, client] },
   network: { fifo: true },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
-  properties: [linearizable(), progress({ within: '1s' })],
+  checks: [linearizable(), progress({ within: '1s' })],
   bugs: { 'obeys-old-primary': { server: createServer(() => true) } },
 });

@@ -2,7 +2,7 @@
  * A rate limiter: gateways take a token from a bucket for each request, and lock the bucket meanwhile. A lock expires, so
  * it has a number, and the bucket refuses the holders of older locks (Kleppmann, "How to do distributed locking", 2016).
  */
-import { defineScenario, MILLISECOND, program, type Node } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
 
 const CAPACITY = 5;
 
@@ -83,16 +83,17 @@ export default defineScenario({
   duration: '2s',
   nodes: { locks, bucket: createBucket(), gateway: [3, gateway] },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
-  always: {
-    'gateways keep to the limit': ({ bucket, gateway }) => {
+  checks: [
+    always('gateways keep to the limit', ({ bucket, gateway }) => {
       const served = gateway.reduce((sum, { state }) => sum + state.served, 0);
       const allowed = CAPACITY + bucket.state.added;
       return served <= allowed || `the gateways have served ${served} requests, but only ${allowed} were allowed`;
-    },
-  },
-  atTheEnd: {
-    'requests are served': ({ gateway }) => gateway.every(({ state }) => state.served !== 0) || 'a gateway served none',
-  },
+    }),
+    eventually(
+      'requests are served',
+      ({ gateway }) => gateway.every(({ state }) => state.served !== 0) || 'a gateway served none',
+    ),
+  ],
   bugs: {
     'ignores-old-locks': { bucket: createBucket(['read']) },
     'checks-only-writes': { bucket: createBucket(['write']) },

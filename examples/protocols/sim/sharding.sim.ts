@@ -92,7 +92,7 @@ export default defineScenario({
   duration: '5s',
   nodes: { server: [3, createServer()], balancer, client: [3, client] },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
-  properties: [linearizable(), progress({ within: '1s' })],
+  checks: [linearizable(), progress({ within: '1s' })],
   bugs: {
     'forgets-requests': { server: createServer({ ...rules, pack: (shard) => ({ ...shard, done: {} }) }) },
     'answers-after-moving': { server: createServer({ ...rules, owns: ({ epoch }) => epoch > 0 }) },

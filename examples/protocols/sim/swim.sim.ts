@@ -2,7 +2,7 @@
  * SWIM: members find out which of them have failed, without a master (Das, Gupta and Motivala, 2002). Each pings one other
  * at a time, and asks a third one to try if no answer comes. All messages carry the beliefs of their sender.
  */
-import { defineScenario, MILLISECOND, program, SECOND, type Node, type NodeId } from 'barksim';
+import { defineScenario, eventually, MILLISECOND, program, SECOND, type Node, type NodeId } from 'barksim';
 
 const PERIOD = 50 * MILLISECOND;
 const RANK = { alive: 0, suspect: 1, dead: 2 };
@@ -83,15 +83,15 @@ export default defineScenario({
   duration: '5s',
   nodes: { member: [5, createMember()] },
   faults: ['crash', 'partition', 'loss', 'pause', { kind: 'crash', nodes: ['member5'], at: 3 * SECOND }],
-  atTheEnd: {
-    'members know who is alive': ({ member }) => {
+  checks: [
+    eventually('members know who is alive', ({ member }) => {
       for (const { name, state } of member.filter(({ isUp }) => isUp)) {
         const wrong = member.find(({ id, isUp }) => (state.beliefs[id]!.status === 'alive') !== isUp);
         if (wrong) return `${name} believes that ${wrong.name} is ${state.beliefs[wrong.id]!.status}`;
       }
       return undefined;
-    },
-  },
+    }),
+  ],
   bugs: {
     'keeps-its-incarnation': { member: createMember({ ...rules, nextIncarnation: (incarnation) => incarnation }) },
     'gives-up-the-dead': { member: createMember({ ...rules, mayPing: ({ status }) => status !== 'dead' }) },

@@ -1,5 +1,5 @@
 /** Two-phase commit: all participants commit a transaction, or none does (Gray, 1978). */
-import { defineScenario, program, type Node, type NodeId } from 'barksim';
+import { always, defineScenario, eventually, program, type Node, type NodeId } from 'barksim';
 
 type Status = 'prepared' | 'commit' | 'abort';
 type Message = { type: 'prepare' | 'vote' | 'decision'; transaction: number; status: Status };
@@ -77,20 +77,21 @@ export default defineScenario({
   nodes: { coordinator: coordinator(), participant: [3, participant()] },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
   explore: { nodes: { participant: 2 }, timers: 2, symmetric: ['participant'] },
-  always: {
-    'participants decide alike': ({ coordinator, participant }) => {
+  checks: [
+    always('participants decide alike', ({ coordinator, participant }) => {
       for (const transaction of Object.keys(coordinator.state.status).map(Number)) {
         const committed = participant.find(({ state }) => state.status[transaction] === 'commit');
         const aborted = participant.find(({ state }) => state.status[transaction] === 'abort');
         if (committed && aborted) return `${committed.name} committed ${transaction}, and ${aborted.name} aborted it`;
       }
       return undefined;
-    },
-  },
-  atTheEnd: {
-    'no participant waits': ({ participant }) =>
-      !participant.some(({ state }) => Object.values(state.status).includes('prepared')) || 'a decision is missing',
-  },
+    }),
+    eventually(
+      'no participant waits',
+      ({ participant }) =>
+        !participant.some(({ state }) => Object.values(state.status).includes('prepared')) || 'a decision is missing',
+    ),
+  ],
   bugs: {
     'answers-before-saving': { coordinator: coordinator('send') },
     'aborts-in-doubt': { participant: participant('abort') },

@@ -2,7 +2,7 @@
  * Causal broadcast: in a group chat, no member sees an answer before its question (Birman, Schiper and Stephenson,
  * 1991). A member shows a post when it has shown everything that the author had seen.
  */
-import { defineScenario, MILLISECOND, program, type Node, type NodeId } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
 const POSTS = 5;
 
@@ -54,18 +54,18 @@ export default defineScenario({
   nodes: { member: [4, createMember()] },
   // Members do not repeat their posts, so no message may be lost.
   faults: ['slow-link', 'pause', 'reorder'],
-  always: {
-    'no answer before its question': ({ member }, { node }) => {
+  checks: [
+    always('no answer before its question', ({ member }, { node }) => {
       const reader = member.find(({ id }) => id === node?.id);
       const last = reader?.state.chat.at(-1);
       if (!last?.answers || reader!.state.chat.some(({ name }) => name === last.answers)) return undefined;
       return `${reader!.name} sees ${last.name}, but not ${last.answers}, which it answers`;
-    },
-  },
-  atTheEnd: {
-    'all members see all posts': ({ member }) =>
-      member.every(({ state }) => state.chat.length >= POSTS * member.length) || 'a post is missing',
-  },
+    }),
+    eventually(
+      'all members see all posts',
+      ({ member }) => member.every(({ state }) => state.chat.length >= POSTS * member.length) || 'a post is missing',
+    ),
+  ],
   bugs: {
     'shows-at-once': { member: createMember(() => true) },
     'orders-each-author': { member: createMember(({ author, seen }, mine) => mine[author] === seen[author]) },

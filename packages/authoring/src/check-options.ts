@@ -3,7 +3,6 @@ import {
   checkLinkOptions,
   checkName,
   checkOptionNames,
-  checkPpm,
   ContractError,
   type Plan,
   formatMicros,
@@ -13,60 +12,48 @@ import {
   NO_RUNAWAY,
   QUIET_LINK,
   RULES,
-  runCheck,
   type DiskOptions,
+  type Fault,
   type LinkOptions,
   type Micros,
   type OptionNames,
 } from '@barksim/sim-core';
-import { toMicros } from './duration.ts';
 import type { ExploreOptions } from './explore-scope.ts';
-import type { FaultPlan } from './faults.ts';
+import type { FaultOptions, FaultPlan } from './faults.ts';
 import { type Cluster, type Groups, type Programs } from './groups.ts';
-import { checkKit, serversOf } from './kit.ts';
+import { serversOf, type Kit } from './checks/kit.ts';
 import { checkBuggyPrograms } from './known-bugs.ts';
-import type { LivenessOptions } from './liveness.ts';
-import type { Check, Property } from './properties/property.ts';
-import { forRun, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
+import { refuseMovedOptions } from './moved-options.ts';
+import { forRun, type DrawnRun, type RuleOptions, type ScenarioOptions } from './scenario-options.ts';
 
 type Options = ScenarioOptions<Groups, any>;
 
 const SCENARIO: OptionNames<Options> = {
   name: true,
-  summary: true,
   description: true,
   settings: true,
-  draw: true,
   nodes: true,
   network: true,
   disk: true,
+  startDate: true,
+  faults: true,
   setup: true,
   workload: true,
   finalCheck: true,
-  env: true,
-  load: true,
+  test: true,
   duration: true,
   recoversWithin: true,
-  startDate: true,
-  faults: true,
-  faultsEnd: true,
-  budget: true,
-  roles: true,
-  always: true,
-  atTheEnd: true,
-  properties: true,
-  kit: true,
-  observers: true,
-  deadlines: true,
-  liveness: true,
+  checks: true,
+  rules: true,
+  bugs: true,
+  explore: true,
+};
+
+const RULE_OPTIONS: OptionNames<RuleOptions> = {
   disable: true,
   accept: true,
   failOnWarnings: true,
   expectedCoverage: true,
-  bugs: true,
-  simplifications: true,
-  explore: true,
-  narrated: true,
 };
 
 const EXPLORE: OptionNames<ExploreOptions<string, unknown>> = {
@@ -83,18 +70,6 @@ const EXPLORE: OptionNames<ExploreOptions<string, unknown>> = {
 };
 
 const DRAWN_RUN: OptionNames<DrawnRun<unknown>> = { settings: true, faults: true, inputs: true, requiresFaults: true };
-
-const LIVENESS: OptionNames<LivenessOptions> = {
-  within: true,
-  ppm: true,
-  startsDuringFault: true,
-  adaptSettings: true,
-  property: true,
-  expected: true,
-  chooseCore: true,
-  begin: true,
-  check: true,
-};
 
 const LINK: OptionNames<LinkOptions> = {
   delay: true,
@@ -121,64 +96,57 @@ const DISK: OptionNames<DiskOptions> = {
 
 /** Throws ContractError if an option is unknown or missing. */
 export function checkOptions(options: Options): void {
+  refuseMovedOptions(options);
   checkOptionNames(options, SCENARIO, 'defineScenario()');
-  const { name, nodes, explore = {}, disable = [] } = options;
+  const { name, nodes, explore = {}, rules = {} } = options;
   if (typeof name !== 'string' || name === '') throw new ContractError('the scenario has no name: expected `name`');
   if (nodes === undefined || Array.isArray(nodes))
     throw new ContractError('invalid `nodes`: expected programs by group, such as { server, client: [2, client] }');
   checkOptionNames(explore, EXPLORE, '`explore`');
-  checkKit(options.kit);
-  if (options.settings !== undefined && options.draw !== undefined)
-    throw new ContractError(
-      'the scenario has `settings` and `draw`: expected one of them; `draw` returns the settings',
-    );
-  for (const option of ['settings', 'draw', 'setup', 'finalCheck'] as const) {
-    if (options[option] !== undefined && !isFunction(options[option]))
+  for (const option of ['settings', 'setup', 'finalCheck'] as const) {
+    if (options[option] !== undefined && typeof options[option] !== 'function')
       throw new ContractError(`invalid \`${option}\`: expected a function`);
   }
-  if (!Object.values(options.roles ?? {}).every(isFunction))
-    throw new ContractError('invalid `roles`: expected functions by name, such as { leader: (nodes) => … }');
-  for (const option of ['observers', 'simplifications'] as const) {
-    const list = options[option] ?? [];
-    if (!Array.isArray(list) || !list.every(isFunction))
-      throw new ContractError(`invalid \`${option}\`: expected a list of functions`);
-  }
-  if (!Array.isArray(disable))
-    throw new ContractError("invalid `disable`: expected a list such as ['process/answers']");
-  for (const rule of disable) checkName(String(rule).split(':')[0]!, RULES, `rule '${rule}' to disable`);
-  checkAccepted(options);
+  checkRules(rules);
 }
 
-function checkAccepted({ accept = {}, failOnWarnings = false }: Options): void {
-  if (typeof failOnWarnings !== 'boolean') throw new ContractError('invalid `failOnWarnings`: expected true or false');
+function checkRules(rules: RuleOptions): void {
+  checkOptionNames(rules, RULE_OPTIONS, '`rules`');
+  const { disable = [], accept = {}, failOnWarnings = false } = rules;
+  if (!Array.isArray(disable))
+    throw new ContractError("invalid `rules.disable`: expected a list such as ['process/answers']");
+  for (const rule of disable) checkName(String(rule).split(':')[0]!, RULES, `rule '${rule}' to disable`);
+  if (typeof failOnWarnings !== 'boolean')
+    throw new ContractError('invalid `rules.failOnWarnings`: expected true or false');
   const isReason = (reason: unknown): boolean => typeof reason === 'string' && reason.trim() !== '';
   if (Object.prototype.toString.call(accept) !== '[object Object]' || !Object.values(accept).every(isReason))
     throw new ContractError(
-      "invalid `accept`: expected a reason for each title, such as { 'process/stops-gracefully: shop drops requests in a deploy': 'clients retry' }",
+      "invalid `rules.accept`: expected a reason for each title, such as { 'process/stops-gracefully: shop drops requests in a deploy': 'clients retry' }",
     );
   const broad = Object.keys(accept).find((title) =>
     /^(?:setup|workload|the workload ends|finalCheck|step .*)$/.test(title),
   );
   if (broad !== undefined)
     throw new ContractError(
-      `\`accept\` has '${broad}', which would hide every error there: expected the known error to be handled in the function`,
+      `\`rules.accept\` has '${broad}', which would hide every error there: expected the known error to be handled in the function`,
     );
   const fatal = [NO_EXCEPTION, NO_RUNAWAY].find((title) => Object.hasOwn(accept, title));
   if (fatal !== undefined)
-    throw new ContractError(`\`accept\` has ${fatal}, after which no run can go on: expected a fix`);
+    throw new ContractError(`\`rules.accept\` has ${fatal}, after which no run can go on: expected a fix`);
 }
 
-/** Throws ContractError unless this is a result of the option `draw`. */
-export function checkDrawnRun(run: DrawnRun<unknown>): DrawnRun<unknown> {
-  checkOptionNames(run, DRAWN_RUN, 'the result of `draw`');
-  if (run.settings !== undefined && Array.isArray(run.faults)) return run;
-  throw new ContractError(
-    'invalid result of `draw`: expected { settings, faults }, such as { settings: {}, faults: [] }',
-  );
+/** Returns the long form of a result of `faults.draw`. Throws ContractError if it is invalid. */
+export function readDrawnRun(drawn: readonly Fault[] | DrawnRun<unknown>, settings: unknown): DrawnRun<unknown> {
+  if (Array.isArray(drawn)) return { settings, faults: drawn };
+  const run = drawn as DrawnRun<unknown>;
+  if (run?.settings === undefined || !Array.isArray(run.faults))
+    throw new ContractError('invalid result of `faults.draw`: expected a list of faults, or { settings, faults }');
+  checkOptionNames(run, DRAWN_RUN, 'the result of `faults.draw`');
+  return run;
 }
 
 /** Checks the options that may depend on the settings of a run. Throws ContractError. */
-export function checkRunOptions(options: Options, plan: Plan): void {
+export function checkRunOptions(options: Options, faults: FaultOptions, plan: Plan): void {
   const { settings } = plan;
   const network = forRun(options.network ?? {}, settings);
   const hasLinks = typeof network === 'object' && 'defaults' in network;
@@ -187,15 +155,10 @@ export function checkRunOptions(options: Options, plan: Plan): void {
   checkOptionNames(link, LINK, '`network`');
   checkLinkOptions({ ...QUIET_LINK, ...link }, '`network`');
   checkOptionNames(forRun(options.disk ?? {}, settings), DISK, '`disk`');
-  const budget = forRun(options.budget ?? { limits: [] }, settings);
-  checkOptionNames(budget, { limits: true, losesLastCopy: true, allows: true }, '`budget`');
-  if (!Array.isArray(budget.limits)) throw new ContractError('invalid `budget`: expected { limits: [ … ] }');
-  for (const simplify of options.simplifications ?? []) checkSimplified(simplify(plan, 0), plan);
-  if (options.liveness === undefined) return;
-  const liveness = forRun(options.liveness, settings);
-  checkOptionNames(liveness, LIVENESS, '`liveness`');
-  toMicros(liveness.within, '`liveness.within`');
-  checkPpm(liveness.ppm ?? 0, '`liveness.ppm`');
+  const budget = forRun(faults.budget ?? { limits: [] }, settings);
+  checkOptionNames(budget, { limits: true, losesLastCopy: true, allows: true }, '`faults.budget`');
+  if (!Array.isArray(budget.limits)) throw new ContractError('invalid `faults.budget`: expected { limits: [ … ] }');
+  for (const simplify of faults.simplifications ?? []) checkSimplified(simplify(plan, 0), plan);
 }
 
 /** Otherwise the mistake would show only when a failure is shrunk. */
@@ -217,14 +180,16 @@ const MIN_DURATION: Micros = 200 * MILLISECOND;
 export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: Micros, endMicros: Micros | null): void {
   const run = `a run lasts ${formatMicros(durationMicros)}`;
   if (endMicros !== null && endMicros > durationMicros)
-    throw new ContractError(`\`faultsEnd\` is ${formatMicros(endMicros)}, but ${run}: expected a longer \`duration\``);
+    throw new ContractError(
+      `\`faults.until\` is ${formatMicros(endMicros)}, but ${run}: expected a longer \`duration\``,
+    );
   if (isDrawn && durationMicros < MIN_DURATION)
     throw new ContractError(
       `${run}, which is too short for faults: expected a \`duration\` such as '30s'; a number means microseconds`,
     );
   if (isDrawn && endMicros !== null && endMicros < MIN_DURATION / 2)
     throw new ContractError(
-      `\`faultsEnd\` is ${formatMicros(endMicros)}, which is too early for faults: expected '6s' or so`,
+      `\`faults.until\` is ${formatMicros(endMicros)}, which is too early for faults: expected '6s' or so`,
     );
   const late = fixed.find(({ at }) => at > durationMicros);
   if (late !== undefined)
@@ -235,7 +200,8 @@ export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: M
 
 /** Throws ContractError if an option names a group that the scenario does not have. */
 export function checkGroupNames(
-  { bugs = {}, kit }: Options,
+  { bugs = {} }: Options,
+  kit: Kit | undefined,
   faultsOn: readonly string[] = [],
   { roster }: Cluster,
 ): void {
@@ -245,41 +211,6 @@ export function checkGroupNames(
   // The programs of a listed bug are created when it is planted.
   for (const [bug, programs] of Object.entries(Array.isArray(bugs) ? {} : bugs))
     checkBuggyPrograms(bug, programs as Programs, groups);
-}
-
-/** Returns the properties of `always`, `atTheEnd` and `properties`. Throws ContractError if one is invalid. */
-export function readProperties(options: Options, locate: () => string | undefined): Property[] {
-  const fromChecks = (option: 'always' | 'atTheEnd', isChecked: Property['isChecked']): Property[] =>
-    readChecks(option, options[option] ?? {}).map(([name, check]) => ({
-      name,
-      isChecked,
-      check(nodes, moment) {
-        const seen = runCheck(name, () => check(nodes, moment), locate);
-        return seen === undefined ? undefined : { seen };
-      },
-    }));
-  const { properties = [] } = options;
-  if (!Array.isArray(properties) || !properties.every(isProperty))
-    throw new ContractError('invalid `properties`: expected a list such as [linearizable()]; put checks into `always`');
-  return [...fromChecks('always', 'always'), ...fromChecks('atTheEnd', 'eventually'), ...properties];
-}
-
-function readChecks(option: string, checks: Readonly<Record<string, Check>>): [name: string, check: Check][] {
-  if (Object.prototype.toString.call(checks) !== '[object Object]' || !Object.values(checks).every(isFunction))
-    throw new ContractError(
-      `invalid \`${option}\`: expected functions by name, such as { 'all are done': (nodes) => … }`,
-    );
-  return Object.entries(checks);
-}
-
-function isFunction(value: unknown): boolean {
-  return typeof value === 'function';
-}
-
-function isProperty(property: Partial<Property> | undefined): boolean {
-  const { name, isChecked, check } = property ?? {};
-  const hasTime = ['always', 'at the end', 'eventually'].includes(isChecked as string) || isFunction(isChecked);
-  return typeof name === 'string' && hasTime && isFunction(check);
 }
 
 /** A time without a zone would depend on the machine. */

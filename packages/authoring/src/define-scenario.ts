@@ -2,6 +2,7 @@
 import {
   callOptions,
   checkArguments,
+  ContractError,
   isRuleOn,
   nodeKindsOf,
   QUIET_LINK,
@@ -15,6 +16,7 @@ import {
   type NodeSpec,
   type Observer,
   type Plan,
+  type PlantedBug,
   type RandomStreams,
   type Reporter,
   type RunOptions,
@@ -25,39 +27,39 @@ import {
 } from '@barksim/sim-core';
 import { Mask } from '@barksim/wire';
 import {
-  checkDrawnRun,
   checkFaultTimes,
   checkGroupNames,
   checkOptions,
   checkRunOptions,
-  readProperties,
+  readDrawnRun,
   readStartDate,
 } from './check-options.ts';
 import { toMicros } from './duration.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
 import { needsQuietRun, TargetFinder } from './fault-targets.ts';
-import { FaultPlan } from './faults.ts';
+import { FaultPlan, readFaultOptions, type FaultOptions } from './faults.ts';
 import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
-import { serversOf } from './kit.ts';
+import { CheckList, type CheckedRun, type Checker } from './checks/check.ts';
+import { serversOf } from './checks/kit.ts';
 import { BugList } from './known-bugs.ts';
-import { demandOf, drawsPhase, withPhase } from './liveness.ts';
-import { combineEndRules } from './properties/end-rules.ts';
-import { ExposedValues } from './properties/exposed-values.ts';
-import { deadlinesOf, observeProperties } from './properties/observe-properties.ts';
-import { checkingReporter, checkObserver, combineObservers, readDeadline } from './properties/observers.ts';
-import type { Property, RunRules } from './properties/property.ts';
+import { demandOf, drawsPhase, withPhase } from './checks/liveness.ts';
+import { combineEndRules } from './checks/end-rules.ts';
+import { ExposedValues } from './checks/exposed-values.ts';
+import { checkingReporter, combineObservers } from './checks/observers.ts';
+import type { RunRules } from './checks/property.ts';
 import { canRecover, patienceOf, waitsForChecks } from './recovery.ts';
 import { rehearse, REHEARSAL_SEED, withStartAt, type Rehearsal } from './rehearsal.ts';
-import { forRun, type CreateObserver, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
+import { forRun, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, moveFaults, startPhaseEarlier } from './simplifications.ts';
 import type { FaultNeeds } from './workload/draw-workload.ts';
-import { ScenarioTest } from './workload/scenario-test.ts';
+import { checkSuitsTest, ScenarioTest } from './workload/scenario-test.ts';
 
 type Options = ScenarioOptions<Groups, any>;
 
 interface Sample {
   readonly plan: Plan;
   readonly cluster: Cluster;
+  readonly checks: CheckList;
   /** False if runs have a fixed duration. */
   readonly waits: boolean;
 }
@@ -86,6 +88,10 @@ export function defineScenario<const G extends Groups, Settings = any>(
   return checkArguments(locate, () => new Definition(options as unknown as Options, locate).scenario);
 }
 
+function sampleStreams(): RandomStreams {
+  return new SeededStreams('');
+}
+
 /** The checked options of a scenario, and what its runs share. */
 class Definition {
   readonly scenario: Scenario;
@@ -94,15 +100,17 @@ class Definition {
   readonly #locate: () => string | undefined;
   readonly #startDateMillis: number | undefined;
   readonly #durationMicros: Micros;
+  readonly #faultOptions: FaultOptions;
   readonly #faults: FaultPlan;
-  readonly #properties: readonly Property[];
   readonly #bugs: BugList;
   /** Undefined without `setup`, `workload` and `finalCheck`. */
   readonly #test: ScenarioTest | undefined;
-  /** Undefined if the nodes depend on the settings. */
+  /** Undefined if the nodes or the checks depend on the settings. */
   readonly #fixedCluster: Cluster | undefined;
   /** The compiled nodes of the fixed cluster, by bug. */
   readonly #compiled = new Map<string | undefined, readonly NodeSpec[]>();
+  /** The checks of the most recent settings. A run needs them several times. */
+  #lastChecks: { readonly settings: unknown; readonly list: CheckList } | undefined;
   #rehearsal: Rehearsal | undefined;
   #targetFinder: TargetFinder | undefined;
   #checkedSample: Sample | undefined;
@@ -113,43 +121,55 @@ class Definition {
     this.#locate = locate;
     this.#startDateMillis = readStartDate(options.startDate);
     this.#durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
-    this.#faults = new FaultPlan(options.faults ?? (options.draw === undefined ? {} : []), options.kit?.defaultFaults);
-    this.#properties = readProperties(options, locate);
+    this.#faultOptions = readFaultOptions(options.faults);
+    // Drawing faults takes time, and a file may define many scenarios. Those with `draw` are checked at their first use.
+    const isLazy = this.#faultOptions.draw !== undefined;
+    const isFixed = typeof options.nodes !== 'function' && typeof options.checks !== 'function';
+    const { kit } =
+      isLazy && !isFixed ? {} : callOptions(locate, () => this.#checksFor(this.#drawSettings(sampleStreams())));
+    this.#faults = new FaultPlan(this.#faultOptions, kit?.defaultFaults);
     this.#bugs = new BugList(options.bugs ?? {});
     this.#test = ScenarioTest.of(options, locate);
-    const additions = { kit: options.kit, test: this.#test?.definition };
-    this.#fixedCluster = typeof options.nodes === 'function' ? undefined : new Cluster(options.nodes, additions);
-    if (this.#fixedCluster !== undefined) checkGroupNames(options, this.#faults.on, this.#fixedCluster);
-    // Drawing faults takes time, and a file may define many scenarios. These are checked at their first use.
-    if (options.draw === undefined) this.#sample();
+    const additions = { kit, test: this.#test?.definition };
+    this.#fixedCluster = isFixed ? new Cluster(options.nodes as Groups, additions) : undefined;
+    if (this.#fixedCluster !== undefined) checkGroupNames(options, kit, this.#faults.on, this.#fixedCluster);
+    if (!isLazy) this.#sample();
     this.scenario = this.#describe();
   }
 
-  /** Returns the plan and the cluster of one seed, which stand for all. The first call checks the options with them. */
+  /** Returns the plan, cluster and checks of one seed, which stand for all. The first call checks the options with them. */
   #sample(): Sample {
     return (this.#checkedSample ??= callOptions(this.#locate, () => {
-      const plan = this.#drawRun(new SeededStreams(''));
-      checkRunOptions(this.#options, plan);
-      if (this.#test === undefined) checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
+      const [options, faults, hasTest] = [this.#options, this.#faultOptions, this.#test !== undefined];
+      const plan = this.#drawRun(sampleStreams());
+      const checks = this.#checksFor(plan.settings);
+      checkRunOptions(options, faults, plan);
+      if (hasTest) checkSuitsTest(options.duration, faults.until, checks);
+      else checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
       const cluster = this.#clusterFor(plan);
-      return { plan, cluster, waits: waitsForChecks(this.#options, this.#test !== undefined, cluster) };
+      if (typeof options.nodes !== 'function') checkGroupNames(options, checks.kit, faults.on, cluster);
+      const hasChecks = checks.waits || this.#builtInChecksOf(cluster).waits;
+      return { plan, cluster, checks, waits: waitsForChecks(options, faults, { hasChecks, hasTest }, cluster) };
     }));
   }
 
   #describe(): Scenario {
-    const { name, draw, explore, network, liveness, faultsEnd, ...options } = this.#options;
+    const { name, explore, network, rules = {} } = this.#options;
+    const { draw, until, simplifications = [] } = this.#faultOptions;
     const faults = this.#faults;
     const sample = (): Sample => this.#sample();
     const durationOf = (plan: Plan): Micros => this.#durationOf(plan);
+    const withLiveness = (plan: Plan, streams: RandomStreams): Plan => this.#withPhase(plan, streams);
     const hasOvertime = (): boolean => sample().waits || sample().cluster.endRules.length > 0;
-    const summary = options.summary ?? this.#fixedCluster?.description ?? '';
+    const description = this.#options.description?.trim() ?? this.#fixedCluster?.description ?? '';
     const mayLose =
       draw !== undefined || typeof network === 'function' || this.#networkFor(sample().plan).defaults.lossPpm > 0;
+    let bugs: readonly PlantedBug[] | undefined;
+    const describeBugs = (): readonly PlantedBug[] => this.#bugs.describe(() => sample().checks.propertyNames);
     return {
       name,
-      summary,
-      description: options.description ?? summary,
-      narrated: options.narrated ?? false,
+      summary: description.split('\n', 1)[0]!,
+      description,
       get nodeKinds() {
         return [...new Set(sample().cluster.nodeKinds)];
       },
@@ -157,28 +177,32 @@ class Definition {
         return sample().cluster.hasClients;
       },
       locate: this.#locate,
-      disabledRules: options.disable ?? [],
-      accept: options.accept,
-      failOnWarnings: options.failOnWarnings,
+      disabledRules: rules.disable ?? [],
+      accept: rules.accept,
+      failOnWarnings: rules.failOnWarnings,
       // Faults that every run has say exactly what is lost.
       losesMessages: mayLose || (faults.isDrawn && faults.losesMessages),
       durationMicros: this.#durationMicros,
-      bugs: this.#bugs.describe([...this.#properties.map(({ name }) => name), ...(options.kit?.propertyNames ?? [])]),
-      expectedCoverage: [...faults.expectedCoverage, ...(options.expectedCoverage ?? [])],
+      get bugs() {
+        return (bugs ??= describeBugs());
+      },
+      expectedCoverage: [...faults.expectedCoverage, ...(rules.expectedCoverage ?? [])],
       prepare: () => sample().cluster.prepare(),
       draw: (streams) => callOptions(this.#locate, () => this.#draw(streams)),
       drawSettings: (streams) => callOptions(this.#locate, () => this.#drawRun(streams)),
       drawWithoutFaults: (streams) => callOptions(this.#locate, () => this.#drawWithoutFaults(streams)),
-      ...(liveness && { withLiveness: (plan, streams) => this.#withPhase(plan, streams) }),
+      get withLiveness() {
+        return sample().checks.phase && withLiveness;
+      },
       simplifications: [
-        ...(options.simplifications ?? []),
+        ...simplifications,
         ...(draw === undefined ? fewerNodes(this.#clusterFor, faults.leastServers) : []),
-        ...(typeof faultsEnd === 'function' ? [] : [endFaultsEarlier((plan) => this.#faultsEndOf(plan))]),
-        ...(liveness === undefined ? [] : [startPhaseEarlier]),
+        ...(typeof until === 'function' ? [] : [endFaultsEarlier((plan) => this.#faultsEndOf(plan))]),
+        startPhaseEarlier,
       ],
       exploreScope: () =>
         checkArguments(this.#locate, () => {
-          checkExplorable(this.#options, sample().cluster);
+          checkExplorable(this.#options, this.#faultOptions, sample().checks, sample().cluster);
           const scope = exploreScope(explore ?? {}, sample().plan.settings, this.#clusterFor, faults);
           return { ...scope, losesMessages: mayLose || faults.losesMessages };
         }),
@@ -191,10 +215,30 @@ class Definition {
     };
   }
 
+  #drawSettings(streams: RandomStreams): unknown {
+    return this.#options.settings?.(streams.stream('settings')) ?? null;
+  }
+
   #drawRun(streams: RandomStreams): DrawnRun<any> {
-    const { draw, settings } = this.#options;
-    if (draw !== undefined) return checkDrawnRun(draw(streams));
-    return { settings: settings?.(streams.stream('settings')) ?? null, faults: [] };
+    const settings = this.#drawSettings(streams);
+    const { draw } = this.#faultOptions;
+    return draw === undefined ? { settings, faults: [] } : readDrawnRun(draw(streams, settings), settings);
+  }
+
+  #checksFor(settings: unknown): CheckList {
+    const { checks = [] } = this.#options;
+    const last = this.#lastChecks;
+    if (last !== undefined && (typeof checks !== 'function' || last.settings === settings)) return last.list;
+    const list = new CheckList(forRun(checks, settings), this.#locate);
+    last?.list.checkIsLike(list);
+    this.#lastChecks = { settings, list };
+    return list;
+  }
+
+  #builtInChecksOf({ builtInChecks }: Cluster): CheckList {
+    const list = new CheckList(builtInChecks, this.#locate);
+    if ((list.kit ?? list.phase) === undefined) return list;
+    throw new ContractError('a program brings a kit or liveness(): expected them in `checks` of the scenario');
   }
 
   #draw(streams: RandomStreams): Plan {
@@ -205,14 +249,14 @@ class Definition {
     const faults = [...this.#faults.fixed, ...drawn.faults];
     const run = this.#withWorkload({ ...drawn, faults }, streams, { timeouts, load });
     const plan = { ...this.#withDrawn(run, this.#drawKinds(run, streams)), ...this.#usualBehavior() };
-    const liveness = forRun(this.#options.liveness, plan.settings);
-    return liveness !== undefined && drawsPhase(liveness, streams) ? this.#withPhase(plan, streams) : plan;
+    const { phase } = this.#checksFor(plan.settings);
+    return phase !== undefined && drawsPhase(phase, streams) ? this.#withPhase(plan, streams) : plan;
   }
 
   /** Faults hold up the work. In a run that ends by itself, those that aim at calls wait for the calls that come late. */
   #withDrawn(plan: Plan, drawn: Plan['faults']): Plan {
-    const { faultsEnd, liveness } = this.#options;
-    const mayWait = this.#sample().waits && faultsEnd === undefined && liveness === undefined;
+    const { waits, checks } = this.#sample();
+    const mayWait = waits && this.#faultOptions.until === undefined && checks.phase === undefined;
     if (!mayWait || !drawn.some(({ kind }) => kind === 'call-fault'))
       return { ...plan, faults: [...plan.faults, ...drawn] };
     const until = this.#faultsEndOf(plan)! + LATE_CALLS;
@@ -222,8 +266,7 @@ class Definition {
 
   /** The rehearsal stands for all runs only if they have the same settings. */
   #usualBehavior(): Pick<Plan, 'usualCalls' | 'usualRoutes'> {
-    const { settings, draw } = this.#options;
-    if (!this.#faults.isDrawn || (settings ?? draw) !== undefined) return {};
+    if (!this.#faults.isDrawn || (this.#options.settings ?? this.#faultOptions.draw) !== undefined) return {};
     const { usualCalls, usualRoutes } = this.#rehearse();
     return {
       ...(Object.keys(usualCalls).length > 0 && { usualCalls }),
@@ -240,7 +283,7 @@ class Definition {
     const targets = {
       ...this.#targetsOf(plan),
       groups: this.#clusterFor(plan).roster.groups,
-      roles: Object.keys(this.#roles),
+      roles: Object.keys(this.#rolesFor(plan)),
       endMicros: (this.#faultsEndOf(plan) ?? this.#durationMicros) - startMicros,
       durationMicros: this.#durationOf(plan) - startMicros,
     };
@@ -277,15 +320,15 @@ class Definition {
 
   /** Draws the faults of the kit. */
   #drawSituations(plan: Plan, streams: RandomStreams, endMicros: Micros, timeouts: readonly Micros[]): Plan['faults'] {
-    const { kit } = this.#options;
+    const { kit } = this.#checksFor(plan.settings);
     if (kit === undefined) return [];
     const { roster, clients } = this.#clusterFor(plan);
     const situations = kit.drawSituations(streams, { servers: serversOf(kit, roster), clients, endMicros, timeouts });
     return situations.filter((faults) => faults.every(({ kind }) => this.#faults.allowsInKit(kind))).flat();
   }
 
-  get #roles(): NonNullable<Options['roles']> {
-    return { ...this.#options.kit?.roles, ...this.#options.roles };
+  #rolesFor({ settings }: Plan): NonNullable<FaultOptions['roles']> {
+    return { ...this.#checksFor(settings).kit?.roles, ...this.#faultOptions.roles };
   }
 
   #targetsOf(plan: Plan): ReturnType<TargetFinder['find']> {
@@ -307,13 +350,14 @@ class Definition {
   }
 
   #withPhase(plan: Plan, streams: RandomStreams): Plan {
-    const liveness = forRun(this.#options.liveness!, plan.settings);
-    return withPhase(plan, liveness, this.#faultsEndOf(plan) ?? this.#durationMicros, streams);
+    const { phase } = this.#checksFor(plan.settings);
+    return withPhase(plan, phase!, this.#faultsEndOf(plan) ?? this.#durationMicros, streams);
   }
 
   readonly #clusterFor: ClusterFor = ({ settings, nodeCounts }) => {
     if (nodeCounts === undefined && this.#fixedCluster !== undefined) return this.#fixedCluster;
-    const { nodes, kit } = this.#options;
+    const { nodes } = this.#options;
+    const { kit } = this.#checksFor(settings);
     const changes = { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit, test: this.#test?.definition };
     return new Cluster(forRun(nodes, settings), changes);
   };
@@ -325,9 +369,9 @@ class Definition {
 
   /** Null if faults never end. */
   #faultsEndOf({ settings, faultsEndMicros }: Pick<Plan, 'settings' | 'faultsEndMicros'>): Micros | null {
-    const { faultsEnd = Math.floor(this.#durationMicros * 0.6) } = this.#options;
-    const end = faultsEndMicros ?? forRun(faultsEnd, settings);
-    return typeof end === 'string' ? toMicros(end, '`faultsEnd`') : end;
+    const { until = Math.floor(this.#durationMicros * 0.6) } = this.#faultOptions;
+    const end = faultsEndMicros ?? forRun(until, settings);
+    return typeof end === 'string' ? toMicros(end, '`faults.until`') : end;
   }
 
   /** If the shrinker ends the faults earlier, the run gets shorter by as much. */
@@ -340,13 +384,13 @@ class Definition {
 
   #earliestEndOf(plan: Plan): Micros {
     if (plan.liveness !== undefined) return plan.liveness.atMicros + plan.liveness.boundMicros;
-    if (typeof this.#options.faultsEnd !== 'function') return this.#durationOf(plan);
+    if (typeof this.#faultOptions.until !== 'function') return this.#durationOf(plan);
     const { deadlines = [] } = this.#build(plan);
     return deadlines.length === 0 ? this.#durationMicros : Math.max(...deadlines.map(({ atMicros }) => atMicros));
   }
 
   #build(plan: Plan, bug?: string): WorldSpec {
-    const { name, disable = [], disk = DEFAULT_DISK, observers = [], deadlines = [] } = this.#options;
+    const { name, disk = DEFAULT_DISK, rules: { disable = [] } = {} } = this.#options;
     const { settings } = plan;
     const cluster = this.#clusterFor(plan);
     const replaced = bug === undefined ? {} : this.#bugs.programsOf(bug, name, Object.keys(cluster.programs));
@@ -358,9 +402,6 @@ class Definition {
     const rules = { isOn, hasDrawnFaults, startDateMillis: drawnDate?.dateMillis ?? this.#startDateMillis };
     const quietFromMicros = this.#faultsEndOf(plan);
     const usualRoutes = isOn('process/recovers') && canRecover(plan, quietFromMicros) ? plan.usualRoutes : undefined;
-    const hasExposed = this.#properties.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
-    const exposed = hasExposed ? new ExposedValues(cluster, !hasDrawnFaults, this.#locate) : undefined;
-    const properties = [...this.#properties.map((each) => exposed?.watch(each) ?? each), ...cluster.builtInProperties];
     const patience = patienceOf(this.#options, quietFromMicros!, cluster.nodeKinds);
     const run = {
       ...rules,
@@ -371,56 +412,49 @@ class Definition {
       usualCalls: plan.usualCalls,
       usualRoutes,
     };
-    const allObservers = [
-      ...this.#observeKit(plan, cluster),
-      ...observeProperties(cluster, properties, run),
-      ...(exposed === undefined ? [] : [exposed.observe]),
-      ...observers,
+    const checks = this.#checksFor(settings);
+    const hasExposed = checks.checkers.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
+    const exposed = hasExposed ? new ExposedValues(cluster, !hasDrawnFaults, this.#locate) : undefined;
+    const checkers: Checker[] = [
+      ...checks.checkers,
+      ...this.#builtInChecksOf(cluster).checkers,
+      ...(exposed ? [exposed] : []),
     ];
+    const checked: CheckedRun = {
+      plan,
+      cluster,
+      facts: run,
+      // Some faults stay during a liveness phase.
+      faultsEnd: quietFromMicros !== null && plan.liveness === undefined,
+      watch: (property) => exposed?.watch(property) ?? property,
+    };
     const endRules = combineEndRules(cluster.endRules, {
       ...run,
       ...cluster.roster,
       limitMicros: patience.limitMicros,
     });
     const servers = cluster.serversByGroup(this.#faults.on);
-    const liveness = forRun(this.#options.liveness, settings);
     const spec: WorldSpec = {
       nodes: this.#nodesOf(cluster, bug, replaced, rules),
       network: this.#networkFor(plan),
       disk: forRun(disk, settings),
-      budget: forRun(this.#options.budget, settings) ?? this.#faults.budget(servers.flat()),
-      roles: cluster.roles(this.#roles, settings),
-      ...(allObservers.length > 0 && {
-        observer: (view, report) => this.#observe(allObservers, view, report, plan),
+      budget: forRun(this.#faultOptions.budget, settings) ?? this.#faults.budget(servers.flat()),
+      roles: cluster.roles(this.#rolesFor(plan), settings),
+      ...(checkers.some(({ observe }) => observe !== undefined) && {
+        observer: (view, report) => this.#observe(checkers, view, report, checked),
       }),
-      deadlines: [
-        ...deadlinesOf(cluster, properties, run),
-        ...forRun(deadlines, settings).map((deadline) => readDeadline(deadline, this.#locate)),
-      ],
+      deadlines: checkers.flatMap(({ deadline }) => deadline?.(checked) ?? []),
       ...(endRules && { endRules }),
-      ...(liveness && { liveness: demandOf(liveness, servers, this.#locate) }),
+      ...(checks.phase && { liveness: demandOf(checks.phase, servers, this.#locate) }),
       quietFromMicros,
     };
     return this.#test?.addTo(spec, plan, cluster, run) ?? spec;
   }
 
-  #observeKit(plan: Plan, { roster }: Cluster): CreateObserver[] {
-    const { kit } = this.#options;
-    if (kit === undefined) return [];
-    const run = {
-      servers: serversOf(kit, roster),
-      // Some faults stay during a liveness phase.
-      faultsEndMicros: plan.liveness === undefined ? this.#faultsEndOf(plan) : null,
-      durationMicros: this.#durationOf(plan),
-      isExplored: plan.isExplored === true,
-    };
-    return [(view, report) => kit.observe(view, report, run)];
-  }
-
-  #observe(observers: readonly CreateObserver[], view: WorldView, report: Reporter, plan: Plan): Observer {
+  #observe(checkers: readonly Checker[], view: WorldView, report: Reporter, run: CheckedRun): Observer {
     const checking = checkingReporter(report, view, this.#locate);
-    const create = (each: CreateObserver): Observer => checkObserver(each(view, checking, plan));
-    return combineObservers(callOptions(this.#locate, () => observers.map(create)));
+    const create = ({ observe }: Checker): Observer | [] => observe?.(view, checking, run) ?? [];
+    return combineObservers(callOptions(this.#locate, () => checkers.flatMap(create)));
   }
 
   /** Runs with drawn faults and the usual date share the compiled programs of a fixed cluster. */

@@ -1,6 +1,7 @@
 /** The option `explore`. */
 import { ContractError, type ExploreBounds, type ExploreScope } from '@barksim/sim-core';
-import type { FaultPlan } from './faults.ts';
+import type { CheckList } from './checks/check.ts';
+import type { FaultOptions, FaultPlan } from './faults.ts';
 import type { Cluster, ClusterFor, NodeCounts } from './groups.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 
@@ -20,16 +21,19 @@ export interface ExploreOptions<Name extends string, Views> extends Partial<Expl
 
 /** Throws ContractError if a search would leave out a part of the scenario. */
 export function checkExplorable(
-  { name, draw, explore, observers = [] }: ScenarioOptions<any, any>,
+  { name, explore }: ScenarioOptions<any, any>,
+  { draw }: FaultOptions,
+  { checkers }: CheckList,
   { nodeKinds }: Cluster,
 ): void {
   const refuse = (reason: string): never => {
     throw new ContractError(`cannot explore ${name}: ${reason}`);
   };
   if (!nodeKinds.every(({ canCheckpoint }) => canCheckpoint)) refuse('expected only state machines as nodes');
-  if (observers.length > 0) refuse('a search has states, and no events for `observers`; expected checks in `always`');
+  if (checkers.some(({ needsEvents }) => needsEvents))
+    refuse('a search has states, and no events for observer(); expected always()');
   if (draw !== undefined && explore === undefined)
-    refuse('a search does not use the faults of `draw`; expected the option `explore`, such as `explore: {}`');
+    refuse('a search does not use the faults of `faults.draw`; expected the option `explore`, such as `explore: {}`');
 }
 
 /** `settings` are those of the seed that is explored. */

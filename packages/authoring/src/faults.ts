@@ -16,11 +16,13 @@ import {
   type NodeId,
   type OptionNames,
   type RandomStreams,
+  type Simplification,
   type SwarmCluster,
 } from '@barksim/sim-core';
 import { DEFAULT_FAULTS } from './default-faults.ts';
 import { toMicros, type Duration } from './duration.ts';
 import type { Rehearsal } from './rehearsal.ts';
+import type { DrawnRun, PerRun, Role } from './scenario-options.ts';
 import { CallAimer } from './swarm/aim-at-calls.ts';
 import { drawSwarmFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
 import { drawFocusedRun, type Dependency, type FocusOptions } from './swarm/focused-runs.ts';
@@ -29,11 +31,17 @@ import { mixOf } from './swarm/run-mix.ts';
 import type { FaultNeeds } from './workload/draw-workload.ts';
 
 /** Kinds of faults to draw, faults that every run has, or `all` for the whole swarm. */
-export type FaultChoice<Name extends string = string> = 'all' | readonly (FaultKind | Fault)[] | FaultOptions<Name>;
+export type FaultChoice<Name extends string = string, Views = any, Settings = any> =
+  | 'all'
+  | readonly (FaultKind | Fault)[]
+  | FaultOptions<Name, Views, Settings>;
 
-/** Which faults to draw, for which nodes, and how many at most. */
-export interface FaultOptions<Name extends string = string> {
-  /** `all`: all kinds that the nodes can have. Default: common faults in production, such as crashes and partitions. */
+/** Which faults to draw, for which nodes, how many at most, and until when. */
+export interface FaultOptions<Name extends string = string, Views = any, Settings = any> {
+  /**
+   * `all`: all kinds that the nodes can have. Default: common faults in production, such as crashes and partitions; with
+   * `draw`, none.
+   */
   readonly kinds?: 'all' | readonly (FaultKind | Fault)[];
   /** Kinds to leave out. */
   readonly except?: readonly FaultKind[];
@@ -46,6 +54,19 @@ export interface FaultOptions<Name extends string = string> {
   readonly atMost?: FaultLimits;
   /** Timeouts of the protocol. Many faults last about as long. Default: learned from a run without faults. */
   readonly timeouts?: readonly Duration[];
+  /** The time by which all faults have ended, or null if they never end. Default: after three fifths of the run. */
+  readonly until?: PerRun<Duration | null, NoInfer<Settings>>;
+  /** Limits the damage of faults, if `atMost` cannot say it. A fault that exceeds the budget does not start. */
+  readonly budget?: PerRun<FaultBudget, NoInfer<Settings>>;
+  /** Finds nodes by what they do, such as the leader. Faults then often affect them. */
+  readonly roles?: Readonly<Record<string, Role<Views, NoInfer<Settings>>>>;
+  /**
+   * Draws faults of your own, in addition to `kinds`. It returns a list, or `{ settings, faults }` if the settings must suit
+   * the faults. barksim then never changes the number of nodes by itself: see `simplifications`.
+   */
+  readonly draw?: (streams: RandomStreams, settings: NoInfer<Settings>) => readonly Fault[] | DrawnRun<Settings>;
+  /** More ways for the shrinker to simplify a run, boldest first. All checks must apply to the simpler plan. */
+  readonly simplifications?: readonly Simplification<NoInfer<Settings>>[];
 }
 
 /** The damage that the system promises to survive. */
@@ -62,7 +83,18 @@ export interface FaultLimits {
   readonly impaired?: number;
 }
 
-const OPTION_NAMES: OptionNames<FaultOptions> = { kinds: true, except: true, on: true, atMost: true, timeouts: true };
+const OPTION_NAMES: OptionNames<FaultOptions> = {
+  kinds: true,
+  except: true,
+  on: true,
+  atMost: true,
+  timeouts: true,
+  until: true,
+  budget: true,
+  roles: true,
+  draw: true,
+  simplifications: true,
+};
 const LIMIT_NAMES: OptionNames<FaultLimits> = { damaged: true, impaired: true };
 
 const RECOVERY_MICROS: Micros = SECOND;
@@ -87,6 +119,25 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly durationMicros: Micros;
 }
 
+/** Returns the long form of the option `faults`. Throws ContractError if an option is unknown or of a wrong type. */
+export function readFaultOptions(choice: FaultChoice = {}): FaultOptions {
+  if (typeof choice !== 'object' && choice !== 'all')
+    throw new ContractError(`invalid faults ${JSON.stringify(choice)}: expected 'all', or a list such as ['crash']`);
+  const options: FaultOptions = choice === 'all' || 'length' in choice ? { kinds: choice } : choice;
+  checkOptionNames(options, OPTION_NAMES, '`faults`');
+  const { draw, roles = {}, simplifications = [] } = options;
+  if (draw !== undefined && !isFunction(draw)) throw new ContractError('invalid `faults.draw`: expected a function');
+  if (!Object.values(roles).every(isFunction))
+    throw new ContractError('invalid `faults.roles`: expected functions by name, such as { leader: (nodes) => … }');
+  if (!Array.isArray(simplifications) || !simplifications.every(isFunction))
+    throw new ContractError('invalid `faults.simplifications`: expected a list of functions');
+  return draw === undefined ? options : { ...options, kinds: options.kinds ?? [] };
+}
+
+function isFunction(value: unknown): boolean {
+  return typeof value === 'function';
+}
+
 export class FaultPlan {
   readonly on: readonly string[] | undefined;
   /** The faults that every run has. */
@@ -99,12 +150,8 @@ export class FaultPlan {
   readonly #limits: FaultLimits;
   readonly #timeouts: readonly Micros[] | undefined;
 
-  /** Throws ContractError if a kind or an option is unknown. */
-  constructor(choice: FaultChoice, defaults: readonly FaultKind[] = DEFAULT_FAULTS) {
-    if (typeof choice !== 'object' && choice !== 'all')
-      throw new ContractError(`invalid faults ${JSON.stringify(choice)}: expected 'all', or a list such as ['crash']`);
-    const options: FaultOptions = choice === 'all' || 'length' in choice ? { kinds: choice } : choice;
-    checkOptionNames(options, OPTION_NAMES, '`faults`');
+  /** Throws ContractError if a kind or a limit is unknown. */
+  constructor(options: FaultOptions, defaults: readonly FaultKind[] = DEFAULT_FAULTS) {
     const { kinds = defaults, except = [], on, atMost = {}, timeouts } = options;
     checkOptionNames(atMost, LIMIT_NAMES, '`faults.atMost`');
     if (on?.length === 0)

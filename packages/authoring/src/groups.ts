@@ -21,10 +21,11 @@ import {
 } from '@barksim/sim-core';
 import type { FaultTargets } from './faults.ts';
 import { refuseForeignMessages } from './foreign-messages.ts';
-import type { Kit } from './kit.ts';
+import type { Check } from './checks/check.ts';
+import type { Kit } from './checks/kit.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
-import type { EndRule } from './properties/end-rules.ts';
-import type { Property, RunRules } from './properties/property.ts';
+import type { EndRule } from './checks/end-rules.ts';
+import type { RunRules } from './checks/property.ts';
 import type { Role } from './scenario-options.ts';
 import type { TestDefinition } from './workload/test-contract.ts';
 
@@ -35,8 +36,8 @@ export interface PlacedProgram {
   /** The message types of these programs. Tables of handlers may send them. */
   readonly messageTypes: readonly string[];
   createProgram(group: string, cluster: Roster, rules: RunRules): AnyProgram;
-  /** The properties that a scenario with such a program has, such as the queries of a database. */
-  readonly properties?: readonly Property[];
+  /** The checks that a scenario with such a program has, such as the queries of a database. No kit or `liveness`. */
+  readonly checks?: readonly Check[];
   readonly endRules?: readonly EndRule[];
   /** Whether it is a part of the test. Faults then affect only its connections. */
   readonly isStub?: boolean;
@@ -283,8 +284,8 @@ export class Cluster {
     return this.#groups.flatMap(({ ids, program }) => ids.map(() => nodeKindOf(program as AnyProgram)));
   }
 
-  get builtInProperties(): Property[] {
-    return [...new Set(this.#groups.flatMap(({ program }) => (isPlaced(program) ? (program.properties ?? []) : [])))];
+  get builtInChecks(): Check[] {
+    return [...new Set(this.#groups.flatMap(({ program }) => (isPlaced(program) ? (program.checks ?? []) : [])))];
   }
 
   get endRules(): EndRule[] {
@@ -415,7 +416,7 @@ function withTester(groups: Groups, test: TestDefinition): Groups {
   const tester = programs.find((program) => program?.createTester !== undefined)?.createTester!(test);
   if (tester !== undefined) return { ...groups, [TEST_NODE]: tester };
   throw new ContractError(
-    '`setup`, `workload` and `finalCheck` need a nodeProcess() to talk to: for state machines, expected clients and `atTheEnd`',
+    '`setup`, `workload` and `finalCheck` need a nodeProcess() to talk to: for state machines, expected clients and eventually()',
   );
 }
 

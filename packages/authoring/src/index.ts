@@ -3,7 +3,6 @@
 // Scenarios
 export { defineScenario } from './define-scenario.ts';
 export type { ScenarioOptions } from './scenario-options.ts';
-export type { Load } from './workload/draw-workload.ts';
 export type { Attempt, Step, StepContext, TestContext, TestFunctions } from './workload/test-contract.ts';
 export type { FaultOptions } from './faults.ts';
 export { group, type GroupDetails, type NodeView } from './groups.ts';
@@ -21,8 +20,12 @@ export { DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND, type
 export * from './clients/clients.ts';
 export { createClient, type ClientOptions } from './clients/client-program.ts';
 
-// Properties
-export type { Check, Moment, Property } from './properties/property.ts';
+// Checks
+export type { Check } from './checks/check.ts';
+export { always, at, eventually, type Condition } from './checks/conditions.ts';
+export { liveness } from './checks/liveness.ts';
+export { observer } from './checks/observers.ts';
+export type { Moment } from './checks/property.ts';
 export {
   linearizable,
   mutualExclusion,
@@ -31,4 +34,4 @@ export {
   sequentiallyConsistent,
   serializable,
   uniqueResults,
-} from './properties/history-properties.ts';
+} from './checks/history-properties.ts';

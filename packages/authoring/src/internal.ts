@@ -1,5 +1,6 @@
 /** For the packages that add kinds of nodes. Not public. */
-export type { EndRule, RuleFacts } from './properties/end-rules.ts';
-export type { RunRules } from './properties/property.ts';
+export type { EndRule, RuleFacts } from './checks/end-rules.ts';
+export { checkOf } from './checks/property-checks.ts';
+export type { RunRules } from './checks/property.ts';
 export type { PlacedProgram } from './groups.ts';
 export type { TestDefinition, TesterOptions, TestProgress } from './workload/test-contract.ts';

@@ -33,10 +33,10 @@ export class BugList {
     if (repeated !== undefined) throw new ContractError(`two bugs have the id '${repeated}': expected different ids`);
   }
 
-  /** A bug may violate any of `properties`, unless it says otherwise. */
-  describe(properties: readonly string[]): PlantedBug[] {
+  /** A bug may violate any of the scenario's properties, unless it says otherwise. */
+  describe(listProperties: () => readonly string[]): PlantedBug[] {
     return this.#bugs.map(
-      ({ id, summary = id, source = '', expectedProperties = properties, replaces = [], needs = [] }) => ({
+      ({ id, summary = id, source = '', expectedProperties = listProperties(), replaces = [], needs = [] }) => ({
         id,
         summary,
         source,

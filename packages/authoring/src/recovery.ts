@@ -9,6 +9,7 @@ import {
   type Plan,
 } from '@barksim/sim-core';
 import { toMicros } from './duration.ts';
+import type { FaultOptions } from './faults.ts';
 import type { Cluster, Groups } from './groups.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 
@@ -48,16 +49,18 @@ export function patienceOf({ recoversWithin }: Options, faultsEndMicros: Micros,
  * Returns whether a run goes on until the checks of the scenario hold. Otherwise it has a fixed duration. Throws ContractError
  * if `recoversWithin` can have no effect.
  */
-export function waitsForChecks(options: Options, hasTest: boolean, { builtInProperties, endRules }: Cluster): boolean {
-  const { atTheEnd = {}, duration, faultsEnd, recoversWithin } = options;
-  const hasEnd = faultsEnd !== null && typeof faultsEnd !== 'function';
-  const hasChecks =
-    Object.keys(atTheEnd).length > 0 || builtInProperties.some(({ isChecked }) => isChecked === 'eventually');
+export function waitsForChecks(
+  { duration, recoversWithin }: Options,
+  { until }: FaultOptions,
+  { hasChecks, hasTest }: { readonly hasChecks: boolean; readonly hasTest: boolean },
+  { endRules }: Cluster,
+): boolean {
+  const hasEnd = until !== null && typeof until !== 'function';
   const waits = hasTest || (hasChecks && hasEnd && duration === undefined);
   if (recoversWithin === undefined) return waits;
   toMicros(recoversWithin, '`recoversWithin`');
   if (waits || (endRules.length > 0 && !hasChecks)) return waits;
   throw new ContractError(
-    '`recoversWithin` has no effect: expected `finalCheck` or `atTheEnd`, faults that end at a fixed time, and no `duration`',
+    '`recoversWithin` has no effect: expected `finalCheck` or eventually(), faults that end at a fixed time, and no `duration`',
   );
 }

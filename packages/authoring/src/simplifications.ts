@@ -1,7 +1,7 @@
 /** How the shrinker may simplify a run: fewer nodes, simpler settings, and a shorter run. */
 import type { Fault, Micros, Plan, Simplification } from '@barksim/sim-core';
 import type { ClusterFor } from './groups.ts';
-import { EARLIEST_PHASE_MICROS } from './liveness.ts';
+import { EARLIEST_PHASE_MICROS } from './checks/liveness.ts';
 
 /** Returns simpler settings, or undefined if they would not suit the plan. */
 export type SettingsChange<Settings> = (

@@ -18,8 +18,8 @@ import {
   setClients,
   transactionClients,
   uniqueResults,
+  type Check,
   type Node,
-  type Property,
   type TransactionStep,
 } from '../src/index.ts';
 
@@ -50,13 +50,13 @@ const options = {
   answers: { answer: (message: any) => message },
 };
 
-function findViolation(client: any, data: () => object, apply: Apply, property: Property) {
+function findViolation(client: any, data: () => object, apply: Apply, property: Check) {
   const scenario: Scenario = defineScenario({
     name: 'clients',
     nodes: { server: server(data, apply), client: [3, client] },
     faults: ['loss', 'slow-link', 'duplication'],
     duration: '3s',
-    properties: [property],
+    checks: [property],
   });
   for (let seed = 0; seed < 25; seed += 1) {
     const { violations, inconclusive } = runSeed(scenario, `${seed}`);
@@ -121,7 +121,7 @@ describe.each([
     data: () => ({ value: null }),
     correct: registerServer,
     wrong: sometimes(7, registerServer, (data, request) => registerServer({ ...data }, request)),
-    properties: [linearizable(), sequentiallyConsistent()],
+    checks: [linearizable(), sequentiallyConsistent()],
   },
   {
     kind: 'counterClients',
@@ -129,7 +129,7 @@ describe.each([
     data: () => ({ sum: 0 }),
     correct: counterServer,
     wrong: sometimes(9, counterServer, (data, request) => counterServer({ ...data }, request)),
-    properties: [linearizable(), noLostWrites()],
+    checks: [linearizable(), noLostWrites()],
   },
   {
     kind: 'setClients',
@@ -137,7 +137,7 @@ describe.each([
     data: () => ({ items: [] }),
     correct: setServer,
     wrong: sometimes(9, setServer, (data, request) => (request.type === 'add' ? null : data.items)),
-    properties: [linearizable(), noLostWrites()],
+    checks: [linearizable(), noLostWrites()],
   },
   {
     kind: 'queueClients',
@@ -145,7 +145,7 @@ describe.each([
     data: () => ({ items: [] }),
     correct: queueServer,
     wrong: sometimes(9, queueServer, forget),
-    properties: [linearizable()],
+    checks: [linearizable()],
   },
   {
     kind: 'lockClients',
@@ -153,7 +153,7 @@ describe.each([
     data: () => ({ isHeld: false }),
     correct: lockServer,
     wrong: forget,
-    properties: [mutualExclusion()],
+    checks: [mutualExclusion()],
   },
   {
     kind: 'transactionClients',
@@ -161,7 +161,7 @@ describe.each([
     data: () => ({}),
     correct: listServer,
     wrong: sometimes(9, listServer, (data, request) => listServer({ ...data }, request)),
-    properties: [serializable()],
+    checks: [serializable()],
   },
   {
     kind: 'clients of your own',
@@ -169,14 +169,14 @@ describe.each([
     data: () => ({ tickets: 0 }),
     correct: ticketServer,
     wrong: sometimes(9, ticketServer, (data) => data.tickets),
-    properties: [uniqueResults(), uniqueResults('add')],
+    checks: [uniqueResults(), uniqueResults('add')],
   },
-])('$kind', ({ client, data, correct, wrong, properties }) => {
-  it.each(properties.map((property) => [property.name, property] as const))(
+])('$kind', ({ client, data, correct, wrong, checks }) => {
+  it.each(checks.map((check) => [check(() => undefined).propertyNames![0]!, check] as const))(
     'accept a correct server, and find one that violates: %s',
-    (_name, property) => {
+    (name, property) => {
       expect(findViolation(client, data, correct, property)).toBeUndefined();
-      expect(findViolation(client, data, wrong, property)).toMatchObject({ property: property.name });
+      expect(findViolation(client, data, wrong, property)).toMatchObject({ property: name });
     },
   );
 });

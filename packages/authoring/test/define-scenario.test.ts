@@ -2,7 +2,7 @@ import type { FaultChoice } from '../src/entries/faults.ts';
 import { ContractError, MILLISECOND, runSeed, SeededStreams, type RunReport, type Scenario } from '@barksim/sim-core';
 import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
-import { defineScenario, program, progress, type Node } from '../src/index.ts';
+import { defineScenario, eventually, program, progress, type Node } from '../src/index.ts';
 import { storeScenario } from './support.ts';
 
 const SEEDS = 150;
@@ -78,14 +78,21 @@ it('a program may send a message to several nodes at once', () => {
     name: 'calls',
     nodes: { caller, callee: [3, callee] },
     faults: [],
-    atTheEnd: { 'each is called twice': ({ callee }) => callee.every(({ state }) => state.calls === 2) || 'not so' },
+    checks: [
+      eventually('each is called twice', ({ callee }) => callee.every(({ state }) => state.calls === 2) || 'not so'),
+    ],
   });
   expect(runSeed(scenario, '0').verdict).toBe('pass');
 });
 
 it('a run that is cut short does not violate what must hold at its end', () => {
   const { violations } = runSeed(
-    defineScenario({ name: 'short', nodes: { idle }, faults: [], atTheEnd: { 'it never ends': () => 'it ended' } }),
+    defineScenario({
+      name: 'short',
+      nodes: { idle },
+      faults: [],
+      checks: [eventually('it never ends', () => 'it ended')],
+    }),
     '0',
     { untilMicros: 1_000 },
   );
@@ -121,7 +128,9 @@ describe('faults', () => {
     const common = ['call-fault', 'crash', 'partition', 'pause', 'slow-link'];
     expect([...kinds(defineScenario(options))].toSorted()).toEqual(common);
     expect([...kinds(scenario({ on: ['server'], except: ['crash'] }))].toSorted()).toEqual(common.toSpliced(1, 1));
-    expect([...kinds(defineScenario({ ...options, draw: () => ({ settings: {}, faults: [] }) }))]).toEqual([]);
+    expect([...kinds(defineScenario({ ...options, faults: { draw: () => ({ settings: {}, faults: [] }) } }))]).toEqual(
+      [],
+    );
   });
 
   it('that lose durable data are drawn only if the scenario allows them', () => {
@@ -135,11 +144,13 @@ describe('faults', () => {
       defineScenario({
         name: 'named',
         nodes: { server: [3, idle] },
-        roles: { last: ({ server }) => server.at(-1) },
-        faults: [
-          { kind: 'pause', nodes: ['server2'], at: 10, until: 20 },
-          { kind: 'pause', nodes: ['last'], at: 30, until: 40 },
-        ],
+        faults: {
+          kinds: [
+            { kind: 'pause', nodes: ['server2'], at: 10, until: 20 },
+            { kind: 'pause', nodes: ['last'], at: 30, until: 40 },
+          ],
+          roles: { last: ({ server }) => server.at(-1) },
+        },
       }),
       '0',
     );
@@ -195,7 +206,7 @@ describe('a mistake in a scenario is one clear error', () => {
         nodes: { idle },
         faults: [],
         duration: '1s',
-        properties: [progress({ within: '2s' })],
+        checks: [progress({ within: '2s' })],
       });
     expect(run(short)).toMatch(
       /'clients make progress' is checked at 2.600000s, after the end of the run at 1.000000s/,

@@ -12,7 +12,9 @@ const viewOf = (role: RaftView['role'], terms: number[], commitIndex: number): R
 
 /** Returns the sentences about a follower that handles a message of the leader, whose log has the terms 1, 2 and 2. */
 function tell(before: RaftView, after: RaftView): string[] {
-  const narrator = raftKit({ group: 'n', view: (state) => state }).narrate({ message: ({ text }) => text });
+  const narrator = raftKit({ group: 'n', view: (state) => state })(() => undefined).kit!.narrate({
+    message: ({ text }) => text,
+  });
   const leader = viewOf('leader', [1, 2, 2], 2);
   const shared = { nodeNames: ['n1', 'n2'], memory: new Map(), stateOf: () => leader };
   const event = (fields: object) => narrator.event!({ ...shared, ...fields } as unknown as NarratedEvent);
@@ -44,7 +46,7 @@ it('restarts no node by default if the nodes store nothing', () => {
   const scenario = defineScenario({
     name: 'in-memory',
     nodes: { n: [3, program({ start: () => viewOf('follower', [], 0) })] },
-    kit: raftKit({ group: 'n', view: (state) => state, disk: 'none' }),
+    checks: [raftKit({ group: 'n', view: (state) => state, disk: 'none' })],
   });
   const faults = Array.from({ length: 30 }, (_, seed) => scenario.draw(new SeededStreams(`${seed}`)).faults).flat();
   expect(faults.filter(({ kind }) => kind === 'partition')).not.toEqual([]);

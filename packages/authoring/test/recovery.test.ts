@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { runSeed, SECOND, Timeline, type Scenario } from '@barksim/sim-core';
-import { defineScenario, program, type ScenarioOptions } from '../src/index.ts';
+import { defineScenario, eventually, program, type Check, type ScenarioOptions } from '../src/index.ts';
 
 const clock = program({
   start(node) {
@@ -15,9 +15,9 @@ const clock = program({
   },
 });
 
-function holdsAfter(seconds: number, options: Partial<ScenarioOptions<any, any>> = {}): Scenario {
-  const atTheEnd = { late: (nodes: any) => nodes.clock.state.seconds >= seconds, ...options.atTheEnd };
-  return defineScenario({ name: 'clock', nodes: { clock }, faults: [], ...options, atTheEnd });
+function holdsAfter(seconds: number, options: Partial<ScenarioOptions<any, any>> = {}, ...others: Check[]): Scenario {
+  const checks = [eventually('late', (nodes) => nodes.clock.state.seconds >= seconds), ...others];
+  return defineScenario({ name: 'clock', nodes: { clock }, faults: [], checks, ...options });
 }
 
 it('ends a run at the usual time if its checks hold then', () => {
@@ -37,8 +37,8 @@ it('reports a check that never holds as stuck, at its first miss', () => {
 });
 
 it('needs all checks to hold at the same time', () => {
-  const atTheEnd = { early: (nodes: any) => nodes.clock.state.seconds < 15 };
-  expect(runSeed(holdsAfter(20, { atTheEnd }), '1').violations).toMatchObject([{ property: 'early' }]);
+  const early = eventually('early', (nodes) => nodes.clock.state.seconds < 15);
+  expect(runSeed(holdsAfter(20, {}, early), '1').violations).toMatchObject([{ property: 'early' }]);
 });
 
 it('does not wait beyond `duration` or `recoversWithin`', () => {

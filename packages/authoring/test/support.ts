@@ -55,7 +55,7 @@ export const storeScenario = defineScenario({
   name: 'store',
   nodes: { store: store(), client: [3, client] },
   faults: ['crash', 'partition', 'loss', 'pause', 'duplication'],
-  properties: [linearizable(), progress()],
+  checks: [linearizable(), progress()],
   bugs: {
     'executes-retries': { store: store({ isNew: () => true }) },
     'answers-at-once': { store: store({ answersAtOnce: true }) },

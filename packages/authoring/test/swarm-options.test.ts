@@ -5,7 +5,20 @@ import { simplifySettings } from '../src/entries/faults.ts';
 import type { NodeProgram } from '../src/entries/nodes.ts';
 import type { CreateObserver } from '../src/entries/observers.ts';
 import { endCall, newCaller, onCallTimer, startCall, type CallTimer } from '../src/entries/rpc.ts';
-import { defineScenario, group, program, SECOND, storeClients, type Fault, type Node } from '../src/index.ts';
+import {
+  always,
+  at,
+  defineScenario,
+  eventually,
+  group,
+  liveness,
+  observer,
+  program,
+  SECOND,
+  storeClients,
+  type Fault,
+  type Node,
+} from '../src/index.ts';
 
 const idle = program({ start: () => ({}) });
 const crash: Fault = { kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND };
@@ -39,10 +52,9 @@ describe('drawn settings', () => {
         clock: (at) => ({ driftPpm: at }),
       }),
     }),
-    faults: [],
+    faults: { kinds: [], simplifications: simplifySettings([(settings) => ({ ...settings, lossPpm: 0 })]) },
     network: ({ lossPpm }) => ({ lossPpm }),
     disk: ({ syncMicros }) => ({ syncMinMicros: syncMicros, syncMaxMicros: syncMicros }),
-    simplifications: simplifySettings([(settings) => ({ ...settings, lossPpm: 0 })]),
   });
   const settings = { count: 2, lossPpm: 7, syncMicros: 9 };
 
@@ -68,7 +80,7 @@ describe('faults of `draw`', () => {
     defineScenario({
       name: 'own',
       nodes: { server: [5, idle] },
-      draw: () => ({ settings: {}, faults, requiresFaults }),
+      faults: { draw: () => ({ settings: {}, faults, requiresFaults }) },
     });
 
   it('are left out of the run without faults, unless the checks require them', () => {
@@ -112,8 +124,7 @@ describe('observers', () => {
         name: 'a',
         nodes: { n: [3, greeter] },
         faults: [],
-        observers,
-        always: { a: () => true },
+        checks: [always('a', () => true), ...observers.map(observer)],
       });
       return runSeed(scenario, '1').violations[0]?.property;
     };
@@ -129,7 +140,7 @@ describe('observers', () => {
       name: 'a',
       nodes: { idle },
       faults: [],
-      observers: [() => ({ afterEvent() {} }) as never],
+      checks: [observer(() => ({ afterEvent() {} }) as never)],
     });
     expect(() => runSeed(scenario, '1')).toThrow(/an observer has no method save\(\)/);
   });
@@ -154,8 +165,8 @@ describe('the liveness phase', () => {
         }),
       },
       duration: '3s',
-      draw: () => ({ settings: {}, faults: [0, 1, 2].map((node) => ({ ...crash, nodes: [node] })) }),
-      liveness: { within: '1s', ppm: 500_000 },
+      faults: { draw: () => ({ settings: {}, faults: [0, 1, 2].map((node) => ({ ...crash, nodes: [node] })) }) },
+      checks: [liveness({ within: '1s', ppm: 500_000 })],
     });
   const reportsOf = (position: (attempt: number) => number) =>
     seeds(20).map((seed) => runSeed(withClientsThatAsk(position), seed));
@@ -175,13 +186,12 @@ describe('the liveness phase', () => {
   });
 
   it('leaves the checks at the end unrun, which counts unless the user has asked for the phase', () => {
-    const liveness = { within: '1s', ppm: 1_000_000, check() {} } as const;
+    const phase = { within: '1s', ppm: 1_000_000, check() {} } as const;
     const scenario = defineScenario({
       name: 'idle',
       nodes: { idle },
       faults: [],
-      liveness,
-      atTheEnd: { last: () => false },
+      checks: [eventually('last', () => false), liveness(phase)],
     });
     const countOf = (isForced: boolean) => runSeed(scenario, '1', { liveness: isForced }).tested.checks['last'];
     expect([countOf(false), countOf(true)]).toEqual([0, undefined]);
@@ -192,14 +202,19 @@ describe('the liveness phase', () => {
       name: 'idle',
       nodes: { idle },
       faults: [],
-      liveness: { within: '1s', ppm: 1, check() {} },
+      checks: [liveness({ within: '1s', ppm: 1, check() {} })],
     });
-    const countOf = (liveness: boolean) => Object.values(runSeed(scenario, '1', { liveness }).tested.checks);
+    const countOf = (isForced: boolean) => Object.values(runSeed(scenario, '1', { liveness: isForced }).tested.checks);
     expect([countOf(false), countOf(true)]).toEqual([[0], [1]]);
   });
 
   it('is an error if there is nothing to check', () => {
-    const scenario = defineScenario({ name: 'idle', nodes: { idle }, faults: [], liveness: { within: '1s' } });
+    const scenario = defineScenario({
+      name: 'idle',
+      nodes: { idle },
+      faults: [],
+      checks: [liveness({ within: '1s' })],
+    });
     expect(() => runSeed(scenario, '1', { liveness: true })).toThrow(/the liveness phase has nothing to check/);
   });
 });
@@ -237,7 +252,7 @@ it('a table of handlers can call other nodes over a network that loses messages'
     name: 'call',
     nodes: { callee, caller },
     faults: [{ ...crash, at: 0 }],
-    atTheEnd: { 'was repeated and answered': (nodes) => nodes.caller.state.attempts > 1 },
+    checks: [eventually('was repeated and answered', (nodes) => nodes.caller.state.attempts > 1)],
   });
   expect(runSeed(scenario, '1', { strict: true }).violations).toEqual([]);
 });
@@ -254,8 +269,8 @@ it('a listed bug of an unknown group is refused', () => {
 
 it('a deadline has the same results as other checks', () => {
   const verdictOf = (result: boolean) => {
-    const deadlines = [{ property: 'a', atMicros: 1, expected: 'a', check: () => result }];
-    return runSeed(defineScenario({ name: 'a', nodes: { idle }, faults: [], deadlines }), '1').verdict;
+    const checks = [at(1, 'a', () => result)];
+    return runSeed(defineScenario({ name: 'a', nodes: { idle }, faults: [], checks }), '1').verdict;
   };
   expect([verdictOf(true), verdictOf(false)]).toEqual(['pass', 'violation']);
 });
@@ -263,33 +278,35 @@ it('a deadline has the same results as other checks', () => {
 const quiet = { afterEvent() {}, save() {}, load() {} };
 
 it('a search refuses observers, which it would not call for messages', () => {
-  const scenario = defineScenario({ name: 'a', nodes: { idle }, faults: [], observers: [() => quiet] });
-  expect(() => scenario.exploreScope!()).toThrow('no events for `observers`');
+  const scenario = defineScenario({ name: 'a', nodes: { idle }, faults: [], checks: [observer(() => quiet)] });
+  expect(() => scenario.exploreScope!()).toThrow('no events for observer()');
 });
 
 it.each([
-  ['`settings` and `draw`', { settings: () => ({}), draw: () => ({ settings: {}, faults: [] }) }],
-  ['invalid result of `draw`', { draw: () => ({ faults: [] }) }],
-  ['invalid `observers`', { observers: [{}] }],
-  ['method onsend() of an observer', { observers: [() => ({ ...quiet, onsend() {} })] }],
-  ['atTheEnd() of an observer is async', { observers: [() => ({ ...quiet, async atTheEnd() {} })] }],
-  ["returns the text 'bad'", { observers: [() => ({ ...quiet, atTheEnd: () => 'bad' })] }],
-  ['unknown node -1', { observers: [(view: any) => ({ ...quiet, atTheEnd: () => view.stateOf(-1) })] }],
+  ['invalid result of `faults.draw`', { faults: { draw: () => ({ faults: [] }) } }],
+  ['invalid argument of observer()', { checks: [observer({} as never)] }],
+  ['method onsend() of an observer', { checks: [observer(() => ({ ...quiet, onsend() {} }))] }],
+  ['atTheEnd() of an observer is async', { checks: [observer(() => ({ ...quiet, async atTheEnd() {} }))] }],
+  ["returns the text 'bad'", { checks: [observer(() => ({ ...quiet, atTheEnd: () => 'bad' }))] }],
+  ['unknown node -1', { checks: [observer((view: any) => ({ ...quiet, atTheEnd: () => view.stateOf(-1) }))] }],
   [
     'invalid violation',
-    { observers: [(_: any, report: any) => ({ ...quiet, atTheEnd: () => report.violation('a') })] },
+    { checks: [observer((_: any, report: any) => ({ ...quiet, atTheEnd: () => report.violation('a') }))] },
   ],
-  ["atMicros of the deadline 'a' is 1s", { deadlines: [{ property: 'a', atMicros: '1s', check() {} }] }],
-  ['does not return a plan', { settings: () => ({ n: 2 }), simplifications: [(plan: object) => ({ ...plan, n: 1 })] }],
-  ['has thrown TypeError', { draw: (streams: any) => streams.int(1, 2) }],
+  ['time of at()', { checks: [at('soon' as never, 'a', () => true)] }],
+  [
+    'does not return a plan',
+    { settings: () => ({ n: 2 }), faults: { simplifications: [(plan: object) => ({ ...plan, n: 1 })] } },
+  ],
+  ['has thrown TypeError', { faults: { draw: (streams: any) => streams.int(1, 2) } }],
   ["option 'drift' of the clock", { nodes: { idle: group(idle, { clock: { drift: 5 } as never }) } }],
   ["two bugs have the id 'a'", { bugs: [0, 1].map(() => ({ id: 'a', programs: () => ({ idle }) })) }],
   ['group idle has `options`', { nodes: { idle: group(idle, { options: 1 as never }) } }],
-  ['invalid `roles`', { roles: { leader: 'idle' } }],
-  ['`liveness.ppm` is 0.5', { liveness: { within: '1s', ppm: 0.5 } }],
-  ['`liveness.within`', { liveness: {} }],
+  ['invalid `faults.roles`', { faults: { roles: { leader: 'idle' } } }],
+  ['`ppm` of liveness() is 0.5', { checks: [liveness({ within: '1s', ppm: 0.5 })] }],
+  ['`within` of liveness()', { checks: [liveness({} as never)] }],
   ["unknown option 'loss' of `network`", { network: () => ({ loss: 1 }) }],
-  ['`faultsEnd` is 20', { faultsEnd: '20s' }],
+  ['`faults.until` is 20', { faults: { until: '20s' } }],
 ])('an invalid option is refused: %s', (text, options) => {
   expect(() =>
     runSeed(defineScenario({ name: 'a', nodes: { idle }, faults: [], ...(options as object) }), '1'),

@@ -1,6 +1,17 @@
 /** The type checker runs these cases: an unused `@ts-expect-error` is an error. */
 import { describe, expectTypeOf, it } from 'vitest';
-import { defineScenario, program, type Node } from '../src/index.ts';
+import {
+  always,
+  at,
+  defineScenario,
+  eventually,
+  group,
+  linearizable,
+  liveness,
+  observer,
+  program,
+  type Node,
+} from '../src/index.ts';
 
 type Message = { readonly type: 'put'; readonly value: number } | { readonly type: 'done' };
 
@@ -20,26 +31,59 @@ describe('the types of a scenario', () => {
     defineScenario({
       name: 'types',
       nodes: { server: [3, server], client },
-      always: {
-        'states have types': (nodes) => {
+      checks: [
+        always('states have types', (nodes) => {
           expectTypeOf(nodes.server[0]!.state).toEqualTypeOf<{ isPrimary: boolean; value: number }>();
           expectTypeOf(nodes.client.state.waitsFor).toEqualTypeOf<string>();
           return undefined;
-        },
-      },
+        }),
+      ],
     });
     defineScenario({
       name: 'types',
       settings: (random) => ({ count: random.int(1, 3) }),
       nodes: ({ count }) => ({ server: [count, server], client }),
-      atTheEnd: { 'states have types': ({ client: { state } }) => state.waitsFor },
+      checks: [eventually('states have types', ({ client: { state } }) => state.waitsFor)],
     });
   });
 
-  it('give other options the settings that `draw` returns', () => {
+  it('give each kind of check the groups and the settings, in a list and in a function', () => {
     defineScenario({
       name: 'types',
-      draw: (streams) => ({ settings: { count: streams.stream('count').int(1, 3) }, faults: [] }),
+      settings: (random) => ({ count: random.int(1, 3) }),
+      nodes: ({ count }) => ({ server: [count, server], client }),
+      faults: {
+        roles: { primary: (nodes) => nodes.server.find(({ state }) => state.isPrimary) },
+        draw(_streams, settings) {
+          expectTypeOf(settings).toEqualTypeOf<{ count: number }>();
+          return [];
+        },
+      },
+      checks: ({ count }) => [
+        linearizable(),
+        at(count * 1_000, 'at', (nodes) => void expectTypeOf(nodes.client.state.waitsFor).toEqualTypeOf<string>()),
+        eventually('end', (nodes) => void expectTypeOf(nodes.server[0]!.state.value).toEqualTypeOf<number>()),
+        liveness({ within: '1s', adaptSettings: (settings) => ({ count: settings.count }) }),
+        observer((_view, _report, { settings }) => {
+          expectTypeOf(settings).toEqualTypeOf<{ count: number }>();
+          return { afterEvent() {}, save() {}, load() {} };
+        }),
+      ],
+    });
+  });
+
+  it('give checks the groups that calls create, even if `checks` comes first', () => {
+    defineScenario({
+      name: 'types',
+      checks: [always('first', (nodes) => void expectTypeOf(nodes.server[0]!.state.value).toEqualTypeOf<number>())],
+      nodes: { server: group(server, { count: 3 }) },
+    });
+  });
+
+  it('give other options the settings that `faults.draw` returns', () => {
+    defineScenario({
+      name: 'types',
+      faults: { draw: (streams) => ({ settings: { count: streams.stream('count').int(1, 3) }, faults: [] }) },
       nodes: (settings) => {
         expectTypeOf(settings).toEqualTypeOf<{ count: number }>();
         return { server: [settings.count, server] };
@@ -64,14 +108,20 @@ it('the types of a program know messages that share their fields', () => {
 
 /** Never called. The type checker rejects each mistake. */
 export function mistakes(): void {
+  // @ts-expect-error a condition needs always()
+  defineScenario({ name: 'types', nodes: { server }, checks: [() => true] });
   // @ts-expect-error no message has the type `pot`
   program({ start: (_node: Node<Message>) => ({}), on: { pot() {} } });
   // @ts-expect-error `put` needs a value
   program({ start: (node: Node<Message>) => node.send(0, { type: 'put' }) });
   // @ts-expect-error no group has the name `servr`
-  defineScenario({ name: 'types', nodes: { server }, always: { check: ({ servr }) => servr } });
-  // @ts-expect-error the state has no field `valu`
-  defineScenario({ name: 'types', nodes: { server }, always: { check: ({ server: { state } }) => state.valu } });
+  defineScenario({ name: 'types', nodes: { server }, checks: [always('check', ({ servr }) => servr)] });
+  defineScenario({
+    name: 'types',
+    nodes: { server },
+    // @ts-expect-error the state has no field `valu`
+    checks: [always('check', ({ server: { state } }) => state.valu)],
+  });
   // @ts-expect-error no group has the name `servr`
   defineScenario({ name: 'types', nodes: { server }, bugs: { typo: { servr: server } } });
 }

@@ -22,7 +22,7 @@ function server(patch: ProcessOptions['patch'] = {}) {
 
 export default defineScenario({
   name: 'webdav',
-  summary: 'the real servers of BarkFS, and WebDAV clients that race for a few paths',
+  description: 'the real servers of BarkFS, and WebDAV clients that race for a few paths',
   nodes: {
     master: [3, server()],
     chunkserver: [3, server()],
@@ -30,7 +30,6 @@ export default defineScenario({
     client: [4, nodeProcess('sim/client.ts', { env: ({ hosts }) => ({ GATEWAYS: hosts['gateway']!.join() }) })],
   },
   duration: '18s',
-  faultsEnd: '8s',
   faults: {
     on: ['master', 'chunkserver', 'gateway'],
     timeouts: ['1s', '2s', '5s'],
@@ -55,12 +54,13 @@ export default defineScenario({
       'connection-reset',
       'clock-step',
     ],
+    until: '8s',
+    // Torn writes count as damage, but BarkFS must survive them on all servers.
+    budget: { limits: [] },
   },
-  // Torn writes count as damage, but BarkFS must survive them on all servers.
-  budget: { limits: [] },
   // Servers and clients run forever.
-  disable: ['process/finishes'],
-  properties: [linearizable(treeModel), progress({ within: '9s' })],
+  rules: { disable: ['process/finishes'] },
+  checks: [linearizable(treeModel), progress({ within: '9s' })],
   bugs: {
     'if-match-checks-first': {
       gateway: server({ '../src/webdav/conditions.ts': { 'return hasTag &&': 'return false &&' } }),

@@ -46,7 +46,7 @@ export default defineScenario({
   duration: '3s',
   nodes: { server: createServer(), client: [3, client] },
   faults: ['crash', 'pause', 'loss', 'partition'],
-  properties: [linearizable()],
+  checks: [linearizable()],
   // A bug to find: `barksim fuzz counter --bug answers-before-saving`
   bugs: { 'answers-before-saving': { server: createServer({ answersBeforeSaving: true }) } },
 });

@@ -17,13 +17,13 @@ fs.writeFile('starts', 'again', (error) => {
     console.error(error.message);
 });
 setInterval(() => {}, 1000);`,
-  'starts.sim.mjs': `import { defineScenario, nodeProcess } from 'barksim';
+  'starts.sim.mjs': `import { defineScenario, eventually, nodeProcess } from 'barksim';
 export default defineScenario({
   name: 'starts',
   nodes: { a: nodeProcess('./starts.mjs') },
   duration: '5s',
   faults: ['kill'],
-  atTheEnd: { ends: () => undefined },
+  checks: [eventually('ends', () => undefined)],
 });`,
   'check.mjs': `import { assertHolds } from 'barksim';
 await assertHolds('starts', { seeds: 6, codeCoverage: true });`,

@@ -6,8 +6,10 @@ import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { keyValue } from '../src/entries/checkers.ts';
 import {
+  always,
   assertHolds,
   defineScenario,
+  eventually,
   linearizable,
   nodeProcess,
   program,
@@ -18,7 +20,7 @@ import {
   type SimulationOptions,
 } from '../src/index.ts';
 import { redisServer } from '../src/entries/servers.ts';
-import { always } from '../src/entries/inside.ts';
+import * as inside from '../src/entries/inside.ts';
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-empty-'));
 fs.mkdirSync(path.join(directory, 'node_modules'));
@@ -191,14 +193,14 @@ const EMPTY_PASSES: readonly Case[] = [
   ],
   [
     'linearizability without operations',
-    { properties: [linearizable(keyValue())] },
+    { checks: [linearizable(keyValue())] },
     'checks/run:linearizable',
     'no node has recorded an operation',
   ],
-  ['progress without operations', { properties: [progress()] }, 'checks/run:clients make progress', 'never ran'],
+  ['progress without operations', { checks: [progress()] }, 'checks/run:clients make progress', 'never ran'],
   [
     'a property of an operation that does not occur',
-    { ...withClient(`${ask()} history.ok(history.invoke({ f: 'take' }), 1);`), properties: [uniqueResults('tkae')] },
+    { ...withClient(`${ask()} history.ok(history.invoke({ f: 'take' }), 1);`), checks: [uniqueResults('tkae')] },
     'checks/run:results are unique',
     'never ran',
   ],
@@ -210,7 +212,7 @@ const EMPTY_PASSES: readonly Case[] = [
   ],
   [
     'state machines that do nothing',
-    { nodes: { idle: program({ start: () => ({}) }) }, atTheEnd: { holds: () => true } },
+    { nodes: { idle: program({ start: () => ({}) }) }, checks: [eventually('holds', () => true)] },
     'run/has-events',
     'Nothing happens',
   ],
@@ -221,7 +223,7 @@ describe('a scenario that tests too little', () => {
     const verdict = await verdictOf(scenario);
     expect(verdict).toContain(rule.split(':')[0]);
     expect(verdict).toContain(message);
-    expect(await verdictOf({ ...scenario, disable: [rule] })).not.toContain(` ${rule.split(':')[0]} `);
+    expect(await verdictOf({ ...scenario, rules: { disable: [rule] } })).not.toContain(` ${rule.split(':')[0]} `);
   });
 
   it('reports an exit code with the last output, without any option', async () => {
@@ -232,7 +234,7 @@ describe('a scenario that tests too little', () => {
   it('still reports other requests to a host if the rule is off for those to a missing agent', async () => {
     const disable = ['requests/succeed:server to server:8126'];
     const verdictWith = (text: string): Promise<string> =>
-      verdictOf({ ...withServer(text + ask('http://localhost:8126/')), disable });
+      verdictOf({ ...withServer(text + ask('http://localhost:8126/')), rules: { disable } });
     expect(await verdictWith(serve())).toBe('pass');
     expect(await verdictWith(serve(undefined, '3000'))).toContain('requests/succeed:client to server:80');
     expect(await verdictWith(serve() + ask('http://localhost:81/'))).toContain('requests/succeed:server to server:81"');
@@ -246,7 +248,7 @@ describe('a scenario that tests too little', () => {
       },
     };
     expect(await verdictOf(longPolling)).toContain('server has not answered GET /feed');
-    expect(await verdictOf({ ...longPolling, disable: ['process/answers:server'] })).toBe('pass');
+    expect(await verdictOf({ ...longPolling, rules: { disable: ['process/answers:server'] } })).toBe('pass');
   });
 
   it.each([
@@ -257,7 +259,7 @@ describe('a scenario that tests too little', () => {
   });
 
   it('names the checks that a shorter run skips', async () => {
-    const scenario = { atTheEnd: { 'all are paid': () => 'no' } };
+    const scenario = { checks: [eventually('all are paid', () => 'no')] };
     expect(await verdictOf(scenario, { untilMicros: 5e6 })).toContain("skipped these checks: 'all are paid'");
   });
 
@@ -350,15 +352,17 @@ describe('a check', () => {
       start: (node) => node.after('1s', 'check'),
       timers: { check: (_state, node) => node.probe.always(result as boolean, 'rule', 'it holds', 'it does not') },
     });
-    expect(await verdictOf({ nodes: { ticks }, always: { rule: () => result } })).toContain(verdict);
-    expect(await verdictOf({ nodes: { ticks }, duration: '10s', atTheEnd: { rule: () => result } })).toContain(verdict);
+    expect(await verdictOf({ nodes: { ticks }, checks: [always('rule', () => result as boolean)] })).toContain(verdict);
+    expect(
+      await verdictOf({ nodes: { ticks }, duration: '10s', checks: [eventually('rule', () => result as boolean)] }),
+    ).toContain(verdict);
     expect(await verdictOf({ nodes: { inHandler } })).toContain(verdict);
     expect(await verdictOf(withClient(`${ask()} always(${JSON.stringify(result)}, 'rule');`))).toContain(verdict);
   });
 
   it('of a value that no process exposes is a usage error', async () => {
-    const atTheEnd = { paid: (nodes: any) => nodes.client.state.exposed.payed };
-    expect(await verdictOf({ ...withClient(`${ask()} expose('paid', () => 1);`), atTheEnd })).toMatch(
+    const checks = [eventually('paid', (nodes) => nodes.client.state.exposed.payed)];
+    expect(await verdictOf({ ...withClient(`${ask()} expose('paid', () => 1);`), checks })).toMatch(
       /reads exposed\.payed, which client has not exposed/,
     );
   });
@@ -369,14 +373,14 @@ describe('a check', () => {
     ['expect', () => expect({ paid: 1 }).toEqual({ paid: 2 })],
   ])('is violated if %s throws', async (_name, rule) => {
     const report = /Violation rule seen AssertionError: .* \(empty-passes\.test\.ts:\d+\) .* What happened/;
-    expect(await verdictOf({ duration: '10s', atTheEnd: { rule } })).toMatch(report);
-    expect(await verdictOf({ nodes: { ticks }, atTheEnd: { rule } })).toContain('seen AssertionError');
+    expect(await verdictOf({ duration: '10s', checks: [eventually('rule', rule)] })).toMatch(report);
+    expect(await verdictOf({ nodes: { ticks }, checks: [eventually('rule', rule)] })).toContain('seen AssertionError');
   });
 
   it('cannot be called from barksim/inside in a scenario, where it would do nothing', async () => {
-    expect(await verdictOf({ duration: '10s', atTheEnd: { rule: () => always(false, 'rule') } })).toContain(
-      'only in a nodeProcess()',
-    );
+    expect(
+      await verdictOf({ duration: '10s', checks: [eventually('rule', () => inside.always(false, 'rule'))] }),
+    ).toContain('only in a nodeProcess()');
   });
 
   it.each([
@@ -397,8 +401,9 @@ describe('a check', () => {
 
 describe('an invalid option', () => {
   it.each<[string, () => object]>([
-    ['gives a promise', () => ({ atTheEnd: { rule: async () => 'wrong' } })],
-    ['invalid `atTheEnd`', () => ({ atTheEnd: () => 'wrong' })],
+    ['gives a promise', () => ({ checks: [eventually('rule', (async () => 'wrong') as never)] })],
+    ['invalid `checks`', () => ({ checks: () => 'wrong' })],
+    ["not from 'barksim/inside'", () => ({ checks: [inside.always('rule' as never, (() => true) as never)] })],
     ["unknown option 'atEnd'", () => ({ atEnd: {} })],
     ['too short for faults', () => ({ duration: 30_000 })],
     [
@@ -407,15 +412,15 @@ describe('an invalid option', () => {
     ],
     ['`faults.on` is empty', () => ({ faults: { on: [] } })],
     ['parts per million', () => ({ network: { lossPpm: 0.5 } })],
-    ['after the end of the run', () => ({ properties: [progress({ within: '30s' })] })],
-    ['invalid `properties`', () => ({ properties: [linearizable] })],
+    ['after the end of the run', () => ({ checks: [progress({ within: '30s' })] })],
+    ['`checks[0]` is a function', () => ({ checks: [linearizable] })],
     ['invalid faults "crash"', () => ({ faults: 'crash' })],
     ['did you mean kinds?', () => ({ faults: { kind: ['crash'] } })],
     ["unknown group 'sever' in `faults.on`", () => ({ faults: { on: ['sever'] } })],
     ["unknown group 'sever' in the bug", () => ({ bugs: { slow: { sever: server } } })],
     ["unknown option 'loss' of `network`", () => ({ network: { loss: 0.5 } })],
     ['invalid group server', () => ({ nodes: { server: './server.js' } })],
-    ["unknown rule 'process/answer'", () => ({ disable: ['process/answer'] })],
+    ["unknown rule 'process/answer'", () => ({ rules: { disable: ['process/answer'] } })],
     ["unknown node in waitFor 'sever:80'", () => withClient('', { waitFor: ['sever:80'] })],
   ])('is refused with its file and line: %s', async (message, scenario) => {
     const verdict = await verdictOf(scenario());
@@ -449,7 +454,7 @@ describe('the report of a run', () => {
       client: run(asks + ask('http://server:81/'), { waitFor: ['server:80'] }),
     };
     const { tested } = await runSeed(
-      defineScenario({ name: 'shop', nodes, faults: [], atTheEnd: { outside: () => true } }),
+      defineScenario({ name: 'shop', nodes, faults: [], checks: [eventually('outside', () => true)] }),
       '0',
     );
     expect(tested.nodes['client']!['client']).toMatchObject({ boots: 1 });

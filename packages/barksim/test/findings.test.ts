@@ -1,4 +1,4 @@
-/** One finding does not hide the next: titles, warnings, and the option `accept`. */
+/** One finding does not hide the next: titles, warnings, and the option `rules.accept`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
@@ -26,7 +26,7 @@ const CLIENT = `
 const THROWS = 'process/no-crash: shop throws Error: order * is odd in shop.js';
 const EXITS = 'process/no-crash: shop exits with code 3';
 const PRINTS = 'process/assertions: shop prints an AssertionError';
-const ACCEPTED = { accept: { [THROWS]: 'known', [EXITS]: 'known' } };
+const ACCEPTED = { rules: { accept: { [THROWS]: 'known', [EXITS]: 'known' } } };
 
 const write = (file: string, text: string): void => fs.writeFileSync(path.join(workingDirectory(), file), text);
 
@@ -66,7 +66,9 @@ it('lists each finding once, the check of the scenario first, and each has a fil
 });
 
 it('passes with accepted findings and a warning, and names an accepted one that does not occur', async () => {
-  writeScenario({ accept: { ...ACCEPTED.accept, 'process/answers: shop does not answer GET /': 'fixed since' } });
+  writeScenario({
+    rules: { accept: { ...ACCEPTED.rules.accept, 'process/answers: shop does not answer GET /': 'fixed since' } },
+  });
   const { status, stdout } = await fuzz();
   expect(status).toBe(0);
   expect(stdout).toContain(`Warning ${PRINTS} (2 seeds`);
@@ -75,12 +77,12 @@ it('passes with accepted findings and a warning, and names an accepted one that 
 });
 
 it('accepts any word for a *, but no other finding of the same rule', async () => {
-  writeScenario({ accept: { [THROWS.replace('odd', '*')]: 'known' } });
+  writeScenario({ rules: { accept: { [THROWS.replace('odd', '*')]: 'known' } } });
   expect(titlesIn(parsed(await fuzz('--json')).failures)).toEqual([EXITS]);
 });
 
 it('fails with a warning if the scenario asks for that', async () => {
-  writeScenario({ ...ACCEPTED, failOnWarnings: true });
+  writeScenario({ ...ACCEPTED, rules: { failOnWarnings: true } });
   expect(titlesIn(parsed(await fuzz('--json')).failures)).toEqual([PRINTS]);
 });
 
@@ -88,6 +90,6 @@ it.each([
   [{ [THROWS]: '' }, 'expected a reason'],
   [{ 'step pay': 'known' }, 'would hide every error'],
 ])('refuses to accept %j', async (accept, message) => {
-  writeScenario({ accept });
+  writeScenario({ rules: { accept } });
   expect(await fuzz()).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
 });

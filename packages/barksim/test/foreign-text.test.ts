@@ -10,14 +10,13 @@ import { replayFailure, shrinkFailure } from '../src/runs.ts';
 function scenarioWith(db: ReturnType<typeof postgresServer>): Scenario {
   return defineScenario({
     name: 'levels',
-    faults: [],
+    faults: { kinds: [], simplifications: simplifySettings([(settings) => ({ ...settings, level: 'default' })]) },
     settings: (random) => ({
       level: random.pick(['read committed', 'serializable']),
       tenant: `t${random.int(0, 1e9)}`,
       limit: random.int(1, 5),
       order: [{ by: random.pick(['name', 'id']) }],
     }),
-    simplifications: simplifySettings([(settings) => ({ ...settings, level: 'default' })]),
     nodes: { db },
   });
 }

@@ -43,7 +43,7 @@ describe('--json prints only one object, on one line', () => {
   });
 
   it('for a narrated run, without its notes', async () => {
-    expect(parsed(await barksim(['run', 'barkfs/tour', '--json'])).verdict).toBe('pass');
+    expect(parsed(await barksim(['run', 'barkfs/tour', '--notes', '--json'])).verdict).toBe('pass');
   });
 
   it('for a campaign', async () => {

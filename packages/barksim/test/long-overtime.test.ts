@@ -3,7 +3,7 @@ import { PassThrough } from 'node:stream';
 import { listenToHeartbeat, MILLISECOND, SECOND, type Heartbeat } from '@barksim/sim-core';
 import { afterEach, expect, it, vi } from 'vitest';
 import { firstSeeds, runCampaign, runSeed } from '../src/entries/runner.ts';
-import { defineScenario, program } from '../src/index.ts';
+import { defineScenario, eventually, program } from '../src/index.ts';
 import { createProgress, withProgress, withRunProgress } from '../src/output/progress.ts';
 import { createTerminal, type Terminal } from '../src/output/terminal.ts';
 
@@ -24,7 +24,12 @@ const busy = program({
   },
 });
 
-const scenario = defineScenario({ name: 'busy', nodes: { busy }, faults: [], atTheEnd: { never: () => false } });
+const scenario = defineScenario({
+  name: 'busy',
+  nodes: { busy },
+  faults: [],
+  checks: [eventually('never', () => false)],
+});
 
 afterEach(() => void vi.restoreAllMocks());
 

@@ -26,7 +26,7 @@ describe('progress', () => {
 
 describe('a narrated run', () => {
   it('prints faults and notes in the order of events, then the result', async () => {
-    const { status, stdout } = await barksim(['run', 'barkfs/tour']);
+    const { status, stdout } = await barksim(['run', 'barkfs/tour', '--notes']);
     const lines = stdout.split('\n');
     const crash = lines.findIndex((line) => /fault crash {2}nodes \w+/.test(line));
     const dead = lines.findIndex((line) => line.includes('counts as dead'));

@@ -22,15 +22,15 @@ const LOST = { 'no deposit is lost': 'select balance from account where balance 
 const db = (options) => postgresServer({ sql: 'schema.sql', ...options });
 const program = (sql) => nodeProcess('ask.js', { args: [sql], waitFor: ['db:5432'] });
 
-export const race = defineScenario({ name: 'race', nodes: { db: db({ always: LOST }) }, workload: { deposit }, load: { steps: 6 } });
-export const atTheEnd = defineScenario({
+export const race = defineScenario({ name: 'race', nodes: { db: db({ always: LOST }) }, workload: { deposit }, test: { steps: 6 } });
+export const eventually = defineScenario({
   name: 'at-the-end',
-  nodes: { db: db({ atTheEnd: LOST }), app: program('insert into deposit default values') },
+  nodes: { db: db({ eventually: LOST }), app: program('insert into deposit default values') },
   duration: '2s',
 });
 export const login = defineScenario({
   name: 'login',
-  nodes: { db: db({ atTheEnd: { fails: 'select 1' } }), app: program("select md5('a') as password") },
+  nodes: { db: db({ eventually: { fails: 'select 1' } }), app: program("select md5('a') as password") },
   duration: '1s',
   faults: [],
 });

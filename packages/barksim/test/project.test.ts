@@ -17,7 +17,7 @@ function writeProject(files: Readonly<Record<string, string>>): void {
 
 /** A scenario in which `a` sends one message to `b`. */
 const PAIR = `
-import { defineScenario, program, type Node } from 'barksim';
+import { always, defineScenario, program, type Node } from 'barksim';
 import { DiskError } from 'barksim/nodes';
 import { Greeting } from './greeting';
 import { delayMicros } from '../lib/delay.js';
@@ -46,7 +46,7 @@ export const pair = defineScenario({
   duration: '100ms',
   nodes: { a: sender, b: receiver },
   faults: [],
-  always: {},
+  checks: [],
 });
 `;
 
@@ -68,7 +68,10 @@ export function check(): string {
 /** Adds a property to the scenario. `check` is a function of type `() => string`. */
 function withProperty(check: string): Record<string, string> {
   const scenario = PAIR.replace('import { receive }', 'import { check, receive }');
-  return { ...PAIR_PROJECT, 'sim/pair.sim.ts': scenario.replace('always: {}', `always: { correct: ${check} }`) };
+  return {
+    ...PAIR_PROJECT,
+    'sim/pair.sim.ts': scenario.replace('checks: []', `checks: [always('correct', ${check})]`),
+  };
 }
 
 /** A scenario without imports. */

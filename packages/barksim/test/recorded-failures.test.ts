@@ -97,7 +97,7 @@ describe('a recorded failure', () => {
 
 describe('a campaign', () => {
   const PLAYER = `
-import { defineScenario, program, type Node } from 'barksim';
+import { always, defineScenario, program, type Node } from 'barksim';
 
 const player = program({
   start(node: Node) {
@@ -117,7 +117,7 @@ export default defineScenario({
   duration: '20ms',
   nodes: { player },
   faults: [],
-  always: { 'no six': ({ player }) => player.state.last <= 5 || 'a six' },
+  checks: [always('no six', ({ player }) => player.state.last <= 5 || 'a six')],
 });
 `;
 

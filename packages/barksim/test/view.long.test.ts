@@ -137,7 +137,7 @@ await sleep(2000);
 const load = () => fetch('http://store/notes');
 const response = await load();
 if (!(await response.text()).includes('milk')) notes.missing.push('milk');`,
-  'notes.sim.mjs': `import { defineScenario, nodeProcess } from 'barksim';
+  'notes.sim.mjs': `import { always, defineScenario, nodeProcess } from 'barksim';
 export default defineScenario({
   name: 'notes',
   nodes: {
@@ -145,7 +145,7 @@ export default defineScenario({
     client: nodeProcess('./client.mjs', { env: { API_TOKEN: '${SECRETS.variable}' } }),
   },
   faults: [{ kind: 'crash', nodes: ['store'], at: 1_000_000, until: 1_500_000 }],
-  always: { 'no note is missing': ({ client }) => client.state.exposed.notes?.missing[0] },
+  checks: [always('no note is missing', ({ client }) => client.state.exposed.notes?.missing[0])],
 });`,
 };
 

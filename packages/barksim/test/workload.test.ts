@@ -1,6 +1,6 @@
 /** The options `setup`, `workload` and `finalCheck`, and runs that end by themselves. */
 import { describe, expect, it } from 'vitest';
-import { defineScenario, program } from '@barksim/authoring';
+import { defineScenario, eventually, program } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { findRunGaps, replayFailure, shrinkFailure } from '@barksim/fuzzer';
 import { nodeProcess } from '@barksim/services';
@@ -234,8 +234,11 @@ describe('defineScenario', () => {
   it.each([
     [{ workload: async () => {} }, 'invalid `workload`: expected steps by name'],
     [{ workload, duration: '5s' }, 'ends by itself, and has no `duration`'],
-    [{ workload, load: { clients: 0 } }, 'invalid `load.clients` 0'],
-    [{ workload, atTheEnd: { few: () => seen.length < 5 } }, '`atTheEnd` runs outside of the simulation'],
+    [{ workload, test: { clients: 0 } }, 'invalid `test.clients` 0'],
+    [
+      { workload, checks: [eventually('few', () => seen.length < 5)] },
+      'eventually() in `checks` runs outside of the simulation',
+    ],
     [{ workload, nodes: { test: nodes.store } }, 'a group is named test'],
     [{ workload, nodes: { idle: program({ start: () => ({}) }) } }, 'need a nodeProcess()'],
   ])('refuses mistake %#', (options, message) => {

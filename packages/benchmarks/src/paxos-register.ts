@@ -126,7 +126,7 @@ export function paxosRegister(clients: number): Scenario {
     name: 'paxos-register',
     nodes: { server: [3, server], client: [clients, client] },
     faults: [],
-    properties: [linearizable(register())],
+    checks: [linearizable(register())],
     explore: { nodes: { client: clients }, messages: 20, timers: 0, operations: 2 * clients },
   });
 }

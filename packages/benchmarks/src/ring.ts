@@ -36,7 +36,7 @@ const ringProgram: NodeProgram<RingState, Token, never, null> = {
 
 export const ring: Scenario = defineScenario({
   name: 'bench/ring',
-  summary: 'five nodes pass tokens around',
+  description: 'five nodes pass tokens around',
   faults: [],
   nodes: { n: [SIZE, ringProgram] },
 });

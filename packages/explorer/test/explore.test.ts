@@ -1,4 +1,4 @@
-import { defineScenario, program, type Node } from '@barksim/authoring';
+import { always, defineScenario, eventually, program, type Node } from '@barksim/authoring';
 import type { NodeId } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { explore } from '../src/index.ts';
@@ -35,9 +35,12 @@ const electionWith = (symmetric: 'voter'[]) =>
     nodes: { voter: [3, voter('sendWhenDurable')] },
     faults: ['crash', 'loss'],
     duration: '1s',
-    always: {
-      'there is one leader': ({ voter }) => voter.filter(({ state }) => state.isLeader).length <= 1 || 'there are two',
-    },
+    checks: [
+      always(
+        'there is one leader',
+        ({ voter }) => voter.filter(({ state }) => state.isLeader).length <= 1 || 'there are two',
+      ),
+    ],
     bugs: { 'votes-before-saving': { voter: voter('send') } },
     explore: { timers: 2, crashes: 1, symmetric },
   });
@@ -92,7 +95,7 @@ describe('liveness', () => {
     nodes: { asker: [2, asker(true)] },
     faults: ['loss', 'crash'],
     duration: '1s',
-    atTheEnd: { 'all are done': ({ asker }) => asker.every(({ state }) => state.isDone) || 'somebody waits' },
+    checks: [eventually('all are done', ({ asker }) => asker.every(({ state }) => state.isDone) || 'somebody waits')],
     bugs: { 'asks-once': { asker: asker(false) }, 'asks-once-and-counts': { asker: asker(false, true) } },
   });
 
@@ -127,7 +130,7 @@ describe('liveness', () => {
       name: 'sleeping',
       nodes: { sleeper: [2, sleeper] },
       faults: [],
-      atTheEnd: { 'all hear': ({ sleeper }) => sleeper.every(({ state }) => state.hasHeard) || 'one has not' },
+      checks: [eventually('all hear', ({ sleeper }) => sleeper.every(({ state }) => state.hasHeard) || 'one has not')],
     });
     expect(explore(sleeping).report?.violations).toMatchObject([{ property: 'all hear' }]);
   });
@@ -163,7 +166,9 @@ describe('symmetry', () => {
       name: 'greeting',
       nodes: { node: [3, greeter] },
       faults: [],
-      always: { 'friends are allowed': ({ node }) => node.every(({ state }) => state.friend !== forbidden) || 'no' },
+      checks: [
+        always('friends are allowed', ({ node }) => node.every(({ state }) => state.friend !== forbidden) || 'no'),
+      ],
       explore: { symmetric: ['node'] },
     });
   };
@@ -219,7 +224,7 @@ it('keeps the order of messages on a link only if the network does, and loses no
       nodes: { node: [2, node] },
       faults: [],
       network: { fifo, lossPpm },
-      always: { 'numbers arrive in order': ({ node }) => node[1]!.state.values[0] !== 2 || '2 came first' },
+      checks: [always('numbers arrive in order', ({ node }) => node[1]!.state.values[0] !== 2 || '2 came first')],
     });
   expect(explore(scenario(true)).end).toBe('complete');
   expect(explore(scenario(false)).violation?.seen).toBe('2 came first');
@@ -231,7 +236,7 @@ it('refuses a property that remembers earlier states', () => {
     name: 'remembering',
     nodes: { idle: program({ start: () => ({}) }) },
     faults: [],
-    always: { remembers: (_nodes, { memory }) => void memory.set('seen', true) },
+    checks: [always('remembers', (_nodes, { memory }) => void memory.set('seen', true))],
   });
   expect(() => explore(scenario)).toThrow('a property remembers earlier states');
 });

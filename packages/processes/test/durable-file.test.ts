@@ -1,4 +1,4 @@
-import { defineScenario } from '@barksim/authoring';
+import { always, defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { durableFile } from '../src/index.ts';
@@ -24,13 +24,13 @@ it('shows a replaced file only once the rename is durable', async () => {
     nodes: { app: processOf('app', PROGRAM) },
     duration: '300ms',
     faults: [],
-    always: {
-      'reads files'({ app }, { view }) {
+    checks: [
+      always('reads files', ({ app }, { view }) => {
         const text = durableFile(app.disk, 'state')?.toString();
         if (!firstSeenMillis.has(text)) firstSeenMillis.set(text, view.nowMicros / 1_000);
         return durableFile(app.disk, '/app/state')?.toString() === text && durableFile(app.disk, '.') === undefined;
-      },
-    },
+      }),
+    ],
   });
   expect((await callFromEventLoop(() => runSeed(scenario, '0'))).violations).toEqual([]);
   expect(firstSeenMillis.get('old')).toBeLessThan(100);

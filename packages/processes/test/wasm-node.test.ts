@@ -4,7 +4,15 @@ import os from 'node:os';
 import path from 'node:path';
 import createWabt from 'wabt';
 import { afterAll, describe, expect, it } from 'vitest';
-import { defineScenario, linearizable, lockClients, program, type Fault, type Node } from '@barksim/authoring';
+import {
+  defineScenario,
+  eventually,
+  linearizable,
+  lockClients,
+  program,
+  type Fault,
+  type Node,
+} from '@barksim/authoring';
 import type { Groups } from '@barksim/authoring/nodes';
 import { callFromEventLoop, runSeed, SECOND, type RunReport } from '@barksim/sim-core';
 import { wasmNode, type WasmNode } from '../src/wasm/wasm-node.ts';
@@ -110,7 +118,7 @@ describe('a guest', () => {
     const splice = (keep: number, items: number[]): Action => ({ effect: 'splice', name: 'log', keep, items });
     const guest = guestOf([{ effect: 'expose', name: 'term', value: 2 }, splice(0, [1, 2, 3]), splice(1, [4])]);
     let seen: unknown;
-    await run({ n: guest }, { atTheEnd: { looks: ({ n }: any) => Boolean((seen = n.state)) } });
+    await run({ n: guest }, { checks: [eventually('looks', ({ n }: any) => Boolean((seen = n.state)))] });
     expect(seen).toEqual({ exposed: { term: 2, log: [1, 4] } });
   });
 
@@ -186,7 +194,7 @@ describe('other kinds of nodes', () => {
       }),
     });
     const nodes = Object.fromEntries([...groups.slice(first), ...groups.slice(0, first)]);
-    const { violations, notes, tested } = await run(nodes, { properties: [linearizable()], duration: '100ms' });
+    const { violations, notes, tested } = await run(nodes, { checks: [linearizable()], duration: '100ms' });
     expect(violations).toEqual([]);
     expect(notes).toEqual([expect.stringContaining('runs'), 'gets a pong']);
     expect(tested.nodes['client']!['client']!.operations).toMatchObject({ acquire: { ok: 1 } });

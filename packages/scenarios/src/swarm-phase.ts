@@ -4,7 +4,7 @@
 export const PHASE_PPM = 150_000;
 
 /**
- * Returns the option `disable` for a swarm whose phase checks this property. A campaign of a few seeds may have no
+ * Returns the option `rules.disable` for a swarm whose phase checks this property. A campaign of a few seeds may have no
  * phase, and still passes. A larger one lists `liveness/phase` if it has not reached it.
  */
 export function phaseMayLack(property: string): readonly `checks/run:${string}`[] {

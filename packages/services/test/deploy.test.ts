@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defineScenario, group } from '@barksim/authoring';
+import { always, defineScenario, eventually, group } from '@barksim/authoring';
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { runsWith, violatedIn } from './support/campaign.ts';
 import { processOf, runPrograms } from './support/run-programs.ts';
@@ -65,7 +65,7 @@ describe('a deploy', () => {
       name: 'upgrade',
       nodes: { main: group(version('old'), { count: 2, versions: { next: version('next') } }) },
       faults: ['deploy'],
-      always: { 'one is old': ({ main }) => main.some(({ state }) => state.exposed['version'] === 'old') },
+      checks: [always('one is old', ({ main }) => main.some(({ state }) => state.exposed['version'] === 'old'))],
     });
     expect(violatedIn(await runsWith('deploy', scenario, 4))).toEqual(['one is old']);
   });
@@ -94,7 +94,7 @@ describe('default faults', () => {
           setInterval(() => socket.send('orders:1|c', 8125, address), 500);`,
         ),
       },
-      atTheEnd: { 'metrics arrive': ({ collector }) => (collector.state.exposed['silence'] as number) < 2_000 },
+      checks: [eventually('metrics arrive', ({ collector }) => (collector.state.exposed['silence'] as number) < 2_000)],
     });
 
   it('find a program that keeps an address forever, and pass one that looks it up', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defineScenario } from '@barksim/authoring';
+import { defineScenario, eventually } from '@barksim/authoring';
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { runsWith, violatedIn } from './support/campaign.ts';
 import { processOf, runPrograms } from './support/run-programs.ts';
@@ -56,7 +56,7 @@ describe('drawn faults in a run of seconds', () => {
         ),
       },
       faults: ['idle-drop'],
-      atTheEnd: { 'news arrive': ({ reader }) => reader.state.exposed['bytes'] === 4 },
+      checks: [eventually('news arrive', ({ reader }) => reader.state.exposed['bytes'] === 4)],
     });
 
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defineScenario } from '@barksim/authoring';
+import { defineScenario, eventually } from '@barksim/authoring';
 import { callFromEventLoop, SECOND, SeededStreams, type Fault, type Scenario } from '@barksim/sim-core';
 import { runsWith, violatedIn } from './support/campaign.ts';
 import { processOf, runPrograms } from './support/run-programs.ts';
@@ -59,7 +59,7 @@ describe('the default faults', () => {
           expose('isConnected', () => socket.readyState === 'open');`,
         ),
       },
-      atTheEnd: { 'it reconnects': ({ worker }) => worker.state.exposed['isConnected'] === true },
+      checks: [eventually('it reconnects', ({ worker }) => worker.state.exposed['isConnected'] === true)],
     });
 
   it('find a client that gives up after three attempts, in their first outage', async () => {

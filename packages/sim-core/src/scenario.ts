@@ -148,12 +148,10 @@ export interface ExploreScope {
 export interface Scenario extends FindingPolicy {
   /** `family/name`, as on the command line. */
   readonly name: string;
-  /** One line, for lists. */
+  /** The first line of the description, for lists. */
   readonly summary: string;
   /** Describes the workload, the checks and the origin of the scenario in a few sentences. */
   readonly description: string;
-  /** Whether the command line prints the notes of the nodes during the run. */
-  readonly narrated?: boolean;
   /** The kinds of its nodes. Default: only state machines. */
   readonly nodeKinds?: readonly NodeKind[];
   /** False: runs never lose a message, so the shrinker does not lose any either. Default: true. */
@@ -180,7 +178,7 @@ export interface Scenario extends FindingPolicy {
    */
   drawWithoutFaults?(streams: RandomStreams): Plan;
   /** Adds a liveness phase to a plan that has none. Absent if the scenario does not support one. */
-  withLiveness?(plan: Plan, streams: RandomStreams): Plan;
+  readonly withLiveness?: ((plan: Plan, streams: RandomStreams) => Plan) | undefined;
   /**
    * Ways to simplify a plan, boldest first, such as one client, three servers or no loss. The shrinker keeps those after
    * which the run still fails. A simplified plan must satisfy all assumptions of the properties. Its faults may still name

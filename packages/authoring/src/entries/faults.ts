@@ -22,7 +22,7 @@ export type { DamageLimit, FaultBudget } from '@barksim/sim-core';
 export { fewerThanReplicas, minorityOf, noneOf } from '../swarm/survivable-budget.ts';
 
 // Liveness phases
-export type { LivenessOptions } from '../liveness.ts';
+export type { LivenessOptions } from '../checks/liveness.ts';
 export type { LivenessCore } from '@barksim/sim-core';
 
 // Networks, disks, clocks and load

@@ -21,7 +21,8 @@ export function raftNarrator(kit: RaftKitOptions, own: Narrator = {}): Narrator 
     }),
     node(state, names) {
       const view = viewOf(state);
-      return view ? describeNode(kit, view) : (own.node?.(state, names) ?? 'starting');
+      if (!view) return own.node?.(state, names) ?? 'starting';
+      return describeNode(kit, view) + (kit.describe === undefined ? '' : `; ${kit.describe(state)}`);
     },
     role(state) {
       const role = viewOf(state)?.role;

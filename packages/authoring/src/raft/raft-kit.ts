@@ -9,7 +9,8 @@ import {
 } from '@barksim/sim-core';
 import { toMicros } from '../duration.ts';
 import type { NodeView } from '../groups.ts';
-import type { Kit } from '../kit.ts';
+import { defineCheck, type Check } from '../checks/check.ts';
+import { serversOf, type Kit } from '../checks/kit.ts';
 import type { Role } from '../scenario-options.ts';
 import { lastIndexOf, raftNarrator } from './narrator.ts';
 import { PROPERTY_NAMES } from './properties.ts';
@@ -24,6 +25,7 @@ const OPTIONS: OptionNames<RaftKitOptions> = {
   contentOf: true,
   disk: true,
   message: true,
+  describe: true,
   electionTimeout: true,
   except: true,
 };
@@ -31,7 +33,7 @@ const OPTIONS: OptionNames<RaftKitOptions> = {
 const DISK_OPTIONS: OptionNames<RaftDiskView> = { hardState: true, termAt: true, snapshotIndex: true };
 
 /**
- * Returns the option `kit` of `defineScenario` for any implementation of Raft. The scenario then checks the safety
+ * Returns the checks for any implementation of Raft. The scenario then checks the safety
  * properties of the Raft paper, durability and recovery. Its faults aim at leaders, and its stories speak of terms,
  * votes and entries. Faults can name the roles `leader`, `best-follower` and `worst-follower`.
  *
@@ -43,18 +45,19 @@ const DISK_OPTIONS: OptionNames<RaftDiskView> = { hardState: true, termAt: true,
  * export default defineScenario({
  *   name: 'my-raft',
  *   nodes: { n: [3, nodeProcess('./server.js')] },
- *   kit: raftKit({ group: 'n', view: (state) => state.exposed.raft }),
+ *   checks: [raftKit({ group: 'n', view: (state) => state.exposed.raft })],
  * });
  */
-export function raftKit<State = any, Entry = any, Message = any>(options: RaftKitOptions<State, Entry, Message>): Kit {
+export function raftKit<State = any, Entry = any, Message = any>(
+  options: RaftKitOptions<State, Entry, Message>,
+): Check {
   const locate = rememberCaller(raftKit);
   checkArguments(locate, () => checkOptions(options));
   const { group, view, disk, electionTimeout } = options as RaftKitOptions;
   const electionMicros = electionTimeout === undefined ? undefined : toMicros(electionTimeout, '`electionTimeout`');
   const kit = { ...(options as RaftKitOptions), electionMicros, locate };
-  return {
+  const guide: Kit = {
     group,
-    propertyNames: PROPERTY_NAMES,
     roles: {
       leader: findBest(kit, isLeader, ({ term }) => term),
       // The most likely next leader.
@@ -70,14 +73,34 @@ export function raftKit<State = any, Entry = any, Message = any>(options: RaftKi
     // A node without a disk cannot be safe after a restart.
     ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),
     drawSituations: (streams, cluster) => drawSituations(streams, cluster, electionMicros, disk !== 'none'),
-    observe: (world, report, run) =>
-      run.isExplored ? observeStates(kit, world, report, run) : new RaftObserver(kit, world, report, run),
   };
+  return defineCheck(() => ({
+    propertyNames: PROPERTY_NAMES,
+    kit: guide,
+    observe(world, report, { plan, cluster, facts, faultsEnd }) {
+      const run = {
+        servers: serversOf(guide, cluster.roster),
+        faultsEndMicros: faultsEnd ? facts.faultsEndMicros : null,
+        durationMicros: facts.durationMicros,
+        isExplored: plan.isExplored === true,
+      };
+      return run.isExplored ? observeStates(kit, world, report, run) : new RaftObserver(kit, world, report, run);
+    },
+  }));
 }
 
 function checkOptions(options: RaftKitOptions): void {
   checkOptionNames(options, OPTIONS, 'raftKit()');
-  const { group, view, termOf = view, contentOf = view, message = view, disk = 'none', except = [] } = options;
+  const {
+    group,
+    view,
+    termOf = view,
+    contentOf = view,
+    message = view,
+    describe = view,
+    disk = 'none',
+    except = [],
+  } = options;
   if (typeof group !== 'string') throw new ContractError("raftKit() has no `group`: expected a name such as 'server'");
   if (disk !== 'none') checkOptionNames(disk, DISK_OPTIONS, '`disk` in raftKit()');
   const functions = {
@@ -85,6 +108,7 @@ function checkOptions(options: RaftKitOptions): void {
     termOf,
     contentOf,
     message,
+    describe,
     ...(disk !== 'none' && { ...disk, hardState: disk.hardState }),
   };
   for (const [name, each] of Object.entries(functions))

@@ -1,6 +1,6 @@
 /** After each event, compares the view of the node with its previous one, and runs the checks of what has changed. */
 import type { Micros, NodeId, Observer, Reporter, WorldView } from '@barksim/sim-core';
-import type { KitRun } from '../kit.ts';
+import type { KitRun } from '../checks/kit.ts';
 import {
   checkCommitKept,
   checkFollowerCommit,

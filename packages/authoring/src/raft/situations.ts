@@ -7,7 +7,7 @@ import {
   type RandomStream,
   type RandomStreams,
 } from '@barksim/sim-core';
-import type { KitCluster } from '../kit.ts';
+import type { KitCluster } from '../checks/kit.ts';
 
 interface Drawing extends KitCluster {
   readonly random: RandomStream;

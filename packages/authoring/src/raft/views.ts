@@ -23,6 +23,8 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
   readonly disk?: RaftDiskView | 'none';
   /** Describes a message between Raft nodes. Returns undefined for other messages, and for pre-votes. */
   readonly message?: (message: Message) => RaftMessageView | undefined;
+  /** Returns what a story adds to the role and log of a node, such as the state of its machine. */
+  readonly describe?: (state: State) => string;
   /** The shortest election timeout. The kit's faults last a few times as long. Default: guessed from the timers. */
   readonly electionTimeout?: Duration;
   /** Properties that the implementation does not promise, such as `raft/commits-own-term`. */

@@ -7,7 +7,7 @@ import {
   type Reporter,
   type WorldView,
 } from '@barksim/sim-core';
-import type { KitRun } from '../kit.ts';
+import type { KitRun } from '../checks/kit.ts';
 import type { EntryTable } from './entry-table.ts';
 import { newKnownNode, type KnownNode } from './known-node.ts';
 import { PROPERTIES, type RaftProperty, type Source } from './properties.ts';

@@ -1,16 +1,5 @@
 /** Draws which steps of a workload run, when, and for which client. */
 import { MILLISECOND, SECOND, type Micros, type PlannedStep, type RandomStream } from '@barksim/sim-core';
-import type { Duration } from '../duration.ts';
-
-/** The size of a workload. */
-export interface Load {
-  /** The maximum number of concurrent clients. With 1, steps never overlap, unless one hangs. Default: 3. */
-  readonly clients?: number;
-  /** The maximum number of steps in a run. A run has at least half as many. Default: 30. */
-  readonly steps?: number;
-  /** The longest pause between two steps. Default: 1 s; in some runs longer, to outlast the timeouts of the system. */
-  readonly pause?: Duration;
-}
 
 export interface WorkloadShape {
   readonly names: readonly string[];

@@ -28,14 +28,15 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
+import type { CheckList } from '../checks/check.ts';
 import { toMicros } from '../duration.ts';
 import type { Cluster, Groups, Ready } from '../groups.ts';
-import type { RunFacts } from '../properties/property.ts';
+import type { RunFacts } from '../checks/property.ts';
 import type { ScenarioOptions } from '../scenario-options.ts';
 import { lastFaultEndMicros } from '../simplifications.ts';
 import { drawSteps, type FaultNeeds, type WorkloadShape } from './draw-workload.ts';
 import { learnPorts, learnProgress, progressOf } from './learn-pace.ts';
-import type { TestDefinition, TesterOptions } from './test-contract.ts';
+import type { TestDefinition, TesterOptions, TestOptions } from './test-contract.ts';
 
 type Options = ScenarioOptions<Groups, any>;
 
@@ -66,27 +67,27 @@ export class ScenarioTest {
   #pace = UNKNOWN_PACE;
 
   constructor(options: Options, definition: TestDefinition) {
-    const { workload = {}, load = {} } = options;
+    const { workload = {}, test = {} } = options;
     this.definition = definition;
     this.#shape = {
       names: Object.keys(workload),
-      maxClients: load.clients ?? 3,
-      maxSteps: load.steps ?? 30,
-      maxPauseMicros: load.pause === undefined ? undefined : toMicros(load.pause, '`load.pause`'),
+      maxClients: test.clients ?? 3,
+      maxSteps: test.steps ?? 30,
+      maxPauseMicros: test.pause === undefined ? undefined : toMicros(test.pause, '`test.pause`'),
     };
   }
 
   /** Returns undefined if the scenario has none of the functions. Throws ContractError if an option is invalid. */
   static of(options: Options, locate: () => string | undefined): ScenarioTest | undefined {
-    const { name, setup, workload, finalCheck, env } = options;
+    const { name, setup, workload, finalCheck, test: { env } = {} } = options;
     checkWorkload(options);
     if ((setup ?? workload ?? finalCheck) === undefined) {
       if (env === undefined) return undefined;
       throw new ContractError(
-        '`env` is for `setup`, `workload` and `finalCheck`: expected `env` in nodeProcess() for a program',
+        '`test.env` is for `setup`, `workload` and `finalCheck`: expected `env` in nodeProcess() for a program',
       );
     }
-    checkOtherOptions(options);
+    checkGenerators(options);
     // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
     const callers = listCallers(ScenarioTest.of);
     return new ScenarioTest(options, { scenario: name, functions: options, env: readEnv(env), callers, locate });
@@ -221,40 +222,50 @@ function sparesTester(view: WorldView, fault: Fault): boolean {
     : findFaultDefinition(fault.kind)!.family !== 'processes';
 }
 
-function checkWorkload({ workload, load }: Options): void {
-  if (workload === undefined && load === undefined) return;
-  if (workload === undefined) throw new ContractError('`load` has no effect: expected a `workload`');
+function checkWorkload({ workload, test = {} }: Options): void {
+  checkOptionNames(test, { clients: true, steps: true, pause: true, env: true }, '`test`');
+  if (workload === undefined) {
+    const size = (['clients', 'steps', 'pause'] as const).find((option) => test[option] !== undefined);
+    if (size === undefined) return;
+    throw new ContractError(`\`test.${size}\` has no effect: expected a \`workload\``);
+  }
   const steps = Object.prototype.toString.call(workload) === '[object Object]' ? Object.values(workload) : [];
   if (steps.length === 0 || !steps.every((step) => typeof step === 'function'))
     throw new ContractError('invalid `workload`: expected steps by name, such as { async order({ id }) { … } }');
-  checkOptionNames(load ?? {}, { clients: true, steps: true, pause: true }, '`load`');
   for (const option of ['clients', 'steps'] as const) {
-    const count = load?.[option] ?? 1;
+    const count = test[option] ?? 1;
     if (!Number.isInteger(count) || count < 1)
-      throw new ContractError(`invalid \`load.${option}\` ${JSON.stringify(count)}: expected an integer from 1`);
+      throw new ContractError(`invalid \`test.${option}\` ${JSON.stringify(count)}: expected an integer from 1`);
   }
 }
 
-function checkOtherOptions(options: Options): void {
+function checkGenerators(options: Options): void {
   const functions = [options.setup, options.finalCheck, ...Object.values(options.workload ?? {})];
   if (functions.some((each) => Object.prototype.toString.call(each).includes('Generator')))
     throw new ContractError('the body of a generator would never run: expected a function without `*`');
-  const fixed = (['duration', 'faultsEnd', 'liveness'] as const).find((option) => options[option] !== undefined);
+}
+
+/** Throws ContractError if an option contradicts `setup`, `workload` or `finalCheck`. */
+export function checkSuitsTest(duration: unknown, faultsUntil: unknown, { phase, checkers }: CheckList): void {
+  const times = { '`duration`': duration, '`faults.until`': faultsUntil, 'liveness()': phase };
+  const [fixed] = Object.entries(times).find(([, value]) => value !== undefined) ?? [];
   if (fixed !== undefined)
     throw new ContractError(
-      `a run with \`setup\`, \`workload\` or \`finalCheck\` ends by itself, and has no \`${fixed}\`: expected \`load\` for a longer workload, or \`recoversWithin\` for a time limit`,
+      `a run with \`setup\`, \`workload\` or \`finalCheck\` ends by itself, and has no ${fixed}: expected \`test.steps\` for a longer workload, or \`recoversWithin\` for a time limit`,
     );
   // Such a check would pass with its own copy of a variable of the workload, which never changes.
-  const outside = (['always', 'atTheEnd'] as const).find((option) => options[option] !== undefined);
+  const outside = checkers.find(({ conditionOf }) => conditionOf !== undefined)?.conditionOf;
   if (outside !== undefined)
     throw new ContractError(
-      `\`${outside}\` runs outside of the simulation, and cannot see the variables of \`workload\`: expected the check in \`finalCheck\`, in a step, or as always() of barksim/inside in a program`,
+      `${outside} in \`checks\` runs outside of the simulation, and cannot see the variables of \`workload\`: expected the check in \`finalCheck\`, in a step, or as always() of barksim/inside in a program`,
     );
 }
 
-function readEnv(env: Options['env'] = {}): Record<string, string> {
+function readEnv(env: TestOptions['env'] = {}): Record<string, string> {
   const given = Object.entries(env).filter(([, value]) => value !== undefined);
   if (typeof env === 'object' && given.every(([, value]) => typeof value === 'string'))
     return Object.fromEntries(given) as Record<string, string>;
-  throw new ContractError("invalid `env`: expected strings by name, such as { REGION: 'eu', BUG: process.env.BUG }");
+  throw new ContractError(
+    "invalid `test.env`: expected strings by name, such as { REGION: 'eu', BUG: process.env.BUG }",
+  );
 }

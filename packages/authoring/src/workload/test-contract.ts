@@ -1,5 +1,6 @@
 /** The functions that run inside the simulation, and what a scenario and its test process tell each other. */
 import type { CheckResult, Micros, Plan, RandomStream, Workload } from '@barksim/sim-core';
+import type { Duration } from '../duration.ts';
 
 /**
  * The functions of a test. They run in the simulated process `test`, which evaluates the `*.sim.*` module of the scenario
@@ -15,6 +16,21 @@ export interface TestFunctions<Settings = any> {
   readonly workload?: Readonly<Record<string, Step<Settings>>>;
   /** Runs when faults and workload are over. If it throws, returns false or hangs, it is tried again for `recoversWithin`. */
   readonly finalCheck?: (context: TestContext<Settings>) => CheckResult | object;
+}
+
+/** The option `test`: the size of the `workload`, and the environment of the process that runs it. */
+export interface TestOptions {
+  /** The maximum number of concurrent clients. With 1, steps never overlap, unless one hangs. Default: 3. */
+  readonly clients?: number;
+  /** The maximum number of steps in a run. A run has at least half as many. Default: 30. */
+  readonly steps?: number;
+  /** The longest pause between two steps. Default: 1 s; in some runs longer, to outlast the timeouts of the system. */
+  readonly pause?: Duration;
+  /**
+   * The environment variables of `setup`, `workload` and `finalCheck`, such as `{ BUG: process.env.BUG }`. Their module sees
+   * no others inside the simulation.
+   */
+  readonly env?: Readonly<Record<string, string | undefined>>;
 }
 
 /** A step of a workload. Its result is awaited, and then ignored. */
@@ -48,7 +64,7 @@ export interface StepContext<Settings = any> extends TestContext<Settings> {
 export interface TestDefinition {
   readonly scenario: string;
   readonly functions: TestFunctions;
-  /** The option `env`. */
+  /** The option `test.env`. */
   readonly env: Readonly<Record<string, string>>;
   /** The modules on the stack of the call of `defineScenario`, innermost first. */
   readonly callers: readonly string[];

@@ -17,7 +17,7 @@ function scenarioWith(faults: readonly FaultKind[], kit: Partial<RaftKitOptions>
   return defineScenario({
     name: 'usurpers',
     nodes: { n: [3, usurper] },
-    kit: raftKit({ group: 'n', view: (state) => state, electionTimeout: '100ms', ...kit }),
+    checks: [raftKit({ group: 'n', view: (state) => state, electionTimeout: '100ms', ...kit })],
     faults,
   });
 }
@@ -32,7 +32,7 @@ it('the option `kit` checks the group', () => {
 });
 
 it('a group that the scenario lacks is an error', () => {
-  expect(() => scenarioWith([], { group: 'server' })).toThrow("unknown group 'server' in `kit`");
+  expect(() => scenarioWith([], { group: 'server' })).toThrow("unknown group 'server' in the kit");
 });
 
 it('the faults of the kit cut the leader off from the servers, and use only kinds that the scenario names', () => {
@@ -50,7 +50,7 @@ it('nodes that store nothing get no restarts from the kit', () => {
 });
 
 it('stories speak of terms, votes and entries', () => {
-  const narrator = raftKit({ group: 'n', view: (state) => state }).narrate(undefined);
+  const narrator = raftKit({ group: 'n', view: (state) => state })(() => undefined).kit!.narrate(undefined);
   const before: RaftView = { term: 1, role: 'leader', votedFor: 0, log: entries(1, 1, 1), commitIndex: 1 };
   const after: RaftView = { term: 2, role: 'follower', votedFor: 1, log: entries(1, 2), commitIndex: 2 };
   const event = {

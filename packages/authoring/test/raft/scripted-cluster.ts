@@ -1,5 +1,6 @@
 /** Three Raft nodes whose views, disks and messages a test sets, under the observer of a kit. */
 import type { Fault, Observer, WorldView } from '@barksim/sim-core';
+import type { CheckedRun } from '../../src/checks/check.ts';
 import { raftKit, type RaftKitOptions, type RaftMessageView, type RaftView } from '../../src/entries/raft.ts';
 
 export interface Entry {
@@ -53,10 +54,12 @@ export class ScriptedCluster {
     this.views = servers.map(() => ({ term: 0, role: 'follower', ...first }));
     this.disks = servers.map(() => ({ term: 0, votedFor: null, log: [] }));
     this.#boots = servers.map(() => 0);
-    this.observer = raftKit({ group: 'n', view: (view) => view, ...options }).observe(
+    const { observe } = raftKit({ group: 'n', view: (view) => view, ...options })(() => undefined);
+    const facts = { faultsEndMicros: 100, durationMicros: 200 };
+    this.observer = observe!(
       this.world as unknown as WorldView,
       { violation: (property) => void this.violations.push(property), sometimes() {}, inconclusive() {} },
-      { servers, faultsEndMicros: 100, durationMicros: 200, isExplored: false },
+      { plan: {}, cluster: { roster: { groups: { n: servers } } }, facts, faultsEnd: true } as unknown as CheckedRun,
     );
     for (const node of servers) this.restart(node, first);
   }

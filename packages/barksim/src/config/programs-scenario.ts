@@ -28,7 +28,7 @@ export function createProgramsScenario({
     nodes,
     ...(faults && { faults }),
     duration: duration ?? DEFAULT_DURATION,
-    disable: disable.map(readRule),
+    rules: { disable: disable.map(readRule) },
   });
 }
 

@@ -38,7 +38,10 @@ export function serviceScenario(service: Service, isTypeScript: boolean): string
     ...nodesLines(service),
     ...(unmetRules.length === 0
       ? []
-      : ['  // The service calls servers that are not in `nodes` yet.', `  disable: ${literal(unmetRules)},`]),
+      : [
+          '  // The service calls servers that are not in `nodes` yet.',
+          `  rules: { disable: ${literal(unmetRules)} },`,
+        ]),
     '',
     '  // Several clients run these steps, while the service crashes and its network fails. A step fails the test if it',
     '  // throws, except for a network error of fetch. Expect status 5xx while faults happen, and assert on the other responses.',

@@ -136,7 +136,7 @@ function failureGroups(terminal: Terminal, report: CampaignReport): string[] {
   const isReported = isFirst && failures.length === 1 && failures[0]?.failure !== undefined;
   const groups = isReported ? [] : failuresByTitle(report.result);
   const advice =
-    "If you can live with a finding, give its title and your reason to the scenario: accept: { 'title': 'reason' }";
+    "If you can live with a finding, give its title and your reason to the scenario: rules: { accept: { 'title': 'reason' } }";
   return [
     ...groups.map((group, place) => describeGroup(terminal, report, group, isFirst && place === 0)),
     failures.some(({ property, title }) => property !== title)

@@ -31,13 +31,13 @@ export function describeRemarks(
       ].join('\n'),
     );
   const advice =
-    'A warning may be a false alarm. `failOnWarnings: true` gives it a full report, and `accept` hides it.';
+    'A warning may be a false alarm. `rules.failOnWarnings` gives it a full report, and `rules.accept` hides it.';
   const accepted = [
     ...remarks
       .filter(({ kind }) => kind === 'accepted')
       .map((remark) => `  ${printable(remark.title)}${describeSeeds(remark)}`),
     ...unseen.map(
-      (title) => `  ${printable(title)} ${style.strong('(in no seed: remove it from `accept` if it is fixed)')}`,
+      (title) => `  ${printable(title)} ${style.strong('(in no seed: remove it from `rules.accept` if it is fixed)')}`,
     ),
   ];
   return [

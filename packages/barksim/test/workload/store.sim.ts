@@ -29,7 +29,7 @@ async function allAreReady(): Promise<void> {
 
 function store(name: string, options: Partial<ScenarioOptions<any, any>>, env: Record<string, string> = {}) {
   const nodes = { store: nodeProcess('test/workload/store.mjs', { env }) };
-  return defineScenario({ name, nodes, faults: [], load: { steps: 4 }, workload: { add }, ...options });
+  return defineScenario({ name, nodes, faults: [], test: { steps: 4 }, workload: { add }, ...options });
 }
 
 export const healthy = store('healthy', {
@@ -69,7 +69,7 @@ async function count(): Promise<void> {
   assert(!counts.has(value), `${value} is given twice`);
   counts.add(value);
 }
-export const racy = store('racy', { workload: { add, count }, load: { steps: 12 } }, { RACE: '1' });
+export const racy = store('racy', { workload: { add, count }, test: { steps: 12 } }, { RACE: '1' });
 
 export const hanging = store('hanging', {
   workload: { maybeHang: () => ((turn += 1) === 1 ? new Promise(() => {}) : call('/ready')) },
@@ -81,7 +81,7 @@ export const unavailable = store('unavailable', {
     wrongPath: () => request('/unknown'),
     nothing: ({ random }) => random.pick([]),
   },
-  disable: ['requests/succeed'],
+  rules: { disable: ['requests/succeed'] },
 });
 export const misspelled = store('misspelled', { workload: { read: async () => (await call('/ready')).items.length } });
 export const unwrapped = store('unwrapped', { workload: { add: () => request('/add') } });
@@ -103,7 +103,7 @@ export const rejecting = store('rejecting', {
   workload: { add: () => void Promise.reject(new Error('nobody waits')) },
 });
 export const withEnvironment = store('with-environment', {
-  env: { COLOR: 'red' },
+  test: { steps: 4, env: { COLOR: 'red' } },
   workload: { add },
   setup: () => assert.deepEqual([process.env['COLOR'], process.env['VITEST']], ['red', undefined]),
 });
@@ -119,12 +119,12 @@ export const warming = defineScenario({
   },
   setup: async () => assert.equal((await request('/add')).statusCode, 200),
 });
-export const fragile = store('fragile', { faults: ['kill'], load: { steps: 10 } }, { FRAGILE: '1' });
+export const fragile = store('fragile', { faults: ['kill'], test: { steps: 10 } }, { FRAGILE: '1' });
 export const listOfResults = store('list-of-results', { finalCheck: async () => [true, false], recoversWithin: '1s' });
 export const unawaited = store('unawaited', { finalCheck: async () => assert.ok(fetch('http://store/missing')) });
 export const quitting = store(
   'quitting',
-  { load: { steps: 30, clients: 1 }, workload: { count: () => call('/count') } },
+  { test: { steps: 30, clients: 1 }, workload: { count: () => call('/count') } },
   { LAST_COUNT: '14' },
 );
 export const badSetup = store('bad-setup', { setup: () => fetch('http://store:81') });

@@ -7,7 +7,7 @@ export const [bug, twin] = withTwin('activity', 'activity/activity.mjs', (activi
   nodes: {
     db: postgresServer({
       sql: 'activity/activity.sql',
-      atTheEnd: {
+      eventually: {
         'each event has a notification': 'select * from event where id not in (select event from notification)',
       },
     }),

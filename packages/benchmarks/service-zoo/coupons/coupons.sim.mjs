@@ -1,4 +1,4 @@
-import { nodeProcess, stub } from 'barksim';
+import { eventually, nodeProcess, stub } from 'barksim';
 import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('coupons', 'coupons/shop.mjs', (shop) => ({
@@ -7,11 +7,11 @@ export const [bug, twin] = withTwin('coupons', 'coupons/shop.mjs', (shop) => ({
     shop: nodeProcess(shop),
     customer: [2, stub('coupons/customer.mjs')],
   },
-  atTheEnd: {
-    'a coupon buys one gift': ({ database }) => {
+  checks: [
+    eventually('a coupon buys one gift', ({ database }) => {
       const codes = Object.values(database.state.exposed.tables.gifts ?? {});
       const code = codes.find((each, position) => codes.indexOf(each) !== position);
       return code && `coupon ${code} has bought two gifts`;
-    },
-  },
+    }),
+  ],
 }));

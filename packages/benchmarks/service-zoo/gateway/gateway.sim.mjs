@@ -2,7 +2,7 @@ import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('gateway', 'gateway/gateway.mjs', (gateway) => ({
-  failOnWarnings: true,
+  rules: { failOnWarnings: true },
   nodes: {
     reports: stub('gateway/reports.mjs'),
     gateway: nodeProcess(gateway),

@@ -1,4 +1,4 @@
-import { nodeProcess } from 'barksim';
+import { eventually, nodeProcess } from 'barksim';
 import { redisServer } from 'barksim/servers';
 import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 
@@ -9,11 +9,11 @@ export const [bug, twin] = withTwin('invoices', 'invoices/biller.mjs', (biller) 
     biller: [2, nodeProcess(biller)],
   },
   duration: '30s',
-  atTheEnd: {
-    'an invoice number is used once': ({ database }) => {
+  checks: [
+    eventually('an invoice number is used once', ({ database }) => {
       const numbers = Object.values(database.state.exposed.tables.invoices ?? {});
       const number = numbers.find((each, position) => numbers.indexOf(each) !== position);
       return number && `two invoices have the number ${number}`;
-    },
-  },
+    }),
+  ],
 }));

@@ -1,10 +1,12 @@
-import { nodeProcess, stub } from 'barksim';
+import { eventually, nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('news', 'news/subscriber.mjs', (subscriber) => ({
   nodes: { feed: stub('news/feed.mjs'), subscriber: nodeProcess(subscriber) },
   duration: '1800s',
-  atTheEnd: {
-    'news arrive': (nodes) => (nodes.subscriber.state.exposed.isSilent ? 'no news for ten minutes' : undefined),
-  },
+  checks: [
+    eventually('news arrive', (nodes) =>
+      nodes.subscriber.state.exposed.isSilent ? 'no news for ten minutes' : undefined,
+    ),
+  ],
 }));

@@ -1,4 +1,4 @@
-import { nodeProcess, stub } from 'barksim';
+import { eventually, nodeProcess, stub } from 'barksim';
 import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('orders', 'orders/shop.mjs', (shop) => ({
@@ -7,11 +7,11 @@ export const [bug, twin] = withTwin('orders', 'orders/shop.mjs', (shop) => ({
     shop: nodeProcess(shop),
     customer: [2, stub('orders/customer.mjs')],
   },
-  atTheEnd: {
-    'each order has an event': ({ database }) => {
+  checks: [
+    eventually('each order has an event', ({ database }) => {
       const { orders = {}, events = {} } = database.state.exposed.tables;
       const id = Object.keys(orders).find((each) => !(each in events));
       return id && `order ${id} has no event`;
-    },
-  },
+    }),
+  ],
 }));

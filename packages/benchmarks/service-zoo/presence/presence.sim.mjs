@@ -1,13 +1,13 @@
-import { nodeProcess } from 'barksim';
+import { eventually, nodeProcess } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('presence', 'presence/server.mjs', (server) => ({
   nodes: { server: nodeProcess(server), user: [2, nodeProcess('presence/user.mjs')] },
   duration: '60s',
-  atTheEnd: {
-    'only existing users are online': (nodes) => {
+  checks: [
+    eventually('only existing users are online', (nodes) => {
       const { online } = nodes.server.state.exposed;
       return online > nodes.user.length ? `${online} of ${nodes.user.length} users are online` : undefined;
-    },
-  },
+    }),
+  ],
 }));

@@ -1,5 +1,5 @@
 // Three versions of the queue have one bug each. They share their twin.
-import { nodeProcess, stub } from 'barksim';
+import { eventually, nodeProcess, stub } from 'barksim';
 import { SAVES_FILES, scenario } from '../lib/scenarios.mjs';
 
 const withQueue = (name, queue) =>
@@ -10,12 +10,12 @@ const withQueue = (name, queue) =>
       producer: stub('queue/producer.mjs'),
     },
     duration: '30s',
-    atTheEnd: {
-      'every accepted job is done': ({ producer }) => {
+    checks: [
+      eventually('every accepted job is done', ({ producer }) => {
         const [id] = producer.state.exposed.open;
         return id && `job ${id} is not done`;
-      },
-    },
+      }),
+    ],
   });
 
 export const [first, second, third] = [1, 2, 3].map((n) => withQueue(`queue-${n}`, `queue/queue-${n}.mjs`));

@@ -1,4 +1,4 @@
-import { nodeProcess, stub } from 'barksim';
+import { eventually, nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('scheduler', 'scheduler/scheduler.mjs', (scheduler) => ({
@@ -7,7 +7,9 @@ export const [bug, twin] = withTwin('scheduler', 'scheduler/scheduler.mjs', (sch
     scheduler: nodeProcess(scheduler, { env: { TZ: 'America/New_York' } }),
   },
   duration: '300s',
-  atTheEnd: {
-    'the cleanup runs': ({ archive }) => (archive.state.exposed.isSilent ? 'no cleanup for 90 seconds' : undefined),
-  },
+  checks: [
+    eventually('the cleanup runs', ({ archive }) =>
+      archive.state.exposed.isSilent ? 'no cleanup for 90 seconds' : undefined,
+    ),
+  ],
 }));

@@ -14,7 +14,7 @@ export const [bug, twin] = withTwin('shifts', 'shifts/shifts.mjs', (shifts) => (
     shifts: nodeProcess(shifts),
   },
   // Two serializable transactions may conflict without any fault, and one of them then gets status 500.
-  disable: ['steps/succeed:leave'],
+  rules: { disable: ['steps/succeed:leave'] },
   workload: {
     join: ({ random }) => request('PUT', `http://shifts/on-call/${random.pick(DOCTORS)}`),
     leave: ({ random }) => request('DELETE', `http://shifts/on-call/${random.pick(DOCTORS)}`),

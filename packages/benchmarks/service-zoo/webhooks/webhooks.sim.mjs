@@ -2,7 +2,7 @@ import { nodeProcess, stub } from 'barksim';
 import { withTwin } from '../lib/scenarios.mjs';
 
 export const [bug, twin] = withTwin('webhooks', 'webhooks/sender.mjs', (sender) => ({
-  failOnWarnings: true,
+  rules: { failOnWarnings: true },
   nodes: {
     partner: stub('webhooks/partner.mjs'),
     sender: nodeProcess(sender),

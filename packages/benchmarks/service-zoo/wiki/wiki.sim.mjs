@@ -16,10 +16,12 @@ async function read(id) {
 
 export const [bug, twin] = withTwin('wiki', 'wiki/wiki.mjs', (wiki) => ({
   nodes: { wiki: nodeProcess(wiki, SAVES_FILES) },
-  accept: {
-    "process/no-crash: wiki throws Error: EIO: i/o error, * 'wiki.pid' in wiki/*": 'it ends if its disk fails',
-    "process/no-crash: wiki throws Error: ENOSPC: no space left on device, * 'wiki.pid' in wiki/*":
-      'it ends if its disk is full',
+  rules: {
+    accept: {
+      "process/no-crash: wiki throws Error: EIO: i/o error, * 'wiki.pid' in wiki/*": 'it ends if its disk fails',
+      "process/no-crash: wiki throws Error: ENOSPC: no space left on device, * 'wiki.pid' in wiki/*":
+        'it ends if its disk is full',
+    },
   },
   setup: () => write('home'),
   workload: { write: ({ id }) => write(id), read: ({ random }) => read(random.pick(saved)) },

@@ -58,7 +58,7 @@ export const store = defineScenario({
     ],
   },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
-  properties: [linearizable()],
+  checks: [linearizable()],
   bugs: {
     'executes-retries': { store: createStore({ isNew: () => true }) },
     'forgets-clients': { store: createStore({ saved: ({ values }) => ({ values, done: {} }) }) },

@@ -1,5 +1,5 @@
 /** Two clients use the counter. The network loses messages, delivers some twice, and others late. */
-import { defineScenario } from 'barksim';
+import { always, defineScenario, eventually } from 'barksim';
 import { client, server } from './counter.ts';
 
 const nodes = { server, client: [2, client] } as const;
@@ -10,17 +10,15 @@ export default defineScenario({
   nodes,
   faults: [],
   network: { lossPpm: 50_000, duplicatePpm: 50_000, duplicateSpreadMicros: 60_000 },
-  always: {
-    'no request is executed twice': ({ server }, { history }) => {
+  checks: [
+    always('no request is executed twice', ({ server }, { history }) => {
       const { counter } = server.state;
       const { invokedCount } = history;
       return (
         counter <= invokedCount || `server has counted to ${counter}, but there were only ${invokedCount} requests`
       );
-    },
-  },
-  atTheEnd: {
-    'each request has an answer': ({ client }, { history }) => {
+    }),
+    eventually('each request has an answer', ({ client }, { history }) => {
       const open = history.operations.find(
         ({ outcome, invokedAtMicros }) => outcome === 'open' && invokedAtMicros < 1_500_000,
       );
@@ -28,12 +26,12 @@ export default defineScenario({
         open === undefined ||
         `${client.find(({ id }) => id === open.client)!.name} has waited for more than half a second`
       );
-    },
-    'each answered request was executed': ({ server }, { history }) => {
+    }),
+    eventually('each answered request was executed', ({ server }, { history }) => {
       const answered = history.operations.filter(({ outcome }) => outcome === 'ok').length;
       return server.state.counter >= answered || `server has counted to ${server.state.counter} of ${answered}`;
-    },
-  },
+    }),
+  ],
 });
 
 /** When all messages arrive, the solution must not cost more than needed. */
@@ -42,20 +40,18 @@ export const withoutFaults = defineScenario({
   duration: '2s',
   nodes,
   faults: [],
-  always: {
-    'two messages are enough for a request': (_nodes, { node, view, history, memory }) => {
+  checks: [
+    always('two messages are enough for a request', (_nodes, { node, view, history, memory }) => {
       if (view.handledFrom < 0 || view.handledFrom === node?.id) return undefined;
       const messages = (memory.get('messages') ?? 0) + 1;
       memory.set('messages', messages);
       return messages <= 2 * history.invokedCount || `${messages} messages for ${history.invokedCount} requests`;
-    },
-  },
-  atTheEnd: {
-    'the server remembers one number for each client': ({ server }) => {
+    }),
+    eventually('the server remembers one number for each client', ({ server }) => {
       const remembered = Object.values(server.state).map((value) =>
         typeof value === 'object' ? Object.keys(value).length : 0,
       );
       return Math.max(...remembered) <= 2 || `server remembers ${Math.max(...remembered)} numbers, for two clients`;
-    },
-  },
+    }),
+  ],
 });

@@ -1,5 +1,5 @@
 /** 25 people tell each other the news. Messages get lost, and for some time, three people are out of reach. */
-import { defineScenario, MILLISECOND, SECOND, type Moment } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, SECOND, type Moment } from 'barksim';
 import { person, type Message } from './office.ts';
 
 /** The news in the message that has just arrived, and the names of both people. */
@@ -14,8 +14,8 @@ export default defineScenario({
   duration: '1500ms',
   nodes: { person: [25, person] },
   faults: ['loss', { kind: 'isolation', nodes: ['person1', 'person2', 'person3'], at: 80_000, until: 300_000 }],
-  always: {
-    'nobody hears the same news from two people': (_nodes, moment) => {
+  checks: [
+    always('nobody hears the same news from two people', (_nodes, moment) => {
       const { news, from, to } = arrived('news', moment);
       for (const each of news) {
         const first = moment.memory.get(`${to} ${each}`) ?? from;
@@ -23,23 +23,23 @@ export default defineScenario({
         moment.memory.set(`${to} ${each}`, from);
       }
       return undefined;
-    },
-    'nobody repeats news after a thanks': (_nodes, moment) => {
+    }),
+    always('nobody repeats news after a thanks', (_nodes, moment) => {
       const thanks = arrived('thanks', moment);
       for (const each of thanks.news) moment.memory.set(`${thanks.to} ${thanks.from} ${each}`, true);
       const { news, from, to } = arrived('news', moment);
       const repeated = news.find((each) => moment.memory.has(`${from} ${to} ${each}`));
       return repeated === undefined || `${from} tells ${to} ${repeated} again, although ${to} has said thanks for it`;
-    },
-    'nobody talks to a neighbor twice in 40 ms': (_nodes, moment) => {
+    }),
+    always('nobody talks to a neighbor twice in 40 ms', (_nodes, moment) => {
       const { news, from, to } = arrived('news', moment);
       if (news.length === 0) return undefined;
       const { nowMicros } = moment.view;
       const pause = (nowMicros - (moment.memory.get(`${from} ${to}`) ?? -SECOND)) / MILLISECOND;
       moment.memory.set(`${from} ${to}`, nowMicros);
       return pause >= 40 || `${from} talks to ${to}, and again ${pause} ms later`;
-    },
-    'news takes at most eight steps': (_nodes, moment) => {
+    }),
+    always('news takes at most eight steps', (_nodes, moment) => {
       const { news, from, to } = arrived('news', moment);
       for (const each of news) {
         const steps = (moment.memory.get(`${from} ${each}`) ?? 0) + 1;
@@ -47,16 +47,14 @@ export default defineScenario({
         moment.memory.set(`${to} ${each}`, steps);
       }
       return undefined;
-    },
-  },
-  atTheEnd: {
-    'everybody knows everything': ({ person }) => {
+    }),
+    eventually('everybody knows everything', ({ person }) => {
       const news = new Set(person.flatMap(({ state }) => state.known));
       for (const { name, state } of person) {
         const missing = [...news].find((each) => !state.known.includes(each));
         if (missing) return `${name} does not know ${missing}`;
       }
       return undefined;
-    },
-  },
+    }),
+  ],
 });

@@ -1,5 +1,5 @@
 /** Three members chat. No message is lost, but one of five is slow, and others overtake it. */
-import { defineScenario } from 'barksim';
+import { always, defineScenario, eventually } from 'barksim';
 import { member } from './chat.ts';
 
 export default defineScenario({
@@ -8,8 +8,8 @@ export default defineScenario({
   nodes: { member: [3, member] },
   faults: [],
   network: { reorderPpm: 200_000, reorderWindowMicros: 100_000 },
-  always: {
-    'no answer before its question': (_nodes, { node, memory }) => {
+  checks: [
+    always('no answer before its question', (_nodes, { node, memory }) => {
       const chat: string[] = node?.state.chat ?? [];
       for (const [at, post] of chat.entries()) {
         const before = chat.slice(0, at);
@@ -19,15 +19,13 @@ export default defineScenario({
         if (missing) return `${node!.name} shows ${post}, but not ${missing}, which its author had seen`;
       }
       return undefined;
-    },
-    'a post carries one number for each member': ({ member }, { view }) => {
+    }),
+    always('a post carries one number for each member', ({ member }, { view }) => {
       if (view.handledFrom < 0) return undefined;
       const { clock } = view.handled as { clock: unknown[] };
       return clock.length <= member.length || `a post carries ${clock.length} numbers, for ${member.length} members`;
-    },
-  },
-  atTheEnd: {
-    'everybody sees each post once': ({ member }) => {
+    }),
+    eventually('everybody sees each post once', ({ member }) => {
       for (const post of member.flatMap(({ state }) => state.chat)) {
         for (const { name, state } of member) {
           const count = state.chat.filter((each) => each === post).length;
@@ -35,6 +33,6 @@ export default defineScenario({
         }
       }
       return undefined;
-    },
-  },
+    }),
+  ],
 });

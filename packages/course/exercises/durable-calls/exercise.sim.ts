@@ -1,6 +1,8 @@
 /** Two clients ask for invoice numbers. The server loses its power, and the network loses and repeats messages. */
 import {
+  always,
   defineScenario,
+  eventually,
   MILLISECOND,
   program,
   type Duration,
@@ -62,29 +64,27 @@ export default defineScenario({
   network: { lossPpm: 50_000, duplicatePpm: 50_000, duplicateSpreadMicros: 60_000 },
   disk: { syncMinMicros: 5 * MILLISECOND, syncMaxMicros: 15 * MILLISECOND },
   faults: [...powerLosses, { kind: 'partial-sync', nodes: ['server'], at: 0 }],
-  always: {
-    'no number is given twice': (_nodes, { history, memory, view }) => {
+  checks: [
+    always('no number is given twice', (_nodes, { history, memory, view }) => {
       const last = history.ended.at(-1);
       if (last === undefined) return undefined;
       const { id, client, result } = last;
       const other = memory.get(result) ?? id;
       memory.set(result, id);
       return other === id || `${view.nameOf(client)} gets number ${result}, which was given out before`;
-    },
-    'no number is left out': (_nodes, { history, view }) => {
+    }),
+    always('no number is left out', (_nodes, { history, view }) => {
       const last = history.ended.at(-1);
       if (last === undefined || last.result <= history.invokedCount) return undefined;
       return `${view.nameOf(last.client)} gets number ${last.result}, after only ${history.invokedCount} requests`;
-    },
-  },
-  atTheEnd: {
-    'each request has an answer': (_nodes, { history, view }) => {
+    }),
+    eventually('each request has an answer', (_nodes, { history, view }) => {
       const open = history.operations.find(
         ({ outcome, invokedAtMicros }) => outcome === 'open' && invokedAtMicros < 1_500 * MILLISECOND,
       );
       return open === undefined || `${view.nameOf(open.client)} has waited for more than half a second`;
-    },
-  },
+    }),
+  ],
 });
 
 /** Each sync takes 10 ms, and there are no faults. */
@@ -94,11 +94,11 @@ export const withoutFaults = defineScenario({
   nodes: { server, client: createClient('1s') },
   faults: [],
   disk: { syncMinMicros: 10 * MILLISECOND, syncMaxMicros: 10 * MILLISECOND },
-  always: {
-    'a request costs one sync': (_nodes, { history }) => {
+  checks: [
+    always('a request costs one sync', (_nodes, { history }) => {
       const last = history.ended.at(-1);
       const millis = last === undefined ? 0 : (last.returnedAtMicros - last.invokedAtMicros) / MILLISECOND;
       return millis <= 15 || `client has waited ${Math.round(millis)} ms for a number, and a sync takes 10 ms`;
-    },
-  },
+    }),
+  ],
 });

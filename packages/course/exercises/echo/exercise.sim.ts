@@ -1,5 +1,5 @@
 /** Three clients talk to the server. Each waits for its echo before it says the next thing. */
-import { defineScenario, MILLISECOND, program, type Node } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
 import { server, type Message } from './server.ts';
 
 const client = program({
@@ -28,19 +28,17 @@ export default defineScenario({
   duration: '1s',
   nodes: { server, client: [3, client] },
   faults: [],
-  always: {
-    'each client hears its own words': ({ client }) => {
+  checks: [
+    always('each client hears its own words', ({ client }) => {
       const wrong = client.find(({ state }) => state.heard !== null && state.heard !== state.said);
       return wrong === undefined || `${wrong.name} has said '${wrong.state.said}', and hears '${wrong.state.heard}'`;
-    },
-  },
-  atTheEnd: {
-    'each text has an echo': ({ client }) => {
+    }),
+    eventually('each text has an echo', ({ client }) => {
       const waiting = client.find(({ state }) => state.count < 10);
       return (
         waiting === undefined ||
         `${waiting.name} has said only ${waiting.state.count} texts in a second, and waits for an echo`
       );
-    },
-  },
+    }),
+  ],
 });

@@ -1,5 +1,5 @@
 /** Three clients use the file system, while chunk servers crash, and a disk rots. */
-import { defineScenario, linearizable, MILLISECOND } from 'barksim';
+import { always, defineScenario, eventually, linearizable, MILLISECOND } from 'barksim';
 import { setModel } from 'barksim/checkers';
 import { chunkServer, master } from './barkfs.ts';
 import { client } from './client.ts';
@@ -14,17 +14,17 @@ export default defineScenario({
     kinds: ['crash', 'bit-rot', 'isolation', { kind: 'crash', nodes: ['client3'], at: 300 * MILLISECOND }],
     on: ['server'],
   },
-  properties: [linearizable(setModel())],
-  atTheEnd: {
-    'each client gets an answer': ({ client }, { history }) => {
+  checks: [
+    eventually('each client gets an answer', ({ client }, { history }) => {
       const open = history.operations.find(
         ({ outcome, invokedAtMicros }) => outcome === 'open' && invokedAtMicros < 700 * MILLISECOND,
       );
       return (
         open === undefined || `${client.find(({ id }) => id === open.client)!.name} has waited for more than 300 ms`
       );
-    },
-  },
+    }),
+    linearizable(setModel()),
+  ],
 });
 
 export const withoutFaults = defineScenario({
@@ -32,12 +32,12 @@ export const withoutFaults = defineScenario({
   duration: '1s',
   nodes,
   faults: [],
-  always: {
-    'a quick writer does not lose its line': (_nodes, { history }) => {
+  checks: [
+    always('a quick writer does not lose its line', (_nodes, { history }) => {
       const last = history.ended.at(-1);
       const isQuick = last !== undefined && last.returnedAtMicros - last.invokedAtMicros < 50 * MILLISECOND;
       if (!isQuick || last.outcome !== 'unknown') return undefined;
       return `another writer got the lease before '${last.operation.value}' was there`;
-    },
-  },
+    }),
+  ],
 });

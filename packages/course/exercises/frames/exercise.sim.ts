@@ -1,5 +1,5 @@
 /** A sender writes texts into a stream, which arrives in pieces of random length. Nothing is lost. */
-import { defineScenario, MILLISECOND, program, type Node } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
 import { frameOf, receiver, type Message } from './frames.ts';
 
 const TEXTS = ['hello', 'how are you?', '', '3 dogs', 'dear Anna,\nwoof!\n\nyours, Rex', `w${'o'.repeat(100)}f`];
@@ -37,23 +37,21 @@ export default defineScenario({
   nodes: { sender, receiver },
   faults: [],
   network: { fifo: true },
-  always: {
-    'texts arrive as they were sent': ({ sender, receiver }) => {
+  checks: [
+    always('texts arrive as they were sent', ({ sender, receiver }) => {
       const wrong = receiver.state.texts.findIndex((text, at) => text !== sender.state.texts[at]);
       if (wrong < 0) return undefined;
       const [sent, received] = [sender, receiver].map(({ state }) => shown(state.texts[wrong]));
       return `text ${wrong + 1} was ${sent}, and receiver has ${received}`;
-    },
-    'a frame needs at most four characters besides its text': ({ sender }) => {
+    }),
+    always('a frame needs at most four characters besides its text', ({ sender }) => {
       const { texts, frame } = sender.state;
       const more = frame.length - (texts.at(-1) ?? '').length;
       return more <= 4 || `the frame of ${shown(texts.at(-1))} needs ${more} characters besides it`;
-    },
-  },
-  atTheEnd: {
-    'each text has arrived': ({ sender, receiver }) => {
+    }),
+    eventually('each text has arrived', ({ sender, receiver }) => {
       const [sent, received] = [sender, receiver].map(({ state }) => state.texts.length);
       return received! >= sent! || `receiver has only ${received} of ${sent} texts`;
-    },
-  },
+    }),
+  ],
 });

@@ -1,5 +1,5 @@
 /** Three clients share a lock. The network loses messages, delivers some twice, and others late. */
-import { defineScenario, program, progress, type Node } from 'barksim';
+import { always, defineScenario, program, progress, type Node } from 'barksim';
 import { client, type Message } from './lock.ts';
 
 const register = program({
@@ -19,11 +19,11 @@ export default defineScenario({
   nodes: { register, client: [3, client] },
   network: { duplicatePpm: 50_000, duplicateSpreadMicros: 60_000 },
   faults: ['loss', 'slow-link', 'partition'],
-  properties: [progress({ within: '1s' })],
-  always: {
-    'one client is inside': ({ client }) => {
+  checks: [
+    always('one client is inside', ({ client }) => {
       const inside = client.filter(({ state }) => state.phase === 'inside');
       return inside.length <= 1 || `${inside.map(({ name }) => name).join(' and ')} are inside`;
-    },
-  },
+    }),
+    progress({ within: '1s' }),
+  ],
 });

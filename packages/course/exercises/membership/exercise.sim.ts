@@ -1,5 +1,5 @@
 /** Five members watch each other, while some of them crash, pause or cannot reach the others. */
-import { defineScenario, MILLISECOND } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND } from 'barksim';
 import { member, type Message } from './members.ts';
 
 const isAlive = (life: number) => life % 2 === 0;
@@ -16,16 +16,16 @@ export default defineScenario({
     'loss',
     { kind: 'crash', nodes: ['member5'], at: 400 * MILLISECOND },
   ],
-  atTheEnd: {
-    'members know who is alive': ({ member }) => {
+  checks: [
+    eventually('members know who is alive', ({ member }) => {
       for (const { name, state } of member.filter(({ isUp }) => isUp)) {
         const wrong = member.find(({ id, isUp }) => isAlive(state.lives[id]!) !== isUp);
         if (wrong)
           return `${name} believes that ${wrong.name} is ${wrong.isUp ? 'dead, but it is alive' : 'alive, but it is dead'}`;
       }
       return undefined;
-    },
-  },
+    }),
+  ],
 });
 
 /** All members are alive, but member1 and member2 cannot reach each other. */
@@ -34,15 +34,15 @@ export const brokenLink = defineScenario({
   duration: '1s',
   nodes: { member: [5, member] },
   faults: [{ kind: 'partial-partition', pairs: [['member1', 'member2']], at: 0 }],
-  always: {
-    'nobody buries the living': ({ member }) => {
+  checks: [
+    always('nobody buries the living', ({ member }) => {
       for (const { name, state } of member) {
         const buried = member.find(({ id }) => !isAlive(state.lives[id]!));
         if (buried) return `${name} believes that ${buried.name} is dead`;
       }
       return undefined;
-    },
-    'a member asks one other at a time': (_nodes, { node, view, memory }) => {
+    }),
+    always('a member asks one other at a time', (_nodes, { node, view, memory }) => {
       const { type, asker } = (view.handled ?? {}) as Partial<Message>;
       if (type !== 'ping' || asker !== view.handledFrom) return undefined;
       const last = memory.get(asker);
@@ -50,6 +50,6 @@ export const brokenLink = defineScenario({
       if (last === undefined || last.name === node!.name) return undefined;
       const millis = (view.nowMicros - last.atMicros) / MILLISECOND;
       return millis >= 40 || `${view.nameOf(asker)} asks ${last.name}, and ${node!.name} only ${millis} ms later`;
-    },
-  },
+    }),
+  ],
 });

@@ -1,5 +1,14 @@
 /** Three nodes and a client. Each command reaches a leader that has just lost contact with the others. */
-import { defineScenario, MILLISECOND, program, type Duration, type Fault, type Node } from 'barksim';
+import {
+  always,
+  defineScenario,
+  eventually,
+  MILLISECOND,
+  program,
+  type Duration,
+  type Fault,
+  type Node,
+} from 'barksim';
 import { raftKit } from 'barksim/raft';
 import type { Entry } from './log.ts';
 import { server, type Message } from './raft.ts';
@@ -37,16 +46,16 @@ export default defineScenario({
   name: 'old-terms',
   duration: '3s',
   nodes: { node: [3, server], client: createClient('300ms') },
-  kit,
-  faults: { kinds: ['crash', ...[300, 600, 900, 1200].map((at) => cutOffLeader(at, at + 300))], on: ['node'] },
-  atTheEnd: {
-    'all nodes commit new commands': ({ node, client }) => {
+  checks: [
+    kit,
+    eventually('all nodes commit new commands', ({ node, client }) => {
       const isNew = ({ command }: Entry): boolean =>
         Number(command.split(' ')[1]) > client.clockMicros / MILLISECOND - 700;
       const old = node.find(({ state }) => !state.log.slice(0, state.committed).some(isNew));
       return old === undefined || `${old.name} has not committed any command of the last 0.7 s`;
-    },
-  },
+    }),
+  ],
+  faults: { kinds: ['crash', ...[300, 600, 900, 1200].map((at) => cutOffLeader(at, at + 300))], on: ['node'] },
 });
 
 /** A leader gets 80 commands while it is cut off. Then it learns that they do not count. */
@@ -54,15 +63,15 @@ export const manyOldEntries = defineScenario({
   name: 'old-terms-many-entries',
   duration: '1500ms',
   nodes: { node: [3, server], client: createClient('5ms') },
-  kit,
-  faults: [cutOffLeader(300, 700), cutOffLeader(700, 900)],
-  always: {
-    'three refusals are enough to find where two logs differ': (_nodes, { view, memory }) => {
+  checks: [
+    kit,
+    always('three refusals are enough to find where two logs differ', (_nodes, { view, memory }) => {
       const message = view.handled as Message | undefined;
       if (message?.type !== 'reply' || message.isSame) return undefined;
       const key = `${view.nameOf(view.handledFrom)} in term ${message.term}`;
       memory.set(key, (memory.get(key) ?? 0) + 1);
       return memory.get(key) <= 3 || `${view.nameOf(view.handledFrom)} has refused 4 times in term ${message.term}`;
-    },
-  },
+    }),
+  ],
+  faults: [cutOffLeader(300, 700), cutOffLeader(700, 900)],
 });

@@ -1,6 +1,6 @@
 /** Two clients use the store, while servers disappear, come back, and are replaced without knowing it. */
-import { defineScenario, linearizable, MILLISECOND, program, storeClients } from 'barksim';
-import type { Moment, Node, NodeId } from 'barksim';
+import { always, defineScenario, eventually, linearizable, MILLISECOND, program, storeClients } from 'barksim';
+import type { Node, NodeId } from 'barksim';
 import { server, type Message, type View } from './store.ts';
 
 /** Decides who is the primary. It trusts a server as long as it hears from it. */
@@ -47,14 +47,12 @@ const nodes = { monitor, server: [2, server], client: [2, client] } as const;
 const network = { fifo: true };
 
 /** The last fault ends at 1.2 s. */
-const served = {
-  'clients are served when all faults are over': (_nodes: unknown, { history }: Moment) => {
-    const late = history.operations.find(
-      ({ outcome, invokedAtMicros: at }) => outcome !== 'ok' && at > 1_200 * MILLISECOND && at < 1_700 * MILLISECOND,
-    );
-    return late === undefined || `request ${late.id} has waited for more than 300 ms`;
-  },
-};
+const served = eventually('clients are served when all faults are over', (_nodes, { history }) => {
+  const late = history.operations.find(
+    ({ outcome, invokedAtMicros: at }) => outcome !== 'ok' && at > 1_200 * MILLISECOND && at < 1_700 * MILLISECOND,
+  );
+  return late === undefined || `request ${late.id} has waited for more than 300 ms`;
+});
 
 export default defineScenario({
   name: 'primary-backup',
@@ -71,8 +69,7 @@ export default defineScenario({
     // One server never comes back.
     { kind: 'crash', nodes: ['server1'], at: 1_100 * MILLISECOND },
   ],
-  properties: [linearizable()],
-  atTheEnd: served,
+  checks: [served, linearizable()],
 });
 
 export const withRandomFaults = defineScenario({
@@ -81,8 +78,7 @@ export const withRandomFaults = defineScenario({
   nodes,
   network,
   faults: ['partition', 'isolation', 'pause'],
-  properties: [linearizable()],
-  atTheEnd: served,
+  checks: [served, linearizable()],
 });
 
 /** Without faults, the backup must not cost more messages than needed. */
@@ -92,13 +88,13 @@ export const withoutFaults = defineScenario({
   nodes,
   faults: [],
   network,
-  always: {
-    'four messages are enough for a request': ({ monitor }, { node, view, history, memory }) => {
+  checks: [
+    always('four messages are enough for a request', ({ monitor }, { node, view, history, memory }) => {
       if (view.handledFrom < 0 || view.handledFrom === monitor.id || node === monitor) return undefined;
       const messages = (memory.get('messages') ?? 0) + 1;
       memory.set('messages', messages);
       // The primary also sends 50 copies a second to the backup, without any request.
       return messages <= 50 + 4 * history.invokedCount || `${messages} messages for ${history.invokedCount} requests`;
-    },
-  },
+    }),
+  ],
 });

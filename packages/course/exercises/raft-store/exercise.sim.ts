@@ -1,5 +1,5 @@
 /** Three servers and three clients. Each client reads and writes the same key, and asks until it gets an answer. */
-import { defineScenario, linearizable, MILLISECOND, progress, storeClients, type Fault } from 'barksim';
+import { always, defineScenario, linearizable, MILLISECOND, progress, storeClients, type Fault } from 'barksim';
 import { server, type Message } from './raft.ts';
 
 const client = storeClients<Message>({
@@ -25,10 +25,12 @@ export default defineScenario({
   duration: '3s',
   nodes,
   network: { duplicatePpm: 200_000, duplicateSpreadMicros: 300_000 },
-  faults: ['crash', 'partition', 'isolation', 'pause', 'loss', powerCut],
-  // Many faults affect the leader.
-  roles: { leader: ({ server }) => server.find(({ isUp, state }) => isUp && state.role === 'leader') },
-  properties: [linearizable(), progress({ within: '1200ms' })],
+  faults: {
+    kinds: ['crash', 'partition', 'isolation', 'pause', 'loss', powerCut],
+    // Many faults affect the leader.
+    roles: { leader: ({ server }) => server.find(({ isUp, state }) => isUp && state.role === 'leader') },
+  },
+  checks: [linearizable(), progress({ within: '1200ms' })],
 });
 
 export const withoutFaults = defineScenario({
@@ -36,10 +38,10 @@ export const withoutFaults = defineScenario({
   duration: '1s',
   nodes,
   faults: [],
-  always: {
-    'the log has at most 20 entries': (_nodes, { node }) => {
+  checks: [
+    always('the log has at most 20 entries', (_nodes, { node }) => {
       const count = node?.state.log?.entries.length ?? 0;
       return count <= 20 || `${node!.name} has ${count} entries in its log`;
-    },
-  },
+    }),
+  ],
 });

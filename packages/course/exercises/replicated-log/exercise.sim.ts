@@ -1,5 +1,5 @@
 /** A client sends commands to five nodes, while some of them crash, pause or cannot reach the others. */
-import { defineScenario, MILLISECOND, program, type Node } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
 import { raftKit } from 'barksim/raft';
 import type { Entry } from './log.ts';
 import { server, type Message } from './raft.ts';
@@ -25,26 +25,26 @@ export default defineScenario({
   network: { duplicatePpm: 20_000, duplicateSpreadMicros: 60_000 },
   faults: { kinds: ['crash', 'partition', 'isolation', 'pause', 'loss'], on: ['node'] },
   // Checks the safety properties of Raft, and lets many faults affect the leader.
-  kit: raftKit({
-    group: 'node',
-    view: ({ term, role, log, committed, followers }) => ({
-      term,
-      role,
-      log,
-      commitIndex: committed,
-      matchIndex: [0, 1, 2, 3, 4].map((node) => followers[node]?.known),
+  checks: [
+    raftKit({
+      group: 'node',
+      view: ({ term, role, log, committed, followers }) => ({
+        term,
+        role,
+        log,
+        commitIndex: committed,
+        matchIndex: [0, 1, 2, 3, 4].map((node) => followers[node]?.known),
+      }),
+      // The next exercise is about this one.
+      except: ['raft/commits-own-term'],
     }),
-    // The next exercise is about this one.
-    except: ['raft/commits-own-term'],
-  }),
-  atTheEnd: {
-    'all nodes commit new commands': ({ node, client }) => {
+    eventually('all nodes commit new commands', ({ node, client }) => {
       const isNew = ({ command }: Entry): boolean =>
         Number(command.split(' ')[1]) > client.clockMicros / MILLISECOND - 300;
       const old = node.find(({ state }) => !state.log.slice(0, state.committed).some(isNew));
       return old === undefined || `${old.name} has not committed any command of the last 0.3 s`;
-    },
-  },
+    }),
+  ],
 });
 
 /** Without faults, no entry must travel more often than needed. */
@@ -53,8 +53,8 @@ export const withoutFaults = defineScenario({
   duration: '1s',
   nodes,
   faults: [],
-  always: {
-    'the leader sends each entry once to each follower': (_nodes, { node, view, memory }) => {
+  checks: [
+    always('the leader sends each entry once to each follower', (_nodes, { node, view, memory }) => {
       const message = view.handled as Message | undefined;
       if (message?.type !== 'append' || node === undefined) return undefined;
       for (const { command } of message.part.entries) {
@@ -63,6 +63,6 @@ export const withoutFaults = defineScenario({
         memory.set(key, true);
       }
       return undefined;
-    },
-  },
+    }),
+  ],
 });

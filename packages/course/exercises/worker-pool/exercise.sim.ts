@@ -1,5 +1,5 @@
 /** A client sends jobs in bursts. Two workers need 10 ms for a job. The third one is new, and needs 40 ms. */
-import { defineScenario, MILLISECOND, program, type Micros, type Node, type NodeId } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Micros, type Node, type NodeId } from 'barksim';
 import { pool, type Message } from './pool.ts';
 
 function startJob({ jobs }: { jobs: string[] }, node: Node<Message>): void {
@@ -68,26 +68,24 @@ export default defineScenario({
   nodes: { pool, worker: [3, worker], client: createClient(20, [20, 200]) },
   faults: [],
   network: { fifo: true },
-  always: {
-    'no job is done twice': (_nodes, { node, view, memory }) => {
+  checks: [
+    always('no job is done twice', (_nodes, { node, view, memory }) => {
       const message = view.handled as Message | undefined;
       if (message?.type !== 'job' || node?.name.startsWith('worker') !== true) return undefined;
       const { job } = message;
       const other = memory.get(job) as string | undefined;
       memory.set(job, node.name);
       return other === undefined || `${node.name} gets ${job}, but ${other} has had it before`;
-    },
-    'each answer comes within 100 ms': ({ client }) => {
+    }),
+    always('each answer comes within 100 ms', ({ client }) => {
       const { job, millis } = client.state.last;
       return millis < 100 || `client has waited ${millis} ms for an answer to ${job}`;
-    },
-  },
-  atTheEnd: {
-    'each job has an answer': ({ client }) => {
+    }),
+    eventually('each job has an answer', ({ client }) => {
       const [job] = Object.keys(client.state.sentAt);
       return job === undefined || `client still waits for an answer to ${job}`;
-    },
-  },
+    }),
+  ],
 });
 
 /** With small bursts, there is no need to refuse a job. */
@@ -97,10 +95,10 @@ export const smallBursts = defineScenario({
   nodes: { pool, worker: [3, worker], client: createClient(10, [100, 200]) },
   faults: [],
   network: { fifo: true },
-  always: {
-    'ten jobs are not too many': ({ client }) => {
+  checks: [
+    always('ten jobs are not too many', ({ client }) => {
       const { job, answer } = client.state.last;
       return answer !== 'busy' || `pool has refused ${job}, although it had at most ten jobs`;
-    },
-  },
+    }),
+  ],
 });

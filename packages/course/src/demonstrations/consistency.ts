@@ -40,7 +40,7 @@ export const cap: Demonstration<number> = {
       nodes: { site: [3, createSite(quorum)], client: [3, createClient()] },
       duration: '3s',
       faults: [PARTITION],
-      atTheEnd: observe,
+      checks: [observe],
     }),
   rows: { 'client 3, while cut off': answersDuringPartition, 'all answers are': strongestModel },
   lesson:
@@ -59,7 +59,7 @@ export const pacelc: Demonstration<number> = {
       nodes: { site: [3, createSite(quorum)], client: [3, createClient()] },
       duration: '1s',
       faults: [DISTANCE],
-      atTheEnd: observe,
+      checks: [observe],
     }),
   rows: { 'half of the answers take up to': medianMillis, 'all answers are': strongestModel },
   lesson: 'A site that agrees with others first is slower, also when everything works.',
@@ -80,7 +80,7 @@ export const consistency: Demonstration<readonly [quorum: number, isRoaming: boo
       nodes: { site: [3, createSite(quorum)], client: [3, createClient(isRoaming)] },
       duration: '1s',
       faults: [DISTANCE],
-      atTheEnd: observe,
+      checks: [observe],
     }),
   rows: { 'all answers are': strongestModel },
   lesson:

@@ -1,5 +1,5 @@
 /** Demonstrations: the same scenario and the same seed, with a switch in two or more positions. */
-import type { Check, Scenario } from '@barksim/authoring';
+import { eventually, type Check, type Scenario } from '@barksim/authoring';
 import type { OperationRecord } from '@barksim/authoring/observers';
 import { consistencyTable, keyValue } from '@barksim/checkers';
 
@@ -11,8 +11,8 @@ export interface Demonstration<Position = any> {
   readonly choice: string;
   /** The positions of the switch by their label. */
   readonly positions: Readonly<Record<string, Position>>;
-  /** `observe` goes into `atTheEnd` of the scenario. */
-  scenario(position: Position, observe: Readonly<Record<string, Check>>): Scenario;
+  /** `observe` goes into `checks` of the scenario. */
+  scenario(position: Position, observe: Check): Scenario;
   /** What to compare. */
   readonly rows: Readonly<Record<string, (result: Result) => string>>;
   readonly lesson: string;
@@ -32,11 +32,10 @@ type Run = (scenario: Scenario) => { readonly verdict: string; readonly exceptio
 export function compare({ positions, scenario }: Demonstration, run: Run): Result[] {
   return Object.values(positions).map((position) => {
     let seen: Result | undefined;
-    const observe: Check = (nodes, { history }) => {
+    const observe = eventually('observed', (nodes, { history }) => {
       seen = { nodes, operations: history.operations };
-      return undefined;
-    };
-    const report = run(scenario(position, { observed: observe }));
+    });
+    const report = run(scenario(position, observe));
     if (seen === undefined) throw new Error(`the demonstration has not ended: ${report.exception ?? report.verdict}`);
     return seen;
   });

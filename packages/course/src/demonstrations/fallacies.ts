@@ -51,7 +51,7 @@ export const reliable: Demonstration<boolean> = {
       faults: [],
       duration: '3s',
       network: { lossPpm: 50_000 },
-      atTheEnd: observe,
+      checks: [observe],
     });
   },
   rows: { 'calls with an answer': answeredOf },
@@ -86,7 +86,7 @@ export const latency: Demonstration<number> = {
       faults: [],
       duration: '30s',
       network: { delay: { kind: 'uniform', minMicros: 80 * MILLISECOND, maxMicros: 80 * MILLISECOND } },
-      atTheEnd: observe,
+      checks: [observe],
     });
   },
   rows: { 'time until all values are there': durationOf },
@@ -128,7 +128,7 @@ export const bandwidth: Demonstration<number> = {
       faults: [],
       duration: '5s',
       network: { bytesPerSecond: 1_000_000 },
-      atTheEnd: observe,
+      checks: [observe],
     });
   },
   rows: {
@@ -169,7 +169,7 @@ export const secure: Demonstration<boolean> = {
       nodes: { bank, client },
       duration: '3s',
       faults: [{ kind: 'replay', ppm: 400_000, afterMicros: SECOND, at: 0 }],
-      atTheEnd: observe,
+      checks: [observe],
     });
   },
   rows: { 'the bank has received': ({ nodes }) => `${nodes.bank.state.received} euros` },
@@ -230,7 +230,7 @@ export const topology: Demonstration<boolean> = {
       nodes: { server: [2, serving], directory, client },
       faults: [],
       duration: '2s',
-      atTheEnd: observe,
+      checks: [observe],
     });
   },
   rows: { 'calls with an answer': answeredOf },
@@ -277,7 +277,7 @@ export const administrator: Demonstration<boolean> = {
       nodes: { server: [2, writable], administrators, client: [2, client] },
       faults: [],
       duration: '1s',
-      atTheEnd: observe,
+      checks: [observe],
     });
   },
   rows: {
@@ -312,7 +312,7 @@ export const transport: Demonstration<boolean> = {
       nodes: { node: [25, member] },
       faults: [],
       duration: '1s',
-      atTheEnd: observe,
+      checks: [observe],
     });
   },
   rows: {
@@ -354,7 +354,7 @@ export const homogeneous: Demonstration<number> = {
       nodes: { server: [5, server], client },
       duration: '2s',
       faults: [{ kind: 'slow-node', nodes: ['server5'], handlerMicros: 50 * MILLISECOND, at: 0 }],
-      atTheEnd: observe,
+      checks: [observe],
     });
   },
   rows: { 'writes in 2 s': ({ nodes }) => `${nodes.client.state.id - 1}` },

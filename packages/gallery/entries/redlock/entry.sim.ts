@@ -1,4 +1,4 @@
-import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
+import { always, defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
 import { redisServer } from 'barksim/servers';
 
 const scenario = (name: string, options?: ProcessOptions): Scenario =>
@@ -6,10 +6,13 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
     name,
     nodes: { redis: redisServer(), worker: [2, nodeProcess(new URL('worker.mjs', import.meta.url), options)] },
     faults: ['partition'],
-    always: {
-      'one worker has the lock': ({ worker }) =>
-        worker.some(({ state }) => !state.exposed['hasLock']) || 'both workers have it, and neither was told to stop',
-    },
+    checks: [
+      always(
+        'one worker has the lock',
+        ({ worker }) =>
+          worker.some(({ state }) => !state.exposed['hasLock']) || 'both workers have it, and neither was told to stop',
+      ),
+    ],
   });
 
 export const published = scenario('redlock');

@@ -1,7 +1,8 @@
 /** The cluster of the BarkFS scenarios: masters `m1…`, chunk servers `cs1…`, clients `c1…`, and all properties. */
-import { group, type NodeId, type ScenarioOptions } from '@barksim/authoring';
+import { group, observer, type Check, type NodeId } from '@barksim/authoring';
 import type { Groups } from '@barksim/authoring/nodes';
 import { raftKit } from '@barksim/authoring/raft';
+import type { ClusterOptions } from '../cluster-options.ts';
 import { raftViews } from '../raft/views.ts';
 import { barkfsDeadlines } from './deadlines.ts';
 import { chunkServerNarrator } from './narrators/chunk-server-narrator.ts';
@@ -15,24 +16,34 @@ import { clusterOptions, masterOptions, type BarkfsSettings } from './settings.t
 
 const CORRECT_PROGRAMS = makeBarkfsPrograms();
 
+export const masterKit: Check = raftKit({ group: 'm', ...raftViews });
+
 /** Options of `defineScenario`. A scenario adds its name and duration, and draws settings and faults. */
-export const barkfsCluster: Omit<ScenarioOptions<Groups, BarkfsSettings>, 'name'> = {
+export const barkfsCluster: ClusterOptions<BarkfsSettings> = {
   nodes: barkfsNodes,
   network: (settings) => settings.network,
   disk: (settings) => settings.disk,
-  faultsEnd: (settings) => settings.quietFromMicros,
-  kit: raftKit({ group: 'm', ...raftViews }),
-  roles: barkfsRoles,
-  observers: [
-    (view, report, { settings, faults, liveness }) =>
+  faults: { until: (settings) => settings.quietFromMicros, roles: barkfsRoles },
+  checks: barkfsChecks,
+};
+
+export function barkfsChecks(settings: BarkfsSettings): Check[] {
+  return [...barkfsObservers(settings), ...barkfsDeadlines(settings)];
+}
+
+/** The checks that have no time limit. */
+export function barkfsObservers(settings: BarkfsSettings): Check[] {
+  return [
+    masterKit,
+    observer((view, report, { faults, liveness }) =>
       barkfsObserver(view, report, clusterOptions(settings), {
         faults,
         quietFromMicros: liveness === undefined ? settings.quietFromMicros : null,
       }),
-    (view, report, { settings }) => operatorObserver(view, report, clusterOptions(settings)),
-  ],
-  deadlines: barkfsDeadlines,
-};
+    ),
+    observer((view, report) => operatorObserver(view, report, clusterOptions(settings))),
+  ];
+}
 
 export function barkfsNodes(settings: BarkfsSettings, programs: BarkfsPrograms = CORRECT_PROGRAMS): Groups {
   const { masterCount, chunkServerCount, workloads, clocks } = settings;

@@ -1,7 +1,7 @@
 /** Properties that must hold within a time limit after the last fault. */
 import type { BarkfsOptions, ChunkMetadata, ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
-import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
-import type { Deadline, WorldView } from '@barksim/authoring/observers';
+import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/observers';
 import { mayBeUnavailable } from './properties/excuses.ts';
 import { activeServers, countRacks } from './properties/placement-checks.ts';
 import { findReplica, readIntactReplica } from './properties/replica-view.ts';
@@ -19,71 +19,90 @@ import {
 import { findSlowOperation, findUnsuccessfulOperation } from './quiet-operations.ts';
 import { clusterOptions, type BarkfsSettings } from './settings.ts';
 
-export function barkfsDeadlines(settings: BarkfsSettings): Deadline[] {
+export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
   const options = clusterOptions(settings);
   const { quietFromMicros, registrationBoundMicros, replicationBoundMicros, lastOperationsBoundMicros } = settings;
   if (quietFromMicros === null) return [];
-  const deadlines: Deadline[] = [
-    {
-      property: SERVERS_REGISTERED,
-      atMicros: quietFromMicros + registrationBoundMicros,
-      expected: `every running chunk server is registered, with all its replicas, within ${formatMicros(registrationBoundMicros)} after the last fault`,
-      check: (view) => findUnregistered(view, options, options.chunkServers),
-    },
-    {
-      property: REPLICATION_RESTORED,
-      atMicros: quietFromMicros + replicationBoundMicros,
-      expected: `every chunk with an intact current replica has the intended number of replicas within ${formatMicros(replicationBoundMicros)} after the last fault, or after corruption was detected`,
-      check: (view) => findUnderReplicated(view, options, replicationBoundMicros),
-    },
-    {
-      property: PLACEMENT,
-      atMicros: quietFromMicros + replicationBoundMicros,
-      expected: `every chunk is in two racks within ${formatMicros(replicationBoundMicros)} after the last fault`,
-      check: (view) =>
+  const deadlines: Check[] = [
+    at(
+      quietFromMicros + registrationBoundMicros,
+      {
+        name: SERVERS_REGISTERED,
+        expected: `every running chunk server is registered, with all its replicas, within ${formatMicros(registrationBoundMicros)} after the last fault`,
+      },
+      (_nodes, { view }) => findUnregistered(view, options, options.chunkServers),
+    ),
+    at(
+      quietFromMicros + replicationBoundMicros,
+      {
+        name: REPLICATION_RESTORED,
+        expected: `every chunk with an intact current replica has the intended number of replicas within ${formatMicros(replicationBoundMicros)} after the last fault, or after corruption was detected`,
+      },
+      (_nodes, { view }) => findUnderReplicated(view, options, replicationBoundMicros),
+    ),
+    at(
+      quietFromMicros + replicationBoundMicros,
+      {
+        name: PLACEMENT,
+        expected: `every chunk is in two racks within ${formatMicros(replicationBoundMicros)} after the last fault`,
+      },
+      (_nodes, { view }) =>
         findMisplaced(
           view,
           options,
           (holders, active) => countRacks(options, holders) < Math.min(2, holders.length, countRacks(options, active)),
         ),
-    },
-    {
-      property: DRAINED,
-      atMicros: quietFromMicros + replicationBoundMicros,
-      expected: `draining servers have no current replicas within ${formatMicros(replicationBoundMicros)} after the last fault, if there are enough other servers`,
-      check: (view) =>
+    ),
+    at(
+      quietFromMicros + replicationBoundMicros,
+      {
+        name: DRAINED,
+        expected: `draining servers have no current replicas within ${formatMicros(replicationBoundMicros)} after the last fault, if there are enough other servers`,
+      },
+      (_nodes, { view }) =>
         findMisplaced(
           view,
           options,
           (holders, active) => active.length >= holders.length && holders.some((server) => !active.includes(server)),
         ),
-    },
+    ),
   ];
   if (lastOperationsBoundMicros !== undefined) {
-    deadlines.push({
-      property: USABLE_AGAIN,
-      atMicros: quietFromMicros + lastOperationsBoundMicros,
-      expected: `every client has created a file, written to it and read the data back within ${formatMicros(lastOperationsBoundMicros)} after the last fault`,
-      check: (view) =>
-        lacksChunkByFaults(view, options)
-          ? undefined
-          : (findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options)),
-    });
-    deadlines.push({
-      property: SUCCESS_AFTER_FAULTS,
-      atMicros: quietFromMicros + lastOperationsBoundMicros,
-      expected: 'every operation that started after the last fault has succeeded, or was refused because of its paths',
-      check: (view) => findUnsuccessfulOperation(view, quietFromMicros, lacksChunkByFaults(view, options), options),
-    });
+    deadlines.push(
+      at(
+        quietFromMicros + lastOperationsBoundMicros,
+        {
+          name: USABLE_AGAIN,
+          expected: `every client has created a file, written to it and read the data back within ${formatMicros(lastOperationsBoundMicros)} after the last fault`,
+        },
+        (_nodes, { view }) =>
+          lacksChunkByFaults(view, options)
+            ? undefined
+            : (findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options)),
+      ),
+    );
+    deadlines.push(
+      at(
+        quietFromMicros + lastOperationsBoundMicros,
+        {
+          name: SUCCESS_AFTER_FAULTS,
+          expected:
+            'every operation that started after the last fault has succeeded, or was refused because of its paths',
+        },
+        (_nodes, { view }) =>
+          findUnsuccessfulOperation(view, quietFromMicros, lacksChunkByFaults(view, options), options),
+      ),
+    );
   }
   const { operationBoundMicros } = settings;
   if (operationBoundMicros !== undefined) {
-    deadlines.push({
-      property: PROMPT,
-      atMicros: quietFromMicros + (lastOperationsBoundMicros ?? replicationBoundMicros),
-      expected: `without faults, every operation ends within ${formatMicros(operationBoundMicros)}`,
-      check: (view) => findSlowOperation(view, quietFromMicros, operationBoundMicros),
-    });
+    deadlines.push(
+      at(
+        quietFromMicros + (lastOperationsBoundMicros ?? replicationBoundMicros),
+        { name: PROMPT, expected: `without faults, every operation ends within ${formatMicros(operationBoundMicros)}` },
+        (_nodes, { view }) => findSlowOperation(view, quietFromMicros, operationBoundMicros),
+      ),
+    );
   }
   return deadlines;
 }

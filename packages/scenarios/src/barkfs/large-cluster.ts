@@ -2,8 +2,16 @@
  * A large cluster that loses a rack, for benchmarks. It starts with its files, because writing them would take longer
  * than the rest of the run. The only property is that no replica is missing at the end.
  */
-import { defineScenario, MILLISECOND, SECOND, type Micros, type NodeId, type Scenario } from '@barksim/authoring';
-import type { Deadline } from '@barksim/authoring/observers';
+import {
+  at,
+  defineScenario,
+  MILLISECOND,
+  SECOND,
+  type Check,
+  type Micros,
+  type NodeId,
+  type Scenario,
+} from '@barksim/authoring';
 import {
   applyMasterOperation,
   type BarkfsOptions,
@@ -12,7 +20,7 @@ import {
   type MasterMetadata,
   type MasterOperation,
 } from '@barksim/barkfs-nodes/barkfs';
-import { barkfsCluster, barkfsNodes } from './cluster.ts';
+import { barkfsCluster, barkfsNodes, masterKit } from './cluster.ts';
 import { newestMetadata } from './masters.ts';
 import { makeBarkfsPrograms } from './programs.ts';
 import { REPLICATION_RESTORED } from './properties/property-names.ts';
@@ -63,23 +71,24 @@ export function makeLargeCluster(size: LargeClusterSize): Scenario {
   return defineScenario({
     ...barkfsCluster,
     name: 'barkfs/large-cluster',
-    summary: 'a large cluster loses a rack',
-    description: 'A benchmark. The masters copy the lost replicas to other chunk servers.',
+    description:
+      'a large cluster loses a rack\n' + 'A benchmark. The masters copy the lost replicas to other chunk servers.',
     duration: lengthMicros,
-    expectedCoverage: ['barkfs/re-replicated'],
-    draw: () => ({ settings, faults: [{ kind: 'crash', at: LOSS_AT_MICROS, nodes: rack }] }),
+    rules: { expectedCoverage: ['barkfs/re-replicated'] },
+    faults: {
+      ...barkfsCluster.faults,
+      draw: () => ({ settings, faults: [{ kind: 'crash', at: LOSS_AT_MICROS, nodes: rack }] }),
+    },
     nodes: (drawn) => barkfsNodes(drawn, programs),
-    observers: [],
-    deadlines: [allReplicated(options, lengthMicros)],
+    checks: [masterKit, allReplicated(options, lengthMicros)],
   });
 }
 
-function allReplicated(options: BarkfsOptions, atMicros: Micros): Deadline {
-  return {
-    property: REPLICATION_RESTORED,
+function allReplicated(options: BarkfsOptions, atMicros: Micros): Check {
+  return at(
     atMicros,
-    expected: `every chunk has ${options.replicationGoal} replicas`,
-    check(view) {
+    { name: REPLICATION_RESTORED, expected: `every chunk has ${options.replicationGoal} replicas` },
+    (_nodes, { view }) => {
       const counts = new Map<ChunkHandle, number>();
       for (const server of options.chunkServers) {
         if (!view.isUp(server)) continue;
@@ -90,7 +99,7 @@ function allReplicated(options: BarkfsOptions, atMicros: Micros): Deadline {
       const missing = chunks.find(({ handle }) => (counts.get(handle) ?? 0) < options.replicationGoal);
       return missing === undefined ? undefined : `chunk ${missing.handle} has ${counts.get(missing.handle) ?? 0}`;
     },
-  };
+  );
 }
 
 function workloadOf(client: number, lengthMicros: Micros): RandomWorkload {

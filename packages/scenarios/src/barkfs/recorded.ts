@@ -1,5 +1,5 @@
 /** The nodes of a real BarkFS cluster, with the safety properties of the swarm. Recordings name this scenario. */
-import { defineScenario, group, SECOND, type Scenario } from '@barksim/authoring';
+import { defineScenario, group, observer, SECOND, type Scenario } from '@barksim/authoring';
 import type { DrawnRun } from '@barksim/authoring/faults';
 import {
   gatewayProgram,
@@ -32,24 +32,26 @@ const { master, chunkServer } = makeBarkfsPrograms();
 
 export const barkfsRecorded: Scenario = defineScenario({
   name: 'barkfs/recorded',
-  summary: 'the nodes of a real cluster, for replays of `barkfs up --record`',
   description:
+    'the nodes of a real cluster, for replays of `barkfs up --record`\n' +
     'A recording provides the nodes, their options, the operations of the gateways and the kills. All safety properties ' +
     'of the swarm are checked. Without a recording, a gateway writes a file and reads it.',
   duration: 4 * SECOND,
-  faultsEnd: null,
+  faults: {
+    until: null,
+    draw(): DrawnRun<RecordedSettings> {
+      const barkfs = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
+      const options = { ...DEFAULT_RAFT_OPTIONS, clusterSize: 1, barkfs };
+      const inputs = SAMPLE_OPERATIONS.map((operation, position) => {
+        const timer: GatewayInput = { type: 'start-operation', operation };
+        return { node: 'g1', atMicros: (position + 1) * SECOND, timer };
+      });
+      return { settings: { names: ['m1', 'cs1', 'cs2', 'cs3', 'g1'], options }, faults: [], inputs };
+    },
+  },
   // A gateway has none of the bugs of the swarm's clients.
   bugs: barkfsZoo.map((bug) => ({ ...bug, programs: () => ({ m: bug.programs().m, cs: bug.programs().cs }) })),
-  expectedCoverage: ['barkfs/lease-granted'],
-  draw(): DrawnRun<RecordedSettings> {
-    const barkfs = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
-    const options = { ...DEFAULT_RAFT_OPTIONS, clusterSize: 1, barkfs };
-    const inputs = SAMPLE_OPERATIONS.map((operation, position) => {
-      const timer: GatewayInput = { type: 'start-operation', operation };
-      return { node: 'g1', atMicros: (position + 1) * SECOND, timer };
-    });
-    return { settings: { names: ['m1', 'cs1', 'cs2', 'cs3', 'g1'], options }, faults: [], inputs };
-  },
+  rules: { expectedCoverage: ['barkfs/lease-granted'] },
   nodes({ names, options }) {
     const { barkfs } = options;
     const namesOf = (nodes: readonly number[]): string[] => nodes.map((node) => names[node]!);
@@ -63,8 +65,9 @@ export const barkfsRecorded: Scenario = defineScenario({
   // Faster than real machines. An operation then ends before the inputs that have waited for it.
   network: { delay: { kind: 'uniform', minMicros: 10, maxMicros: 40 }, fifo: true },
   disk: { syncMinMicros: 20, syncMaxMicros: 80 },
-  observers: [
-    (view, report, { settings, faults }) =>
+  checks: [
+    observer((view, report, { settings, faults }) =>
       barkfsObserver(view, report, settings.options.barkfs, { faults, quietFromMicros: null, cancelsOperations: true }),
+    ),
   ],
 });

@@ -1,6 +1,6 @@
-import { defineScenario, type Scenario } from '@barksim/authoring';
+import { defineScenario, liveness, type Scenario } from '@barksim/authoring';
 import { PHASE_PPM, phaseMayLack } from '../swarm-phase.ts';
-import { barkfsCluster } from './cluster.ts';
+import { barkfsChecks, barkfsCluster } from './cluster.ts';
 import { barkfsLiveness } from './liveness.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';
 import { clusterOptions } from './settings.ts';
@@ -16,8 +16,8 @@ import { barkfsZoo } from './zoo/index.ts';
 export const barkfsSwarm: Scenario = defineScenario({
   ...barkfsCluster,
   name: 'barkfs/swarm',
-  summary: 'one to three masters and three to six chunk servers, with random faults, settings and workloads',
   description:
+    'one to three masters and three to six chunk servers, with random faults, settings and workloads\n' +
     'The seed determines the cluster, network, disks, clocks, workloads and faults. Disks lose data, but every chunk keeps ' +
     'a good replica. The last fault ends after 8.5 s. Then every server must be registered within 3 s, and every chunk ' +
     'fully replicated within 6 s. Finally, every client creates a file, writes to it and reads it back. In some runs, only ' +
@@ -26,69 +26,74 @@ export const barkfsSwarm: Scenario = defineScenario({
     'pressure. A few have no faults, and each operation must then be quick.',
   duration: SWARM_RUN_MICROS,
   bugs: barkfsZoo,
-  expectedCoverage: [
-    ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),
-    ...OPERATOR_COVERAGE,
-    'liveness/phase',
-    'raft/snapshot-in-pieces',
-    'barkfs/lease-granted',
-    'barkfs/lease-extended',
-    'barkfs/lease-expired',
-    'barkfs/primary-changed',
-    'barkfs/round-shrunk',
-    'barkfs/fenced',
-    'barkfs/unsettled-fence',
-    'barkfs/reserve-used',
-    'barkfs/corrupt-cell-dropped',
-    'barkfs/fenced-mutation-refused',
-    'barkfs/no-lease',
-    'barkfs/mutation-failed',
-    'barkfs/mutation-postponed',
-    'barkfs/duplicate-request-recognised',
-    'barkfs/pad-over',
-    'barkfs/secondary-gap-filled',
-    'barkfs/server-declared-dead',
-    'barkfs/registered-again',
-    'barkfs/re-replicated',
-    'barkfs/clone-given-up',
-    'barkfs/excess-replica',
-    'barkfs/stale-replica-dropped',
-    'barkfs/checksum-failure-caught',
-    'barkfs/corrupt-replica-reported',
-    'barkfs/corrupt-replica-dropped',
-    'barkfs/orphan-dropped',
-    'barkfs/deleted-file-removed',
-    'barkfs/other-master-followed',
-    'barkfs/lease-taken-over',
-    'barkfs/no-replica-reachable',
-    'barkfs/disk-full',
-    'barkfs/full-server-left-out',
-    'barkfs/leases-revoked',
-    'barkfs/copied-on-write',
-    'barkfs/replica-moved',
-    'barkfs/data-pushed',
-    'barkfs/pushed-data-dropped',
-    'barkfs/read-from-primary',
-    'barkfs/unsettled-read-refused',
-    'barkfs/unequal-replicas',
-  ],
-  draw(streams) {
-    const [drawn, operator] = [drawSettings(streams.stream('plan')), streams.stream('plan/operator')];
-    if (streams.stream('plan/calm').chance(CALM_PPM)) return calmPlan(drawn);
-    const settings = operator.chance(OPERATOR_PPM) ? withOperator(operator, drawn) : drawn;
-    const nodeCount = settings.masterCount + settings.chunkServerCount + settings.workloads.length;
-    const faults = drawFaults(streams, clusterOptions(settings), nodeCount);
-    const plan = { settings, faults: withOperatorFaults(operator, settings, faults) };
-    const random = streams.stream('plan/focus');
-    if (random.chance(LEASE_PRESSURE_PPM)) return withLeasePressure(random, plan);
-    return random.chance(EXPIRY_PRESSURE_PPM) ? withExpiryPressure(random, plan) : plan;
+  rules: {
+    expectedCoverage: [
+      ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),
+      ...OPERATOR_COVERAGE,
+      'liveness/phase',
+      'raft/snapshot-in-pieces',
+      'barkfs/lease-granted',
+      'barkfs/lease-extended',
+      'barkfs/lease-expired',
+      'barkfs/primary-changed',
+      'barkfs/round-shrunk',
+      'barkfs/fenced',
+      'barkfs/unsettled-fence',
+      'barkfs/reserve-used',
+      'barkfs/corrupt-cell-dropped',
+      'barkfs/fenced-mutation-refused',
+      'barkfs/no-lease',
+      'barkfs/mutation-failed',
+      'barkfs/mutation-postponed',
+      'barkfs/duplicate-request-recognised',
+      'barkfs/pad-over',
+      'barkfs/secondary-gap-filled',
+      'barkfs/server-declared-dead',
+      'barkfs/registered-again',
+      'barkfs/re-replicated',
+      'barkfs/clone-given-up',
+      'barkfs/excess-replica',
+      'barkfs/stale-replica-dropped',
+      'barkfs/checksum-failure-caught',
+      'barkfs/corrupt-replica-reported',
+      'barkfs/corrupt-replica-dropped',
+      'barkfs/orphan-dropped',
+      'barkfs/deleted-file-removed',
+      'barkfs/other-master-followed',
+      'barkfs/lease-taken-over',
+      'barkfs/no-replica-reachable',
+      'barkfs/disk-full',
+      'barkfs/full-server-left-out',
+      'barkfs/leases-revoked',
+      'barkfs/copied-on-write',
+      'barkfs/replica-moved',
+      'barkfs/data-pushed',
+      'barkfs/pushed-data-dropped',
+      'barkfs/read-from-primary',
+      'barkfs/unsettled-read-refused',
+      'barkfs/unequal-replicas',
+    ],
+    disable: phaseMayLack(CORE_CONVERGES),
   },
-  budget: (settings) => barkfsBudget(clusterOptions(settings)),
-  // A phase would replace the time limit of a calm run.
-  liveness: (settings) => ({
-    ...barkfsLiveness(settings),
-    ppm: settings.operationBoundMicros === undefined ? PHASE_PPM : 0,
-  }),
-  disable: phaseMayLack(CORE_CONVERGES),
-  simplifications: barkfsSimplifications,
+  faults: {
+    ...barkfsCluster.faults,
+    draw(streams) {
+      const [drawn, operator] = [drawSettings(streams.stream('plan')), streams.stream('plan/operator')];
+      if (streams.stream('plan/calm').chance(CALM_PPM)) return calmPlan(drawn);
+      const settings = operator.chance(OPERATOR_PPM) ? withOperator(operator, drawn) : drawn;
+      const nodeCount = settings.masterCount + settings.chunkServerCount + settings.workloads.length;
+      const faults = drawFaults(streams, clusterOptions(settings), nodeCount);
+      const plan = { settings, faults: withOperatorFaults(operator, settings, faults) };
+      const random = streams.stream('plan/focus');
+      if (random.chance(LEASE_PRESSURE_PPM)) return withLeasePressure(random, plan);
+      return random.chance(EXPIRY_PRESSURE_PPM) ? withExpiryPressure(random, plan) : plan;
+    },
+    budget: (settings) => barkfsBudget(clusterOptions(settings)),
+    simplifications: barkfsSimplifications,
+  },
+  checks: (settings) => [
+    ...barkfsChecks(settings),
+    // A phase would replace the time limit of a calm run.
+    liveness({ ...barkfsLiveness(settings), ppm: settings.operationBoundMicros === undefined ? PHASE_PPM : 0 }),
+  ],
 });

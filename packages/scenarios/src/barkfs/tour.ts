@@ -2,13 +2,12 @@
  * A narrated run. A client writes to a file. Then a chunk server crashes, the leading master crashes, and a replica
  * becomes corrupt. The client reads the file back unchanged. The notes in the trace explain each step.
  */
-import { defineScenario, MILLISECOND, SECOND, type Scenario } from '@barksim/authoring';
+import { at, defineScenario, MILLISECOND, SECOND, type Check, type Scenario } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/faults';
 import { payloadText } from '@barksim/authoring/nodes';
-import type { Deadline, WorldView } from '@barksim/authoring/observers';
+import type { WorldView } from '@barksim/authoring/observers';
 import { readRecords, REPLICA_FILE_PREFIX, type FileOperation, type ReadResult } from '@barksim/barkfs-nodes/barkfs';
-import { barkfsCluster } from './cluster.ts';
-import { barkfsDeadlines } from './deadlines.ts';
+import { barkfsChecks, barkfsCluster } from './cluster.ts';
 import { FILE_WHOLE } from './properties/property-names.ts';
 import type { BarkfsSettings } from './settings.ts';
 import { QUICK_DISK, QUIET_NETWORK } from './settings.ts';
@@ -88,31 +87,31 @@ function findFileDifference(view: WorldView): string | undefined {
     : `${found.length} of ${expected.length} records, or in the wrong order`;
 }
 
-const FILE_WHOLE_AT_END: Deadline = {
-  property: FILE_WHOLE,
-  atMicros: RUN_MICROS,
-  expected: 'after all faults, the file reads back with every acknowledged byte and record',
-  check: findFileDifference,
-};
+const FILE_WHOLE_AT_END: Check = at(
+  RUN_MICROS,
+  { name: FILE_WHOLE, expected: 'after all faults, the file reads back with every acknowledged byte and record' },
+  (_nodes, { view }) => findFileDifference(view),
+);
 
 export const barkfsTour: Scenario = defineScenario({
   ...barkfsCluster,
   name: 'barkfs/tour',
-  narrated: true,
-  summary: 'a narrated run: a file survives the loss of a chunk server, of the leading master, and of a replica',
   description:
+    'for `run --notes`: a file survives the loss of a chunk server, of the leading master, and of a replica\n' +
     'There are three masters, five chunk servers, and three replicas of every chunk. A client writes to a file. Then a ' +
     'chunk server and the leading master crash permanently, and a replica becomes corrupt. The other masters elect a ' +
     'leader, which replaces the lost replicas. At the end, the client must read everything that it wrote.',
   duration: RUN_MICROS,
-  expectedCoverage: [
-    'fault/crash',
-    'fault/bit-rot',
-    'barkfs/lease-granted',
-    'barkfs/server-declared-dead',
-    'barkfs/re-replicated',
-    'barkfs/checksum-failure-caught',
-  ],
-  draw: () => PLAN,
-  deadlines: (settings) => [...barkfsDeadlines(settings), FILE_WHOLE_AT_END],
+  rules: {
+    expectedCoverage: [
+      'fault/crash',
+      'fault/bit-rot',
+      'barkfs/lease-granted',
+      'barkfs/server-declared-dead',
+      'barkfs/re-replicated',
+      'barkfs/checksum-failure-caught',
+    ],
+  },
+  faults: { ...barkfsCluster.faults, draw: () => PLAN },
+  checks: (settings) => [...barkfsChecks(settings), FILE_WHOLE_AT_END],
 });

@@ -1,5 +1,5 @@
 /** Ceph monitors, 2012. The switch: a lease is sent with the time at which it ends, or with its duration. */
-import { defineScenario, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
+import { always, defineScenario, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
 
 const LEASE_MICROS = 2 * SECOND;
 
@@ -45,14 +45,17 @@ const worker = (usesDuration: boolean) =>
 
 export const ceph2012 = defineScenario({
   name: 'incident/ceph-2012',
-  summary: 'Ceph, 2012: a lease with an absolute end, and clocks that differ by seconds',
+  description: 'Ceph, 2012: a lease with an absolute end, and clocks that differ by seconds',
   nodes: { monitor, worker: [2, worker(true)] },
   faults: [
     { kind: 'clock-step', nodes: ['worker1'], stepMicros: -3 * SECOND, at: 0 },
     { kind: 'isolation', nodes: ['worker1'], at: 2 * SECOND, until: 6 * SECOND },
   ],
-  always: {
-    'one worker holds the lease': ({ worker }) => worker.some(({ state }) => !state.isHolder) || 'both workers hold it',
-  },
+  checks: [
+    always(
+      'one worker holds the lease',
+      ({ worker }) => worker.some(({ state }) => !state.isHolder) || 'both workers hold it',
+    ),
+  ],
   bugs: { 'sends-an-instant': { worker: worker(false) } },
 });

@@ -3,7 +3,7 @@
  * leader, and start one election after the other. Each of them deposes the leader of the rest. The switch: PreVote. With it, a
  * server first asks whether others would vote for it.
  */
-import { defineScenario, group, SECOND } from '@barksim/authoring';
+import { always, defineScenario, group, SECOND } from '@barksim/authoring';
 import type { Narrator } from '@barksim/authoring/observers';
 import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, type RaftProgram, type RaftState } from '@barksim/barkfs-nodes/raft';
 
@@ -28,7 +28,7 @@ const narrator: Narrator<RaftState> = {
 
 export const cloudflare2020 = defineScenario({
   name: 'incident/cloudflare-2020',
-  summary: 'Cloudflare, 2020: servers that reach only one other server depose every leader',
+  description: 'Cloudflare, 2020: servers that reach only one other server depose every leader',
   nodes: {
     server: group(raft, { count: 5, options: { ...DEFAULT_RAFT_OPTIONS, preVote: true }, narrator }),
   },
@@ -47,11 +47,11 @@ export const cloudflare2020 = defineScenario({
     },
   ],
   duration: '20s',
-  always: {
-    'leaders stay': ({ server }) => {
+  checks: [
+    always('leaders stay', ({ server }) => {
       const term = Math.max(...server.map(({ state }) => state.currentTerm));
       return term <= MOST_TERMS || `there have been ${term} elections`;
-    },
-  },
+    }),
+  ],
   bugs: { 'no-pre-vote': { server: withoutPreVote } },
 });

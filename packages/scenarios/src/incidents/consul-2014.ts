@@ -1,5 +1,5 @@
 /** Consul, 2014. The switch: the leader answers reads from memory while it has a lease, or asks the others first. */
-import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
+import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'read' | 'value' | 'renew' | 'lease'; at: number };
 
@@ -46,14 +46,17 @@ const client = program({
 
 export const consul2014 = defineScenario({
   name: 'incident/consul-2014',
-  summary: 'Consul, 2014: a leader with a slow clock answers reads after its lease has ended',
+  description: 'Consul, 2014: a leader with a slow clock answers reads after its lease has ended',
   nodes: { client, leader: leader(false), majority },
   faults: [
     { kind: 'clock-drift', nodes: ['leader'], driftPpm: -250_000, at: 0 },
     { kind: 'partition', groups: [['leader'], ['majority']], at: 1.5 * SECOND },
   ],
-  always: {
-    'reads are not stale': ({ client, majority }) => client.state.readAt <= majority.state.changedAt || 'x = 1 is read',
-  },
+  checks: [
+    always(
+      'reads are not stale',
+      ({ client, majority }) => client.state.readAt <= majority.state.changedAt || 'x = 1 is read',
+    ),
+  ],
   bugs: { 'reads-from-memory': { leader: leader(true) } },
 });

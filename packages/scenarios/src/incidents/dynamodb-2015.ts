@@ -1,5 +1,5 @@
 /** DynamoDB, 2015. The switch: storage servers wait longer after each failure, or ask again at once. */
-import { defineScenario, group, program, SECOND, type Node } from '@barksim/authoring';
+import { defineScenario, eventually, group, program, SECOND, type Node } from '@barksim/authoring';
 import { oneWorker } from './workers.ts';
 
 type Message = { type: 'ask' | 'assignment'; askedAt: number };
@@ -39,16 +39,16 @@ const storage = (backsOff: boolean) =>
 
 export const dynamodb2015 = defineScenario({
   name: 'incident/dynamodb-2015',
-  summary: 'DynamoDB, 2015: a short network failure starts a storm of requests that never ends',
+  description: 'DynamoDB, 2015: a short network failure starts a storm of requests that never ends',
   // 25 replies per second are enough if 40 servers ask every 10 seconds, but not if they ask every second.
   nodes: { metadata: group(metadata, { count: 1, capacity: oneWorker(40) }), storage: [40, storage(true)] },
   faults: [{ kind: 'isolation', nodes: ['metadata1'], hold: true, at: 10 * SECOND, until: 22 * SECOND }],
   duration: '85s',
-  atTheEnd: {
-    'all servers serve again': ({ storage }) => {
+  checks: [
+    eventually('all servers serve again', ({ storage }) => {
       const stopped = storage.filter(({ state }) => state.failures > 0).length;
       return stopped === 0 || `${stopped} of 40 servers do not serve, a minute after the network is back`;
-    },
-  },
+    }),
+  ],
   bugs: { 'asks-again-at-once': { storage: storage(false) } },
 });

@@ -1,5 +1,5 @@
 /** DynamoDB, 2025. The switch: the store compares the age of a plan again when it is applied, or not. */
-import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
+import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'check' | 'newer' | 'apply' | 'delete'; plan: number };
 
@@ -45,13 +45,15 @@ const enactor = (plan: number) =>
 
 export const dynamodb2025 = defineScenario({
   name: 'incident/dynamodb-2025',
-  summary: 'DynamoDB, 2025: a slow program brings back an old plan, which is then deleted',
+  description: 'DynamoDB, 2025: a slow program brings back an old plan, which is then deleted',
   nodes: { slow: enactor(1), dns: dns(true), fast: enactor(2) },
   faults: [{ kind: 'pause', nodes: ['slow'], at: 1_050_000, until: 2.5 * SECOND }],
   duration: '5s',
-  always: {
-    'the active plan exists': ({ dns: { state } }) =>
-      state.active >= state.oldestKept || `plan ${state.active} is active, but deleted`,
-  },
+  checks: [
+    always(
+      'the active plan exists',
+      ({ dns: { state } }) => state.active >= state.oldestKept || `plan ${state.active} is active, but deleted`,
+    ),
+  ],
   bugs: { 'checks-too-early': { dns: dns(false) } },
 });

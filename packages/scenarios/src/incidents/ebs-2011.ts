@@ -1,5 +1,5 @@
 /** Amazon EBS, 2011. The switch: storage nodes that find no space wait longer after each attempt, or not. */
-import { defineScenario, group, program, SECOND, type Node } from '@barksim/authoring';
+import { always, defineScenario, group, program, SECOND, type Node } from '@barksim/authoring';
 import { oneWorker } from './workers.ts';
 
 type Message = { type: 'ping' | 'find-space' | 'space' } | { type: 'create'; askedAt: number };
@@ -48,12 +48,14 @@ const customer = program({
 
 export const ebs2011 = defineScenario({
   name: 'incident/ebs-2011',
-  summary: 'Amazon EBS, 2011: storage nodes that look for space keep customers out',
+  description: 'Amazon EBS, 2011: storage nodes that look for space keep customers out',
   nodes: { customer, control: group(control, { count: 1, capacity: oneWorker(100) }), storage: [3, storage(2)] },
   faults: [
     { kind: 'partition', groups: [['storage1'], ['storage2'], ['storage3']], at: 2 * SECOND, until: 4 * SECOND },
   ],
   duration: '20s',
-  always: { 'customers are served': ({ control }) => control[0]!.state.waitedMillis <= 6_000 || 'a wait of over 6 s' },
+  checks: [
+    always('customers are served', ({ control }) => control[0]!.state.waitedMillis <= 6_000 || 'a wait of over 6 s'),
+  ],
   bugs: { 'never-waits': { storage: storage(1) } },
 });

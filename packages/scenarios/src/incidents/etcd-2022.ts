@@ -1,5 +1,5 @@
 /** etcd 3.5, 2022. The switch: a replica saves its progress and its data in one write, or in two. */
-import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
+import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 interface Applied {
   index: number;
@@ -35,13 +35,17 @@ const replica = (savesTogether: boolean) =>
 
 export const etcd2022 = defineScenario({
   name: 'incident/etcd-2022',
-  summary: 'etcd 3.5, 2022: a crash makes one replica skip an entry, without any error',
+  description: 'etcd 3.5, 2022: a crash makes one replica skip an entry, without any error',
   nodes: { replica: replica(true) },
   faults: [{ kind: 'kill', nodes: ['replica'], at: 2 * SECOND + 2_000, until: 3 * SECOND }],
   duration: '6s',
-  always: {
-    'a replica applies each entry': ({ replica: { state } }) =>
-      state.entries.every((entry, at) => entry === at + 1) || `replica has the entries ${state.entries.join(' and ')}`,
-  },
+  checks: [
+    always(
+      'a replica applies each entry',
+      ({ replica: { state } }) =>
+        state.entries.every((entry, at) => entry === at + 1) ||
+        `replica has the entries ${state.entries.join(' and ')}`,
+    ),
+  ],
   bugs: { 'saves-index-first': { replica: replica(false) } },
 });

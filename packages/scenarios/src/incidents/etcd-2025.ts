@@ -1,5 +1,5 @@
 /** etcd issue 20418, 2025. The switch: a follower retries a read with the same id, or with a new one. */
-import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
+import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'read' | 'check' | 'yes'; id: string } | { type: 'elected' };
 
@@ -48,12 +48,12 @@ const far = (retryId: string) => follower({ 100: 'A', 600: retryId });
 
 export const etcd2025 = defineScenario({
   name: 'incident/etcd-2025',
-  summary: 'etcd, 2025: an old reply confirms a new read at a deposed leader',
+  description: 'etcd, 2025: an old reply confirms a new read at a deposed leader',
   nodes: { client: follower({ 1500: 'B' }), leader, near: follower({ 1400: 'lead' }), far: far('C') },
   faults: [
     { kind: 'slow-link', from: ['far'], to: ['leader'], extraMicros: SECOND, at: 0, until: 3 * SECOND },
     { kind: 'partition', groups: [['leader'], ['near']], at: 1_200_000, until: 3 * SECOND },
   ],
-  always: { 'reads are not stale': ({ leader }) => !leader.state.served.includes('B') || 'read B returns x = 1' },
+  checks: [always('reads are not stale', ({ leader }) => !leader.state.served.includes('B') || 'read B returns x = 1')],
   bugs: { 'reuses-the-id': { far: far('A') } },
 });

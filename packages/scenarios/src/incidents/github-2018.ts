@@ -1,5 +1,5 @@
 /** GitHub, 2018. The switch: the database at the other site is promoted automatically, or not. */
-import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
+import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'copy'; rows: string[] };
 
@@ -38,13 +38,16 @@ const database = (failsOver: boolean) =>
 
 export const github2018 = defineScenario({
   name: 'incident/github-2018',
-  summary: 'GitHub, 2018: 43 seconds without a network leave two databases that both lack writes',
+  description: 'GitHub, 2018: 43 seconds without a network leave two databases that both lack writes',
   nodes: { east: database(false), west: database(false) },
   faults: [{ kind: 'partition', groups: [['east'], ['west']], at: 10 * SECOND, until: 53 * SECOND }],
   duration: '90s',
-  always: {
-    'one database has all writes': ({ east, west }) =>
-      !east.state.isInConflict || !west.state.isInConflict || 'east and west each have writes that the other lacks',
-  },
+  checks: [
+    always(
+      'one database has all writes',
+      ({ east, west }) =>
+        !east.state.isInConflict || !west.state.isInConflict || 'east and west each have writes that the other lacks',
+    ),
+  ],
   bugs: { 'promotes-other-site': { west: database(true) } },
 });

@@ -1,5 +1,5 @@
 /** NATS JetStream 2.12.1, 2025. The switch: a server acknowledges a write before or after its sync. */
-import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
+import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 import { describeLostWrites, writer } from './writer.ts';
 
 type Message = { type: 'write' | 'stored' | 'ok'; item: number };
@@ -36,10 +36,10 @@ const server = (reply: 'send' | 'sendWhenDurable') =>
 
 export const nats2025 = defineScenario({
   name: 'incident/nats-2025',
-  summary: 'NATS, 2025: a power failure loses acknowledged messages that no disk had yet',
+  description: 'NATS, 2025: a power failure loses acknowledged messages that no disk had yet',
   nodes: { client: writer('server', '50s'), server: [3, server('sendWhenDurable')] },
   faults: [{ kind: 'crash', nodes: ['server1', 'server2', 'server3'], at: 210 * SECOND, until: 220 * SECOND }],
   duration: '400s',
-  always: { 'acknowledged writes are kept': ({ client, server }) => describeLostWrites(client, server) },
+  checks: [always('acknowledged writes are kept', ({ client, server }) => describeLostWrites(client, server))],
   bugs: { 'answers-before-saving': { server: server('send') } },
 });

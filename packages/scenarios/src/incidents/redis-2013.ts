@@ -1,5 +1,5 @@
 /** Redis Sentinel, 2013. The switch: the primary acknowledges a write before or after its replica has it. */
-import { defineScenario, program, SECOND, type Node } from '@barksim/authoring';
+import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 import { describeLostWrites, writer } from './writer.ts';
 
 type Message = { type: 'write' | 'ok'; item: number } | { type: 'copy' | 'copied'; term: number; items: number[] };
@@ -38,10 +38,10 @@ const server = (waitsForCopy: boolean) =>
 
 export const redis2013 = defineScenario({
   name: 'incident/redis-2013',
-  summary: 'Redis Sentinel, 2013: writes that a deposed primary has accepted are lost',
+  description: 'Redis Sentinel, 2013: writes that a deposed primary has accepted are lost',
   nodes: { client: writer('server', '1s'), server: [2, server(true)] },
   faults: [{ kind: 'isolation', nodes: ['server2'], at: 1.5 * SECOND, until: 4.5 * SECOND }],
   duration: '8s',
-  always: { 'acknowledged writes are kept': ({ client, server }) => describeLostWrites(client, server) },
+  checks: [always('acknowledged writes are kept', ({ client, server }) => describeLostWrites(client, server))],
   bugs: { 'answers-at-once': { server: server(false) } },
 });

@@ -1,5 +1,5 @@
 /** RethinkDB 2.2, 2016. The switch: a server that leaves a table remembers that it has left, or not. */
-import { defineScenario, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
+import { always, defineScenario, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
 
 type Message = { type: 'join' | 'leave'; version: number } | { type: 'stand' | 'vote'; term: number };
 
@@ -47,11 +47,14 @@ const administrator = program({
 
 export const rethinkdb2016 = defineScenario({
   name: 'incident/rethinkdb-2016',
-  summary: 'RethinkDB, 2016: a removed server comes back without its memory, and votes twice',
+  description: 'RethinkDB, 2016: a removed server comes back without its memory, and votes twice',
   nodes: { server: [2, server], member: member(true), administrator },
   faults: [{ kind: 'replay', ppm: 1_000_000, afterMicros: SECOND / 2, to: ['member'], at: 0, until: SECOND / 10 }],
-  always: {
-    'an election has one winner': ({ server }) => server.some(({ state }) => !state.isPrimary) || 'both servers win',
-  },
+  checks: [
+    always(
+      'an election has one winner',
+      ({ server }) => server.some(({ state }) => !state.isPrimary) || 'both servers win',
+    ),
+  ],
   bugs: { 'forgets-leaving': { member: member(false) } },
 });

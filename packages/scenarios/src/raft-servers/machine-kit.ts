@@ -1,24 +1,15 @@
 /** The Raft kit for the servers of a machine. Its stories also tell operations, and what they change. */
-import type { Micros } from '@barksim/authoring';
+import type { Check, Micros } from '@barksim/authoring';
 import type { Typed } from '@barksim/authoring/nodes';
 import type { NarratedEvent, Narrator, Sentence } from '@barksim/authoring/observers';
-import { raftKit, type Kit, type RaftView } from '@barksim/authoring/raft';
+import { raftKit, type RaftView } from '@barksim/authoring/raft';
 import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
 import { raftViews } from '../raft/views.ts';
 import { describeData, describeOperation, findDifference } from './difference.ts';
 
-export function machineKit(group: string, electionTimeout: Micros): Kit {
-  const kit = raftKit({ group, ...raftViews, view, electionTimeout });
-  return {
-    ...kit,
-    narrate() {
-      const narrator = kit.narrate(machineNarrator);
-      return {
-        ...narrator,
-        node: (state: RaftState, names) => `${narrator.node!(state, names)}; state ${describeData(state.machine)}`,
-      };
-    },
-  };
+export function machineKit(group: string, electionTimeout: Micros): Check {
+  const describe = ({ machine }: RaftState): string => `state ${describeData(machine)}`;
+  return raftKit({ group, ...raftViews, view, describe, electionTimeout });
 }
 
 /** Raft's lists are indexed by node id, and those of the kit by position in the group. */
@@ -29,7 +20,7 @@ function view(state: RaftState): RaftView {
   return { ...raftViews.view(state), matchIndex, nextIndex };
 }
 
-const machineNarrator: Narrator<RaftState, RaftMessage> = {
+export const machineNarrator: Narrator<RaftState, RaftMessage> = {
   event: (event) => (event.hasBooted ? [] : describeApplied(event)),
   message: (message) => ('command' in message ? describeOperation(message.command as Typed) : message.type),
 };

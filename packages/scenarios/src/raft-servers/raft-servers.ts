@@ -1,5 +1,5 @@
 /** Puts a machine on the built-in Raft: servers and clients for scenarios, and for real hosts. */
-import type { NodeId, Property } from '@barksim/authoring';
+import type { Check, NodeId } from '@barksim/authoring';
 import {
   ContractError,
   STATE_MACHINE,
@@ -8,7 +8,6 @@ import {
   type PlacedProgram,
   type Typed,
 } from '@barksim/authoring/nodes';
-import type { Kit } from '@barksim/authoring/raft';
 import {
   DEFAULT_RAFT_OPTIONS,
   makeRaftProgram,
@@ -20,7 +19,7 @@ import type { Specification } from '@barksim/checkers';
 import { executeChecked } from './checked-execution.ts';
 import { makeMachineClient, type DrawOperation, type MachineClient } from './client.ts';
 import { checkMachine, execute, replicated, type Execute, type Machine } from './machine.ts';
-import { machineKit } from './machine-kit.ts';
+import { machineKit, machineNarrator } from './machine-kit.ts';
 import { modelOf } from './model.ts';
 import { replicasAgree } from './replicas-agree.ts';
 
@@ -44,8 +43,8 @@ export interface RaftServersOptions extends Partial<Pick<RaftOptions, (typeof RA
 /** The program of a group of servers. `state.machine` of a server is the state of its machine. */
 export interface RaftServers<State, Operation extends Typed> extends PlacedProgram {
   createProgram(...args: Parameters<PlacedProgram['createProgram']>): NodeProgram<RaftState<State>, any, any, unknown>;
-  /** The option `kit` of the scenario: the properties of Raft, faults that aim at leaders, and stories. */
-  readonly kit: Kit;
+  /** For `checks` of the scenario: the properties of Raft, faults that aim at leaders, and stories. */
+  readonly kit: Check;
   /** Returns the program of clients that draw operations. `linearizable()` compares their results with the machine. */
   clients(draw: DrawOperation<Operation>): RaftClients;
   /** Returns options of `formatNode` and `startNode`. The servers are the first `count` nodes of the cluster file. */
@@ -85,8 +84,7 @@ const SAFE_DEFAULTS = { ...DEFAULT_RAFT_OPTIONS, preVote: true, checkQuorum: tru
  * export default defineScenario({
  *   name: 'counter',
  *   nodes: { server: [3, servers], client: [2, clients] },
- *   kit: servers.kit,
- *   properties: [linearizable(), progress()],
+ *   checks: [servers.kit, linearizable(), progress()],
  * });
  */
 export function raftServers<State extends object, Operation extends Typed = any>(
@@ -106,10 +104,10 @@ export function raftServers<State extends object, Operation extends Typed = any>
       `${problem}: expected the servers as the group '${group}', or another \`group\` in raftServers(machine, { group })`,
     );
   const placement = { nodeKind: STATE_MACHINE, messageTypes: RAFT_MESSAGE_TYPES };
-  const properties: readonly Property[] = [replicasAgree(group)];
   return {
     ...placement,
-    properties,
+    checks: [replicasAgree(group)],
+    narrator: machineNarrator,
     kit: machineKit(group, options.electionTimeoutMinMicros),
     createProgram(name, { groups }) {
       if (name !== group) throw misplaced(`the group '${name}' has Raft servers`);

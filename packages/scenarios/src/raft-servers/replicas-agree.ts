@@ -1,24 +1,20 @@
 /** Compares the machines of servers that have applied the same entries. */
-import type { NodeView, Property } from '@barksim/authoring';
+import { always, type Check, type NodeView } from '@barksim/authoring';
 import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import { findDifference } from './difference.ts';
 
-export function replicasAgree(group: string): Property {
-  return {
-    name: 'replicas agree',
-    expected: 'servers that have applied the same entries have the same state',
-    isChecked: 'always',
-    check(nodes, { node, memory }) {
-      const servers: readonly NodeView<RaftState>[] = [nodes[group]].flat();
-      if (node === undefined || !node.isUp || !servers.includes(node)) return undefined;
-      const { lastApplied, machine } = node.state as RaftState;
-      if (memory.get(node.id) === lastApplied) return undefined;
-      memory.set(node.id, lastApplied);
-      const peer = servers.find((each) => each !== node && each.isUp && each.state.lastApplied === lastApplied);
-      const difference = peer && findDifference(machine, peer.state.machine, 'state');
-      if (peer === undefined || difference === undefined) return undefined;
-      const { path, one, other } = difference;
-      return { seen: `after entry ${lastApplied}, ${path} is ${one} on ${node.name}, and ${other} on ${peer.name}` };
-    },
-  };
+export function replicasAgree(group: string): Check {
+  const expected = 'servers that have applied the same entries have the same state';
+  return always({ name: 'replicas agree', expected }, (nodes, { node, memory }) => {
+    const servers: readonly NodeView<RaftState>[] = [nodes[group]].flat();
+    if (node === undefined || !node.isUp || !servers.includes(node)) return undefined;
+    const { lastApplied, machine } = node.state as RaftState;
+    if (memory.get(node.id) === lastApplied) return undefined;
+    memory.set(node.id, lastApplied);
+    const peer = servers.find((each) => each !== node && each.isUp && each.state.lastApplied === lastApplied);
+    const difference = peer && findDifference(machine, peer.state.machine, 'state');
+    if (peer === undefined || difference === undefined) return undefined;
+    const { path, one, other } = difference;
+    return `after entry ${lastApplied}, ${path} is ${one} on ${node.name}, and ${other} on ${peer.name}`;
+  });
 }

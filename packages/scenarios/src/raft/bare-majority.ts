@@ -66,11 +66,13 @@ export function drawBareMajority(streams: RandomStreams): Plan<RaftSettings> {
 export const raftBareMajority: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/bare-majority',
-  summary: 'one of three servers crashes permanently after many faults; the other two must make progress',
   description:
+    'one of three servers crashes permanently after many faults; the other two must make progress\n' +
     'Crashes, partitions and message loss make the terms and logs of three servers diverge. Then one server crashes ' +
     'permanently and all other faults end. Every election now needs both remaining servers, so a bug that keeps one ' +
     'of them from voting stops the cluster.',
-  expectedCoverage: ['fault/crash', 'raft/candidate-to-leader', 'raft/pre-candidate-overtaken', 'raft/log-truncated'],
-  draw: drawBareMajority,
+  rules: {
+    expectedCoverage: ['fault/crash', 'raft/candidate-to-leader', 'raft/pre-candidate-overtaken', 'raft/log-truncated'],
+  },
+  faults: { ...raftCluster.faults, draw: drawBareMajority },
 });

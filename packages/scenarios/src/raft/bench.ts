@@ -48,16 +48,19 @@ export function makeRaftBench(lengthMicros: Micros): Scenario {
   return defineScenario({
     ...raftCluster,
     name: 'raft/bench',
-    summary: 'message loss, duplication, partitions and crashes; used by the benchmarks',
     description:
+      'message loss, duplication, partitions and crashes; used by the benchmarks\n' +
       'Five servers and three clients on a network that loses 5 % and duplicates 2 % of all messages, with a crash ' +
       'or a partition about every two seconds. All properties except progress are checked.',
     bugs: [],
-    expectedCoverage: ['fault/partition', 'fault/crash'],
-    draw: (streams) => ({
-      settings: SETTINGS,
-      faults: drawFaults(streams.stream('faults'), lengthMicros),
-    }),
+    rules: { expectedCoverage: ['fault/partition', 'fault/crash'] },
+    faults: {
+      ...raftCluster.faults,
+      draw: (streams) => ({
+        settings: SETTINGS,
+        faults: drawFaults(streams.stream('faults'), lengthMicros),
+      }),
+    },
   });
 }
 

@@ -2,8 +2,7 @@
 import type { RaftSettings } from './settings.ts';
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import type { NodeClockOptions, Plan } from '@barksim/authoring/faults';
-import { raftLiveness } from './liveness.ts';
-import { raftCluster } from './cluster.ts';
+import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 import { raftZoo } from './zoo/index.ts';
 
@@ -52,12 +51,12 @@ function draw(plan: RandomStream, faults: RandomStream): Plan<RaftSettings> {
 export const raftClockSkew: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/clock-skew',
-  summary: 'clocks drift by up to 45 % and jump, and nodes are paused',
   description:
+    'clocks drift by up to 45 % and jump, and nodes are paused\n' +
     'Clocks run fast or slow, wall clocks jump by up to a minute, and nodes are paused. Followers time out too ' +
     'early, and leaders lose their leadership. Safety does not depend on timing (§5.6).',
   bugs: raftZoo.filter((bug) => bug.id !== 'E9'),
-  expectedCoverage: ['fault/clock-drift', 'fault/clock-step', 'fault/pause', 'raft/leader-to-follower'],
-  draw: (streams) => draw(streams.stream('plan'), streams.stream('faults')),
-  liveness: raftLiveness,
+  rules: { expectedCoverage: ['fault/clock-drift', 'fault/clock-step', 'fault/pause', 'raft/leader-to-follower'] },
+  faults: { ...raftCluster.faults, draw: (streams) => draw(streams.stream('plan'), streams.stream('faults')) },
+  checks: raftChecksWithLiveness,
 });

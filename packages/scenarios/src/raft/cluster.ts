@@ -1,11 +1,13 @@
 /** The cluster of the Raft scenarios: servers `n1…`, clients `c1…`, operators `o1…`, and all properties of Raft. */
-import { group, type ScenarioOptions } from '@barksim/authoring';
+import { group, liveness, observer, type Check } from '@barksim/authoring';
 import type { Groups } from '@barksim/authoring/nodes';
 import type { CreateObserver } from '@barksim/authoring/observers';
-import { raftKit, type Kit } from '@barksim/authoring/raft';
+import { raftKit } from '@barksim/authoring/raft';
 import { makeKeyValueClient, makeRaftProgram, raftOperator, type RaftOptions } from '@barksim/barkfs-nodes/raft';
+import type { ClusterOptions } from '../cluster-options.ts';
 import { checkCounts } from '../count-limit.ts';
 import { raftDeadlines, stableFromMicros } from './deadlines.ts';
+import { raftLiveness } from './liveness.ts';
 import { keyValueClientNarrator, raftNarrator } from './narrator/raft-narrator.ts';
 import { ExtensionObserver } from './properties/extension-observer.ts';
 import { RUN_MICROS, type RaftSettings } from './settings.ts';
@@ -19,21 +21,27 @@ export const NEXT_VERSION = 'next';
 const server = makeRaftProgram();
 const client = makeKeyValueClient();
 
-export const serverKit: Kit = raftKit({ group: 'n', ...raftViews });
+export const serverKit: Check = raftKit({ group: 'n', ...raftViews });
 
 /** Options of `defineScenario`. A scenario adds its name, and draws settings and faults. */
-export const raftCluster: Omit<ScenarioOptions<Groups, RaftSettings>, 'name'> = {
+export const raftCluster: ClusterOptions<RaftSettings> = {
   nodes: raftNodes,
   network: (settings) => settings.network,
   disk: (settings) => settings.disk,
   duration: RUN_MICROS,
-  faultsEnd: (settings) => settings.quietFromMicros,
-  kit: serverKit,
-  observers: [observeExtensions()],
-  deadlines: raftDeadlines,
+  faults: { until: (settings) => settings.quietFromMicros, simplifications: raftSimplifications },
+  checks: raftChecks,
   bugs: raftZoo,
-  simplifications: raftSimplifications,
 };
+
+export function raftChecks(settings: RaftSettings): Check[] {
+  return [serverKit, observer(observeExtensions()), ...raftDeadlines(settings)];
+}
+
+/** Some runs then end with a liveness phase. */
+export function raftChecksWithLiveness(settings: RaftSettings): Check[] {
+  return [...raftChecks(settings), liveness(raftLiveness(settings))];
+}
 
 export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...settings }: RaftSettings): Groups {
   const serverCount = raft.clusterSize;

@@ -1,8 +1,7 @@
 /** Servers and clients lose power continuously, often several at once, often the leader. */
 import { defineScenario, MILLISECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import type { Target } from '@barksim/authoring/faults';
-import { raftLiveness } from './liveness.ts';
-import { raftCluster } from './cluster.ts';
+import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
@@ -38,12 +37,15 @@ function drawCrashes(random: RandomStream): Fault[] {
 export const raftCrashStorm: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/crash-storm',
-  summary: 'servers and clients crash and restart continuously, often the leader',
   description:
+    'servers and clients crash and restart continuously, often the leader\n' +
     'About five crashes per second, 40 % of them of the leader. Nodes are down for 10 milliseconds to two seconds, ' +
     'and most crashes lose unsynced writes. Votes, terms and acknowledged entries must survive, and no operation ' +
     'may take effect twice (MIT 6.5840: ReliableChurn, SnapshotInstallCrash).',
-  expectedCoverage: ['fault/crash', 'raft/candidate-to-follower', 'raft/snapshot-installed'],
-  draw: (streams) => ({ settings: SETTINGS, faults: drawCrashes(streams.stream('faults')) }),
-  liveness: raftLiveness,
+  rules: { expectedCoverage: ['fault/crash', 'raft/candidate-to-follower', 'raft/snapshot-installed'] },
+  faults: {
+    ...raftCluster.faults,
+    draw: (streams) => ({ settings: SETTINGS, faults: drawCrashes(streams.stream('faults')) }),
+  },
+  checks: raftChecksWithLiveness,
 });

@@ -1,8 +1,8 @@
 /** Checks progress at the end of a Raft run, after all faults have ended. */
 import type { KeyValueClientState, RaftState } from '@barksim/barkfs-nodes/raft';
-import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
+import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
 import type { DelayShape, NetworkOptions } from '@barksim/authoring/faults';
-import type { Deadline, WorldView } from '@barksim/authoring/observers';
+import type { WorldView } from '@barksim/authoring/observers';
 import { hasLostQuorum } from './properties/disk-state.ts';
 import { LEADER_ELECTED, PROGRESS } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';
@@ -11,7 +11,7 @@ import type { RaftSettings } from './settings.ts';
  * Every running client receives replies again. The deadlines do not apply if members have changed so that the
  * servers with intact disks are no quorum.
  */
-export function raftDeadlines(settings: RaftSettings): Deadline[] {
+export function raftDeadlines(settings: RaftSettings): Check[] {
   const { quietFromMicros, progressBoundMicros: boundMicros, operators, clientCount } = settings;
   if (quietFromMicros === null) return [];
   const { clusterSize } = settings.raft;
@@ -24,16 +24,13 @@ export function raftDeadlines(settings: RaftSettings): Deadline[] {
   const atMicros = quietFromMicros + boundMicros;
   const when = `within ${formatMicros(boundMicros)} after the last fault`;
   return [
-    {
-      property: LEADER_ELECTED,
-      atMicros,
-      expected: `a leader is elected ${when}`,
-      check: (view) => {
-        const silence = describeSilentClient(view);
-        return silence === undefined || hasLeader(view, clusterSize) ? undefined : `there is no leader, and ${silence}`;
-      },
-    },
-    { property: PROGRESS, atMicros, expected: `every client receives a reply ${when}`, check: describeSilentClient },
+    at(atMicros, { name: LEADER_ELECTED, expected: `a leader is elected ${when}` }, (_nodes, { view }) => {
+      const silence = describeSilentClient(view);
+      return silence === undefined || hasLeader(view, clusterSize) ? undefined : `there is no leader, and ${silence}`;
+    }),
+    at(atMicros, { name: PROGRESS, expected: `every client receives a reply ${when}` }, (_nodes, { view }) =>
+      describeSilentClient(view),
+    ),
   ];
 }
 

@@ -1,7 +1,6 @@
 /** Figure 8 of the Raft paper: an entry of an earlier term is on a majority of the servers, but not committed. */
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import { raftLiveness } from './liveness.ts';
-import { raftCluster } from './cluster.ts';
+import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
@@ -40,12 +39,15 @@ function drawSteps(random: RandomStream): Fault[] {
 export const raftFigure8: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/figure-8',
-  summary: 'leaders crash after replicating entries to a minority (Raft paper, figure 8)',
   description:
+    'leaders crash after replicating entries to a minority (Raft paper, figure 8)\n' +
     'A partition isolates the leader and one follower, and then the leader crashes. Its entries remain on a ' +
     'minority. Later leaders may replicate them or overwrite them, so counting replicas is not enough to commit an ' +
     'entry of an earlier term (§5.4.2; MIT 6.5840: Figure8). Each message carries one entry.',
-  expectedCoverage: ['fault/partition', 'fault/crash', 'raft/log-truncated', 'raft/leader-to-follower'],
-  draw: (streams) => ({ settings: SETTINGS, faults: drawSteps(streams.stream('faults')) }),
-  liveness: raftLiveness,
+  rules: { expectedCoverage: ['fault/partition', 'fault/crash', 'raft/log-truncated', 'raft/leader-to-follower'] },
+  faults: {
+    ...raftCluster.faults,
+    draw: (streams) => ({ settings: SETTINGS, faults: drawSteps(streams.stream('faults')) }),
+  },
+  checks: raftChecksWithLiveness,
 });

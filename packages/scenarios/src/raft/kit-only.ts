@@ -71,7 +71,11 @@ export function makeKitOnly(views: Omit<RaftKitOptions, 'group'> = raftViews): S
         options: { serverCount: raft.clusterSize, tasks, retryMicros: 30 * MILLISECOND },
       }),
     }),
-    kit: raftKit({ group: 'n', ...views, electionTimeout: DEFAULT_RAFT_OPTIONS.electionTimeoutMinMicros }),
+    checks: [
+      raftKit({ group: 'n', ...views, electionTimeout: DEFAULT_RAFT_OPTIONS.electionTimeoutMinMicros }),
+      linearizable(),
+      progress({ within: '3s' }),
+    ],
     faults: {
       kinds: 'all',
       // Our Raft survives these only with other options, or not at all.
@@ -80,7 +84,6 @@ export function makeKitOnly(views: Omit<RaftKitOptions, 'group'> = raftViews): S
       timeouts: ['150ms', '300ms'],
     },
     disk: { syncMinMicros: 500, syncMaxMicros: 5 * MILLISECOND },
-    properties: [linearizable(), progress({ within: '3s' })],
     bugs: raftZoo.map(({ id, summary, needs, programs }) => ({
       id,
       summary,

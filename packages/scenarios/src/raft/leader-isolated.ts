@@ -1,7 +1,6 @@
 /** The leader is repeatedly partitioned from the other servers. */
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import { raftLiveness } from './liveness.ts';
-import { raftCluster } from './cluster.ts';
+import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 import { raftZoo } from './zoo/index.ts';
 
@@ -19,13 +18,16 @@ function drawIsolations(random: RandomStream): Fault[] {
 export const raftLeaderIsolated: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/leader-isolated',
-  summary: 'the leader is cut off from the other servers, but not from the clients',
   description:
+    'the leader is cut off from the other servers, but not from the clients\n' +
     'A partition isolates the leader for longer than an election takes, several times. Clients reach both sides. ' +
     'The old leader accepts operations that it cannot commit, and must discard them when it rejoins (MIT 6.5840: ' +
     'ReElection, FailNoAgree, Rejoin).',
   bugs: raftZoo.filter((bug) => bug.id !== 'E9'),
-  expectedCoverage: ['fault/partition', 'raft/leader-to-follower', 'raft/log-truncated'],
-  draw: (streams) => ({ settings: DEFAULT_RAFT_SETTINGS, faults: drawIsolations(streams.stream('faults')) }),
-  liveness: raftLiveness,
+  rules: { expectedCoverage: ['fault/partition', 'raft/leader-to-follower', 'raft/log-truncated'] },
+  faults: {
+    ...raftCluster.faults,
+    draw: (streams) => ({ settings: DEFAULT_RAFT_SETTINGS, faults: drawIsolations(streams.stream('faults')) }),
+  },
+  checks: raftChecksWithLiveness,
 });

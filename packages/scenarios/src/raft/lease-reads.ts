@@ -88,21 +88,23 @@ export function makeRaftLeaseReads(withSkew: boolean): Scenario {
   return defineScenario({
     ...raftCluster,
     name: 'raft/lease-reads',
-    summary: 'leaders serve reads from their lease, while they are partitioned and clocks drift',
     description:
+      'leaders serve reads from their lease, while they are partitioned and clocks drift\n' +
       'Leaders use their lease to serve reads without contacting other servers (dissertation 6.4.1). They are cut ' +
       'off from the other servers, but not from the clients, for about as long as a lease lasts. They also pause, ' +
       'crash and transfer leadership. Clocks run up to 40 % fast or slow, and leases allow for that, so no read may ' +
       'be stale.',
-    expectedCoverage: [
-      'fault/partition',
-      'raft/lease-read',
-      'raft/read-index-read',
-      'raft/follower-read',
-      'raft/transfer-completed',
-      'raft/leader-to-follower',
-    ],
-    draw: (streams) => drawLeaseReads(streams, withSkew),
+    rules: {
+      expectedCoverage: [
+        'fault/partition',
+        'raft/lease-read',
+        'raft/read-index-read',
+        'raft/follower-read',
+        'raft/transfer-completed',
+        'raft/leader-to-follower',
+      ],
+    },
+    faults: { ...raftCluster.faults, draw: (streams) => drawLeaseReads(streams, withSkew) },
   });
 }
 

@@ -1,7 +1,6 @@
 /** One-way partitions around the leader, as in the Cloudflare incident of 2 November 2020. */
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import { raftLiveness } from './liveness.ts';
-import { raftCluster } from './cluster.ts';
+import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
 function drawOneWayPartitions(random: RandomStream): Fault[] {
@@ -22,13 +21,16 @@ function drawOneWayPartitions(random: RandomStream): Fault[] {
 export const raftOneWayPartition: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/one-way-partition',
-  summary: 'links fail in one direction: the leader can only send, or only receive',
   description:
+    'links fail in one direction: the leader can only send, or only receive\n' +
     'Links deliver messages in one direction only, as in the Cloudflare incident of 2 November 2020. A leader that ' +
     'cannot receive commits nothing, but its heartbeats prevent elections. A follower that cannot hear the leader ' +
     'keeps starting elections. Without PreVote and CheckQuorum, the cluster may be unavailable until the fault ' +
     'ends. It must stay safe, and recover afterwards.',
-  expectedCoverage: ['fault/one-way-partition', 'raft/leader-to-follower'],
-  draw: (streams) => ({ settings: DEFAULT_RAFT_SETTINGS, faults: drawOneWayPartitions(streams.stream('faults')) }),
-  liveness: raftLiveness,
+  rules: { expectedCoverage: ['fault/one-way-partition', 'raft/leader-to-follower'] },
+  faults: {
+    ...raftCluster.faults,
+    draw: (streams) => ({ settings: DEFAULT_RAFT_SETTINGS, faults: drawOneWayPartitions(streams.stream('faults')) }),
+  },
+  checks: raftChecksWithLiveness,
 });

@@ -1,7 +1,6 @@
 /** All servers lose power at the same time, repeatedly. */
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import { raftLiveness } from './liveness.ts';
-import { raftCluster } from './cluster.ts';
+import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
@@ -33,12 +32,15 @@ function drawPowerLosses(random: RandomStream): Fault[] {
 export const raftPowerLoss: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/power-loss',
-  summary: 'all servers lose power at the same time, and lose unsynced writes',
   description:
+    'all servers lose power at the same time, and lose unsynced writes\n' +
     'Power fails for the whole cluster several times, and every server restarts from its disk. Acknowledged writes ' +
     'must survive. A server that acknowledges before its sync loses data here, although it survives single crashes ' +
     '(Jepsen on NATS 2.12.1; MIT 6.5840: SnapshotAllCrash).',
-  expectedCoverage: ['fault/crash', 'raft/candidate-to-leader'],
-  draw: (streams) => ({ settings: SETTINGS, faults: drawPowerLosses(streams.stream('faults')) }),
-  liveness: raftLiveness,
+  rules: { expectedCoverage: ['fault/crash', 'raft/candidate-to-leader'] },
+  faults: {
+    ...raftCluster.faults,
+    draw: (streams) => ({ settings: SETTINGS, faults: drawPowerLosses(streams.stream('faults')) }),
+  },
+  checks: raftChecksWithLiveness,
 });

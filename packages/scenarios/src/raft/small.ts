@@ -13,11 +13,11 @@ const OPTIONS: RaftOptions = { ...DEFAULT_RAFT_OPTIONS, clusterSize: 3 };
 
 export const raftSmall = defineScenario({
   name: 'raft/small',
-  summary: 'three nodes elect leaders, for `barksim explore`',
+  description: 'three nodes elect leaders, for `barksim explore`',
   nodes: { server: group(makeRaftProgram(), { count: 3, options: OPTIONS, narrator: raftNarrator }) },
   duration: '5s',
   faults: ['crash', 'partition', 'loss', 'slow-link'],
-  kit: raftKit({ group: 'server', ...raftViews }),
+  checks: [raftKit({ group: 'server', ...raftViews })],
   bugs: raftZoo.map(({ id, summary, programs }) => ({ id, summary, programs: () => ({ server: programs().n }) })),
   explore: {
     timers: 2,

@@ -1,9 +1,9 @@
 /** Draws a whole run from the seed: cluster, network, disks, clocks, workload and faults. Made for large campaigns. */
-import { defineScenario, type Scenario } from '@barksim/authoring';
-import type { LivenessOptions, Plan, RandomStreams } from '@barksim/authoring/faults';
+import { defineScenario, liveness, type Check, type Scenario } from '@barksim/authoring';
+import type { Plan, RandomStreams } from '@barksim/authoring/faults';
 import { PHASE_PPM, phaseMayLack } from '../swarm-phase.ts';
 import { drawBareMajority } from './bare-majority.ts';
-import { raftCluster } from './cluster.ts';
+import { raftChecks, raftCluster } from './cluster.ts';
 import { withTrueDriftBound } from './drift-bound.ts';
 import { drawLeaseReads } from './lease-reads.ts';
 import { raftLiveness } from './liveness.ts';
@@ -41,69 +41,70 @@ function withFocus(focus: NonNullable<SwarmSettings['focus']>, { settings, fault
 }
 
 /** The core of a liveness phase is a majority of all servers, which may not be a quorum after a membership change. */
-function liveness(settings: SwarmSettings): LivenessOptions<RaftSettings> {
+function phaseOf(settings: SwarmSettings): Check {
   const mayHavePhase = settings.focus === undefined && settings.operators.length === 0;
-  return { ...raftLiveness(settings), ppm: mayHavePhase ? PHASE_PPM : 0 };
+  return liveness({ ...raftLiveness(settings), ppm: mayHavePhase ? PHASE_PPM : 0 });
 }
 
 export const raftSwarm: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/swarm',
-  summary: 'cluster, timeouts, network, disks, workload and faults drawn from the seed',
   description:
+    'cluster, timeouts, network, disks, workload and faults drawn from the seed\n' +
     'Two to seven servers and one to five clients. Each kind of fault is on or off for the whole run, and then has ' +
     'its own intensity. Many faults last about as long as an election timeout, and many affect the leader. Faults ' +
     'end four seconds before the run does: until then every client must receive replies, and every node must catch ' +
     'up. In some runs a majority is healed permanently instead, and must make progress while other faults stay. One ' +
     'run in six is drawn like a run of raft/lease-reads or raft/bare-majority.',
-  expectedCoverage: [
-    ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),
-    'liveness/phase',
-    'raft/configuration-committed',
-    'raft/joint-left',
-    'raft/removed-leader-steps-down',
-    'raft/task-done',
-    'raft/task-given-up',
-    'raft/session-evicted',
-    'raft/session-timed-out',
-    'raft/operation-of-closed-session-refused',
-    'raft/client-told-of-expiry',
-    'raft/window-full',
-    'raft/installed-when-durable',
-    'network/lost',
-    'network/cut',
-    'network/duplicated',
-    'network/reordered',
-    'network/to-down-node',
-    'raft/follower-to-candidate',
-    'raft/candidate-to-leader',
-    'raft/candidate-to-follower',
-    'raft/leader-to-follower',
-    'raft/log-truncated',
-    'raft/fast-backtrack',
-    'raft/pipeline-resent',
-    'raft/snapshot-installed',
-    'raft/snapshot-installed-before-log',
-    'raft/snapshot-chunks-complete',
-    'raft/snapshot-chunk-out-of-place',
-    'raft/snapshot-transfer-restarted',
-    'raft/retry-answered-from-session',
-    'raft/pre-candidate',
-    'raft/pre-candidate-overtaken',
-    'raft/vote-request-ignored',
-    'raft/stepped-down-without-quorum',
-    'raft/lease-read',
-    'raft/read-index-read',
-    'raft/follower-read',
-    'raft/transfer-completed',
-    'raft/transfer-aborted',
-    'raft/retired-without-disk',
-    'raft/damaged-log-dropped',
-    'raft/entries-lost',
-    'raft/log-repaired',
-  ],
-  draw,
-  budget: raftBudget,
-  liveness,
-  disable: phaseMayLack(CORE_CONVERGES),
+  rules: {
+    expectedCoverage: [
+      ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),
+      'liveness/phase',
+      'raft/configuration-committed',
+      'raft/joint-left',
+      'raft/removed-leader-steps-down',
+      'raft/task-done',
+      'raft/task-given-up',
+      'raft/session-evicted',
+      'raft/session-timed-out',
+      'raft/operation-of-closed-session-refused',
+      'raft/client-told-of-expiry',
+      'raft/window-full',
+      'raft/installed-when-durable',
+      'network/lost',
+      'network/cut',
+      'network/duplicated',
+      'network/reordered',
+      'network/to-down-node',
+      'raft/follower-to-candidate',
+      'raft/candidate-to-leader',
+      'raft/candidate-to-follower',
+      'raft/leader-to-follower',
+      'raft/log-truncated',
+      'raft/fast-backtrack',
+      'raft/pipeline-resent',
+      'raft/snapshot-installed',
+      'raft/snapshot-installed-before-log',
+      'raft/snapshot-chunks-complete',
+      'raft/snapshot-chunk-out-of-place',
+      'raft/snapshot-transfer-restarted',
+      'raft/retry-answered-from-session',
+      'raft/pre-candidate',
+      'raft/pre-candidate-overtaken',
+      'raft/vote-request-ignored',
+      'raft/stepped-down-without-quorum',
+      'raft/lease-read',
+      'raft/read-index-read',
+      'raft/follower-read',
+      'raft/transfer-completed',
+      'raft/transfer-aborted',
+      'raft/retired-without-disk',
+      'raft/damaged-log-dropped',
+      'raft/entries-lost',
+      'raft/log-repaired',
+    ],
+    disable: phaseMayLack(CORE_CONVERGES),
+  },
+  faults: { ...raftCluster.faults, draw, budget: raftBudget },
+  checks: (settings) => [...raftChecks(settings), phaseOf(settings)],
 });

@@ -1,9 +1,8 @@
 /** Runs scripted clients with chosen faults, and returns their operations. */
-import { defineScenario } from '@barksim/authoring';
+import { at, defineScenario } from '@barksim/authoring';
 import type { Fault, Micros, OperationRecord, RunReport, Scenario, WorldView } from '@barksim/sim-core';
 import { SECOND, runSeed } from '@barksim/sim-core';
-import { barkfsCluster } from '../../src/barkfs/cluster.ts';
-import { barkfsDeadlines } from '../../src/barkfs/deadlines.ts';
+import { barkfsChecks, barkfsCluster } from '../../src/barkfs/cluster.ts';
 import type { BarkfsPrograms } from '../../src/barkfs/programs.ts';
 import type { BarkfsSettings } from '../../src/barkfs/settings.ts';
 import { QUICK_DISK, QUIET_NETWORK } from '../../src/barkfs/settings.ts';
@@ -57,13 +56,12 @@ export function runScripts(run: ScriptRun, seed = '1'): ScriptOutcome {
     );
     run.atTheEnd?.(view);
   };
-  const atTheEnd = { property: 'script/end', atMicros: durationMicros, expected: 'the end', check: look };
   const scenario = defineScenario({
     ...barkfsCluster,
     name: 'barkfs/script',
     duration: durationMicros,
-    draw: () => ({ settings, faults: run.faults ?? [] }),
-    deadlines: [...barkfsDeadlines(settings), atTheEnd],
+    faults: { ...barkfsCluster.faults, draw: () => ({ settings, faults: run.faults ?? [] }) },
+    checks: [...barkfsChecks(settings), at(durationMicros, 'script/end', (_nodes, { view }) => look(view))],
   });
   const report = runSeed(scenario, seed, { strict: true });
   return { report, operations };

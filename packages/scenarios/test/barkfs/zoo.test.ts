@@ -23,7 +23,7 @@ describe('the known BarkFS bugs', () => {
   it('have unique ids and existing properties', () => {
     const ids = barkfsZoo.map(({ id }) => id);
     expect(ids).toEqual([...new Set(ids)]);
-    const ofKit = raftKit({ group: 'm', view: (state) => state }).propertyNames;
+    const ofKit = raftKit({ group: 'm', view: (state) => state })(() => undefined).propertyNames!;
     const properties: string[] = [...Object.values(propertyNames), ...ofKit, 'node/no-exception'];
     expect(properties).toEqual(expect.arrayContaining(barkfsZoo.flatMap((bug) => bug.expectedProperties)));
   });

@@ -1,4 +1,4 @@
-import { defineScenario, linearizable, progress, type Property, type Scenario } from '@barksim/authoring';
+import { defineScenario, eventually, linearizable, progress, type Check, type Scenario } from '@barksim/authoring';
 import { keyValue } from '@barksim/checkers';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -20,10 +20,10 @@ const putOrGet: DrawOperation<Operation> = (random, id, name) => {
   return random.chance(600_000) ? { type: 'put', key, value: `${name}-${id}` } : { type: 'get', key };
 };
 
-function scenarioOf(changes: Partial<Store>, draw = putOrGet, property: Property = linearizable()): Scenario {
+function scenarioOf(changes: Partial<Store>, draw = putOrGet, property: Check = linearizable()): Scenario {
   const servers = raftServers({ ...STORE, ...changes });
   const nodes = { server: [3, servers], client: [2, servers.clients(draw)] } as const;
-  return defineScenario({ name: 'store', nodes, kit: servers.kit, duration: '1s', faults: [], properties: [property] });
+  return defineScenario({ name: 'store', nodes, checks: [servers.kit, property], duration: '1s', faults: [] });
 }
 
 const violationOf = (scenario: Scenario) => runSeed(scenario, 'no-faults').violations[0];
@@ -43,9 +43,12 @@ describe('a correct machine', () => {
         n: [count, servers],
         after: servers.clients(() => ({ type: 'size' })),
       },
-      kit: servers.kit,
-      properties: [linearizable(), progress()],
-      atTheEnd: { 'takes snapshots': ({ n }) => n.some(({ state }) => state.snapshotIndex > 0) },
+      checks: [
+        servers.kit,
+        eventually('takes snapshots', ({ n }) => n.some(({ state }) => state.snapshotIndex > 0)),
+        linearizable(),
+        progress(),
+      ],
     });
     for (let seed = 0; seed < seeds; seed += 1)
       expect(runSeed(scenario, `${seed}`)).toMatchObject({ verdict: 'pass', violations: [] });

@@ -15,7 +15,11 @@ describe('the Raft zoo', () => {
   it('has unique ids and existing properties', () => {
     const ids = raftZoo.map(({ id }) => id);
     expect(ids).toEqual([...new Set(ids)]);
-    const known = new Set<string>([...Object.values(propertyNames), ...serverKit.propertyNames, 'node/no-exception']);
+    const known = new Set<string>([
+      ...Object.values(propertyNames),
+      ...serverKit(() => undefined).propertyNames!,
+      'node/no-exception',
+    ]);
     expect(
       raftZoo.filter(
         ({ expectedProperties }) =>

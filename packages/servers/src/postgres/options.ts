@@ -21,7 +21,7 @@ export interface PostgresOptions extends Partial<PortOptions>, InstallationOptio
   /** Queries that must return no rows after each commit. One cannot run while a client has locked its whole table. */
   readonly always?: SqlChecks;
   /** Queries that must return no rows at the end of a run. Without `duration`, the run waits for them. */
-  readonly atTheEnd?: SqlChecks;
+  readonly eventually?: SqlChecks;
 }
 
 export interface Migration {
@@ -42,7 +42,7 @@ const OPTION_NAMES: OptionNames<PostgresOptions> = {
   sql: true,
   settings: true,
   always: true,
-  atTheEnd: true,
+  eventually: true,
 };
 
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
@@ -65,11 +65,15 @@ const TYPES: Partial<Record<keyof PostgresOptions, readonly [test: (value: any) 
   ],
   settings: [isRecord, 'values by name, such as { max_connections: 20 }'],
   always: [isChecks, CHECKS],
-  atTheEnd: [isChecks, CHECKS],
+  eventually: [isChecks, CHECKS],
 };
 
 /** Throws ContractError if an option is unknown or has the wrong type. */
 export function checkPostgresOptions(options: PostgresOptions): void {
+  if (Object.hasOwn(options ?? {}, 'atTheEnd'))
+    throw new ContractError(
+      "postgresServer() has no option `atTheEnd`: expected `eventually`, such as eventually: { 'no jobs': 'select * from job' }",
+    );
   checkOptionNames(options, OPTION_NAMES, 'postgresServer()');
   for (const [name, [test, expected]] of Object.entries(TYPES)) {
     const value = options[name as keyof PostgresOptions];

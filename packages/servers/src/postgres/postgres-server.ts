@@ -6,7 +6,7 @@ import { realServer } from '../real/real-server.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
 import { checkPostgresOptions, type PostgresOptions } from './options.ts';
 import { PostgresProtocol } from './postgres-protocol.ts';
-import { CHECKS_SEE_CLIENTS, DATABASE_RULES, propertyAtTheEnd } from './properties.ts';
+import { CHECKS_SEE_CLIENTS, DATABASE_RULES, checkOfQuery } from './properties.ts';
 import { describePostgres } from './setup.ts';
 import type { CheckedServer } from './sql-checks.ts';
 
@@ -41,16 +41,16 @@ export function postgresServerIn(
     for (const name of [options.sql ?? []].flat()) findFile('SQL file', name, base);
     for (const name of options.migrate?.inputs ?? []) findFile('input of the migration:', name, base);
   });
-  const { port = 5432, failures = {}, database = 'postgres', always = {}, atTheEnd = {} } = options;
-  const watched: CheckedServer = { database, always, atTheEnd, locate };
+  const { port = 5432, failures = {}, database = 'postgres', always = {}, eventually = {} } = options;
+  const watched: CheckedServer = { database, always, eventually, locate };
   const server = realServer(
     'sql',
     { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
     () => withoutGuards(() => describePostgres(options, base)),
     (link, host, previous) => new PostgresProtocol(watched, link, host, previous),
   );
-  const ofQueries = Object.entries(atTheEnd).map(([name, sql]) => propertyAtTheEnd(name, sql));
-  if (Object.keys({ ...always, ...atTheEnd }).length > 0) ofQueries.unshift(CHECKS_SEE_CLIENTS);
+  const ofQueries = Object.entries(eventually).map(([name, sql]) => checkOfQuery(name, sql));
+  if (Object.keys({ ...always, ...eventually }).length > 0) ofQueries.unshift(CHECKS_SEE_CLIENTS);
   // An open transaction is the cause if requests wait for it, so these rules come first.
-  return Object.assign(server, { endRules: [...DATABASE_RULES, ...server.endRules], properties: ofQueries });
+  return Object.assign(server, { endRules: [...DATABASE_RULES, ...server.endRules], checks: ofQueries });
 }

@@ -1,6 +1,6 @@
 /** The properties of a PostgreSQL server that are judged at the end of a run. */
-import type { NodeView, Property } from '@barksim/authoring';
-import type { EndRule } from '@barksim/authoring/internal';
+import type { Check, NodeView } from '@barksim/authoring';
+import { checkOf, type EndRule } from '@barksim/authoring/internal';
 import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
 import { WARNING_MICROS } from '@barksim/services/internal';
 import { findRelay } from '../real/real-server.ts';
@@ -26,7 +26,7 @@ export const DATABASE_RULES: readonly EndRule[] = [
 ];
 
 /** A misspelled table or database must not give a pass. Faults may keep a program from creating its tables. */
-export const CHECKS_SEE_CLIENTS: Property = {
+export const CHECKS_SEE_CLIENTS: Check = checkOf({
   name: 'checks/run',
   isChecked: 'eventually',
   check(groups: Groups, _moment, { hasDrawnFaults, isOn }) {
@@ -34,11 +34,11 @@ export const CHECKS_SEE_CLIENTS: Property = {
     for (const { protocol } of listServers(groups)) protocol.checks.refuseBlindChecks();
     return undefined;
   },
-};
+});
 
-/** Returns the property of a query in `atTheEnd`, for all servers that have it. A known bug may replace a server. */
-export function propertyAtTheEnd(name: string, sql: string): Property {
-  return {
+/** Returns the check of a query in `eventually`, for all servers that have it. A known bug may replace a server. */
+export function checkOfQuery(name: string, sql: string): Check {
+  return checkOf({
     name,
     expected: expectationOf(sql),
     isChecked: 'eventually',
@@ -50,7 +50,7 @@ export function propertyAtTheEnd(name: string, sql: string): Property {
       }
       return undefined;
     },
-  };
+  });
 }
 
 function listServers(groups: Groups): { node: NodeView; protocol: PostgresProtocol }[] {

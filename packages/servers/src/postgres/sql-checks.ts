@@ -10,7 +10,7 @@ const UNDEFINED_OBJECT = ['42P01', '42703', '3F000', '42883'];
 /** The classes of errors that rows cause: too many of them, invalid data such as a division by zero, and `raise`. */
 const DATA_ERROR = /^(?:21|22|P0)/;
 
-export interface CheckedServer extends Pick<PostgresOptions, 'always' | 'atTheEnd'> {
+export interface CheckedServer extends Pick<PostgresOptions, 'always' | 'eventually'> {
   readonly database: string;
   /** Returns the line of the scenario. */
   locate(): string | undefined;
@@ -28,7 +28,7 @@ export function expectationOf(sql: string): string {
 }
 
 export class SqlChecks {
-  /** For each check of `atTheEnd`: what was wrong when it last ran. */
+  /** For each check of `eventually`: what was wrong when it last ran. */
   readonly problemsAtTheEnd = new Map<string, string | undefined>();
   /** The databases in which clients have run statements. */
   readonly usedDatabases = new Set<string>();
@@ -46,22 +46,22 @@ export class SqlChecks {
   }
 
   get isEmpty(): boolean {
-    return Object.keys({ ...this.#server.always, ...this.#server.atTheEnd }).length === 0;
+    return Object.keys({ ...this.#server.always, ...this.#server.eventually }).length === 0;
   }
 
   /**
-   * Runs all checks. Those of `atTheEnd` run too, because observers must not change a run, and so cannot query the server.
+   * Runs all checks. Those of `eventually` run too, because observers must not change a run, and so cannot query the server.
    * `describeCause` tells the transaction that has just ended.
    */
   run(describeCause: (() => string) | undefined): void {
-    const { always = {}, atTheEnd = {} } = this.#server;
+    const { always = {}, eventually = {} } = this.#server;
     for (const [name, sql] of Object.entries(always)) {
       const { problem, isDecided } = this.#ask(name, sql);
       const seen =
         problem === undefined || describeCause === undefined ? problem : `${problem} after ${describeCause()}`;
       if (isDecided) this.#host.probe.always(problem === undefined, name, expectationOf(sql), seen ?? '');
     }
-    for (const [name, sql] of Object.entries(atTheEnd)) this.problemsAtTheEnd.set(name, this.#ask(name, sql).problem);
+    for (const [name, sql] of Object.entries(eventually)) this.problemsAtTheEnd.set(name, this.#ask(name, sql).problem);
   }
 
   /** Throws ScenarioError if a check cannot see what the clients do. Call this at the end of a run without faults. */

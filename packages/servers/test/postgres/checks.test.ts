@@ -90,9 +90,9 @@ describe('a query in `always`', () => {
   });
 });
 
-describe('a query in `atTheEnd`', () => {
+describe('a query in `eventually`', () => {
   it('must hold only at the end, for which the run waits', async () => {
-    const nodes = { db: bank({ atTheEnd: NO_DEBT }) };
+    const nodes = { db: bank({ eventually: NO_DEBT }) };
     const late = await run(scenarioOf(inOrder(setBalance(-5), 'select pg_sleep(14)', setBalance(5)), { nodes }));
     expect(late.report.verdict).toBe('pass');
     expect(late.report.simulatedMicros).toBeGreaterThan(14 * SECOND);
@@ -104,18 +104,18 @@ describe('a query in `atTheEnd`', () => {
   });
 
   it('is violated if its table never comes', async () => {
-    const violation = await violationOf('', { nodes: { db: postgresServer({ atTheEnd: NO_DEBT }) }, duration: '2s' });
+    const violation = await violationOf('', { nodes: { db: postgresServer({ eventually: NO_DEBT }) }, duration: '2s' });
     expect(violation?.seen).toContain('relation "account" does not exist');
   });
 
   it('is checked in each server that has it', async () => {
-    const nodes = { db: bank({ atTheEnd: NO_DEBT }), other: bank({ atTheEnd: NO_DEBT }) };
+    const nodes = { db: bank({ eventually: NO_DEBT }), other: bank({ eventually: NO_DEBT }) };
     const code = `await ask(await connect({ host: 'other' }), '${setBalance(-5)}')`;
     expect((await violationOf(code, { nodes, duration: '2s' }))?.seen).toContain('other returns (id 1, balance -5)');
   });
 
   it('is checked in the server of a known bug', async () => {
-    const [nodes, replaced] = [1, 2].map(() => ({ db: bank({ atTheEnd: NO_DEBT }) }));
+    const [nodes, replaced] = [1, 2].map(() => ({ db: bank({ eventually: NO_DEBT }) }));
     const scenario = scenarioOf(inOrder(setBalance(-5)), { nodes, bugs: { other: replaced! }, duration: '2s' });
     expect((await run(scenario, '1', { bug: 'other' })).report.violations[0]?.property).toBe('no debt');
   });
@@ -143,9 +143,9 @@ describe('the built-in rules', () => {
   it('miss an advisory lock that only a function takes, but a query of pg_locks finds it', async () => {
     const folder = writeFiles({ 'take.sql': 'create function take() returns void return pg_advisory_lock(42)' });
     const [sql, code] = [`${folder}/take.sql`, inOrder('select take()') + STAY];
-    const atTheEnd = { 'no lock': "select * from pg_locks where locktype = 'advisory'" };
+    const eventually = { 'no lock': "select * from pg_locks where locktype = 'advisory'" };
     expect(await violationOf(code, { nodes: { db: postgresServer({ sql }) } })).toBeUndefined();
-    expect((await violationOf(code, { nodes: { db: postgresServer({ sql, atTheEnd }) } }))?.property).toBe('no lock');
+    expect((await violationOf(code, { nodes: { db: postgresServer({ sql, eventually }) } }))?.property).toBe('no lock');
   });
 
   it('accept a client that has lost its power inside a transaction', async () => {

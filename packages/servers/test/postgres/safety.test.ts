@@ -1,4 +1,5 @@
 /** The real PostgreSQL stays inside the simulation, and its own failures are errors of the harness. */
+import { always, type Check } from '@barksim/authoring';
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -15,15 +16,15 @@ import { bank, printedBy, run, scenarioOf, writeFiles } from './run-sql.ts';
 
 beforeEach(needPostgres);
 
-/** Returns the option `always`, with a check that calls `act` once, after one second. */
-function afterOneSecond(act: (processes: ServerProcess[]) => void): Record<string, (nodes: any) => true> {
+/** Returns the option `checks`, with a check that calls `act` once, after one second. */
+function afterOneSecond(act: (processes: ServerProcess[]) => void): Check[] {
   let hasActed = false;
   const check = ({ db }: any): true => {
     if (hasActed || db.clockMicros < SECOND) return true;
     withoutGuards(() => act(listServerProcesses(process.pid)));
     return (hasActed = true);
   };
-  return { check };
+  return [always('check', check)];
 }
 
 function killAndWait({ pid }: ServerProcess): void {
@@ -33,13 +34,13 @@ function killAndWait({ pid }: ServerProcess): void {
 
 it('has only Unix sockets, in a directory that others cannot enter', async () => {
   let sockets: string[] = [];
-  const always = afterOneSecond((processes) => {
+  const checks = afterOneSecond((processes) => {
     const unix = fs.readFileSync('/proc/net/unix', 'utf8');
     sockets = processes.flatMap(({ socketInodes }) => socketInodes());
     expect(sockets.filter((inode) => !new RegExp(` ${inode}\\b`).test(unix))).toEqual([]);
     for (const { directory } of processes) expect(fs.statSync(directory).mode & 0o777).toBe(0o700);
   });
-  await printedBy('await connect(); await sleep(2000)', { always });
+  await printedBy('await connect(); await sleep(2000)', { checks });
   expect(sockets).not.toEqual([]);
 });
 
@@ -79,7 +80,7 @@ it.each([
   ['a row for a check', 'select 1', "select 'hunter2-3-4' as password", ['db']],
   ['no credential', "select 'hunter2-3-4' as name", 'select 1', undefined],
 ])('says whether the tape of a failure has a credential: %s', async (_name, query, check, nodes) => {
-  const db = bank({ atTheEnd: { fails: check } });
+  const db = bank({ eventually: { fails: check } });
   const code = `await ask(await connect(), ${JSON.stringify(query)})`;
   const { report } = await run(scenarioOf(code, { nodes: { db }, duration: '1s' }));
   expect(report).toMatchObject({ verdict: 'violation', tapes: { db: expect.any(String) } });
@@ -105,9 +106,9 @@ it.each([
   ['an idle session', ({ title }: ServerProcess) => title.includes('idle in transaction')],
   ['the scheduler', ({ parent }: ServerProcess) => parent === process.pid],
 ])('is an error if %s is killed from outside, and the next run has a new server', async (_name, isVictim) => {
-  const always = afterOneSecond((processes) => processes.filter(isVictim).forEach(killAndWait));
+  const checks = afterOneSecond((processes) => processes.filter(isVictim).forEach(killAndWait));
   const code = "await ask(await connect(), 'begin; lock account'); await sleep(60_000)";
-  await expect(run(scenarioOf(code, { always, duration: '3s', nodes: { db: bank() } }))).rejects.toMatchObject({
+  await expect(run(scenarioOf(code, { checks, duration: '3s', nodes: { db: bank() } }))).rejects.toMatchObject({
     name: 'ServerError',
     message: expect.stringContaining('killed from outside'),
   });

@@ -13,7 +13,7 @@ const pack = (json: string): string => zlib.gzipSync(json).toString('base64');
 const unpack = (tape: string): string => zlib.gunzipSync(Buffer.from(tape, 'base64')).toString();
 
 function failing(code: string, nodes = {}): Scenario {
-  return scenarioOf(code, { nodes: { db: bank({ atTheEnd: { fails: 'select 1' } }), ...nodes }, duration: '2s' });
+  return scenarioOf(code, { nodes: { db: bank({ eventually: { fails: 'select 1' } }), ...nodes }, duration: '2s' });
 }
 
 async function planOf(scenario: Scenario): Promise<Plan> {

@@ -14,7 +14,7 @@ function run(fault: Fault, replace: Readonly<Record<string, string>> = {}): Prom
     },
     faults: [fault],
     duration: '4s',
-    disable: ['process/stops-gracefully'],
+    rules: { disable: ['process/stops-gracefully'] },
   });
   return callFromEventLoop(() => runSeed(scenario, '1'));
 }

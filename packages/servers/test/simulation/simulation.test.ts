@@ -33,7 +33,7 @@ it('loses writes of Redis at a crash only if Redis does not sync them', async ()
     nodes: { server: redisServer(), client: client('redis', 6379) },
     faults: { on: ['server'], kinds: ['crash'] },
     bugs: { 'syncs each second': { server: redisServer({ persistence: 'everysec' }) } },
-    properties: [uniqueResults()],
+    checks: [uniqueResults()],
   });
   expect((await run(counter)).violations).toEqual([]);
   expect((await run(counter, '1', 'syncs each second')).violations[0]?.seen).toMatch(/^client got \d+ twice$/);

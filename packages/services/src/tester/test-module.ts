@@ -67,7 +67,7 @@ export class TestModule {
       );
     if (found !== undefined && isDeepStrictEqual(namesIn(found), namesIn(functions))) return found;
     return this.#refuse(
-      `${RUNS_AGAIN}, but does not define '${scenario}' with the same functions there: expected a scenario that the file defines while it loads. If it depends on environment variables, pass them in its option \`env\``,
+      `${RUNS_AGAIN}, but does not define '${scenario}' with the same functions there: expected a scenario that the file defines while it loads. If it depends on environment variables, pass them in its option \`test.env\``,
     );
   }
 }

@@ -2,7 +2,7 @@
  * An MQTT broker between a publisher and a subscriber that lose their connections. MQTT promises that messages with
  * quality of service 2 arrive exactly once.
  */
-import { defineScenario } from '@barksim/authoring';
+import { defineScenario, eventually } from '@barksim/authoring';
 import type { Scenario } from '@barksim/sim-core';
 import { nodeProcess } from '../../src/index.ts';
 
@@ -15,8 +15,8 @@ export const aedes: Scenario = defineScenario({
   duration: '60s',
   faults: ['partition', 'connection-reset'],
   bugs: { 'aedes-persistence 11.0.0': { broker: broker() } },
-  atTheEnd: {
-    'every message arrives exactly once'(_nodes, { history }) {
+  checks: [
+    eventually('every message arrives exactly once', (_nodes, { history }) => {
       const completed = (f: string) =>
         history.operations.filter(({ operation, outcome }) => (operation as Call).f === f && outcome === 'ok');
       const received = completed('receive').map(({ result }) => result);
@@ -28,8 +28,8 @@ export const aedes: Scenario = defineScenario({
         .map(({ operation }) => (operation as Call).value)
         .find((value) => !received.includes(value));
       return lost === undefined || `message ${lost} was acknowledged, but never arrived`;
-    },
-  },
+    }),
+  ],
 });
 
 interface Call {

@@ -40,7 +40,7 @@ export async function verdictOf(
     name: 'checks',
     nodes,
     faults: isRehearsed ? ['kill'] : [],
-    disable,
+    rules: { disable },
     ...(recoversWithin && { recoversWithin }),
   });
   const {

@@ -6,8 +6,8 @@ import { between, underLoad } from './under-load.ts';
 
 export const barkfsOldDisk = underLoad({
   name: 'barkfs/old-disk',
-  summary: 'a chunk server comes back with a disk from a backup',
   description:
+    'a chunk server comes back with a disk from a backup\n' +
     'A chunk server is down until its chunks are replicated again. It boots with the disk that it had before some ' +
     'acknowledged writes. Its replicas have valid checksums. The master must recognize them as stale, and delete them.',
   expectedCoverage: ['fault/rollback-disk', 'barkfs/stale-replica-dropped'],
@@ -23,8 +23,8 @@ export const barkfsOldDisk = underLoad({
 
 export const barkfsBitRot = underLoad({
   name: 'barkfs/bit-rot',
-  summary: 'bits flip in two of the three replicas of a chunk',
   description:
+    'bits flip in two of the three replicas of a chunk\n' +
     'Two replicas of the first chunk become corrupt at the same time. No client may get a wrong byte, and no write may ' +
     'hide the corruption. Both replicas must be replaced by copies of the third.',
   chunkServerCount: 3,
@@ -41,8 +41,8 @@ export const barkfsBitRot = underLoad({
 
 export const barkfsDiskFull = underLoad({
   name: 'barkfs/disk-full',
-  summary: 'the disk of a primary or secondary is full while clients append',
   description:
+    'the disk of a primary or secondary is full while clients append\n' +
     'An attempt to append may leave its record on some replicas only. The client retries without the full server. ' +
     'Every acknowledged record must stay whole at its offset.',
   workload: { weights: { append: 4, read: 3, create: 1 } },

@@ -1,9 +1,17 @@
 /** A fault at every message of a write, one after the other. */
-import { defineScenario, MILLISECOND, SECOND, type Fault, type NodeId, type Scenario } from '@barksim/authoring';
+import {
+  at,
+  defineScenario,
+  MILLISECOND,
+  SECOND,
+  type Check,
+  type Fault,
+  type NodeId,
+  type Scenario,
+} from '@barksim/authoring';
 import type { Plan, RandomStreams } from '@barksim/authoring/faults';
-import type { Deadline } from '@barksim/authoring/observers';
 import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
-import { barkfsCluster } from '../cluster.ts';
+import { barkfsCluster, barkfsObservers } from '../cluster.ts';
 import { FILE_WHOLE } from '../properties/property-names.ts';
 import { QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';
 import { makeRecord } from '../workload/records.ts';
@@ -73,30 +81,31 @@ function draw(streams: RandomStreams): Plan {
   return { settings, faults };
 }
 
-const ALL_WRITTEN: Deadline = {
-  property: FILE_WHOLE,
-  atMicros: RUN_MICROS,
-  expected: `each of the ${TRIALS.length} files reads back with the data that was written`,
-  check({ history }) {
+const ALL_WRITTEN: Check = at(
+  RUN_MICROS,
+  { name: FILE_WHOLE, expected: `each of the ${TRIALS.length} files reads back with the data that was written` },
+  (_nodes, { history }) => {
     const whole = history.operations.filter(({ operation, result }) => operation.f === 'read' && result?.data === DATA);
     return whole.length === TRIALS.length ? undefined : `${whole.length} do`;
   },
-};
+);
 
 export const barkfsEveryRpc: Scenario = defineScenario({
   ...barkfsCluster,
   name: 'barkfs/every-rpc',
-  summary: 'a fault at every message of a write, one after the other',
   description:
+    'a fault at every message of a write, one after the other\n' +
     `A write to a new chunk takes ${MESSAGES.length} kinds of messages. A client writes ${TRIALS.length} files. Each ` +
     'time, the next kind is lost, or its receivers crash while they handle it. Every write must succeed.',
   duration: RUN_MICROS,
-  expectedCoverage: [
-    'effect/gray-failure',
-    'effect/crash-at',
-    'barkfs/data-pushed',
-    'barkfs/duplicate-request-recognised',
-  ],
-  draw,
-  deadlines: [ALL_WRITTEN],
+  rules: {
+    expectedCoverage: [
+      'effect/gray-failure',
+      'effect/crash-at',
+      'barkfs/data-pushed',
+      'barkfs/duplicate-request-recognised',
+    ],
+  },
+  faults: { ...barkfsCluster.faults, draw },
+  checks: (settings) => [...barkfsObservers(settings), ALL_WRITTEN],
 });

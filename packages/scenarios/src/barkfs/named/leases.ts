@@ -4,8 +4,8 @@ import { between, underLoad } from './under-load.ts';
 
 export const barkfsLeaderLost = underLoad({
   name: 'barkfs/leader-lost',
-  summary: 'the leading master crashes while it grants a lease',
   description:
+    'the leading master crashes while it grants a lease\n' +
     'The leader crashes after replicas have adopted a version, or after the primary has accepted its lease. The next ' +
     'leader must not take good replicas for stale ones, and must not make a second server primary.',
   // With a leader lease, the master handles a report in the event in which it arrives.
@@ -22,8 +22,8 @@ export const barkfsLeaderLost = underLoad({
 
 export const barkfsPrimaryPaused = underLoad({
   name: 'barkfs/primary-paused',
-  summary: 'the primary is paused for longer than its lease, while clients write',
   description:
+    'the primary is paused for longer than its lease, while clients write\n' +
     'Two clients write and append. The primary is paused for longer than its lease, several times. Another chunk server ' +
     'must become primary, but there must never be two. Writes of the old primary must be rejected, and no acknowledged ' +
     'data may be lost.',
@@ -41,8 +41,8 @@ export const barkfsPrimaryPaused = underLoad({
 
 export const barkfsClockDrift = underLoad({
   name: 'barkfs/clock-drift',
-  summary: "the primary's clock is far slower than leases allow, and there are two primaries",
   description:
+    "the primary's clock is far slower than leases allow, and there are two primaries\n" +
     'The primary is cut off from the masters, and its clock runs at half speed. It still trusts its lease when another server ' +
     'has the next one. Secondaries must reject its writes by their version, so that no acknowledged data is lost.',
   // Clients keep writing to the old primary.
@@ -59,8 +59,8 @@ export const barkfsClockDrift = underLoad({
 
 export const barkfsSnapshots = underLoad({
   name: 'barkfs/snapshots',
-  summary: 'clients take snapshots of files that others write, while the masters cannot reach the primary',
   description:
+    'clients take snapshots of files that others write, while the masters cannot reach the primary\n' +
     'Clients copy, truncate, delete and write files. A snapshot must have every write that was acknowledged before it, ' +
     'and none that started after it. The master must revoke leases without a reply of the primary.',
   workload: {

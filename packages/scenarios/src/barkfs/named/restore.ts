@@ -3,6 +3,7 @@
  * its own checks, because a restore undoes acknowledged changes, which the properties of the other scenarios forbid.
  */
 import {
+  at,
   defineScenario,
   group,
   SECOND,
@@ -101,18 +102,20 @@ const newMaster: AnyProgram = {
 
 export const barkfsRestore: Scenario = defineScenario({
   name: 'barkfs/restore',
-  summary: 'all masters are lost, and new ones start from an older backup',
   description:
+    'all masters are lost, and new ones start from an older backup\n' +
     'A client writes files before and after a backup. The masters are lost, and new ones start from the backup, while ' +
     'chunk servers and a new master crash. Old and new files must read back. The chunks that the backup does not know ' +
     'must stay until the operator purges them.',
   duration: RUN_MICROS,
-  faultsEnd: 12 * SECOND,
-  expectedCoverage: ['barkfs/orphan-dropped', 'barkfs/fenced'],
-  draw(streams) {
-    const consistency = streams.stream('plan').pick<BarkfsOptions['consistency']>(['paper', 'strict']);
-    return { settings: makeBarkfsOptions(TOPOLOGY, { consistency }), faults: drawFaults(streams.stream('faults')) };
+  faults: {
+    until: 12 * SECOND,
+    draw(streams) {
+      const consistency = streams.stream('plan').pick<BarkfsOptions['consistency']>(['paper', 'strict']);
+      return { settings: makeBarkfsOptions(TOPOLOGY, { consistency }), faults: drawFaults(streams.stream('faults')) };
+    },
   },
+  rules: { expectedCoverage: ['barkfs/orphan-dropped', 'barkfs/fenced'] },
   nodes(barkfs) {
     const raft = { clusterSize: 6, spareCount: 3, preVote: true, checkQuorum: true, awaitsDurableSnapshots: true };
     const options = { ...DEFAULT_RAFT_OPTIONS, ...raft, barkfs };
@@ -125,25 +128,25 @@ export const barkfsRestore: Scenario = defineScenario({
   },
   network: QUIET_NETWORK,
   disk: QUICK_DISK,
-  deadlines: [
-    {
-      property: RESTORE_KEEPS_DATA,
-      atMicros: PURGE_MICROS - 1,
-      expected: 'before the purge, the replicas of chunks that the backup does not know stay',
-      check: (view) => (countOrphans(view) >= 2 ? undefined : `${countOrphans(view)} such replicas are left`),
-    },
-    {
-      property: RESTORE_KEEPS_DATA,
-      atMicros: RUN_MICROS,
-      expected: 'the files of the backup, and those written after the restore, read back',
-      check: findWrongRead,
-    },
-    {
-      property: GARBAGE_DELETED,
-      atMicros: RUN_MICROS,
-      expected: 'after the purge, the replicas of unknown chunks are deleted',
-      check: (view) => (countOrphans(view) === 0 ? undefined : `${countOrphans(view)} are left`),
-    },
+  checks: [
+    at(
+      PURGE_MICROS - 1,
+      {
+        name: RESTORE_KEEPS_DATA,
+        expected: 'before the purge, the replicas of chunks that the backup does not know stay',
+      },
+      (_nodes, { view }) => (countOrphans(view) >= 2 ? undefined : `${countOrphans(view)} such replicas are left`),
+    ),
+    at(
+      RUN_MICROS,
+      { name: RESTORE_KEEPS_DATA, expected: 'the files of the backup, and those written after the restore, read back' },
+      (_nodes, { view }) => findWrongRead(view),
+    ),
+    at(
+      RUN_MICROS,
+      { name: GARBAGE_DELETED, expected: 'after the purge, the replicas of unknown chunks are deleted' },
+      (_nodes, { view }) => (countOrphans(view) === 0 ? undefined : `${countOrphans(view)} are left`),
+    ),
   ],
 });
 

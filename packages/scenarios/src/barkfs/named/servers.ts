@@ -1,15 +1,15 @@
 /** Scenarios in which chunk servers leave or join (docs/reference/barkfs.md, Placement, Moves). */
 import { rackOf, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
-import { MILLISECOND, SECOND } from '@barksim/authoring';
+import { at, MILLISECOND, SECOND } from '@barksim/authoring';
 import { findUnavailableChunk } from '../deadlines.ts';
 import { BALANCED, DRAINED, PLACEMENT } from '../properties/property-names.ts';
 import { perform } from '../workload/workload.ts';
-import { between, underLoad } from './under-load.ts';
+import { between, RUN_MICROS, underLoad } from './under-load.ts';
 
 export const barkfsRackLost = underLoad({
   name: 'barkfs/rack-lost',
-  summary: 'one of three racks is lost permanently',
   description:
+    'one of three racks is lost permanently\n' +
     'Nine chunk servers are in three racks, and one rack loses power. Every chunk must have a replica in another rack. ' +
     'The master must restore three replicas in two racks, within its limits for clones.',
   chunkServerCount: 9,
@@ -20,17 +20,16 @@ export const barkfsRackLost = underLoad({
     const nodes = options.chunkServers.filter((server) => rackOf(options, server) === rack);
     return [{ kind: 'crash', nodes, at: between(random, 4_000, 6_000) }];
   },
-  atTheEnd: (options) => ({
-    property: PLACEMENT,
-    expected: 'every chunk survives the loss of a rack',
-    check: (view) => findUnavailableChunk(view, options),
-  }),
+  check: (options) =>
+    at(RUN_MICROS, { name: PLACEMENT, expected: 'every chunk survives the loss of a rack' }, (_nodes, { view }) =>
+      findUnavailableChunk(view, options),
+    ),
 });
 
 export const barkfsDecommission = underLoad({
   name: 'barkfs/decommission',
-  summary: 'a chunk server is drained and switched off while clients write',
   description:
+    'a chunk server is drained and switched off while clients write\n' +
     'Chunks have a single replica, so that a forgotten one is lost. An operator drains a server, and the leading master ' +
     'crashes meanwhile. The next leader must finish the work, including chunks that are being written.',
   chunkServerCount: 3,
@@ -45,20 +44,23 @@ export const barkfsDecommission = underLoad({
     { kind: 'crash', nodes: ['leader'], at: between(random, 4_000, 5_000), until: 8 * SECOND },
     { kind: 'crash', nodes: [chunkServers[0]!], at: 9_900 * MILLISECOND },
   ],
-  atTheEnd: (options) => ({
-    property: DRAINED,
-    expected: 'the operator is told that the server is empty, and no chunk is lost with it',
-    check(view) {
-      const { result } = view.history.operations.findLast(({ operation }) => operation.f === 'drain')!;
-      return result?.replicasLeft === 0 ? findUnavailableChunk(view, options) : `the result ${JSON.stringify(result)}`;
-    },
-  }),
+  check: (options) =>
+    at(
+      RUN_MICROS,
+      { name: DRAINED, expected: 'the operator is told that the server is empty, and no chunk is lost with it' },
+      (_nodes, { view }) => {
+        const { result } = view.history.operations.findLast(({ operation }) => operation.f === 'drain')!;
+        return result?.replicasLeft === 0
+          ? findUnavailableChunk(view, options)
+          : `the result ${JSON.stringify(result)}`;
+      },
+    ),
 });
 
 export const barkfsNewServer = underLoad({
   name: 'barkfs/new-server',
-  summary: 'an empty chunk server joins, and the master fills it gradually',
   description:
+    'an empty chunk server joins, and the master fills it gradually\n' +
     'Clients write to three chunk servers, and stop. Then a fourth one starts. The master must move replicas there until ' +
     'all servers have nearly the same number, and then leave them where they are.',
   chunkServerCount: 4,
@@ -68,15 +70,21 @@ export const barkfsNewServer = underLoad({
   faults: (random, { chunkServers }) => [
     { kind: 'crash', nodes: [chunkServers[3]!], at: 0, until: between(random, 4_000, 5_000) },
   ],
-  atTheEnd: ({ chunkServers }) => ({
-    property: BALANCED,
-    expected: 'the numbers of replicas differ by at most one, and no replica has moved in the last two seconds',
-    check(view) {
-      const replicas = chunkServers.map((server) => [...(view.stateOf(server) as ChunkServerState).replicas.values()]);
-      const counts = replicas.map(({ length }) => length);
-      if (Math.max(...counts) - Math.min(...counts) > 1) return `the servers have ${counts.join(', ')} replicas`;
-      const moved = replicas.flat().find(({ adoptedAt }) => adoptedAt > view.nowMicros - 2 * SECOND);
-      return moved && `chunk ${moved.handle} has moved`;
-    },
-  }),
+  check: ({ chunkServers }) =>
+    at(
+      RUN_MICROS,
+      {
+        name: BALANCED,
+        expected: 'the numbers of replicas differ by at most one, and no replica has moved in the last two seconds',
+      },
+      (_nodes, { view }) => {
+        const replicas = chunkServers.map((server) => [
+          ...(view.stateOf(server) as ChunkServerState).replicas.values(),
+        ]);
+        const counts = replicas.map(({ length }) => length);
+        if (Math.max(...counts) - Math.min(...counts) > 1) return `the servers have ${counts.join(', ')} replicas`;
+        const moved = replicas.flat().find(({ adoptedAt }) => adoptedAt > view.nowMicros - 2 * SECOND);
+        return moved && `chunk ${moved.handle} has moved`;
+      },
+    ),
 });

@@ -1,24 +1,24 @@
 /** Builds a scenario in which clients read, write and append while one chosen thing goes wrong. */
 import {
   defineScenario,
+  liveness,
   MILLISECOND,
   SECOND,
+  type Check,
   type Fault,
   type Micros,
   type RandomStream,
   type Scenario,
 } from '@barksim/authoring';
-import type { Deadline } from '@barksim/authoring/observers';
 import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
-import { barkfsCluster } from '../cluster.ts';
-import { barkfsDeadlines } from '../deadlines.ts';
+import { barkfsChecks, barkfsCluster } from '../cluster.ts';
 import { lastOperations } from '../last-operations.ts';
 import { barkfsLiveness } from '../liveness.ts';
 import { clusterOptions, QUICK_DISK, QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';
 import type { RandomWorkload, ScriptStep, Workload } from '../workload/workload.ts';
 
-export interface UnderLoad extends Pick<Scenario, 'name' | 'summary' | 'description' | 'expectedCoverage'> {
+export interface UnderLoad extends Pick<Scenario, 'name' | 'description' | 'expectedCoverage'> {
   /** Default: 5. There are three masters. */
   readonly chunkServerCount?: number;
   readonly options?: Partial<BarkfsOptions>;
@@ -28,11 +28,11 @@ export interface UnderLoad extends Pick<Scenario, 'name' | 'summary' | 'descript
   readonly script?: (options: BarkfsOptions) => ScriptStep[];
   /** The faults must end within 10 s. */
   readonly faults: (random: RandomStream, options: BarkfsOptions) => Fault[];
-  /** One more property, for the end of the run. */
-  readonly atTheEnd?: (options: BarkfsOptions) => Omit<Deadline, 'atMicros'>;
+  /** One more check. */
+  readonly check?: (options: BarkfsOptions) => Check;
 }
 
-const RUN_MICROS = 15 * SECOND;
+export const RUN_MICROS = 15 * SECOND;
 const CHUNK_BYTES = 1024;
 
 const WORKLOAD: RandomWorkload = {
@@ -55,43 +55,48 @@ export function underLoad({
   workload,
   script,
   faults,
-  atTheEnd,
+  check,
+  expectedCoverage,
   ...texts
 }: UnderLoad): Scenario {
   return defineScenario({
     ...barkfsCluster,
     ...texts,
     duration: RUN_MICROS,
-    draw(streams) {
-      const consistency = streams.stream('plan').pick<BarkfsOptions['consistency']>(['paper', 'strict']);
-      const workloads: Workload[] = [0, 1].map((client) => ({
-        ...WORKLOAD,
-        ...workload,
-        lastOperations: lastOperations(client, CHUNK_BYTES, '/appended'),
-      }));
-      const settings: BarkfsSettings = {
-        masterCount: 3,
-        chunkServerCount,
-        workloads,
-        options: { chunkBytes: CHUNK_BYTES, consistency, ...options },
-        raft,
-        network: QUIET_NETWORK,
-        disk: QUICK_DISK,
-        clocks: [],
-        quietFromMicros: 10 * SECOND,
-        registrationBoundMicros: 2 * SECOND,
-        replicationBoundMicros: 4 * SECOND,
-        lastOperationsBoundMicros: 4 * SECOND,
-      };
-      const cluster = clusterOptions(settings);
-      if (script !== undefined) workloads.push({ kind: 'script', steps: script(cluster) });
-      return { settings, faults: faults(streams.stream('faults'), cluster) };
+    faults: {
+      ...barkfsCluster.faults,
+      draw(streams) {
+        const consistency = streams.stream('plan').pick<BarkfsOptions['consistency']>(['paper', 'strict']);
+        const workloads: Workload[] = [0, 1].map((client) => ({
+          ...WORKLOAD,
+          ...workload,
+          lastOperations: lastOperations(client, CHUNK_BYTES, '/appended'),
+        }));
+        const settings: BarkfsSettings = {
+          masterCount: 3,
+          chunkServerCount,
+          workloads,
+          options: { chunkBytes: CHUNK_BYTES, consistency, ...options },
+          raft,
+          network: QUIET_NETWORK,
+          disk: QUICK_DISK,
+          clocks: [],
+          quietFromMicros: 10 * SECOND,
+          registrationBoundMicros: 2 * SECOND,
+          replicationBoundMicros: 4 * SECOND,
+          lastOperationsBoundMicros: 4 * SECOND,
+        };
+        const cluster = clusterOptions(settings);
+        if (script !== undefined) workloads.push({ kind: 'script', steps: script(cluster) });
+        return { settings, faults: faults(streams.stream('faults'), cluster) };
+      },
     },
-    deadlines: (settings) => [
-      ...barkfsDeadlines(settings),
-      ...(atTheEnd === undefined ? [] : [{ atMicros: RUN_MICROS, ...atTheEnd(clusterOptions(settings)) }]),
+    checks: (settings) => [
+      ...barkfsChecks(settings),
+      ...(check === undefined ? [] : [check(clusterOptions(settings))]),
+      liveness(barkfsLiveness(settings)),
     ],
-    liveness: barkfsLiveness,
+    rules: { expectedCoverage },
   });
 }
 

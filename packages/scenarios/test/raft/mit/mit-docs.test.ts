@@ -35,7 +35,7 @@ function row(scenario: Scenario, seeds: number): string {
   });
   if (maxLogEntries !== null) limits.push([`entries in a log: at most ${maxLogEntries}`, measured(LONGEST_LOG)]);
   if (maxSnapshotChars !== null) limits.push([`characters of a snapshot: at most ${maxSnapshotChars}`, 'within']);
-  const title = /^MIT 6\.5840, (.*?)\. /.exec(scenario.description)![1]!;
+  const title = /^MIT 6\.5840, (.*?)\. /m.exec(scenario.description)![1]!;
   const cells = [
     `\`${scenario.name}\``,
     title,

@@ -1,64 +1,68 @@
 /** Turns the demands of a lab test into deadlines. */
 import type { RaftState } from '@barksim/barkfs-nodes/raft';
-import type { NodeId } from '@barksim/authoring';
-import type { Deadline, WorldView } from '@barksim/authoring/observers';
+import { at, type Check, type NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/observers';
 import type { Demand } from './lab-settings.ts';
 import { AGREEMENT, LEADER, NO_AGREEMENT, NO_LEADER, ONE_PLACE_EACH } from './property-names.ts';
 import type { TesterState } from './tester.ts';
 
-export function deadlineOf(demand: Demand, clusterSize: number, tester: NodeId): Deadline {
+export function deadlineOf(demand: Demand, clusterSize: number, tester: NodeId): Check {
   const { atMicros } = demand;
   switch (demand.kind) {
     case 'leader':
-      return {
-        property: LEADER,
+      return at(
         atMicros,
-        expected: `one leader is followed by ${demand.followers} servers, itself included`,
-        check: (view) => findMissingLeader(view, clusterSize, demand.followers),
-      };
+        { name: LEADER, expected: `one leader is followed by ${demand.followers} servers, itself included` },
+        (_nodes, { view }) => findMissingLeader(view, clusterSize, demand.followers),
+      );
     case 'no-leader':
-      return {
-        property: NO_LEADER,
+      return at(
         atMicros,
-        expected: 'no leader has a majority, because no majority is connected',
-        check: (view) => findMajorityLeader(view, clusterSize),
-      };
+        { name: NO_LEADER, expected: 'no leader has a majority, because no majority is connected' },
+        (_nodes, { view }) => findMajorityLeader(view, clusterSize),
+      );
     case 'agreed':
     case 'applied':
-      return {
-        property: AGREEMENT,
+      return at(
         atMicros,
-        expected:
-          `${demand.by} servers apply command ${demand.sequence} of the tester` +
-          (demand.kind === 'agreed' ? ', and the tester receives a reply' : ''),
-        check: (view) => {
+        {
+          name: AGREEMENT,
+          expected:
+            `${demand.by} servers apply command ${demand.sequence} of the tester` +
+            (demand.kind === 'agreed' ? ', and the tester receives a reply' : ''),
+        },
+        (_nodes, { view }) => {
           const isKnown =
             demand.kind === 'applied' || (view.stateOf(tester) as TesterState).answeredSequence >= demand.sequence;
           const by = countApplied(view, clusterSize, tester, demand.sequence);
           if (isKnown && by >= demand.by) return undefined;
           return `${by} servers have applied it${isKnown ? '' : ', and the tester has no reply'}`;
         },
-      };
+      );
     case 'not-applied':
-      return {
-        property: NO_AGREEMENT,
+      return at(
         atMicros,
-        expected: `no server applies command ${demand.sequence} of the tester, which did not reach a majority`,
-        check: (view) => {
+        {
+          name: NO_AGREEMENT,
+          expected: `no server applies command ${demand.sequence} of the tester, which did not reach a majority`,
+        },
+        (_nodes, { view }) => {
           const by = countApplied(view, clusterSize, tester, demand.sequence);
           return by === 0 ? undefined : `${by} servers have applied it`;
         },
-      };
+      );
     case 'committed':
-      return {
-        property: ONE_PLACE_EACH,
+      return at(
         atMicros,
-        expected: `${demand.entries} entries are committed: one per command, and the first entry of the leader`,
-        check: (view) => {
+        {
+          name: ONE_PLACE_EACH,
+          expected: `${demand.entries} entries are committed: one per command, and the first entry of the leader`,
+        },
+        (_nodes, { view }) => {
           const highest = highestCommit(view, clusterSize);
           return highest === demand.entries ? undefined : `${highest} entries are committed`;
         },
-      };
+      );
   }
 }
 

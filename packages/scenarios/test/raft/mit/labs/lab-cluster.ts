@@ -1,7 +1,9 @@
 /** The cluster of a lab test: a Raft cluster with a tester as an additional client. */
-import { group, MILLISECOND, type NodeId, type NodeView, type ScenarioOptions } from '@barksim/authoring';
+import { group, MILLISECOND, observer, type NodeId, type NodeView } from '@barksim/authoring';
 import type { Role } from '@barksim/authoring/faults';
 import type { Groups } from '@barksim/authoring/nodes';
+import type { RaftState } from '@barksim/barkfs-nodes/raft';
+import type { ClusterOptions } from '../../../../src/cluster-options.ts';
 import { observeExtensions, raftNodes, serverKit } from '../../../../src/raft/cluster.ts';
 import { raftDeadlines } from '../../../../src/raft/deadlines.ts';
 import { deadlineOf } from './demands.ts';
@@ -12,16 +14,16 @@ import { tester, type TesterState } from './tester.ts';
 const MAX_REMEMBERED = 10;
 
 /** Returns options of `defineScenario`. */
-export function labCluster(serverCount: number): Omit<ScenarioOptions<Groups, LabSettings>, 'name'> {
+export function labCluster(serverCount: number): ClusterOptions<LabSettings> {
   return {
     nodes: (settings) => ({ ...raftNodes(settings), tester: testerGroup(settings) }),
     network: withOrderedCommands,
     disk: (settings) => settings.disk,
-    faultsEnd: (settings) => settings.quietFromMicros,
-    kit: serverKit,
-    roles: labRoles(serverCount),
-    observers: [observeExtensions(1), (view, report, { settings }) => new LabObserver(view, report, settings)],
-    deadlines: (settings) => [
+    faults: { until: (settings) => settings.quietFromMicros, roles: labRoles(serverCount) },
+    checks: (settings) => [
+      serverKit,
+      observer(observeExtensions(1)),
+      observer((view, report) => new LabObserver(view, report, settings)),
       ...raftDeadlines(settings),
       ...settings.demands.map((demand) => deadlineOf(demand, serverCount, testerIdOf(settings))),
     ],
@@ -63,8 +65,14 @@ function labRoles(serverCount: number): Record<string, Role> {
       };
     }
   }
-  add('leader', (nodes, run) => (serverKit.roles.leader!(nodes, run) as NodeView | undefined)?.id);
+  add('leader', ({ n }) => findLeader(n));
   for (let number = 1; number <= MAX_REMEMBERED; number += 1)
     add(`remembered-${number}`, (nodes) => (nodes.tester[0].state as TesterState).leaders[number - 1]);
   return roles;
+}
+
+/** Returns the running leader of the latest term. */
+function findLeader(servers: readonly NodeView<RaftState>[]): NodeId | undefined {
+  const leaders = servers.filter(({ isUp, state }) => isUp && state?.role === 'leader');
+  return leaders.toSorted((one, other) => other.state.currentTerm - one.state.currentTerm)[0]?.id;
 }

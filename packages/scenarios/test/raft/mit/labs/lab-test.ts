@@ -41,15 +41,15 @@ export interface LabTest {
 
 export function labScenario(test: LabTest): Scenario {
   const { name, title, summary, description, durationMicros, bugs = [], expectedCoverage = [] } = test;
+  const cluster = labCluster(test.servers);
   return defineScenario({
-    ...labCluster(test.servers),
+    ...cluster,
     name,
-    summary,
-    description: `MIT 6.5840, ${title}. ${description}`,
+    description: `${summary}\nMIT 6.5840, ${title}. ${description}`,
     duration: durationMicros,
     bugs: raftZoo.filter(({ id }) => bugs.includes(id)).map(withAgreement),
-    expectedCoverage,
-    draw: (streams) => drawScript(test, streams.stream('script')),
+    rules: { expectedCoverage },
+    faults: { ...cluster.faults, draw: (streams) => drawScript(test, streams.stream('script')) },
   });
 }
 

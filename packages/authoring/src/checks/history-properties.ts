@@ -23,6 +23,8 @@ import {
 import { holdsLock } from '../clients/clients.ts';
 import { toMicros, type Duration } from '../duration.ts';
 import type { NodeView } from '../groups.ts';
+import type { Check } from './check.ts';
+import { checkOf } from './property-checks.ts';
 import type { Finding, Moment, Property, RunFacts } from './property.ts';
 
 /** Number of search steps after which a check gives up. */
@@ -45,11 +47,13 @@ const SEQUENTIAL = {
  * @example
  * import { linearizable } from 'barksim';
  *
- * const properties = [linearizable()];
+ * const checks = [linearizable()];
  */
-export function linearizable(model?: Specification): Property {
-  return historyProperty(LINEARIZABLE, model, (operations, specification) =>
-    checkPrefixes(operations, specification, { maxSteps: MAX_STEPS }),
+export function linearizable(model?: Specification): Check {
+  return checkOf(
+    historyProperty(LINEARIZABLE, model, (operations, specification) =>
+      checkPrefixes(operations, specification, { maxSteps: MAX_STEPS }),
+    ),
   );
 }
 
@@ -60,17 +64,19 @@ export function linearizable(model?: Specification): Property {
  * @example
  * import { sequentiallyConsistent } from 'barksim';
  *
- * const properties = [sequentiallyConsistent()];
+ * const checks = [sequentiallyConsistent()];
  */
-export function sequentiallyConsistent(model?: Specification): Property {
-  return historyProperty(SEQUENTIAL, model, (operations, specification) => {
-    const table = consistencyTable(operations, specification, { maxSteps: MAX_STEPS });
-    const { holds, explanation = '', witness = [] } = table.find((row) => row.model === 'sequential')!;
-    if (holds === 'yes') return { verdict: 'ok' };
-    return holds === 'no'
-      ? { verdict: 'violation', explanation, witness }
-      : { verdict: 'unknown', reason: explanation };
-  });
+export function sequentiallyConsistent(model?: Specification): Check {
+  return checkOf(
+    historyProperty(SEQUENTIAL, model, (operations, specification) => {
+      const table = consistencyTable(operations, specification, { maxSteps: MAX_STEPS });
+      const { holds, explanation = '', witness = [] } = table.find((row) => row.model === 'sequential')!;
+      if (holds === 'yes') return { verdict: 'ok' };
+      return holds === 'no'
+        ? { verdict: 'violation', explanation, witness }
+        : { verdict: 'unknown', reason: explanation };
+    }),
+  );
 }
 
 /**
@@ -80,9 +86,9 @@ export function sequentiallyConsistent(model?: Specification): Property {
  * @example
  * import { noLostWrites } from 'barksim';
  *
- * const properties = [noLostWrites()];
+ * const checks = [noLostWrites()];
  */
-export function noLostWrites(model?: Specification): Property {
+export function noLostWrites(model?: Specification): Check {
   const name = 'no acknowledged write is lost';
   const property = historyProperty({ name }, model, (operations, specification) => {
     const lastReads = new Map<Operation['key'], Operation>();
@@ -93,7 +99,7 @@ export function noLostWrites(model?: Specification): Property {
     const kept = operations.filter((each) => !specification.isObserver(each) || lastReads.get(each.key) === each);
     return checkPrefixes(kept, specification, { maxSteps: MAX_STEPS });
   });
-  return {
+  return checkOf({
     ...property,
     applies(moment, run) {
       if (!hasCompleted()(moment)) return false;
@@ -102,7 +108,7 @@ export function noLostWrites(model?: Specification): Property {
         (each) => !isPending(each) && specification.isObserver(each),
       );
     },
-  };
+  });
 }
 
 /**
@@ -111,10 +117,10 @@ export function noLostWrites(model?: Specification): Property {
  * @example
  * import { serializable } from 'barksim';
  *
- * const properties = [serializable()];
+ * const checks = [serializable()];
  */
-export function serializable(): Property {
-  return {
+export function serializable(): Check {
+  return checkOf({
     name: 'serializable',
     expected: 'the transactions have the same effect as if they ran one after the other',
     isChecked: 'at the end',
@@ -126,7 +132,7 @@ export function serializable(): Property {
       if (report.verdict === 'ok' || anomaly === undefined) return undefined;
       return { seen: anomaly.explanation, ...lastReturned(history, anomaly.transactions) };
     },
-  };
+  });
 }
 
 /**
@@ -135,10 +141,10 @@ export function serializable(): Property {
  * @example
  * import { mutualExclusion } from 'barksim';
  *
- * const properties = [mutualExclusion()];
+ * const checks = [mutualExclusion()];
  */
-export function mutualExclusion(): Property {
-  return {
+export function mutualExclusion(): Check {
+  return checkOf({
     name: 'at most one client holds the lock',
     isChecked: 'always',
     // It reads the state of `lockClients`. Operations that other nodes record are not enough.
@@ -151,7 +157,7 @@ export function mutualExclusion(): Property {
       const holders = all.filter(({ isUp, state }) => isUp && state?.last !== undefined && holdsLock(state));
       return holders.length > 1 ? { seen: `${holders.map(({ name }) => name).join(' and ')} hold it` } : undefined;
     },
-  };
+  });
 }
 
 /**
@@ -161,10 +167,10 @@ export function mutualExclusion(): Property {
  * @example
  * import { uniqueResults } from 'barksim';
  *
- * const properties = [uniqueResults('increment')];
+ * const checks = [uniqueResults('increment')];
  */
-export function uniqueResults(f?: string): Property {
-  return {
+export function uniqueResults(f?: string): Check {
+  return checkOf({
     name: 'results are unique',
     expected: `no two ${f === undefined ? 'operations' : `operations '${f}'`} get the same result`,
     isChecked: 'at the end',
@@ -190,7 +196,7 @@ export function uniqueResults(f?: string): Property {
       }
       return undefined;
     },
-  };
+  });
 }
 
 /**
@@ -199,13 +205,13 @@ export function uniqueResults(f?: string): Property {
  * @example
  * import { progress } from 'barksim';
  *
- * const properties = [progress({ within: '3s' })];
+ * const checks = [progress({ within: '3s' })];
  */
-export function progress(options: { readonly within?: Duration } = {}): Property {
+export function progress(options: { readonly within?: Duration } = {}): Check {
   checkOptionNames(options, { within: true }, 'progress()');
   const { within = '2s' } = options;
   const withinMicros = toMicros(within, '`within` of progress()');
-  return {
+  return checkOf({
     name: 'clients make progress',
     expected: `each client completes an operation within ${formatMicros(withinMicros)} after the last fault`,
     isChecked: ({ faultsEndMicros }) => faultsEndMicros + withinMicros,
@@ -214,7 +220,7 @@ export function progress(options: { readonly within?: Duration } = {}): Property
       const seen = findWaitingClient(view, history.operations, faultsEndMicros, withinMicros);
       return seen === undefined ? undefined : { seen };
     },
-  };
+  });
 }
 
 /** Describes a running client that has tried an operation, but has completed none since `sinceMicros`. */

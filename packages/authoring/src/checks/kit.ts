@@ -1,26 +1,20 @@
-/** A kit gives a group of nodes what its protocol needs for testing: properties, faults and words for stories. */
+/** A kit gives a group of nodes what its protocol needs for testing: roles, faults and words for stories. */
 import {
   checkName,
-  ContractError,
   type Fault,
   type FaultKind,
   type Micros,
   type Narrator,
   type NodeId,
-  type Observer,
   type RandomStreams,
-  type Reporter,
-  type WorldView,
 } from '@barksim/sim-core';
-import type { Roster } from './program.ts';
-import type { Role } from './scenario-options.ts';
+import type { Roster } from '../program.ts';
+import type { Role } from '../scenario-options.ts';
 
-/** The result of a function such as `raftKit`, for the option `kit` of `defineScenario`. */
+/** What a check such as `raftKit` adds to a scenario besides its observer. */
 export interface Kit {
   /** The group whose nodes run the protocol. */
   readonly group: string;
-  /** The names of all properties that it may report. */
-  readonly propertyNames: readonly string[];
   /** The roles of the scenario take precedence. */
   readonly roles: Readonly<Record<string, Role>>;
   /** The `epoch` of the group takes precedence. */
@@ -31,7 +25,6 @@ export interface Kit {
   readonly defaultFaults?: readonly FaultKind[];
   /** Returns situations, each of which is a list of faults. A run gets those whose kinds the scenario allows. */
   drawSituations(streams: RandomStreams, cluster: KitCluster): readonly (readonly Fault[])[];
-  observe(view: WorldView, report: Reporter, run: KitRun): Observer;
 }
 
 /** The cluster, as far as the faults of a kit depend on it. */
@@ -56,14 +49,8 @@ export interface KitRun {
   readonly isExplored: boolean;
 }
 
-/** Throws ContractError unless this is a kit or undefined. */
-export function checkKit(kit: Kit | undefined): void {
-  if (kit !== undefined && typeof kit?.observe !== 'function')
-    throw new ContractError("invalid `kit`: expected the result of raftKit({ group, view }) from 'barksim/raft'");
-}
-
 /** Returns the nodes of the kit's group. Throws ContractError if the scenario has no such group. */
-export function serversOf({ group }: Kit, { groups }: Roster): readonly NodeId[] {
-  checkName(group, Object.keys(groups), `group '${group}' in \`kit\``);
+export function serversOf({ group }: Pick<Kit, 'group'>, { groups }: Roster): readonly NodeId[] {
+  checkName(group, Object.keys(groups), `group '${group}' in the kit`);
   return groups[group]!;
 }

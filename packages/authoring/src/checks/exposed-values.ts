@@ -4,6 +4,7 @@
  */
 import { didYouMean, ScenarioError, UNEXPOSED, type ObserverFactory, type WorldView } from '@barksim/sim-core';
 import type { Cluster, NodeView } from '../groups.ts';
+import { ignoreEvent } from './observers.ts';
 import type { Property } from './property.ts';
 
 type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
@@ -43,7 +44,7 @@ export class ExposedValues {
   }
 
   readonly observe: ObserverFactory = (view, report) => ({
-    afterEvent() {},
+    afterEvent: ignoreEvent,
     atTheEnd: () => {
       if (this.#isStrict) this.#refuseUnknown(view);
       for (const { name } of this.#findUnknown(view)) report.sometimes(UNEXPOSED + name);

@@ -1,12 +1,6 @@
 /** Properties as functions that look at the nodes and the history. */
-import type { CheckResult, EventPosition, History, Micros, NodeId, Patience, Rule, WorldView } from '@barksim/sim-core';
+import type { EventPosition, History, Micros, NodeId, Patience, Rule, WorldView } from '@barksim/sim-core';
 import type { NodeView, Programs } from '../groups.ts';
-
-/**
- * A function that gets the nodes by group. The property holds if it returns true or nothing. It is violated if the
- * function returns false or a text that says what is wrong, or if it throws, as `assert` and `expect` do.
- */
-export type Check<Views = any> = (nodes: Views, moment: Moment) => CheckResult;
 
 /** The history and the last event, for checks that need more than the nodes. */
 export interface Moment {
@@ -28,7 +22,7 @@ export interface Property {
    * When to check: after every event, at the end of the run, or at a virtual time, which a run that is cut short may not
    * reach. `eventually`: at the end too, but a run without a fixed duration goes on until the property holds.
    */
-  readonly isChecked: 'always' | 'at the end' | 'eventually' | ((run: RunFacts) => Micros);
+  readonly isChecked: 'always' | 'at the end' | 'eventually' | Micros | ((run: RunFacts) => Micros);
   /**
    * Whether there is anything to check, such as a completed operation. Default: true. A campaign in which a property
    * never applies is not a pass.

@@ -1,7 +1,9 @@
-/** The option `liveness`. `sim-core/src/properties/liveness.ts` describes the phase. */
+/** The check `liveness`. `sim-core/src/properties/liveness.ts` describes the phase. */
 import {
   callOptions,
   checkArguments,
+  checkOptionNames,
+  checkPpm,
   ContractError,
   runCheck,
   type CheckResult,
@@ -12,13 +14,15 @@ import {
   type LivenessDemand,
   type Micros,
   type NodeId,
+  type OptionNames,
   type Plan,
   type RandomStream,
   type RandomStreams,
   type WorldView,
 } from '@barksim/sim-core';
-import { toMicros, type Duration } from './duration.ts';
-import { findWaitingClient } from './properties/history-properties.ts';
+import { toMicros, type Duration } from '../duration.ts';
+import { defineCheck, type Check } from './check.ts';
+import { findWaitingClient } from './history-properties.ts';
 
 /**
  * The liveness phase heals a core of nodes permanently, while all other faults stay. By default, the core is a
@@ -27,7 +31,7 @@ import { findWaitingClient } from './properties/history-properties.ts';
 export interface LivenessOptions<Settings = any> extends Partial<Omit<LivenessDemand, 'check' | 'isDrawn'>> {
   /** Time limit for the core, such as `'5s'`. */
   readonly within: Duration;
-  /** Its result means the same as that of a check in `always`. `begun` is the result of `begin`. */
+  /** Its result means the same as that of a condition of `always`. `begun` is the result of `begin`. */
   check?(view: WorldView, core: LivenessCore, begun: any): CheckResult;
   /** Probability that a run has the phase, in parts per million. `--liveness` gives it to all. Default: 150,000. */
   readonly ppm?: number;
@@ -35,6 +39,35 @@ export interface LivenessOptions<Settings = any> extends Partial<Omit<LivenessDe
   readonly startsDuringFault?: boolean;
   /** Returns the settings for a run with the phase, if the system needs others. Default: the same. */
   adaptSettings?(settings: Settings): Settings;
+}
+
+const OPTIONS: OptionNames<LivenessOptions> = {
+  within: true,
+  ppm: true,
+  startsDuringFault: true,
+  adaptSettings: true,
+  property: true,
+  expected: true,
+  chooseCore: true,
+  begin: true,
+  check: true,
+};
+
+/**
+ * Returns a check that ends some runs with a phase in which only a part of the cluster is healed, and must make progress.
+ *
+ * @example
+ * import { linearizable, liveness } from 'barksim';
+ *
+ * const checks = [linearizable(), liveness({ within: '5s' })];
+ */
+export function liveness<Settings = any>(options: LivenessOptions<Settings>): Check<any, Settings> {
+  return defineCheck(() => {
+    checkOptionNames(options, OPTIONS, 'liveness()');
+    boundOf(options);
+    checkPpm(options.ppm ?? 0, '`ppm` of liveness()');
+    return { phase: options };
+  });
 }
 
 const DEFAULT_PPM = 150_000;
@@ -93,7 +126,7 @@ export function demandOf(
 }
 
 function boundOf({ within }: LivenessOptions): Micros {
-  return toMicros(within, '`liveness.within`');
+  return toMicros(within, '`within` of liveness()');
 }
 
 /** Prefers running servers, so that those that are down stay down. */
@@ -118,6 +151,6 @@ function checkClients(view: WorldView, clients: readonly NodeId[], withinMicros:
   if (operations.length > 0) return findWaitingClient(view, operations, view.nowMicros - withinMicros, withinMicros);
   throw new ContractError(
     'the liveness phase has nothing to check, because no client has recorded an operation: expected clients such ' +
-      'as storeClients(), the servers in `faults.on`, or `liveness.check`',
+      'as storeClients(), the servers in `faults.on`, or `check` in liveness()',
   );
 }

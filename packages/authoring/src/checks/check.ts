@@ -1,0 +1,113 @@
+/** The one mechanism behind the option `checks`: what a check is, and how a scenario reads its list. */
+import {
+  ContractError,
+  type Deadline,
+  type Observer,
+  type Plan,
+  type Reporter,
+  type WorldView,
+} from '@barksim/sim-core';
+import type { Cluster } from '../groups.ts';
+import type { Kit } from './kit.ts';
+import type { LivenessOptions } from './liveness.ts';
+import type { Property, RunFacts } from './property.ts';
+
+/**
+ * An entry of the option `checks`: the result of `always`, `eventually`, `at`, `observer`, `liveness`, `raftKit`, or a
+ * ready-made check such as `linearizable`. Only `defineScenario` calls it.
+ */
+// TypeScript infers the arguments of a nested call such as always() after `nodes` only if the call returns a function.
+export interface Check<Views = any, Settings = any> {
+  (locate: Locate, types?: { readonly nodes: Views; readonly settings: Settings }): Checker;
+  readonly isCheck: true;
+}
+
+/** Returns the file and line of the scenario. */
+export type Locate = () => string | undefined;
+
+/** What a check adds to the runs of a scenario. */
+export interface Checker {
+  /** The properties that it may report, as far as they are known before a run. */
+  readonly propertyNames?: readonly string[];
+  /** Whether a run without a fixed duration goes on until it holds. */
+  readonly waits?: boolean;
+  /** The function that has made it, if it runs a condition of the user, such as `always()`. */
+  readonly conditionOf?: string;
+  /** Whether it needs the events of a run in their order. An exhaustive search has only states. */
+  readonly needsEvents?: boolean;
+  /** Creates the observer of a run. */
+  readonly observe?: (view: WorldView, report: Reporter, run: CheckedRun) => Observer;
+  /** Returns what must hold at a virtual time. */
+  readonly deadline?: (run: CheckedRun) => Deadline;
+  /** Ends some runs with a liveness phase. */
+  readonly phase?: LivenessOptions;
+  /** Gives a group roles, faults and words for stories. */
+  readonly kit?: Kit;
+}
+
+/** A run, as its checks see it. */
+export interface CheckedRun {
+  readonly plan: Plan;
+  readonly cluster: Cluster;
+  readonly facts: RunFacts;
+  /** False if some faults never end. */
+  readonly faultsEnd: boolean;
+  /** Returns the property with a check that notices misspelled names of exposed values. */
+  readonly watch: (property: Property) => Property;
+}
+
+/** Returns a check. `read` runs when a scenario reads its list, so that a ContractError names the scenario's line. */
+export function defineCheck(read: (locate: Locate) => Checker): Check {
+  return Object.assign(read, { isCheck: true as const });
+}
+
+/** The checks of a run, in the order of the list. */
+export class CheckList {
+  readonly checkers: readonly Checker[];
+  readonly kit: Kit | undefined;
+  readonly phase: LivenessOptions | undefined;
+  readonly waits: boolean;
+
+  /** Throws ContractError if the list or one of its checks is invalid. */
+  constructor(checks: readonly Check[], locate: Locate) {
+    if (!Array.isArray(checks))
+      throw new ContractError("invalid `checks`: expected a list, such as [always('no debt', (nodes) => …)]");
+    this.checkers = checks.map((check, position) => readCheck(check, position, locate));
+    this.kit = this.#findOnly('kit', 'kit, such as raftKit()');
+    this.phase = this.#findOnly('phase', 'liveness()');
+    this.waits = this.checkers.some(({ waits }) => waits === true);
+  }
+
+  get propertyNames(): string[] {
+    return this.checkers.flatMap(({ propertyNames = [] }) => propertyNames);
+  }
+
+  /** Throws ContractError unless the other list lets a run start and end in the same way. */
+  checkIsLike(other: CheckList): void {
+    const isLike = this.kit?.group === other.kit?.group && !this.phase === !other.phase && this.waits === other.waits;
+    if (isLike) return;
+    throw new ContractError(
+      '`checks` has eventually(), liveness() or a kit only for some settings: expected them in every run; `applies` and `ppm: 0` turn them off',
+    );
+  }
+
+  #findOnly<Part extends keyof Checker>(part: Part, described: string): Checker[Part] | undefined {
+    const [found, ...others] = this.checkers.filter((checker) => checker[part] !== undefined);
+    if (others.length > 0) throw new ContractError(`\`checks\` has more than one ${described}: expected one`);
+    return found?.[part];
+  }
+}
+
+function readCheck(check: Check | undefined, position: number, locate: Locate): Checker {
+  if (check?.isCheck === true) return check(locate);
+  throw new ContractError(`\`checks[${position}]\` is ${describeMistake(check)}`);
+}
+
+function describeMistake(entry: unknown): string {
+  if (entry === undefined)
+    return "undefined: expected a check; import always() for `checks` from 'barksim', and not from 'barksim/inside'";
+  if (Array.isArray(entry)) return 'a list: expected its checks, as in [...checks]';
+  if (typeof entry === 'function')
+    return "a function: expected a call, such as linearizable(), always('no debt', (nodes) => …) or observer(create)";
+  return "not a check: expected a call, such as linearizable() or always('no debt', (nodes) => …)";
+}

@@ -1,0 +1,118 @@
+/** The check `observer`, and the one observer that the engine gets. A mistake in one could let a scenario pass untested. */
+import {
+  checkName,
+  ContractError,
+  ScenarioError,
+  type Observer,
+  type Plan,
+  type Reporter,
+  type WorldView,
+} from '@barksim/sim-core';
+import { defineCheck, type Check, type Locate } from './check.ts';
+
+/** Creates the observer of a run. `plan` has the settings and the faults. */
+export type CreateObserver<Settings = any> = (view: WorldView, report: Reporter, plan: Plan<Settings>) => Observer;
+
+/**
+ * Returns a check that creates an observer for each run. An observer sees sent messages and disks, keeps a state of its
+ * own, and reports any number of properties. It is the fastest kind of check.
+ *
+ * @example
+ * import { observer } from 'barksim';
+ *
+ * const noEcho = observer((view, report) => ({
+ *   onSend(from, to) {
+ *     if (from === to) report.violation('no echo', 'no message to oneself', `${view.nameOf(from)} sends one`, [from]);
+ *   },
+ *   afterEvent() {},
+ *   save() {},
+ *   load() {},
+ * }));
+ */
+export function observer<Settings = any>(create: CreateObserver<Settings>): Check<any, Settings> {
+  return defineCheck(() => {
+    if (typeof create !== 'function')
+      throw new ContractError('invalid argument of observer(): expected a function, such as (view, report) => ({ … })');
+    return { needsEvents: true, observe: (view, report, { plan }) => checkObserver(create(view, report, plan)) };
+  });
+}
+
+/** The `afterEvent` of an observer that has nothing to do then. It is never called. */
+export function ignoreEvent(): void {}
+
+const REQUIRED = ['afterEvent', 'save', 'load'] as const;
+const HOOKS = ['afterEvent', 'afterAbort', 'onSend', 'onBoot', 'atTheEnd'] as const;
+
+/** Throws ContractError if a method is missing, misspelled or asynchronous. */
+function checkObserver(created: Observer): Observer {
+  const missing = REQUIRED.find((method) => typeof created?.[method] !== 'function');
+  if (missing !== undefined)
+    throw new ContractError(`an observer has no method ${missing}(): expected at least ${REQUIRED.join(', ')}`);
+  const names = [created, Object.getPrototypeOf(created) ?? {}].flatMap((each) => Object.getOwnPropertyNames(each));
+  for (const name of names.filter((each) => /^(on|after|at(The)?End$)/i.test(each))) {
+    const method: unknown = created[name as keyof Observer];
+    if (typeof method !== 'function') continue;
+    checkName(name, HOOKS, `method ${name}() of an observer`);
+    if (method.constructor.name === 'AsyncFunction')
+      throw new ContractError(`${name}() of an observer is async, but nothing waits for it: expected no async`);
+  }
+  return created;
+}
+
+/** Returns a reporter that throws ScenarioError if a violation could not be shown. */
+export function checkingReporter(report: Reporter, { nodeCount }: WorldView, locate: Locate): Reporter {
+  return {
+    ...report,
+    violation(property, expected, seen, nodes, events) {
+      const hasIds = Array.isArray(nodes) && nodes.every((node) => Number.isInteger(node) && node < nodeCount);
+      if (hasIds && [property, expected, seen].every((text) => typeof text === 'string'))
+        return report.violation(property, expected, seen, nodes, events);
+      const usage = 'expected violation(property, expected, seen, nodes), with three texts and a list of node ids';
+      throw new ScenarioError(`an observer reports an invalid violation: ${usage}`, locate());
+    },
+  };
+}
+
+/** The engine calls one observer. This one calls all of these, in order. */
+export function combineObservers(observers: readonly Observer[]): Observer {
+  const listeners = observers.filter((each) => each.afterEvent !== ignoreEvent);
+  const watchers = observers.filter((each) => each.onSend !== undefined);
+  return {
+    afterEvent(node) {
+      for (const each of listeners) refuseText(each.afterEvent(node));
+    },
+    afterAbort(node) {
+      for (const each of observers) refuseText(each.afterAbort?.(node));
+    },
+    ...(watchers.length > 0 && {
+      onSend(from, to, message) {
+        for (const each of watchers) refuseText(each.onSend!(from, to, message));
+      },
+    }),
+    onBoot(node) {
+      for (const each of observers) refuseText(each.onBoot?.(node));
+    },
+    atTheEnd() {
+      for (const each of observers) refuseText(each.atTheEnd?.());
+    },
+    countChecks() {
+      const counts: Record<string, number> = {};
+      for (const [name, count] of observers.flatMap((each) => Object.entries(each.countChecks?.() ?? {})))
+        counts[name] = (Object.hasOwn(counts, name) ? counts[name]! : 0) + count;
+      return counts;
+    },
+    save: () => observers.map((each) => each.save()),
+    load(saved: readonly unknown[]) {
+      for (const [position, each] of observers.entries()) each.load(saved[position]);
+    },
+  };
+}
+
+/** The condition of `always` reports in this way, so the mistake is likely. */
+function refuseText(result: unknown): void {
+  if (typeof result === 'string')
+    throw new ScenarioError(
+      `an observer returns the text '${result}': expected a call of report.violation()`,
+      undefined,
+    );
+}

@@ -1,0 +1,94 @@
+/** Turns a property into a check: an observer, or a deadline if it has a time. */
+import {
+  ContractError,
+  formatMicros,
+  type Deadline,
+  type Micros,
+  type NodeId,
+  type Observer,
+  type Reporter,
+  type WorldView,
+} from '@barksim/sim-core';
+import type { NodeView } from '../groups.ts';
+import { defineCheck, type Check, type CheckedRun, type Checker } from './check.ts';
+import { ignoreEvent } from './observers.ts';
+import type { Finding, Moment, Property, RunFacts } from './property.ts';
+
+export function checkOf(property: Property): Check {
+  return defineCheck(() => checkerOf(property));
+}
+
+export function checkerOf(property: Property): Checker {
+  const { name, isChecked } = property;
+  const propertyNames = [name];
+  if (isChecked === 'always' || isChecked === 'at the end')
+    return { propertyNames, observe: (view, report, run) => observe(run.watch(property), view, report, run) };
+  return { propertyNames, waits: isChecked === 'eventually', deadline: (run) => deadlineOf(run.watch(property), run) };
+}
+
+function deadlineOf(property: Property, { cluster, facts }: CheckedRun): Deadline {
+  const { name, expected = name, isChecked } = property;
+  const patience = isChecked === 'eventually' ? facts.patience : undefined;
+  const momentOf = (view: WorldView): Moment => ({ node: undefined, history: view.history, memory: new Map(), view });
+  return {
+    property: name,
+    atMicros: timeOf(property, facts),
+    expected,
+    ...(patience && { patience }),
+    applies: (view) => property.applies?.(momentOf(view), facts) ?? true,
+    check: (view) => property.check(cluster.view(view), momentOf(view), facts)?.seen,
+  };
+}
+
+function timeOf({ name, isChecked }: Property, run: RunFacts): Micros {
+  // The shrinker may end a run before a fixed time.
+  if (typeof isChecked === 'number') return isChecked;
+  const { patience, faultsEndMicros, durationMicros } = run;
+  if (typeof isChecked !== 'function')
+    return Math.min(durationMicros, patience?.isBound === true ? faultsEndMicros + patience.limitMicros : Infinity);
+  const atMicros = isChecked(run);
+  if (atMicros <= durationMicros) return atMicros;
+  throw new ContractError(
+    `'${name}' is checked at ${formatMicros(atMicros)}, after the end of the run at ${formatMicros(durationMicros)}: ` +
+      'expected a longer `duration` of the scenario',
+  );
+}
+
+function observe(property: Property, view: WorldView, report: Reporter, { cluster, facts }: CheckedRun): Observer {
+  const { name, expected = name, isChecked } = property;
+  const { history } = view;
+  const groups = cluster.view(view);
+  const nodes = new Map<NodeId, NodeView>(
+    Object.values(groups)
+      .flat()
+      .map((node) => [node.id, node]),
+  );
+  let memory = new Map<unknown, unknown>();
+  let count = 0;
+
+  function check(node: NodeId): void {
+    const moment = { node: nodes.get(node), history, memory, view };
+    if (property.applies?.(moment, facts) === false) return;
+    count += 1;
+    const finding = property.check(groups, moment, facts);
+    if (finding === undefined) return;
+    if (finding.isUndecided === true) report.inconclusive(name, finding.seen);
+    else report.violation(name, expected, finding.seen, nodesOf(finding), finding);
+  }
+
+  /** A check that returns a text only names the nodes in it. */
+  function nodesOf({ seen, nodes: given }: Finding): readonly NodeId[] {
+    if (given !== undefined) return given;
+    const words = new Set(seen.split(/[^\w-]+/));
+    return [...nodes.values()].filter((node) => words.has(node.name)).map(({ id }) => id);
+  }
+
+  return {
+    ...(isChecked === 'always' ? { afterEvent: check } : { afterEvent: ignoreEvent, atTheEnd: () => check(-1) }),
+    countChecks: () => ({ [name]: count }),
+    save: () => memory,
+    load(saved: typeof memory) {
+      memory = saved;
+    },
+  };
+}

@@ -1,0 +1,34 @@
+/** Options that `defineScenario` once had, or that a user is likely to put at the top, and where they belong. */
+import { ContractError } from '@barksim/sim-core';
+
+const MOVED: Readonly<Record<string, readonly [place: string, example: string]>> = {
+  always: ['a check in `checks`', "checks: [always('no debt', (nodes) => …)]"],
+  atTheEnd: ['eventually() in `checks`', "checks: [eventually('all paid', (nodes) => …)]"],
+  eventually: ['a check in `checks`', "checks: [eventually('all paid', (nodes) => …)]"],
+  deadlines: ['at() in `checks`', "checks: [at('5s', 'a leader exists', (nodes) => …)]"],
+  properties: ['`checks`', 'checks: [linearizable()]'],
+  kit: ['the kit in `checks`', 'checks: [raftKit({ group, view })]'],
+  observers: ['observer() in `checks`', 'checks: [observer((view, report) => …)]'],
+  liveness: ['a check in `checks`', "checks: [liveness({ within: '5s' })]"],
+  faultsEnd: ['`faults.until`', "faults: { until: '6s' }"],
+  budget: ['`faults.budget`', 'faults: { budget: { limits: [ … ] } }'],
+  roles: ['`faults.roles`', 'faults: { roles: { leader: (nodes) => … } }'],
+  draw: ['`faults.draw`', 'faults: { draw: (streams, settings) => [ … ] }'],
+  simplifications: ['`faults.simplifications`', 'faults: { simplifications: [startFaultsEarlier(1)] }'],
+  load: ['`test`', 'test: { clients: 2, steps: 50 }'],
+  env: ['`test.env`, or `env` in nodeProcess() for a program', "test: { env: { REGION: 'eu' } }"],
+  disable: ['`rules.disable`', "rules: { disable: ['process/answers'] }"],
+  accept: ['`rules.accept`', "rules: { accept: { 'title from the report': 'your reason' } }"],
+  failOnWarnings: ['`rules.failOnWarnings`', 'rules: { failOnWarnings: true }'],
+  expectedCoverage: ['`rules.expectedCoverage`', "rules: { expectedCoverage: ['fault/crash'] }"],
+  summary: ['the first line of `description`', "description: 'orders survive a crash'"],
+  narrated: ['the flag --notes', 'barksim run NAME --notes'],
+};
+
+/** Throws ContractError if one of the options belongs elsewhere. */
+export function refuseMovedOptions(options: unknown): void {
+  const name = Object.keys(options ?? {}).find((each) => Object.hasOwn(MOVED, each));
+  if (name === undefined) return;
+  const [place, example] = MOVED[name]!;
+  throw new ContractError(`defineScenario() has no option \`${name}\`: expected ${place}, such as ${example}`);
+}

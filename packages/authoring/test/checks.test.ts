@@ -1,0 +1,117 @@
+import { describe, expect, it } from 'vitest';
+import { runSeed, SECOND, type Scenario } from '@barksim/sim-core';
+import { raftKit } from '../src/entries/raft.ts';
+import {
+  always,
+  at,
+  defineScenario,
+  eventually,
+  linearizable,
+  liveness,
+  program,
+  type ScenarioOptions,
+} from '../src/index.ts';
+
+const clock = program({
+  start(node) {
+    node.after(SECOND, 'tick');
+    return { seconds: 0 };
+  },
+  timers: {
+    tick(state, node) {
+      state.seconds += 1;
+      node.after(SECOND, 'tick');
+    },
+  },
+});
+
+function define(options: Partial<ScenarioOptions<any, any>>): Scenario {
+  return defineScenario({ name: 'clock', nodes: { clock }, faults: [], ...options });
+}
+
+describe('the list of checks', () => {
+  it('runs in its order', () => {
+    const checks = [always('first', () => false), always('second', () => false)];
+    expect(runSeed(define({ checks }), '1').violations[0]!.property).toBe('first');
+    expect(runSeed(define({ checks: checks.toReversed() }), '1').violations[0]!.property).toBe('second');
+  });
+
+  it('may depend on the settings of a run', () => {
+    const scenario = define({
+      settings: (random) => random.int(1, 9),
+      checks: (second) => [at(second * SECOND + 1, 'late', () => false)],
+    });
+    for (const { plan, violations } of ['1', '2', '3'].map((seed) => runSeed(scenario, seed)))
+      expect(violations).toMatchObject([{ property: 'late', atMicros: plan.settings * SECOND + 1 }]);
+  });
+
+  it('must not have eventually() only for some settings, because it decides how all runs end', () => {
+    const scenario = define({
+      settings: () => true,
+      checks: (waits) => (waits ? [eventually('done', () => true)] : []),
+    });
+    expect(() => runSeed(scenario, '1', { plan: { settings: false, faults: [] } })).toThrow('only for some settings');
+  });
+
+  it('adds up the runs of checks with the same name', () => {
+    const scenario = define({ checks: [always('same', () => true), always('same', () => true)] });
+    const alone = define({ checks: [always('same', () => true)] });
+    expect(runSeed(scenario, '1').tested.checks['same']).toBe(2 * runSeed(alone, '1').tested.checks['same']!);
+  });
+});
+
+describe('a condition', () => {
+  it('of at() gets the nodes at its time, which may depend on the end of the faults', () => {
+    const count = (nodes: any): string => `${nodes.clock.state.seconds} ticks`;
+    const seenAt = (time: Parameters<typeof at>[0]) => runSeed(define({ checks: [at(time, 'a', count)] }), '1');
+    expect(seenAt('2500ms').violations).toMatchObject([{ seen: '2 ticks' }]);
+    expect(seenAt(({ faultsEndMicros }) => faultsEndMicros + 1.5 * SECOND).violations).toMatchObject([
+      { seen: '7 ticks' },
+    ]);
+  });
+
+  it('can say what was expected, and when it applies', () => {
+    const name = { name: 'a', expected: 'no tick' };
+    expect(runSeed(define({ checks: [always(name, () => false)] }), '1').violations).toMatchObject([
+      { property: 'a', expected: 'no tick' },
+    ]);
+    const never = define({ checks: [always({ ...name, applies: () => false }, () => false)] });
+    expect(runSeed(never, '1')).toMatchObject({ verdict: 'pass', tested: { checks: { a: 0 } } });
+  });
+});
+
+it('`faults.draw` gets the settings, and may replace them', () => {
+  const pause = { kind: 'pause', nodes: [0], at: 1, until: 2 } as const;
+  const planOf = (draw: (streams: unknown, settings: number) => any) =>
+    runSeed(define({ settings: () => 7, faults: { draw } }), '1').plan;
+  expect(planOf((_streams, until) => [{ ...pause, until }])).toMatchObject({ settings: 7, faults: [{ until: 7 }] });
+  expect(planOf((_streams, settings) => ({ settings: settings + 1, faults: [] })).settings).toBe(8);
+});
+
+it('the first line of the description stands for the scenario in lists', () => {
+  expect(define({ description: 'a clock\nIt ticks.' }).summary).toBe('a clock');
+});
+
+const kit = raftKit({ group: 'clock', view: (state) => state });
+
+it.each<[object, string]>([
+  [{ always: {} }, "has no option `always`: expected a check in `checks`, such as checks: [always('no debt'"],
+  [{ atTheEnd: {} }, 'expected eventually() in `checks`'],
+  [{ faultsEnd: '1s' }, "expected `faults.until`, such as faults: { until: '6s' }"],
+  [{ load: {} }, 'expected `test`'],
+  [{ accept: {} }, 'expected `rules.accept`'],
+  [{ rules: { disabled: [] } }, 'did you mean disable?'],
+  [{ checks: { a: () => true } }, 'invalid `checks`: expected a list'],
+  [{ checks: linearizable() }, 'invalid `checks`: expected a list'],
+  [{ checks: [() => true] }, '`checks[0]` is a function: expected a call'],
+  [
+    { checks: [kit, undefined] },
+    "`checks[1]` is undefined: expected a check; import always() for `checks` from 'barksim'",
+  ],
+  [{ checks: [[kit]] }, 'is a list'],
+  [{ checks: [always(true as never, 'a' as never)] }, 'invalid arguments of always(): expected a name and a function'],
+  [{ checks: [kit, kit] }, 'more than one kit'],
+  [{ checks: [liveness({ within: '1s' }), liveness({ within: '2s' })] }, 'more than one liveness()'],
+])('a mistake gets an error that names the right form: %#', (options, message) => {
+  expect(() => define(options)).toThrow(message);
+});
