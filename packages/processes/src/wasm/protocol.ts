@@ -1,4 +1,4 @@
-/** The events and effects of a WebAssembly guest, which are JSON. `docs/guides/webassembly.md` describes them for users. */
+/** The events and effects of a WebAssembly guest, which are JSON. `docs/reference/formats.md` describes them for users. */
 import type { Micros, Typed } from '@barksim/sim-core';
 
 /** The input of one step of the guest. */
