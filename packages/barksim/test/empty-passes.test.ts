@@ -459,7 +459,7 @@ describe('the report of a run', () => {
     );
     expect(tested.nodes['client']!['client']).toMatchObject({ boots: 1 });
     expect(tested.nodes['client']!['client']!.requests).toEqual({
-      server: { '2xx': 2, '4xx': 1, '5xx': 1, 'refused at port 81': 1 },
+      server: { '2xx': 2, '4xx': 1, '5xx': 1, 'refused:81': 1 },
     });
     expect(tested.checks).toMatchObject({ inside: 4, outside: 1, 'process/answers': 1 });
   });

@@ -43,13 +43,16 @@ export type FieldType =
 export interface FaultField {
   readonly name: string;
   readonly type: FieldType;
+  /** A phrase that a story puts before the value. For a flag, it says what holds if the flag is set. */
   readonly description: string;
+  /** Only for `barksim list`, such as the meaning of an absent field. */
+  readonly details?: string;
   /** Limits of a number, if they are narrower than those of the type. */
   readonly min?: number;
   readonly max?: number;
   /** The values of a `choice`. */
   readonly choices?: readonly string[];
-  /** The value of an absent field, or null if the description explains it. A field without a default is required. */
+  /** The value of an absent field, or null if `details` explains it. A field without a default is required. */
   readonly default?: number | string | boolean | null;
 }
 

@@ -44,6 +44,8 @@ export * from './properties/rules.ts';
 export {
   addCounts,
   NOTHING_TESTED,
+  refusalAt,
+  refusedPortOf,
   type Counts,
   type NodeActivity,
   type StepActivity,

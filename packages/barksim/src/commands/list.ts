@@ -1,7 +1,7 @@
 /** `barksim list`: lists scenarios and known bugs, or all kinds of faults. */
 import path from 'node:path';
 import { wrapped } from '@barksim/debugger';
-import { FAULT_DEFINITIONS, type FaultDefinition, type PlantedBug, type Scenario } from '@barksim/sim-core';
+import { FAULT_DEFINITIONS, type FaultDefinition, type PlantedBug, type Scenario, type FaultField } from '@barksim/sim-core';
 import { findProject } from '../config/project.ts';
 import { loadScenarioFiles, type ScenarioFile } from '../config/scenario-files.ts';
 import { EXIT } from '../exit-status.ts';
@@ -118,7 +118,7 @@ function faultAsJson({ kind, family, summary, source, isMomentary, fields }: Fau
       choices: field.choices ?? null,
       required: field.default === undefined,
       default: field.default ?? null,
-      description: field.description,
+      description: describeField(field),
     })),
   };
 }
@@ -148,7 +148,12 @@ function printFault(terminal: Terminal, { kind, summary, source, isMomentary, fi
   print(terminal, wrapped(`${title}: ${summary}`, width, '  '));
   for (const field of fields) {
     const values = `(${faultRangeText(field)}; ${faultDefaultText(field)})`;
-    print(terminal, wrapped(`${field.name}: ${field.description} ${values}`, width, '      ', '        '));
+    print(terminal, wrapped(`${field.name}: ${describeField(field)} ${values}`, width, '      ', '        '));
   }
   print(terminal, style.faint(wrapped(`source: ${source}`, width, '      ', '        ')));
 }
+
+function describeField({ type, description, details }: FaultField): string {
+  return `${type === 'flag' ? 'whether ' : ''}${description}${details === undefined ? '' : `; ${details}`}`;
+}
+

@@ -48,10 +48,9 @@ export function explainFault(
   return { text: `Fault ${fault.kind}${places.join('')}${until}: ${summary}`, remarks: details };
 }
 
-function explainField({ name, type, description }: FaultField, value: unknown): string {
-  const [meaning = ''] = description.split(/[;:] /, 1);
+function explainField({ name, type, description: meaning }: FaultField, value: unknown): string {
   if (name === 'othersJoin') return `any other node is in group ${Number(value) + 1}`;
-  if (type === 'flag') return value === true ? meaning.replace(/^whether (?:to )?/, '') : `${meaning}: no`;
+  if (type === 'flag') return value === true ? meaning : `whether ${meaning}: no`;
   if (type.endsWith('ppm')) return `${meaning}: ${Number(value) / 10_000} %`;
   if (type.endsWith('micros')) return `${meaning}: ${describeLength(Number(value))}`;
   if (name.startsWith('bytes') || name.endsWith('Bytes'))

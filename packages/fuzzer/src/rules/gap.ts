@@ -1,13 +1,5 @@
 /** Gaps: reasons why runs without a violation are not a pass. Each belongs to a built-in rule. */
-import {
-  addCounts,
-  isRuleOn,
-  type Counts,
-  type NodeActivity,
-  type Rule,
-  type Scenario,
-  type Tested,
-} from '@barksim/sim-core';
+import { refusedPortOf, addCounts, isRuleOn, type Counts, type NodeActivity, type Rule, type Scenario, type Tested } from '@barksim/sim-core';
 
 /** Something that was not tested. */
 export interface Gap {
@@ -46,8 +38,13 @@ export function isIdleProcess({ actions, requests }: NodeActivity): boolean {
 export function describeOutcomes(outcomes: Counts): string {
   return Object.entries(outcomes)
     .sort(([leftName, left], [rightName, right]) => right - left || (leftName < rightName ? -1 : 1))
-    .map(([outcome, count]) => `${outcome}: ${count.toLocaleString('en-US')}`)
+    .map(([outcome, count]) => `${describeOutcome(outcome)}: ${count.toLocaleString('en-US')}`)
     .join(', ');
+}
+
+function describeOutcome(outcome: string): string {
+  const port = refusedPortOf(outcome);
+  return port === undefined ? outcome : `refused at port ${port}`;
 }
 
 /** Adds up the outcomes of all kinds of operations. */

@@ -3,7 +3,7 @@ import {
   addCounts,
   formatMicros,
   MINUTE,
-  REFUSED_AT_PORT,
+  refusedPortOf,
   RULES,
   TEST_NODE,
   type Counts,
@@ -211,7 +211,7 @@ function describeStatuses(statuses: Counts): string {
 function splitByAddress(target: string, outcomes: Counts): Map<string, Counts> {
   const byAddress = new Map<string, Counts>();
   for (const [outcome, count] of Object.entries(outcomes)) {
-    const port = isRefusal(outcome) ? outcome.slice(REFUSED_AT_PORT.length) : undefined;
+    const port = refusedPortOf(outcome);
     const address = port === undefined ? target : `${target}:${port}`;
     byAddress.set(address, { ...byAddress.get(address), [outcome]: count });
   }
@@ -240,7 +240,7 @@ function findStoppedServers(report: RunReport): NodeGap[] {
 }
 
 function isRefusal(outcome: string): boolean {
-  return outcome.startsWith(REFUSED_AT_PORT);
+  return refusedPortOf(outcome) !== undefined;
 }
 
 /** Runs with faults cannot report such a route: `process/recovers` judges only those that work without faults. */

@@ -3,7 +3,7 @@
  * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
  */
 import type { ConnectionError, ConnectionEvents, Guest, Interceptor, TcpConnection } from '@barksim/processes';
-import { MILLISECOND, REFUSED_AT_PORT, type Interference, type Micros } from '@barksim/sim-core';
+import { MILLISECOND, refusalAt, type Interference, type Micros } from '@barksim/sim-core';
 import { ConnectionRecorder } from '../activity/connection-recorder.ts';
 import type { GuestActivity } from '../activity/guest-activity.ts';
 import { CLOSED, GIVEN_UP, type RecordedCall } from '../activity/recorded-call.ts';
@@ -133,7 +133,7 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
   }
 
   onRefused(): void {
-    this.calls.onConnectFailed(REFUSED_AT_PORT + this.#connection.endpoints.remotePort);
+    this.calls.onConnectFailed(refusalAt(this.#connection.endpoints.remotePort));
   }
 
   onClose(): void {

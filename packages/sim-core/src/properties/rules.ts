@@ -43,7 +43,5 @@ export const EXPOSED = 'exposed/';
 export const UNEXPOSED = 'unexposed/';
 /** Starts the coverage name that counts the calls which a process was refused, such as `refused/WebSocket`. */
 export const REFUSED = 'refused/';
-/** Starts the outcome of a request that finds no server. The port follows. */
-export const REFUSED_AT_PORT = 'refused at port ';
 /** Starts the coverage name that counts a check which held only in overtime, such as `recovered/12s/all are done`. */
 export const RECOVERED = 'recovered/';

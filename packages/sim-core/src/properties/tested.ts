@@ -42,6 +42,19 @@ export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skippe
 /** The outcome of a request until it has another one. */
 const NO_RESPONSE = 'no response';
 
+/** The outcome of a request that finds no server. It is a key of `Counts`, so the port is a part of it. */
+export type Refusal = `refused:${string}`;
+
+/** The port of a Unix socket is its path. */
+export function refusalAt(port: number | string): Refusal {
+  return `refused:${port}`;
+}
+
+/** Returns undefined if the outcome is no `Refusal`. */
+export function refusedPortOf(outcome: string): string | undefined {
+  return /^refused:(.*)/s.exec(outcome)?.[1];
+}
+
 /** Adds two objects whose leaves are counts, such as two `Tested`. */
 export function addCounts<Tree extends object>(left: Tree, right: Tree): Tree {
   const sums = new Map<string, number | object>(Object.entries(left));

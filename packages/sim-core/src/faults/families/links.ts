@@ -11,8 +11,8 @@ export interface LinkFilter {
 }
 
 export const LINK_FIELDS: readonly FaultField[] = [
-  { name: 'from', type: 'targets', default: null, description: 'affected senders; absent: every node' },
-  { name: 'to', type: 'targets', default: null, description: 'affected receivers; absent: every node' },
+  { name: 'from', type: 'targets', default: null, description: 'affected senders', details: 'absent: every node' },
+  { name: 'to', type: 'targets', default: null, description: 'affected receivers', details: 'absent: every node' },
 ];
 
 export function matchesLink(filter: LinkFilter, link: LinkEnds): boolean {

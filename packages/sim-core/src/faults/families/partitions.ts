@@ -27,13 +27,13 @@ const PARTITION_FIELDS: readonly FaultField[] = [
     name: 'hold',
     type: 'flag',
     default: false,
-    description: 'whether to deliver messages after the partition instead of dropping them',
+    description: 'messages are delivered after the partition instead of dropped',
   },
   {
     name: 'healSpreadMicros',
     type: 'micros',
     default: 0,
-    description: 'time after the end in which the pairs of nodes heal one after the other; 0: all at once',
+    description: 'time after the end in which the pairs of nodes heal one after the other', details: '0: all at once',
   },
 ];
 

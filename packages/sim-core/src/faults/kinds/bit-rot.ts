@@ -33,7 +33,7 @@ export const bitRot: FaultDefinition<BitRotFault> = {
       name: 'hitsEnd',
       type: 'flag',
       default: false,
-      description: 'whether to corrupt the last record of a log instead of a random one',
+      description: 'the last record of a log is corrupted instead of a random one',
     },
   ],
   draw: (drawing) => [{ kind: 'bit-rot', node: drawServer(drawing), at: drawing.at, until: drawing.until }],

@@ -20,7 +20,7 @@ export const bridgePartition = definePartition<BridgePartitionFault>({
   source: 'Jepsen: the bridge nemesis',
   fields: [
     { name: 'bridge', type: 'target', description: 'the node that reaches all groups' },
-    { name: 'groups', type: 'groups', description: 'lists of nodes; they may include the bridge' },
+    { name: 'groups', type: 'groups', description: 'lists of nodes', details: 'they may include the bridge' },
   ],
   roles: { [BRIDGE_ROLE]: ({ bridge }) => bridge },
   // Sometimes the bridge then crashes.

@@ -22,7 +22,7 @@ export const clockDrift: FaultDefinition<ClockDriftFault> = {
       type: 'signed-ppm',
       min: -500_000,
       max: 500_000,
-      description: 'how much faster the clocks run; negative: slower',
+      description: 'how much faster the clocks run', details: 'negative: slower',
     },
     CLOCK_FIELD,
   ],

@@ -29,7 +29,7 @@ export const clockJitter: FaultDefinition<ClockJitterFault> = {
       min: 1,
       max: 100_000_000,
       default: DEFAULT_INTERVAL,
-      description: 'time from one random error to the next; at least twice the amplitude for a monotonic clock',
+      description: 'time from one random error to the next', details: 'at least twice the amplitude for a monotonic clock',
     },
     CLOCK_FIELD,
   ],

@@ -27,7 +27,7 @@ export const clockSlew: FaultDefinition<ClockSlewFault> = {
       type: 'signed-micros',
       min: -3_600_000_000,
       max: 3_600_000_000,
-      description: 'total time that the wall clocks gain; negative: lose',
+      description: 'total time that the wall clocks gain', details: 'negative: lose',
     },
     { name: 'ratePpm', type: 'ppm', min: 1, max: 500_000, default: DEFAULT_RATE_PPM, description: 'rate of the slew' },
   ],

@@ -24,7 +24,7 @@ export const clockStep: FaultDefinition<ClockStepFault> = {
       type: 'signed-micros',
       min: -CENTURY,
       max: CENTURY,
-      description: 'size of the jump; negative: backward',
+      description: 'size of the jump', details: 'negative: backward',
     },
   ],
   takesEffectImmediately: true,

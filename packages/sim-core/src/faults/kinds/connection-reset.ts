@@ -21,7 +21,7 @@ export const connectionReset: FaultDefinition<ConnectionResetFault> = {
       name: 'closes',
       type: 'flag',
       default: false,
-      description: 'whether the connection is closed normally instead of reset',
+      description: 'the connection is closed normally instead of reset',
     },
   ],
   needs: 'connections',

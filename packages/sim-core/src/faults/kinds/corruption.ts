@@ -21,7 +21,7 @@ export const corruption: FaultDefinition<CorruptionFault> = {
       name: 'evadesChecksum',
       type: 'flag',
       default: false,
-      description: 'whether checksums miss the corruption, so that the receiver gets the message',
+      description: 'checksums miss the corruption, so that the receiver gets the message',
     },
     ...LINK_FIELDS,
   ],

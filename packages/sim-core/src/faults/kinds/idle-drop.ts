@@ -32,7 +32,7 @@ export const idleDrop: FaultDefinition<IdleDropFault> = {
       name: 'resets',
       type: 'flag',
       default: false,
-      description: 'whether the sender of a later segment gets a reset; otherwise the segment vanishes',
+      description: 'the sender of a later segment gets a reset', details: 'otherwise the segment vanishes',
     },
   ],
   needs: 'connections',

@@ -14,12 +14,12 @@ export const isolation = definePartition<IsolationFault>({
   summary: 'each of the nodes is cut off from all other nodes',
   source: 'Jepsen: partition-random-node, isolated primaries',
   fields: [
-    { name: 'nodes', type: 'targets', description: 'isolated nodes; they do not reach each other either' },
+    { name: 'nodes', type: 'targets', description: 'isolated nodes', details: 'they do not reach each other either' },
     {
       name: 'except',
       type: 'targets',
       default: null,
-      description: 'nodes that still reach the isolated nodes, such as clients; absent: none',
+      description: 'nodes that still reach the isolated nodes, such as clients', details: 'absent: none',
     },
   ],
   draw(drawing) {

@@ -46,7 +46,7 @@ export const leapSecond: FaultDefinition<LeapSecondFault> = {
       min: 1,
       max: 500_000,
       default: DEFAULT_SMEAR_PPM,
-      description: 'how much slower smeared clocks run; faster for a deleted second',
+      description: 'how much slower smeared clocks run', details: 'faster for a deleted second',
     },
   ],
   takesEffectImmediately: true,

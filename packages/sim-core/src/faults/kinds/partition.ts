@@ -20,8 +20,7 @@ export const partition = definePartition<PartitionFault>({
       name: 'othersJoin',
       type: 'count',
       default: null,
-      description:
-        'number of the group (from 0) that other nodes, such as clients, join; absent: they reach every node',
+      description: 'number of the group (from 0) that other nodes, such as clients, join', details: 'absent: they reach every node',
     },
   ],
   frequency: 'often',

@@ -21,7 +21,7 @@ export const slowService: FaultDefinition<SlowServiceFault> = {
       type: 'count',
       min: 1,
       max: 100_000,
-      description: 'service time in percent of the usual time; 200: twice as long',
+      description: 'service time in percent of the usual time', details: '200: twice as long',
     },
   ],
   frequency: 'often',

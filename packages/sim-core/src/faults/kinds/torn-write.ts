@@ -23,7 +23,7 @@ export const tornWrite: FaultDefinition<TornWriteFault> = {
       name: 'tearsCells',
       type: 'flag',
       default: false,
-      description: 'whether to tear cells too, although programs assume that they are atomic',
+      description: 'cells are torn too, although programs assume that they are atomic',
     },
   ],
   draw(drawing) {
