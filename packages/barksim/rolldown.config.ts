@@ -160,7 +160,7 @@ const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDepende
  */
 const SHARED_CHUNKS = [
   // `barksim --help` needs no more of the engine.
-  { name: 'faults', test: /sim-core.dist.*\b(did-you-mean|printable|fault-shape|intervention|failure-format)\.js$/ },
+  { name: 'faults', test: /sim-core.dist.*\b(did-you-mean|printable|fault|intervention|failure-format)\.js$/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
 ];
@@ -237,6 +237,8 @@ export const page: readonly BuildOptions[] = [
 
 const declarations: BuildOptions = {
   input: entryFiles('d.ts'),
+  // Keeps the modules of `services` that only add to the types of the engine.
+  treeshake: { moduleSideEffects: true },
   platform: 'node',
   external,
   checks: { pluginTimings: false },

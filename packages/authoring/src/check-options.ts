@@ -4,7 +4,6 @@ import {
   checkName,
   checkOptionNames,
   ContractError,
-  type Plan,
   formatMicros,
   LATEST_START_MILLIS,
   MILLISECOND,
@@ -13,18 +12,21 @@ import {
   QUIET_LINK,
   RULES,
   type DiskOptions,
+  type Extension,
   type Fault,
   type LinkOptions,
   type Micros,
   type OptionNames,
+  type Plan,
 } from '@barksim/sim-core';
-import type { ExploreOptions } from './explore-scope.ts';
-import type { FaultOptions, FaultPlan } from './faults.ts';
-import { type Cluster, type Groups, type Programs } from './groups.ts';
 import { serversOf, type Kit } from './checks/kit.ts';
+import type { ExploreOptions } from './explore-scope.ts';
+import type { DrawnRun, FaultOptions, FaultPlan } from './faults.ts';
+import type { Cluster, Groups, Programs } from './groups.ts';
 import { checkBuggyPrograms } from './known-bugs.ts';
 import { refuseMovedOptions } from './moved-options.ts';
-import { forRun, type DrawnRun, type RuleOptions, type ScenarioOptions } from './scenario-options.ts';
+import { forRun } from './per-run.ts';
+import type { RuleOptions, ScenarioOptions } from './scenario-options.ts';
 
 type Options = ScenarioOptions<Groups, any>;
 
@@ -115,7 +117,6 @@ function checkRules(rules: RuleOptions): void {
   const { disable = [], accept = {}, failOnWarnings = false } = rules;
   if (!Array.isArray(disable))
     throw new ContractError("invalid `rules.disable`: expected a list such as ['process/answers']");
-  for (const rule of disable) checkName(String(rule).split(':')[0]!, RULES, `rule '${rule}' to disable`);
   if (typeof failOnWarnings !== 'boolean')
     throw new ContractError('invalid `rules.failOnWarnings`: expected true or false');
   const isReason = (reason: unknown): boolean => typeof reason === 'string' && reason.trim() !== '';
@@ -133,6 +134,12 @@ function checkRules(rules: RuleOptions): void {
   const fatal = [NO_EXCEPTION, NO_RUNAWAY].find((title) => Object.hasOwn(accept, title));
   if (fatal !== undefined)
     throw new ContractError(`\`rules.accept\` has ${fatal}, after which no run can go on: expected a fix`);
+}
+
+/** Throws ContractError if `rules.disable` names a rule that the scenario does not have. */
+export function checkRuleNames({ rules: { disable = [] } = {} }: Options, extension: Extension | undefined): void {
+  const known = [...(extension?.rules ?? []), ...RULES];
+  for (const rule of disable) checkName(String(rule).split(':')[0]!, known, `rule '${rule}' to disable`);
 }
 
 /** Returns the long form of a result of `faults.draw`. Throws ContractError if it is invalid. */

@@ -13,8 +13,5 @@ export const DEFAULT_FAULTS: readonly FaultKind[] = [
   'idle-drop',
   'clock-correction',
   'start-date',
-  'slow-commits',
-  'terminated-sessions',
-  'too-many-connections',
   'call-fault',
 ];

@@ -7,7 +7,6 @@ import {
   nodeKindsOf,
   QUIET_LINK,
   rememberCaller,
-  runSeed,
   SECOND,
   SeededStreams,
   type DiskOptions,
@@ -19,8 +18,6 @@ import {
   type PlantedBug,
   type RandomStreams,
   type Reporter,
-  type RunOptions,
-  type RunReport,
   type Scenario,
   type WorldSpec,
   type WorldView,
@@ -30,29 +27,30 @@ import {
   checkFaultTimes,
   checkGroupNames,
   checkOptions,
+  checkRuleNames,
   checkRunOptions,
   readDrawnRun,
   readStartDate,
 } from './check-options.ts';
-import { toMicros } from './duration.ts';
-import { checkExplorable, exploreScope } from './explore-scope.ts';
-import { needsQuietRun, TargetFinder } from './fault-targets.ts';
-import { FaultPlan, readFaultOptions, type FaultOptions } from './faults.ts';
-import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
 import { CheckList, type CheckedRun, type Checker } from './checks/check.ts';
-import { serversOf } from './checks/kit.ts';
-import { BugList } from './known-bugs.ts';
-import { demandOf, drawsPhase, withPhase } from './checks/liveness.ts';
 import { combineEndRules } from './checks/end-rules.ts';
 import { ExposedValues } from './checks/exposed-values.ts';
+import { serversOf } from './checks/kit.ts';
+import { demandOf, drawsPhase, withPhase } from './checks/liveness.ts';
 import { checkingReporter, combineObservers } from './checks/observers.ts';
 import type { RunRules } from './checks/property.ts';
-import { canRecover, patienceOf, waitsForChecks } from './recovery.ts';
-import { rehearse, REHEARSAL_SEED, withStartAt, type Rehearsal } from './rehearsal.ts';
-import { forRun, type DrawnRun, type ScenarioOptions } from './scenario-options.ts';
+import { toMicros } from './duration.ts';
+import { checkExplorable, exploreScope } from './explore-scope.ts';
+import { extend, type ScenarioExtension, type ScenarioTest } from './extension.ts';
+import { FaultPlan, readFaultOptions, type DrawnRun, type FaultOptions } from './faults.ts';
+import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
+import { BugList } from './known-bugs.ts';
+import { forRun } from './per-run.ts';
+import { patienceOf, waitsForChecks } from './recovery.ts';
+import { REHEARSAL_SEED, rehearse, withStartAt, type Rehearsal } from './rehearsal.ts';
+import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, moveFaults, startPhaseEarlier } from './simplifications.ts';
-import type { FaultNeeds } from './workload/draw-workload.ts';
-import { checkSuitsTest, ScenarioTest } from './workload/scenario-test.ts';
+import { checkSuitsTest, readTestDefinition, type TestDefinition } from './test-options.ts';
 
 type Options = ScenarioOptions<Groups, any>;
 
@@ -60,6 +58,7 @@ interface Sample {
   readonly plan: Plan;
   readonly cluster: Cluster;
   readonly checks: CheckList;
+  readonly extension: ScenarioExtension | undefined;
   /** False if runs have a fixed duration. */
   readonly waits: boolean;
 }
@@ -104,7 +103,7 @@ class Definition {
   readonly #faults: FaultPlan;
   readonly #bugs: BugList;
   /** Undefined without `setup`, `workload` and `finalCheck`. */
-  readonly #test: ScenarioTest | undefined;
+  readonly #testDefinition: TestDefinition | undefined;
   /** Undefined if the nodes or the checks depend on the settings. */
   readonly #fixedCluster: Cluster | undefined;
   /** The compiled nodes of the fixed cluster, by bug. */
@@ -112,7 +111,7 @@ class Definition {
   /** The checks of the most recent settings. A run needs them several times. */
   #lastChecks: { readonly settings: unknown; readonly list: CheckList } | undefined;
   #rehearsal: Rehearsal | undefined;
-  #targetFinder: TargetFinder | undefined;
+  #found: { readonly extension: ScenarioExtension | undefined } | undefined;
   #checkedSample: Sample | undefined;
 
   constructor(options: Options, locate: () => string | undefined) {
@@ -127,14 +126,36 @@ class Definition {
     const isFixed = typeof options.nodes !== 'function' && typeof options.checks !== 'function';
     const { kit } =
       isLazy && !isFixed ? {} : callOptions(locate, () => this.#checksFor(this.#drawSettings(sampleStreams())));
-    this.#faults = new FaultPlan(this.#faultOptions, kit?.defaultFaults);
+    this.#faults = new FaultPlan(this.#faultOptions, kit?.defaultFaults, () => this.#extension);
     this.#bugs = new BugList(options.bugs ?? {});
-    this.#test = ScenarioTest.of(options, locate);
-    const additions = { kit, test: this.#test?.definition };
-    this.#fixedCluster = isFixed ? new Cluster(options.nodes as Groups, additions) : undefined;
+    this.#testDefinition = readTestDefinition(options, locate);
+    this.#fixedCluster = isFixed ? new Cluster(options.nodes as Groups, { kit, test: this.#test }) : undefined;
     if (this.#fixedCluster !== undefined) checkGroupNames(options, kit, this.#faults.on, this.#fixedCluster);
     if (!isLazy) this.#sample();
     this.scenario = this.#describe();
+  }
+
+  /** Undefined if no program of the sample brings one. */
+  get #extension(): ScenarioExtension | undefined {
+    return (this.#found ??= { extension: this.#extend() }).extension;
+  }
+
+  #extend(): ScenarioExtension | undefined {
+    const { nodes } = this.#options;
+    const sampleSettings = (): unknown => this.#drawRun(sampleStreams()).settings;
+    return extend(typeof nodes === 'function' ? nodes(sampleSettings()) : nodes, {
+      test: this.#testDefinition,
+      faults: this.#faults,
+      hasStartDate: this.#startDateMillis !== undefined,
+      clusterFor: this.#clusterFor,
+      finished: () => this.scenario,
+      sampleSettings,
+      rehearse: () => this.#rehearse(),
+    });
+  }
+
+  get #test(): ScenarioTest | undefined {
+    return this.#extension?.test;
   }
 
   /** Returns the plan, cluster and checks of one seed, which stand for all. The first call checks the options with them. */
@@ -144,12 +165,15 @@ class Definition {
       const plan = this.#drawRun(sampleStreams());
       const checks = this.#checksFor(plan.settings);
       checkRunOptions(options, faults, plan);
+      checkRuleNames(options, this.#extension);
+      this.#faults.checkKinds();
       if (hasTest) checkSuitsTest(options.duration, faults.until, checks);
       else checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
       const cluster = this.#clusterFor(plan);
       if (typeof options.nodes !== 'function') checkGroupNames(options, checks.kit, faults.on, cluster);
       const hasChecks = checks.waits || this.#builtInChecksOf(cluster).waits;
-      return { plan, cluster, checks, waits: waitsForChecks(options, faults, { hasChecks, hasTest }, cluster) };
+      const waits = waitsForChecks(options, faults, { hasChecks, hasTest }, cluster);
+      return { plan, cluster, checks, extension: this.#extension, waits };
     }));
   }
 
@@ -175,6 +199,9 @@ class Definition {
       },
       get hasClients() {
         return sample().cluster.hasClients;
+      },
+      get extension() {
+        return sample().extension;
       },
       locate: this.#locate,
       disabledRules: rules.disable ?? [],
@@ -244,10 +271,8 @@ class Definition {
   #draw(streams: RandomStreams): Plan {
     this.#sample();
     const { requiresFaults: _requiresFaults, ...drawn } = this.#drawRun(streams);
-    const timeouts = this.#faults.isDrawn ? this.#faults.timeoutsOf(this.#rehearse()) : [];
-    const load = this.#faults.isDrawn ? this.#faults.loadFor(streams, () => this.#targetsOf(drawn)) : 'usual';
     const faults = [...this.#faults.fixed, ...drawn.faults];
-    const run = this.#withWorkload({ ...drawn, faults }, streams, { timeouts, load });
+    const run = this.#withWorkload({ ...drawn, faults }, streams, true);
     const plan = { ...this.#withDrawn(run, this.#drawKinds(run, streams)), ...this.#usualBehavior() };
     const { phase } = this.#checksFor(plan.settings);
     return phase !== undefined && drawsPhase(phase, streams) ? this.#withPhase(plan, streams) : plan;
@@ -265,13 +290,9 @@ class Definition {
   }
 
   /** The rehearsal stands for all runs only if they have the same settings. */
-  #usualBehavior(): Pick<Plan, 'usualCalls' | 'usualRoutes'> {
+  #usualBehavior(): Partial<Plan> {
     if (!this.#faults.isDrawn || (this.#options.settings ?? this.#faultOptions.draw) !== undefined) return {};
-    const { usualCalls, usualRoutes } = this.#rehearse();
-    return {
-      ...(Object.keys(usualCalls).length > 0 && { usualCalls }),
-      ...(Object.keys(usualRoutes).length > 0 && { usualRoutes }),
-    };
+    return this.#extension?.usualBehavior() ?? {};
   }
 
   /** Draws the kinds of faults that the option `faults` names. */
@@ -281,7 +302,7 @@ class Definition {
     // Faults are drawn as if the run started with its workload.
     const startMicros = this.#test?.startMicros ?? 0;
     const targets = {
-      ...this.#targetsOf(plan),
+      ...faults.targetsIn(this.#clusterFor(plan)),
       groups: this.#clusterFor(plan).roster.groups,
       roles: Object.keys(this.#rolesFor(plan)),
       endMicros: (this.#faultsEndOf(plan) ?? this.#durationMicros) - startMicros,
@@ -297,11 +318,8 @@ class Definition {
     return moveFaults([...faults.draw(streams, targets, rehearsal), ...situations], startMicros);
   }
 
-  /** Without `needs`, the workload is that of a run without faults. */
-  #withWorkload(plan: Plan, streams: RandomStreams, needs?: FaultNeeds): Plan {
-    if (this.#test === undefined) return plan;
-    this.#test.learn(this.scenario, this.#sample().plan.settings);
-    return this.#test.addWorkload(plan, streams, needs);
+  #withWorkload(plan: Plan, streams: RandomStreams, hasFaults = false): Plan {
+    return this.#test?.addWorkload(plan, streams, hasFaults) ?? plan;
   }
 
   /** State machines set their timers early. Programs take their time. */
@@ -314,7 +332,10 @@ class Definition {
     return (this.#rehearsal = rehearse(
       { ...scenario, draw: () => plan },
       Math.min(isLong ? Infinity : SHORT_REHEARSAL, this.#durationOf(plan)),
-      (_plan, node) => this.#clusterFor(plan).groupOf(node),
+      {
+        groupOf: (node) => this.#clusterFor(plan).groupOf(node),
+        addToProbe: (group) => this.#extension?.watchRehearsal(group),
+      },
     ));
   }
 
@@ -329,17 +350,6 @@ class Definition {
 
   #rolesFor({ settings }: Plan): NonNullable<FaultOptions['roles']> {
     return { ...this.#checksFor(settings).kit?.roles, ...this.#faultOptions.roles };
-  }
-
-  #targetsOf(plan: Plan): ReturnType<TargetFinder['find']> {
-    const cluster = this.#clusterFor(plan);
-    if (!needsQuietRun(this.#faults, cluster)) return cluster.faultTargets(this.#faults.on);
-    const { report } = this.#rehearse();
-    const runAgain = (options: RunOptions): RunReport =>
-      runSeed(this.scenario, report.seed, { plan: report.plan, ...options });
-    const hasStartDate = this.#startDateMillis !== undefined;
-    this.#targetFinder ??= new TargetFinder(this.#faults, { report, runAgain }, hasStartDate);
-    return this.#targetFinder.find(cluster);
   }
 
   #drawWithoutFaults(streams: RandomStreams): Plan {
@@ -358,7 +368,7 @@ class Definition {
     if (nodeCounts === undefined && this.#fixedCluster !== undefined) return this.#fixedCluster;
     const { nodes } = this.#options;
     const { kit } = this.#checksFor(settings);
-    const changes = { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit, test: this.#test?.definition };
+    const changes = { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit, test: this.#test };
     return new Cluster(forRun(nodes, settings), changes);
   };
 
@@ -401,7 +411,6 @@ class Definition {
     const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');
     const rules = { isOn, hasDrawnFaults, startDateMillis: drawnDate?.dateMillis ?? this.#startDateMillis };
     const quietFromMicros = this.#faultsEndOf(plan);
-    const usualRoutes = isOn('process/recovers') && canRecover(plan, quietFromMicros) ? plan.usualRoutes : undefined;
     const patience = patienceOf(this.#options, quietFromMicros!, cluster.nodeKinds);
     const run = {
       ...rules,
@@ -409,8 +418,6 @@ class Definition {
       faultsEndMicros: quietFromMicros ?? this.#durationMicros,
       durationMicros: this.#durationOf(plan),
       patience: this.#sample().waits ? patience : undefined,
-      usualCalls: plan.usualCalls,
-      usualRoutes,
     };
     const checks = this.#checksFor(settings);
     const hasExposed = checks.checkers.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
@@ -428,11 +435,14 @@ class Definition {
       faultsEnd: quietFromMicros !== null && plan.liveness === undefined,
       watch: (property) => exposed?.watch(property) ?? property,
     };
-    const endRules = combineEndRules(cluster.endRules, {
+    const ruleFacts = {
       ...run,
       ...cluster.roster,
+      plan,
+      faultsEnd: checked.faultsEnd,
       limitMicros: patience.limitMicros,
-    });
+    };
+    const endRules = combineEndRules(cluster.endRules, ruleFacts);
     const servers = cluster.serversByGroup(this.#faults.on);
     const spec: WorldSpec = {
       nodes: this.#nodesOf(cluster, bug, replaced, rules),
@@ -448,7 +458,7 @@ class Definition {
       ...(checks.phase && { liveness: demandOf(checks.phase, servers, this.#locate) }),
       quietFromMicros,
     };
-    return this.#test?.addTo(spec, plan, cluster, run) ?? spec;
+    return this.#test?.addTo(spec, cluster, ruleFacts) ?? spec;
   }
 
   #observe(checkers: readonly Checker[], view: WorldView, report: Reporter, run: CheckedRun): Observer {

@@ -3,11 +3,11 @@ import {
   checkName,
   checkOptionNames,
   ContractError,
-  FAULT_DEFINITIONS,
   FAULT_KINDS,
+  faultKindsOf,
   findFaultDefinition,
-  hasFeature,
   SECOND,
+  type Extension,
   type Fault,
   type FaultBudget,
   type FaultDefinition,
@@ -15,20 +15,22 @@ import {
   type Micros,
   type NodeId,
   type OptionNames,
+  type Plan,
+  type RandomStream,
   type RandomStreams,
   type Simplification,
-  type SwarmCluster,
 } from '@barksim/sim-core';
 import { DEFAULT_FAULTS } from './default-faults.ts';
 import { toMicros, type Duration } from './duration.ts';
+import type { Cluster } from './groups.ts';
+import type { Role } from './node-view.ts';
+import type { PerRun } from './per-run.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import type { DrawnRun, PerRun, Role } from './scenario-options.ts';
-import { CallAimer } from './swarm/aim-at-calls.ts';
+import { CallAimer, type AimOptions } from './swarm/aim-at-calls.ts';
 import { drawSwarmFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
-import { drawFocusedRun, type Dependency, type FocusOptions } from './swarm/focused-runs.ts';
+import type { FaultTargets } from './swarm/fault-targets.ts';
 import { isFutile } from './swarm/futile-kinds.ts';
 import { mixOf } from './swarm/run-mix.ts';
-import type { FaultNeeds } from './workload/draw-workload.ts';
 
 /** Kinds of faults to draw, faults that every run has, or `all` for the whole swarm. */
 export type FaultChoice<Name extends string = string, Views = any, Settings = any> =
@@ -98,26 +100,9 @@ const OPTION_NAMES: OptionNames<FaultOptions> = {
 const LIMIT_NAMES: OptionNames<FaultLimits> = { damaged: true, impaired: true };
 
 const RECOVERY_MICROS: Micros = SECOND;
-const ONLY_DATE_PPM = 330_000;
-const ONE_GROUP_PPM = 500_000;
 
 /** Partitions lose messages too. */
 const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'kill', 'correlated-crash', 'call-fault'];
-
-/** The cluster, as far as faults depend on it. */
-export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'> {
-  readonly versions: readonly string[];
-  /** Whether nodes limit how many messages they process. */
-  readonly hasCapacity: boolean;
-  /** Whether `dateChanges` has those of another time zone than UTC. */
-  readonly usesLocalTime?: boolean;
-  /** The groups to which the user's programs connect. */
-  readonly dependencies?: readonly Dependency[];
-  /** The nodes of each group. */
-  readonly groups: Readonly<Record<string, readonly NodeId[]>>;
-  /** The duration of a run. No timeout counts as longer. */
-  readonly durationMicros: Micros;
-}
 
 /** Returns the long form of the option `faults`. Throws ContractError if an option is unknown or of a wrong type. */
 export function readFaultOptions(choice: FaultChoice = {}): FaultOptions {
@@ -138,6 +123,21 @@ function isFunction(value: unknown): boolean {
   return typeof value === 'function';
 }
 
+/** Lets an extension aim the drawn faults at its nodes. */
+export interface FaultSteering {
+  /** Returns what else faults need to know about the cluster. The other methods get it back as part of the targets. */
+  findTargets(cluster: Cluster): Partial<FaultTargets>;
+  /** Returns the only faults of a run, or none if it gets a swarm instead. `place` counts such runs, from 0. */
+  drawFocusedRun(random: RandomStream, place: number, options: FaultTargets & AimOptions): Fault[];
+  /** Returns the swarm of a run. */
+  drawSwarm(streams: RandomStreams, targets: FaultTargets, drawUsual: (targets: FaultTargets) => Fault[]): Fault[];
+}
+
+/** An extension, as far as drawn faults depend on it. */
+export interface FaultExtension extends Pick<Extension, 'faultKinds'> {
+  readonly steering: FaultSteering;
+}
+
 export class FaultPlan {
   readonly on: readonly string[] | undefined;
   /** The faults that every run has. */
@@ -147,27 +147,44 @@ export class FaultPlan {
   /** Undefined for all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
+  /** Finding it may need the settings of a run. */
+  readonly #extension: () => FaultExtension | undefined;
+  readonly #hasCommonFaults: boolean;
   readonly #limits: FaultLimits;
   readonly #timeouts: readonly Micros[] | undefined;
 
-  /** Throws ContractError if a kind or a limit is unknown. */
-  constructor(options: FaultOptions, defaults: readonly FaultKind[] = DEFAULT_FAULTS) {
-    const { kinds = defaults, except = [], on, atMost = {}, timeouts } = options;
+  /** Throws ContractError if a limit is unknown. `ofKit` replaces the common faults. */
+  constructor(
+    options: FaultOptions,
+    ofKit: readonly FaultKind[] | undefined,
+    extension: () => FaultExtension | undefined,
+  ) {
+    this.#extension = extension;
+    this.#hasCommonFaults = (options.kinds ?? ofKit) === undefined;
+    const { kinds = ofKit ?? DEFAULT_FAULTS, except = [], on, atMost = {}, timeouts } = options;
     checkOptionNames(atMost, LIMIT_NAMES, '`faults.atMost`');
     if (on?.length === 0)
       throw new ContractError('`faults.on` is empty: expected at least one group, or no such option');
     if (kinds !== 'all' && !Array.isArray(kinds))
       throw new ContractError("invalid `faults.kinds`: expected 'all', or a list such as ['crash']");
     const listed: readonly (FaultKind | Fault)[] | undefined = kinds === 'all' ? undefined : kinds;
-    const named = listed?.filter((kind) => typeof kind === 'string');
-    for (const kind of [...(named ?? []), ...except]) checkName(kind, FAULT_KINDS, `fault '${kind}'`);
-    this.#named = named;
+    this.#named = listed?.filter((kind) => typeof kind === 'string');
     this.#except = except;
     this.isDefault = options.kinds === undefined;
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     this.on = on;
     this.#timeouts = timeouts?.map((timeout) => toMicros(timeout, 'timeout of `faults`'));
+  }
+
+  get #definitions(): FaultDefinition[] {
+    return [...faultKindsOf({ extension: this.#extension() }).values()];
+  }
+
+  /** Throws ContractError if a kind is unknown. */
+  checkKinds(): void {
+    const known = this.#definitions.map(({ kind }) => kind);
+    for (const kind of [...(this.#named ?? []), ...this.#except]) checkName(kind, known, `fault '${kind}'`);
   }
 
   /** The smallest number of servers for which the limits make sense: a majority is never affected. */
@@ -188,7 +205,7 @@ export class FaultPlan {
 
   /** Whether faults depend on all that the nodes do without them, and not only on their timeouts. */
   get learnsFromWholeRun(): boolean {
-    return !this.#namesKinds || this.#isDrawn('call-fault');
+    return !this.#namesKinds || this.draws('call-fault');
   }
 
   get #namesKinds(): boolean {
@@ -198,7 +215,7 @@ export class FaultPlan {
   /** Whether runs can have faults of this kind. */
   allows(kind: FaultKind): boolean {
     if (this.#except.includes(kind)) return false;
-    return this.#named === undefined || this.#named.includes(kind) || this.fixed.some((fault) => fault.kind === kind);
+    return this.#isNamed(kind) || this.fixed.some((fault) => fault.kind === kind);
   }
 
   /** Whether a kit may draw faults of this kind. It knows better than the defaults which kinds its protocol survives. */
@@ -214,44 +231,24 @@ export class FaultPlan {
     );
   }
 
+  /** Returns the nodes that the faults affect. */
+  targetsIn(cluster: Cluster): ReturnType<Cluster['faultTargets']> {
+    const on = this.on ?? (this.isDefault ? cluster.serverGroups : undefined);
+    return { ...cluster.faultTargets(on), ...this.#extension()?.steering.findTargets(cluster) };
+  }
+
   draw(streams: RandomStreams, targets: FaultTargets, rehearsal: Rehearsal): Fault[] {
+    const steering = this.#extension()?.steering;
     const options = this.#aimOptions(targets, rehearsal);
-    const aimer = this.#isDrawn('call-fault') ? new CallAimer(options) : undefined;
+    const aimer = this.draws('call-fault') ? new CallAimer(options) : undefined;
     const mix = mixOf(streams.seed);
     const random = streams.stream('faults/aims');
     let aimed: Fault[] = [];
     if (mix.sort === 'aims' || mix.sort === 'aims-and-swarm') aimed = aimer?.drawRun(random, mix.turn) ?? [];
-    if (mix.sort === 'focus') aimed = drawFocusedRun(random, mix, options);
+    if (mix.sort === 'focus') aimed = steering?.drawFocusedRun(random, mix.place, options) ?? [];
     if (aimed.length > 0 && mix.sort !== 'aims-and-swarm') return aimed;
-    return [...aimed, ...this.#drawSwarm(streams, this.#drawVictims(streams, targets), rehearsal, aimer)];
-  }
-
-  /**
-   * A restart erases what the failure of another service has done to a process, such as a call that hangs. In some runs, the
-   * default faults therefore stop only one group of processes.
-   */
-  #drawVictims(streams: RandomStreams, targets: FaultTargets): FaultTargets {
-    const { groups, servers, deployed = [] } = targets;
-    const candidates = Object.values(groups).filter(
-      (ids) => ids.length > 0 && ids.every((id) => servers.includes(id) && hasFeature(targets, 'connections', id)),
-    );
-    if (!this.isDefault || candidates.length < 2) return targets;
-    const random = streams.stream('faults/victims');
-    if (!random.chance(ONE_GROUP_PPM)) return targets;
-    const victims = random.pick(candidates);
-    return { ...targets, servers: victims, deployed: deployed.filter(({ nodes }) => victims.includes(nodes[0]!)) };
-  }
-
-  /** Returns the workload that suits the faults of this run. */
-  loadFor({ seed }: RandomStreams, findTargets: () => Pick<FaultTargets, 'dependencies'>): FaultNeeds['load'] {
-    const mix = mixOf(seed);
-    const focus = mix.sort === 'focus' ? mix.focus : undefined;
-    if ((focus === 'slow-calls' || focus === 'busy-deploy') && this.#isDrawn('call-fault')) return 'busy';
-    return focus === 'long-outage' && this.#dependenciesOf(findTargets()).length > 0 ? 'long' : 'usual';
-  }
-
-  #dependenciesOf({ dependencies = [] }: Pick<FaultTargets, 'dependencies'>): readonly Dependency[] {
-    return this.#isDrawn('refused-connections') ? dependencies : [];
+    const drawUsual = (chosen: FaultTargets): Fault[] => this.#drawSwarm(streams, chosen, rehearsal, aimer);
+    return [...aimed, ...(steering?.drawSwarm(streams, targets, drawUsual) ?? drawUsual(targets))];
   }
 
   #drawSwarm(streams: RandomStreams, targets: FaultTargets, rehearsal: Rehearsal, aimer?: CallAimer): Fault[] {
@@ -260,15 +257,14 @@ export class FaultPlan {
       if (exception === false || definition.kind !== 'call-fault') return exception;
       return { ...exception, draw: ({ random, at }) => aimer!.drawOne(random, at) };
     };
-    return (
-      this.#drawOnlyDate(streams, targets) ??
-      drawSwarmFaults(streams, {
-        ...targets,
-        decisiveMicros: this.decisiveMicros(targets, rehearsal),
-        trustsMonotonicClocks: false,
-        exceptions: Object.fromEntries(FAULT_DEFINITIONS.map((each) => [each.kind, exceptionFor(each)])),
-      })
-    );
+    const definitions = this.#definitions;
+    return drawSwarmFaults(streams, {
+      ...targets,
+      decisiveMicros: this.decisiveMicros(targets, rehearsal),
+      trustsMonotonicClocks: false,
+      definitions,
+      exceptions: Object.fromEntries(definitions.map((each) => [each.kind, exceptionFor(each)])),
+    });
   }
 
   /** The timeouts that the scenario names, or else the learned ones. */
@@ -276,36 +272,30 @@ export class FaultPlan {
     return this.#timeouts ?? rehearsal.timeouts;
   }
 
-  /** A restart hides most bugs with dates, so some runs of programs with local times get no other fault than their date. */
-  #drawOnlyDate(streams: RandomStreams, targets: FaultTargets): Fault[] | undefined {
-    if (targets.usesLocalTime !== true || !this.#isDrawn('start-date')) return undefined;
-    const random = streams.stream('faults/only-date');
-    if (!random.chance(ONLY_DATE_PPM)) return undefined;
-    const cluster = { ...targets, trustsMonotonicClocks: false };
-    return [...findFaultDefinition('start-date')!.draw({ random, cluster, at: 0, until: targets.endMicros })];
-  }
-
   /** The timeouts, about as long as which many faults last. */
   decisiveMicros({ durationMicros }: FaultTargets, rehearsal: Rehearsal): readonly Micros[] {
     return this.#timeouts ?? rehearsal.timeouts.map((timeout) => Math.min(timeout, durationMicros));
   }
 
-  #isDrawn(kind: FaultKind): boolean {
-    return !this.#except.includes(kind) && (this.#named?.includes(kind) ?? true);
+  /** Whether runs draw faults of this kind. */
+  draws(kind: FaultKind): boolean {
+    return !this.#except.includes(kind) && this.#isNamed(kind);
   }
 
-  #aimOptions(targets: FaultTargets, rehearsal: Rehearsal): FocusOptions {
+  /** The kinds that an extension adds are among the common faults. */
+  #isNamed(kind: FaultKind): boolean {
+    if (this.#named?.includes(kind) ?? true) return true;
+    return this.#hasCommonFaults && this.#extension()?.faultKinds.some((added) => added.kind === kind) === true;
+  }
+
+  #aimOptions(targets: FaultTargets, rehearsal: Rehearsal): FaultTargets & AimOptions {
     // A program that survives a crash survives a kill too.
     const allows = (stop: 'pause' | 'kill' | 'crash'): boolean =>
-      this.#isDrawn(stop) || (stop === 'kill' && this.#isDrawn('crash') && !this.#except.includes('kill'));
+      this.draws(stop) || (stop === 'kill' && this.draws('crash') && !this.#except.includes('kill'));
     const stops = (['pause', 'kill', 'crash'] as const).filter(allows);
     return {
       ...targets,
       rehearsal: { ...rehearsal, timeouts: this.timeoutsOf(rehearsal) },
-      dependencies: this.#dependenciesOf(targets),
-      deployed: this.#isDrawn('deploy') ? (targets.deployed ?? []) : [],
-      delaysCalls: this.#isDrawn('call-fault'),
-      trustsMonotonicClocks: false,
       stops,
       stopsKnownNodes: this.#limits.impaired !== undefined,
     };
@@ -333,7 +323,7 @@ export class FaultPlan {
     const { servers, groups, versions, hasCapacity } = targets;
     const kind = definition.kind as FaultKind;
     // The default faults have outages in runs of their own.
-    if (!this.#isDrawn(kind) || (this.isDefault && kind === 'refused-connections')) return false;
+    if (!this.draws(kind) || (this.isDefault && kind === 'refused-connections')) return false;
     const writers = rehearsal.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => servers.includes(id));
     if (!this.#namesKinds && isFutile(definition, rehearsal, writers)) return false;
     if (this.#named !== undefined) return { frequency: 'often' };
@@ -348,4 +338,10 @@ export class FaultPlan {
 /** Whether every fault of this kind may lose or corrupt durable data. */
 function damagesDisks(kind: FaultKind): boolean {
   return findFaultDefinition(kind)?.damagesDurable?.({}) === true;
+}
+
+/** The long form of the result of `faults.draw`. Its `settings` replace those of the option `settings`. */
+export interface DrawnRun<Settings> extends Pick<Plan<Settings>, 'settings' | 'faults' | 'inputs'> {
+  /** Whether the checks expect these faults, as in a script. The seed `no-faults` then has them too. Default: false. */
+  readonly requiresFaults?: boolean;
 }

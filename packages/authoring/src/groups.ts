@@ -15,19 +15,17 @@ import {
   type OptionNames,
   type Plan,
   type ProgramVersion,
-  TEST_NODE,
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
-import type { FaultTargets } from './faults.ts';
-import { refuseForeignMessages } from './foreign-messages.ts';
 import type { Check } from './checks/check.ts';
-import type { Kit } from './checks/kit.ts';
-import { compileProgram, type Program, type Roster } from './program.ts';
 import type { EndRule } from './checks/end-rules.ts';
+import type { Kit } from './checks/kit.ts';
 import type { RunRules } from './checks/property.ts';
-import type { Role } from './scenario-options.ts';
-import type { TestDefinition } from './workload/test-contract.ts';
+import { refuseForeignMessages } from './foreign-messages.ts';
+import type { NodeView, Role } from './node-view.ts';
+import { compileProgram, type Program, type Roster } from './program.ts';
+import type { FaultTargets } from './swarm/fault-targets.ts';
 
 /** A program that depends on the names of the nodes, such as a Node.js process. */
 export interface PlacedProgram {
@@ -48,8 +46,6 @@ export interface PlacedProgram {
   readonly isReadyMade?: boolean;
   /** See `Scenario.prepare`. Only the first call takes time. */
   prepare?(): void;
-  /** Returns the program that runs `setup`, `workload` and `finalCheck` against such nodes. */
-  createTester?(definition: TestDefinition): PlacedProgram;
 }
 
 /** A port that accepts connections, and the path at which it answers with a status below 400. */
@@ -119,19 +115,6 @@ export function group<P extends GroupProgram>(program: P, details: GroupDetails<
   return { program, details };
 }
 
-/** A node as properties see it. */
-export interface NodeView<State = any> {
-  readonly id: NodeId;
-  readonly name: string;
-  /** If the node is down, this is its last state before the crash. */
-  readonly state: State;
-  readonly isUp: boolean;
-  /** The data that would survive a power loss now. */
-  readonly disk: DurableView;
-  /** Reading of the node's monotonic clock. */
-  readonly clockMicros: Micros;
-}
-
 type StateOf<P> =
   P extends Program<infer State, any>
     ? State
@@ -159,6 +142,12 @@ export type NodeCounts = Readonly<Record<string, number>>;
 /** Returns the cluster of a run. */
 export type ClusterFor = (plan: Pick<Plan, 'settings' | 'nodeCounts'>) => Cluster;
 
+/** The process that runs `setup`, `workload` and `finalCheck`. */
+export interface Tester {
+  readonly group: string;
+  readonly program: PlacedProgram;
+}
+
 interface ClusterChanges {
   /** Replaces the number of nodes of some groups. */
   readonly counts?: NodeCounts | undefined;
@@ -167,7 +156,7 @@ interface ClusterChanges {
   /** Gives its group an epoch and a narrator. */
   readonly kit?: Kit | undefined;
   /** Adds the test process as the last node. */
-  readonly test?: TestDefinition | undefined;
+  readonly test?: Tester | undefined;
 }
 
 /** Failure files contain counts, and anybody can edit them. */
@@ -406,18 +395,15 @@ class LiveNodeView implements NodeView {
   }
 }
 
-/** Throws ContractError if the groups cannot have a test process. */
-function withTester(groups: Groups, test: TestDefinition): Groups {
-  if (Object.hasOwn(groups, TEST_NODE))
-    throw new ContractError(
-      `a group is named ${TEST_NODE}, like the process that runs the workload: expected another name`,
-    );
-  const programs = Object.values(groups).map((each) => detailed(each).program as Partial<PlacedProgram> | undefined);
-  const tester = programs.find((program) => program?.createTester !== undefined)?.createTester!(test);
-  if (tester !== undefined) return { ...groups, [TEST_NODE]: tester };
-  throw new ContractError(
-    '`setup`, `workload` and `finalCheck` need a nodeProcess() to talk to: for state machines, expected clients and eventually()',
-  );
+/** Throws ContractError if a group has the name of the test process. */
+function withTester(groups: Groups, { group: name, program }: Tester): Groups {
+  if (!Object.hasOwn(groups, name)) return { ...groups, [name]: program };
+  throw new ContractError(`a group is named ${name}, like the process that runs the workload: expected another name`);
+}
+
+/** Returns the program of each group, before the groups are checked. */
+export function programsIn(groups: Groups): unknown[] {
+  return Object.values(groups).map((each) => detailed(each).program);
 }
 
 function forNode<Value>(option: PerNode<Value>, position: number, id: NodeId): Value {

@@ -3,9 +3,10 @@
 // Scenarios
 export { defineScenario } from './define-scenario.ts';
 export type { ScenarioOptions } from './scenario-options.ts';
-export type { Attempt, Step, StepContext, TestContext, TestFunctions } from './workload/test-contract.ts';
+export type { Attempt, Step, StepContext, TestContext, TestFunctions } from './test-options.ts';
 export type { FaultOptions } from './faults.ts';
-export { group, type GroupDetails, type NodeView } from './groups.ts';
+export { group, type GroupDetails } from './groups.ts';
+export type { NodeView } from './node-view.ts';
 export type { Fault, FaultKind, Scenario } from '@barksim/sim-core';
 
 // Programs

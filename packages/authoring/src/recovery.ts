@@ -1,13 +1,5 @@
 /** Decides how long the checks at the end of a run wait for the system to recover. */
-import {
-  ContractError,
-  findFaultDefinition,
-  MINUTE,
-  type Micros,
-  type NodeKind,
-  type Patience,
-  type Plan,
-} from '@barksim/sim-core';
+import { ContractError, MINUTE, type Micros, type NodeKind, type Patience } from '@barksim/sim-core';
 import { toMicros } from './duration.ts';
 import type { FaultOptions } from './faults.ts';
 import type { Cluster, Groups } from './groups.ts';
@@ -21,18 +13,6 @@ const PATIENCE_MICROS: Micros = MINUTE;
  * dead connection, so it does not rescue a program that never notices one.
  */
 const LONG_PATIENCE_MICROS: Micros = 6 * MINUTE;
-
-/** Whether all faults of a run end in time, and leave no damaged data behind. */
-export function canRecover({ faults, liveness }: Plan, faultsEndMicros: Micros | null): boolean {
-  if (faultsEndMicros === null || liveness !== undefined) return false;
-  return faults.every((fault) => {
-    const definition = findFaultDefinition(fault.kind);
-    // A clock that stays wrong keeps no server from working.
-    const isOver = definition?.isMomentary === true || definition?.family === 'clocks';
-    const endMicros = ('until' in fault ? fault.until : undefined) ?? (isOver ? fault.at : Infinity);
-    return endMicros <= faultsEndMicros && definition?.damagesDurable?.(fault) !== true;
-  });
-}
 
 /** Returns the option `recoversWithin`, or its default. */
 export function patienceOf({ recoversWithin }: Options, faultsEndMicros: Micros, kinds: readonly NodeKind[]): Patience {

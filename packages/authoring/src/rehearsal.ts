@@ -3,7 +3,6 @@
  * aim at these. It depends only on the code, so all workers and shards get the same result.
  */
 import {
-  CALL_RATE_WINDOW,
   MILLISECOND,
   nodeKindOf,
   runSeed,
@@ -13,7 +12,6 @@ import {
   type Micros,
   type NodeId,
   type NodeSpec,
-  type Plan,
   type RunReport,
   type RuntimeProbe,
   type Scenario,
@@ -31,10 +29,6 @@ export interface Rehearsal {
   readonly timeouts: readonly Micros[];
   /** In the order of their first occurrence. */
   readonly calls: readonly RehearsedCall[];
-  /** By group of processes: its most calls on connections within `CALL_RATE_WINDOW`. */
-  readonly usualCalls: Readonly<Record<string, number>>;
-  /** By group of processes: the routes that each of its nodes serves, and that never fail once they have worked. */
-  readonly usualRoutes: Readonly<Record<string, readonly string[]>>;
   /** The groups of processes that change files, and of state machines that touch their disks. */
   readonly diskUsers: readonly string[];
   readonly readsWallClock: boolean;
@@ -65,29 +59,33 @@ interface Moment {
   readonly timer?: TimerUse;
 }
 
-/** `groupOf` returns the group of a node. The plans of the scenario must not have faults. */
-export function rehearse(
-  scenario: Scenario,
-  untilMicros: Micros,
-  groupOf: (plan: Plan, node: NodeId) => string,
-): Rehearsal {
+/** What a rehearsal asks about the nodes. */
+export interface RehearsedNodes {
+  groupOf(node: NodeId): string;
+  /** Returns further methods for the probe of one node of the group. */
+  addToProbe(group: string): object | undefined;
+}
+
+/** The plans of the scenario must not have faults. */
+export function rehearse(scenario: Scenario, untilMicros: Micros, cast: RehearsedNodes): Rehearsal {
   const notes = new Notes();
   const observed: Scenario = {
     ...scenario,
     build(plan, bug) {
       const { nodes, network, disk } = scenario.build(plan, bug);
-      return { nodes: nodes.map((node, id) => notes.observe(node, groupOf(plan, id))), network, disk };
+      const observe = (node: NodeSpec, id: NodeId): NodeSpec => {
+        const group = cast.groupOf(id);
+        return notes.observe(node, group, cast.addToProbe(group));
+      };
+      return { nodes: nodes.map(observe), network, disk };
     },
   };
   const report = runSeed(observed, REHEARSAL_SEED, { untilMicros });
   const { diskUsers, readsWallClock, usesNetwork } = notes;
-  const calls = notes.calls();
   return {
     report,
     timeouts: notes.timeouts(),
-    calls,
-    usualCalls: countUsualCalls(calls),
-    usualRoutes: notes.usualRoutes(report),
+    calls: notes.calls(),
     diskUsers: [...diskUsers],
     readsWallClock,
     usesNetwork,
@@ -110,19 +108,11 @@ class Notes {
   readonly #calls = new Map<string, Call & { readonly group: string; readonly times: Micros[] }>();
   /** For each node, in order. */
   readonly #moments: Moment[][] = [];
-  /** By group, for each of its nodes: the routes that have worked, and whether they have not failed since. */
-  readonly #routes = new Map<string, Map<string, boolean>[]>();
 
   /** Returns the node with a program that reports what it does. */
-  observe(node: NodeSpec, group: string): NodeSpec {
+  observe(node: NodeSpec, group: string, addedToProbe: object | undefined): NodeSpec {
     const moments: Moment[] = [];
     this.#moments.push(moments);
-    const routes = new Map<string, boolean>();
-    this.#routes.set(group, [...(this.#routes.get(group) ?? []), routes]);
-    const watchAnswer = (route: string, isError: boolean): void => {
-      // A server may fail while it starts.
-      if (isError ? routes.has(route) : !routes.has(route)) routes.set(route, !isError);
-    };
     const program = withWrappedHost(node.program, (host) => {
       const noteCall = ({ kind, medium, isCommit = false }: Call): undefined => {
         const [callKey, atMicros] = [`${group} ${kind}`, host.clock.monotonic()];
@@ -139,7 +129,7 @@ class Notes {
         moments.push({ atMicros: host.clock.monotonic(), timer });
         return () => void (timer.isTimeout = true);
       };
-      const ofProbe: Partial<RuntimeProbe> = { beginCall: noteCall, watchTimer, watchAnswer };
+      const ofProbe: Partial<RuntimeProbe> = { beginCall: noteCall, watchTimer, ...addedToProbe };
       const { reportsCalls = false } = nodeKindOf(node.program);
       return {
         ...(reportsCalls
@@ -175,17 +165,6 @@ class Notes {
     const timeouts = all.filter(({ isTimeout }) => isTimeout);
     const lengths = lengthsOf(timeouts.length > 0 ? timeouts : all);
     return lengths.length > 0 ? lengths : [DEFAULT_TIMEOUT];
-  }
-
-  /** If only some nodes of a group serve a route, the others may refuse it, as followers do. */
-  usualRoutes({ tested, processes }: RunReport): Record<string, string[]> {
-    const groups = [...this.#routes].flatMap(([group, nodes]) => {
-      // A server may stop when its work is done.
-      if (!Object.keys(tested.nodes[group] ?? {}).every((name) => processes[name]?.ports.length)) return [];
-      const routes = [...nodes[0]!.keys()].filter((route) => nodes.every((each) => each.get(route) === true));
-      return routes.length === 0 ? [] : [[group, routes] as const];
-    });
-    return Object.fromEntries(groups);
   }
 
   calls(): RehearsedCall[] {
@@ -248,22 +227,4 @@ function forward<Target extends object>(target: Target, replace: (name: keyof Ta
 function lengthsOf(timers: readonly TimerUse[]): Micros[] {
   const medians = timers.map(({ delays }) => delays.toSorted((left, right) => left - right)[delays.length >> 1]!);
   return medians.filter((median) => median > 1);
-}
-
-function countUsualCalls(calls: readonly RehearsedCall[]): Record<string, number> {
-  const sent = calls.filter(({ medium }) => medium === 'http' || medium === 'stream');
-  const timesOf = (group: string): Micros[] => sent.flatMap((call) => (call.group === group ? call.times : []));
-  const groups = new Set(sent.map(({ group }) => group));
-  return Object.fromEntries([...groups].map((group) => [group, countBusiest(timesOf(group))]));
-}
-
-/** Returns the highest number of times within one window. */
-function countBusiest(times: readonly Micros[]): number {
-  const sorted = times.toSorted((left, right) => left - right);
-  let [first, most] = [0, 0];
-  for (const [last, time] of sorted.entries()) {
-    while (sorted[first]! <= time - CALL_RATE_WINDOW) first += 1;
-    most = Math.max(most, last - first + 1);
-  }
-  return most;
 }

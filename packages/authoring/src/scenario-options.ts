@@ -1,29 +1,13 @@
 /** The options of `defineScenario`. */
-import type {
-  DisabledRule,
-  DiskOptions,
-  LinkOptions,
-  NetworkOptions,
-  NodeId,
-  Plan,
-  RandomStream,
-  WorldView,
-} from '@barksim/sim-core';
+import type { DisabledRule, DiskOptions, LinkOptions, NetworkOptions, RandomStream } from '@barksim/sim-core';
 import type { Check } from './checks/check.ts';
 import type { Duration } from './duration.ts';
 import type { ExploreOptions } from './explore-scope.ts';
 import type { FaultChoice } from './faults.ts';
-import type { Groups, NodeView, ViewsOf } from './groups.ts';
+import type { Groups, ViewsOf } from './groups.ts';
 import type { KnownBugs } from './known-bugs.ts';
-import type { TestFunctions, TestOptions } from './workload/test-contract.ts';
-
-/** A value for all runs, or a function that gets the settings of a run. */
-export type PerRun<Value, Settings> = Value | ((settings: Settings) => Value);
-
-/** Returns the value of an option for a run. */
-export function forRun<Value>(option: PerRun<Value, any>, settings: unknown): Value {
-  return typeof option === 'function' ? (option as (settings: unknown) => Value)(settings) : option;
-}
+import type { PerRun } from './per-run.ts';
+import type { TestFunctions, TestOptions } from './test-options.ts';
 
 /** The description of a cluster, for `defineScenario`. */
 export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctions<NoInfer<Settings>> {
@@ -79,15 +63,3 @@ export interface RuleOptions {
   /** Coverage that a few hundred seeds should reach, such as `fault/crash`. Campaigns list the names that they miss. */
   readonly expectedCoverage?: readonly string[];
 }
-
-/** The long form of the result of `faults.draw`. Its `settings` replace those of the option `settings`. */
-export interface DrawnRun<Settings> extends Pick<Plan<Settings>, 'settings' | 'faults' | 'inputs'> {
-  /** Whether the checks expect these faults, as in a script. The seed `no-faults` then has them too. Default: false. */
-  readonly requiresFaults?: boolean;
-}
-
-/** Returns the node that has a role now, or its id. A fault does not start if no node has the role. */
-export type Role<Views = any, Settings = any> = (
-  nodes: Views,
-  run: { readonly view: WorldView; readonly settings: Settings },
-) => NodeView | NodeId | undefined;

@@ -35,7 +35,7 @@ export function runSeed(scenario: Scenario, seed: string, options: RunOptions = 
  */
 export function replayFailure(scenario: Scenario, failure: Failure): Promise<Replay> {
   return core.callFromEventLoop(() => {
-    fuzzer.refuseForeignText(scenario, failure);
+    fuzzer.checkFailure(scenario, failure);
     return replayWithStory(scenario, failure);
   });
 }
@@ -78,7 +78,7 @@ export async function shrinkFailure(
   failure: Failure,
   options: ShrinkOptions = {},
 ): Promise<Failure | undefined> {
-  fuzzer.refuseForeignText(scenario, failure);
+  fuzzer.checkFailure(scenario, failure);
   const shrunk = await fuzzer.shrinkFailure(scenario, failure, options);
   // After an interruption, there is no time for a story. A replay tells it.
   if (options.signal?.aborted === true) return shrunk;

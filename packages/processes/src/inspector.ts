@@ -55,7 +55,6 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
         ports: [...ports],
         idleMicros: idleMicrosOf(machine),
         timeZones: timeZonesOf(machine),
-        brokenRoutes: {},
       };
     },
   };

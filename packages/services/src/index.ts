@@ -1,2 +1,8 @@
 export { nodeProcess, stub, type NodeProcess, type ProcessOptions } from './node-process.ts';
 export type { ErrorPolicy } from './rules/process-end.ts';
+
+// These modules add to the types of the engine.
+import './faults/databases.ts';
+import './profile/usual-behavior.ts';
+import './rules/rule-names.ts';
+import './planned-steps.ts';

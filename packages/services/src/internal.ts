@@ -3,3 +3,5 @@ export * from './index.ts';
 export type { DeviceHost } from './process/device-host.ts';
 export { deviceProcess } from './node-process.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';
+export { databaseLoadOf } from './faults/databases.ts';
+export { SERVICE_RULES } from './rules/rule-names.ts';

@@ -1,5 +1,5 @@
 /** Ordinary Node.js programs as nodes of a scenario. */
-import type { EndRule, PlacedProgram, RunRules, TestDefinition } from '@barksim/authoring/internal';
+import type { EndRule, ExtendingProgram, PlacedProgram, RunRules } from '@barksim/authoring/internal';
 import {
   baseDirectoryOf,
   checkOptionTypes,
@@ -28,6 +28,7 @@ import {
   type OptionNames,
   type Rule,
 } from '@barksim/sim-core/internal';
+import { extendScenario } from './extension.ts';
 import { hostOf, type DeviceHost } from './process/device-host.ts';
 import { processNarrator } from './process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from './process/service-program.ts';
@@ -76,8 +77,8 @@ export interface NodeProcess {
   readonly ready?: PlacedProgram['ready'];
   /** The rules that judge the end of each run. */
   readonly endRules: readonly EndRule[];
-  /** Returns the process that runs `setup`, `workload` and `finalCheck`. Scenarios call this. */
-  createTester(definition: TestDefinition): PlacedProgram;
+  /** Adds the workload, the rules and the faults of services to a scenario. Scenarios call this. */
+  readonly extend: ExtendingProgram['extend'];
 }
 
 const OPTION_NAMES: OptionNames<ProcessOptions> = {
@@ -186,8 +187,10 @@ function createNodeProcess(createOptions: CreateOptions, locate: () => string | 
     messageTypes: MESSAGE_TYPES,
     narrator: processNarrator,
     endRules: END_RULES,
-    createTester: (definition) =>
-      createTester(definition, (main, env) => describeProcess(main, { env }, packageDirectoryOf(main))),
+    extend: (scenario) =>
+      extendScenario(scenario, (definition) =>
+        createTester(definition, (main, env) => describeProcess(main, { env }, packageDirectoryOf(main))),
+      ),
     createProgram(group, cluster, rules) {
       const { isReadyMade = false, isStub = false } = this;
       const isOn: RunRules['isOn'] = (rule, subject) =>

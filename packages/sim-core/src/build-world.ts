@@ -1,7 +1,7 @@
 /** Builds the world of a run from a scenario and a seed. The same arguments give the same world. */
 import type { WorldSpec } from './engine/world-spec.ts';
 import { World, type WorldOptions } from './engine/world.ts';
-import { BUILT_IN_FAULTS } from './faults/fault.ts';
+import { faultKindsOf } from './faults/fault.ts';
 import { withGuards } from './guards/guards.ts';
 import { trapModules } from './guards/traps.ts';
 import { checkPlainData } from './plain-data.ts';
@@ -69,7 +69,7 @@ export class WorldSource {
       findings: { accept, failOnWarnings, focus, endsAt: this.#shortOvertime?.violation.title },
     };
     const all = { ...options, ...fromPlan };
-    return withGuards(() => new World(this.#spec, { faults, kinds: BUILT_IN_FAULTS }, this.seed, all));
+    return withGuards(() => new World(this.#spec, { faults, kinds: faultKindsOf(this.scenario) }, this.seed, all));
   }
 }
 

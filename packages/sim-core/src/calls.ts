@@ -3,7 +3,7 @@
  * messages. A `call-fault` affects the calls of one kind.
  */
 import type { NodeId } from './ids.ts';
-import { SECOND, type Micros } from './time.ts';
+import type { Micros } from './time.ts';
 
 export const CALL_ACTIONS = [
   'fail',
@@ -45,9 +45,6 @@ export interface AffectedCall {
   /** The time of the previous call that matched the fault, if there is one. */
   readonly previousMicros: Micros | undefined;
 }
-
-/** Rates of calls are counted over this time. */
-export const CALL_RATE_WINDOW: Micros = 2 * SECOND;
 
 const ON_CONNECTIONS = CALL_ACTIONS.filter((action) => action !== 'cut-write');
 

@@ -41,14 +41,18 @@ export type * from './properties/observer.ts';
 export { readAlways, readCheckResult, runCheck, type CheckResult } from './properties/check-result.ts';
 export * from './properties/findings.ts';
 export * from './properties/rules.ts';
+export type * from './properties/gap.ts';
 export {
+  activityOfGroups,
+  isEmptyRun,
   addCounts,
+  describeOutcomes,
+  totalActivity,
   NOTHING_TESTED,
   refusalAt,
   refusedPortOf,
   type Counts,
   type NodeActivity,
-  type StepActivity,
   type Tested,
 } from './properties/tested.ts';
 export type { CodeCoverage } from './guards/realm.ts';
@@ -58,7 +62,10 @@ export type { NodeCycle, Starvation, UndeliveredMessages, UnfiredTimer } from '.
 
 // Faults
 export {
-  BUILT_IN_FAULTS,
+  faultKindsOf,
+  fieldsOf,
+  sortFaultKinds,
+  type WithFaultKinds,
   FAULT_DEFINITIONS,
   FAULT_KINDS,
   faultProblem,
@@ -68,17 +75,16 @@ export {
   type FaultKind,
 } from './faults/fault.ts';
 export type { FaultDefinition, FaultFamily, FaultFrequency } from './faults/fault-definition.ts';
-export type { AnyFault, FaultField, FieldType, Target } from './fault-data.ts';
-export { hasFeature, shuffled, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
 export {
-  canAffect,
-  stopsCaller,
-  type Call,
-  type CallAction,
-  type CallMedium,
-  type Interference,
-  CALL_RATE_WINDOW,
-} from './calls.ts';
+  NODES_FIELD,
+  type AnyFault,
+  type FaultField,
+  type FaultWindow,
+  type FieldType,
+  type Target,
+} from './fault-data.ts';
+export { hasFeature, shuffled, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
+export { canAffect, stopsCaller, type Call, type CallAction, type CallMedium, type Interference } from './calls.ts';
 export type { CallFault } from './engine/faults/call-interceptor.ts';
 export type { DamageLimit, FaultBudget } from './engine/faults/fault-budget.ts';
 export type { ImpairmentLimit } from './engine/faults/impairment-limit.ts';

@@ -16,3 +16,5 @@ export { OutsideError } from './validation/contract-error.ts';
 export { StaleTapeError, type Tape } from './tapes.ts';
 export { collectRuns, type FinishedRun } from './run-seed.ts';
 export { Secrets } from './trace/secrets.ts';
+export * as json from './validation/json-checks.ts';
+export type { JsonCheck } from './validation/json-checks.ts';

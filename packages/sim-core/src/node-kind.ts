@@ -5,6 +5,8 @@
  * A kind says what it can do and what it needs. Tools ask for that, and never which kind it is.
  */
 import type { DiskSave } from './disk/disk-save.ts';
+import type { AddedFeature } from './extension-types.ts';
+import type { AnyFault } from './fault-data.ts';
 import type { Realm } from './guards/realm.ts';
 import type { NodeId, Typed } from './ids.ts';
 import type { Host } from './node-contract.ts';
@@ -35,6 +37,8 @@ export interface NodeKind<State = any> {
   readonly countsActions?: boolean;
   /** Whether the program calls `beginCall` of its probe. Otherwise each message that it sends is a call. */
   readonly reportsCalls?: boolean;
+  /** Whether the node passes what it receives to a program outside of the simulation, which has no sandbox. */
+  readonly isUnconfined?: boolean;
   readonly inspector: NodeInspector<State>;
   /** Set if the program uses the clocks and timers of the platform. Otherwise guards forbid them. */
   readonly realm?: Realm;
@@ -55,8 +59,8 @@ export interface NodeKind<State = any> {
   findDateChanges?(timeZone: string): readonly DateChange[];
   /** Sends SIGTERM. The program ends by itself, in a later event. For the feature `signals`. */
   askToStop?(state: State): void;
-  /** Ends the sessions of all clients, in a later event. For the feature `database`. */
-  terminateSessions?(state: State): void;
+  /** A fault without a duration, which an extension has added, affects the program. It reacts in a later event. */
+  onFault?(state: State, fault: AnyFault): void;
   /** Frees the memory outside of the state. Runs when the program stops for any reason, and may run again after that. */
   dispose?(state: State): void;
 }
@@ -88,9 +92,15 @@ export interface DateChange {
  * - `dates`: its wall clock shows a date of the calendar.
  * - `partial-writes`: a write to a nearly full disk stores a part of its bytes.
  * - `long-timeouts`: has timeouts and caches of minutes, as ordinary programs do.
- * - `database`: commits writes, and has a session for each client.
  */
-export type NodeFeature = 'dns' | 'connections' | 'signals' | 'dates' | 'partial-writes' | 'long-timeouts' | 'database';
+export type NodeFeature =
+  | 'dns'
+  | 'connections'
+  | 'signals'
+  | 'dates'
+  | 'partial-writes'
+  | 'long-timeouts'
+  | AddedFeature;
 
 /** The kind of a program that names none: its handlers and its state are all there is. */
 export const STATE_MACHINE: NodeKind = {
@@ -138,13 +148,11 @@ export interface NodeInspector<State = any> {
    * not that of the user.
    */
   holdingsOf?(state: State, nowMicros: Micros, stateOf: (node: NodeId) => unknown): readonly Holding[] | undefined;
-  /** Runs a query in a copy of the node's database, and returns the lines of its result. The run stays the same. */
+  /** Runs a query in a copy of the node's data, and returns the lines of its result. The run stays the same. */
   query?(state: State, text: string): readonly string[];
   /** The language of `query`. */
-  readonly queryLanguage?: QueryLanguage;
+  readonly queryLanguage?: string;
 }
-
-export type QueryLanguage = 'sql' | 'redis';
 
 /** How far a running process has come. */
 export interface ProcessStatus {
@@ -163,8 +171,6 @@ export interface ProcessStatus {
   readonly idleMicros: Readonly<Record<string, Micros>>;
   /** Its own time zone, and those that it has named to `Intl`. Empty if it has never read the date. */
   readonly timeZones: readonly string[];
-  /** By route that has worked before, such as `GET /orders/*`: the number of server errors since then, and the last status, if any. */
-  readonly brokenRoutes: Readonly<Record<string, { readonly count: number; readonly status: number | undefined }>>;
 }
 
 export interface NamedFile {

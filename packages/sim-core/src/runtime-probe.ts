@@ -1,13 +1,14 @@
 /** What the simulator offers to programs that run other code, beyond the node contract. */
 import type { Call, Interference } from './calls.ts';
+import type { AddedCounts } from './extension-types.ts';
+import type { AnyFault } from './fault-data.ts';
 import type { NodeId } from './ids.ts';
 import type { Probe } from './node-contract.ts';
 import type { RuleFinding } from './properties/findings.ts';
-import type { StepActivity } from './properties/tested.ts';
 import type { Tape } from './tapes.ts';
 import type { Micros } from './time.ts';
-import type { TraceFact } from './trace/facts.ts';
 import type { ActivityTrace } from './trace/call-records.ts';
+import type { TraceFact } from './trace/facts.ts';
 
 /** The probe that the simulator gives to programs. Those that run other code also count what it does. */
 export interface RuntimeProbe extends Probe {
@@ -19,8 +20,8 @@ export interface RuntimeProbe extends Probe {
   report(finding: RuleFinding): void;
   /** Makes the run inconclusive. */
   giveUp(property: string, reason: string): void;
-  /** Adds to the counts of a step of the workload. */
-  countStep(name: string, activity: StepActivity): void;
+  /** Adds to the counts of the scenario's extension, which are a part of `Tested`. */
+  count(counts: AddedCounts): void;
   /** Counts a request to a node, or to a host that does not exist. Call the result with its outcome. */
   countRequest(target: NodeId | string): (outcome: string) => void;
   /** Reports a call that the program is about to make. Returns what a fault does to it, if anything. */
@@ -30,8 +31,6 @@ export interface RuntimeProbe extends Probe {
    * the result if the timer turns out to be a timeout.
    */
   watchTimer?(site: string, delay: Micros): () => void;
-  /** Only set at the same time. Reports a response of the program to a route such as `GET /orders/*`. */
-  watchAnswer?(route: string, isError: boolean): void;
   /** Returns where the program records its calls and its output, or undefined if nobody reads them. */
   activityTrace(): ActivityTrace | undefined;
   /** Counts that the process has done something that others can see. */
@@ -46,8 +45,8 @@ export interface RuntimeProbe extends Probe {
   isUndisturbed(): boolean;
   /** Returns false while a fault keeps other nodes from connecting to this one. */
   acceptsConnections(): boolean;
-  /** Returns what faults do to the database of this node now. */
-  databaseLoad(): DatabaseLoad;
+  /** Returns the active faults on this node that its program carries out itself. An extension adds such kinds. */
+  programFaults(): readonly AnyFault[];
   /**
    * Returns the tape of this node. `create` runs in its first life. It gets the tape of the plan, if there is one, and an
    * object that is the same for all tapes of the run.
@@ -59,10 +58,4 @@ export interface RuntimeProbe extends Probe {
   noteSecret(value: string): void;
   /** Finds credentials by their place in what the node sends or prints, and masks them in all reports. */
   searchForSecrets(text: string): void;
-}
-
-/** The effect of the faults `slow-commits` and `too-many-connections`. */
-export interface DatabaseLoad {
-  readonly extraCommitMicros: Micros;
-  readonly isFull: boolean;
 }

@@ -7,36 +7,36 @@
  * A failure file contains the plan. To change a run, edit the plan and replay it.
  */
 import type { Reseed, WorldSpec } from './engine/world-spec.ts';
+import type { AddedPlanFields } from './extension-types.ts';
+import type { FaultDefinition } from './faults/fault-definition.ts';
 import type { Fault } from './faults/fault.ts';
 import type { NodeId } from './ids.ts';
 import type { Intervention } from './interventions/intervention.ts';
-import type { LivenessPhase } from './properties/liveness.ts';
 import type { NodeKind } from './node-kind.ts';
 import type { FindingPolicy } from './properties/findings.ts';
+import type { Gap, NodeGap } from './properties/gap.ts';
+import type { LivenessPhase } from './properties/liveness.ts';
 import type { WorldView } from './properties/observer.ts';
-import type { DisabledRule } from './properties/rules.ts';
+import type { DisabledRule, Rule } from './properties/rules.ts';
+import type { Tested } from './properties/tested.ts';
 import type { RandomStreams } from './random/seeded-streams.ts';
 import type { NodeInput, Schedule } from './recording/recording.ts';
+import type { RunOptions, RunReport } from './run.ts';
 import type { Micros } from './time.ts';
 import type { CreateMask } from './trace/secrets.ts';
+import type { JsonCheck } from './validation/json-checks.ts';
 
 /** The random choices made before a run. Plain JSON. */
-export interface Plan<Settings = any> {
+export interface Plan<Settings = any> extends AddedPlanFields {
   /** Settings of the scenario, such as cluster size, timeouts, network and workload. */
   readonly settings: Settings;
   readonly faults: readonly Fault[];
   /** The number of nodes of groups that are smaller than in the scenario. Set by the shrinker. */
   readonly nodeCounts?: Readonly<Record<string, number>>;
-  /** The time by which all faults have ended, if it is not that of the scenario. Set for a workload, and by the shrinker. */
+  /** The time by which all faults have ended, if it is not that of the scenario. The shrinker sets it too. */
   readonly faultsEndMicros?: Micros;
-  /** Only for a scenario with `setup`, `workload` or `finalCheck`. */
-  readonly workload?: Workload;
   /** The title of the violation that the run reports first, if it has several. It does not change the run. */
   readonly focus?: string;
-  /** By group of processes: its most calls within two seconds of a run without faults. */
-  readonly usualCalls?: Readonly<Record<string, number>>;
-  /** By group of processes: the routes that it serves without errors in a run without faults. */
-  readonly usualRoutes?: Readonly<Record<string, readonly string[]>>;
   /** Set for the seed `no-faults`. */
   readonly drawsNoFaults?: boolean;
   /** Set for `barksim explore`, whose checks see states in no order. */
@@ -53,37 +53,6 @@ export interface Plan<Settings = any> {
   readonly schedule?: Schedule;
   /** The replies of real servers, by node. Only a failure has them. They stand in for the servers while the run is the same. */
   readonly tapes?: Readonly<Record<string, string>>;
-}
-
-/** The node that runs the setup, the workload and the final check of a scenario. */
-export const TEST_NODE = 'test';
-
-/** The work of the test process in a run. */
-export interface Workload {
-  /** The ports that must accept connections before the setup, by group. */
-  readonly ports: Readonly<Record<string, readonly number[]>>;
-  /** A client waits this long for a step. It then goes on, and the step stays in progress. */
-  readonly stepLimitMicros: Micros;
-  /** In the order of their times. */
-  readonly steps: readonly PlannedStep[];
-}
-
-/** A call of a step. It does not depend on the other calls, so the shrinker can remove them. */
-export interface PlannedStep {
-  readonly name: string;
-  /** Unique in the run. */
-  readonly number: number;
-  /** Counted from 1. A client runs one step at a time. */
-  readonly client: number;
-  /** The step starts later if its client is still busy. */
-  readonly atMicros: Micros;
-  /** Gives the random numbers of the step. */
-  readonly seed: number;
-}
-
-/** Returns the argument `id` of a step. */
-export function idOfStep({ number }: PlannedStep): string {
-  return `id${number}`;
 }
 
 /** A known bug that a scenario can contain on request. */
@@ -167,6 +136,8 @@ export interface Scenario extends FindingPolicy {
   readonly hasClients?: boolean;
   /** Built-in rules that do not apply. */
   readonly disabledRules?: readonly DisabledRule[];
+  /** What its nodes add, such as rules and kinds of faults. */
+  readonly extension?: Extension | undefined;
   /** Does slow work that a first run would otherwise do, such as a migration. The time limit of a run leaves it out. */
   prepare?(): void;
   draw(streams: RandomStreams): Plan;
@@ -206,3 +177,51 @@ export interface Scenario extends FindingPolicy {
 export function withoutTapes({ tapes: _tapes, ...plan }: Plan): Plan {
   return plan;
 }
+
+/**
+ * What the nodes of a scenario add to the engine and the tools, which know no protocol. Each scenario has its own, so no
+ * import changes a run. `extension-types.ts` has the types.
+ */
+export interface Extension {
+  /** The names of its built-in rules. */
+  readonly rules: readonly Rule[];
+  /** Its kinds of faults. They name their targets in `nodes`. */
+  readonly faultKinds: readonly FaultDefinition[];
+  /** Checks its fields of a plan that comes from a file, by their names. */
+  readonly planFields: Readonly<Record<string, JsonCheck>>;
+  /** Examine the run without faults, in this order. The first one that finds gaps decides. */
+  readonly runGapRules: readonly RunGapRule[];
+  /** Returns what none of the seeds of a campaign has tested. */
+  findCampaignGaps(tested: Tested): readonly Gap[];
+  readonly work?: PlannedWork | undefined;
+}
+
+/** Returns the gaps of a run that had neither faults nor a violation. `runAgain` repeats it with further options. */
+export type RunGapRule = (report: RunReport, runAgain: (options: RunOptions) => RunReport) => readonly NodeGap[];
+
+/** A list in the plan of what one node does, and when. The shrinker removes any of its items, and moves them in time. */
+export interface PlannedWork<Item extends WorkItem = WorkItem> {
+  /** The name of that node. */
+  readonly node: string;
+  /** Returns the items in the order of their times. */
+  itemsOf(plan: Plan): readonly Item[];
+  /** Returns the change of a plan that replaces its items. */
+  replaceItems(plan: Plan, items: readonly Item[]): Partial<Plan>;
+  /** Returns the name by which programs and violations mention an item. */
+  idOf(item: Item): string;
+  /** Returns what a reader counts, the most important first. Smaller is simpler. */
+  sizesOf(items: readonly Item[]): readonly number[];
+  /** Removes whole sorts of items. The shrinker tries this before it removes faults. */
+  removeSorts(items: readonly Item[]): SimplerItems<Item>;
+  /** Simplifies the items that cannot be removed. */
+  simplify(items: readonly Item[]): SimplerItems<Item>;
+  /** Returns lists whose items overlap in time. One of them may fail without any fault. */
+  overlap(items: readonly Item[]): readonly (readonly Item[])[];
+}
+
+export interface WorkItem {
+  readonly atMicros: Micros;
+}
+
+/** Yields simpler lists, and receives whether the run still fails with each. */
+export type SimplerItems<Item> = Generator<readonly Item[], void, boolean>;

@@ -2,12 +2,14 @@
 import {
   ContractError,
   type Deadline,
+  type NodeKind,
   type Observer,
   type Plan,
   type Reporter,
   type WorldView,
 } from '@barksim/sim-core';
-import type { Cluster } from '../groups.ts';
+import type { NodeView } from '../node-view.ts';
+import type { Roster } from '../program.ts';
 import type { Kit } from './kit.ts';
 import type { LivenessOptions } from './liveness.ts';
 import type { Property, RunFacts } from './property.ts';
@@ -45,10 +47,19 @@ export interface Checker {
   readonly kit?: Kit;
 }
 
+/** The cluster of a run, as its checks see it. */
+export interface CheckedCluster {
+  readonly roster: Roster;
+  /** By node id. */
+  readonly nodeKinds: readonly NodeKind[];
+  /** Returns the nodes by group. They show the current state at any time. */
+  view(view: WorldView): Readonly<Record<string, NodeView | readonly NodeView[]>>;
+}
+
 /** A run, as its checks see it. */
 export interface CheckedRun {
   readonly plan: Plan;
-  readonly cluster: Cluster;
+  readonly cluster: CheckedCluster;
   readonly facts: RunFacts;
   /** False if some faults never end. */
   readonly faultsEnd: boolean;

@@ -9,24 +9,25 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import type { Roster } from '../program.ts';
+import type { CheckedRun } from './check.ts';
 import type { RunFacts } from './property.ts';
 
 export interface EndRule {
   readonly rule: Rule;
+  /** Whether it can judge this run. Default: true. */
+  applies?(run: RuleFacts): boolean;
   /** Returns what is wrong with a node if it lasts. The node may be of any kind, and may be down. */
   suspect(group: string, node: NodeId, view: WorldView, run: RuleFacts): readonly Suspicion[];
 }
 
-export interface RuleFacts extends RunFacts, Pick<Roster, 'groups'> {
+export interface RuleFacts extends RunFacts, Pick<Roster, 'groups'>, Pick<CheckedRun, 'plan' | 'faultsEnd'> {
   /** The time that the system gets to recover. */
   readonly limitMicros: Micros;
 }
 
 /** Returns the rules as the engine takes them, or undefined if none is on. */
 export function combineEndRules(all: readonly EndRule[], run: RuleFacts): EndRules | undefined {
-  const rules = all.filter(
-    ({ rule }) => run.isOn(rule) && (rule !== 'process/recovers' || run.usualRoutes !== undefined),
-  );
+  const rules = all.filter((each) => run.isOn(each.rule) && each.applies?.(run) !== false);
   const verdict = ` (still so after ${formatDuration(run.limitMicros)} without faults, the time of \`recoversWithin\`)`;
   const suspect = (view: WorldView, each: EndRule): Suspicion[] =>
     Object.entries(run.groups)

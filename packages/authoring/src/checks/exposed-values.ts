@@ -3,7 +3,8 @@
  * because checks also run before a process has started.
  */
 import { didYouMean, ScenarioError, UNEXPOSED, type ObserverFactory, type WorldView } from '@barksim/sim-core';
-import type { Cluster, NodeView } from '../groups.ts';
+import type { NodeView } from '../node-view.ts';
+import type { CheckedCluster } from './check.ts';
 import { ignoreEvent } from './observers.ts';
 import type { Property } from './property.ts';
 
@@ -13,14 +14,14 @@ type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 const PROBED = ['then', 'toJSON', 'asymmetricMatch', 'nodeType', '$$typeof'];
 
 export class ExposedValues {
-  readonly #cluster: Cluster;
+  readonly #cluster: CheckedCluster;
   /** Whether a name that stays unknown is an error. Faults may keep a process from exposing it. */
   readonly #isStrict: boolean;
   readonly #locate: () => string | undefined;
   /** For each world, by group: whether each name that a check has read has ever been there. */
   readonly #reads = new WeakMap<WorldView, Map<string, Map<string, boolean>>>();
 
-  constructor(cluster: Cluster, isStrict: boolean, locate: () => string | undefined) {
+  constructor(cluster: CheckedCluster, isStrict: boolean, locate: () => string | undefined) {
     this.#cluster = cluster;
     this.#isStrict = isStrict;
     this.#locate = locate;

@@ -22,7 +22,7 @@ import {
 } from '@barksim/sim-core';
 import { holdsLock } from '../clients/clients.ts';
 import { toMicros, type Duration } from '../duration.ts';
-import type { NodeView } from '../groups.ts';
+import type { NodeView } from '../node-view.ts';
 import type { Check } from './check.ts';
 import { checkOf } from './property-checks.ts';
 import type { Finding, Moment, Property, RunFacts } from './property.ts';
@@ -278,7 +278,9 @@ function historyProperty(
 }
 
 function recordedModel(property: string, { programs }: RunFacts): Specification {
-  const models = Object.values(programs).flatMap((program) => ('records' in program ? [program.records] : []));
+  const models = Object.values(programs).flatMap((program) =>
+    'records' in program ? [program.records as Specification | 'transactions'] : [],
+  );
   const model = models.find((each) => typeof each === 'object');
   if (model !== undefined) return model;
   throw new ContractError(

@@ -8,8 +8,8 @@ import {
   type NodeId,
   type RandomStreams,
 } from '@barksim/sim-core';
+import type { Role } from '../node-view.ts';
 import type { Roster } from '../program.ts';
-import type { Role } from '../scenario-options.ts';
 
 /** What a check such as `raftKit` adds to a scenario besides its observer. */
 export interface Kit {

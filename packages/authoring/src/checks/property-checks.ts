@@ -9,7 +9,7 @@ import {
   type Reporter,
   type WorldView,
 } from '@barksim/sim-core';
-import type { NodeView } from '../groups.ts';
+import type { NodeView } from '../node-view.ts';
 import { defineCheck, type Check, type CheckedRun, type Checker } from './check.ts';
 import { ignoreEvent } from './observers.ts';
 import type { Finding, Moment, Property, RunFacts } from './property.ts';

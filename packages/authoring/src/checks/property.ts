@@ -1,6 +1,6 @@
 /** Properties as functions that look at the nodes and the history. */
 import type { EventPosition, History, Micros, NodeId, Patience, Rule, WorldView } from '@barksim/sim-core';
-import type { NodeView, Programs } from '../groups.ts';
+import type { NodeView } from '../node-view.ts';
 
 /** The history and the last event, for checks that need more than the nodes. */
 export interface Moment {
@@ -44,16 +44,12 @@ export interface RunRules {
 /** Facts about the scenario that properties need. */
 export interface RunFacts extends RunRules {
   /** By group. */
-  readonly programs: Programs;
+  readonly programs: Readonly<Record<string, object>>;
   readonly faultsEndMicros: Micros;
   /** The planned end. A run with `patience` may go on beyond it. */
   readonly durationMicros: Micros;
   /** Undefined if the run has a fixed duration. */
   readonly patience?: Patience | undefined;
-  /** By group of processes: its most calls within two seconds of a run without faults. */
-  readonly usualCalls?: Readonly<Record<string, number>> | undefined;
-  /** By group of processes: the routes that must work again after the faults. */
-  readonly usualRoutes?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
 /** A violation that a property has found. */

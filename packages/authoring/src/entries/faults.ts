@@ -4,7 +4,8 @@
 export { CRASH_POINTS, FAULT_KINDS, findFaultDefinition, targetsOf } from '@barksim/sim-core';
 export type { CrashPoint, Plan, RandomStreams, Simplification, Target } from '@barksim/sim-core';
 export type { FaultChoice, FaultLimits } from '../faults.ts';
-export type { DrawnRun, Role } from '../scenario-options.ts';
+export type { Role } from '../node-view.ts';
+export type { DrawnRun } from '../faults.ts';
 
 // Shrinking
 export { lastFaultEndMicros, simplifySettings, startFaultsEarlier, type SettingsChange } from '../simplifications.ts';

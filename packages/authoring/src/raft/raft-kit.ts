@@ -7,11 +7,10 @@ import {
   rememberCaller,
   type OptionNames,
 } from '@barksim/sim-core';
-import { toMicros } from '../duration.ts';
-import type { NodeView } from '../groups.ts';
 import { defineCheck, type Check } from '../checks/check.ts';
 import { serversOf, type Kit } from '../checks/kit.ts';
-import type { Role } from '../scenario-options.ts';
+import { toMicros } from '../duration.ts';
+import type { NodeView, Role } from '../node-view.ts';
 import { lastIndexOf, raftNarrator } from './narrator.ts';
 import { PROPERTY_NAMES } from './properties.ts';
 import { observeStates, RaftObserver } from './raft-observer.ts';

@@ -36,7 +36,7 @@ function hasAllMembers(run: WatchedRun, leader: KnownNode): boolean {
 /** Whether the faults have left a quorum of every configuration in use, and a network. */
 export function canRecover(run: WatchedRun): boolean {
   const isCutOff = run.world.startedFaults.some((fault) => {
-    const { family, isMomentary = false } = findFaultDefinition(fault.kind)!;
+    const { family, isMomentary = false } = findFaultDefinition(fault.kind) ?? {};
     const isEndless = !isMomentary && (fault as { until?: Micros }).until === undefined;
     return isEndless && (family !== 'processes' || fault.kind === 'pause');
   });

@@ -53,7 +53,7 @@ export interface Memory {
 const LIKE_DAMAGE: readonly string[] = ['torn-write', 'reordered-writes', 'misdirected-read'] satisfies FaultKind[];
 
 function damagesDisk(fault: AnyFault): boolean {
-  return findFaultDefinition(fault.kind)!.damagesDurable?.(fault) === true;
+  return findFaultDefinition(fault.kind)?.damagesDurable?.(fault) === true;
 }
 
 export class WatchedRun {

@@ -27,6 +27,8 @@ export interface SwarmOptions extends SwarmCluster {
   /** Timeouts after which the protocol acts, such as its election timeout. Many faults last about as long. */
   readonly decisiveMicros: readonly Micros[];
   readonly exceptions: SwarmExceptions;
+  /** The kinds to draw from, in their order. Default: the built-in ones. */
+  readonly definitions?: readonly FaultDefinition[];
 }
 
 /**
@@ -78,7 +80,7 @@ export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): 
   const isOn = new Map<string, boolean>();
   const kinds = new Set<FaultDefinition>();
   const faults: Fault[] = [];
-  for (const definition of FAULT_DEFINITIONS) {
+  for (const definition of options.definitions ?? FAULT_DEFINITIONS) {
     const { kind, family, needs } = definition;
     if (!isOn.has(family)) isOn.set(family, streams.stream(`faults/family/${family}`).chance(FAMILY_PPM));
     const exception = options.exceptions[kind as FaultKind];

@@ -49,7 +49,7 @@ function drawChain(random: RandomStream, first: Fault, options: ChainOptions): F
 
 /** Returns the nodes that have to recover at the end of the fault. The node of a role is not known in advance. */
 function recoveringFrom(fault: Fault): NodeId[] {
-  const targets = fault.kind === 'isolation' ? fault.nodes : findFaultDefinition(fault.kind)!.impairs?.(fault);
+  const targets = fault.kind === 'isolation' ? fault.nodes : findFaultDefinition(fault.kind)?.impairs?.(fault);
   return (targets ?? []).filter((target) => typeof target === 'number');
 }
 

@@ -1,12 +1,11 @@
 /** Decides from the seed alone which sources of faults a run has. Campaigns therefore share nothing between runs. */
 import { SeededStreams } from '@barksim/sim-core';
-import { FOCUSES, type FocusedRun } from './focused-runs.ts';
 
-/** `turn` counts the runs with aims, from 0. */
+/** `turn` counts the runs with aims, and `place` those with a focus, from 0. Only an extension draws a focus. */
 export type RunMix =
   | { readonly sort: 'swarm' }
   | { readonly sort: 'aims' | 'aims-and-swarm'; readonly turn: bigint }
-  | ({ readonly sort: 'focus' } & FocusedRun);
+  | { readonly sort: 'focus'; readonly place: number };
 
 /** Consecutive seeds take these in turn. */
 const SORTS = ['swarm', 'aims', 'aims-and-swarm', 'focus', 'aims', 'aims-and-swarm'] as const;
@@ -17,6 +16,5 @@ export function mixOf(seed: string): RunMix {
   if (sort === 'swarm') return { sort };
   // Both sorts with aims work through the same rounds.
   if (sort !== 'focus') return { sort, turn: number - number / 3n - 1n };
-  const place = Number((number / 6n) % 2n ** 32n);
-  return { sort, focus: FOCUSES[place % FOCUSES.length]!, turn: Math.floor(place / FOCUSES.length) };
+  return { sort, place: Number((number / 6n) % 2n ** 32n) };
 }

@@ -1,12 +1,13 @@
 /** `barksim list`: lists scenarios and known bugs, or all kinds of faults. */
 import path from 'node:path';
 import { wrapped } from '@barksim/debugger';
-import { FAULT_DEFINITIONS, type FaultDefinition, type PlantedBug, type Scenario, type FaultField } from '@barksim/sim-core';
+import type { FaultDefinition, FaultField, PlantedBug, Scenario } from '@barksim/sim-core';
 import { findProject } from '../config/project.ts';
 import { loadScenarioFiles, type ScenarioFile } from '../config/scenario-files.ts';
 import { EXIT } from '../exit-status.ts';
-import { span } from '../output/numbers.ts';
+import { ALL_FAULTS } from '../fault-kinds.ts';
 import { faultDefaultText, faultRangeText, faultUnit } from '../output/fault-fields.ts';
+import { span } from '../output/numbers.ts';
 import { print, printJson, type Terminal } from '../output/terminal.ts';
 import { defineCommand } from './command.ts';
 import { JSON_OPTION } from './shared-options.ts';
@@ -25,7 +26,7 @@ export const listCommand = defineCommand({
   examples: [],
   async execute({ catalog, terminal }, { 'built-in': isBuiltInOnly = false, faults = false, json = false }) {
     if (faults) {
-      if (json) printJson(terminal, { faults: FAULT_DEFINITIONS.map(faultAsJson) });
+      if (json) printJson(terminal, { faults: ALL_FAULTS.map(faultAsJson) });
       else printFaults(terminal);
       return EXIT.pass;
     }
@@ -126,7 +127,7 @@ function faultAsJson({ kind, family, summary, source, isMomentary, fields }: Fau
 function printFaults(terminal: Terminal): void {
   const { style } = terminal;
   const families = new Map<string, FaultDefinition[]>();
-  for (const definition of FAULT_DEFINITIONS) {
+  for (const definition of ALL_FAULTS) {
     families.set(definition.family, [...(families.get(definition.family) ?? []), definition]);
   }
   for (const [family, definitions] of families) {
@@ -156,4 +157,3 @@ function printFault(terminal: Terminal, { kind, summary, source, isMomentary, fi
 function describeField({ type, description, details }: FaultField): string {
   return `${type === 'flag' ? 'whether ' : ''}${description}${details === undefined ? '' : `; ${details}`}`;
 }
-

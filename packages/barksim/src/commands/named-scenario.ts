@@ -5,12 +5,13 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import type { FaultKind } from '@barksim/sim-core';
 import type { InferredOptionTypes } from 'yargs';
-import { FAULT_DEFINITIONS, type FaultKind } from '@barksim/sim-core';
 import { findScenario, isSourceFile, type FoundScenario } from '../catalog.ts';
 import { wordsOfPrograms, type Programs } from '../config/programs.ts';
 import { findProject } from '../config/project.ts';
 import { findScenarioFiles } from '../config/scenario-files.ts';
+import { ALL_FAULTS } from '../fault-kinds.ts';
 import { asMicros } from '../input/option-values.ts';
 import { quoted } from '../output/command-lines.ts';
 import type { Terminal } from '../output/terminal.ts';
@@ -78,7 +79,7 @@ export type ScenarioArguments = Partial<InferredOptionTypes<typeof SCENARIO_OPTI
 const UNAVAILABLE_FAULTS = ['restart-as', 'slow-service', 'lost-workers'];
 
 function asFaultKinds(typed: string): FaultKind[] {
-  const available = FAULT_DEFINITIONS.map(({ kind }) => kind).filter((kind) => !UNAVAILABLE_FAULTS.includes(kind));
+  const available = ALL_FAULTS.map(({ kind }) => kind).filter((kind) => !UNAVAILABLE_FAULTS.includes(kind));
   const kinds = typed === 'none' ? [] : typed.split(',');
   const unknown = kinds.find((kind) => !available.includes(kind));
   if (unknown !== undefined) throw unknownName('kind in --faults', unknown, available);

@@ -2,6 +2,16 @@
 import { performance } from 'node:perf_hooks';
 import { describeFailure, payloadDescriberOf, storyInLines, withStory } from '@barksim/debugger';
 import {
+  examineFailure,
+  findDivergence,
+  findRunGaps,
+  findSkippedChecks,
+  firstRunOf,
+  type Divergence,
+  type SeedOptions,
+} from '@barksim/fuzzer';
+import type { Gap } from '@barksim/sim-core';
+import {
   callFromEventLoop,
   NO_FAULTS,
   runSeed,
@@ -9,29 +19,19 @@ import {
   type RunReport,
   type Verdict,
 } from '@barksim/sim-core/internal';
-import {
-  examineFailure,
-  findDivergence,
-  findRunGaps,
-  findSkippedChecks,
-  firstRunOf,
-  type Divergence,
-  type Gap,
-  type SeedOptions,
-} from '@barksim/fuzzer';
 import { bugOf } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asHarnessError } from '../harness-error.ts';
 import { asSeed } from '../input/option-values.ts';
 import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
 import { replayLine, runLine } from '../output/command-lines.ts';
+import { describeDivergence } from '../output/divergence-text.ts';
 import { Narration, tracingFor } from '../output/narration.ts';
 import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
+import { describeOtherViolations, describeRun } from '../output/run-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
-import { describeDivergence } from '../output/divergence-text.ts';
-import { describeOtherViolations, describeRun } from '../output/run-text.ts';
 import { describeUnexpected, unexpectedProperties } from '../output/unexpected-text.ts';
 import { defineCommand } from './command.ts';
 import { runLimited, type LimitedRun } from './limited-run.ts';

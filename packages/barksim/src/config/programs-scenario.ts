@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess, stub, type NodeProcess } from '@barksim/services';
+import { SERVICE_RULES } from '@barksim/services/internal';
 import { RULES, SECOND, type DisabledRule, type Scenario } from '@barksim/sim-core';
 import { unknownName, UsageError } from '../usage-error.ts';
 import { PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';
@@ -53,6 +54,7 @@ function readProcesses(words: readonly string[], env: Readonly<Record<string, st
 
 function readRule(typed: string): DisabledRule {
   const [rule = ''] = typed.split(':');
-  if ((RULES as readonly string[]).includes(rule)) return typed as DisabledRule;
-  throw unknownName('rule', rule, RULES);
+  const known: readonly string[] = [...SERVICE_RULES, ...RULES];
+  if (known.includes(rule)) return typed as DisabledRule;
+  throw unknownName('rule', rule, known);
 }

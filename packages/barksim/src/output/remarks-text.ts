@@ -53,7 +53,7 @@ function describeSeeds(remark: Remark | CountedRemark): string {
 }
 
 /** Returns the distinct errors that have ended steps as unknown, the rarest first. A bug may hide among them. */
-export function describeUnknownSteps({ style, width }: Output, { steps }: Tested): string[] {
+export function describeUnknownSteps({ style, width }: Output, { steps = {} }: Tested): string[] {
   const lines = Object.entries(steps)
     .sort(([left], [right]) => (left < right ? -1 : 1))
     .flatMap(([step, { errors = {} }]) => {

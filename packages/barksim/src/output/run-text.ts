@@ -1,7 +1,6 @@
 /** The text output of `barksim run`, except for the first violation. */
 import { printable, wrapped } from '@barksim/debugger';
-import type { Gap } from '@barksim/fuzzer';
-import { formatMicros, titleOf, type ReportedViolation, type RunReport } from '@barksim/sim-core';
+import { formatMicros, titleOf, type Gap, type ReportedViolation, type RunReport } from '@barksim/sim-core';
 import { grouped, span } from './numbers.ts';
 import { describeRemarks } from './remarks-text.ts';
 import { coverageTable } from './tables.ts';

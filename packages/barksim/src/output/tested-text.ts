@@ -1,7 +1,17 @@
 /** Says what runs have tested, and what they have not. */
 import { printable, wrapped } from '@barksim/debugger';
-import { describeOutcomes, outcomesOfOperations, totalActivity, type CampaignResult, type Gap } from '@barksim/fuzzer';
-import { FAULT_KINDS, RECOVERED, REFUSED, type Counts, type NodeActivity, type Tested } from '@barksim/sim-core';
+import { outcomesOfOperations, type CampaignResult } from '@barksim/fuzzer';
+import {
+  describeOutcomes,
+  RECOVERED,
+  REFUSED,
+  totalActivity,
+  type Counts,
+  type Gap,
+  type NodeActivity,
+  type Tested,
+} from '@barksim/sim-core';
+import { ALL_FAULTS } from '../fault-kinds.ts';
 import { counted, grouped } from './numbers.ts';
 import { describeUnknownSteps } from './remarks-text.ts';
 import { alignedRows } from './tables.ts';
@@ -18,7 +28,7 @@ interface Result {
 
 /** Returns boots and requests by node, how often each check ran, and the number of faults. */
 export function describeTested({ style, width }: Terminal, { tested, coverage }: Result): string {
-  const { nodes, checks, steps } = tested;
+  const { nodes, checks, steps = {} } = tested;
   const nodeRows = Object.entries(nodes).flatMap(([group, members]) => {
     const named = Object.entries(members).sort(byName);
     if (named.length <= MAX_LISTED_NODES) return named.flatMap(([name, activity]) => rowsOf(name, activity));
@@ -44,7 +54,7 @@ export function describeTested({ style, width }: Terminal, { tested, coverage }:
 }
 
 function describeFaults(coverage: Counts): string {
-  const kinds = FAULT_KINDS.filter((kind) => coverage[`fault/${kind}`] !== undefined);
+  const kinds = ALL_FAULTS.map(({ kind }) => kind).filter((kind) => coverage[`fault/${kind}`] !== undefined);
   const started = kinds.reduce((sum, kind) => sum + coverage[`fault/${kind}`]!, 0);
   const idle = kinds.filter((kind) => coverage[`effect/${kind}`] === undefined);
   return counted(started, 'fault') + (idle.length === 0 ? '' : `; without any effect: ${idle.join(', ')}`);

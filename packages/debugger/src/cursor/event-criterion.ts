@@ -31,6 +31,7 @@ export function vocabularyOf(world: World): EventVocabulary {
     for (const type of program.timerTypes) types.add(type);
   }
   for (const kind of FAULT_KINDS) types.add(kind);
+  for (const { kind } of world.faults.faults) types.add(kind);
   return { nodes: world.nodes.map(({ name }) => name), kinds: [...EVENT_KINDS], types: [...types] };
 }
 

@@ -1,12 +1,12 @@
 /** An event in detail: what it changed, what it depends on, and the nodes after it. Plain JSON without credentials. */
-import { shownState, TEST_NODE, toPlainJson, type TimelineEvent, type World } from '@barksim/sim-core/internal';
-import type { DebugCursor } from './debug-cursor.ts';
-import { describeChange, type ChangeLine } from '../rendering/changes.ts';
-import { describeDisk } from './disk-text.ts';
-import { PLAIN } from '../rendering/palette.ts';
-import { listPaths } from '../rendering/paths.ts';
+import { shownState, toPlainJson, type TimelineEvent, type World } from '@barksim/sim-core/internal';
 import type { EventReasons, RunModel } from '../model/run-model.ts';
 import { isWorthTelling } from '../model/short-texts.ts';
+import { describeChange, type ChangeLine } from '../rendering/changes.ts';
+import { PLAIN } from '../rendering/palette.ts';
+import { listPaths } from '../rendering/paths.ts';
+import type { DebugCursor } from './debug-cursor.ts';
+import { describeDisk } from './disk-text.ts';
 
 export interface EventDetails {
   readonly index: number;
@@ -84,13 +84,13 @@ function detailsOf({ nodes }: RunModel, event: TimelineEvent, reasons: EventReas
 
 /** Returns the values that the running nodes expose at the cursor. */
 export function listExposed({ world, timeline }: Pick<DebugCursor, 'world' | 'timeline'>): ExposedValue[] {
-  const hasTest = timeline.plan.workload !== undefined;
+  const tester = timeline.scenario.extension?.work?.node;
   return world.nodes.flatMap((node) => {
     const { exposed = {} } = (node.isUp ? (shownState(node) ?? {}) : {}) as { readonly exposed?: object };
     const values = world.secrets.mask(toPlainJson(exposed)) as object;
     // The test process exposes its progress for barksim itself.
     return Object.entries(values)
-      .filter(([name]) => !(hasTest && node.name === TEST_NODE && name === 'progress'))
+      .filter(([name]) => !(node.name === tester && name === 'progress'))
       .map(([name, value]) => ({ node: node.name, name, value }));
   });
 }

@@ -80,18 +80,22 @@ function describeHandling(nodes: RunNodes, header: TraceLine): string {
   return from === node ? `handles its own ${name}` : `receives ${name} from ${from}`;
 }
 
-function describeSystemEvent({ names }: RunNodes, { kind, type, data }: TraceLine): string {
+function describeSystemEvent(nodes: RunNodes, { kind, type, data }: TraceLine): string {
   if (kind === 'start') return 'start: all nodes have booted';
-  if (kind === 'fault') return faultInWords(data as Fault, names);
+  if (kind === 'fault') return faultInWords(data as Fault, nodes.names, nodes.definitionOf(data as Fault));
   if (kind === 'heal') return `Fault ${type} ends`;
   return kind === 'deadline' ? `The deadline of ${type} passes` : `${kind} ${type}`;
 }
 
 /** Such as `Fault crash: nodes n1, until 1.500000s`. */
-export function faultInWords(fault: Fault, nodeNames: readonly string[]): string {
+export function faultInWords(
+  fault: Fault,
+  nodeNames: readonly string[],
+  definition = findFaultDefinition(fault.kind),
+): string {
   const namesOf = (targets: readonly Target[]): string =>
     targets.map((target) => (typeof target === 'number' ? nodeNames[target] : target)).join(', ');
-  const words = findFaultDefinition(fault.kind)?.inWords?.(fault, namesOf);
+  const words = definition?.inWords?.(fault, namesOf);
   return `Fault ${fault.kind}: ${words ?? describeFault(fault, nodeNames, describeValue)}`;
 }
 

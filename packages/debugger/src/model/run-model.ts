@@ -6,7 +6,6 @@
  */
 import {
   explainEvent,
-  TEST_NODE,
   Timeline,
   type Cause,
   type Failure,
@@ -64,7 +63,7 @@ export class RunModel {
 
   constructor(timeline: Timeline, violation = timeline.violation) {
     this.timeline = timeline;
-    this.nodes = new RunNodes(timeline.scenario.build(timeline.plan, timeline.bug).nodes);
+    this.nodes = new RunNodes(timeline.scenario, timeline.plan, timeline.bug);
     this.violation = violation;
   }
 
@@ -152,7 +151,8 @@ export class RunModel {
 
   /** Returns the event of the chain so far in which the final check has failed, or else the last one of the test. */
   #findLastTry(): number | undefined {
-    const ofTest = [...this.#chain.keys()].filter((index) => this.#chain[index]!.node === TEST_NODE);
+    const tester = this.timeline.scenario.extension?.work?.node;
+    const ofTest = [...this.#chain.keys()].filter((index) => this.#chain[index]!.node === tester);
     return (
       ofTest.findLast((index) => this.#chain[index]!.notesProblem) ??
       ofTest.findLast((index) => !this.#chain[index]!.isRoutine)

@@ -1,12 +1,15 @@
 /** The nodes of a run, and the words that their narrators have for messages. */
 import {
+  findFaultDefinition,
   nodeKindOf,
   targetsOf,
   type Failure,
   type Fault,
+  type FaultDefinition,
   type Narrator,
   type NodeInspector,
   type NodeSpec,
+  type Plan,
   type Scenario,
   type TraceLine,
   type Typed,
@@ -16,8 +19,11 @@ export class RunNodes {
   /** Indexed by node. */
   readonly names: readonly string[];
   readonly #specs: ReadonlyMap<string | undefined, NodeSpec>;
+  readonly #scenario: Scenario;
 
-  constructor(specs: readonly NodeSpec[]) {
+  constructor(scenario: Scenario, plan: Plan, bug: string | undefined) {
+    const specs = scenario.build(plan, bug).nodes;
+    this.#scenario = scenario;
     this.names = specs.map(({ name }) => name);
     this.#specs = new Map(specs.map((spec) => [spec.name, spec]));
   }
@@ -28,6 +34,11 @@ export class RunNodes {
 
   inspectorOf(node: string | undefined): NodeInspector {
     return nodeKindOf(this.#specs.get(node)?.program ?? {}).inspector;
+  }
+
+  /** Also finds the kinds that the nodes add. */
+  definitionOf({ kind }: Fault): FaultDefinition | undefined {
+    return findFaultDefinition(kind, this.#scenario);
   }
 
   /** Returns the names of the nodes that a fault targets. */
@@ -67,6 +78,6 @@ export function payloadDescriberOf(
   scenario: Scenario,
   { plan, options }: Failure,
 ): (payload: unknown, node: string) => string | undefined {
-  const nodes = new RunNodes(scenario.build(plan, options.bug ?? undefined).nodes);
+  const nodes = new RunNodes(scenario, plan, options.bug ?? undefined);
   return (payload, node) => nodes.inspectorOf(node).describe?.(payload as Typed);
 }

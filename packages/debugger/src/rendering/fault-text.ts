@@ -1,6 +1,6 @@
 /** Describes the fields of a fault, with the names of nodes and formatted times. */
 import {
-  findFaultDefinition,
+  fieldsOf,
   formatMicros,
   MILLISECOND,
   SECOND,
@@ -14,7 +14,7 @@ const TYPES_WITH_NODES: readonly (FieldType | undefined)[] = ['target', 'targets
 
 /** Omits the kind and the start, which the event of the fault has. `show` formats values that are not nodes or times. */
 export function describeFault(fault: Fault, nodeNames: readonly string[], show: (value: unknown) => string): string {
-  const types = new Map(findFaultDefinition(fault.kind)?.fields.map(({ name, type }) => [name, type]));
+  const types = new Map(fieldsOf(fault).map(({ name, type }) => [name, type]));
   return Object.entries(fault)
     .filter(([field]) => field !== 'kind' && field !== 'at')
     .map(([field, value]) => {

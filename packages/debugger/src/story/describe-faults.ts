@@ -11,6 +11,7 @@ import {
 import { faultStatuses, type World } from '@barksim/sim-core/internal';
 import { callFaultInWords, faultInWords } from '../model/describe-event.ts';
 import type { PlacedSentence } from '../model/run-event.ts';
+import type { RunNodes } from '../model/run-nodes.ts';
 import { factOf } from '../model/trace-facts.ts';
 
 const MAX_FAULTS = 3;
@@ -31,23 +32,24 @@ export interface RelevantFaults {
 /** Returns the last relevant faults, and prefers harmful ones. `relevant` is undefined if the run needs all its faults. */
 export function describeFaults(
   world: World,
+  nodes: RunNodes,
   events: readonly TimelineEvent[],
   relevant: RelevantFaults | undefined,
 ): PlacedSentence[] {
   const active = faultStatuses(world)
-    .filter(({ fault, status }) => (status === 'active' || status === 'over') && isRelevant(fault, relevant))
+    .filter(({ fault, status }) => (status === 'active' || status === 'over') && isRelevant(fault, nodes, relevant))
     .map(({ fault }) => fault)
     .filter(({ kind }) => kind !== 'call-fault' && kind !== 'start-date')
     .sort((a, b) => Number(isHarmful(a)) - Number(isHarmful(b)) || a.at - b.at);
-  const nodeNames = world.nodes.map(({ name }) => name);
+  const inWords = (fault: Fault): string => faultInWords(fault, nodes.names, nodes.definitionOf(fault));
   // The date explains events long after the start, so every story tells it.
   const dates = (world.faults.faults as Fault[])
     .filter(({ kind }) => kind === 'start-date')
-    .map((fault) => ({ eventIndex: 0, atMicros: 0, text: faultInWords(fault, nodeNames), isFault: true }));
+    .map((fault) => ({ eventIndex: 0, atMicros: 0, text: inWords(fault), isFault: true }));
   const last = active.slice(-MAX_FAULTS).flatMap((fault) => {
     const event = events.find(({ atMicros, header }) => atMicros === fault.at && header.type === fault.kind);
     if (event === undefined) return [];
-    return [{ eventIndex: event.index, atMicros: fault.at, text: faultInWords(fault, nodeNames), isFault: true }];
+    return [{ eventIndex: event.index, atMicros: fault.at, text: inWords(fault), isFault: true }];
   });
   return [...dates, ...last];
 }
@@ -98,18 +100,18 @@ function targetInWords(on: string): string {
   return occurrence === '*' ? `${what} from and to ${from}` : `${what} of ${from}`;
 }
 
-function isRelevant(fault: Fault, relevant: RelevantFaults | undefined): boolean {
+function isRelevant(fault: Fault, nodes: RunNodes, relevant: RelevantFaults | undefined): boolean {
   if (relevant === undefined) return true;
   const targets = targetsOf(fault);
   const isNear = targets.length === 0 || targets.some((target) => relevant.nodes.includes(target as NodeId));
-  return isNear && endOf(fault) >= relevant.sinceMicros;
+  return isNear && endOf(fault, nodes) >= relevant.sinceMicros;
 }
 
 function isHarmful({ kind }: Fault): boolean {
   return HARMFUL.includes(findFaultDefinition(kind)?.family ?? '');
 }
 
-function endOf(fault: Fault): Micros {
-  if (findFaultDefinition(fault.kind)?.isMomentary === true) return fault.at;
+function endOf(fault: Fault, nodes: RunNodes): Micros {
+  if (nodes.definitionOf(fault)?.isMomentary === true) return fault.at;
   return (fault as { readonly until?: Micros }).until ?? Infinity;
 }

@@ -1,12 +1,5 @@
 /** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
-import {
-  idOfStep,
-  TEST_NODE,
-  type Failure,
-  type ReportedViolation,
-  type Scenario,
-  type Story,
-} from '@barksim/sim-core';
+import type { Failure, ReportedViolation, Scenario, Story } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
 import { describeInGeneral } from '../model/describe-event.ts';
 import { Narration } from '../model/narration.ts';
@@ -142,7 +135,7 @@ function tellOfServices({ model, narration, world, isShrunk }: FailedRun): Telli
     violation,
     isShrunk,
     nodeNames: nodes.names,
-    tester: plan.workload && TEST_NODE,
+    tester: timeline.scenario.extension?.work?.node,
     healthyCalls: compares ? findHealthyCalls(timeline, violation.atMicros) : undefined,
   });
   const interventions = describeInterventions(plan.interventions ?? [], narration.events, Infinity);
@@ -157,6 +150,7 @@ function tellOfServices({ model, narration, world, isShrunk }: FailedRun): Telli
 function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telling {
   const { timeline, nodes } = model;
   const { plan } = timeline;
+  const work = timeline.scenario.extension?.work;
   const nodeNames = nodes.names;
   const violation = model.violation!;
   const { eventIndex, atMicros, expected, seen, evidence } = violation;
@@ -169,7 +163,7 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
     nodeNames,
     evidence,
     isDeadline,
-    stepIds: plan.workload?.steps.map(idOfStep) ?? [],
+    stepIds: work?.itemsOf(plan).map((item) => work.idOf(item)) ?? [],
   });
   // A check at the end of the run is not related to the last event.
   if (last?.atMicros === atMicros && chosen.at(-1)?.eventIndex !== eventIndex) {
@@ -186,7 +180,7 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
   // A shrunk failure needs all its faults. A single fault is worth a line, even if it has long ended.
   const tellsAll = isShrunk || plan.faults.length === 1;
   const faults = [
-    ...describeFaults(world, events, tellsAll ? undefined : { nodes: involved, sinceMicros }),
+    ...describeFaults(world, nodes, events, tellsAll ? undefined : { nodes: involved, sinceMicros }),
     ...describeCallFaults(events).filter((line) => !chosen.some(({ text }) => text === line.text)),
     ...describeInterventions(plan.interventions ?? [], events),
   ];

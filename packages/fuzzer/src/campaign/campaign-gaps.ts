@@ -1,14 +1,7 @@
 /** Finds what none of the seeds of a campaign has tested. */
-import { EXPOSED, findFaultDefinition, UNEXPOSED, type Scenario } from '@barksim/sim-core';
+import { activityOfGroups, EXPOSED, findFaultDefinition, UNEXPOSED, type Gap, type Scenario } from '@barksim/sim-core';
+import { findFailedOperations, findSkippedChecks, withoutDisabled } from '../rules/gap.ts';
 import { verdictOf, type CampaignResult } from './campaign-result.ts';
-import {
-  activityOfGroups,
-  findFailedOperations,
-  findSkippedChecks,
-  isIdleProcess,
-  withoutDisabled,
-  type Gap,
-} from '../rules/gap.ts';
 
 /** Adds the gaps of a whole campaign. One shard may well miss a check that another one reaches. */
 export function withCampaignGaps(scenario: Scenario, result: CampaignResult): CampaignResult {
@@ -29,10 +22,7 @@ function findCampaignGaps(scenario: Scenario, result: CampaignResult): Gap[] {
     const text = `The check '${name}' never ran. No seed has reached it, or there was nothing to check.${hint}`;
     gaps.push({ rule: 'checks/run', subject: name, text });
   }
-  for (const [group] of groups.filter(([, activity]) => isIdleProcess(activity))) {
-    const text = `In no seed has ${group} exchanged data, changed a file or run a check. Does any node call it, and does its main function run?`;
-    gaps.push({ rule: 'process/takes-part', subject: group, text });
-  }
+  gaps.push(...(scenario.extension?.findCampaignGaps(tested) ?? []));
   return withoutDisabled(scenario, [...gaps, ...findUnexposed(result), ...findIdleFaults(result)]);
 }
 

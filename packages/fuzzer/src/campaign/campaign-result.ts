@@ -1,6 +1,13 @@
 /** Adds up the results of the batches of a campaign. */
-import { addCounts, NO_FAULTS, NOTHING_TESTED, type CodeCoverage, type Failure, type Tested } from '@barksim/sim-core';
-import type { Gap } from '../rules/gap.ts';
+import {
+  addCounts,
+  NO_FAULTS,
+  NOTHING_TESTED,
+  type CodeCoverage,
+  type Failure,
+  type Gap,
+  type Tested,
+} from '@barksim/sim-core';
 import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
 import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
 import { addRemarks, type CountedRemark } from '../seeds/remark-tally.ts';

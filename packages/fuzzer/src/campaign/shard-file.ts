@@ -10,18 +10,7 @@ import {
   toPlainJson,
   type Scenario,
 } from '@barksim/sim-core';
-import {
-  anything,
-  count,
-  fields,
-  fingerprint,
-  listOf,
-  oneOf,
-  recordOf,
-  text,
-  textOrNull,
-  trueOrFalse,
-} from '../failure/checks.ts';
+import { json, type JsonCheck } from '@barksim/sim-core/internal';
 import { readFailureFile } from '../failure/failure-file.ts';
 import {
   describeReadError,
@@ -35,6 +24,8 @@ import { seedsAt, type SeedSequence, type Shard } from '../seeds/seed-sequence.t
 import { runStoppable } from '../seeds/stoppable.ts';
 import { DEPENDENCE_IN_WORDS } from '../verify/diagnose.ts';
 import { CAMPAIGN_ENDS, keyOfFailure, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
+
+const { anything, count, fields, fingerprint, listOf, oneOf, recordOf, text, textOrNull, trueOrFalse } = json;
 
 export interface ShardResult {
   readonly shard: Shard;
@@ -76,8 +67,12 @@ const tally = fields({ drawn: count, fired: count, mattered: count });
 
 const counts = recordOf(count);
 const activity = fields({ boots: count, operations: recordOf(counts), requests: recordOf(counts) }, { actions: count });
-const steps = recordOf(fields({}, { outcomes: counts, errors: counts, responses: recordOf(counts) }));
-const tested = fields({ nodes: recordOf(recordOf(activity)), events: count, checks: counts, skipped: counts, steps });
+const countTree: JsonCheck = (value, where) => (typeof value === 'object' ? recordOf(countTree) : count)(value, where);
+const tested = fields(
+  { nodes: recordOf(recordOf(activity)), events: count, checks: counts, skipped: counts },
+  {},
+  countTree,
+);
 
 const shardFile = fields({
   format: text,

@@ -2,10 +2,17 @@
 import { namesIn, nodeNamesOf, targetsOf, type Failure, type Scenario } from '@barksim/sim-core';
 import { renumberNodes } from '../shrink/renumber-nodes.ts';
 import { refuseForeignText } from './foreign-text.ts';
+import { checkPlan } from './validate-failure.ts';
+
+/** Throws ScenarioError if the plan of a failure is not valid for the scenario, or must not run. */
+export function checkFailure(scenario: Scenario, failure: Failure): void {
+  checkPlan(scenario, failure);
+  refuseForeignText(scenario, failure);
+}
 
 /** Returns the failure with the current node ids in its faults. Throws if the scenario cannot or must not run the plan. */
 export function adaptFailure(scenario: Scenario, failure: Failure): Failure {
-  refuseForeignText(scenario, failure);
+  checkFailure(scenario, failure);
   const { plan, options } = failure;
   const nodeNames = nodeNamesOf(scenario, plan, options.bug ?? undefined);
   return { ...failure, nodeNames, plan: renumberNodes(plan, failure.nodeNames, nodeNames) };

@@ -17,7 +17,7 @@ const MAX_SHOWN_LENGTH = 200;
 /** Throws ScenarioError if the failure runs a real server, and its plan has a text that the scenario does not draw. */
 export function refuseForeignText(scenario: Scenario, failure: Failure): void {
   const { nodes } = scenario.build(failure.plan, failure.options.bug ?? undefined);
-  if (!nodes.some(({ program }) => nodeKindOf(program).features.includes('database'))) return;
+  if (!nodes.some(({ program }) => nodeKindOf(program).isUnconfined === true)) return;
   const foreign = new Set(textsOf(failure.plan));
   for (const plan of ownPlans(scenario, failure)) {
     for (const text of textsOf(plan)) foreign.delete(text);

@@ -2,19 +2,17 @@
  * Validates the fields of a failure file. Unknown fields are errors too: ignoring a misspelled field would change the
  * run.
  */
-import { faultProblem, interventionProblem } from '@barksim/sim-core';
 import {
-  anything,
-  count,
-  fact,
-  fields,
-  fingerprint,
-  listOf,
-  recordOf,
-  text,
-  textOrNull,
-  trueOrFalse,
-} from './checks.ts';
+  faultProblem,
+  findFaultDefinition,
+  interventionProblem,
+  ScenarioError,
+  type Failure,
+  type Scenario,
+} from '@barksim/sim-core';
+import { json, type JsonCheck } from '@barksim/sim-core/internal';
+
+const { anything, count, fact, fields, fingerprint, listOf, recordOf, text, textOrNull, trueOrFalse } = json;
 
 const violation = fields(
   { property: text, expected: text, seen: text, eventIndex: count, atMicros: count, nodes: listOf(text) },
@@ -39,8 +37,26 @@ const liveness = fields({
   core: (value, where) => (value === null ? undefined : core(value, where)),
 });
 
-const step = fields({ name: text, number: count, client: count, atMicros: count, seed: count });
-const workload = fields({ ports: anything, stepLimitMicros: count, steps: listOf(step) });
+const planFields = {
+  nodeCounts: anything,
+  faultsEndMicros: count,
+  focus: text,
+  drawsNoFaults: trueOrFalse,
+  isExplored: trueOrFalse,
+  liveness,
+  interventions: listOf(interventionProblem),
+  reseed: fields({ atMicros: count, seed: text }),
+  inputs: listOf(fields({ node: text, atMicros: count, timer: anything })),
+  schedule: listOf(listOf(anything)),
+  tapes: recordOf(text),
+};
+
+/** Only the scenario knows the kinds that its extension adds. */
+const anyFault: JsonCheck = (value, where) => {
+  const { kind } = (value ?? {}) as { readonly kind?: unknown };
+  const isAdded = typeof kind === 'string' && findFaultDefinition(kind) === undefined;
+  return (isAdded ? fields({ at: count }, {}, anything) : faultProblem)(value, where);
+};
 
 const failure = fields(
   {
@@ -50,25 +66,7 @@ const failure = fields(
     seed: text,
     options: fields({ untilMicros: count, bug: textOrNull, strict: trueOrFalse }),
     nodeNames: listOf(text),
-    plan: fields(
-      { settings: anything, faults: listOf(faultProblem) },
-      {
-        nodeCounts: anything,
-        faultsEndMicros: count,
-        workload,
-        focus: text,
-        usualCalls: recordOf(count),
-        usualRoutes: recordOf(listOf(text)),
-        drawsNoFaults: trueOrFalse,
-        isExplored: trueOrFalse,
-        liveness,
-        interventions: listOf(interventionProblem),
-        reseed: fields({ atMicros: count, seed: text }),
-        inputs: listOf(fields({ node: text, atMicros: count, timer: anything })),
-        schedule: listOf(listOf(anything)),
-        tapes: recordOf(text),
-      },
-    ),
+    plan: fields({ settings: anything, faults: listOf(anyFault) }, planFields, anything),
     violation,
     events: count,
     simulatedMicros: count,
@@ -88,4 +86,14 @@ const failure = fields(
 export function validateFailure(content: unknown): string | undefined {
   const problem = failure(content, '');
   return problem === undefined ? undefined : `is broken: ${problem}`;
+}
+
+/** Throws ScenarioError if the plan of a failure has a field or a fault that is not valid for this scenario. */
+export function checkPlan(scenario: Scenario, { plan }: Failure): void {
+  const faults = listOf((fault, where) => faultProblem(fault, where, scenario));
+  const problem = fields({ settings: anything, faults }, { ...planFields, ...scenario.extension?.planFields })(
+    plan,
+    'plan',
+  );
+  if (problem !== undefined) throw new ScenarioError(problem, undefined);
 }

@@ -1,50 +1,20 @@
-/** Gaps: reasons why runs without a violation are not a pass. Each belongs to a built-in rule. */
-import { refusedPortOf, addCounts, isRuleOn, type Counts, type NodeActivity, type Rule, type Scenario, type Tested } from '@barksim/sim-core';
-
-/** Something that was not tested. */
-export interface Gap {
-  readonly rule: Rule;
-  /** The group, host or check that it is about. The rule can be turned off for it alone. */
-  readonly subject?: string;
-  /** Says what was not tested, and what to do. */
-  readonly text: string;
-  /** The last lines that the nodes involved have printed, by node. */
-  readonly output?: Readonly<Record<string, readonly string[]>>;
-}
+/** The rules about gaps that both a single run and a campaign use. */
+import {
+  activityOfGroups,
+  addCounts,
+  describeOutcomes,
+  isRuleOn,
+  totalActivity,
+  type Counts,
+  type Gap,
+  type NodeActivity,
+  type Scenario,
+  type Tested,
+} from '@barksim/sim-core';
 
 /** Leaves out the gaps whose rules the scenario turns off. */
 export function withoutDisabled<Found extends Gap>({ disabledRules }: Scenario, gaps: readonly Found[]): Found[] {
   return gaps.filter(({ rule, subject }) => isRuleOn(disabledRules, rule, subject));
-}
-
-const NO_ACTIVITY: NodeActivity = { boots: 0, operations: {}, requests: {} };
-
-/** Adds up the activity of nodes. */
-export function totalActivity(nodes: readonly NodeActivity[]): NodeActivity {
-  return nodes.reduce(addCounts, NO_ACTIVITY);
-}
-
-/** Returns the total activity of each group. */
-export function activityOfGroups({ nodes }: Tested): [group: string, activity: NodeActivity][] {
-  return Object.entries(nodes).map(([group, members]) => [group, totalActivity(Object.values(members))]);
-}
-
-/** Whether this is a process that has done nothing that another node or a check could see. */
-export function isIdleProcess({ actions, requests }: NodeActivity): boolean {
-  return actions === 0 && Object.keys(requests).length === 0;
-}
-
-/** Returns text such as `2xx: 1,200, no response: 3`, with the most frequent outcome first. */
-export function describeOutcomes(outcomes: Counts): string {
-  return Object.entries(outcomes)
-    .sort(([leftName, left], [rightName, right]) => right - left || (leftName < rightName ? -1 : 1))
-    .map(([outcome, count]) => `${describeOutcome(outcome)}: ${count.toLocaleString('en-US')}`)
-    .join(', ');
-}
-
-function describeOutcome(outcome: string): string {
-  const port = refusedPortOf(outcome);
-  return port === undefined ? outcome : `refused at port ${port}`;
 }
 
 /** Adds up the outcomes of all kinds of operations. */

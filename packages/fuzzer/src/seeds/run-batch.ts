@@ -2,6 +2,7 @@
  * Runs a batch of seeds without a trace, and adds up the results. The size of the batches does not change a campaign.
  */
 import { performance } from 'node:perf_hooks';
+import type { Gap } from '@barksim/sim-core';
 import {
   addCounts,
   collectRuns,
@@ -20,17 +21,16 @@ import {
   type Scenario,
   type Tested,
 } from '@barksim/sim-core/internal';
-import { firstRunOf, type FirstRun } from './examine-failure.ts';
-import type { Gap } from '../rules/gap.ts';
 import { findRunGaps } from '../rules/run-gaps.ts';
 import type { SeedOptions } from '../seed-options.ts';
-import { findMismatches } from './verify-batch.ts';
 import { findColdMismatch } from './cold-runs.ts';
+import { firstRunOf, type FirstRun } from './examine-failure.ts';
 import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
 import { addRemarks, remarksOf, type CountedRemark } from './remark-tally.ts';
 import { sampledEventsOf } from './seed-sequence.ts';
 import { SeedTimeoutError } from './seed-watch.ts';
+import { findMismatches } from './verify-batch.ts';
 
 /** Plain data, because it is sent to worker threads. */
 export interface BatchTask {

@@ -1,5 +1,5 @@
 /** The runs that the shrinker compares. */
-import type { Fault, Micros, Plan, RunReport, Scenario, TraceLine } from '@barksim/sim-core';
+import type { Fault, Micros, Plan, PlannedWork, RunReport, Scenario, TraceLine } from '@barksim/sim-core';
 
 /** A run that may violate the property. */
 export interface Candidate {
@@ -32,6 +32,8 @@ export type Stage = Generator<Candidate, FailingRun, FailingRun | undefined>;
 /** The inputs of a stage, besides the smallest run. */
 export interface StageContext {
   readonly scenario: Scenario;
+  /** That of the scenario's extension. */
+  readonly work: PlannedWork | undefined;
   /** The run that the shrinker started with. */
   readonly found: FailingRun;
   /** Returns the lines of the trace of a run, up to its violation. */

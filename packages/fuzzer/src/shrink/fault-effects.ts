@@ -1,25 +1,26 @@
 /** Simplifies a plan by what its run shows: which faults had an effect, and when. Each stage takes at most one run. */
 import { SECOND, type Fault, type RunReport } from '@barksim/sim-core';
-import { changePlan, type FailingRun, type Stage } from './failing-run.ts';
+import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
 /** A fault that stops a caller waits for the reply to the call. */
 const REPLY_MICROS = SECOND;
 
-/** Removes the faults and steps that start after the violation or never, and the faults that affect no call. */
-export function* removeUnused(start: FailingRun): Stage {
+/** Removes the faults and work that start after the violation or never, and the faults that affect no call. */
+export function* removeUnused(start: FailingRun, { work }: StageContext): Stage {
   const { plan, faultsFired, atMicros } = start;
   const faults = plan.faults.filter((fault, position) => {
     if (fault.kind === 'call-fault') return callsOf(start, position).length > 0;
     return faultsFired.includes(fault) && fault.at <= atMicros;
   });
-  const steps = plan.workload?.steps.filter((step) => step.atMicros <= atMicros);
-  if (faults.length === plan.faults.length && steps?.length === plan.workload?.steps.length) return start;
-  return (yield changePlan(start, { faults, ...(steps && { workload: { ...plan.workload!, steps } }) })) ?? start;
+  const items = work?.itemsOf(plan) ?? [];
+  const started = items.filter((item) => item.atMicros <= atMicros);
+  if (faults.length === plan.faults.length && started.length === items.length) return start;
+  return (yield changePlan(start, { faults, ...work?.replaceItems(plan, started) })) ?? start;
 }
 
 /**
  * Replaces "the seventh call" by "the first call after this time". The fault then hits the same call although earlier
- * faults and steps are removed.
+ * faults and work are removed.
  */
 export function* aimByTime(start: FailingRun): Stage {
   return yield* changeCallFaults(start, (fault, calls) => {

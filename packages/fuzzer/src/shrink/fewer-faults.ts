@@ -1,5 +1,5 @@
 /** Removes the faults that a failure does not need, and makes the others shorter and smaller. */
-import { findFaultDefinition, type Fault, type Micros } from '@barksim/sim-core';
+import { fieldsOf, type Fault, type Micros } from '@barksim/sim-core';
 import { timesOf } from './earlier-times.ts';
 import { changePlan, type FailingRun, type Stage } from './failing-run.ts';
 
@@ -79,7 +79,7 @@ function simplerFaults(fault: Fault, mayHalve: MayHalve): Fault[] {
     simpler.push({ ...fault, until: at + Math.floor((until - at) / 2) });
   if (fault.kind === 'call-fault' && (fault.count ?? 1) > 1)
     simpler.push({ ...fault, count: 1 }, { ...fault, count: fault.count! >> 1 });
-  for (const { name, type } of findFaultDefinition(fault.kind)?.fields ?? []) {
+  for (const { name, type } of fieldsOf(fault)) {
     const value = fields[name];
     if (!Array.isArray(value)) continue;
     if (type === 'targets' || type === 'pairs')

@@ -1,38 +1,15 @@
 /**
  * Replaces faults that fail only together, because each shifts the timing for the next. No subset of them fails, but a
- * direct cause often does: steps that start together, or one fault on the right call.
+ * direct cause often does: one fault on the right call, or work that overlaps (`less-work.ts`).
  */
 import type { CallFault, Plan } from '@barksim/sim-core';
-import {
-  changePlan,
-  firstFailing,
-  type Candidate,
-  type FailingRun,
-  type Stage,
-  type StageContext,
-} from './failing-run.ts';
-import { stepsOf } from './fewer-steps.ts';
+import { changePlan, firstFailing, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
 const SEEDS_PER_FAULT = 3;
 /** The plans of this many seeds have about all the faults that a scenario aims at its calls. */
 const DRAWN_PLANS = 48;
 /** About a dozen things can happen to a call, so this covers two calls. */
 const MAX_AIMED_FAULTS = 24;
-
-/** Removes all faults, and starts the steps together: all of them, the last half, the last quarter, and so on. */
-export function* startStepsTogether(start: FailingRun): Stage {
-  if (start.plan.faults.length === 0) return start;
-  const all = stepsOf(start);
-  const clients = [...new Set(all.map(({ client }) => client))];
-  const candidates: Candidate[] = [];
-  for (let count = all.length; count > 1; count = Math.ceil(count / 2)) {
-    const steps = all
-      .slice(-count)
-      .map((step, position) => ({ ...step, client: clients[position % clients.length]!, atMicros: all[0]!.atMicros }));
-    candidates.push(changePlan(start, { faults: [], workload: { ...start.plan.workload!, steps } }));
-  }
-  return yield* firstFailing(start, candidates);
-}
 
 /** Removes single faults, and runs the rest with other seeds, which may have the same timing by chance. */
 export function* replaceFaultsByChance(start: FailingRun): Stage {

@@ -1,5 +1,5 @@
 /** Adapts the faults of a plan to a cluster with fewer nodes. */
-import { findFaultDefinition, targetsOf, type Fault, type NodeId, type Plan } from '@barksim/sim-core';
+import { fieldsOf, targetsOf, type Fault, type NodeId, type Plan } from '@barksim/sim-core';
 
 /**
  * Replaces the node ids in the faults. Nodes are matched by name. If a group such as `n1`, `n2`, `n3` has become smaller,
@@ -47,7 +47,7 @@ function idsIn(group: string, names: readonly string[]): NodeId[] {
 /** Returns undefined if none of the nodes in one of its fields has a place. */
 function renumber(fault: Fault, ids: ReadonlyMap<NodeId, NodeId>): Fault | undefined {
   const changed: Record<string, unknown> = { ...fault };
-  for (const { name, type } of findFaultDefinition(fault.kind)?.fields ?? []) {
+  for (const { name, type } of fieldsOf(fault)) {
     const value = changed[name];
     if (value === undefined || !['target', 'targets', 'groups', 'pairs'].includes(type)) continue;
     changed[name] = replaceIds(value, ids, type === 'pairs');

@@ -1,5 +1,5 @@
 /**
- * Shrinks a failure: looks for a run that violates the same property with fewer faults, fewer steps, fewer events and
+ * Shrinks a failure: looks for a run that violates the same property with fewer faults, less work, fewer events and
  * simpler settings. Every step is a run of its own. The result depends only on the scenario, the failure and the budget,
  * unless the wall-clock limit ends the search.
  */
@@ -65,7 +65,7 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   if (typeof found === 'string')
     return { ...failure, foundIn: { events: foundEvents, ...(found === 'timeout' && { isTimedOut: true }) } };
   const { maxEvents = Math.max(strategy.maxEvents, strategy.leastRuns * runner.events) } = options;
-  const context = { scenario, found, trace: runner.trace, draw: runner.draw };
+  const context = { scenario, work: scenario.extension?.work, found, trace: runner.trace, draw: runner.draw };
   let smallest = found;
   let isOver = false;
   let isTimedOut = false;

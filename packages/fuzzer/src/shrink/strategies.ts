@@ -1,4 +1,4 @@
-/** The two ways to shrink: by events for state machines, and by faults and steps for services. */
+/** The two ways to shrink: by events for state machines, and by faults and work for services. */
 import {
   countFaults,
   MINUTE,
@@ -7,6 +7,7 @@ import {
   targetsOf,
   type Micros,
   type Plan,
+  type PlannedWork,
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
@@ -15,8 +16,8 @@ import { changePlan, type Candidate, type FailingRun, type Stage, type StartStag
 import { aimByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
 import { keepOneFault, removeFaults, simplifyFaults } from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
-import { removeKindsOfSteps, removeSteps } from './fewer-steps.ts';
-import { replaceFaultsByChance, replaceFaultsByOne, startStepsTogether } from './other-causes.ts';
+import { overlapWork, removeSortsOfWork, removeWork } from './less-work.ts';
+import { replaceFaultsByChance, replaceFaultsByOne } from './other-causes.ts';
 import { tryOtherSeeds, trySamePlan } from './other-seeds.ts';
 import { leaveSchedule, removeInputs, shortenPauses } from './recorded-runs.ts';
 import { simplifySettings, simplifySettingsWithLosses } from './simpler-settings.ts';
@@ -48,7 +49,8 @@ export interface Strategy {
 export function chooseStrategy(scenario: Scenario, { inputs, schedule }: Plan): Strategy {
   const kinds = nodeKindsOf(scenario);
   const isRecorded = (inputs ?? schedule) !== undefined;
-  if (!isRecorded && kinds.some(({ features }) => features.includes('connections'))) return FEWEST_FAULTS;
+  if (!isRecorded && kinds.some(({ features }) => features.includes('connections')))
+    return fewestFaults(scenario.extension?.work);
   const eventCost = Math.max(...kinds.map((kind) => kind.eventCost));
   return { ...FEWEST_EVENTS, maxEvents: Math.ceil(FEWEST_EVENTS.maxEvents / eventCost) };
 }
@@ -62,7 +64,7 @@ const REPEATED_STAGES: readonly StartStage[] = [
   removeInputs,
   shortenPauses,
   removeFaults,
-  removeSteps,
+  removeWork,
   simplifySettingsWithLosses,
   removeFaults,
   trySamePlan,
@@ -104,18 +106,21 @@ const FEWEST_EVENTS: Strategy = {
 const EVENTS_PER_BOOT = 10;
 const EVENTS_PER_BROKEN_RUN = 200;
 
-/** The story of a service tells its faults and steps. A lost packet only adds a line, because TCP sends it again. */
-const FEWEST_FAULTS: Strategy = {
+/** The story of a service tells its faults and work. A lost packet only adds a line, because TCP sends it again. */
+const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   rounds: [
     function* () {
-      for (const stage of [removeAllFaults, removeUnused, aimByTime, removeKindsOfSteps]) yield stage;
-      for (const stage of [startStepsTogether, removeFaults, keepOneFault, restoreMessages]) yield stage;
+      for (const stage of [removeAllFaults, removeUnused, aimByTime, removeSortsOfWork]) yield stage;
+      for (const stage of [overlapWork, removeFaults, keepOneFault, restoreMessages]) yield stage;
     },
     function* (start) {
-      for (let smallest = start, before: Plan | undefined; before === undefined || isSimpler(smallest.plan, before);) {
+      for (
+        let smallest = start, before: Plan | undefined;
+        before === undefined || isSimpler(smallest.plan, before, work);
+      ) {
         before = smallest.plan;
-        for (const stage of [removeUnused, aimByTime, removeSteps, removeFaults]) smallest = yield stage;
-        for (const stage of [startStepsTogether, replaceFaultsByChance, replaceFaultsByOne]) smallest = yield stage;
+        for (const stage of [removeUnused, aimByTime, removeWork, removeFaults]) smallest = yield stage;
+        for (const stage of [overlapWork, replaceFaultsByChance, replaceFaultsByOne]) smallest = yield stage;
       }
       yield (run) => simplifyFaults(run, ({ kind }, lengthMicros) => kind !== 'call-fault' && lengthMicros > SECOND);
       for (const stage of [startEarlier, endAfterEffects, simplifySettings, removeUnused]) yield stage;
@@ -134,8 +139,8 @@ const FEWEST_FAULTS: Strategy = {
   },
   // A simpler plan may need many more events, for example because a node that was down now works.
   maxEventsOf: ({ plan, maxEvents }, smallest) =>
-    isSimpler(plan!, smallest.plan) ? 3 * smallest.events + 300 : maxEvents,
-};
+    isSimpler(plan!, smallest.plan, work) ? 3 * smallest.events + 300 : maxEvents,
+});
 
 function* removeAllFaults(start: FailingRun): Stage {
   if (countFaults(start.plan) === 0) return start;
@@ -143,22 +148,20 @@ function* removeAllFaults(start: FailingRun): Stage {
   return (yield changePlan(start, change)) ?? start;
 }
 
-function isSimpler(plan: Plan, other: Plan): boolean {
-  const otherSizes = sizesOf(other);
-  const differences = sizesOf(plan).map((size, position) => size - otherSizes[position]!);
+function isSimpler(plan: Plan, other: Plan, work: PlannedWork | undefined): boolean {
+  const otherSizes = sizesOf(other, work);
+  const differences = sizesOf(plan, work).map((size, position) => size - otherSizes[position]!);
   return (differences.find((difference) => difference !== 0) ?? 0) < 0;
 }
 
-/** Returns what a reader counts, the most important first: faults, steps, clients, and the nodes and calls of faults. */
-function sizesOf(plan: Plan): number[] {
-  const steps = plan.workload?.steps ?? [];
+/** Returns what a reader counts, the most important first: faults, work, and the nodes and calls of faults. */
+function sizesOf(plan: Plan, work: PlannedWork | undefined): number[] {
   const affected = plan.faults.map(
     (fault) => targetsOf(fault).length + (fault.kind === 'call-fault' ? (fault.count ?? 1) : 0),
   );
   return [
     countFaults(plan),
-    steps.length,
-    new Set(steps.map(({ client }) => client)).size,
+    ...(work?.sizesOf(work.itemsOf(plan)) ?? []),
     affected.reduce((sum, count) => sum + count, 0),
   ];
 }

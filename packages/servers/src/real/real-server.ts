@@ -1,5 +1,5 @@
 /** A real server as a group of a scenario. */
-import type { NodeKind, QueryLanguage } from '@barksim/sim-core';
+import type { NodeKind } from '@barksim/sim-core';
 import { emitInProcess, findDevice, type ProcessState } from '@barksim/processes';
 import { deviceProcess, type NodeProcess } from '@barksim/services/internal';
 import type { ListenOptions } from '../listen.ts';
@@ -7,6 +7,8 @@ import { SETTINGS_VARIABLE } from '../settings.ts';
 import { TERMINATE_SESSIONS } from './relay-contract.ts';
 import { Relay, type CreateProtocol, type Protocol } from './relay.ts';
 import type { ServerSetup } from './server-tape.ts';
+
+type QueryLanguage = 'sql' | 'redis';
 
 const databaseKinds: Partial<Record<QueryLanguage, NodeKind<ProcessState>>> = {};
 
@@ -46,6 +48,9 @@ function asDatabase(kind: NodeKind<ProcessState>, queryLanguage: QueryLanguage):
     ...kind,
     features: [...kind.features, 'database'],
     inspector: { ...kind.inspector, queryLanguage, query: (state, text) => findRelay(state)!.query(text) },
-    terminateSessions: (state) => emitInProcess(state, TERMINATE_SESSIONS),
+    isUnconfined: true,
+    onFault(state, { kind: fault }) {
+      if (fault === 'terminated-sessions') emitInProcess(state, TERMINATE_SESSIONS);
+    },
   };
 }

@@ -1,7 +1,7 @@
 /** Passes bytes between the simulated clients of a node and its real server, and carries out the faults of databases. */
-import { SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
 import type { Device } from '@barksim/processes';
-import type { DeviceHost } from '@barksim/services/internal';
+import { databaseLoadOf, type DeviceHost } from '@barksim/services/internal';
+import { SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
 import type { RelayInput, RelayOutput } from './relay-contract.ts';
 import type { ServerReply, ServerRequest } from './scheduled-server.ts';
 import { ServerLink, type Receiver, type ServerClock } from './server-link.ts';
@@ -125,7 +125,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   #connect(number: number, address: string): Client {
     const name = this.#host.nameOf(address) ?? address;
-    const client = this.#host.probe.databaseLoad().isFull ? this.#refuse(number, name) : this.#accept(number, name);
+    const client = databaseLoadOf(this.#host.probe).isFull ? this.#refuse(number, name) : this.#accept(number, name);
     this.#clients.set(number, client);
     return client;
   }
@@ -157,7 +157,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     const reply = this.#tape.exchange(request);
     if (!reply.hasSynced || request.operation === 'boot') return reply;
     this.#nextSyncMicros = undefined;
-    if (this.#host.probe.databaseLoad().extraCommitMicros > 0) this.#host.probe.sometimes('effect/slow-commits');
+    if (databaseLoadOf(this.#host.probe).extraCommitMicros > 0) this.#host.probe.sometimes('effect/slow-commits');
     return reply;
   }
 
@@ -170,7 +170,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return {
       monotonicMicros: this.#lastMicros,
       wallMicros: host.wallMicros() + this.#lastMicros - nowMicros,
-      syncMicros: this.#nextSyncMicros + host.probe.databaseLoad().extraCommitMicros,
+      syncMicros: this.#nextSyncMicros + databaseLoadOf(host.probe).extraCommitMicros,
     };
   }
 }

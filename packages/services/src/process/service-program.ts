@@ -10,6 +10,7 @@ import {
 } from '@barksim/processes';
 import type { NodeKind } from '@barksim/sim-core';
 import { listHoldings } from '../activity/holdings.ts';
+import type { ServiceStatus } from '../profile/service-status.ts';
 import { watchedOf, type RuleOptions } from '../rules/watched-process.ts';
 import { listenTo } from './listener.ts';
 
@@ -36,7 +37,7 @@ export const SERVICE: NodeKind<ProcessState> = {
       if (watchedOf(machine.main.guest).options.isReadyMade === true) return undefined;
       return listHoldings(machine, nowMicros, (node) => findMachine(stateOf(node) as ProcessState));
     },
-    statusOf: (state) => ({
+    statusOf: (state): ServiceStatus => ({
       ...inspector.statusOf!(state),
       brokenRoutes: Object.fromEntries(
         findMachine(state)!.lives.flatMap(({ guest }) => watchedOf(guest).requests.brokenRoutes),

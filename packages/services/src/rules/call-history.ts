@@ -1,7 +1,8 @@
 /** Records the outgoing calls of a process for the built-in rules. */
 import type { Timeout } from '@barksim/processes';
-import { CALL_RATE_WINDOW, MILLISECOND, type Micros } from '@barksim/sim-core';
+import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { OpenCall } from '../calls/outgoing-calls.ts';
+import { CALL_RATE_WINDOW } from '../profile/usual-behavior.ts';
 import { IDLE, type Resource } from './resources.ts';
 import { TightLoops } from './tight-loops.ts';
 import type { WatchedProcess } from './watched-process.ts';

@@ -6,6 +6,7 @@
 import type { EndRule, RuleFacts } from '@barksim/authoring/internal';
 import { findMachine, type Life, type TcpConnection } from '@barksim/processes';
 import { HOUR, MINUTE, SECOND, type Micros, type NodeId, type Rule, type WorldView } from '@barksim/sim-core';
+import { routesToRecover } from '../profile/usual-behavior.ts';
 import { findUnanswered } from './answers.ts';
 import { findLastingErrors } from './lasting-errors.ts';
 import { findLastingRetries } from './lasting-retries.ts';
@@ -36,9 +37,10 @@ function recoveryRule(): EndRule {
   const ofProcesses = endRule(rule, expected, findLastingErrors);
   return {
     rule,
+    applies: (run) => routesToRecover(run) !== undefined,
     suspect(group, node, view, run) {
       const lives = livesOf(view, node);
-      if (run.usualRoutes?.[group] === undefined || lives.some(({ tcp }) => tcp.listeningPorts.length > 0))
+      if (routesToRecover(run)?.[group] === undefined || lives.some(({ tcp }) => tcp.listeningPorts.length > 0))
         return ofProcesses.suspect(group, node, view, run);
       const state = view.isUp(node) ? 'runs, but listens on no port' : 'is down';
       const seen = `${view.nameOf(node)} ${state}. It serves requests without faults. Retry a failed start, or exit with an error`;
@@ -63,8 +65,8 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
       const surroundings = {
         faultsEndMicros,
         group: run.groups[group]!.flatMap((id) => livesOf(view, id).map(({ guest }) => watchedOf(guest))),
-        usualCalls: run.usualCalls?.[group],
-        usualRoutes: run.usualRoutes?.[group] ?? [],
+        usualCalls: run.plan.usualCalls?.[group],
+        usualRoutes: routesToRecover(run)?.[group] ?? [],
         isLost: ({ endpoints: { peer, id, side } }: TcpConnection): boolean =>
           !livesOf(view, peer).some(({ tcp }) => tcp.hasOtherEnd(node, id, side)),
       };

@@ -3,6 +3,7 @@ import { currentStack, locateCaller, type ResponseListener, type ServedRequest }
 import { aboutRequest, ContractError, formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
 import { httpKind } from '@barksim/wire';
 import { BodyOutline } from '../calls/body-outline.ts';
+import type { RehearsingProbe } from '../profile/service-status.ts';
 import type { Resource } from './resources.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
@@ -147,7 +148,7 @@ export class IncomingRequests {
       this.errorsInARow.delete(route);
       this.#workedRoutes.add(route);
     }
-    if (status !== undefined) this.#watched.guest.probe.watchAnswer?.(route, isError);
+    if (status !== undefined) (this.#watched.guest.probe as RehearsingProbe).watchAnswer?.(route, isError);
   }
 
   #noteWrite(request: IncomingRequest, chunk: string | Uint8Array, isLast: boolean): void {

@@ -1,5 +1,6 @@
 /** The part of the rule `process/retries-subside` that finds calls which go on after the faults. It only warns. */
-import { CALL_RATE_WINDOW, formatDuration } from '@barksim/sim-core';
+import { formatDuration } from '@barksim/sim-core';
+import { CALL_RATE_WINDOW } from '../profile/usual-behavior.ts';
 import { at, inFile, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 import type { WatchedProcess } from './watched-process.ts';
 

@@ -7,25 +7,24 @@
  */
 import { inspect, stripVTControlCharacters } from 'node:util';
 import type { StepContext, TestContext, TestFunctions } from '@barksim/authoring';
-import type { TesterOptions, TestProgress } from '@barksim/authoring/internal';
-import { inOneLine, adviseErrorListener, createInside, Timeout, withPlace, type Guest } from '@barksim/processes';
+import { adviseErrorListener, createInside, inOneLine, Timeout, withPlace, type Guest } from '@barksim/processes';
 import {
   copyData,
-  idOfStep,
   MILLISECOND,
   MINUTE,
   readCheckResult,
   SECOND,
   SeededStreams,
+  type FailedCheckFact,
   type Micros,
-  type PlannedStep,
   type RandomStream,
   type ScenarioError,
-  type FailedCheckFact,
 } from '@barksim/sim-core';
 import { titleOfError } from '../rules/error-title.ts';
 import { isServerError } from '../rules/incoming-requests.ts';
 import { watchedOf } from '../rules/watched-process.ts';
+import { idOfStep, type PlannedStep } from '../planned-steps.ts';
+import type { TesterOptions, TestProgress } from '../workload/test-contract.ts';
 import { shortenMessage } from './shorten-message.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
 
@@ -135,17 +134,17 @@ export class TestRun {
     this.#update({ openSteps: [...this.#progress.openSteps, { name, id }] });
     try {
       await this.#call(planned, workload);
-      probe.countStep(name, { outcomes: { ok: 1 } });
+      probe.count({ steps: { [name]: { outcomes: { ok: 1 } } } });
       this.#noteDuration(name, startMicros);
     } catch (error) {
-      if (error === NOTHING_TO_PICK) probe.countStep(name, { outcomes: { skipped: 1 } });
+      if (error === NOTHING_TO_PICK) probe.count({ steps: { [name]: { outcomes: { skipped: 1 } } } });
       else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error, responsesBefore);
       else this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed()), this.#describe(error));
     }
     this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
     if (!this.#options.countsResponses) return;
     for (const { route, status } of this.#responses.slice(responsesBefore))
-      probe.countStep(name, { responses: { [route]: { [status]: 1 } } });
+      probe.count({ steps: { [name]: { responses: { [route]: { [status]: 1 } } } } });
   }
 
   #noteUnknown(planned: PlannedStep, error: unknown, responsesBefore: number): void {
@@ -153,7 +152,7 @@ export class TestRun {
     const { name } = planned;
     const chain = error instanceof Error && error.cause instanceof Error ? [error, error.cause] : [error];
     const title = chain.map((each) => titleOfError(each, mask)).join(', from ');
-    probe.countStep(name, { outcomes: { unknown: 1 }, errors: { [title]: 1 } });
+    probe.count({ steps: { [name]: { outcomes: { unknown: 1 }, errors: { [title]: 1 } } } });
     this.#guest.note(() => `${name} fails (${idOfStep(planned)}): ${this.#describe(error)}`);
     const last = this.#responses.slice(responsesBefore).at(-1);
     if (!this.#options.mustSucceed.includes(name)) return;

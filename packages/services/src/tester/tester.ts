@@ -1,9 +1,10 @@
 /** The test process: the node that runs `setup`, `workload` and `finalCheck` of a scenario. */
-import type { PlacedProgram, TestDefinition, TesterOptions } from '@barksim/authoring/internal';
+import type { PlacedProgram, TestDefinition } from '@barksim/authoring/internal';
 import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } from '@barksim/processes';
 import { ScenarioError, type AnyProgram, type Host } from '@barksim/sim-core/internal';
 import { processNarrator } from '../process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from '../process/service-program.ts';
+import type { TesterOptions } from '../workload/test-contract.ts';
 import { findTestModule, RUNS_AGAIN, TestModule } from './test-module.ts';
 import { TestRun } from './test-run.ts';
 import { isNetworkError, UnknownOutcomes } from './unknown-outcomes.ts';
@@ -13,22 +14,15 @@ type DescribeProcess = (
   env: Readonly<Record<string, string>>,
 ) => (...args: Parameters<PlacedProgram['createProgram']>) => ServiceOptions;
 
-/** A scenario creates its cluster again for some runs. */
-const testers = new WeakMap<TestDefinition, PlacedProgram>();
-
 export function createTester(definition: TestDefinition, describeProcess: DescribeProcess): PlacedProgram {
-  const known = testers.get(definition);
-  if (known !== undefined) return known;
   const createOptions = describeProcess(findTestModule(definition), definition.env);
-  const tester: PlacedProgram = {
+  return {
     nodeKind: SERVICE,
     messageTypes: MESSAGE_TYPES,
     // The process exposes only the progress of the test.
     narrator: { ...processNarrator, node: () => '' },
     createProgram: (group, cluster, rules) => createProgram(group, createOptions(group, cluster, rules), definition),
   };
-  testers.set(definition, tester);
-  return tester;
 }
 
 function createProgram(group: string, options: ServiceOptions, definition: TestDefinition): AnyProgram {

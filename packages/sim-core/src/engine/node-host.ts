@@ -4,6 +4,8 @@ import type { SimClock } from '../clock/sim-clock.ts';
 import type { Disk } from '../disk/disk.ts';
 import { SYNC, TIMER } from '../events/event-kind.ts';
 import type { EventQueue } from '../events/event-queue.ts';
+import type { AddedCounts } from '../extension-types.ts';
+import type { AnyFault } from '../fault-data.ts';
 import type { Fingerprint } from '../fingerprint/fingerprint.ts';
 import { rememberCaller } from '../guards/call-site.ts';
 import type { SimHistory } from '../history/history.ts';
@@ -12,13 +14,13 @@ import type { InterventionController } from '../interventions/intervention-contr
 import type { Host, NodeClock, OperationRecorder, Probe } from '../node-contract.ts';
 import { readAlways } from '../properties/check-result.ts';
 import type { RuleFinding } from '../properties/findings.ts';
-import { addCounts, increase, type StepActivity, type Tally } from '../properties/tested.ts';
+import { addCounts, increase, type Tally } from '../properties/tested.ts';
 import type { RandomStream } from '../random/stream.ts';
-import type { DatabaseLoad, RuntimeProbe } from '../runtime-probe.ts';
+import type { RuntimeProbe } from '../runtime-probe.ts';
 import type { Tape, Tapes } from '../tapes.ts';
 import type { Micros } from '../time.ts';
-import type { TraceFact } from '../trace/facts.ts';
 import type { ActivityTrace } from '../trace/call-records.ts';
+import type { TraceFact } from '../trace/facts.ts';
 import type { Secrets, Variables } from '../trace/secrets.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import { ContractError } from '../validation/contract-error.ts';
@@ -251,9 +253,9 @@ class HostProbe implements RuntimeProbe {
     this.#world.giveUp(property, reason);
   }
 
-  countStep(name: string, activity: StepActivity): void {
+  count(counts: AddedCounts): void {
     const { tally } = this.#world;
-    tally.steps = addCounts(tally.steps, { [name]: activity });
+    tally.added = addCounts(tally.added, counts);
   }
 
   countRequest(target: NodeId | string): (outcome: string) => void {
@@ -294,8 +296,8 @@ class HostProbe implements RuntimeProbe {
     return this.#node.acceptsConnections;
   }
 
-  databaseLoad(): DatabaseLoad {
-    return this.#node.databaseLoad;
+  programFaults(): readonly AnyFault[] {
+    return this.#node.programFaults;
   }
 
   openTape<T extends Tape>(create: (recorded: string | undefined, run: object) => T): T {

@@ -20,7 +20,7 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
     events: eventCount - tally.engineEvents,
     checks: Object.fromEntries(checks),
     skipped: Object.fromEntries(skipped.map((name) => [name, 1])),
-    steps: tally.steps,
+    ...tally.added,
   };
 }
 

@@ -1,42 +1,61 @@
 /** The built-in kinds of faults. `kinds/` defines each one. */
 import { shapeProblem } from '../engine/faults/fault-shape.ts';
-import { targetsIn, type AnyFault, type Target } from '../fault-data.ts';
+import type { AddedFault } from '../extension-types.ts';
+import { NODES_FIELD, targetsIn, type AnyFault, type FaultField, type Target } from '../fault-data.ts';
 import type { FaultDefinition, FaultFamily } from './fault-definition.ts';
 import * as kinds from './kinds/index.ts';
 
 type FaultOf<Definition> = Definition extends FaultDefinition<infer F> ? F : never;
 
 /** A fault: its kind, start, end and parameters. */
-export type Fault = FaultOf<(typeof kinds)[keyof typeof kinds]>;
+export type Fault = FaultOf<(typeof kinds)[keyof typeof kinds]> | AddedFault;
 
 /** Name of a kind of fault, such as `crash`. */
 export type FaultKind = Fault['kind'];
 
 const FAMILIES: readonly FaultFamily[] = ['partitions', 'processes', 'links', 'disks', 'clocks', 'load'];
 
-/** All definitions, by family, then by name. */
-export const FAULT_DEFINITIONS: readonly FaultDefinition[] = FAMILIES.flatMap((family) =>
-  Object.values<FaultDefinition>(kinds).filter((definition) => definition.family === family),
-);
+/** The built-in definitions, by family, then by name. */
+export const FAULT_DEFINITIONS: readonly FaultDefinition[] = sortFaultKinds(Object.values<FaultDefinition>(kinds));
 
-/** Names of all kinds of faults. */
+/** Returns the definitions by family, then by name. Swarms draw them in this order. */
+export function sortFaultKinds(definitions: readonly FaultDefinition[]): FaultDefinition[] {
+  const rankOf = ({ family }: FaultDefinition): number => FAMILIES.indexOf(family);
+  return definitions.toSorted((left, right) => rankOf(left) - rankOf(right) || (left.kind < right.kind ? -1 : 1));
+}
+
+/** Names of the built-in kinds of faults. */
 export const FAULT_KINDS = FAULT_DEFINITIONS.map(({ kind }) => kind) as readonly FaultKind[];
 
-/** The same definitions, by kind. */
-export const BUILT_IN_FAULTS: ReadonlyMap<unknown, FaultDefinition> = new Map(
-  FAULT_DEFINITIONS.map((definition) => [definition.kind, definition]),
-);
+/** A scenario, as far as its kinds of faults depend on it. */
+export interface WithFaultKinds {
+  readonly extension?: { readonly faultKinds: readonly FaultDefinition[] } | undefined;
+}
+
+type DefinitionsByKind = ReadonlyMap<unknown, FaultDefinition>;
+
+function byKind(definitions: readonly FaultDefinition[]): DefinitionsByKind {
+  return new Map(definitions.map((definition) => [definition.kind, definition]));
+}
+
+const BUILT_IN = byKind(FAULT_DEFINITIONS);
+
+/** Returns all kinds that the runs of a scenario can have, in the order of `sortFaultKinds`. */
+export function faultKindsOf({ extension }: WithFaultKinds): DefinitionsByKind {
+  return extension === undefined ? BUILT_IN : byKind(sortFaultKinds([...FAULT_DEFINITIONS, ...extension.faultKinds]));
+}
 
 /**
- * Returns the definition of a kind of fault, or undefined for an unknown kind.
+ * Returns the definition of a kind of fault, or undefined for an unknown kind. With a scenario, it also finds the kinds
+ * that its nodes add.
  *
  * @example
  * import { findFaultDefinition } from 'barksim/faults';
  *
  * findFaultDefinition('partition')?.family; // 'partitions'
  */
-export function findFaultDefinition(kind: unknown): FaultDefinition | undefined {
-  return BUILT_IN_FAULTS.get(kind);
+export function findFaultDefinition(kind: unknown, scenario?: WithFaultKinds): FaultDefinition | undefined {
+  return BUILT_IN.get(kind) ?? scenario?.extension?.faultKinds.find((definition) => definition.kind === kind);
 }
 
 /**
@@ -48,10 +67,15 @@ export function findFaultDefinition(kind: unknown): FaultDefinition | undefined 
  * targetsOf({ kind: 'crash', at: 0, until: 1_000, nodes: [0, 2] }); // [0, 2]
  */
 export function targetsOf(fault: AnyFault): readonly Target[] {
-  return targetsIn(fault, BUILT_IN_FAULTS.get(fault.kind)!.fields);
+  return targetsIn(fault, fieldsOf(fault));
 }
 
 /** Returns a description of the first problem of a fault, or undefined. `where` is its path in the plan. */
-export function faultProblem(value: unknown, where: string): string | undefined {
-  return shapeProblem(value, where, BUILT_IN_FAULTS);
+export function faultProblem(value: unknown, where: string, scenario: WithFaultKinds = {}): string | undefined {
+  return shapeProblem(value, where, faultKindsOf(scenario));
+}
+
+/** Returns the fields of a fault. Of a kind that an extension adds, it returns only the one with the targets. */
+export function fieldsOf({ kind }: AnyFault): readonly FaultField[] {
+  return BUILT_IN.get(kind)?.fields ?? [NODES_FIELD];
 }

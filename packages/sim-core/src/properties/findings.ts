@@ -11,7 +11,7 @@ import type { Rule } from './rules.ts';
 /** A defect that a built-in rule has seen. */
 export interface RuleFinding {
   readonly rule: Rule;
-  /** Completes the title, such as `shop drops POST /orders/*`. It has no ids, times or line numbers. */
+  /** Completes the title. It has no ids, times or line numbers. */
   readonly subject: string;
   readonly expected: string;
   readonly seen: string;
@@ -54,7 +54,7 @@ export interface FindingPolicy {
   readonly failOnWarnings?: boolean | undefined;
 }
 
-/** Returns such as `process/no-crash: shop throws Error: read ECONNRESET`. */
+/** Returns the name of the rule, a colon, and the subject. */
 export function titleOfFinding({ rule, subject }: RuleFinding): string {
   return `${rule}: ${subject}`;
 }

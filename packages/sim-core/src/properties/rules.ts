@@ -1,25 +1,9 @@
 /** The built-in rules. They keep a scenario that tests nothing from passing (docs/reference/rules.md). */
+import type { AddedRule } from '../extension-types.ts';
 
+/** Those of all scenarios. An extension adds more. */
 export const RULES = [
-  'process/no-crash',
-  'process/no-busy-loop',
-  'process/answers',
-  'process/recovers',
-  'process/calls-end',
-  'process/no-leak',
-  'process/no-cut-response',
-  'process/retries-subside',
-  'process/stops-gracefully',
-  'process/assertions',
-  'process/stays-up',
-  'process/starts',
-  'process/finishes',
-  'process/takes-part',
-  'database/transactions-end',
-  'database/locks-end',
-  'requests/succeed',
   'operations/succeed',
-  'steps/succeed',
   'checks/run',
   'checks/read-exposed',
   'faults/take-effect',
@@ -27,9 +11,9 @@ export const RULES = [
   'run/complete',
 ] as const;
 
-export type Rule = (typeof RULES)[number];
+export type Rule = (typeof RULES)[number] | AddedRule;
 
-/** A rule, or a rule for one group, host or check, such as `process/answers:feed`. */
+/** A rule, or a rule for one group, host or check, such as `operations/succeed:read`. */
 export type DisabledRule = Rule | `${Rule}:${string}`;
 
 /** Whether the rule applies to the subject. Without a subject: whether it applies to any. */

@@ -1,10 +1,11 @@
 /** Counts what a run has tested: what the nodes did, and how often each check ran. None of it affects the run. */
+import type { AddedCounts } from '../extension-types.ts';
 import type { NodeId } from '../ids.ts';
 
 export type Counts = Readonly<Record<string, number>>;
 
 /** The counts of one or more runs. */
-export interface Tested {
+export interface Tested extends AddedCounts {
   /** By group, and then by name. */
   readonly nodes: Readonly<Record<string, Readonly<Record<string, NodeActivity>>>>;
   /** Number of events that nodes have handled. */
@@ -13,18 +14,6 @@ export interface Tested {
   readonly checks: Counts;
   /** Number of runs that were cut short before this check ran. */
   readonly skipped: Counts;
-  /** The steps of the workload, by name. */
-  readonly steps: Readonly<Record<string, StepActivity>>;
-}
-
-/** The calls of one step. */
-export interface StepActivity {
-  /** `ok`, `unknown`, or `skipped` if there was nothing to pick. */
-  readonly outcomes?: Counts;
-  /** The errors that have ended it as `unknown`, without their ids. */
-  readonly errors?: Counts;
-  /** Only in the run without faults: the statuses that it has got, by route, such as `GET shop/orders/*`. */
-  readonly responses?: Readonly<Record<string, Counts>>;
 }
 
 export interface NodeActivity {
@@ -37,7 +26,7 @@ export interface NodeActivity {
   readonly actions?: number;
 }
 
-export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skipped: {}, steps: {} };
+export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skipped: {} };
 
 /** The outcome of a request until it has another one. */
 const NO_RESPONSE = 'no response';
@@ -74,7 +63,8 @@ export class Tally {
   /** See `RunReport.extraWork`. */
   extraWork = 0;
   readonly actions = new Map<NodeId, number>();
-  steps: Tested['steps'] = {};
+  /** The counts of the scenario's extension. */
+  added: AddedCounts = {};
   readonly #requests = new Map<NodeId, Map<string, Map<string, number>>>();
 
   /** With a count of 0, this only declares the check. */
@@ -104,4 +94,34 @@ export class Tally {
 
 export function increase<Key>(counts: Map<Key, number>, key: Key, by = 1): void {
   counts.set(key, (counts.get(key) ?? 0) + by);
+}
+
+const NO_ACTIVITY: NodeActivity = { boots: 0, operations: {}, requests: {} };
+
+/** Adds up the activity of nodes. */
+export function totalActivity(nodes: readonly NodeActivity[]): NodeActivity {
+  return nodes.reduce(addCounts, NO_ACTIVITY);
+}
+
+/** Returns the total activity of each group. */
+export function activityOfGroups({ nodes }: Tested): [group: string, activity: NodeActivity][] {
+  return Object.entries(nodes).map(([group, members]) => [group, totalActivity(Object.values(members))]);
+}
+
+/** Returns text such as `2xx: 1,200, no response: 3`, with the most frequent outcome first. */
+export function describeOutcomes(outcomes: Counts): string {
+  return Object.entries(outcomes)
+    .sort(([leftName, left], [rightName, right]) => right - left || (leftName < rightName ? -1 : 1))
+    .map(([outcome, count]) => `${describeOutcome(outcome)}: ${String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')}`)
+    .join(', ');
+}
+
+function describeOutcome(outcome: string): string {
+  const port = refusedPortOf(outcome);
+  return port === undefined ? outcome : `refused at port ${port}`;
+}
+
+/** Whether no node has handled an event, or done anything at its start. */
+export function isEmptyRun(tested: Tested): boolean {
+  return tested.events === 0 && activityOfGroups(tested).every(([, { actions = 0 }]) => actions === 0);
 }

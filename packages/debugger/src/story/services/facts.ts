@@ -7,6 +7,7 @@ import {
   SECOND,
   type CallFaultFact,
   type Fault,
+  type FaultDefinition,
   type ProgramEndFact,
   type SourcePlace,
   type TraceFact,
@@ -47,7 +48,9 @@ export interface CallFact extends FactBase {
 
 export interface FaultFact extends FactBase {
   readonly kind: 'fault';
-  readonly fault: { readonly type: 'planned'; readonly plan: Fault } | CallFaultFact;
+  readonly fault:
+    | { readonly type: 'planned'; readonly plan: Fault; readonly definition?: FaultDefinition | undefined }
+    | CallFaultFact;
   /** The nodes that it affects. Empty: all. */
   readonly targets: readonly string[];
 }
@@ -201,7 +204,15 @@ function readLine(line: TraceLine, at: Moment, nodes: RunNodes): Fact[] {
   // A `call-fault` is told when it affects a call.
   if (kind !== 'fault' || type === 'call-fault') return [];
   const plan = data as Fault;
-  return [{ kind: 'fault', at, node, fault: { type: 'planned', plan }, targets: nodes.targetsOf(plan) }];
+  return [
+    {
+      kind: 'fault',
+      at,
+      node,
+      fault: { type: 'planned', plan, definition: nodes.definitionOf(plan) },
+      targets: nodes.targetsOf(plan),
+    },
+  ];
 }
 
 function readCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): LifeFact[] {

@@ -20,21 +20,28 @@ const OUTAGES: Partial<Record<Fault['kind'], readonly [string, string]>> = {
 };
 
 export function tellFault({ node, fault, targets }: FaultFact, nodeNames: readonly string[]): EventSentence {
-  if (fault.type === 'planned') return { ...describePlanned(fault.plan, targets, nodeNames), isFault: true };
+  if (fault.type === 'planned')
+    return { ...describePlanned(fault.plan, targets, nodeNames, fault.definition), isFault: true };
   return { text: callFaultInWords(node, fault), isFault: true };
 }
 
-function describePlanned(fault: Fault, targets: readonly string[], nodeNames: readonly string[]): EventSentence {
+function describePlanned(
+  fault: Fault,
+  targets: readonly string[],
+  nodeNames: readonly string[],
+  definition = findFaultDefinition(fault.kind),
+): EventSentence {
   const verbs = OUTAGES[fault.kind];
   if (verbs !== undefined) {
     const until = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
     return { text: `Fault: ${targets.join(' and ')} ${verbs[targets.length === 1 ? 0 : 1]} until ${until}` };
   }
-  const definition = findFaultDefinition(fault.kind);
   if (definition !== undefined && definition.inWords === undefined) return explainFault(fault, definition, nodeNames);
   // A deploy is usually over long before its `until`.
   const until = 'until' in fault && fault.kind !== 'deploy' ? fault.until : undefined;
-  return { text: faultInWords(fault, nodeNames) + (until === undefined ? '' : `, until ${formatMicros(until)}`) };
+  return {
+    text: faultInWords(fault, nodeNames, definition) + (until === undefined ? '' : `, until ${formatMicros(until)}`),
+  };
 }
 
 export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): EventSentence {

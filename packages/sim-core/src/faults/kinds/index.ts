@@ -19,7 +19,6 @@ export { corruption } from './corruption.ts';
 export { crash } from './crash.ts';
 export { crashAndWipe } from './crash-and-wipe.ts';
 export { crashAt } from './crash-at.ts';
-export { slowCommits, terminatedSessions, tooManyConnections } from './databases.ts';
 export { delayShape } from './delay-shape.ts';
 export { deploy } from './deploy.ts';
 export { diskFull } from './disk-full.ts';

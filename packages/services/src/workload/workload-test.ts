@@ -5,17 +5,22 @@
  *     servers listen → setup → steps and faults → final check, again until it passes → end
  */
 import {
-  checkOptionNames,
-  ContractError,
+  lastFaultEndMicros,
+  type Cluster,
+  type ExtendedScenario,
+  type PlacedProgram,
+  type Ready,
+  type RuleFacts,
+  type ScenarioTest,
+} from '@barksim/authoring/internal';
+import {
   findFaultDefinition,
-  listCallers,
   MILLISECOND,
   MINUTE,
   SECOND,
   SeededStreams,
   stopsCaller,
   targetsOf,
-  TEST_NODE,
   type Deadline,
   type Fault,
   type Micros,
@@ -23,22 +28,14 @@ import {
   type Plan,
   type RandomStreams,
   type Rule,
-  type Scenario,
-  type Workload,
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
-import type { CheckList } from '../checks/check.ts';
-import { toMicros } from '../duration.ts';
-import type { Cluster, Groups, Ready } from '../groups.ts';
-import type { RunFacts } from '../checks/property.ts';
-import type { ScenarioOptions } from '../scenario-options.ts';
-import { lastFaultEndMicros } from '../simplifications.ts';
+import { routesToRecover } from '../profile/usual-behavior.ts';
 import { drawSteps, type FaultNeeds, type WorkloadShape } from './draw-workload.ts';
 import { learnPorts, learnProgress, progressOf } from './learn-pace.ts';
-import type { TestDefinition, TesterOptions, TestOptions } from './test-contract.ts';
-
-type Options = ScenarioOptions<Groups, any>;
+import { TEST_NODE, type Workload } from '../planned-steps.ts';
+import type { TesterOptions } from './test-contract.ts';
 
 /** Faults go on for this long after the last step, while the system still works on it. */
 const TAIL_MICROS: Micros = 2 * SECOND;
@@ -58,49 +55,39 @@ interface Pace extends Pick<Workload, 'ports' | 'stepLimitMicros'>, Pick<Workloa
 const UNKNOWN_PACE: Pace = { ports: {}, stepLimitMicros: MINUTE, startMicros: 0, stepMicros: {} };
 const NO_WORKLOAD: Workload = { ports: {}, stepLimitMicros: MINUTE, steps: [] };
 
+/** Returns what the faults of a run need from its workload. */
+type FindNeeds = (plan: Plan, streams: RandomStreams) => FaultNeeds;
+
 /** The other built-in rules are about the system. */
 const RULES_OF_TESTER: readonly Rule[] = ['process/no-crash', 'process/no-busy-loop', 'process/assertions'];
 
-export class ScenarioTest {
-  readonly definition: TestDefinition;
+export class WorkloadTest implements ScenarioTest {
+  readonly group = TEST_NODE;
+  readonly program: PlacedProgram;
+  readonly #scenario: ExtendedScenario;
+  readonly #hasFinalCheck: boolean;
   readonly #shape: Omit<WorkloadShape, keyof Pace>;
+  readonly #needsOf: FindNeeds;
   #pace = UNKNOWN_PACE;
 
-  constructor(options: Options, definition: TestDefinition) {
-    const { workload = {}, test = {} } = options;
-    this.definition = definition;
-    this.#shape = {
-      names: Object.keys(workload),
-      maxClients: test.clients ?? 3,
-      maxSteps: test.steps ?? 30,
-      maxPauseMicros: test.pause === undefined ? undefined : toMicros(test.pause, '`test.pause`'),
-    };
+  /** The scenario must have a test. `program` runs it. */
+  constructor(scenario: ExtendedScenario, program: PlacedProgram, needsOf: FindNeeds) {
+    const { functions, maxClients, maxSteps, maxPauseMicros } = scenario.test!;
+    this.program = program;
+    this.#scenario = scenario;
+    this.#hasFinalCheck = functions.finalCheck !== undefined;
+    this.#shape = { names: Object.keys(functions.workload ?? {}), maxClients, maxSteps, maxPauseMicros };
+    this.#needsOf = needsOf;
   }
 
-  /** Returns undefined if the scenario has none of the functions. Throws ContractError if an option is invalid. */
-  static of(options: Options, locate: () => string | undefined): ScenarioTest | undefined {
-    const { name, setup, workload, finalCheck, test: { env } = {} } = options;
-    checkWorkload(options);
-    if ((setup ?? workload ?? finalCheck) === undefined) {
-      if (env === undefined) return undefined;
-      throw new ContractError(
-        '`test.env` is for `setup`, `workload` and `finalCheck`: expected `env` in nodeProcess() for a program',
-      );
-    }
-    checkGenerators(options);
-    // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
-    const callers = listCallers(ScenarioTest.of);
-    return new ScenarioTest(options, { scenario: name, functions: options, env: readEnv(env), callers, locate });
-  }
-
-  /** The time of the first step. Drawn faults start then too. */
   get startMicros(): Micros {
     return this.#pace.startMicros;
   }
 
   /** Runs the scenario without faults, unless it has done so before. */
-  learn(scenario: Scenario, settings: unknown): void {
+  #learn(): void {
     if (this.#pace !== UNKNOWN_PACE) return;
+    const [scenario, settings] = [this.#scenario.finished(), this.#scenario.sampleSettings()];
     const idle = { settings, faults: [], drawsNoFaults: true };
     const ports = learnPorts(scenario, idle);
     const plan = this.#withSteps(idle, { ...UNKNOWN_PACE, ports }, new SeededStreams(''));
@@ -113,9 +100,9 @@ export class ScenarioTest {
     };
   }
 
-  /** Draws the steps, and sets the end of the faults. `needs` is undefined for a run without faults. */
-  addWorkload(plan: Plan, streams: RandomStreams, needs?: FaultNeeds): Plan {
-    return this.#withSteps(plan, this.#pace, streams, needs);
+  addWorkload(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan {
+    this.#learn();
+    return this.#withSteps(plan, this.#pace, streams, hasFaults ? this.#needsOf(plan, streams) : undefined);
   }
 
   #withSteps(plan: Plan, pace: Pace, streams: RandomStreams, needs?: FaultNeeds): Plan {
@@ -137,13 +124,12 @@ export class ScenarioTest {
     return Math.max(faultsEndMicros, workload.steps.at(-1)?.atMicros ?? 0) + QUIET_MICROS;
   }
 
-  /** Whether a built-in rule leaves out this group. */
   isExempt(rule: Rule, group: string | undefined): boolean {
     return group === TEST_NODE && !RULES_OF_TESTER.includes(rule);
   }
 
-  /** Gives the test process its part of the plan, and lets the run wait for it. */
-  addTo(spec: WorldSpec, plan: Plan, cluster: Cluster, run: RunFacts): WorldSpec {
+  addTo(spec: WorldSpec, cluster: Cluster, run: RuleFacts): WorldSpec {
+    const { plan } = run;
     const patience = run.patience!;
     const { settings, faultsEndMicros = 0 } = plan;
     const { ports, ...workload } = plan.workload ?? NO_WORKLOAD;
@@ -164,7 +150,7 @@ export class ScenarioTest {
       countsResponses: plan.drawsNoFaults === true,
       faultsEndMicros,
       patienceMicros: patience.limitMicros,
-      repeatsFailedSteps: run.usualRoutes !== undefined,
+      repeatsFailedSteps: routesToRecover(run) !== undefined,
     };
     const sinceMicros: Patience['sinceMicros'] = (view) => {
       const { readyMicros, checkingSinceMicros } = progressOf(view) ?? {};
@@ -209,7 +195,7 @@ export class ScenarioTest {
       applies: (view) => progressOf(view)?.readyMicros !== undefined,
       check: (view) => progressOf(view)!.problem ?? undefined,
     };
-    return this.definition.functions.finalCheck === undefined ? [workloadEnds] : [finalCheckPasses, workloadEnds];
+    return this.#hasFinalCheck ? [finalCheckPasses, workloadEnds] : [workloadEnds];
   }
 }
 
@@ -219,53 +205,5 @@ function sparesTester(view: WorldView, fault: Fault): boolean {
   if (!targetsOf(fault).includes(view.nodeCount - 1)) return true;
   return fault.kind === 'call-fault'
     ? !stopsCaller(fault.action)
-    : findFaultDefinition(fault.kind)!.family !== 'processes';
-}
-
-function checkWorkload({ workload, test = {} }: Options): void {
-  checkOptionNames(test, { clients: true, steps: true, pause: true, env: true }, '`test`');
-  if (workload === undefined) {
-    const size = (['clients', 'steps', 'pause'] as const).find((option) => test[option] !== undefined);
-    if (size === undefined) return;
-    throw new ContractError(`\`test.${size}\` has no effect: expected a \`workload\``);
-  }
-  const steps = Object.prototype.toString.call(workload) === '[object Object]' ? Object.values(workload) : [];
-  if (steps.length === 0 || !steps.every((step) => typeof step === 'function'))
-    throw new ContractError('invalid `workload`: expected steps by name, such as { async order({ id }) { … } }');
-  for (const option of ['clients', 'steps'] as const) {
-    const count = test[option] ?? 1;
-    if (!Number.isInteger(count) || count < 1)
-      throw new ContractError(`invalid \`test.${option}\` ${JSON.stringify(count)}: expected an integer from 1`);
-  }
-}
-
-function checkGenerators(options: Options): void {
-  const functions = [options.setup, options.finalCheck, ...Object.values(options.workload ?? {})];
-  if (functions.some((each) => Object.prototype.toString.call(each).includes('Generator')))
-    throw new ContractError('the body of a generator would never run: expected a function without `*`');
-}
-
-/** Throws ContractError if an option contradicts `setup`, `workload` or `finalCheck`. */
-export function checkSuitsTest(duration: unknown, faultsUntil: unknown, { phase, checkers }: CheckList): void {
-  const times = { '`duration`': duration, '`faults.until`': faultsUntil, 'liveness()': phase };
-  const [fixed] = Object.entries(times).find(([, value]) => value !== undefined) ?? [];
-  if (fixed !== undefined)
-    throw new ContractError(
-      `a run with \`setup\`, \`workload\` or \`finalCheck\` ends by itself, and has no ${fixed}: expected \`test.steps\` for a longer workload, or \`recoversWithin\` for a time limit`,
-    );
-  // Such a check would pass with its own copy of a variable of the workload, which never changes.
-  const outside = checkers.find(({ conditionOf }) => conditionOf !== undefined)?.conditionOf;
-  if (outside !== undefined)
-    throw new ContractError(
-      `${outside} in \`checks\` runs outside of the simulation, and cannot see the variables of \`workload\`: expected the check in \`finalCheck\`, in a step, or as always() of barksim/inside in a program`,
-    );
-}
-
-function readEnv(env: TestOptions['env'] = {}): Record<string, string> {
-  const given = Object.entries(env).filter(([, value]) => value !== undefined);
-  if (typeof env === 'object' && given.every(([, value]) => typeof value === 'string'))
-    return Object.fromEntries(given) as Record<string, string>;
-  throw new ContractError(
-    "invalid `test.env`: expected strings by name, such as { REGION: 'eu', BUG: process.env.BUG }",
-  );
+    : findFaultDefinition(fault.kind)?.family !== 'processes';
 }

@@ -1,8 +1,19 @@
 /** The faults of database servers. Their clients notice them, although the network and the machine are healthy. */
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
-import { formatDuration, MILLISECOND, SECOND, type Micros } from '../../time.ts';
-import type { FaultDefinition } from '../fault-definition.ts';
-import { hasFeature, type FaultDrawing } from '../fault-drawing.ts';
+import {
+  formatDuration,
+  hasFeature,
+  MILLISECOND,
+  NODES_FIELD,
+  SECOND,
+  type AnyFault,
+  type Fault,
+  type FaultDefinition,
+  type FaultDrawing,
+  type FaultWindow,
+  type Micros,
+  type RuntimeProbe,
+  type Target,
+} from '@barksim/sim-core';
 
 export interface SlowCommitsFault extends FaultWindow {
   readonly kind: 'slow-commits';
@@ -10,7 +21,7 @@ export interface SlowCommitsFault extends FaultWindow {
   readonly extraMicros: Micros;
 }
 
-export const slowCommits: FaultDefinition<SlowCommitsFault> = {
+const slowCommits: FaultDefinition<SlowCommitsFault> = {
   kind: 'slow-commits',
   family: 'load',
   summary: 'the commits of a database take longer, and hold their locks meanwhile',
@@ -25,9 +36,7 @@ export const slowCommits: FaultDefinition<SlowCommitsFault> = {
   },
   inWords: ({ nodes, extraMicros }, namesOf) =>
     `each commit of ${namesOf(nodes)} takes ${formatDuration(extraMicros)} longer`,
-  applyToNode({ extraMicros }, node) {
-    node.databaseLoad = { ...node.databaseLoad, extraCommitMicros: node.databaseLoad.extraCommitMicros + extraMicros };
-  },
+  applyToNode: showToProgram,
 };
 
 export interface TerminatedSessionsFault {
@@ -36,7 +45,7 @@ export interface TerminatedSessionsFault {
   readonly nodes: readonly Target[];
 }
 
-export const terminatedSessions: FaultDefinition<TerminatedSessionsFault> = {
+const terminatedSessions: FaultDefinition<TerminatedSessionsFault> = {
   kind: 'terminated-sessions',
   family: 'load',
   summary: 'a database ends the sessions of all clients, and rolls back their transactions',
@@ -47,8 +56,8 @@ export const terminatedSessions: FaultDefinition<TerminatedSessionsFault> = {
   frequency: 'often',
   draw: (drawing) => [{ kind: 'terminated-sessions', nodes: drawDatabase(drawing), at: drawing.at }],
   inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} ends the sessions of all clients`,
-  begin(_fault, nodes) {
-    for (const { isUp, nodeKind, state } of nodes) if (isUp) nodeKind.terminateSessions?.(state);
+  begin(fault, nodes) {
+    for (const { isUp, nodeKind, state } of nodes) if (isUp) nodeKind.onFault?.(state, fault);
   },
 };
 
@@ -57,7 +66,7 @@ export interface TooManyConnectionsFault extends FaultWindow {
   readonly nodes: readonly Target[];
 }
 
-export const tooManyConnections: FaultDefinition<TooManyConnectionsFault> = {
+const tooManyConnections: FaultDefinition<TooManyConnectionsFault> = {
   kind: 'too-many-connections',
   family: 'load',
   summary: 'a database has no free slot, and refuses new sessions with an error',
@@ -70,13 +79,46 @@ export const tooManyConnections: FaultDefinition<TooManyConnectionsFault> = {
     return [{ kind: 'too-many-connections', nodes: drawDatabase(drawing), at, until }];
   },
   inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} refuses new sessions, because it has too many`,
-  applyToNode(_fault, node) {
-    node.databaseLoad = { ...node.databaseLoad, isFull: true };
-  },
+  applyToNode: showToProgram,
 };
 
 /** Returns no node if the faults of the scenario spare all databases. */
 function drawDatabase({ random, cluster }: FaultDrawing): Target[] {
   const databases = cluster.servers.filter((node) => hasFeature(cluster, 'database', node));
   return databases.length === 0 ? [] : [random.pick(databases)];
+}
+
+function showToProgram(fault: AnyFault, node: { programFaults: readonly AnyFault[] }): void {
+  node.programFaults = [...node.programFaults, fault];
+}
+
+export const DATABASE_FAULTS: readonly FaultDefinition[] = [slowCommits, terminatedSessions, tooManyConnections];
+
+declare global {
+  namespace Barksim {
+    interface Faults {
+      'slow-commits': SlowCommitsFault;
+      'terminated-sessions': TerminatedSessionsFault;
+      'too-many-connections': TooManyConnectionsFault;
+    }
+    interface Features {
+      /** The node commits writes, and has a session for each client. */
+      database: true;
+    }
+  }
+}
+
+/** The effect of the faults `slow-commits` and `too-many-connections`. */
+export interface DatabaseLoad {
+  readonly extraCommitMicros: Micros;
+  readonly isFull: boolean;
+}
+
+/** Returns what faults do to the database of a node now. */
+export function databaseLoadOf(probe: Pick<RuntimeProbe, 'programFaults'>): DatabaseLoad {
+  const faults = probe.programFaults() as readonly Fault[];
+  return {
+    extraCommitMicros: faults.reduce((sum, fault) => sum + (fault.kind === 'slow-commits' ? fault.extraMicros : 0), 0),
+    isFull: faults.some(({ kind }) => kind === 'too-many-connections'),
+  };
 }

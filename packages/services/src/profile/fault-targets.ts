@@ -1,12 +1,22 @@
-/** Decides which nodes the drawn faults affect, from the options of a scenario and from a run without faults. */
-import { TEST_NODE, type FaultKind, type NodeFeature, type RunOptions, type RunReport } from '@barksim/sim-core';
-import type { FaultPlan, FaultTargets } from './faults.ts';
-import type { Cluster } from './groups.ts';
+/** Decides which services the drawn faults affect, from the options of a scenario and from a run without faults. */
+import type { Cluster, FaultPlan, FaultTargets } from '@barksim/authoring/internal';
+import type { FaultKind, NodeFeature, NodeId, RunOptions, RunReport } from '@barksim/sim-core';
+import { TEST_NODE } from '../planned-steps.ts';
 import { findIdlePaths, type GroupPath } from './idle-paths.ts';
-import type { Dependency } from './swarm/focused-runs.ts';
 
-type Targets = ReturnType<Cluster['faultTargets']> &
-  Pick<FaultTargets, 'deployed' | 'dependencies' | 'paths' | 'dateReaders' | 'dateChanges' | 'usesLocalTime'>;
+/** A group of processes to which others connect. */
+export interface Dependency {
+  readonly nodes: readonly NodeId[];
+  readonly callers: readonly NodeId[];
+}
+
+/** What the faults of services need to know about a cluster. */
+export interface ServiceTargets extends Pick<FaultTargets, 'deployed' | 'paths' | 'dateReaders' | 'dateChanges'> {
+  /** Whether `dateChanges` has those of another time zone than UTC. */
+  readonly usesLocalTime?: boolean;
+  /** The groups to which the user's programs connect. */
+  readonly dependencies?: readonly Dependency[];
+}
 
 /** A run without faults, and a way to repeat it with other options. */
 interface QuietRun {
@@ -35,7 +45,7 @@ export class TargetFinder {
   /** The time zones whose calendar the start of a run may follow. */
   readonly #zones: readonly string[];
   #idlePaths: readonly GroupPath[] | undefined;
-  #dateChanges: Targets['dateChanges'];
+  #dateChanges: ServiceTargets['dateChanges'];
 
   constructor(faults: FaultPlan, run: QuietRun, hasStartDate: boolean) {
     this.#faults = faults;
@@ -44,15 +54,13 @@ export class TargetFinder {
     this.#zones = hasStartDate || !faults.allows('start-date') ? [] : [...new Set(zones)];
   }
 
-  find(cluster: Cluster): Targets {
-    const { on, isDefault } = this.#faults;
+  find(cluster: Cluster): ServiceTargets {
+    const { on } = this.#faults;
     const readyMade = cluster.readyMadeGroups;
-    const services = on ?? cluster.serverGroups;
     // The user does not deploy a server such as Redis, and relies on its clock.
-    const own = on ?? services?.filter((name) => !readyMade.includes(name)) ?? [];
+    const own = on ?? cluster.serverGroups?.filter((name) => !readyMade.includes(name)) ?? [];
     const readers = own.filter((group) => this.#timeZonesOf(group).length > 0);
     return {
-      ...cluster.faultTargets(isDefault ? services : on),
       deployed: cluster.deployedGroups(own),
       paths: this.#faults.allows('idle-drop') ? this.#findPaths(cluster) : [],
       dependencies: this.#faults.allows('refused-connections') ? this.#findDependencies(cluster) : [],
@@ -82,7 +90,7 @@ export class TargetFinder {
   }
 
   /** Leaves out servers such as Redis. Their originals send probes or pings, or close idle connections. */
-  #findPaths(cluster: Cluster): NonNullable<Targets['paths']> {
+  #findPaths(cluster: Cluster): NonNullable<ServiceTargets['paths']> {
     const { report, runAgain } = this.#run;
     const { roster, readyMadeGroups } = cluster;
     const groups = groupsWith('connections', cluster).filter((name) => !readyMadeGroups.includes(name));
@@ -96,7 +104,7 @@ export class TargetFinder {
     });
   }
 
-  #findDateChanges({ nodeKinds }: Cluster): NonNullable<Targets['dateChanges']> {
+  #findDateChanges({ nodeKinds }: Cluster): NonNullable<ServiceTargets['dateChanges']> {
     return [...new Set(nodeKinds)].flatMap((kind) => this.#zones.flatMap((zone) => kind.findDateChanges?.(zone) ?? []));
   }
 

@@ -7,9 +7,9 @@ import {
   type Micros,
   type Plan,
   type Scenario,
-  type Workload,
   type WorldView,
 } from '@barksim/sim-core';
+import type { Workload } from '../planned-steps.ts';
 import type { TestProgress } from './test-contract.ts';
 
 /** Servers get the first of these times to start. They get the second one if none has. */

@@ -1,9 +1,11 @@
 /** Checks that the tables in docs/reference/faults.md match the definitions. `-u` regenerates them. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { FAULT_DEFINITIONS, sortFaultKinds, type FaultDefinition } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { FAULT_DEFINITIONS, type FaultDefinition } from '../src/index.ts';
+import { DATABASE_FAULTS } from '../src/faults/databases.ts';
 
+const ALL = sortFaultKinds([...FAULT_DEFINITIONS, ...DATABASE_FAULTS]);
 const PAGE = fileURLToPath(new URL('../../../docs/reference/faults.md', import.meta.url));
 const TABLES = /<!-- kinds -->\n(.*?)<!-- \/kinds -->/s;
 
@@ -18,10 +20,10 @@ function row({ kind, summary, fields, isMomentary, damagesDurable, impairs, cuts
 }
 
 function tables(): string {
-  const families = [...new Set(FAULT_DEFINITIONS.map(({ family }) => family))];
+  const families = [...new Set(ALL.map(({ family }) => family))];
   return families
     .map((family) => {
-      const rows = FAULT_DEFINITIONS.filter((definition) => definition.family === family).map(row);
+      const rows = ALL.filter((definition) => definition.family === family).map(row);
       const heading = `### ${family[0]!.toUpperCase()}${family.slice(1)}`;
       return `${heading}\n\n| kind | what happens | fields | notes | source |\n|---|---|---|---|---|\n${rows.join('\n')}\n\n`;
     })

@@ -1,13 +1,13 @@
 /** Combinators that validate parsed JSON. They describe the first error, and where it is. */
 
 /** Returns a description of the error, or undefined if the value is valid. `where` is the path of the value. */
-export type Check = (value: unknown, where: string) => string | undefined;
+export type JsonCheck = (value: unknown, where: string) => string | undefined;
 
-function leaf(expected: string, isValid: (value: unknown) => boolean): Check {
+function leaf(expected: string, isValid: (value: unknown) => boolean): JsonCheck {
   return (value, where) => (isValid(value) ? undefined : `${where} is ${show(value)}; expected ${expected}`);
 }
 
-export const anything: Check = () => undefined;
+export const anything: JsonCheck = () => undefined;
 export const text = leaf('a string', (value) => typeof value === 'string');
 /** Its other fields depend on the type. */
 export const fact = leaf('an object with a type', (value) => typeof Object(value).type === 'string');
@@ -19,11 +19,11 @@ export const fingerprint = leaf(
   (value) => typeof value === 'string' && /^[0-9a-f]{16}$/.test(value),
 );
 
-export function oneOf(values: readonly string[]): Check {
+export function oneOf(values: readonly string[]): JsonCheck {
   return leaf(`one of ${values.join(', ')}`, (value) => values.includes(value as string));
 }
 
-export function listOf(check: Check): Check {
+export function listOf(check: JsonCheck): JsonCheck {
   return (value, where) => {
     if (!Array.isArray(value)) return `${where} is ${show(value)}; expected a list`;
     for (const [index, element] of value.entries()) {
@@ -35,7 +35,7 @@ export function listOf(check: Check): Check {
 }
 
 /** Accepts an object with any fields that pass the check. */
-export function recordOf(check: Check): Check {
+export function recordOf(check: JsonCheck): JsonCheck {
   return (value, where) => {
     if (typeof value !== 'object' || value === null || Array.isArray(value))
       return `${where} is ${show(value)}; expected an object`;
@@ -44,11 +44,12 @@ export function recordOf(check: Check): Check {
   };
 }
 
-/** Accepts an object with all required and no unknown fields. */
+/** Accepts an object with all required fields. It may have unknown ones only if there is a check for `others`. */
 export function fields(
-  required: Readonly<Record<string, Check>>,
-  optional: Readonly<Record<string, Check>> = {},
-): Check {
+  required: Readonly<Record<string, JsonCheck>>,
+  optional: Readonly<Record<string, JsonCheck>> = {},
+  others?: JsonCheck,
+): JsonCheck {
   // A map, because a file may contain fields such as `__proto__` or `valueOf`, which every object inherits.
   const known = new Map([...Object.entries(required), ...Object.entries(optional)]);
   return (value, where) => {
@@ -60,7 +61,7 @@ export function fields(
       if (!Object.hasOwn(object, name)) return `${at(name)} is missing`;
     }
     for (const [name, entry] of Object.entries(object)) {
-      const check = known.get(name);
+      const check = known.get(name) ?? others;
       if (check === undefined) return `${at(name)} is not a known field; expected ${[...known.keys()].join(', ')}`;
       const problem = check(entry, at(name));
       if (problem !== undefined) return problem;

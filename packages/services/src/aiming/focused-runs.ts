@@ -10,26 +10,25 @@
  * | `long-outage` | circuit breakers, backoff, and queues that fill |
  * | `start-in-outage` | the start of a program |
  */
+import type { AimOptions, RehearsedCall } from '@barksim/authoring/internal';
 import {
   findFaultDefinition,
   MILLISECOND,
   SECOND,
   shuffled,
-  TEST_NODE,
   type CallFault,
   type Fault,
   type Micros,
-  type NodeId,
   type RandomStream,
   type SwarmCluster,
 } from '@barksim/sim-core';
-import type { RehearsedCall } from '../rehearsal.ts';
-import type { AimOptions } from './aim-at-calls.ts';
+import type { Dependency } from '../profile/fault-targets.ts';
+import { TEST_NODE } from '../planned-steps.ts';
 
 export type Focus = 'outage' | 'slow-calls' | 'busy-deploy' | 'long-outage' | 'start-in-outage';
 
 /** The runs with a focus take these in turn. */
-export const FOCUSES: readonly Focus[] = [
+const FOCUSES: readonly Focus[] = [
   'outage',
   'slow-calls',
   'busy-deploy',
@@ -43,12 +42,6 @@ const MAX_SLOW_CALLS = 24;
 const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
 const RESTART_MICROS: Micros = 50 * MILLISECOND;
 
-/** A group of processes to which others connect. */
-export interface Dependency {
-  readonly nodes: readonly NodeId[];
-  readonly callers: readonly NodeId[];
-}
-
 /** The lists are empty, and the flag is false, if the scenario does not draw that kind of fault. */
 export interface FocusOptions extends AimOptions, SwarmCluster {
   readonly dependencies: readonly Dependency[];
@@ -60,6 +53,11 @@ export interface FocusOptions extends AimOptions, SwarmCluster {
 export interface FocusedRun {
   readonly focus: Focus;
   readonly turn: number;
+}
+
+/** `place` counts all runs with a focus, from 0. */
+export function focusAt(place: number): FocusedRun {
+  return { focus: FOCUSES[place % FOCUSES.length]!, turn: Math.floor(place / FOCUSES.length) };
 }
 
 /** Returns the faults of a run, or none if the scenario cannot have that trouble. */

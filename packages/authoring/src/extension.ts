@@ -1,0 +1,72 @@
+/**
+ * The one hook by which programs add to a scenario: the test process, built-in rules, kinds of faults, and ways to aim
+ * faults. The programs of `services` have it. State machines need none of this, and so run in browsers.
+ */
+import {
+  ContractError,
+  type Extension,
+  type Micros,
+  type Plan,
+  type RandomStreams,
+  type Rule,
+  type Scenario,
+  type WorldSpec,
+} from '@barksim/sim-core';
+import type { RuleFacts } from './checks/end-rules.ts';
+import type { FaultExtension, FaultPlan } from './faults.ts';
+import { programsIn, type Cluster, type ClusterFor, type Groups, type PlacedProgram, type Tester } from './groups.ts';
+import type { Rehearsal } from './rehearsal.ts';
+import type { TestDefinition } from './test-options.ts';
+
+export interface ExtendingProgram extends PlacedProgram {
+  /** Runs once for each scenario, and only for its first program with this method. */
+  extend(scenario: ExtendedScenario): ScenarioExtension;
+}
+
+/** A scenario, as its extension sees it. The methods may be called once `extend` has returned. */
+export interface ExtendedScenario {
+  /** Undefined without `setup`, `workload` and `finalCheck`. */
+  readonly test: TestDefinition | undefined;
+  readonly faults: FaultPlan;
+  readonly hasStartDate: boolean;
+  readonly clusterFor: ClusterFor;
+  /** Returns the result of `defineScenario`. */
+  finished(): Scenario;
+  /** Returns the settings of one seed, which stand for all. */
+  sampleSettings(): unknown;
+  /** Only the first call takes time. */
+  rehearse(): Rehearsal;
+}
+
+/** What the engine and the tools get, and what helps to draw and build runs. */
+export interface ScenarioExtension extends Extension, FaultExtension {
+  /** Set if the scenario has a test. */
+  readonly test: ScenarioTest | undefined;
+  /** Returns further methods for the probe of one node of a group, during the rehearsal. */
+  watchRehearsal(group: string): object;
+  /** Returns the fields in which a plan keeps what the rehearsal has shown. */
+  usualBehavior(): Partial<Plan>;
+}
+
+/** Carries out `setup`, `workload` and `finalCheck`, and so decides the times of a run. */
+export interface ScenarioTest extends Tester {
+  /** The time of the first step, once a workload has been drawn. Drawn faults start then too. */
+  readonly startMicros: Micros;
+  /** Draws the steps, and sets the end of the faults. */
+  addWorkload(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan;
+  plannedEndOf(plan: Plan): Micros;
+  /** Whether a built-in rule leaves out this group. */
+  isExempt(rule: Rule, group: string | undefined): boolean;
+  /** Gives the test process its part of the plan, and lets the run wait for it. */
+  addTo(spec: WorldSpec, cluster: Cluster, run: RuleFacts): WorldSpec;
+}
+
+/** Returns the extension that the groups bring, if any. Throws ContractError if the scenario needs one for its test. */
+export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExtension | undefined {
+  const programs = programsIn(groups) as (Partial<ExtendingProgram> | undefined)[];
+  const extension = programs.find((program) => program?.extend !== undefined)?.extend!(scenario);
+  if (extension !== undefined || scenario.test === undefined) return extension;
+  throw new ContractError(
+    '`setup`, `workload` and `finalCheck` need a nodeProcess() to talk to: for state machines, expected clients and eventually()',
+  );
+}

@@ -1,0 +1,13 @@
+/** What the drawn faults of a scenario know about its cluster. */
+import type { Micros, NodeId, SwarmCluster } from '@barksim/sim-core';
+
+/** The cluster, as far as faults depend on it. */
+export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'> {
+  readonly versions: readonly string[];
+  /** Whether nodes limit how many messages they process. */
+  readonly hasCapacity: boolean;
+  /** The nodes of each group. */
+  readonly groups: Readonly<Record<string, readonly NodeId[]>>;
+  /** The duration of a run. No timeout counts as longer. */
+  readonly durationMicros: Micros;
+}

@@ -1,0 +1,161 @@
+/** The options `setup`, `workload`, `finalCheck` and `test`. The extension of the scenario carries them out. */
+import {
+  checkOptionNames,
+  ContractError,
+  listCallers,
+  type CheckResult,
+  type Micros,
+  type RandomStream,
+} from '@barksim/sim-core';
+import type { CheckList } from './checks/check.ts';
+import { toMicros, type Duration } from './duration.ts';
+
+/**
+ * The functions of a test. They run in the simulated process `test`, which evaluates the `*.sim.*` module of the scenario
+ * again in each run. They share the variables of that module with each other, but not with the code outside of the simulation.
+ */
+export interface TestFunctions<Settings = any> {
+  /** Runs once the servers listen, before any fault. It must succeed. */
+  readonly setup?: (context: TestContext<Settings>) => unknown;
+  /**
+   * The steps of the clients, by name. The seed decides which steps run, when, and for which client. A step that throws is a
+   * violation, unless the error is a network error of `fetch` or comes from `attempt`. So is a step that never ends.
+   */
+  readonly workload?: Readonly<Record<string, Step<Settings>>>;
+  /** Runs when faults and workload are over. If it throws, returns false or hangs, it is tried again for `recoversWithin`. */
+  readonly finalCheck?: (context: TestContext<Settings>) => CheckResult | object;
+}
+
+/** The option `test`: the size of the `workload`, and the environment of the process that runs it. */
+export interface TestOptions {
+  /** The maximum number of concurrent clients. With 1, steps never overlap, unless one hangs. Default: 3. */
+  readonly clients?: number;
+  /** The maximum number of steps in a run. A run has at least half as many. Default: 30. */
+  readonly steps?: number;
+  /** The longest pause between two steps. Default: 1 s; in some runs longer, to outlast the timeouts of the system. */
+  readonly pause?: Duration;
+  /**
+   * The environment variables of `setup`, `workload` and `finalCheck`, such as `{ BUG: process.env.BUG }`. Their module sees
+   * no others inside the simulation.
+   */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+}
+
+/** A step of a workload. Its result is awaited, and then ignored. */
+export type Step<Settings = any> = (context: StepContext<Settings>) => unknown;
+
+/**
+ * Makes a call that a fault may cause to fail, and returns its result. A rejection is passed on. If it ends a step, the
+ * outcome of the step is unknown, which is not a violation. Keep assertions outside of `call`.
+ */
+export type Attempt = <Result>(call: () => Result) => Promise<Awaited<Result>>;
+
+/** The argument of `setup` and `finalCheck`. */
+export interface TestContext<Settings = any> {
+  /** The result of the option `settings`. */
+  readonly settings: Settings;
+  /** Wraps a call of any client other than `fetch`, such as `attempt(() => redis.get(id))`. */
+  readonly attempt: Attempt;
+}
+
+/** The argument of a step. It stays the same when the shrinker removes other steps. */
+export interface StepContext<Settings = any> extends TestContext<Settings> {
+  /** Unique in the run, such as `id7`. If a violation names it, its story tells the step. */
+  readonly id: string;
+  /** The random numbers of this call. `pick` of an empty list skips the step. */
+  readonly random: RandomStream;
+  /** The client that runs the step, counted from 1. A client runs one step at a time. */
+  readonly client: number;
+}
+
+/** The checked options. They let the test process find the functions again. */
+export interface TestDefinition {
+  readonly scenario: string;
+  readonly functions: TestFunctions;
+  readonly maxClients: number;
+  readonly maxSteps: number;
+  /** Undefined for the default. */
+  readonly maxPauseMicros: Micros | undefined;
+  /** The option `test.env`. */
+  readonly env: Readonly<Record<string, string>>;
+  /** The modules on the stack of the call of `defineScenario`, innermost first. */
+  readonly callers: readonly string[];
+  /** Returns the file and line of that call. */
+  readonly locate: () => string | undefined;
+}
+
+interface Options extends TestFunctions {
+  readonly name: string;
+  readonly test?: TestOptions;
+}
+
+/** Returns undefined if the scenario has none of the functions. Throws ContractError if an option is invalid. */
+export function readTestDefinition(options: Options, locate: () => string | undefined): TestDefinition | undefined {
+  checkWorkload(options);
+  const { name, setup, workload, finalCheck, test: { clients = 3, steps = 30, pause, env } = {} } = options;
+  if ((setup ?? workload ?? finalCheck) === undefined) {
+    if (env === undefined) return undefined;
+    throw new ContractError(
+      '`test.env` is for `setup`, `workload` and `finalCheck`: expected `env` in nodeProcess() for a program',
+    );
+  }
+  checkGenerators(options);
+  return {
+    scenario: name,
+    functions: options,
+    maxClients: clients,
+    maxSteps: steps,
+    maxPauseMicros: pause === undefined ? undefined : toMicros(pause, '`test.pause`'),
+    env: readEnv(env),
+    callers: listCallers(readTestDefinition),
+    locate,
+  };
+}
+
+function checkWorkload({ workload, test = {} }: Options): void {
+  checkOptionNames(test, { clients: true, steps: true, pause: true, env: true }, '`test`');
+  if (workload === undefined) {
+    const size = (['clients', 'steps', 'pause'] as const).find((option) => test[option] !== undefined);
+    if (size === undefined) return;
+    throw new ContractError(`\`test.${size}\` has no effect: expected a \`workload\``);
+  }
+  const steps = Object.prototype.toString.call(workload) === '[object Object]' ? Object.values(workload) : [];
+  if (steps.length === 0 || !steps.every((step) => typeof step === 'function'))
+    throw new ContractError('invalid `workload`: expected steps by name, such as { async order({ id }) { … } }');
+  for (const option of ['clients', 'steps'] as const) {
+    const count = test[option] ?? 1;
+    if (!Number.isInteger(count) || count < 1)
+      throw new ContractError(`invalid \`test.${option}\` ${JSON.stringify(count)}: expected an integer from 1`);
+  }
+}
+
+function checkGenerators(options: Options): void {
+  const functions = [options.setup, options.finalCheck, ...Object.values(options.workload ?? {})];
+  if (functions.some((each) => Object.prototype.toString.call(each).includes('Generator')))
+    throw new ContractError('the body of a generator would never run: expected a function without `*`');
+}
+
+/** Throws ContractError if an option contradicts `setup`, `workload` or `finalCheck`. */
+export function checkSuitsTest(duration: unknown, faultsUntil: unknown, { phase, checkers }: CheckList): void {
+  const times = { '`duration`': duration, '`faults.until`': faultsUntil, 'liveness()': phase };
+  const [fixed] = Object.entries(times).find(([, value]) => value !== undefined) ?? [];
+  if (fixed !== undefined)
+    throw new ContractError(
+      `a run with \`setup\`, \`workload\` or \`finalCheck\` ends by itself, and has no ${fixed}: expected \`test.steps\` for a longer workload, or \`recoversWithin\` for a time limit`,
+    );
+  // Such a check would pass with its own copy of a variable of the workload, which never changes.
+  const outside = checkers.find(({ conditionOf }) => conditionOf !== undefined)?.conditionOf;
+  if (outside !== undefined)
+    throw new ContractError(
+      `${outside} in \`checks\` runs outside of the simulation, and cannot see the variables of \`workload\`: expected the check in \`finalCheck\`, in a step, or as always() of barksim/inside in a program`,
+    );
+}
+
+function readEnv(env: TestOptions['env'] = {}): Record<string, string> {
+  const given = Object.entries(env).filter(([, value]) => value !== undefined);
+  if (typeof env === 'object' && given.every(([, value]) => typeof value === 'string'))
+    return Object.fromEntries(given) as Record<string, string>;
+  throw new ContractError(
+    "invalid `test.env`: expected strings by name, such as { REGION: 'eu', BUG: process.env.BUG }",
+  );
+}

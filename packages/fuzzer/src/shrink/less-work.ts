@@ -1,0 +1,45 @@
+/** Removes and simplifies the planned work of a scenario, as far as a failure does not need it. */
+import type { PlannedWork, SimplerItems, WorkItem } from '@barksim/sim-core';
+import { changePlan, firstFailing, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
+
+export function* removeWork(start: FailingRun, { work }: StageContext): Stage {
+  if (work === undefined) return start;
+  const smallest = yield* tryItems(start, work, removeParts(work.itemsOf(start.plan)));
+  return yield* tryItems(smallest, work, work.simplify(work.itemsOf(smallest.plan)));
+}
+
+export function* removeSortsOfWork(start: FailingRun, { work }: StageContext): Stage {
+  return work === undefined ? start : yield* tryItems(start, work, work.removeSorts(work.itemsOf(start.plan)));
+}
+
+/** Removes all faults, and lets the work overlap instead. The faults may only have shifted its timing. */
+export function* overlapWork(start: FailingRun, { work }: StageContext): Stage {
+  const { plan } = start;
+  if (work === undefined || plan.faults.length === 0) return start;
+  const changes = work.overlap(work.itemsOf(plan)).map((items) => work.replaceItems(plan, items));
+  return yield* firstFailing(
+    start,
+    changes.map((change) => changePlan(start, { faults: [], ...change })),
+  );
+}
+
+/** Removes halves, quarters, …, single items, each from the last item to the first. */
+function* removeParts(all: readonly WorkItem[]): SimplerItems<WorkItem> {
+  let items = all;
+  for (let size = all.length; size >= 1; size >>= 1) {
+    for (let end = items.length; end > 0; end -= size) {
+      const fewer = items.filter((_, position) => position < end - size || position >= end);
+      if (yield fewer) items = fewer;
+    }
+  }
+}
+
+function* tryItems(start: FailingRun, work: PlannedWork, lists: SimplerItems<WorkItem>): Stage {
+  let smallest = start;
+  for (let list = lists.next(); list.done !== true;) {
+    const failing = yield changePlan(smallest, work.replaceItems(smallest.plan, list.value));
+    smallest = failing ?? smallest;
+    list = lists.next(failing !== undefined);
+  }
+  return smallest;
+}

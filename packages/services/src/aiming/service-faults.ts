@@ -1,0 +1,107 @@
+/** Steers the drawn faults of a scenario towards the bugs of services. */
+import {
+  mixOf,
+  type AimOptions,
+  type Cluster,
+  type ExtendedScenario,
+  type FaultPlan,
+  type FaultSteering,
+  type FaultTargets,
+} from '@barksim/authoring/internal';
+import {
+  findFaultDefinition,
+  hasFeature,
+  runSeed,
+  type Fault,
+  type Plan,
+  type RandomStream,
+  type RandomStreams,
+  type RunOptions,
+  type RunReport,
+} from '@barksim/sim-core';
+import { needsQuietRun, TargetFinder, type Dependency, type ServiceTargets } from '../profile/fault-targets.ts';
+import type { FaultNeeds } from '../workload/draw-workload.ts';
+import { drawFocusedRun, focusAt } from './focused-runs.ts';
+
+type Targets = FaultTargets & ServiceTargets;
+
+const ONLY_DATE_PPM = 330_000;
+const ONE_GROUP_PPM = 500_000;
+
+export class ServiceFaults implements FaultSteering {
+  readonly #scenario: ExtendedScenario;
+  readonly #faults: FaultPlan;
+  #targetFinder: TargetFinder | undefined;
+
+  constructor(scenario: ExtendedScenario) {
+    this.#scenario = scenario;
+    this.#faults = scenario.faults;
+  }
+
+  findTargets(cluster: Cluster): ServiceTargets {
+    if (!needsQuietRun(this.#faults, cluster)) return {};
+    const { report } = this.#scenario.rehearse();
+    const runAgain = (options: RunOptions): RunReport =>
+      runSeed(this.#scenario.finished(), report.seed, { plan: report.plan, ...options });
+    this.#targetFinder ??= new TargetFinder(this.#faults, { report, runAgain }, this.#scenario.hasStartDate);
+    return this.#targetFinder.find(cluster);
+  }
+
+  drawFocusedRun(random: RandomStream, place: number, options: Targets & AimOptions): Fault[] {
+    return drawFocusedRun(random, focusAt(place), {
+      ...options,
+      dependencies: this.#dependenciesOf(options),
+      deployed: this.#faults.draws('deploy') ? (options.deployed ?? []) : [],
+      delaysCalls: this.#faults.draws('call-fault'),
+      trustsMonotonicClocks: false,
+    });
+  }
+
+  drawSwarm(streams: RandomStreams, all: Targets, drawUsual: (targets: FaultTargets) => Fault[]): Fault[] {
+    const targets = this.#drawVictims(streams, all);
+    return this.#drawOnlyDate(streams, targets) ?? drawUsual(targets);
+  }
+
+  /** Returns what the faults of a run need from its workload. */
+  needsOf(plan: Plan, { seed }: RandomStreams): FaultNeeds {
+    if (!this.#faults.isDrawn) return { timeouts: [], load: 'usual' };
+    return { timeouts: this.#faults.timeoutsOf(this.#scenario.rehearse()), load: this.#loadFor(plan, seed) };
+  }
+
+  #loadFor(plan: Plan, seed: string): FaultNeeds['load'] {
+    const mix = mixOf(seed);
+    const focus = mix.sort === 'focus' ? focusAt(mix.place).focus : undefined;
+    if ((focus === 'slow-calls' || focus === 'busy-deploy') && this.#faults.draws('call-fault')) return 'busy';
+    if (focus !== 'long-outage') return 'usual';
+    return this.#dependenciesOf(this.findTargets(this.#scenario.clusterFor(plan))).length > 0 ? 'long' : 'usual';
+  }
+
+  #dependenciesOf({ dependencies = [] }: ServiceTargets): readonly Dependency[] {
+    return this.#faults.draws('refused-connections') ? dependencies : [];
+  }
+
+  /**
+   * A restart erases what the failure of another service has done to a process, such as a call that hangs. In some runs, the
+   * default faults therefore stop only one group of processes.
+   */
+  #drawVictims(streams: RandomStreams, targets: Targets): Targets {
+    const { groups, servers, deployed = [] } = targets;
+    const candidates = Object.values(groups).filter(
+      (ids) => ids.length > 0 && ids.every((id) => servers.includes(id) && hasFeature(targets, 'connections', id)),
+    );
+    if (!this.#faults.isDefault || candidates.length < 2) return targets;
+    const random = streams.stream('faults/victims');
+    if (!random.chance(ONE_GROUP_PPM)) return targets;
+    const victims = random.pick(candidates);
+    return { ...targets, servers: victims, deployed: deployed.filter(({ nodes }) => victims.includes(nodes[0]!)) };
+  }
+
+  /** A restart hides most bugs with dates, so some runs of programs with local times get no other fault than their date. */
+  #drawOnlyDate(streams: RandomStreams, targets: Targets): Fault[] | undefined {
+    if (targets.usesLocalTime !== true || !this.#faults.draws('start-date')) return undefined;
+    const random = streams.stream('faults/only-date');
+    if (!random.chance(ONLY_DATE_PPM)) return undefined;
+    const cluster = { ...targets, trustsMonotonicClocks: false };
+    return [...findFaultDefinition('start-date')!.draw({ random, cluster, at: 0, until: targets.endMicros })];
+  }
+}

@@ -1,0 +1,63 @@
+/** The part of a plan that the test process carries out. */
+import type { Counts, Micros } from '@barksim/sim-core';
+import { json } from '@barksim/sim-core/internal';
+
+/** The node that runs the setup, the workload and the final check of a scenario. */
+export const TEST_NODE = 'test';
+
+/** The work of the test process in a run. */
+export interface Workload {
+  /** The ports that must accept connections before the setup, by group. */
+  readonly ports: Readonly<Record<string, readonly number[]>>;
+  /** A client waits this long for a step. It then goes on, and the step stays in progress. */
+  readonly stepLimitMicros: Micros;
+  /** In the order of their times. */
+  readonly steps: readonly PlannedStep[];
+}
+
+/** A call of a step. It does not depend on the other calls, so the shrinker can remove them. */
+export interface PlannedStep {
+  readonly name: string;
+  /** Unique in the run. */
+  readonly number: number;
+  /** Counted from 1. A client runs one step at a time. */
+  readonly client: number;
+  /** The step starts later if its client is still busy. */
+  readonly atMicros: Micros;
+  /** Gives the random numbers of the step. */
+  readonly seed: number;
+}
+
+/** Returns the argument `id` of a step. */
+export function idOfStep({ number }: PlannedStep): string {
+  return `id${number}`;
+}
+
+/** The calls of one step. */
+export interface StepActivity {
+  /** `ok`, `unknown`, or `skipped` if there was nothing to pick. */
+  readonly outcomes?: Counts;
+  /** The errors that have ended it as `unknown`, without their ids. */
+  readonly errors?: Counts;
+  /** Only in the run without faults: the statuses that it has got, by route, such as `GET shop/orders/*`. */
+  readonly responses?: Readonly<Record<string, Counts>>;
+}
+
+declare global {
+  namespace Barksim {
+    interface PlanFields {
+      /** Only for a scenario with `setup`, `workload` or `finalCheck`. */
+      readonly workload?: Workload;
+    }
+    interface Counts {
+      /** The steps of the workload, by name. Absent if none has run. */
+      readonly steps?: Readonly<Record<string, StepActivity>>;
+    }
+  }
+}
+
+const { anything, count, fields, listOf, text } = json;
+const step = fields({ name: text, number: count, client: count, atMicros: count, seed: count });
+
+/** Checks a `Workload` that comes from a file. */
+export const checkPlannedWorkload = fields({ ports: anything, stepLimitMicros: count, steps: listOf(step) });

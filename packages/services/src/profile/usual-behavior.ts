@@ -1,0 +1,99 @@
+/** What services do without faults. The plan keeps it, and the rules compare the end of a run with it. */
+import type { Rehearsal, RehearsedCall, RuleFacts } from '@barksim/authoring/internal';
+import { findFaultDefinition, SECOND, type Micros, type Plan, type RunReport } from '@barksim/sim-core';
+import { json } from '@barksim/sim-core/internal';
+import { DATABASE_FAULTS } from '../faults/databases.ts';
+import type { RehearsingProbe } from './service-status.ts';
+
+declare global {
+  namespace Barksim {
+    interface PlanFields {
+      /** By group of processes: its most calls within two seconds of a run without faults. */
+      readonly usualCalls?: Readonly<Record<string, number>>;
+      /** By group of processes: the routes that it serves without errors in a run without faults. */
+      readonly usualRoutes?: Readonly<Record<string, readonly string[]>>;
+    }
+  }
+}
+
+const { count, listOf, recordOf, text } = json;
+
+/** Checks these fields of a plan that comes from a file. */
+export const USUAL_FIELDS = { usualCalls: recordOf(count), usualRoutes: recordOf(listOf(text)) };
+
+/** Rates of calls are counted over this time. */
+export const CALL_RATE_WINDOW: Micros = 2 * SECOND;
+
+/** Watches the rehearsal. */
+export class UsualBehavior {
+  /** By group, for each of its nodes: the routes that have worked, and whether they have not failed since. */
+  readonly #routes = new Map<string, Map<string, boolean>[]>();
+
+  /** Returns the further methods of the probe of one node. */
+  watchNode(group: string): Pick<RehearsingProbe, 'watchAnswer'> {
+    const routes = new Map<string, boolean>();
+    this.#routes.set(group, [...(this.#routes.get(group) ?? []), routes]);
+    return {
+      watchAnswer(route, isError) {
+        // A server may fail while it starts.
+        if (isError ? routes.has(route) : !routes.has(route)) routes.set(route, !isError);
+      },
+    };
+  }
+
+  toPlan({ calls, report }: Rehearsal): Pick<Plan, 'usualCalls' | 'usualRoutes'> {
+    const [usualCalls, usualRoutes] = [countUsualCalls(calls), this.#usualRoutes(report)];
+    return {
+      ...(Object.keys(usualCalls).length > 0 && { usualCalls }),
+      ...(Object.keys(usualRoutes).length > 0 && { usualRoutes }),
+    };
+  }
+
+  /** If only some nodes of a group serve a route, the others may refuse it, as followers do. */
+  #usualRoutes({ tested, processes }: RunReport): Record<string, string[]> {
+    const groups = [...this.#routes].flatMap(([group, nodes]) => {
+      // A server may stop when its work is done.
+      if (!Object.keys(tested.nodes[group] ?? {}).every((name) => processes[name]?.ports.length)) return [];
+      const routes = [...nodes[0]!.keys()].filter((route) => nodes.every((each) => each.get(route) === true));
+      return routes.length === 0 ? [] : [[group, routes] as const];
+    });
+    return Object.fromEntries(groups);
+  }
+}
+
+function countUsualCalls(calls: readonly RehearsedCall[]): Record<string, number> {
+  const sent = calls.filter(({ medium }) => medium === 'http' || medium === 'stream');
+  const timesOf = (group: string): Micros[] => sent.flatMap((call) => (call.group === group ? call.times : []));
+  const groups = new Set(sent.map(({ group }) => group));
+  return Object.fromEntries([...groups].map((group) => [group, countBusiest(timesOf(group))]));
+}
+
+/** Returns the highest number of times within one window. */
+function countBusiest(times: readonly Micros[]): number {
+  const sorted = times.toSorted((left, right) => left - right);
+  let [first, most] = [0, 0];
+  for (const [last, time] of sorted.entries()) {
+    while (sorted[first]! <= time - CALL_RATE_WINDOW) first += 1;
+    most = Math.max(most, last - first + 1);
+  }
+  return most;
+}
+
+/** Returns the routes that must work again after the faults, by group. Undefined if `process/recovers` does not apply. */
+export function routesToRecover(run: RuleFacts): Plan['usualRoutes'] {
+  return run.isOn('process/recovers') && canRecover(run) ? run.plan.usualRoutes : undefined;
+}
+
+/** Whether all faults of a run end in time, and leave no damaged data behind. */
+function canRecover({ plan, faultsEnd, faultsEndMicros }: RuleFacts): boolean {
+  return (
+    faultsEnd &&
+    plan.faults.every((fault) => {
+      const definition = findFaultDefinition(fault.kind, { extension: { faultKinds: DATABASE_FAULTS } });
+      // A clock that stays wrong keeps no server from working.
+      const isOver = definition?.isMomentary === true || definition?.family === 'clocks';
+      const endMicros = ('until' in fault ? fault.until : undefined) ?? (isOver ? fault.at : Infinity);
+      return endMicros <= faultsEndMicros && definition?.damagesDurable?.(fault) !== true;
+    })
+  );
+}

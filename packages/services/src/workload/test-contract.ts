@@ -1,0 +1,34 @@
+/** What a scenario and its test process tell each other. */
+import type { Micros, Plan } from '@barksim/sim-core';
+import type { Workload } from '../planned-steps.ts';
+
+/** The options that the test process gets at its start. Plain data. */
+export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'ports'> {
+  /** Such as `queue:3000`. */
+  readonly servers: readonly string[];
+  /** The addresses that must answer with a status below 400 before the setup. */
+  readonly healthChecks: readonly string[];
+  /** The steps to which the rule `steps/succeed` applies. */
+  readonly mustSucceed: readonly string[];
+  /** Whether to count the statuses that each step gets. Steps do not overlap in such a run. */
+  readonly countsResponses: boolean;
+  readonly faultsEndMicros: Micros;
+  /** The time within which the final check must pass. */
+  readonly patienceMicros: Micros;
+  /** Whether the rule `process/recovers` needs requests after the workload. */
+  readonly repeatsFailedSteps: boolean;
+}
+
+/** How far the test process has come. It exposes this as `progress`. */
+export interface TestProgress {
+  /** When the setup ended. */
+  readonly readyMicros?: Micros;
+  /** When the final check started. */
+  readonly checkingSinceMicros?: Micros;
+  /** The longest time that each step has taken to succeed. */
+  readonly stepMicros: Readonly<Record<string, Micros>>;
+  /** The steps that have started and not ended, oldest first. */
+  readonly openSteps: readonly { readonly name: string; readonly id: string }[];
+  /** Says why the test has not passed yet. Null once it has. */
+  readonly problem: string | null;
+}
