@@ -18,7 +18,7 @@ export { failureIn } from './failure-in.ts';
 
 // Text
 export { describeEntryChange } from './rendering/file-text.ts';
-export { formatBody, formatJson, formatSql, isJson } from './calls/format-body.ts';
+export { formatBody, formatJson, isJson } from './calls/format-body.ts';
 export { escapeMarkup } from './rendering/markup.ts';
 export { createPalette, PLAIN, type Style } from './rendering/palette.ts';
 export { payloadDescriberOf } from './model/run-nodes.ts';

@@ -46,7 +46,6 @@ export type { TcpConnection } from './tcp/tcp-connection.ts';
 // Its packets.
 export type { Segment, Side } from './tcp/segment.ts';
 export type { Datagram } from './udp/udp-stack.ts';
-export { HELLO_START } from './modules/tls-handshake.ts';
 
 // The lines of the program in stacks and errors.
 export {

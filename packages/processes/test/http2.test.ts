@@ -1,10 +1,7 @@
 /** HTTP/2 between nodes, with faults. `like-node/http2` compares the events of its API with Node.js. */
-import { findHttp2Messages, maskText } from '@barksim/wire';
-import { encodeFields, FieldDecoder, FLAG, FRAME } from '@barksim/wire/http2';
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SECOND } from '@barksim/sim-core';
-import { encodeFrame } from '../src/http2/frames.ts';
 import { processOf, runPrograms } from './support/run-programs.ts';
 
 const SERVICE = `
@@ -99,35 +96,4 @@ it('reports a complete request without a response, but not one whose client stil
   const scenario = defineScenario({ name: 'silent', nodes, faults: [], duration: '5s' });
   const { violations } = await callFromEventLoop(() => runSeed(scenario, '0'));
   expect(violations[0]?.seen).toContain('server has not answered GET /orders');
-});
-
-describe('header fields', () => {
-  it('decodes the compressed requests of RFC 7541, appendix C.4', () => {
-    const decoder = new FieldDecoder();
-    const decode = (hex: string): string =>
-      [...decoder.decode(Buffer.from(hex, 'hex').toString('latin1'))]
-        .map(({ name, value }) => `${name}=${value}`)
-        .join(' ');
-    const first = ':method=GET :scheme=http :path=/ :authority=www.example.com';
-    expect(decode('828684418cf1e3c2e5f23a6ba0ab90f4ff')).toBe(first);
-    expect(decode('828684be5886a8eb10649cbf')).toBe(`${first} cache-control=no-cache`);
-  });
-
-  const fields = {
-    ':path': '/pay',
-    ':method': 'POST',
-    cookie: 'c'.repeat(200),
-    'x-api-key': 'ten-letter',
-    accept: 'all',
-  };
-  const payload = Buffer.from(encodeFields(Object.entries(fields).map(([name, value]) => ({ name, value }))), 'latin1');
-  const frame = encodeFrame({ type: FRAME.headers, flags: FLAG.endHeaders, streamId: 7, payload }).toString('latin1');
-
-  it('name their request in a story, also if the segment ends within them', () => {
-    expect(findHttp2Messages(`other${frame.slice(0, 60)}`)).toEqual([{ start: 'POST /pay', stream: 7 }]);
-  });
-
-  it('have their credentials masked', () => {
-    expect(maskText(frame)).toBe(frame.replace(fields.cookie, '*'.repeat(200)).replace('ten-letter', '*'.repeat(10)));
-  });
 });

@@ -1,4 +1,4 @@
-import { formatJson, formatSql, type RunCall } from '@barksim/debugger';
+import { formatJson, type RunCall } from '@barksim/debugger';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -22,12 +22,6 @@ describe('a formatted body', () => {
 
   it.each(['{"cut":[1,', 'plain text', ''])('is unchanged if it is not JSON: %j', (text) => {
     expect(formatJson(text)).toBe(text);
-  });
-
-  it('has a line for each clause of SQL, but not inside of quotes', () => {
-    expect(formatSql("select a from t left join u on x where note = 'far from home' order by a\n-- $1 = 7")).toBe(
-      "select a\nfrom t\nleft join u on x\nwhere note = 'far from home'\norder by a\n-- $1 = 7",
-    );
   });
 });
 

@@ -1,11 +1,17 @@
-/** Reads the bytes of HTTP, HTTP/2, PostgreSQL and Redis as typed calls. */
+/** Reads the bytes of HTTP, HTTP/2, PostgreSQL and Redis as typed calls, and masks credentials. */
 export { shownBytes } from './bytes.ts';
-export * from './call-kinds.ts';
-export * from './http/http-text.ts';
-export * from './http/message-reader.ts';
+export { fileKind, httpKind } from './call-kinds.ts';
+export * from './call.ts';
+export { ConnectionReader, TLS_HELLO_START, type Reading } from './connection-reader.ts';
+export { isUpgradeResponse, readHeader } from './http/head.ts';
 export { Mask, maskText, maskVariable } from './masks/mask.ts';
-export * from './packet-text.ts';
-export * from './redis/redis-text.ts';
-export * from './sql/secret-values.ts';
-export * from './sql/statement-text.ts';
+export type { Protocol } from './protocol.ts';
+export { namePacket, summarizePacket } from './protocols.ts';
+export { keptContent, MAX_KEPT_BYTES, type ShownReply } from './shown.ts';
+export { withNumberedParameters } from './sql/numbered-parameters.ts';
+export { maskRow, secretsOfRow, secretsOfStatement } from './sql/secret-values.ts';
+export { describeSqlReply, describeSqlRequest, formatSql } from './sql/shown-calls.ts';
+export { looksLikeSql } from './sql/statement-kind.ts';
+export { describeResult, describeRows, describeSqlError, describeStatement } from './sql/statement-text.ts';
 export * from './sql/statement.ts';
+export { textKind } from './text/text.ts';

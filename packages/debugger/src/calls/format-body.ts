@@ -1,5 +1,6 @@
-/** Lays out JSON and SQL. Only white space changes, so large numbers and repeated keys stay as they were sent. */
+/** Lays out the bodies of calls. Only white space changes, so large numbers and repeated keys stay as they were sent. */
 import type { CallContent } from '@barksim/sim-core';
+import { formatSql } from '@barksim/wire';
 import { isStatement } from '../model/find-calls.ts';
 import type { RunCall } from '../model/run-activity.ts';
 
@@ -47,16 +48,4 @@ export function isJson(text: string): boolean {
   } catch {
     return false;
   }
-}
-
-/** A quoted text, or the space before a clause. */
-const SQL_PART =
-  /('[^']*'|"[^"]*")|(?<!\b(?:delete|distinct|left|right|inner|outer|cross|full)) (?=(?:from|where|values|set|returning|having|limit|union|on conflict|for update|(?:group|order) by|(?:(?:left|right|inner|cross|full) )?(?:outer )?join)\b)/gi;
-
-/** Starts a line for each clause. A statement with several lines keeps the layout of its author. */
-export function formatSql(text: string): string {
-  // The values of parameters follow as comments.
-  const [statement] = text.split('\n-- $', 1) as [string];
-  if (statement.includes('\n')) return text;
-  return statement.replaceAll(SQL_PART, (_part, quoted?: string) => quoted ?? '\n') + text.slice(statement.length);
 }

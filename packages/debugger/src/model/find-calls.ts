@@ -40,7 +40,7 @@ export function isLocal({ protocol }: RunCall): boolean {
   return protocol === 'file' || protocol === 'sqlite';
 }
 
-/** Whether a call is a statement of PostgreSQL or SQLite. */
+/** Whether a call is a statement of SQL. */
 export function isStatement({ protocol }: RunCall): boolean {
   return protocol === 'sql' || protocol === 'sqlite';
 }

@@ -4,9 +4,7 @@
  */
 import process from 'node:process';
 import type { Duplex } from 'node:stream';
-
-/** Starts like a real handshake, for servers that look at the first byte. */
-export const HELLO_START = '\x16\x03\x01TLS ';
+import { TLS_HELLO_START } from '@barksim/wire';
 
 export interface Hello {
   readonly servername?: string | undefined;
@@ -25,7 +23,7 @@ export function sslError(reason: string): Error {
 }
 
 export function sendHello(socket: Duplex, hello: Hello): void {
-  socket.write(`${HELLO_START}${JSON.stringify(hello)}\n`, 'latin1');
+  socket.write(`${TLS_HELLO_START}${JSON.stringify(hello)}\n`, 'latin1');
 }
 
 /** Holds back what the program writes before the handshake. `replay` sends it, after `stop`. */
@@ -45,9 +43,10 @@ export function holdWrites(socket: Duplex): { stop(): void; replay(): void } {
 }
 
 function parseHello(line: string): Hello | Error {
-  if (!line.startsWith(HELLO_START)) return sslError(/^[A-Z]+ \//.test(line) ? 'http request' : 'wrong version number');
+  if (!line.startsWith(TLS_HELLO_START))
+    return sslError(/^[A-Z]+ \//.test(line) ? 'http request' : 'wrong version number');
   try {
-    return { ...JSON.parse(line.slice(HELLO_START.length)) };
+    return { ...JSON.parse(line.slice(TLS_HELLO_START.length)) };
   } catch {
     // A fault has damaged it.
     return sslError('decryption failed or bad record mac');
@@ -73,7 +72,7 @@ export function receiveHello(
   const take = (chunk: Uint8Array | string | null): boolean => {
     if (chunk === null) hasEnded = true;
     else text += Buffer.from(chunk).toString('latin1');
-    const isOther = !HELLO_START.startsWith(text.slice(0, HELLO_START.length));
+    const isOther = !TLS_HELLO_START.startsWith(text.slice(0, TLS_HELLO_START.length));
     const hasLine = isOther || text.includes('\n');
     if (isComplete || !(hasLine || hasEnded)) return true;
     isComplete = true;

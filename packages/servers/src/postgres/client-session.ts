@@ -1,7 +1,7 @@
 /** Follows the session of one client, and tells its statements by transaction. */
 import { formatDuration, MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
-import { describeResult, describeSqlError, describeStatement, kindOfStatement } from '@barksim/wire';
+import { describeResult, describeSqlError, describeStatement } from '@barksim/wire';
 import { PostgresConversation, type SqlBatch } from '@barksim/wire/postgres';
 import type { Session } from '../real/relay.ts';
 
@@ -135,7 +135,7 @@ export class ClientSession implements Session {
     if (!isOver && !transaction.isExplicit)
       this.#host.noteTransaction(this.#conversation.lastBatchId, transaction.number);
     transaction.isExplicit ||= !isOver;
-    transaction.hasWrites ||= batch.statements.some(({ text }) => kindOfStatement(text).isWrite);
+    transaction.hasWrites ||= batch.statements.some(({ kind }) => kind.isWrite);
     const { name } = this;
     const tookMicros = this.#host.monotonicMicros() - (this.#arrivalMicros.get(batch) ?? Infinity);
     const took = tookMicros >= SLOW_MICROS ? ` [after ${formatDuration(tookMicros - (tookMicros % MILLISECOND))}]` : '';
@@ -167,7 +167,7 @@ export function describeBatch({ statements, results, error }: SqlBatch): string 
   const text = statements.map(describeStatement).join('; ');
   if (error !== undefined) return `${text} -> ${describeSqlError(error)}`;
   const last = results.at(-1);
-  const isFailedCommit = last?.tag === 'ROLLBACK' && kindOfStatement(statements.at(-1)!.text).name === 'COMMIT';
+  const isFailedCommit = last?.tag === 'ROLLBACK' && statements.at(-1)!.kind.verb === 'COMMIT';
   const outcome = isFailedCommit ? 'rolled back, because of its error' : last === undefined ? '' : describeResult(last);
   return outcome === '' ? text : `${text} -> ${outcome}`;
 }

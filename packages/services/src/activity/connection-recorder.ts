@@ -1,30 +1,14 @@
-/** Records the calls on a connection that a process has opened. It gets the bytes as the process does, after all faults. */
-import { HELLO_START } from '@barksim/processes';
-import type { CallStart, NodeId } from '@barksim/sim-core';
-import { isRedisCommand, readStartLine } from '@barksim/wire';
-import { PREFACE } from '@barksim/wire/http2';
-import { isPostgresStart } from '@barksim/wire/postgres';
+/** Records the calls on a connection that a process has opened, as the process sees them after all faults. */
+import zlib from 'node:zlib';
+import type { NodeId } from '@barksim/sim-core';
+import type { Call, CallEvent, Protocol, Reading } from '@barksim/wire';
 import type { Delivery, GuestActivity } from './guest-activity.ts';
-import { Http2Recorder, HttpRecorder } from './http-recorders.ts';
 import { currentContext, type Context } from './origins.ts';
 import type { RecordedCall } from './recorded-call.ts';
-import { RedisRecorder } from './redis-recorder.ts';
-import { SqlRecorder } from './sql-recorder.ts';
-import { TextRecorder } from './text-recorders.ts';
-
-/** Finds the calls of one protocol. */
-export interface ProtocolRecorder {
-  onSent(bytes: string): void;
-  onReceived(bytes: string): void;
-  /** Ends the open calls. `outcome` is `CLOSED`, `GIVEN_UP` or the code of an error. */
-  onBreak(outcome: string): void;
-}
 
 export class ConnectionRecorder implements Delivery {
   /** The group of the node at the other end. */
-  readonly server: string;
-  /** Undefined until the process sends data. */
-  protocol: ProtocolRecorder | undefined = undefined;
+  readonly #server: string;
   readonly #activity: GuestActivity;
   readonly #target: string;
   /** Of the code that has opened the connection. */
@@ -36,84 +20,32 @@ export class ConnectionRecorder implements Delivery {
   readonly #unhandled: { readonly id: string; readonly title: string }[] = [];
   /** The calls that start in the last write. */
   #newest: { readonly call: RecordedCall; readonly kind: string }[] = [];
-  #awaitsHello = false;
-  /** The bytes that the server has sent before the protocol is known. */
-  #greeting = '';
-  #isBroken = false;
+  readonly #records = new WeakMap<Call, RecordedCall>();
 
   constructor(activity: GuestActivity, server: string, { peer, id }: { readonly peer: NodeId; readonly id: number }) {
     this.#activity = activity;
-    this.server = server;
+    this.#server = server;
     this.#target = activity.trace.nameOf(peer);
     activity.deliveries.set(id, this);
   }
 
-  onSent(bytes: string): void {
+  /** Call this for each write, with its length. */
+  onSent(readings: readonly Reading[], length: number): void {
     this.#newest = [];
-    if (bytes.startsWith(HELLO_START)) this.#awaitsHello = true;
-    else if (bytes !== '') (this.protocol ?? this.#chooseProtocol(bytes)).onSent(bytes);
-    this.#sentBytes += bytes.length;
+    this.record(readings);
+    this.#sentBytes += length;
   }
 
-  #chooseProtocol(bytes: string): ProtocolRecorder {
-    if (bytes.startsWith(PREFACE)) this.protocol = new Http2Recorder(this);
-    else if (readStartLine(bytes) !== undefined) this.protocol = new HttpRecorder(this);
-    else if (isPostgresStart(bytes)) this.protocol = new SqlRecorder(this);
-    else this.protocol = isRedisCommand(bytes) ? new RedisRecorder(this) : new TextRecorder(this);
-    if (this.#greeting !== '') this.protocol.onReceived(this.#greeting);
-    return this.protocol;
+  record(readings: readonly Reading[]): void {
+    for (const { protocol, events } of readings) for (const event of events) this.#onEvent(event, protocol!);
   }
 
-  onReceived(received: string): void {
-    const start = this.#awaitsHello ? received.indexOf('\n') + 1 : 0;
-    if (start > 0) this.#awaitsHello = false;
-    const bytes = received.slice(start);
-    if (this.#awaitsHello || bytes === '') return;
-    if (this.protocol === undefined) this.#greeting += bytes;
-    else this.protocol.onReceived(bytes);
-  }
-
-  onBreak(outcome: string): void {
-    if (this.#isBroken) return;
-    this.#isBroken = true;
-    this.protocol?.onBreak(outcome);
-  }
-
-  /** A request of `fetch` or `node:http` shows the failure itself. */
+  /** Call this if no call has been written. A request of `fetch` or `node:http` shows the failure itself. */
   onConnectFailed(code: string, port: string): void {
-    if (this.protocol !== undefined || this.#activity.awaitsConnection) return;
-    const [title, kind] = [`connect to port ${port}`, `connect to ${this.server}`];
+    if (this.#activity.awaitsConnection) return;
+    const [title, kind] = [`connect to port ${port}`, `connect to ${this.#server}`];
     const start = { protocol: 'other', target: this.#target, title, kind, request: { body: '' } } as const;
     this.#activity.start(start, this.#context).end(code, true);
-  }
-
-  /** Starts a call in the bytes that are being written. `host` is the one that an HTTP request names. */
-  begin(start: Omit<CallStart, 'id' | 'target'>, host?: string): RecordedCall {
-    const { title, kind, request } = start;
-    const announced = host === undefined ? undefined : this.#activity.takeAnnounced(title, host);
-    announced?.update({ target: this.#target, kind, request });
-    const call = announced ?? this.#activity.start({ ...start, target: this.#target });
-    this.#inFlight.push({ call, offset: this.#sentBytes });
-    this.#newest.push({ call, kind });
-    if (host !== undefined) this.#unhandled.push({ id: call.id, title });
-    return call;
-  }
-
-  /** Call this before the program gets the reply that has ended a call. */
-  noteAnswered(call: RecordedCall): void {
-    this.#activity.noteAnswered(call);
-  }
-
-  /** Returns the number that the server has given to the transaction which a batch has begun. */
-  findTransaction(batchId: string): number | undefined {
-    return this.#activity.findTransaction(this.#target, batchId);
-  }
-
-  /** Records a message of the server that replies to no call. */
-  notePushed(protocol: CallStart['protocol'], text: string): void {
-    const [title, kind] = [`receives ${text}`, `message from ${this.server}`];
-    const call = this.#activity.start({ protocol, target: this.#target, title, kind, request: { body: '' } }, {});
-    call.end('pushed', false, { body: text });
   }
 
   /** Returns the call of the last write that a fault for this kind aims at. */
@@ -131,4 +63,63 @@ export class ConnectionRecorder implements Delivery {
     const at = this.#unhandled.findIndex((each) => each.title === title);
     return at < 0 ? undefined : this.#unhandled.splice(at, 1)[0]!.id;
   }
+
+  #onEvent(event: CallEvent, protocol: Protocol): void {
+    if (event.type === 'push') return this.#notePushed(protocol, event.describe());
+    if (event.type === 'call') return this.#begin(event.call, protocol);
+    const record = 'call' in event ? this.#records.get(event.call) : undefined;
+    if (record === undefined) return;
+    switch (event.type) {
+      case 'request-body':
+      case 'reply-head':
+      case 'reply-body':
+        return record.updateBodies(() => event.call.describe());
+      case 'transaction': {
+        const transaction = this.#activity.findTransaction(this.#target, event.id);
+        return transaction === undefined ? undefined : record.update({ transaction });
+      }
+      case 'reply':
+      case 'cancel':
+      case 'break':
+        // A reply to a one-way message has not been awaited.
+        if (event.type === 'reply' && protocol.replies !== 'unknown') this.#activity.noteAnswered(record);
+        return record.endWith(event.describe());
+      default:
+    }
+  }
+
+  #begin(call: Call, protocol: Protocol): void {
+    if (call.isPreparation === true) return;
+    const { kind, http } = call;
+    const shown = call.describe();
+    const { title, request } = shown;
+    const announced = http && this.#activity.takeAnnounced(title, http.host);
+    announced?.update({ target: this.#target, kind, request });
+    const record = announced ?? this.#activity.start({ protocol: protocol.name, kind, ...shown, target: this.#target });
+    this.#records.set(call, record);
+    this.#inFlight.push({ call: record, offset: this.#sentBytes });
+    this.#newest.push({ call: record, kind });
+    if (http !== undefined) this.#unhandled.push({ id: record.id, title });
+    // A later reply replaces this end.
+    if (protocol.replies === 'unknown') record.end('sent', false);
+  }
+
+  #notePushed({ name: protocol }: Protocol, text: string): void {
+    const [title, kind] = [`receives ${text}`, `message from ${this.#server}`];
+    const call = this.#activity.start({ protocol, target: this.#target, title, kind, request: { body: '' } }, {});
+    call.end('pushed', false, { body: text });
+  }
+}
+
+/** Also reads the start of a body. Returns undefined if the bytes are not what the header says. */
+export function decompress(body: string, encoding: string): Uint8Array | undefined {
+  const { Z_SYNC_FLUSH, BROTLI_OPERATION_FLUSH } = zlib.constants;
+  const bytes = Buffer.from(body, 'latin1');
+  try {
+    if (encoding === 'br') return zlib.brotliDecompressSync(bytes, { finishFlush: BROTLI_OPERATION_FLUSH });
+    if (encoding === 'gzip' || encoding === 'deflate') return zlib.unzipSync(bytes, { finishFlush: Z_SYNC_FLUSH });
+  } catch {
+    // The body is shown as it is.
+  }
+  return undefined;
 }

@@ -1,11 +1,11 @@
 /** Records the system calls that read or change the files of a process. */
 import path from 'node:path/posix';
 import type { CallContent } from '@barksim/sim-core';
-import { fileKind, shownBytes } from '@barksim/wire';
+import { fileKind, keptContent, MAX_KEPT_BYTES, shownBytes } from '@barksim/wire';
 import { WORKING_DIRECTORY, type FileCall, type FileListener } from '@barksim/processes';
 import type { GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
-import { keptContent, MAX_KEPT_BYTES, type RecordedCall } from './recorded-call.ts';
+import type { RecordedCall } from './recorded-call.ts';
 
 /** Other calls, such as `open`, are only recorded if they fail. */
 const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'rename', 'link', 'unlink', 'rmdir']);

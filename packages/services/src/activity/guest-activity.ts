@@ -7,7 +7,7 @@ import {
   type Timeout,
 } from '@barksim/processes';
 import type { ActivityTrace, CallStart, NodeId } from '@barksim/sim-core';
-import { httpKind, streamKind } from '@barksim/wire';
+import { GIVEN_UP, httpKind, shownBytes, textKind } from '@barksim/wire';
 import type { IncomingRequest } from '../rules/incoming-requests.ts';
 import type { WatchedProcess } from '../rules/watched-process.ts';
 import { FileRecorder } from './file-recorder.ts';
@@ -19,7 +19,7 @@ import {
   type Context,
   type Origin,
 } from './origins.ts';
-import { decode, GIVEN_UP, placesOf, RecordedCall } from './recorded-call.ts';
+import { placesOf, RecordedCall } from './recorded-call.ts';
 
 /** The facts that the server of a connection can learn about its calls. */
 export interface Delivery {
@@ -33,7 +33,7 @@ export interface Delivery {
 interface SharedRecords {
   callCount: number;
   sqliteTransactionCount: number;
-  /** The numbers that PostgreSQL servers have given to transactions, by the server and the batch that begins each. */
+  /** The numbers that database servers have given to transactions, by the server and the batch that begins each. */
   readonly transactions: Map<string, number>;
   /** By the id of the connection. */
   readonly deliveries: Map<number, Delivery>;
@@ -193,7 +193,11 @@ export class GuestActivity {
   announce(method: string, host: string, path: string): ClientRequestListener {
     const [title, target] = [`${method} ${path}`, withoutPort(host)];
     const start = { protocol: 'http', target, title, kind: httpKind(target, title), request: { body: '' } } as const;
-    const announcement = { call: this.start(start), title, host: target };
+    const announcement = {
+      call: this.start({ ...start, ...(method === 'GET' && { isRead: true }) }),
+      title,
+      host: target,
+    };
     this.#announcements.push(announcement);
     const fail = (outcome: string): void => {
       if (this.#guest.isDead || !this.#announcements.includes(announcement)) return;
@@ -225,8 +229,8 @@ export class GuestActivity {
   }
 
   noteDatagram(to: NodeId, bytes: string): void {
-    const [target, body] = [this.trace.nameOf(to), decode(bytes)];
-    const kind = streamKind(target, bytes);
+    const [target, body] = [this.trace.nameOf(to), shownBytes(bytes)];
+    const kind = textKind(target, bytes);
     this.start({ protocol: 'other', target, title: `UDP ${body}`, kind, request: { body } }).end('sent', false);
   }
 

@@ -1,7 +1,7 @@
 /** A call in the trace of a run's activity. */
 import type { CallBodies, CallContent, CallStart, CallUpdate, SourcePlace } from '@barksim/sim-core';
-import { shownBytes } from '@barksim/wire';
 import { placeOfCall } from '@barksim/processes';
+import { MAX_KEPT_BYTES, type ShownReply } from '@barksim/wire';
 import type { IncomingRequest } from '../rules/incoming-requests.ts';
 import type { GuestActivity } from './guest-activity.ts';
 import type { Origin } from './origins.ts';
@@ -9,24 +9,12 @@ import type { Origin } from './origins.ts';
 const MAX_CALLERS = 4;
 const MAX_TITLE_LENGTH = 400;
 const MAX_CONTENT_LENGTH = 32_000;
-/** Recorders keep this many bytes of a request or a reply. It leaves room for compression and for masking. */
-export const MAX_KEPT_BYTES = 128 * 1_024;
-
-/** Decodes bytes as connections carry them: one character for each. */
-export function decode(bytes: string): string {
-  return shownBytes(Buffer.from(bytes, 'latin1'));
-}
 
 /** Returns the line of an origin, and then its nearest callers. */
 export function placesOf(calls: Origin['calls']): SourcePlace[] {
   // A line with a callback is on the stack twice.
   const places = new Map(calls.map(placeOfCall).map((each) => [`${each.file}:${each.line}`, each]));
   return [...places.values()].slice(0, 1 + MAX_CALLERS);
-}
-
-/** Returns the content of a body of `wholeBytes` bytes, of which a recorder may have kept only the start. */
-export function keptContent(body: string, wholeBytes: number): CallContent {
-  return wholeBytes > MAX_KEPT_BYTES ? { body, wholeBytes } : { body };
 }
 
 export class RecordedCall {
@@ -94,6 +82,10 @@ export class RecordedCall {
     });
   }
 
+  endWith({ outcome, isFailed, reply }: ShownReply): void {
+    this.end(outcome, isFailed, reply);
+  }
+
   #shorten({ head, body, wholeBytes }: CallContent): CallContent {
     const size = wholeBytes ?? (body.length > MAX_CONTENT_LENGTH ? Buffer.byteLength(body) : undefined);
     const content = { body: this.#cut(body, MAX_CONTENT_LENGTH), ...(size !== undefined && { wholeBytes: size }) };
@@ -105,7 +97,3 @@ export class RecordedCall {
     return text.length <= length ? text : `${this.#activity.mask(text.slice(0, MAX_KEPT_BYTES)).slice(0, length)}…`;
   }
 }
-
-/** The outcomes of calls whose connection ends without an error: at the server, and at the caller. */
-export const CLOSED = 'connection closed';
-export const GIVEN_UP = 'given up';

@@ -1,10 +1,12 @@
-/** Records the statements on a connection to SQLite, in the same form as those of PostgreSQL. */
+/** Records the statements on a connection to SQLite, in the same form as those on the network. */
 import path from 'node:path/posix';
 import {
-  describeStatement,
-  kindOfStatement,
+  describeSqlReply,
+  describeSqlRequest,
   secretsOfRow,
   secretsOfStatement,
+  SqlStatement,
+  withNumberedParameters,
   type SqlValue as SqlText,
 } from '@barksim/wire';
 import type {
@@ -17,11 +19,8 @@ import type {
 } from '@barksim/processes';
 import type { GuestActivity } from './guest-activity.ts';
 import { currentContext } from './origins.ts';
-import { describeRequest, listRows, outcomeOf } from './sql-recorder.ts';
 
-/** A literal, a quoted name, a comment or a parameter. */
-const TOKEN = /'[^']*'|"[^"]*"|`[^`]*`|--.*|\/\*[^]*?\*\/|\?\d*|[:@$][\p{L}\p{N}_$]+/gu;
-const CHANGE = /^(?:INSERT|REPLACE|UPDATE|DELETE)\b/;
+const CHANGING: ReadonlySet<string> = new Set(['INSERT', 'REPLACE', 'UPDATE', 'DELETE']);
 
 export class SqliteRecorder implements DatabaseListener {
   readonly #guest: Guest;
@@ -41,15 +40,11 @@ export class SqliteRecorder implements DatabaseListener {
 
   /** Starts the call for one execution of a statement. */
   onExecute(statement: SqliteStatement, values: readonly SqliteValue[]): ExecutionListener {
-    const text = withNumberedParameters(statement);
-    const sent = { text, values: Array.from(values, toText) };
+    const text = withNumberedParameters(statement.sql, statement.parameters);
+    const sent = new SqlStatement(text, Array.from(values, toText));
     this.#noteSecrets(secretsOfStatement(sent));
-    const { name } = kindOfStatement(text);
-    const start = {
-      title: describeStatement(sent),
-      kind: `${name} to ${this.#target}`,
-      request: describeRequest(sent),
-    };
+    const { name, verb } = sent.kind;
+    const start = { kind: `${name} to ${this.#target}`, ...describeSqlRequest(sent) };
     // No queue lies between the user's line and SQLite if that line is on the stack.
     const context = currentContext();
     const isCertain = context.isCertain === true || context.isOnStack === true;
@@ -76,36 +71,21 @@ export class SqliteRecorder implements DatabaseListener {
           this.#transaction = this.#activity.nextSqliteTransaction();
           call.update({ transaction: this.#transaction });
         }
-        const tag = this.#tagOf(name, result.columns.length > 0 ? result.rows.length : undefined);
-        call.end(outcomeOf([{ tag, ...result }]), false, { body: listRows({ tag, ...result }).join('\n') });
+        const tag = this.#tagOf(verb, result.columns.length > 0 ? result.rows.length : undefined);
+        call.endWith(describeSqlReply([{ tag, ...result }]));
       },
     };
   }
 
-  /** Returns a tag like that of PostgreSQL. `rowCount` is undefined if the statement has no columns. */
-  #tagOf(kind: string, rowCount: number | undefined): string {
+  /** Returns the tag of an `SqlResult`. `rowCount` is undefined if the statement has no columns. */
+  #tagOf(verb: string, rowCount: number | undefined): string {
     if (rowCount !== undefined) return `SELECT ${rowCount}`;
-    return CHANGE.test(kind) ? `UPDATE ${this.#connection.changes}` : kind;
+    return CHANGING.has(verb) ? `UPDATE ${this.#connection.changes}` : verb;
   }
 
   #noteSecrets(values: readonly string[]): void {
     for (const value of values) this.#guest.probe.noteSecret(value);
   }
-}
-
-/** Writes parameters as `$1`, and names in double quotes. */
-function withNumberedParameters({ sql, parameters }: SqliteStatement): string {
-  let highest = 0;
-  return sql
-    .trim()
-    .replace(/;$/, '')
-    .replace(TOKEN, (token) => {
-      if (token.startsWith('`')) return `"${token.slice(1, -1)}"`;
-      const isNumbered = token.startsWith('?');
-      const number = isNumbered ? Number(token.slice(1)) || highest + 1 : parameters.indexOf(token) + 1;
-      highest = Math.max(highest, number);
-      return number === 0 ? token : `$${number}`;
-    });
 }
 
 /** A parameter that the program has not bound is null. */

@@ -1,12 +1,14 @@
 /**
  * Stands between a process and a connection that it has opened. Reports each call to the engine, and carries out what a
- * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
+ * `call-fault` does to it. The bytes pass one reader, whose calls go to the faults, the rules and the recorder.
+ * The faults are those of a proxy between the two nodes, so they spare calls within a machine.
  */
 import type { ConnectionError, ConnectionEvents, Guest, Interceptor, TcpConnection } from '@barksim/processes';
 import { MILLISECOND, refusalAt, type Interference, type Micros } from '@barksim/sim-core';
-import { ConnectionRecorder } from '../activity/connection-recorder.ts';
+import { CLOSED, ConnectionReader, GIVEN_UP, type Reading } from '@barksim/wire';
+import { ConnectionRecorder, decompress } from '../activity/connection-recorder.ts';
 import type { GuestActivity } from '../activity/guest-activity.ts';
-import { CLOSED, GIVEN_UP, type RecordedCall } from '../activity/recorded-call.ts';
+import type { RecordedCall } from '../activity/recorded-call.ts';
 import { OutgoingCalls } from '../calls/outgoing-calls.ts';
 import type { Resource } from '../rules/resources.ts';
 import { reportGivenUp } from '../rules/stuck-calls.ts';
@@ -17,19 +19,16 @@ const REFUSAL_MICROS: Micros = MILLISECOND;
 /** A reply is cut somewhere in the bytes that arrive within this time. */
 const GATHERING_MICROS: Micros = 5 * MILLISECOND;
 
-const refusal = (status: string, body: string): string =>
-  `HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\nContent-Length: ${body.length}\r\nRetry-After: 1\r\nConnection: close\r\n\r\n${body}`;
-
 const REFUSALS = {
-  fail: '',
-  'answer-503': refusal('503 Service Unavailable', 'no healthy upstream'),
-  'answer-429': refusal('429 Too Many Requests', 'rate limit exceeded'),
-};
+  'answer-503': ['503 Service Unavailable', 'no healthy upstream'],
+  'answer-429': ['429 Too Many Requests', 'rate limit exceeded'],
+} as const;
 
 export class ClientConnection implements ConnectionEvents, Interceptor {
   readonly calls: OutgoingCalls;
   /** Set only while the run records its calls. */
   readonly recorder: ConnectionRecorder | undefined;
+  readonly #reader: ConnectionReader;
   readonly #watched: WatchedProcess;
   readonly #guest: Guest;
   readonly #connection: TcpConnection;
@@ -50,12 +49,11 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
     const { peer } = connection.endpoints;
     const server = watched.groupOf(peer);
     this.recorder = activity && new ConnectionRecorder(activity, server, connection.endpoints);
+    this.#reader = new ConnectionReader({ server, keepsBodies: activity !== undefined, decompress });
     this.calls = new OutgoingCalls({
-      server,
       now: () => guest.clock.eventMicros,
       countRequest: () => guest.probe.countRequest(peer),
       onReply: (call) => callHistory.noteReply(record, call),
-      onSecret: (value) => guest.probe.noteSecret(value),
     });
     callHistory.noteConnect(record);
     record.calls = this.calls;
@@ -68,8 +66,10 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
   }
 
   onWrite(bytes: string): void {
-    const calls = this.calls.onSent(bytes);
-    this.recorder?.onSent(bytes);
+    const readings = this.#reader.fromClient(bytes);
+    this.#noteSecrets(readings);
+    const calls = readings.flatMap((reading) => this.calls.onSent(reading));
+    this.recorder?.onSent(readings, bytes.length);
     if (this.#connection.endpoints.peer === this.#guest.nodeId) return;
     for (const call of calls) {
       this.#watched.callHistory.noteCall(this.#record, call.kind);
@@ -81,15 +81,26 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
     }
   }
 
+  /** The values in a statement are noted before its bytes are sent. */
+  #noteSecrets(readings: readonly Reading[]): void {
+    for (const { events } of readings)
+      for (const event of events) if (event.type === 'secret') this.#guest.probe.noteSecret(event.value);
+  }
+
   #interfere(interference: Interference): void {
     const { action, durationMicros } = interference;
     const connection = this.#connection;
     switch (action) {
       case 'fail':
-      case 'answer-503':
-      case 'answer-429':
         connection.holdSending(true);
-        return this.#after(REFUSAL_MICROS, () => this.#break(REFUSALS[action], action === 'fail' ? 'reset' : 'close'));
+        return this.#after(REFUSAL_MICROS, () => this.#break('', 'reset'));
+      case 'answer-503':
+      case 'answer-429': {
+        const [status, reason] = REFUSALS[action];
+        const refusal = this.#reader.protocol!.refuse!(status, reason);
+        connection.holdSending(true);
+        return this.#after(REFUSAL_MICROS, () => this.#break(refusal, 'close'));
+      }
       case 'delay':
       case 'hold': {
         const release = (): void => connection.holdSending(false);
@@ -137,7 +148,7 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
   }
 
   onClose(): void {
-    this.recorder?.onBreak(GIVEN_UP);
+    this.#endCalls(GIVEN_UP);
   }
 
   onGivenUp(): void {
@@ -172,7 +183,8 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
 
   onError(code: ConnectionError): void {
     this.#passOnWithheld();
-    if (!this.#connection.isOpen) this.recorder?.onConnectFailed(code, String(this.#connection.endpoints.remotePort));
+    if (!this.#connection.isOpen && this.#reader.protocol === undefined)
+      this.recorder?.onConnectFailed(code, String(this.#connection.endpoints.remotePort));
     this.#passOnError(code);
   }
 
@@ -183,20 +195,27 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
 
   #passOn(bytes: string): void {
     if (bytes === '' || this.#openProcess === undefined) return;
-    this.calls.onReceived(bytes);
-    this.recorder?.onReceived(bytes);
+    const readings = this.#reader.fromServer(bytes);
+    this.#noteSecrets(readings);
+    for (const reading of readings) this.calls.onReceived(reading);
+    this.recorder?.record(readings);
     this.#process.onData(bytes);
   }
 
   #passOnEnd(): void {
-    this.calls.onEnd();
-    this.recorder?.onBreak(CLOSED);
+    this.#endCalls(CLOSED);
     this.#openProcess?.onEnd();
   }
 
   #passOnError(code: ConnectionError): void {
-    this.recorder?.onBreak(code);
+    this.#endCalls(code);
     this.#openProcess?.onError(code);
+  }
+
+  #endCalls(cause: string): void {
+    const readings = this.#reader.end(cause);
+    for (const reading of readings) this.calls.onEnd(reading);
+    this.recorder?.record(readings);
   }
 
   #passOnWithheld(): void {
@@ -206,14 +225,11 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
     if (hasEnded) this.#passOnEnd();
   }
 
-  /** Cuts the body of an HTTP/1 response, or else the whole reply. */
   #cutWithheld(): void {
     const { bytes = '' } = this.#withheld ?? {};
-    const [head = ''] = /^HTTP\/1.*?\r\n\r\n(?=.)/s.exec(bytes) ?? [];
-    const length = head.length + (this.#guest.randomUint32() % Math.max(1, bytes.length - head.length));
-    // No client can tell that a body is cut if only the close marks its end.
-    const mayClose = head === '' || /\r\n(?:content-length|transfer-encoding):/i.test(head);
-    this.#break(bytes.slice(0, length), mayClose && this.#guest.randomUint32() % 2 === 0 ? 'close' : 'reset');
+    const { minBytes = 0, isNoticeable = true } = this.#reader.protocol?.findCut?.(bytes) ?? {};
+    const length = minBytes + (this.#guest.randomUint32() % Math.max(1, bytes.length - minBytes));
+    this.#break(bytes.slice(0, length), isNoticeable && this.#guest.randomUint32() % 2 === 0 ? 'close' : 'reset');
   }
 
   /** Resets the connection at the server. The process gets these last bytes, and then a close or a reset. */

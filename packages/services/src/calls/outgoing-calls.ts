@@ -1,29 +1,20 @@
 /**
- * Follows the calls that a process makes on one connection, and counts them by outcome. It reads the bytes, so it works for
- * every client library.
+ * Follows which calls of a connection wait for a reply, and counts them by outcome.
  *
- * In other protocols than HTTP/1 and HTTP/2, each write is a call, and any bytes from the server reply to all of them.
- * Such a connection counts as one request, which is one-way until the server sends any bytes.
+ * Without a status of HTTP, the calls that are written together count as one, and any bytes from the server end the wait.
+ * A client may never ask for the rest, as with a cursor. Such a connection counts as one request, which is one-way until
+ * the server sends any bytes.
  */
-import { HELLO_START } from '@barksim/processes';
-import type { Call, Micros } from '@barksim/sim-core';
-import { findHttp2Messages, httpKind, isRedisCommand, MessageReader, readStartLine, streamKind } from '@barksim/wire';
-import { PREFACE } from '@barksim/wire/http2';
-import { isPostgresStart, SqlCalls } from '@barksim/wire/postgres';
+import type { Call as AimedCall, Micros } from '@barksim/sim-core';
+import type { Call, CallEvent, Protocol, Reading } from '@barksim/wire';
 import { BodyOutline } from './body-outline.ts';
-
-/** The first frame of an HTTP/2 server, after its length. It can arrive before the client has sent anything. */
-const SETTINGS_HEADER = '\x04\0\0\0\0\0';
-/** A RST_STREAM frame. The group is its stream. */
-// oxlint-disable-next-line no-control-regex -- Frames are binary.
-const RESET_FRAME = /\0\0\x04\x03\0([^]{4})/g;
-/** Enough for the header of a frame and the field `:status`. */
-const RESPONSE_START_BYTES = 32;
 
 type Settle = (outcome: string) => void;
 
-/** A call whose reply is not complete. A call of HTTP/2 ends with the head of its response. */
-export interface OpenCall extends Call {
+/** A call whose reply is not complete. On a multiplexed connection, a call ends with the head of its response. */
+export interface OpenCall {
+  readonly kind: string;
+  readonly protocol: Protocol;
   /** On the monotonic clock of the caller. */
   readonly startedAtMicros: Micros;
   /** Set once the head of an HTTP response has arrived. */
@@ -31,55 +22,36 @@ export interface OpenCall extends Call {
   hasLength?: boolean;
   /** The part of its body that has arrived. */
   body?: BodyOutline;
-  readonly isHttp?: boolean;
-  readonly isRedis?: boolean;
-  readonly isSql?: boolean;
 }
 
 interface CountedCall extends OpenCall {
+  readonly call: Call;
   readonly settle: Settle;
-  /** Only for HTTP/2. */
-  readonly stream?: number;
 }
 
 /** The process, as the calls of a connection need it. */
 export interface Caller {
-  /** The group of the node at the other end. */
-  readonly server: string;
   now(): Micros;
   countRequest(): Settle;
   onReply(call: OpenCall): void;
-  /** Gets the values of secret columns. Those of a statement come before its bytes are sent. */
-  readonly onSecret?: (value: string) => void;
 }
 
 export class OutgoingCalls {
-  /** Undefined until one side sends data. An upgrade changes `http` to `other`. */
-  protocol: 'http' | 'http2' | 'other' | undefined = undefined;
   readonly #caller: Caller;
   /** Oldest first. */
-  #open: CountedCall[] = [];
+  readonly #open: CountedCall[] = [];
+  /** Whether one side has sent data. */
+  #isUsed = false;
   /** The first request, if it was counted before its bytes were written. */
   #awaitsConnection: Settle | undefined = undefined;
-  /** Counts the outcome of a connection with another protocol. */
-  #settleOther: Settle | undefined = undefined;
-  /** Whether the reply to a TLS handshake is still to come. */
-  #awaitsHello = false;
-  /** Set if the server is PostgreSQL. */
-  #sql: SqlCalls | undefined = undefined;
-  /** The last bytes from an HTTP/2 server. */
-  #tail = '';
-  readonly #responses = new MessageReader('response', {
-    onHead: (status, head) => this.#onHead(status, /\r\ncontent-length: *\d/i.test(head)),
-    onBody: (bytes) => this.#open[0] && (this.#open[0].body ??= new BodyOutline()).add(bytes, 'latin1'),
-    onComplete: () => this.#complete(0),
-  });
+  /** Counts the outcome of a connection that is one request. */
+  #settleConnection: Settle | undefined = undefined;
 
   constructor(caller: Caller) {
     this.#caller = caller;
   }
 
-  /** Oldest first. Of other protocols, only the first call since the last reply. */
+  /** Oldest first. Without a status of HTTP, only the first call since the last reply. */
   get open(): readonly OpenCall[] {
     return this.#open;
   }
@@ -92,117 +64,77 @@ export class OutgoingCalls {
 
   /** Counts the request of a client that writes only to an open connection, such as `fetch`. It may never open. */
   onConnectUnanswered(): void {
-    if (this.protocol === undefined) this.#awaitsConnection ??= this.#caller.countRequest();
+    if (!this.#isUsed) this.#awaitsConnection ??= this.#caller.countRequest();
   }
 
   onConnectFailed(outcome: string): void {
     (this.#open.shift()?.settle ?? this.#startRequest())(outcome);
   }
 
-  /** Returns the calls that start in these bytes. */
-  onSent(bytes: string): readonly Call[] {
-    if (bytes === '') return [];
-    if (this.protocol !== 'other' && bytes.startsWith(HELLO_START)) {
-      this.#awaitsHello = true;
-      return [];
-    }
-    if (this.protocol !== 'other' && bytes.startsWith(PREFACE)) this.protocol = 'http2';
-    const { server } = this.#caller;
-    if (this.protocol === 'http2') {
-      const calls = findHttp2Messages(bytes).map(({ start, stream }) =>
-        this.#begin({
-          kind: httpKind(server, start),
-          medium: 'stream',
-          isHttp: true,
-          settle: this.#startRequest(),
-          stream,
-        }),
-      );
-      this.#forgetResetStreams(bytes);
-      return calls;
-    }
-    const start = this.protocol === 'other' ? undefined : readStartLine(bytes);
-    if (start !== undefined) {
-      this.protocol = 'http';
-      return [
-        this.#begin({ kind: httpKind(server, start), medium: 'http', isHttp: true, settle: this.#startRequest() }),
-      ];
-    }
-    if (this.protocol === 'http') return [];
-    if (this.protocol === undefined && isPostgresStart(bytes)) this.#sql = new SqlCalls(server, this.#caller.onSecret);
-    if (this.protocol === undefined) this.#beginOther()('one-way');
-    const named = this.#nameOther(bytes);
-    if (named === undefined) return [];
-    const call = { ...named, medium: 'stream', settle: () => {} } as const;
-    return [this.#open.length > 0 ? call : this.#begin(call)];
+  /** Returns the calls in a write at which faults can aim. */
+  onSent({ protocol, events }: Reading): AimedCall[] {
+    const calls: Call[] = [];
+    for (const event of events) if (event.type === 'call') calls.push(event.call);
+    const aimed = protocol!.replies === 'status' ? this.#beginEach(calls, protocol!) : this.#beginOne(calls, protocol!);
+    this.#isUsed = true;
+    for (const event of events) if (event.type === 'cancel') this.#onEvent(event);
+    const medium = protocol!.refuse === undefined ? 'stream' : 'http';
+    return aimed.map(({ kind, isCommit }) => ({ kind, medium, ...(isCommit !== undefined && { isCommit }) }));
   }
 
-  /** Returns undefined if the bytes need no reply. */
-  #nameOther(bytes: string): Pick<OpenCall, 'kind' | 'isCommit' | 'isRedis' | 'isSql'> | undefined {
-    if (this.#sql === undefined)
-      return { kind: streamKind(this.#caller.server, bytes), isRedis: isRedisCommand(bytes) };
-    const call = this.#sql.onSent(bytes);
-    return call && { ...call, isSql: true };
+  #beginEach(calls: readonly Call[], protocol: Protocol): readonly Call[] {
+    for (const call of calls) this.#begin(call, protocol, this.#startRequest());
+    return calls;
   }
 
-  #begin(call: Omit<CountedCall, 'startedAtMicros'>): Call {
-    this.#open.push({ ...call, startedAtMicros: this.#caller.now() });
-    return call;
+  #beginOne(calls: readonly Call[], protocol: Protocol): readonly Call[] {
+    if (!this.#isUsed) (this.#settleConnection = this.#startRequest())('one-way');
+    const call = calls.find(({ isCommit }) => isCommit) ?? calls[0];
+    if (call === undefined) return [];
+    if (this.#open.length === 0) this.#begin(call, protocol, () => {});
+    return [call];
   }
 
-  #beginOther(): Settle {
-    this.protocol = 'other';
-    return (this.#settleOther = this.#startRequest());
+  #begin(call: Call, protocol: Protocol, settle: Settle): void {
+    this.#open.push({ call, kind: call.kind, protocol, settle, startedAtMicros: this.#caller.now() });
   }
 
-  onReceived(received: string): void {
-    const start = this.#awaitsHello ? received.indexOf('\n') + 1 : 0;
-    if (start > 0) this.#awaitsHello = false;
-    const bytes = received.slice(start);
-    if (this.#awaitsHello || bytes === '') return;
-    if (this.protocol === undefined && bytes.startsWith(SETTINGS_HEADER, 3)) this.protocol = 'http2';
-    if (this.protocol === 'http2') return this.#onFrames(bytes);
-    if (this.protocol === 'http') return this.#responses.read(bytes);
-    if (this.protocol === undefined) this.#beginOther();
-    this.#sql?.onReceived(bytes);
-    this.#settleOther?.('answered');
-    this.#settleOther = undefined;
+  onReceived({ protocol, events }: Reading): void {
+    const wasUsed = this.#isUsed;
+    this.#isUsed = true;
+    if (protocol?.replies === 'status') return events.forEach((event) => this.#onEvent(event));
+    (wasUsed ? this.#settleConnection : this.#startRequest())?.('answered');
+    this.#settleConnection = undefined;
     this.#complete(0);
+  }
+
+  /** The end of a connection may complete a response. All other calls stay open, for the rules that look at the break. */
+  onEnd({ protocol, events }: Reading): void {
+    if (protocol?.replies === 'status') for (const event of events) this.#onEvent(event);
+  }
+
+  #onEvent(event: CallEvent): void {
+    const at = 'call' in event ? this.#open.findIndex(({ call }) => call === event.call) : -1;
+    if (at < 0) return;
+    const open = this.#open[at]!;
+    const { http } = open.call;
+    if (event.type === 'cancel') this.#open.splice(at, 1);
+    else if (event.type === 'reply') this.#complete(at);
+    else if (event.type === 'reply-head') this.#onHead(open, at);
+    // Only a body with a marked end can be incomplete.
+    else if (event.type === 'reply-body' && !http!.endsWithConnection)
+      (open.body ??= new BodyOutline()).add(event.bytes, 'latin1');
+  }
+
+  #onHead(open: CountedCall, position: number): void {
+    const { status, hasLength } = open.call.http!;
+    open.status = status!;
+    open.hasLength = hasLength;
+    open.settle(status === 101 ? 'answered' : `${Math.floor(status! / 100)}xx`);
+    if (open.protocol.isMultiplexed === true) this.#complete(position);
   }
 
   #complete(position: number): void {
     for (const call of this.#open.splice(position, 1)) this.#caller.onReply(call);
-  }
-
-  #forgetResetStreams(bytes: string): void {
-    for (const [, id] of bytes.matchAll(RESET_FRAME))
-      this.#open = this.#open.filter(({ stream }) => stream !== Buffer.from(id!, 'latin1').readUInt32BE());
-  }
-
-  /** The server sends no more data. */
-  onEnd(): void {
-    if (this.protocol === 'http') this.#responses.end();
-  }
-
-  #onHead(status: number, hasLength: boolean): boolean {
-    const [call] = this.#open;
-    if (call === undefined) return true;
-    call.status = status;
-    call.hasLength = hasLength;
-    call.settle(status === 101 ? 'answered' : `${Math.floor(status / 100)}xx`);
-    if (status === 101) this.protocol = 'other';
-    return !/^(?:HEAD|CONNECT) /.test(call.kind);
-  }
-
-  #onFrames(bytes: string): void {
-    for (const { stream, start: status } of findHttp2Messages(this.#tail + bytes)) {
-      const at = /^[2-5]/.test(status) ? this.#open.findIndex((call) => call.stream === stream) : -1;
-      if (at < 0) continue;
-      this.#open[at]!.status = Number.parseInt(status, 10);
-      this.#open[at]!.settle(`${status[0]}xx`);
-      this.#complete(at);
-    }
-    this.#forgetResetStreams(this.#tail + bytes);
-    this.#tail = (this.#tail + bytes).slice(-RESPONSE_START_BYTES);
   }
 }

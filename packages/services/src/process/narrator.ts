@@ -2,7 +2,7 @@
 import { inspect } from 'node:util';
 import type { Datagram, ProcessState, Segment } from '@barksim/processes';
 import { STREAM_PIECES, type Narrator } from '@barksim/sim-core';
-import { findMessages, type MessageStart } from '@barksim/wire';
+import { namePacket } from '@barksim/wire';
 
 const MAX_SHOWN_BYTES = 140;
 /** Bytes without control characters that end with the first bytes of a character. */
@@ -12,9 +12,9 @@ export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {
   event: ({ node, hasBooted }) => (hasBooted ? [{ text: `${node} restarts`, importance: 3 }] : []),
   message(sent) {
     if (sent.type === 'udp') return describeDatagram(sent);
-    return startsIn(sent)[0]?.start ?? (sent.type === 'syn' ? 'connection request' : sent.type);
+    return nameSegment(sent) ?? (sent.type === 'syn' ? 'connection request' : sent.type);
   },
-  isRoutine: (sent) => sent.type === 'udp' || (sent.type !== 'syn' && startsIn(sent).length === 0),
+  isRoutine: (sent) => sent.type === 'udp' || (sent.type !== 'syn' && nameSegment(sent) === undefined),
   piece(sent) {
     if (sent.type !== 'data') return undefined;
     if (ENDS_INSIDE_CHARACTER.test(sent.bytes))
@@ -34,7 +34,7 @@ function describeDatagram({ type, bytes }: Datagram): string {
   return bytes.length <= MAX_SHOWN_BYTES ? bytes : `${bytes.slice(0, half)}…${bytes.slice(-half)}`;
 }
 
-/** Returns the HTTP messages that start in the segment. */
-function startsIn(segment: Segment): MessageStart[] {
-  return segment.type === 'data' ? findMessages(segment.bytes) : [];
+/** Names the request or response that starts in the segment. */
+function nameSegment(segment: Segment): string | undefined {
+  return segment.type === 'data' ? namePacket(segment.bytes) : undefined;
 }

@@ -9,6 +9,7 @@ import {
   type WriteQueue,
 } from '@barksim/processes';
 import { SECOND, type Micros } from '@barksim/sim-core';
+import { isUpgradeResponse } from '@barksim/wire';
 import type { OutgoingCalls } from '../calls/outgoing-calls.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
@@ -154,7 +155,7 @@ export class Resources {
   noteOutput(connection: Resource, bytes: string): void {
     this.#use(connection);
     connection.awaitsReply = true;
-    if (connection.site.kind !== 'socket') connection.isWebSocket ||= bytes.startsWith('HTTP/1.1 101');
+    if (connection.site.kind !== 'socket') connection.isWebSocket ||= isUpgradeResponse(bytes);
   }
 
   close(resource: Resource | undefined): void {

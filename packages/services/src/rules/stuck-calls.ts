@@ -28,9 +28,7 @@ export function describeCall({ call, socket }: WaitingCall): string {
 }
 
 export function adviseTimeout({ call }: WaitingCall): string {
-  return call.isSql === true
-    ? 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` of pg'
-    : 'Give the call a timeout, such as `signal: AbortSignal.timeout(5_000)`';
+  return call.protocol.timeoutAdvice ?? 'Give the call a timeout, such as `signal: AbortSignal.timeout(5_000)`';
 }
 
 /** A server that still has the call may hold it on purpose. If it speaks HTTP, `process/answers` judges that. */
@@ -73,7 +71,7 @@ function describeWait(
   const { call } = waiting;
   if (!needsReply(call) && !callHistory.getsReplies(call.kind)) return undefined;
   // Only HTTP closes the connection or the stream of a call that the program gives up.
-  const isCertain = needsReply(call) && (call.isHttp === true || !callHistory.hasTimedOut(call));
+  const isCertain = needsReply(call) && (call.protocol.replies === 'status' || !callHistory.hasTimedOut(call));
   const waited = formatMicros(clock.eventMicros - sinceOf(waiting));
   return {
     subject: `${isCertain ? 'waits' : 'may wait'} forever for ${call.kind}`,
@@ -83,6 +81,6 @@ function describeWait(
 }
 
 /** Whether the protocol says that more is to come. */
-function needsReply({ isHttp, status, hasLength, isRedis, isSql }: OpenCall): boolean {
-  return isHttp === true ? status === undefined || hasLength === true : isSql === true || isRedis === true;
+function needsReply({ protocol: { replies }, status, hasLength }: OpenCall): boolean {
+  return replies === 'status' ? status === undefined || hasLength === true : replies === 'each';
 }

@@ -1,4 +1,3 @@
-import { fileKind, httpKind, MessageReader, streamKind } from '@barksim/wire';
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, MILLISECOND, runSeed, SECOND, type CallFault } from '@barksim/sim-core';
@@ -125,45 +124,4 @@ it('delays many calls in a run of their own, each within its timeout', async () 
   expect(plan.faults.every((fault) => fault.kind === 'call-fault' && fault.action.startsWith('delay'))).toBe(true);
   expect(affectedCalls.length).toBeGreaterThan(3);
   expect(violations).toEqual([]);
-});
-
-it('names kinds of calls without their ids and secrets', () => {
-  expect([
-    httpKind('shop', 'GET /v1/orders/a7f3/items?token=secret'),
-    httpKind('proxy', 'CONNECT shop:443'),
-    streamKind('redis', '*3\r\n$3\r\nset\r\n$9\r\nlock:job7\r\n$1\r\n1\r\n'),
-    streamKind('redis', '*2\r\n$4\r\nAUTH\r\n$6\r\nsecret\r\n'),
-    streamKind('peer', '{"id":3,"type":"vote"}\n'),
-    streamKind('nats', 'PUB orders 2\r\n{}\r\n'),
-    streamKind('db', '\0\x01\x02'),
-    fileKind('rename', 'data/jobs.json.4711.tmp'),
-  ]).toEqual([
-    'GET shop/v1/orders/*/items',
-    'CONNECT proxy',
-    'SET lock:* to redis',
-    'AUTH to redis',
-    'vote to peer',
-    'PUB to nats',
-    'data to db',
-    'rename data/jobs.json.*.tmp',
-  ]);
-});
-
-it.each([1, 3, 1_000])('finds the ends of responses that arrive in pieces of %i bytes', (size) => {
-  const text = [
-    'HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\nHTTP/1.1 500',
-    'HTTP/1.1 204 No Content\r\n\r\n',
-    'HTTP/1.1 201 Created\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n\r\n\r\n0\r\nTrailer: 1\r\n\r\n',
-    'HTTP/1.0 404 Not Found\r\n\r\nuntil the close',
-  ].join('');
-  const seen: unknown[] = [];
-  const reader = new MessageReader('response', {
-    onHead: (status) => seen.push(status) > 0,
-    onBody() {},
-    onComplete: () => seen.push('end'),
-  });
-  for (let at = 0; at < text.length; at += size) reader.read(text.slice(at, at + size));
-  expect(seen).toEqual([200, 'end', 204, 'end', 201, 'end', 404]);
-  reader.end();
-  expect(seen.at(-1)).toBe('end');
 });

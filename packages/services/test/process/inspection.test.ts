@@ -1,6 +1,4 @@
 /** Processes in the debugger. */
-import { summarizePacket, summarizeText } from '@barksim/wire';
-import { encodeMessage } from '@barksim/wire/postgres';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { callFromEventLoop, Timeline, type TraceLine } from '@barksim/sim-core';
 import { shownState, type NodeInspector, type World } from '@barksim/sim-core/internal';
@@ -74,20 +72,4 @@ describe('a run with processes', () => {
     });
     expect(files).toEqual([{ path: '/app/orders.json', bytes: new TextEncoder().encode('[]'), durable: undefined }]);
   });
-});
-
-it('an HTTP message is summarized by its start line and its body', () => {
-  expect(summarizeText('GET /a HTTP/1.1\r\nhost: b\r\n\r\n')).toBe('GET /a');
-  const chunked = 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n';
-  expect(summarizeText(`${chunked}3\r\n{"a\r\n4\r\n":1}\r\n0\r\n\r\n`)).toBe('200 OK  {"a":1}');
-  expect(summarizeText(`${chunked}ff\r\n{"a`)).toBe('200 OK  {"a');
-  expect(summarizeText('PING\r\n')).toBe('PING\r\n');
-});
-
-it('packets of PostgreSQL and Redis are summarized as statements and results', () => {
-  expect(summarizePacket(encodeMessage('Q', 'select 1\0'), 'server')).toBe('select 1');
-  expect(summarizePacket(encodeMessage('C', 'UPDATE 2\0') + encodeMessage('Z', 'I'), 'client')).toBe('UPDATE 2');
-  expect(summarizePacket('*2\r\n$4\r\nauth\r\n$3\r\nkey\r\n*1\r\n$4\r\nPING\r\n', 'server')).toBe('AUTH ***; PING');
-  expect(summarizePacket('*2\r\n:1\r\n$-1\r\n', 'client')).toBe('[1, nil]');
-  expect(summarizePacket('\0\0\x01\x02', 'client')).toBe('(4 bytes, not text)');
 });

@@ -7,11 +7,9 @@ export interface SourcePlace {
   readonly line: number;
 }
 
-export type CallProtocol = 'http' | 'sql' | 'sqlite' | 'redis' | 'file' | 'other';
-
 /** A request or a reply as text. Long parts are cut. */
 export interface CallContent {
-  /** The header lines of HTTP, or the text of a Redis script. */
+  /** Header lines, or the text of a script. */
   readonly head?: string;
   /** Without the framing of its protocol: a body of HTTP, SQL with its values, rows, or the bytes of a file. */
   readonly body: string;
@@ -23,7 +21,8 @@ export interface CallContent {
 export interface CallStart {
   /** Unique in the run. */
   readonly id: string;
-  readonly protocol: CallProtocol;
+  /** Such as `http`. `file` is a system call, and `other` a protocol that has no reader of its own. */
+  readonly protocol: string;
   /** The node that is called. For a file, it is the caller. For SQLite, it is the name of the database. */
   readonly target: string;
   /** One line, such as `POST /orders`, `SET lock:7 a NX` or `rename jobs.tmp to jobs.json`. */
@@ -33,7 +32,15 @@ export interface CallStart {
   readonly request: CallContent;
   /** Only for the protocol `file`. */
   readonly file?: FileAccess;
-  /** Set if the target holds the call until it has data, as for `BLPOP`: for how long at most. 0 is without a limit. */
+  /** Set for a command or a statement. The title is then a short form of the body. */
+  readonly isCommand?: boolean;
+  /** Whether it only asks for data. */
+  readonly isRead?: boolean;
+  /** Whether clients send it by themselves when they connect. */
+  readonly isHandshake?: boolean;
+  /** Set for the call of a script: the position of each key and argument in the body of the request. */
+  readonly argumentStarts?: readonly number[];
+  /** Set if the target holds the call until it has data: for how long at most. 0 is without a limit. */
   readonly blocksMicros?: number;
   /** Missing if it is not known for certain. */
   readonly place?: SourcePlace;

@@ -3,8 +3,10 @@
 export interface MessageEvents {
   /** Gets the status of a final response, 101, or 0 for a request. Returns false if there is no body, as for HEAD. */
   onHead(status: number, head: string): boolean;
+  /** Gets a head as far as it has arrived, if the bytes end within it. */
+  onPartialHead?(text: string): void;
   onBody(bytes: string): void;
-  /** Gets a body that lasts until the connection closes, or the bytes after an upgrade. */
+  /** Gets a body that lasts until the connection closes, or the bytes after `stop`. */
   onRest?(bytes: string): void;
   onComplete(): void;
 }
@@ -36,6 +38,11 @@ export class MessageReader {
     if (this.#part === 'rest') this.#complete();
   }
 
+  /** Passes all further bytes to `onRest`. Call it in `onComplete`. */
+  stop(): void {
+    this.#part = 'rest';
+  }
+
   /** Returns the text after the part, or undefined if the part needs more. */
   #readPart(text: string): string | undefined {
     if (this.#part === 'body' || this.#part === 'chunk') {
@@ -51,6 +58,7 @@ export class MessageReader {
     const end = text.indexOf(delimiter);
     if (end < 0) {
       this.#text = text;
+      if (this.#part === 'head') this.#events.onPartialHead?.(text);
       return undefined;
     }
     if (this.#part === 'head') this.#readHead(text.slice(0, end));
@@ -67,7 +75,6 @@ export class MessageReader {
     if (hasBody && /\r\ntransfer-encoding:.*chunked/i.test(head)) this.#part = 'chunk-size';
     else if (!hasBody || this.#bytesLeft === 0) this.#complete();
     else this.#part = length === undefined ? 'rest' : 'body';
-    if (status === 101) this.#part = 'rest';
   }
 
   #readLine(line: string): void {

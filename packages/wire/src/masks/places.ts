@@ -1,6 +1,5 @@
 /** Finds credentials by their place, such as a header or a URL, and by their form. */
-import { findBinaryHeaders } from '../http2/credentials.ts';
-import { findPasswords } from '../redis/credentials.ts';
+import { PROTOCOLS } from '../protocols.ts';
 import { isHeader, isSecretField, isSecretName, isTrivial, SECRET_HINT, spanOf, type Span } from '../secret-names.ts';
 
 /** For values that a program has put into the place of a credential, such as the cookie `theme=light`. */
@@ -30,7 +29,8 @@ const EXPRESSION = /^[a-z_$][\w$.]*(?=[,([]| ?\})/i;
 /** Finds credentials by their place, in text and in the bytes of any protocol. */
 export function findPlaces(text: string): Span[] {
   const spans = /[:=]|Bearer |--|\?\?|\|\|/.test(text) ? findPlacesInText(text) : [];
-  return [...spans, ...findPasswords(text), ...findBinaryHeaders(text)];
+  for (const protocol of PROTOCOLS) spans.push(...(protocol.findCredentials?.(text) ?? []));
+  return spans;
 }
 
 /** Finds the credentials that have a known form. */

@@ -1,5 +1,5 @@
 /** Follows a connection to PostgreSQL: the statements that its client sends, and their results. */
-import type { SqlError, SqlResult, SqlStatement, SqlValue } from '../sql/statement.ts';
+import { SqlStatement, type SqlError, type SqlResult, type SqlValue } from '../sql/statement.ts';
 import { BodyReader, isLogin, MessageSplitter, type PostgresMessage } from './messages.ts';
 import { secretsOfRow, secretsOfStatement } from '../sql/secret-values.ts';
 
@@ -82,18 +82,18 @@ export class PostgresConversation {
         this.#awaitsEncryption = true;
         return;
       case 'Q':
-        this.#addStatement(this.#noteSecrets({ text: body.text(), values: [] }));
+        this.#addStatement(this.#noteSecrets(new SqlStatement(body.text())));
         this.#unfinished = undefined;
         return;
       case 'P':
         this.#openBatch();
         this.#prepared.set(body.text(), (this.#lastPrepared = body.text()));
-        this.#noteSecrets({ text: this.#lastPrepared, values: [] });
+        this.#noteSecrets(new SqlStatement(this.#lastPrepared));
         return;
       case 'B':
         return this.#bind(body);
       case 'E':
-        return this.#addStatement(this.#portals.get(body.text()) ?? { text: '', values: [] });
+        return this.#addStatement(this.#portals.get(body.text()) ?? new SqlStatement(''));
       case 'S':
         // The server ignores a Sync during a COPY.
         if (this.#isCopying) return;
@@ -119,7 +119,10 @@ export class PostgresConversation {
     const [portal, name] = [body.text(), body.text()];
     const formats = body.list(() => body.integer(2));
     const values = body.list((position) => body.value((formats[position] ?? formats[0]) === 1));
-    this.#portals.set(portal, this.#noteSecrets({ text: this.#prepared.get(name) ?? `EXECUTE ${name}`, values }));
+    this.#portals.set(
+      portal,
+      this.#noteSecrets(new SqlStatement(this.#prepared.get(name) ?? `EXECUTE ${name}`, values)),
+    );
   }
 
   #noteSecrets(statement: SqlStatement): SqlStatement {
@@ -172,7 +175,7 @@ export class PostgresConversation {
       case 'E':
         batch.error = readError(body);
         // The statement could not even be prepared.
-        if (batch.statements.length === 0 && text !== '') batch.statements.push({ text, values: [] });
+        if (batch.statements.length === 0 && text !== '') batch.statements.push(new SqlStatement(text));
         return;
       case 'Z':
         this.status = STATUSES[bytes] ?? 'idle';

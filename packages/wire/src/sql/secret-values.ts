@@ -1,7 +1,7 @@
 /** Finds the values that a statement or a row has for columns with secret names, such as `password`. */
 import { fromHex } from '../bytes.ts';
 import { isSecretColumn } from '../secret-names.ts';
-import type { SqlStatement, SqlValue } from './statement.ts';
+import type { SqlText, SqlValue } from './statement.ts';
 
 /** A fast test for the many statements without a secret column. */
 const HINT = /token|secret|pass|pwd|credential|cookie|jwt|dsn|key/i;
@@ -49,7 +49,7 @@ function spellingsOf(value: SqlValue | undefined): string[] {
   return value.startsWith('\\x') ? [value, fromHex(value.slice(2))] : [value];
 }
 
-export function secretsOfStatement({ text, values }: SqlStatement): string[] {
+export function secretsOfStatement({ text, values }: SqlText): string[] {
   return findOperands(text).flatMap((operand) =>
     operand.startsWith('$')
       ? spellingsOf(values[Number(operand.slice(1)) - 1])
@@ -72,7 +72,7 @@ export function secretsOfRow(columns: readonly string[], row: readonly SqlValue[
 const starsFor = (value: SqlValue): SqlValue => value && '*'.repeat(value.length);
 
 /** Masks the parameters of secret columns, also those that are too short or common to be masked elsewhere. */
-export function maskParameters({ text, values }: SqlStatement): SqlStatement {
+export function maskParameters({ text, values }: SqlText): SqlText {
   const operands = new Set(findOperands(text));
   return { text, values: values.map((value, at) => (operands.has(`$${at + 1}`) ? starsFor(value) : value)) };
 }

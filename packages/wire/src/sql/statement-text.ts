@@ -1,26 +1,12 @@
 /** Puts SQL statements and their results into one line. It does not parse SQL: the texts are only names and stories. */
-import type { SqlError, SqlResult, SqlStatement, SqlValue } from './statement.ts';
+import { COMMENT_OR_LITERAL, kindOfStatement } from './statement-kind.ts';
+import type { SqlError, SqlResult, SqlText, SqlValue } from './statement.ts';
 import { maskParameters, maskRow } from './secret-values.ts';
 
-/** Comments and literals, in which keywords mean nothing. */
-const COMMENT_OR_LITERAL = /--.*|\/\*[^]*?\*\/|'[^']*'/g;
-const DOLLAR_QUOTED = /(\$(?:[a-z_]\w*)?\$)[^]*?\1/gi;
-const NAME = String.raw`(?:only\s+)?(?:(?:"[^"]+"|\w+)\.)?("[^"]+"|\w+)`;
-/** Not the UPDATE of `FOR UPDATE` or `DO UPDATE`. */
-const WRITE = new RegExp(
-  String.raw`(?<!\b(?:for|key|do)\s+)\b(insert|delete|merge|update)\s+(?:or\s+\w+\s+)?(?:into\s+|from\s+)?${NAME}`,
-  'i',
-);
-/** A table, or else a function. The second group is set for a function with arguments. */
-const SOURCES = [new RegExp(String.raw`\bfrom\s+${NAME}(\([^)])?`, 'i'), /("[^"]+"|\b\w+)\(([^)])?/];
-/** The functions of PostgreSQL that clients often select. Any other function with arguments may write. */
-const BUILT_IN =
-  /^(?:(?:pg|to|current|jsonb?|array|generate|date|has)_\w+|set_config|unnest|exists|coalesce|cast|extract|round|count)$/i;
 const INSERT_OF_ONE_ROW = /^(insert into \w+ ?)\(([\w, ]+)\)( values )\(([\w$, ]+)\)(?! ?,)/i;
 /** A literal, or the table before the name of a column. */
 const QUALIFIER = /'[^']*'|(?<!\b(?:from|into|update) )\b([a-z_]\w*)\.(?=[a-z_]\w*\b(?!\())/gi;
 const SEVERAL_TABLES = /\b(?:join|using|excluded)\b|.\bselect\b|^update\b.*\bfrom\b|\bfrom [\w. ]+,/i;
-const SYNONYMS: Readonly<Record<string, string>> = { WITH: 'SELECT', START: 'BEGIN', END: 'COMMIT', ABORT: 'ROLLBACK' };
 
 const MAX_VALUE_LENGTH = 60;
 /** Job queues and schema readers send statements of several kilobytes. */
@@ -30,41 +16,8 @@ const MAX_COLUMNS = 8;
 /** Lists of columns that are longer than this are left out. ORMs name every column. */
 const MAX_LIST_LENGTH = 80;
 
-export interface StatementKind {
-  /** Such as `UPDATE account`, `SELECT account` or `COMMIT`. */
-  readonly name: string;
-  /** A guess if the statement calls a function. */
-  readonly isWrite: boolean;
-}
-
-/** Statements that differ only in their values and conditions have the same kind. */
-export function kindOfStatement(text: string): StatementKind {
-  const statements = text.replace(COMMENT_OR_LITERAL, ' ').replace(DOLLAR_QUOTED, ' ').split(';');
-  const kinds = statements.map(kindOfCode);
-  return kinds.find(({ isWrite }) => isWrite) ?? kinds.find(({ name }) => name.startsWith('SELECT')) ?? kinds[0]!;
-}
-
-/** `code` is one statement without comments and literals. */
-function kindOfCode(code: string): StatementKind {
-  const keyword = /[a-z]+/i.exec(code)?.[0].toUpperCase() ?? 'empty query';
-  const verb = SYNONYMS[keyword] ?? keyword;
-  if (!/^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|CALL)$/.test(verb)) return { name: verb, isWrite: false };
-  // The main statement comes before those of its WITH.
-  const [, change, table] = WRITE.exec(omitParentheses(code)) ?? WRITE.exec(code) ?? [];
-  if (change !== undefined) return { name: `${change.toUpperCase()} ${table!.replaceAll('"', '')}`, isWrite: true };
-  const [, quoted, argument] = SOURCES.map((pattern) => pattern.exec(code)).find(Boolean) ?? [];
-  if (quoted === undefined) return { name: verb, isWrite: false };
-  const source = quoted.replaceAll('"', '');
-  return { name: `${verb} ${source}`, isWrite: verb === 'CALL' || (argument !== undefined && !BUILT_IN.test(source)) };
-}
-
-function omitParentheses(code: string): string {
-  const shorter = code.replace(/\([^()]*\)/g, ' ');
-  return shorter === code ? code : omitParentheses(shorter);
-}
-
 /** Returns such as `update account set balance = 101 where id = 1`. Leaves out what ORMs add, such as quotes. */
-export function describeStatement(statement: SqlStatement): string {
+export function describeStatement(statement: SqlText): string {
   const { text, values } = maskParameters(statement);
   const plain = text
     .replace(COMMENT_OR_LITERAL, (match) => (match.startsWith("'") ? match : ' '))
@@ -83,7 +36,7 @@ export function describeStatement(statement: SqlStatement): string {
   return `${fillIn(start, values)} … (${kindOfStatement(text).name}${list})`;
 }
 
-function fillIn(text: string, values: SqlStatement['values']): string {
+function fillIn(text: string, values: SqlText['values']): string {
   return text.replace(/'[^']*'|\$(\d+)/g, (match, number?: string) => {
     const value = values[Number(number) - 1];
     return value === undefined ? match : describeValue(value);

@@ -1,12 +1,28 @@
 /** SQL statements and their results, of any database. */
+import { kindOfStatement, type StatementKind } from './statement-kind.ts';
 
 /** A parameter or a column, in the text form of PostgreSQL. */
 export type SqlValue = string | null;
 
-export interface SqlStatement {
+export interface SqlText {
   /** With parameters such as `$1`. The text of a simple query may have several statements. */
   readonly text: string;
   readonly values: readonly SqlValue[];
+}
+
+export class SqlStatement implements SqlText {
+  readonly text: string;
+  readonly values: readonly SqlValue[];
+  #kind: StatementKind | undefined = undefined;
+
+  constructor(text: string, values: readonly SqlValue[] = []) {
+    this.text = text;
+    this.values = values;
+  }
+
+  get kind(): StatementKind {
+    return (this.#kind ??= kindOfStatement(this.text));
+  }
 }
 
 export interface SqlResult {

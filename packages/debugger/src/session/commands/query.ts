@@ -1,10 +1,8 @@
 /** Queries a real database as it was at the current event. */
 import { ContractError } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
+import { looksLikeSql } from '@barksim/wire';
 import { CommandError, type Command } from '../command.ts';
-
-/** Redis has SELECT too, but it is of no use as a single command. */
-const SQL = /^(?:\(|--|\/\*|(?:select|with|table|values|explain|show|begin|insert|update|delete)\b|set\b.*;)/i;
 
 export const query: Command = {
   names: ['query', 'sql'],
@@ -36,7 +34,7 @@ export const query: Command = {
 
 /** Returns the only database, or the only one with the language of the text. */
 function chooseDatabase(databases: World['nodes'], text: string): World['nodes'][number] {
-  const language = SQL.test(text) ? 'sql' : 'redis';
+  const language = looksLikeSql(text) ? 'sql' : 'redis';
   const fitting = databases.filter(({ nodeKind }) => nodeKind.inspector.queryLanguage === language);
   const candidates = fitting.length > 0 ? fitting : databases;
   if (candidates.length === 1) return candidates[0]!;

@@ -10,10 +10,6 @@ export const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
 const FINAL_PLACE = / \([^()\s]+:\d+\)$/;
 /** A decoder writes it in place of invalid bytes. */
 const BROKEN_CHARACTER = '\uFFFD';
-/** The command and its script or function, the number of keys, and then the keys and arguments. */
-const SCRIPT_CALL = /^(EVAL\w* \(script \S+\)|FCALL\w* \S+) (\d+) (.*)$/s;
-/** A word with spaces is quoted. */
-const REDIS_WORD = /'.*?'(?= |$)|\S+/gs;
 const MAX_SCRIPT_WORDS = 3;
 const SCRIPT_WORD_WIDTH = 40;
 
@@ -29,14 +25,20 @@ export function excerpt(text: string, width: number, wanted: readonly string[] =
 }
 
 /**
- * Shortens the call of a Redis script to its first key, and the keys and arguments that have the first of `wanted`.
- * Returns undefined for other commands.
+ * Shortens the call of a script to its first key, and the keys and arguments that have the first of `wanted`. `starts` has
+ * their positions. Returns undefined if it has none.
  */
-export function excerptScriptCall(command: string, width: number, wanted: readonly string[]): string | undefined {
-  const [, script, keyCount, rest] = SCRIPT_CALL.exec(command) ?? [];
-  if (rest === undefined) return undefined;
+export function excerptScriptCall(
+  command: string,
+  starts: readonly number[],
+  width: number,
+  wanted: readonly string[],
+): string | undefined {
+  if (starts.length === 0) return undefined;
   if (inOneLine(command).length <= width) return inOneLine(command);
-  const words: readonly string[] = rest.match(REDIS_WORD) ?? [];
+  const words = starts
+    .filter((start) => start < command.length)
+    .map((start, at) => command.slice(start, (starts[at + 1] ?? Infinity) - 1));
   const matches = wanted.flatMap((value) => words.filter((word) => indexOfWord(word, value) >= 0));
   // The dots stand for bytes that are not text.
   const readable = matches.filter((word) => !word.includes('·') && !word.endsWith("not text)'"));
@@ -44,7 +46,9 @@ export function excerptScriptCall(command: string, width: number, wanted: readon
   const parts = words.map((word, at) =>
     shown.includes(word) && words.indexOf(word) === at ? excerpt(word, SCRIPT_WORD_WIDTH, wanted) : '…',
   );
-  return [script, keyCount, ...parts.filter((part, at) => part !== '…' || parts[at - 1] !== '…')].join(' ');
+  return [command.slice(0, starts[0]! - 1), ...parts.filter((part, at) => part !== '…' || parts[at - 1] !== '…')].join(
+    ' ',
+  );
 }
 
 /** Keeps both ends of a UUID. Those of version 7 start with the time, and so have the same start for a minute. */

@@ -1,5 +1,6 @@
 /** Finds where the calls of a run first differ from those of the same run without faults. */
 import { ScenarioError, type Micros, type Timeline } from '@barksim/sim-core';
+import { isStatement } from '../../model/find-calls.ts';
 import { recordActivity } from '../../model/record-activity.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import { excerpt, UUID } from './excerpts.ts';
@@ -94,7 +95,7 @@ function compare(
     return undefined;
   return {
     atMicros: Math.max(usual.end.atMicros, fact.at.atMicros),
-    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || (usual.protocol.startsWith('sql') ? 'success' : 'sent'),
+    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || (isStatement(usual) ? 'success' : 'sent'),
     fact,
   };
 }

@@ -45,15 +45,12 @@ const TO_CHILD = 0.85;
 const TO_PARENT = 0.7;
 /** The share of its rating that a request passes to a read on which it bases a write. A race makes such a read stale. */
 const TO_CHECK = 0.95;
-const READ = /^(?:select|[hm]?get|hgetall|exists)\b/i;
 /** For the calls of two nodes that compete while a fault delays one of them. */
 const COMPETING = 0.95;
 const CALLS_OF_COMPETITOR = 4;
 const FAILED_FILE_CALL = 0.9;
 const LOST_WRITE = 0.75;
 const LOST_WRITES = 2;
-/** Clients of Redis send these by themselves when they connect. */
-const HANDSHAKE = /^(?:CLIENT|HELLO|INFO|AUTH|SELECT)\b/i;
 /** In a run that is not shrunk, a fault matters if it hits a call with this rating. */
 const RELATED = 0.6;
 /** Such a run tells this many related faults at most, or a few others if none is related. */
@@ -144,7 +141,7 @@ export class Ratings {
   }
 
   #raise(fact: Fact, rating: number): void {
-    if (rating < 1 && isCall(fact) && fact.call.protocol === 'redis' && HANDSHAKE.test(fact.call.title)) return;
+    if (rating < 1 && isCall(fact) && fact.call.isHandshake === true) return;
     // A wait for data is only told if it is about the violation.
     if (rating < RELATED && isCall(fact) && fact.isIdle) return;
     this.#ratings.set(fact, Math.max(this.of(fact), rating));
@@ -332,7 +329,7 @@ export class Ratings {
       if (parent === undefined) continue;
       const key = `${parent.call.id} ${fact.call.target}`;
       const read = lastReads.get(key);
-      if (READ.test(fact.call.title)) lastReads.set(key, fact);
+      if (fact.call.isRead === true) lastReads.set(key, fact);
       else if (read !== undefined) {
         const statement = statements.get(read.call.id);
         if (statement !== undefined && transactionsIn(statement.text).length > 0) continue;

@@ -75,15 +75,14 @@ export function describeRequest(call: RunCall, wanted: readonly string[]): strin
   const { node, target, protocol, title, request } = call;
   if (isPushed(call)) return `${node} ${describeTitle(call, wanted)} from ${target}`;
   const caller = protocol === 'file' ? node : `${node} ${protocol === 'other' ? 'to' : 'calls'} ${target}`;
-  // The title of a command or a statement is its text.
-  const isInTitle = protocol === 'redis' || protocol.startsWith('sql') || title.includes(request.body.trim());
+  const isInTitle = call.isCommand === true || title.includes(request.body.trim());
   const body = isInTitle ? '' : ` ${excerpt(request.body, BODY_WIDTH, wanted)}`;
   return `${caller}: ${describeTitle(call, wanted)}${body}`;
 }
 
-function describeTitle({ protocol, title, request }: RunCall, wanted: readonly string[]): string {
+function describeTitle({ title, request, argumentStarts }: RunCall, wanted: readonly string[]): string {
   // The title lacks the end of a long command.
-  const ofScript = protocol === 'redis' ? excerptScriptCall(request.body, TITLE_WIDTH, wanted) : undefined;
+  const ofScript = argumentStarts && excerptScriptCall(request.body, argumentStarts, TITLE_WIDTH, wanted);
   return ofScript ?? excerpt(title, TITLE_WIDTH, wanted);
 }
 

@@ -67,7 +67,7 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
   const isTold = event !== undefined && isFault(event) && isHitIn(event, call);
   const body = formatBody(call, request, true);
   // The body of a query or a command has all that its title has.
-  const hasTitle = body === '' || (!isStatement(call) && protocol !== 'redis');
+  const hasTitle = body === '' || call.isCommand !== true;
   return (
     <section aria-label="Selected request">
       <h3>{isStatement(call) ? 'Query' : protocol === 'file' ? 'File' : 'Request'}</h3>

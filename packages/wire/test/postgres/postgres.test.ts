@@ -1,10 +1,8 @@
 /** Follows connections to PostgreSQL from their bytes. The tests of `servers` do so with the real server. */
 import { describe, expect, it } from 'vitest';
-import { SqlCalls } from '../../src/postgres/sql-calls.ts';
 import { PostgresConversation, type SqlBatch } from '../../src/postgres/conversation.ts';
 import { encodeLogin, encodeMessage, isPostgresStart } from '../../src/postgres/messages.ts';
-import { secretsOfStatement } from '../../src/sql/secret-values.ts';
-import { describeStatement, kindOfStatement } from '../../src/sql/statement-text.ts';
+import { eventsOf, linesOf, type Step } from '../connection.ts';
 
 const LOGIN = encodeLogin({ user: 'postgres' });
 const ENCRYPTION_REQUEST = '\0\0\0\x08\x04\xd2\x16\x2f';
@@ -32,14 +30,6 @@ function batchesOf(...exchanges: readonly Exchange[]): SqlBatch[] {
 }
 
 describe('the value of a secret column', () => {
-  it.each([
-    ['update "a" set "name" = $1, "api_key" = $2 where a.password = crypt($3, salt)', ['b', 'c']],
-    ['select 1 from a where api_key in ($1, $3) and password_changed_at = $2', ['a', 'c']],
-    ['insert into "a" ("name", "password") values (f($1, 1), $2), (\'x,)\', \'y\') returning ($1, $3)', ['b', 'y']],
-  ])('is found in %s', (text, secrets) => {
-    expect([...new Set(secretsOfStatement({ text, values: ['a', 'b', 'c'] }))]).toEqual(secrets);
-  });
-
   it('is reported with the bytes of its statement or row', () => {
     const secrets: string[] = [];
     const conversation = new PostgresConversation({ onSecret: (value) => void secrets.push(value) });
@@ -48,11 +38,6 @@ describe('the value of a secret column', () => {
     const columns = encodeMessage('T', `\0\x01api_key\0${'\0'.repeat(18)}`);
     conversation.fromServer(ready('I') + columns + encodeMessage('D', oneValue('returned')));
     expect(secrets).toEqual(['sent', 'returned']);
-  });
-
-  it('is masked in its statement, however short it is', () => {
-    const statement = { text: 'insert into a (id, password) values ($1, $2)', values: ['1', 'abc'] };
-    expect(describeStatement(statement)).toBe("insert into a (id, password) values (1, '***')");
   });
 });
 
@@ -95,58 +80,12 @@ describe('a conversation', () => {
   });
 });
 
-it.each([
-  ['select * from "public"."Account" where id = $1 for update', 'SELECT Account', false],
-  ['/* delete from a */ SELECT pg_advisory_lock(1)', 'SELECT pg_advisory_lock', false],
-  ["select 'update b set' from a for no key update skip locked", 'SELECT a', false],
-  ['insert into job values (1) on conflict (id) do update set n = 1', 'INSERT job', true],
-  ['with next as (select id from job for update) update only job set n = 1', 'UPDATE job', true],
-  ['START TRANSACTION ISOLATION LEVEL SERIALIZABLE', 'BEGIN', false],
-  ['end', 'COMMIT', false],
-  ['create trigger t after update on job execute function f()', 'CREATE', false],
-  ['create function f() returns void as $$ select 1; delete from job; $$ language sql', 'CREATE', false],
-  ['with q as (update queue set n = 1) update job set n = 1', 'UPDATE job', true],
-  ['with gone as (delete from job returning *) select count(*) from gone', 'DELETE job', true],
-  ['select worker.add_job($1)', 'SELECT add_job', true],
-  ['select v from "public"."move_money"($1) as v', 'SELECT move_money', true],
-  ['call close_day()', 'CALL close_day', true],
-  ["select set_config('role', $1, true)", 'SELECT set_config', false],
-  ['begin; set local lock_timeout = 1; select create_queue(1); commit;', 'SELECT create_queue', true],
-])('names `%s` %s', (text, name, isWrite) => {
-  expect(kindOfStatement(text)).toEqual({ name, isWrite });
-});
-
-it('puts the values into a statement, but not into its literals', () => {
-  const text = `update "public"."item"\n  set note = '$1', name = $1, price = $2 -- comment\n where tag is $3`;
-  expect(describeStatement({ text, values: ["it's", '1.5', null] })).toBe(
-    "update item set note = '$1', name = 'it''s', price = 1.5 where tag is NULL",
-  );
-});
-
-it('shortens a long statement to its start, its kind and its values', () => {
-  const text = `with next as (select id from job where ${'n > 0 and '.repeat(50)}name = $1) update job set n = $2`;
-  expect(describeStatement({ text, values: ['mail', '2'] })).toMatch(
-    /^with next as \(select .{100,130} … \(UPDATE job with 'mail', 2\)$/,
-  );
-});
-
-it.each([
-  ['insert into "item" ("id", "name") values (default, $1)', "insert into item (name) values ('a.b')"],
-  ['select "item"."id" from "item" where "item"."name" = $1', "select id from item where name = 'a.b'"],
-  ['select a.id from a join b on a.id = b.id', 'select a.id from a join b on a.id = b.id'],
-  ['select pg_catalog.now() from shop.item', 'select pg_catalog.now() from shop.item'],
-])('leaves out only what says nothing: %s', (text, short) => {
-  expect(describeStatement({ text, values: ['a.b'] })).toBe(short);
-});
-
 it('names a COMMIT after the first write of its transaction, and marks the calls that commit writes', () => {
-  const calls = new SqlCalls('db');
-  const call = (bytes: string, status: 'I' | 'T'): string => {
-    const { kind, isCommit } = calls.onSent(bytes)!;
-    calls.onReceived(ready(status));
-    return isCommit === true ? `${kind}!` : kind;
-  };
-  expect([
+  const call = (bytes: string, status: 'I' | 'T'): Step[] => [
+    ['client', bytes],
+    ['server', ready(status)],
+  ];
+  const steps = [
     call(LOGIN, 'I'),
     call(simple('delete from item'), 'I'),
     call(simple('begin'), 'T'),
@@ -155,14 +94,43 @@ it('names a COMMIT after the first write of its transaction, and marks the calls
     call(parse('insert into payment values ($1)') + execute('1') + SYNC, 'T'),
     call(simple('delete from item'), 'T'),
     call(simple('commit'), 'I'),
-  ]).toEqual([
-    'login to db',
-    'DELETE item to db!',
-    'BEGIN to db',
-    'COMMIT to db',
-    'BEGIN to db',
-    'INSERT payment to db',
-    'DELETE item to db',
-    'COMMIT of INSERT payment to db!',
+  ].flat();
+  const calls = eventsOf(steps).flatMap((event) => (event.type === 'call' ? event.call : []));
+  expect(calls.map(({ kind, isCommit }) => (isCommit === true ? `${kind}!` : kind))).toEqual([
+    'login to peer',
+    'DELETE item to peer!',
+    'BEGIN to peer',
+    'COMMIT to peer',
+    'BEGIN to peer',
+    'INSERT payment to peer',
+    'DELETE item to peer',
+    'COMMIT of INSERT payment to peer!',
   ]);
+});
+
+it('gives each statement of a batch its own reply, and the statements of a transaction one id', () => {
+  const error = encodeMessage('E', 'SERROR\0C23505\0Mduplicate key\0\0');
+  const steps: Step[] = [
+    ['client', LOGIN],
+    ['server', encodeMessage('K', '\0\0\0\x07\0\0\0\0') + ready('I')],
+    ['client', simple('begin')],
+    ['server', complete('BEGIN') + ready('T')],
+    ['client', parse('insert into item values ($1)') + execute('1') + execute('1') + execute('2') + SYNC],
+    ['server', complete('INSERT 0 1') + error + ready('E')],
+    ['client', simple('commit') + simple('select 1')],
+    ['server', complete('ROLLBACK') + ready('I') + complete('SELECT 0') + ready('I')],
+  ];
+  expect(linesOf(steps).filter((line) => line.startsWith('reply'))).toEqual([
+    'reply log in to postgres -> done',
+    'reply begin -> done',
+    'reply insert into item values (1) -> 1 row',
+    'reply insert into item values (1) -> error 23505: duplicate key!',
+    'reply insert into item values (2) -> skipped after an error!',
+    'reply commit -> rolled back!',
+    'reply select 1 -> no rows',
+  ]);
+  const members = eventsOf(steps).flatMap((event) =>
+    event.type === 'transaction' ? `${event.id} ${event.call.statement!.kind.name}` : [],
+  );
+  expect([...new Set(members)]).toEqual(['7/2 BEGIN', '7/2 INSERT item', '7/2 COMMIT']);
 });

@@ -1,0 +1,47 @@
+/** A call on a connection, and what happens to it. All protocols have the same form. */
+import type { ShownReply, ShownRequest } from './shown.ts';
+import type { SqlStatement } from './sql/statement.ts';
+
+/** The outcomes of calls whose connection ends without an error: at the server, and at the client. */
+export const CLOSED = 'connection closed';
+export const GIVEN_UP = 'given up';
+
+/** The fields are what faults and rules need. Texts for people are only computed when somebody asks for them. */
+export interface Call {
+  /** The same for all calls that differ only in their data, such as `POST shop/orders/*` or `UPDATE account to db`. */
+  readonly kind: string;
+  /** Whether it commits writes in a database. */
+  readonly isCommit?: boolean;
+  /** Set for a step before a call, such as the preparation of a statement. No further event is about it. */
+  readonly isPreparation?: boolean;
+  readonly statement?: SqlStatement;
+  /** Set for a request of any version of HTTP. */
+  readonly http?: HttpState;
+  describe(): ShownRequest;
+}
+
+export interface HttpState {
+  /** Empty if the request names none. */
+  readonly host: string;
+  /** Undefined until the head of the response has arrived. */
+  readonly status: number | undefined;
+  /** Whether the response has a `Content-Length`. */
+  readonly hasLength: boolean;
+  /** Whether only the end of the connection marks the end of the response. */
+  readonly endsWithConnection: boolean;
+}
+
+export type CallEvent =
+  /** The client has written the start of a call, and then more of its body. */
+  | { readonly type: 'call' | 'request-body'; readonly call: Call }
+  /** The status of a response has arrived. */
+  | { readonly type: 'reply-head'; readonly call: Call }
+  | { readonly type: 'reply-body'; readonly call: Call; readonly bytes: string }
+  /** The call ends: with a complete reply, because one side cancels it, or with its connection. */
+  | { readonly type: 'reply' | 'cancel' | 'break'; readonly call: Call; readonly describe: () => ShownReply }
+  /** A message of the server replies to no call. */
+  | { readonly type: 'push'; readonly describe: () => string }
+  /** The call belongs to an explicit transaction. Client and server compute the same id. */
+  | { readonly type: 'transaction'; readonly call: Call; readonly id: string }
+  /** A statement or a row has this value for a column with a secret name. */
+  | { readonly type: 'secret'; readonly value: string };

@@ -1,0 +1,135 @@
+/** A request and its response, in any version of HTTP. */
+import { shownBytes } from '../bytes.ts';
+import { httpKind } from '../call-kinds.ts';
+import { GIVEN_UP, type Call, type HttpState } from '../call.ts';
+import type { ReadConnection, ReadOptions } from '../protocol.ts';
+import { keptContent, MAX_KEPT_BYTES, type Content, type ShownReply, type ShownRequest } from '../shown.ts';
+import { readHeader } from './head.ts';
+
+/** A request or a response, as far as it has been seen. */
+class Message {
+  /** A start line, which may be empty, and the header lines. */
+  head: string;
+  length = 0;
+  readonly #options: ReadOptions;
+  #body = '';
+
+  constructor(head: string, options: ReadOptions) {
+    this.head = head;
+    this.#options = options;
+  }
+
+  add(bytes: string): void {
+    this.length += bytes.length;
+    if (this.#options.keepsBodies === true) this.#body += bytes.slice(0, MAX_KEPT_BYTES - this.#body.length);
+  }
+
+  get content(): Content {
+    const encoding = readHeader(this.head, 'content-encoding');
+    const decoded = encoding === undefined ? undefined : this.#options.decompress?.(this.#body, encoding);
+    const head = this.head.split('\r\n').slice(1).join('\n');
+    return { head, ...keptContent(shownBytes(decoded ?? this.#body), this.length) };
+  }
+}
+
+/** Emits the events of its call. */
+export class Exchange implements Call, HttpState {
+  readonly kind: string;
+  /** Such as `POST /orders`. */
+  readonly title: string;
+  status: number | undefined = undefined;
+  endsWithConnection = false;
+  readonly #connection: ReadConnection;
+  readonly #request: Message;
+  #response: Message | undefined = undefined;
+  /** Such as `200 OK`. */
+  #statusText = '';
+  /** Number of reads that have had a part of the response's body, and the last one. */
+  #pieces = 0;
+  #lastRead = -1;
+  #hasEnded = false;
+
+  constructor(connection: ReadConnection, title: string, head: string) {
+    this.kind = httpKind(connection.options.server, title);
+    this.title = title;
+    this.#connection = connection;
+    this.#request = new Message(head, connection.options);
+    connection.emit({ type: 'call', call: this });
+  }
+
+  get http(): HttpState {
+    return this;
+  }
+
+  get host(): string {
+    return readHeader(this.#request.head, ':authority') ?? readHeader(this.#request.head, 'host') ?? '';
+  }
+
+  get hasLength(): boolean {
+    return /\r\ncontent-length: *\d/i.test(this.#response?.head ?? '');
+  }
+
+  describe(): ShownRequest {
+    return {
+      title: this.title,
+      request: this.#request.content,
+      ...(this.#response !== undefined && !this.#hasEnded && { partialReply: this.#response.content }),
+      ...(this.title.startsWith('GET ') && { isRead: true }),
+    };
+  }
+
+  /** Replaces a head that was incomplete at the start of the call. */
+  completeHead(head: string): void {
+    this.#request.head = head;
+    this.addToRequest('');
+  }
+
+  addToRequest(bytes: string): void {
+    this.#request.add(bytes);
+    this.#connection.emit({ type: 'request-body', call: this });
+  }
+
+  beginResponse(statusText: string, head: string): void {
+    this.status = Number.parseInt(statusText, 10);
+    this.#statusText = statusText;
+    this.#response = new Message(head, this.#connection.options);
+    this.#connection.emit({ type: 'reply-head', call: this });
+  }
+
+  /** `read` counts the reads of the connection. */
+  addToResponse(bytes: string, read: number): void {
+    if (read !== this.#lastRead) this.#pieces += 1;
+    this.#lastRead = read;
+    this.#response!.add(bytes);
+    this.#connection.emit({ type: 'reply-body', call: this, bytes });
+  }
+
+  /** Adds header lines after the body, such as the status of gRPC. */
+  addTrailers(lines: string): void {
+    this.#response!.head += lines;
+  }
+
+  complete(): void {
+    this.#end('reply', () => ({
+      outcome: `${this.#statusText}${this.#pieces > 1 ? `, body in ${this.#pieces} pieces` : ''}`,
+      isFailed: this.status! >= 400,
+      reply: this.#response!.content,
+    }));
+  }
+
+  fail(type: 'cancel' | 'break', cause: string): void {
+    this.#end(type, () => {
+      if (this.#response === undefined) return { outcome: cause, isFailed: true };
+      const { head, length, content } = this.#response;
+      const expected = readHeader(head, 'content-length');
+      const part = `${length}${expected === undefined ? '' : ` of ${expected}`} bytes`;
+      const end = cause === GIVEN_UP ? `${GIVEN_UP} after ${part}` : `cut after ${part}: ${cause}`;
+      return { outcome: `${this.#statusText}, ${end}`, isFailed: true, reply: content };
+    });
+  }
+
+  #end(type: 'reply' | 'cancel' | 'break', describe: () => ShownReply): void {
+    this.#hasEnded = true;
+    this.#connection.emit({ type, call: this, describe });
+  }
+}

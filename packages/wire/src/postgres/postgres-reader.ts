@@ -1,0 +1,123 @@
+/** Turns a conversation with PostgreSQL into calls, named after their statements, such as `UPDATE account to db`. */
+import type { Call } from '../call.ts';
+import type { ProtocolReader, ReadConnection } from '../protocol.ts';
+import type { ShownReply } from '../shown.ts';
+import { describeSqlReply, describeSqlRequest } from '../sql/shown-calls.ts';
+import { describeSqlError, quoteValue } from '../sql/statement-text.ts';
+import type { SqlStatement } from '../sql/statement.ts';
+import { PostgresConversation, type SqlBatch } from './conversation.ts';
+import { isLogin } from './messages.ts';
+
+export class PostgresReader implements ProtocolReader {
+  readonly #connection: ReadConnection;
+  /** The calls of each batch that has not ended. The login has one, and no statements. */
+  readonly #open = new Map<SqlBatch, Call[]>();
+  readonly #conversation = new PostgresConversation({
+    onStatement: (statement, batch) => this.#begin(this.#nameNext(statement), batch),
+    onBatch: (batch) => this.#onBatch(batch),
+    onNotification: (channel, payload) =>
+      this.#connection.emit({ type: 'push', describe: () => `NOTIFY ${channel}, ${quoteValue(payload)}` }),
+    onSecret: (value) => this.#connection.emit({ type: 'secret', value }),
+  });
+  /** The id of the explicit transaction that is open: that of the batch which has begun it. */
+  #transaction: string | undefined = undefined;
+  /** The first write of the transaction. It tells the commits of different transactions apart. */
+  #firstWrite: string | undefined = undefined;
+
+  constructor(connection: ReadConnection) {
+    this.#connection = connection;
+  }
+
+  fromClient(bytes: string): void {
+    const messages = this.#conversation.fromClient(bytes);
+    const has = (...types: readonly string[]): boolean => messages.some(({ type }) => types.includes(type));
+    const { database, pending } = this.#conversation;
+    if (messages.some(isLogin)) this.#begin(this.#createStep('login', `log in to ${database}`), pending[0]!);
+    else if (has('')) this.#prepare('login', 'ask for encryption, or cancel a statement');
+    else if (has('P') && !has('Q', 'E')) this.#prepare('PREPARE', 'prepare a statement');
+  }
+
+  fromServer(bytes: string): void {
+    this.#conversation.fromServer(bytes);
+  }
+
+  end(cause: string): void {
+    for (const [{ error }, calls] of this.#open) {
+      const describe = (): ShownReply => ({
+        outcome: error === undefined ? cause : describeSqlError(error),
+        isFailed: true,
+      });
+      for (const call of calls) this.#connection.emit({ type: 'break', call, describe });
+    }
+    this.#open.clear();
+  }
+
+  #kindOf(name: string): string {
+    return `${name} to ${this.#connection.options.server}`;
+  }
+
+  /** Returns a call without a statement. */
+  #createStep(name: string, title: string): Call {
+    return { kind: this.#kindOf(name), describe: () => ({ title, request: { body: '' } }) };
+  }
+
+  #prepare(name: string, title: string): void {
+    this.#connection.emit({ type: 'call', call: { ...this.#createStep(name, title), isPreparation: true } });
+  }
+
+  #createCall(statement: SqlStatement, name: string, isCommit: boolean): Call {
+    return { kind: this.#kindOf(name), isCommit, statement, describe: () => describeSqlRequest(statement) };
+  }
+
+  /** Returns the call for the statement that the conversation has just read. */
+  #nameNext(statement: SqlStatement): Call {
+    const { verb, name, isWrite } = statement.kind;
+    const isAlone = this.#conversation.status === 'idle' && this.#conversation.pending.length === 1;
+    if (isAlone || verb === 'BEGIN') this.#firstWrite = undefined;
+    if (isWrite) this.#firstWrite ??= name;
+    return verb === 'COMMIT' && this.#firstWrite !== undefined
+      ? this.#createCall(statement, `COMMIT of ${this.#firstWrite}`, true)
+      : this.#createCall(statement, name, isWrite && isAlone);
+  }
+
+  #begin(call: Call, batch: SqlBatch): void {
+    if (this.#open.get(batch)?.push(call) === undefined) this.#open.set(batch, [call]);
+    this.#connection.emit({ type: 'call', call });
+    if (batch === this.#conversation.pending[0]) this.#addToTransaction([call]);
+  }
+
+  #onBatch(batch: SqlBatch): void {
+    const [first] = batch.statements;
+    // The statement could not even be prepared.
+    if (first !== undefined && !this.#open.has(batch))
+      this.#begin(this.#createCall(first, first.kind.name, false), batch);
+    const calls = this.#open.get(batch) ?? [];
+    this.#open.delete(batch);
+    const { status, lastBatchId, pending } = this.#conversation;
+    if (status !== 'idle') this.#transaction ??= lastBatchId;
+    this.#addToTransaction(calls);
+    if (status === 'idle') this.#transaction = undefined;
+    // Only the oldest batch, because it may end the transaction before the later ones.
+    if (pending.length > 0) this.#addToTransaction(this.#open.get(pending[0]!) ?? []);
+    for (const [at, call] of calls.entries())
+      this.#connection.emit({ type: 'reply', call, describe: () => describeReply(batch, at, calls.length) });
+  }
+
+  #addToTransaction(calls: readonly Call[]): void {
+    const id = this.#transaction;
+    if (id !== undefined) for (const call of calls) this.#connection.emit({ type: 'transaction', call, id });
+  }
+}
+
+/** Describes the reply to the call at this position of a batch. */
+function describeReply({ statements, results, error }: SqlBatch, at: number, callCount: number): ShownReply {
+  // An error after the last result is that of the commit.
+  const failedAt = error === undefined ? Infinity : Math.min(results.length, callCount - 1);
+  if (at > failedAt) return { outcome: 'skipped after an error', isFailed: true };
+  if (at === failedAt)
+    return { outcome: describeSqlError(error!), isFailed: true, reply: { body: error!.detail ?? '' } };
+  // A simple query may have several results.
+  const own = results.slice(at, callCount === 1 ? undefined : at + 1);
+  const isRolledBack = own[0]?.tag === 'ROLLBACK' && statements[at]!.kind.verb === 'COMMIT';
+  return isRolledBack ? { outcome: 'rolled back', isFailed: true } : describeSqlReply(own);
+}

@@ -1,0 +1,51 @@
+/** PostgreSQL. Each statement is a call, and so is the login. */
+import type { Protocol } from '../protocol.ts';
+import { describeResult, describeSqlError, describeStatement } from '../sql/statement-text.ts';
+import { PostgresConversation } from './conversation.ts';
+import { BodyReader, encodeLogin, encodeMessage, isPostgresStart } from './messages.ts';
+import { PostgresReader } from './postgres-reader.ts';
+
+/** The type of a message of PostgreSQL, and the start of its length. */
+const POSTGRES_MESSAGE = /^[A-Za-z123]\0\0/;
+
+export const POSTGRES: Protocol = {
+  name: 'sql',
+  replies: 'each',
+  timeoutAdvice: 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` of pg',
+  isStart: isPostgresStart,
+  createReader: (connection) => new PostgresReader(connection),
+  summarize: (bytes, to) => (to === 'server' ? summarizeRequest(bytes) : summarizeReply(bytes)),
+};
+
+/** Returns a conversation after its login. */
+function openConversation(): PostgresConversation {
+  const conversation = new PostgresConversation({});
+  conversation.fromClient(encodeLogin({}));
+  conversation.fromServer(encodeMessage('Z', 'I'));
+  return conversation;
+}
+
+function summarizeRequest(bytes: string): string {
+  if (isPostgresStart(bytes)) return 'log in';
+  if (!POSTGRES_MESSAGE.test(bytes)) return '';
+  const conversation = openConversation();
+  const messages = conversation.fromClient(bytes);
+  const statements = conversation.pending.flatMap((batch) => batch.statements);
+  if (statements.length > 0) return statements.map(describeStatement).join('; ');
+  const prepared = messages.find(({ type }) => type === 'P');
+  if (prepared === undefined) return messages.some(({ type }) => type === 'X') ? 'log out' : '';
+  const body = new BodyReader(prepared.body);
+  body.text();
+  return `prepare ${describeStatement({ text: body.text(), values: [] })}`;
+}
+
+function summarizeReply(bytes: string): string {
+  if (!POSTGRES_MESSAGE.test(bytes)) return '';
+  if (bytes.startsWith('R')) return 'reply to the login';
+  const conversation = openConversation();
+  conversation.fromClient(encodeMessage('Q', '\0'));
+  const batch = conversation.pending[0]!;
+  conversation.fromServer(bytes);
+  const told = batch.results.map((result) => (result.rows.length === 0 ? result.tag : describeResult(result)));
+  return [...told, ...(batch.error === undefined ? [] : [describeSqlError(batch.error)])].join('; ');
+}

@@ -1,0 +1,54 @@
+/** The table of protocols. No other file detects a protocol. */
+import { shownBytes } from './bytes.ts';
+import { HTTP } from './http/http.ts';
+import { HTTP2 } from './http2/http2.ts';
+import { POSTGRES } from './postgres/postgres.ts';
+import type { Protocol, Side } from './protocol.ts';
+import { REDIS } from './redis/redis.ts';
+import { TEXT } from './text/text.ts';
+import { WEBSOCKET } from './websocket/websocket.ts';
+
+/** The first one that recognizes the bytes reads them. */
+export const PROTOCOLS: readonly Protocol[] = [
+  // Its preface looks like a request of HTTP/1.
+  HTTP2,
+  HTTP,
+  WEBSOCKET,
+  POSTGRES,
+  REDIS,
+];
+
+/** Returns the protocol of a connection on which the client sends these bytes first. */
+export function detectProtocol(bytes: string, protocols: readonly Protocol[]): Protocol {
+  return protocols.find((protocol) => protocol.isStart?.(bytes)) ?? TEXT;
+}
+
+/** Returns undefined if only the bytes of the client can tell the protocol. */
+export function detectGreeting(bytes: string, protocols: readonly Protocol[]): Protocol | undefined {
+  return protocols.find((protocol) => protocol.isGreeting?.(bytes));
+}
+
+export function detectUpgrade(upgrade: string, protocols: readonly Protocol[]): Protocol {
+  return protocols.find((protocol) => protocol.upgrade === upgrade.toLowerCase()) ?? TEXT;
+}
+
+/** Names the first request or response that starts in a packet, such as `POST /orders`. */
+export function namePacket(bytes: string, protocols = PROTOCOLS): string | undefined {
+  return firstText(protocols, (protocol) => protocol.nameStart?.(bytes));
+}
+
+/** Returns the requests, statements, commands or results in a packet as one line. Other text remains as it is. */
+export function summarizePacket(bytes: string, to: Side = 'server', protocols = PROTOCOLS): string {
+  return firstText(protocols, (protocol) => protocol.summarize?.(bytes, to)) ?? shownBytes(bytes);
+}
+
+function firstText(
+  protocols: readonly Protocol[],
+  read: (protocol: Protocol) => string | undefined,
+): string | undefined {
+  for (const protocol of protocols) {
+    const text = read(protocol);
+    if (text !== undefined && text !== '') return text;
+  }
+  return undefined;
+}

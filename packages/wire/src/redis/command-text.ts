@@ -1,0 +1,97 @@
+/** Names the commands of Redis, and puts them and their replies into one line. */
+import { shownBytes } from '../bytes.ts';
+import { withoutIds } from '../call-kinds.ts';
+import type { ShownRequest } from '../shown.ts';
+import { sha1 } from './sha1.ts';
+import type { RedisValue } from './values.ts';
+
+const MILLISECOND = 1_000;
+const SECOND = 1_000_000;
+/** As in the kind of an `EVALSHA`. */
+const HASH_LENGTH = 7;
+/** Their first argument is not a key. It may be a secret. */
+const WITHOUT_KEY = /^(?:AUTH|HELLO|CLIENT|SELECT|PING|ECHO|SCAN|SCRIPT|EVAL)$/;
+/** Only the start of a key counts for a kind. */
+const KEY_START = /^[^\r]{0,480}/;
+const READ = /^(?:[HM]?GET|HGETALL|EXISTS)$/;
+/** Clients send these by themselves when they connect. */
+const HANDSHAKE = /^(?:CLIENT|HELLO|INFO|AUTH|SELECT)$/;
+const SCRIPT_CALL = /^(?:EVAL|EVALSHA|FCALL)(?:_RO)?$/;
+
+/** Returns such as `SET lock:*`. */
+export function nameCommand([name = '', argument]: readonly string[]): string {
+  const command = /^\w+$/.test(name) ? name.toUpperCase() : 'data';
+  if (argument === undefined || WITHOUT_KEY.test(command)) return command;
+  const [key] = KEY_START.exec(argument)!;
+  return `${command} ${command === 'EVALSHA' ? key.slice(0, HASH_LENGTH) : withoutIds(key)}`;
+}
+
+function showWord(bytes: string): string {
+  const text = shownBytes(bytes);
+  return text === '' || /\s/.test(text) ? `'${text}'` : text;
+}
+
+/** Returns the position of the Lua source among the words of a command, or -1. */
+function findSource([name = '', second = '', ...rest]: readonly string[]): number {
+  if (/^EVAL(?:_RO)?$/i.test(name)) return 1;
+  return /^(?:SCRIPT|FUNCTION) LOAD$/i.test(`${name} ${second}`) && rest.length > 0 ? rest.length + 1 : -1;
+}
+
+/** Returns the Lua source that a command contains, if any. */
+function scriptOf(words: readonly string[]): string | undefined {
+  const source = words[findSource(words)];
+  return source && shownBytes(source);
+}
+
+/** Names a script by the start of its SHA-1, so that `EVAL` and `EVALSHA` show the same name. */
+function showWords(words: readonly string[]): string[] {
+  const sourceAt = findSource(words);
+  const hashAt = /^EVALSHA(?:_RO)?$/i.test(words[0] ?? '') ? 1 : -1;
+  return words.map((word, at) => {
+    if (at !== sourceAt && at !== hashAt) return showWord(word);
+    const hash = at === hashAt ? word : sha1(word);
+    return `(script ${showWord(hash.slice(0, HASH_LENGTH))})`;
+  });
+}
+
+/** Returns how long a command may wait for data, or undefined if it does not block. 0 is without a limit. */
+function findBlockingMicros(words: readonly string[]): number | undefined {
+  const [name = '', ...args] = words.map((word) => word.toUpperCase());
+  const micros = (count: string | undefined, unit: number): number => Math.round(Number(count) * unit) || 0;
+  if (/^B[LZ]MPOP$/.test(name)) return micros(args[0], SECOND);
+  if (/^B(?:[LR]POP|RPOPLPUSH|LMOVE|ZPOPM(?:IN|AX))$/.test(name)) return micros(args.at(-1), SECOND);
+  const blockAt = /^XREAD(?:GROUP)?$/.test(name) ? args.slice(0, args.indexOf('STREAMS')).lastIndexOf('BLOCK') : -1;
+  return blockAt < 0 ? undefined : micros(args[blockAt + 1], MILLISECOND);
+}
+
+/** The title is such as `SET lock:7 a NX` or `EVAL (script cae3681) 1 lock:7`. The arguments after `AUTH` are masked. */
+export function describeCommand(words: readonly string[]): ShownRequest {
+  const [name = '', ...args] = showWords(words);
+  const command = name.toUpperCase();
+  const visible = command === 'AUTH' ? 0 : command === 'HELLO' ? 2 : Infinity;
+  const shown = [command, ...args.map((word, at) => (at < visible ? word : '*'.repeat(word.length)))];
+  const [title, script, blocksMicros] = [shown.join(' '), scriptOf(words), findBlockingMicros(words)];
+  return {
+    title,
+    request: { body: title, ...(script && { head: script }) },
+    isCommand: true,
+    ...(READ.test(command) && { isRead: true }),
+    ...(HANDSHAKE.test(command) && { isHandshake: true }),
+    ...(blocksMicros !== undefined && { blocksMicros }),
+    // The keys follow the command, the script and their number.
+    ...(SCRIPT_CALL.test(command) && { argumentStarts: startsOf(shown).slice(3) }),
+  };
+}
+
+/** Returns the position of each word in a text that joins them with spaces. */
+function startsOf(words: readonly string[]): number[] {
+  let next = 0;
+  return words.map(({ length }) => (next += length + 1) - length - 1);
+}
+
+/** Returns such as `OK`, `nil` or `[a, 1]`. */
+export function describeReply({ type, text, items }: RedisValue): string {
+  if (items !== undefined) return `[${items.map(describeReply).join(', ')}]`;
+  if (text === undefined) return 'nil';
+  return type === '$' ? showWord(text) : shownBytes(text);
+}

@@ -1,0 +1,43 @@
+/** Shows a statement and its results as a call. PostgreSQL and SQLite share this form. */
+import type { ShownReply, ShownRequest } from '../shown.ts';
+import { maskParameters, maskRow } from './secret-values.ts';
+import { describeResult, describeStatement, quoteValue } from './statement-text.ts';
+import type { SqlResult, SqlStatement } from './statement.ts';
+
+const MAX_ROWS = 100;
+/** A quoted text, or the space before a clause. */
+const SQL_PART =
+  /('[^']*'|"[^"]*")|(?<!\b(?:delete|distinct|left|right|inner|outer|cross|full)) (?=(?:from|where|values|set|returning|having|limit|union|on conflict|for update|(?:group|order) by|(?:(?:left|right|inner|cross|full) )?(?:outer )?join)\b)/gi;
+
+/** The body has the text of the statement, and a comment for each parameter. */
+export function describeSqlRequest(statement: SqlStatement): ShownRequest {
+  const { text, values } = maskParameters(statement);
+  const body = [text.trim(), ...values.map((value, at) => `-- $${at + 1} = ${quoteValue(value)}`)].join('\n');
+  const isRead = statement.kind.verb === 'SELECT';
+  return { title: describeStatement(statement), request: { body }, isCommand: true, ...(isRead && { isRead }) };
+}
+
+export function describeSqlReply(results: readonly SqlResult[]): ShownReply {
+  const counts = results.map(({ tag }) => describeResult({ tag, columns: [], rows: [] }));
+  const outcome = counts.findLast((count) => count !== '') ?? 'done';
+  return { outcome, isFailed: false, reply: { body: results.flatMap(listRows).join('\n') } };
+}
+
+/** Returns a line such as `(id 1, balance 100)` for each row. */
+function listRows({ columns, rows }: SqlResult): string[] {
+  const lines = rows.slice(0, MAX_ROWS).map((row) => {
+    const names = row.map((_, at) => (columns[at]?.startsWith('?') === false ? `${columns[at]} ` : ''));
+    return `(${maskRow(columns, row)
+      .map((value, at) => names[at] + quoteValue(value))
+      .join(', ')})`;
+  });
+  return rows.length > MAX_ROWS ? [...lines, `… ${rows.length - MAX_ROWS} more rows`] : lines;
+}
+
+/** Starts a line for each clause in the body of a request. A statement with several lines keeps the layout of its author. */
+export function formatSql(text: string): string {
+  // The values of parameters follow as comments.
+  const [statement] = text.split('\n-- $', 1) as [string];
+  if (statement.includes('\n')) return text;
+  return statement.replaceAll(SQL_PART, (_part, quoted?: string) => quoted ?? '\n') + text.slice(statement.length);
+}

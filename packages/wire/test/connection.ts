@@ -1,0 +1,41 @@
+/** Feeds bytes to a reader, and returns what it finds as lines. */
+import type { CallEvent } from '../src/call.ts';
+import { ConnectionReader, type Reading } from '../src/connection-reader.ts';
+import type { Protocol } from '../src/protocol.ts';
+
+/** Bytes of the client or of the server, or the end of the connection. */
+export type Step = readonly [from: 'client' | 'server' | 'end', bytes: string];
+
+export interface FeedOptions {
+  /** The bytes arrive in pieces of this size. */
+  readonly pieceBytes?: number;
+  readonly protocols?: readonly Protocol[];
+}
+
+export function eventsOf(steps: readonly Step[], { pieceBytes = Infinity, protocols }: FeedOptions = {}): CallEvent[] {
+  const reader = new ConnectionReader({ server: 'peer', keepsBodies: true }, protocols);
+  const readings: Reading[] = [];
+  for (const [from, bytes] of steps) {
+    if (from === 'end') readings.push(...reader.end(bytes));
+    else {
+      // A protocol is detected in the first write.
+      const size = reader.protocol === undefined ? Infinity : pieceBytes;
+      for (let at = 0; at < bytes.length; at += size) {
+        const piece = bytes.slice(at, at + size);
+        readings.push(...(from === 'client' ? reader.fromClient(piece) : reader.fromServer(piece)));
+      }
+    }
+  }
+  return readings.flatMap(({ events }) => events);
+}
+
+/** Returns a line for each start and end of a call, and for each push. */
+export function linesOf(steps: readonly Step[], options?: FeedOptions): string[] {
+  return eventsOf(steps, options).flatMap((event) => {
+    if (event.type === 'push') return `push ${event.describe()}`;
+    if (event.type === 'call') return `${event.call.kind}: ${event.call.describe().title}`;
+    if (!('describe' in event)) return [];
+    const { outcome, isFailed } = event.describe();
+    return `${event.type} ${event.call.describe().title} -> ${outcome}${isFailed ? '!' : ''}`;
+  });
+}

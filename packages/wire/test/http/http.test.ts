@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import { CLOSED, GIVEN_UP, type Call, type CallEvent } from '../../src/call.ts';
+import { HTTP } from '../../src/http/http.ts';
+import { MessageReader } from '../../src/http/message-reader.ts';
+import { eventsOf, linesOf, type Step } from '../connection.ts';
+
+const GET: Step = ['client', 'GET /orders/7 HTTP/1.1\r\nHost: shop\r\n\r\n'];
+
+it.each([1, 3, 1_000])('finds the ends of responses that arrive in pieces of %i bytes', (size) => {
+  const text = [
+    'HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\nHTTP/1.1 500',
+    'HTTP/1.1 204 No Content\r\n\r\n',
+    'HTTP/1.1 201 Created\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n\r\n\r\n0\r\nTrailer: 1\r\n\r\n',
+    'HTTP/1.0 404 Not Found\r\n\r\nuntil the close',
+  ].join('');
+  const seen: unknown[] = [];
+  const reader = new MessageReader('response', {
+    onHead: (status) => seen.push(status) > 0,
+    onBody() {},
+    onComplete: () => seen.push('end'),
+  });
+  for (let at = 0; at < text.length; at += size) reader.read(text.slice(at, at + size));
+  expect(seen).toEqual([200, 'end', 204, 'end', 201, 'end', 404]);
+  reader.end();
+  expect(seen.at(-1)).toBe('end');
+});
+
+it('has one call with the request and the response', () => {
+  const events = eventsOf([
+    ['client', 'POST /orders HTTP/1.1\r\n'],
+    ['client', 'Host: shop\r\nContent-Length: 18\r\n\r\n'],
+    ['client', 'GET /in/a HTTP/1.1'],
+    ['server', 'HTTP/1.1 201 Created\r\nContent-Length: 2\r\n\r\n{}'],
+  ]);
+  expect(events.filter(({ type }) => type === 'call')).toHaveLength(1);
+  const last = events.find((event) => event.type === 'reply') as Extract<CallEvent, { call: Call; describe: unknown }>;
+  expect(last.call.http).toMatchObject({ host: 'shop', status: 201, hasLength: true });
+  expect(last.call.describe()).toMatchObject({ title: 'POST /orders', request: { body: 'GET /in/a HTTP/1.1' } });
+  expect(last.describe()).toEqual({
+    outcome: '201 Created',
+    isFailed: false,
+    reply: { head: 'Content-Length: 2', body: '{}' },
+  });
+});
+
+it.each([
+  ['Content-Length: 9\r\n', CLOSED, 'break GET /orders/7 -> 200 OK, cut after 3 of 9 bytes: connection closed!'],
+  ['Content-Length: 9\r\n', GIVEN_UP, 'break GET /orders/7 -> 200 OK, given up after 3 of 9 bytes!'],
+  ['', CLOSED, 'reply GET /orders/7 -> 200 OK'],
+  ['', 'ECONNRESET', 'break GET /orders/7 -> 200 OK, cut after 3 bytes: ECONNRESET!'],
+])('tells a cut body from a whole one: %j, %s', (header, cause, line) => {
+  expect(linesOf([GET, ['server', `HTTP/1.1 200 OK\r\n${header}\r\nabc`], ['end', cause]]).at(-1)).toBe(line);
+});
+
+it('lets a fault cut only the body, and close the connection only if the client can notice it', () => {
+  expect(HTTP.findCut!('HTTP/1.1 200 OK\r\n\r\nabc')).toEqual({ minBytes: 19, isNoticeable: false });
+  expect(HTTP.findCut!(HTTP.refuse!('503 Busy', 'later'))).toMatchObject({ isNoticeable: true });
+});
+
+it.each([1, Infinity])('reads the frames of a WebSocket after the upgrade, in pieces of %d bytes', (pieceBytes) => {
+  const steps: Step[] = [
+    GET,
+    ['server', 'HTTP/1.1 101 Switching Protocols\r\nUpgrade: WebSocket\r\n\r\n\x81\x05hello'],
+    ['client', '\x81\x82\x01\x02\x03\x04ik'],
+    ['end', CLOSED],
+  ];
+  expect(linesOf(steps, { pieceBytes }).slice(1)).toEqual([
+    'reply GET /orders/7 -> 101 Switching Protocols',
+    'push hello',
+    'data to peer: sends hi',
+    'push the end of the WebSocket: connection closed',
+  ]);
+});

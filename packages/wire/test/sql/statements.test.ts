@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { secretsOfStatement } from '../../src/sql/secret-values.ts';
+import { formatSql } from '../../src/sql/shown-calls.ts';
+import { kindOfStatement } from '../../src/sql/statement-kind.ts';
+import { describeStatement } from '../../src/sql/statement-text.ts';
+
+describe('the value of a secret column', () => {
+  it.each([
+    ['update "a" set "name" = $1, "api_key" = $2 where a.password = crypt($3, salt)', ['b', 'c']],
+    ['select 1 from a where api_key in ($1, $3) and password_changed_at = $2', ['a', 'c']],
+    ['insert into "a" ("name", "password") values (f($1, 1), $2), (\'x,)\', \'y\') returning ($1, $3)', ['b', 'y']],
+  ])('is found in %s', (text, secrets) => {
+    expect([...new Set(secretsOfStatement({ text, values: ['a', 'b', 'c'] }))]).toEqual(secrets);
+  });
+
+  it('is masked in its statement, however short it is', () => {
+    const statement = { text: 'insert into a (id, password) values ($1, $2)', values: ['1', 'abc'] };
+    expect(describeStatement(statement)).toBe("insert into a (id, password) values (1, '***')");
+  });
+});
+
+it.each([
+  ['select * from "public"."Account" where id = $1 for update', 'SELECT Account', false],
+  ['/* delete from a */ SELECT pg_advisory_lock(1)', 'SELECT pg_advisory_lock', false],
+  ["select 'update b set' from a for no key update skip locked", 'SELECT a', false],
+  ['insert into job values (1) on conflict (id) do update set n = 1', 'INSERT job', true],
+  ['with next as (select id from job for update) update only job set n = 1', 'UPDATE job', true],
+  ['START TRANSACTION ISOLATION LEVEL SERIALIZABLE', 'BEGIN', false],
+  ['end', 'COMMIT', false],
+  ['create trigger t after update on job execute function f()', 'CREATE', false],
+  ['create function f() returns void as $$ select 1; delete from job; $$ language sql', 'CREATE', false],
+  ['with q as (update queue set n = 1) update job set n = 1', 'UPDATE job', true],
+  ['with gone as (delete from job returning *) select count(*) from gone', 'DELETE job', true],
+  ['select worker.add_job($1)', 'SELECT add_job', true],
+  ['select v from "public"."move_money"($1) as v', 'SELECT move_money', true],
+  ['call close_day()', 'CALL close_day', true],
+  ["select set_config('role', $1, true)", 'SELECT set_config', false],
+  ['begin; set local lock_timeout = 1; select create_queue(1); commit;', 'SELECT create_queue', true],
+])('names `%s` %s', (text, name, isWrite) => {
+  const [verb, table] = name.split(' ');
+  expect(kindOfStatement(text)).toEqual({ verb, table, name, isWrite });
+});
+
+it('puts the values into a statement, but not into its literals', () => {
+  const text = `update "public"."item"\n  set note = '$1', name = $1, price = $2 -- comment\n where tag is $3`;
+  expect(describeStatement({ text, values: ["it's", '1.5', null] })).toBe(
+    "update item set note = '$1', name = 'it''s', price = 1.5 where tag is NULL",
+  );
+});
+
+it('shortens a long statement to its start, its kind and its values', () => {
+  const text = `with next as (select id from job where ${'n > 0 and '.repeat(50)}name = $1) update job set n = $2`;
+  expect(describeStatement({ text, values: ['mail', '2'] })).toMatch(
+    /^with next as \(select .{100,130} … \(UPDATE job with 'mail', 2\)$/,
+  );
+});
+
+it.each([
+  ['insert into "item" ("id", "name") values (default, $1)', "insert into item (name) values ('a.b')"],
+  ['select "item"."id" from "item" where "item"."name" = $1', "select id from item where name = 'a.b'"],
+  ['select a.id from a join b on a.id = b.id', 'select a.id from a join b on a.id = b.id'],
+  ['select pg_catalog.now() from shop.item', 'select pg_catalog.now() from shop.item'],
+])('leaves out only what says nothing: %s', (text, short) => {
+  expect(describeStatement({ text, values: ['a.b'] })).toBe(short);
+});
+
+it('has a line for each clause of SQL, but not inside of quotes', () => {
+  expect(formatSql("select a from t left join u on x where note = 'far from home' order by a\n-- $1 = 7")).toBe(
+    "select a\nfrom t\nleft join u on x\nwhere note = 'far from home'\norder by a\n-- $1 = 7",
+  );
+});
