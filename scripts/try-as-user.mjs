@@ -67,7 +67,7 @@ async function tryEmptyFolder(folder, [barksim, barkfs]) {
   const { exports } = JSON.parse(folder.read('node_modules/barksim/package.json'));
   // Only vitest can load `barksim/vitest`.
   const entries = Object.keys(exports).filter((entry) => !['./vitest', './package.json'].includes(entry));
-  const modules = ['barkfs', ...entries.map((entry) => `barksim${entry.slice(1)}`)];
+  const modules = ['barkfs', 'barkfs/nodes', ...entries.map((entry) => `barksim${entry.slice(1)}`)];
   folder.write({ 'imports.mjs': modules.map((name) => `import '${name}';`).join('\n') });
   await folder.run('node imports.mjs');
   await folder.run('npx barkfs --help');

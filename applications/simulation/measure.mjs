@@ -3,8 +3,7 @@
  *
  * The first run has no faults, and must give the right answer. It also compiles the modules, so it is timed by itself.
  */
-import { defineScenario } from 'barksim';
-import { runSeed } from 'barksim/runner';
+import { defineScenario, runSeed } from 'barksim';
 import scenario, { nodes } from './scenario.mjs';
 
 const withoutFaults = defineScenario({ name: `${scenario.name}-without-faults`, nodes, faults: [] });

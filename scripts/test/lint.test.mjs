@@ -47,7 +47,7 @@ const IMPORTS = [
   ['sim-core/src', '@barksim/checkers', './time.ts'],
   ['fuzzer/src', '@barksim/barkfs-nodes/raft', '@barksim/sim-core/internal'],
   ['view/src', '@barksim/fuzzer', '@barksim/debugger'],
-  ['scenarios/src', '@barksim/sim-core', '@barksim/authoring/faults'],
+  ['scenarios/src', '@barksim/sim-core', '@barksim/authoring/protocols'],
   ['course/src', '@barksim/authoring/internal', '@barksim/authoring'],
   ['barkfs/src', '@barksim/host', 'barksim/host'],
   ['barksim/src', '../../sim-core/src/time.ts', '@barksim/sim-core'],

@@ -1,5 +1,4 @@
-import { defineScenario, linearizable, progress, storeClients, type StoreRequest } from 'barksim';
-import { wasmNode } from 'barksim/wasm';
+import { defineScenario, linearizable, progress, storeClients, wasmNode, type StoreRequest } from 'barksim';
 import { narrator } from './narrator.ts';
 import { kit } from './raft-views.ts';
 

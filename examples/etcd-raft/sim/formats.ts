@@ -1,5 +1,5 @@
 /** The fields of the guest's JSON that the scenario reads. */
-import type { WasmState } from 'barksim/wasm';
+import type { WasmState } from 'barksim';
 
 interface Entry {
   readonly index: number;

@@ -1,5 +1,5 @@
 /** Adds to stories what a leader does about reads after it has been replaced. Narrators do not affect runs. */
-import type { Narrator } from 'barksim/observers';
+import type { Narrator } from 'barksim/protocols';
 import type { Message, State } from './formats.ts';
 
 export const narrator: Narrator<State> = {

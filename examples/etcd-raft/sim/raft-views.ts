@@ -1,5 +1,5 @@
 /** Tells the Raft kit how to read the state, the disk and the messages of the guest. */
-import type { DurableView } from 'barksim/observers';
+import type { DurableView } from 'barksim/protocols';
 import { raftKit, type RaftMessageView } from 'barksim/raft';
 import type { DiskRecord, Message, State } from './formats.ts';
 

@@ -3,9 +3,8 @@
 // Scenarios
 export { defineScenario } from './define-scenario.ts';
 export type { ScenarioOptions } from './scenario-options.ts';
-export type { Attempt, Step, StepContext, TestContext, TestFunctions } from './test-options.ts';
-export type { FaultOptions } from './faults.ts';
-export { group, type GroupDetails } from './groups.ts';
+export type { StepContext } from './test-options.ts';
+export { group } from './groups.ts';
 export type { NodeView } from './node-view.ts';
 export type { Fault, FaultKind, Scenario } from '@barksim/sim-core';
 
@@ -18,12 +17,30 @@ export type { Duration } from './duration.ts';
 export { DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 
 // Clients
-export * from './clients/clients.ts';
-export { createClient, type ClientOptions } from './clients/client-program.ts';
+export {
+  counterClients,
+  holdsLock,
+  lockClients,
+  queueClients,
+  registerClients,
+  setClients,
+  storeClients,
+  transactionClients,
+} from './clients/clients.ts';
+export type {
+  CounterRequest,
+  LockRequest,
+  QueueRequest,
+  RegisterRequest,
+  SetRequest,
+  StoreRequest,
+  TransactionRequest,
+} from './clients/clients.ts';
+export { createClient } from './clients/client-program.ts';
 
 // Checks
 export type { Check } from './checks/check.ts';
-export { always, at, eventually, type Condition } from './checks/conditions.ts';
+export { always, at, eventually } from './checks/conditions.ts';
 export { liveness } from './checks/liveness.ts';
 export { observer } from './checks/observers.ts';
 export type { Moment } from './checks/property.ts';

@@ -2,12 +2,11 @@
 export type { EndRule, RuleFacts } from './checks/end-rules.ts';
 export { checkOf } from './checks/property-checks.ts';
 export type { RunRules } from './checks/property.ts';
-export type { Cluster, PlacedProgram, Ready } from './groups.ts';
-export type { TestDefinition } from './test-options.ts';
+export type { Cluster, Ready } from './groups.ts';
+export type { Attempt, TestContext, TestDefinition, TestFunctions } from './test-options.ts';
 export type { ExtendedScenario, ExtendingProgram, ScenarioExtension, ScenarioTest } from './extension.ts';
 export type { FaultPlan, FaultSteering } from './faults.ts';
 export type { Rehearsal, RehearsedCall } from './rehearsal.ts';
-export { lastFaultEndMicros } from './simplifications.ts';
 export type { AimOptions } from './swarm/aim-at-calls.ts';
 export type { FaultTargets } from './swarm/fault-targets.ts';
 export { mixOf } from './swarm/run-mix.ts';

@@ -44,7 +44,7 @@ export interface Node<Message extends Typed = any> extends Omit<
    * passed to the handler.
    */
   after(delay: Duration, timer: string, data?: unknown): TimerId;
-  /** As on the node contract: `timer.type` names the handler, which gets `timer` as its data. `barksim/rpc` does this. */
+  /** As on the node contract: `timer.type` names the handler, which gets `timer` as its data. `barksim/protocols` does this. */
   after<Timer extends Typed>(delay: Duration, timer: Timer): TimerId;
   /** Calls the handler `timer` of the program once all earlier writes of this node are durable. */
   whenDurable(timer: string, data?: unknown): void;

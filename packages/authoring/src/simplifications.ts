@@ -14,7 +14,7 @@ export type SettingsChange<Settings> = (
  * Returns one simplification for each change of the settings.
  *
  * @example
- * import { simplifySettings } from 'barksim/faults';
+ * import { simplifySettings } from 'barksim/protocols';
  *
  * const simplifications = simplifySettings<{ keyCount: number }>([(settings) => ({ ...settings, keyCount: 1 })]);
  */
@@ -32,7 +32,7 @@ export function simplifySettings<Settings = any>(
  * first fault that it removes, from 0 to 1.
  *
  * @example
- * import { startFaultsEarlier } from 'barksim/faults';
+ * import { startFaultsEarlier } from 'barksim/protocols';
  *
  * const simplifications = [startFaultsEarlier(1), startFaultsEarlier(0.5)];
  */
@@ -81,7 +81,7 @@ export function startPhaseEarlier({ liveness, ...plan }: Plan): Plan | undefined
  * Returns when the last fault has ended. A fault that lasts longer than `untilMicros` counts from its start.
  *
  * @example
- * import { lastFaultEndMicros } from 'barksim/faults';
+ * import { lastFaultEndMicros } from 'barksim/protocols';
  *
  * lastFaultEndMicros([{ kind: 'crash', nodes: [0], at: 1_000, until: 5_000 }], 10_000); // 5000
  */

@@ -8,7 +8,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import type { FaultChoice } from '../src/entries/faults.ts';
+import type { FaultChoice } from '../src/faults.ts';
 import { defineScenario, program, type Node } from '../src/index.ts';
 
 type Message = { readonly type: 'ask' } | { readonly type: 'answer' };

@@ -1,7 +1,8 @@
 /** Each kind of client asks one server, which is correct or has a bug. */
-import type { ClientRequest } from '../src/entries/rpc.ts';
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import type { TransactionStep } from '../src/clients/clients.ts';
+import type { ClientRequest } from '../src/clients/client-program.ts';
 import {
   counterClients,
   createClient,
@@ -20,7 +21,6 @@ import {
   uniqueResults,
   type Check,
   type Node,
-  type TransactionStep,
 } from '../src/index.ts';
 
 type Message = ClientRequest | { readonly type: 'answer'; readonly id: number; readonly result: unknown };

@@ -1,7 +1,7 @@
-import type { FaultChoice } from '../src/entries/faults.ts';
 import { ContractError, MILLISECOND, runSeed, SeededStreams, type RunReport, type Scenario } from '@barksim/sim-core';
 import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
+import type { FaultChoice } from '../src/faults.ts';
 import { defineScenario, eventually, program, progress, type Node } from '../src/index.ts';
 import { storeScenario } from './support.ts';
 

@@ -1,10 +1,16 @@
 /** The options of `defineScenario` that the swarms of Raft and BarkFS need. */
 import { NO_FAULTS, runSeed, SeededStreams } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { simplifySettings } from '../src/entries/faults.ts';
-import type { NodeProgram } from '../src/entries/nodes.ts';
-import type { CreateObserver } from '../src/entries/observers.ts';
-import { endCall, newCaller, onCallTimer, startCall, type CallTimer } from '../src/entries/rpc.ts';
+import {
+  endCall,
+  newCaller,
+  onCallTimer,
+  simplifySettings,
+  startCall,
+  type CallTimer,
+  type CreateObserver,
+  type NodeProgram,
+} from '../src/entries/protocols.ts';
 import {
   always,
   at,

@@ -1,5 +1,5 @@
 /** What WebDAV promises to clients: each request takes effect at one instant, on one tree of files. */
-import { IMPOSSIBLE, isPending, type Specification } from 'barksim/checkers';
+import { IMPOSSIBLE, isPending, type Specification } from 'barksim/protocols';
 
 export const DIRECTORY = 'directory';
 /** The result for 201 and 204. The gateway chooses between them before the change. */

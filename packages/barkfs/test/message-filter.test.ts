@@ -1,5 +1,4 @@
-import { BARKFS_MESSAGE_TYPES } from 'barksim/barkfs';
-import { RAFT_MESSAGE_TYPES } from 'barksim/raft';
+import { BARKFS_MESSAGE_TYPES, RAFT_MESSAGE_TYPES } from 'barkfs/nodes';
 import { expect, test } from 'vitest';
 import { ROLES, type Role } from '../src/cluster/cluster-folder.ts';
 import { messageFilterOf } from '../src/cluster/message-filter.ts';

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { emptyMetadata, takeCheckpoint } from 'barksim/barkfs';
+import { emptyMetadata, takeCheckpoint } from 'barkfs/nodes';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { BarkfsClient } from '../src/client.ts';
 import { writeBackup } from '../src/cluster/backup-file.ts';

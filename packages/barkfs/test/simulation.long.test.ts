@@ -1,5 +1,5 @@
 /** The real servers in simulated processes. */
-import { runSeed } from 'barksim/runner';
+import { runSeed } from 'barksim';
 import { expect, test } from 'vitest';
 import webdav from '../sim/webdav.sim.ts';
 

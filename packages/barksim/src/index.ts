@@ -1,15 +1,17 @@
-/** Programs, scenarios, clients and properties, and a test that runs them. */
+/** All that a scenario needs, and the functions that run one from a test or a script. */
 export * from '@barksim/authoring';
 
-// Ordinary Node.js programs
+// Ordinary Node.js programs, and WebAssembly modules
 export { durableFile } from '@barksim/processes';
-export { nodeProcess, stub } from '@barksim/services';
-export type { AddonUse, ProcessContext } from '@barksim/processes';
-export type { NodeProcess, ProcessOptions } from '@barksim/services';
+export { wasmNode, type WasmState } from '@barksim/processes/wasm';
+export { nodeProcess, stub, type NodeProcess, type ProcessOptions } from '@barksim/services';
 
-// Tests
-export { assertHolds, type SimulationOptions } from './assert-holds.ts';
-export { runSeed } from './runs.ts';
+// Tests and projects
+export { assertHolds } from './assert-holds.ts';
+export { defineConfig } from './config/config.ts';
 
-// Projects
-export { defineConfig, type BarksimConfig } from './config/config.ts';
+// Scripts: single seeds, campaigns, failures and exhaustive search
+export { replayFailure, runCampaign, runSeed, shrinkFailure } from './runs.ts';
+export { describeFailure } from '@barksim/debugger';
+export { explore } from '@barksim/explorer';
+export { firstSeeds, readFailureFile, verdictOf, writeFailureFile } from '@barksim/fuzzer';

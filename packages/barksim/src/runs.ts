@@ -15,7 +15,7 @@ const TRACE_WIDTH = 100;
  * a program or the scenario breaks the rules of the engine.
  *
  * @example
- * import { runSeed } from 'barksim/runner';
+ * import { runSeed } from 'barksim';
  * import scenario from './counter.sim.ts';
  *
  * const { verdict, violations } = await runSeed(scenario, '7', { bug: 'answers-before-saving' });
@@ -28,7 +28,7 @@ export function runSeed(scenario: Scenario, seed: string, options: RunOptions = 
  * Runs a saved failure again, and tells whether it still occurs.
  *
  * @example
- * import { readFailureFile, replayFailure } from 'barksim/runner';
+ * import { readFailureFile, replayFailure } from 'barksim';
  * import scenario from './counter.sim.ts';
  *
  * const replay = await replayFailure(scenario, readFailureFile('failure.json'));
@@ -55,7 +55,7 @@ export function replayWithStory(
  * fails.
  *
  * @example
- * import { firstSeeds, runCampaign } from 'barksim/runner';
+ * import { firstSeeds, runCampaign } from 'barksim';
  * import scenario from './counter.sim.ts';
  *
  * const { failures } = await runCampaign({ scenario, seeds: firstSeeds(500), bail: true });
@@ -68,7 +68,7 @@ export function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
  * Returns the smallest failure that was found, or undefined if the failure does not occur any more.
  *
  * @example
- * import { readFailureFile, shrinkFailure } from 'barksim/runner';
+ * import { readFailureFile, shrinkFailure } from 'barksim';
  * import scenario from './counter.sim.ts';
  *
  * const smaller = await shrinkFailure(scenario, readFailureFile('failure.json'));

@@ -18,11 +18,6 @@ const ENTRIES = await Promise.all(
 );
 const PUBLIC_NAMES = new Set(ENTRIES.flatMap(({ exports }) => exports.map(({ name }) => name)));
 
-/** Raft and BarkFS also export their parts, for properties and known bugs. One table lists those. */
-function isPart(entry: string, { name, examples }: Export): boolean {
-  return /\/(raft|barkfs)$/.test(entry) && examples.length === 0 && !/^make|Options$/.test(name);
-}
-
 const block = (code: string): string => `\`\`\`ts\n${code.trim()}\n\`\`\``;
 const cell = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAll('|', '\\|');
 const codeCell = (code: string): string =>
@@ -62,11 +57,13 @@ function describe({
   ];
 }
 
-/** Returns the options that the declarations name, but no entry exports. Their fields have defaults too. */
-function unexportedOptions(declarations: readonly Declaration[]): Declaration[] {
+/** Returns the options and results that the declarations name, but no entry exports. A user gets them by inference. */
+function unexportedTypes(declarations: readonly Declaration[]): Declaration[] {
   const all = new Set(declarations);
   for (const { file, code } of all) {
-    for (const [name] of code.matchAll(/\b[A-Z]\w*(?:Options|Settings|Test)\b/g)) {
+    for (const [name] of code.matchAll(
+      /\b(?:[A-Z]\w*)?(?:Options|Settings|Details|Functions|Context|Limits|Failures|Migration|Condition|Name)\b/g,
+    )) {
       const found = PUBLIC_NAMES.has(name) ? undefined : findDeclaration(file, name);
       if (found !== undefined) all.add(found);
     }
@@ -75,9 +72,7 @@ function unexportedOptions(declarations: readonly Declaration[]): Declaration[] 
 }
 
 function describeEntry(entry: string, exports: readonly Export[]): string {
-  const whole = exports.filter((each) => !isPart(entry, each));
-  const parts = exports.filter((each) => isPart(entry, each));
-  const ofKind = (kind: Export['kind']): Export[] => whole.filter((each) => each.kind === kind);
+  const ofKind = (kind: Export['kind']): Export[] => exports.filter((each) => each.kind === kind);
   const isConstant = ({ code }: Export): boolean => code.startsWith('const');
   const sections = {
     Functions: ofKind('function').flatMap(describe),
@@ -90,14 +85,7 @@ function describeEntry(entry: string, exports: readonly Export[]): string {
         .filter(isConstant)
         .map(({ code, description }) => [code.slice('const '.length), description]),
     ),
-    Types: [...ofKind('type'), ...unexportedOptions(whole)].flatMap(describe),
-    'Parts of the protocol': table(
-      'name',
-      parts.map(({ kind, name, code, description }) => [
-        kind === 'function' ? code.slice('function '.length) : name,
-        description,
-      ]),
-    ),
+    Types: [...ofKind('type'), ...unexportedTypes(exports)].flatMap(describe),
   };
   const paragraphs = [
     `# ${entry}`,
@@ -107,8 +95,8 @@ function describeEntry(entry: string, exports: readonly Export[]): string {
   return `${paragraphs.filter((text) => text !== '').join('\n\n')}\n`;
 }
 
-it.each(ENTRIES)('each function of $entry has a description and an example', ({ entry, exports }) => {
-  const functions = exports.filter((each) => each.kind === 'function' && !isPart(entry, each));
+it.each(ENTRIES)('each function of $entry has a description and an example', ({ exports }) => {
+  const functions = exports.filter((each) => each.kind === 'function');
   const incomplete = functions.filter(({ description, examples }) => description === '' || examples.length === 0);
   expect(incomplete.map(({ name }) => name)).toEqual([]);
 });

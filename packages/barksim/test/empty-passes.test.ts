@@ -4,7 +4,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { keyValue } from '../src/entries/checkers.ts';
+import type { SimulationOptions } from '../src/assert-holds.ts';
+import { keyValue } from '../src/entries/protocols.ts';
 import {
   always,
   assertHolds,
@@ -17,7 +18,6 @@ import {
   runSeed,
   uniqueResults,
   type ProcessOptions,
-  type SimulationOptions,
 } from '../src/index.ts';
 import { redisServer } from '../src/entries/servers.ts';
 import * as inside from '../src/entries/inside.ts';

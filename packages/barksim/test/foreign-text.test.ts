@@ -1,7 +1,7 @@
 /** A failure file cannot choose the text that a real server gets. No test here needs an installed server. */
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
-import { simplifySettings } from '@barksim/authoring/faults';
+import { simplifySettings } from '@barksim/authoring/protocols';
 import { adaptFailure } from '@barksim/fuzzer';
 import { postgresServer, redisServer } from '@barksim/servers';
 import { SeededStreams, type Failure, type Plan, type Scenario } from '@barksim/sim-core/internal';

@@ -2,8 +2,7 @@
 import { PassThrough } from 'node:stream';
 import { listenToHeartbeat, MILLISECOND, SECOND, type Heartbeat } from '@barksim/sim-core';
 import { afterEach, expect, it, vi } from 'vitest';
-import { firstSeeds, runCampaign, runSeed } from '../src/entries/runner.ts';
-import { defineScenario, eventually, program } from '../src/index.ts';
+import { defineScenario, eventually, firstSeeds, program, runCampaign, runSeed } from '../src/index.ts';
 import { createProgress, withProgress, withRunProgress } from '../src/output/progress.ts';
 import { createTerminal, type Terminal } from '../src/output/terminal.ts';
 

@@ -6,7 +6,7 @@ import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
 /** Reaches `caught` only if the error of the engine has the class that the scenario imports. */
 const SCENARIO = `
 import { defineScenario, program, type Node } from 'barksim';
-import { DiskError } from 'barksim/nodes';
+import { DiskError } from 'barksim/protocols';
 
 const writer = program({
   start(node: Node) {

@@ -18,7 +18,7 @@ function writeProject(files: Readonly<Record<string, string>>): void {
 /** A scenario in which `a` sends one message to `b`. */
 const PAIR = `
 import { always, defineScenario, program, type Node } from 'barksim';
-import { DiskError } from 'barksim/nodes';
+import { DiskError } from 'barksim/protocols';
 import { Greeting } from './greeting';
 import { delayMicros } from '../lib/delay.js';
 import { receive } from '../lib/receive.ts';

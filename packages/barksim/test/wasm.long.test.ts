@@ -8,7 +8,7 @@ import { barksim, failureFilesIn, parsed, workingDirectory } from './support/spa
 
 const SCENARIO = `
   import { defineScenario } from 'barksim';
-  import { wasmNode } from 'barksim/wasm';
+  import { wasmNode } from 'barksim';
   const nodes = { n: [2, wasmNode('guest.wasm', { messageTypes: [] })] };
   export default defineScenario({ name: 'ticks', nodes, faults: ['crash', 'pause'], duration: '2s' });
 `;

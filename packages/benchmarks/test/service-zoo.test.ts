@@ -1,6 +1,5 @@
 import fs from 'node:fs';
-import type { Scenario } from 'barksim';
-import { runSeed } from 'barksim/runner';
+import { runSeed, type Scenario } from 'barksim';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way

@@ -15,7 +15,7 @@ const REGISTERS = ['register', 'cas-register', 'key-value'];
  * either: the operation `blocked` has the first return that cannot be right.
  *
  * @example
- * import { checkPrefixes, keyValue, type Operation } from 'barksim/checkers';
+ * import { checkPrefixes, keyValue, type Operation } from 'barksim/protocols';
  *
  * const check = (operations: Operation[]) => checkPrefixes(operations, keyValue());
  */

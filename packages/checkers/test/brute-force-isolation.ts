@@ -1,5 +1,6 @@
 /** The axioms of Biswas and Enea (OOPSLA 2019, Figure 2): tries every commit order. */
-import type { IsolationLevel, Transaction } from '../src/index.ts';
+import type { IsolationLevel } from '../src/transactions/isolation-levels.ts';
+import type { Transaction } from '../src/transactions/transaction.ts';
 import { permutations } from './permutations.ts';
 
 interface Read {

@@ -1,5 +1,6 @@
 /** The definitions of the session models: tries every order of the operations. */
-import type { Operation, SessionModel } from '../src/index.ts';
+import type { Operation } from '../src/index.ts';
+import type { SessionModel } from '../src/sessions/consistency-table.ts';
 import { permutations } from './permutations.ts';
 
 /** Takes completed reads and writes of unique values, sorted by invocation. */

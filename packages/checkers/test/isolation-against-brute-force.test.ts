@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../test-kit.ts';
-import { isolationLevels, ISOLATION_LEVELS } from '../src/index.ts';
+import { ISOLATION_LEVELS, isolationLevels } from '../src/transactions/isolation-levels.ts';
 import { hasLevelByBruteForce } from './brute-force-isolation.ts';
 import { randomTransactions } from './random-transactions.ts';
 

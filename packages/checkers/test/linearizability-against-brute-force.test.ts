@@ -4,20 +4,20 @@ import { sized } from '../../../test-kit.ts';
 import {
   casRegister,
   checkLinearizability,
-  checkRegisters,
   counter,
   IMPOSSIBLE,
   keyValue,
-  multiRegister,
   mutex,
   queue,
   register,
   setModel,
   stack,
-  type LinearizabilityVerdict,
   type Operation,
   type Specification,
 } from '../src/index.ts';
+import { checkRegisters } from '../src/registers/check-registers.ts';
+import { multiRegister } from '../src/models/multi-register.ts';
+import type { LinearizabilityVerdict } from '../src/linearizability/check-linearizability.ts';
 import { isLinearizableByBruteForce } from './brute-force-linearizability.ts';
 import { randomOperations, type OperationRecipe } from './random-operations.ts';
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Transaction, TransactionStep } from '../src/index.ts';
+import type { Transaction, TransactionStep } from '../src/transactions/transaction.ts';
 import { digitsOf } from './random-operations.ts';
 
 const KEYS = ['x', 'y'];

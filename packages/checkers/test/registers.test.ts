@@ -1,12 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import {
-  checkKeyValueHistory,
-  checkLinearizability,
-  queue,
-  type KeyValueOperation,
-  type LinearizabilityVerdict,
-  type LinearizabilityViolation,
-} from '../src/index.ts';
+import { checkLinearizability, queue } from '../src/index.ts';
+import { checkKeyValueHistory, type KeyValueOperation } from '../src/registers/check-registers.ts';
+import type { LinearizabilityVerdict, LinearizabilityViolation } from '../src/linearizability/check-linearizability.ts';
 
 let nextId = 0;
 

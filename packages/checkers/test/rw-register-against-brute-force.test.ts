@@ -1,7 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../test-kit.ts';
-import { checkReadWriteRegister, type ConsistencyModel, type IsolationLevel, type Transaction } from '../src/index.ts';
+import { checkReadWriteRegister } from '../src/transactions/check-anomalies.ts';
+import type { ConsistencyModel } from '../src/transactions/consistency-models.ts';
+import type { IsolationLevel } from '../src/transactions/isolation-levels.ts';
+import type { Transaction } from '../src/transactions/transaction.ts';
 import { atomicHistory } from '../src/transactions/atomic-history.ts';
 import { hasSerialOrder } from '../src/transactions/serial-order.ts';
 import { hasLevelByBruteForce } from './brute-force-isolation.ts';

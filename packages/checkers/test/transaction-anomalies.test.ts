@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkListAppend, checkReadWriteRegister, type Transaction, type TransactionStep } from '../src/index.ts';
+import { checkListAppend, checkReadWriteRegister } from '../src/transactions/check-anomalies.ts';
+import type { Transaction, TransactionStep } from '../src/transactions/transaction.ts';
 
 type Script = readonly [
   session: number,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { isolationLevels, type Transaction } from '../src/index.ts';
+import { isolationLevels } from '../src/transactions/isolation-levels.ts';
+import type { Transaction } from '../src/transactions/transaction.ts';
 import { valuesFromBefore } from '../src/transactions/values-from-before.ts';
 
 let id = 0;

@@ -33,7 +33,7 @@ const DEFAULT_MAX_STATES = 10_000_000;
  * Searches all states of a scenario within bounds. Stops at the first violation.
  *
  * @example
- * import { explore } from 'barksim/runner';
+ * import { explore } from 'barksim';
  * import scenario from './counter.sim.ts';
  *
  * const { end, states } = explore(scenario, { maxStates: 100_000 });

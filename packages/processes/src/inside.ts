@@ -2,7 +2,7 @@
  * For clients and test code that run as simulated processes: `import { history } from 'barksim/inside'`. Outside of a
  * simulation, these functions do nothing.
  */
-import type { Attempt } from '@barksim/authoring';
+import type { Attempt } from '@barksim/authoring/internal';
 import type { OperationRecorder } from '@barksim/sim-core';
 
 /** The functions of a simulated process. The exports below explain each function. */

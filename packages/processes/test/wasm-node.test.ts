@@ -13,7 +13,7 @@ import {
   type Fault,
   type Node,
 } from '@barksim/authoring';
-import type { Groups } from '@barksim/authoring/nodes';
+import type { Groups } from '@barksim/authoring/protocols';
 import { callFromEventLoop, runSeed, SECOND, type RunReport } from '@barksim/sim-core';
 import { wasmNode, type WasmNode } from '../src/wasm/wasm-node.ts';
 import { processOf } from './support/run-programs.ts';

@@ -1,5 +1,5 @@
-import type { FaultOptions, ScenarioOptions } from '@barksim/authoring';
-import type { Groups } from '@barksim/authoring/nodes';
+import type { ScenarioOptions } from '@barksim/authoring';
+import type { FaultOptions, Groups } from '@barksim/authoring/protocols';
 
 /** The options that the scenarios of a protocol share. Each adds its name, and `draw` to the faults. */
 export interface ClusterOptions<Settings> extends Omit<ScenarioOptions<Groups, Settings>, 'name'> {

@@ -1,5 +1,5 @@
 /** Limits the number of nodes and keys in the settings of a scenario, because users can edit failure files. */
-import { ContractError } from '@barksim/authoring/nodes';
+import { ContractError } from '@barksim/authoring/protocols';
 
 const MAX_COUNT = 1_000;
 

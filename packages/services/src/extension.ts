@@ -1,5 +1,6 @@
 /** What a scenario gets from its services, in one object. `defineScenario` and the engine know nothing else of them. */
-import type { ExtendedScenario, PlacedProgram, ScenarioExtension, TestDefinition } from '@barksim/authoring/internal';
+import type { ExtendedScenario, ScenarioExtension, TestDefinition } from '@barksim/authoring/internal';
+import type { PlacedProgram } from '@barksim/authoring/protocols';
 import type { Plan } from '@barksim/sim-core';
 import { ServiceFaults } from './aiming/service-faults.ts';
 import { DATABASE_FAULTS } from './faults/databases.ts';

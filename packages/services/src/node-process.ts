@@ -1,5 +1,6 @@
 /** Ordinary Node.js programs as nodes of a scenario. */
-import type { EndRule, ExtendingProgram, PlacedProgram, RunRules } from '@barksim/authoring/internal';
+import type { EndRule, ExtendingProgram, RunRules } from '@barksim/authoring/internal';
+import type { PlacedProgram } from '@barksim/authoring/protocols';
 import {
   baseDirectoryOf,
   checkOptionTypes,

@@ -1,8 +1,8 @@
 /** Several kinds of nodes in one scenario: a state machine, a process, and a third kind that only this file knows. */
 import { describe, expect, it } from 'vitest';
 import { defineScenario, program, type Node, type Scenario } from '@barksim/authoring';
-import type { NodeKind, NodeProgram, PlacedProgram, Realm } from '@barksim/authoring/nodes';
-import { callFromEventLoop, runSeed, SeededStreams, Timeline } from '@barksim/sim-core';
+import type { NodeProgram, PlacedProgram } from '@barksim/authoring/protocols';
+import { callFromEventLoop, runSeed, SeededStreams, Timeline, type NodeKind, type Realm } from '@barksim/sim-core';
 import { processOf } from './support/run-programs.ts';
 
 /** The memory of each adder, which its state only summarizes. */

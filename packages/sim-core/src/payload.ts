@@ -10,7 +10,7 @@ export type Payload = string | Uint8Array;
  * Returns the bytes, for files and checksums. They must not be changed.
  *
  * @example
- * import { payloadBytes } from 'barksim/nodes';
+ * import { payloadBytes } from 'barksim/protocols';
  *
  * payloadBytes('woof')[0]; // 119
  */
@@ -22,7 +22,7 @@ export function payloadBytes(payload: Payload): Uint8Array {
  * Returns the bytes as text with one character per byte.
  *
  * @example
- * import { payloadText } from 'barksim/nodes';
+ * import { payloadText } from 'barksim/protocols';
  *
  * payloadText(Uint8Array.of(104, 105)); // 'hi'
  */
@@ -35,7 +35,7 @@ export function payloadText(payload: Payload): string {
  * Returns one payload with the bytes of all parts.
  *
  * @example
- * import { joinPayloads } from 'barksim/nodes';
+ * import { joinPayloads } from 'barksim/protocols';
  *
  * const payload = joinPayloads(['wo', 'of']);
  */
@@ -49,7 +49,7 @@ export function joinPayloads(parts: readonly Payload[]): Payload {
  * Whether two payloads have the same bytes.
  *
  * @example
- * import { payloadsAreEqual } from 'barksim/nodes';
+ * import { payloadsAreEqual } from 'barksim/protocols';
  *
  * payloadsAreEqual('hi', Uint8Array.of(104, 105)); // true
  */
@@ -70,7 +70,7 @@ const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
  * Returns the CRC-32 of the bytes that `checksum` covers, followed by `payload[from..to)`. Pass 0 to start.
  *
  * @example
- * import { extendChecksum } from 'barksim/nodes';
+ * import { extendChecksum } from 'barksim/protocols';
  *
  * const checksum = extendChecksum(extendChecksum(0, 'wo'), 'of'); // the same as for 'woof'
  */

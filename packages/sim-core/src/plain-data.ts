@@ -34,7 +34,7 @@ function classOf(value: object): string {
  * Returns a deep copy. Throws ContractError if the value is not plain data. `name` starts the path in the message.
  *
  * @example
- * import { copyData } from 'barksim/nodes';
+ * import { copyData } from 'barksim/protocols';
  *
  * const snapshot = copyData({ values: new Map([['x', 1]]) }, 'state');
  */

@@ -8,7 +8,7 @@ type HostChanges<Message extends Typed, Timer extends Typed> = Partial<Omit<Host
  * Returns a host that passes every call on to `host`, except for the members in `changes`.
  *
  * @example
- * import { wrapHost, type Host } from 'barksim/nodes';
+ * import { wrapHost, type Host } from 'barksim/protocols';
  *
  * const muted = (host: Host) => wrapHost(host, { send() {} });
  */
@@ -56,7 +56,7 @@ class ForwardingHost implements Host {
  * Returns a program whose handlers all get a wrapped host. `changesOf` runs once for each host.
  *
  * @example
- * import { withWrappedHost, type AnyProgram } from 'barksim/nodes';
+ * import { withWrappedHost, type AnyProgram } from 'barksim/protocols';
  *
  * const withEarlyReplies = (program: AnyProgram) =>
  *   withWrappedHost(program, (host) => ({ sendWhenDurable: (to, message) => host.send(to, message) }));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkFile, type CheckFileOptions } from '@barksim/checkers';
-import { chartHistory } from '@barksim/checkers/internal';
+import { checkFile } from '@barksim/checkers';
+import { chartHistory, type CheckFileOptions } from '@barksim/checkers/internal';
 import { renderHistoryPage } from '../src/history/render-history.ts';
 
 const STALE = [

@@ -23,7 +23,7 @@ export type PropertyName = string | Pick<Property, 'name' | 'expected' | 'applie
  * export default defineScenario({
  *   name: 'bank',
  *   nodes: { bank: nodeProcess('./bank.js') },
- *   checks: [always('no debt', ({ bank }) => (bank.state.exposed.balance ?? 0) >= 0)],
+ *   checks: [always('no debt', ({ bank }) => bank.state.exposed.debt !== true)],
  * });
  */
 export function always<Views = any>(name: PropertyName, condition: Condition<Views>): Check<Views> {

@@ -1,14 +1,6 @@
 /** Ready-made properties of what clients see. Each judges the operations that the clients have recorded. */
-import {
-  checkListAppend,
-  checkPrefixes,
-  consistencyTable,
-  isPending,
-  type Operation,
-  type Specification,
-  type Transaction,
-} from '@barksim/checkers';
-import { byReturn } from '@barksim/checkers/internal';
+import { checkPrefixes, consistencyTable, isPending, type Operation, type Specification } from '@barksim/checkers';
+import { byReturn, checkListAppend, type Transaction } from '@barksim/checkers/internal';
 import {
   checkOptionNames,
   ContractError,
@@ -324,7 +316,7 @@ function lastReturned(history: History, witness: readonly Pick<Operation, 'id' |
  * read contradicts that answer.
  *
  * @example
- * import { contradictionOf, type Reporter, type WorldView } from 'barksim/observers';
+ * import { contradictionOf, type Reporter, type WorldView } from 'barksim/protocols';
  *
  * function reportStaleRead({ history }: WorldView, report: Reporter, read: { id: number }, write: { id: number }) {
  *   report.violation('fresh reads', 'the last value', 'an old one', [], contradictionOf(history, read, [read, write]));

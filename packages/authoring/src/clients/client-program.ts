@@ -88,7 +88,7 @@ const PAUSE_PPM = 20_000;
  *
  * @example
  * import { createClient } from 'barksim';
- * import { keyValue } from 'barksim/checkers';
+ * import { keyValue } from 'barksim/protocols';
  *
  * type Get = { type: 'get'; id: number; key: string };
  *

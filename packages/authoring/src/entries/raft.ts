@@ -1,4 +1,3 @@
 /** Checks any implementation of Raft. See docs/reference/raft-kit.md. */
-export type { RaftProperty } from '../raft/properties.ts';
 export { raftKit } from '../raft/raft-kit.ts';
-export type * from '../raft/views.ts';
+export type { RaftKitOptions, RaftMessageView, RaftView } from '../raft/views.ts';

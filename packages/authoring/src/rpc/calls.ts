@@ -87,7 +87,7 @@ const NUMBERS_PER_BOOT = 2 ** 20;
  *
  * @example
  * import type { Node } from 'barksim';
- * import { newCaller } from 'barksim/rpc';
+ * import { newCaller } from 'barksim/protocols';
  *
  * function start(node: Node) {
  *   return { caller: newCaller({ service: node.group('server'), attemptTimeoutMicros: 50_000 }, node.random) };
@@ -103,7 +103,7 @@ export function newCaller<Request extends Typed>(options: CallerOptions, random:
  *
  * @example
  * import type { Node } from 'barksim';
- * import { startCall, LEADER, type Caller } from 'barksim/rpc';
+ * import { startCall, LEADER, type Caller } from 'barksim/protocols';
  *
  * function ask(caller: Caller, node: Node) {
  *   startCall(caller, { callee: LEADER, request: (number) => ({ type: 'get', number }), maxAttempts: 5 }, node);
@@ -153,7 +153,7 @@ function wait(call: Call, delayMicros: Micros, host: CallHost): void {
  *
  * @example
  * import type { Node } from 'barksim';
- * import { endCall, type Caller } from 'barksim/rpc';
+ * import { endCall, type Caller } from 'barksim/protocols';
  *
  * function onReply(caller: Caller, reply: { number: number }, node: Node) {
  *   if (endCall(caller, reply.number, node) !== undefined) node.probe.note('the first reply has arrived');
@@ -176,7 +176,7 @@ export function endCall<Request extends Typed>(
  *
  * @example
  * import type { Node } from 'barksim';
- * import { onCallTimer, type Caller, type CallTimer } from 'barksim/rpc';
+ * import { onCallTimer, type Caller, type CallTimer } from 'barksim/protocols';
  *
  * function onTimer(caller: Caller, timer: CallTimer, node: Node) {
  *   if (onCallTimer(caller, timer.number, node) !== undefined) node.probe.note('the call has failed');
@@ -206,7 +206,7 @@ export function onCallTimer<Request extends Typed>(
  *
  * @example
  * import type { Node } from 'barksim';
- * import { onOtherLeader, type Caller } from 'barksim/rpc';
+ * import { onOtherLeader, type Caller } from 'barksim/protocols';
  *
  * function onRefusal(caller: Caller, reply: { number: number; leader: number }, from: number, node: Node) {
  *   onOtherLeader(caller, reply.number, from, reply.leader, node);
@@ -231,7 +231,7 @@ export function onOtherLeader<Request extends Typed>(
  *
  * @example
  * import type { Node } from 'barksim';
- * import { postponeCall, type Caller } from 'barksim/rpc';
+ * import { postponeCall, type Caller } from 'barksim/protocols';
  *
  * function onBusy(caller: Caller, reply: { number: number }, node: Node) {
  *   postponeCall(caller, reply.number, node);
@@ -259,7 +259,7 @@ const MAX_DOUBLINGS = 4;
  *
  * @example
  * import type { Node } from 'barksim';
- * import { backoffMicros } from 'barksim/rpc';
+ * import { backoffMicros } from 'barksim/protocols';
  *
  * function retryLater(attempts: number, node: Node) {
  *   node.after(backoffMicros(attempts, node.random), 'retry');
@@ -274,7 +274,7 @@ export function backoffMicros(attempts: number, random: RandomStream): Micros {
  * Returns the part of a request that must be executed at most once. `request` is the number of its call.
  *
  * @example
- * import { onceHeader, type Caller } from 'barksim/rpc';
+ * import { onceHeader, type Caller } from 'barksim/protocols';
  *
  * function requestOf(caller: Caller, session: number, number: number) {
  *   return { type: 'add', once: onceHeader(caller, session, number) };

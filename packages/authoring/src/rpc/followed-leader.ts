@@ -16,7 +16,7 @@ export interface FollowedLeader {
  * Returns the state of a node that sends to the leader of a service without calls. It follows the first node.
  *
  * @example
- * import { followFirst } from 'barksim/rpc';
+ * import { followFirst } from 'barksim/protocols';
  *
  * const leader = followFirst([0, 1, 2]); // leader.node is 0
  */
@@ -30,7 +30,7 @@ export function followFirst(service: readonly NodeId[]): FollowedLeader {
  * hints in a row: nodes with outdated information could name each other forever.
  *
  * @example
- * import { followFirst, followOther } from 'barksim/rpc';
+ * import { followFirst, followOther } from 'barksim/protocols';
  *
  * const leader = followFirst([0, 1, 2]);
  * followOther(leader, [0, 1, 2], 2); // leader.node is 2

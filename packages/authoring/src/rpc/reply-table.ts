@@ -40,7 +40,7 @@ export interface RepliesOf<Reply = any> {
  * Returns the number of the session. A repeated request returns the same one.
  *
  * @example
- * import { openSession, type ReplyTable } from 'barksim/rpc';
+ * import { openSession, type ReplyTable } from 'barksim/protocols';
  *
  * const table: ReplyTable = { nextSession: 1, sessions: new Map() };
  * const session = openSession(table, 4, 1001, 100); // node 4 has asked in its call 1001
@@ -64,7 +64,7 @@ export function openSession(table: ReplyTable, caller: NodeId, request: number, 
  * caller, so that requests from before a restart cannot take effect any more.
  *
  * @example
- * import { useSession, type OnceHeader, type ReplyTable } from 'barksim/rpc';
+ * import { useSession, type OnceHeader, type ReplyTable } from 'barksim/protocols';
  *
  * function isOpen(table: ReplyTable, once: OnceHeader) {
  *   return useSession(table, once) !== undefined;
@@ -91,7 +91,7 @@ export function useSession<Reply>(
  * any more, so the request must not be executed either. Drops replies that the caller does not need.
  *
  * @example
- * import { admitRequest, type OnceHeader, type RepliesOf } from 'barksim/rpc';
+ * import { admitRequest, type OnceHeader, type RepliesOf } from 'barksim/protocols';
  *
  * function executeOnce(known: RepliesOf<string>, once: OnceHeader, execute: () => string) {
  *   if (admitRequest(known, once) === 'new') known.replies.set(once.request, execute());
@@ -124,7 +124,7 @@ interface SavedSession<Reply> extends Omit<CallerSession<Reply>, 'replies'> {
  * Returns a copy of the table that JSON can store.
  *
  * @example
- * import { saveReplyTable, type ReplyTable } from 'barksim/rpc';
+ * import { saveReplyTable, type ReplyTable } from 'barksim/protocols';
  *
  * const snapshotOf = (table: ReplyTable) => JSON.stringify(saveReplyTable(table));
  */
@@ -141,7 +141,7 @@ export function saveReplyTable<Reply>({ nextSession, sessions }: ReplyTable<Repl
  * Returns the table that `saveReplyTable` has stored.
  *
  * @example
- * import { loadReplyTable } from 'barksim/rpc';
+ * import { loadReplyTable } from 'barksim/protocols';
  *
  * const tableOf = (snapshot: string) => loadReplyTable(JSON.parse(snapshot));
  */

@@ -62,7 +62,7 @@ const MIN_LENGTH_MICROS: Micros = 100 * MILLISECOND;
  *
  * @example
  * import { MILLISECOND, SECOND } from 'barksim';
- * import { drawSwarmFaults, type RandomStreams } from 'barksim/faults';
+ * import { drawSwarmFaults, type RandomStreams } from 'barksim/protocols';
  *
  * const drawFaults = (streams: RandomStreams) =>
  *   drawSwarmFaults(streams, {
@@ -142,7 +142,7 @@ function drawLength(random: RandomStream, decisiveMicros: readonly Micros[]): Mi
  * The kinds that a swarm of state machines may draw.
  *
  * @example
- * import { drawnKinds } from 'barksim/faults';
+ * import { drawnKinds } from 'barksim/protocols';
  *
  * const expectedCoverage = drawnKinds({ 'sync-lies': false }).map((kind) => `fault/${kind}`);
  */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { RaftKitOptions, RaftMessageView, RaftProperty, RaftView } from '../../src/entries/raft.ts';
-import { PROPERTIES, PROPERTY_NAMES } from '../../src/raft/properties.ts';
+import type { RaftKitOptions, RaftMessageView, RaftView } from '../../src/entries/raft.ts';
+import { PROPERTIES, PROPERTY_NAMES, type RaftProperty } from '../../src/raft/properties.ts';
 import { DISK, entries, MESSAGES, ScriptedCluster, type Entry } from './scripted-cluster.ts';
 
 const cluster = (options?: Partial<RaftKitOptions>, first?: Partial<RaftView<Entry>>, count?: number) =>

@@ -1,4 +1,4 @@
-import { joinPayloads, type Payload } from '@barksim/authoring/nodes';
+import { joinPayloads, type Payload } from '@barksim/authoring/protocols';
 
 /** Bytes as text, with one character per byte. Every host accepts it as a payload. */
 export type Bytes = string;

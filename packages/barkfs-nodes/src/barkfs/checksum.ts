@@ -2,7 +2,7 @@
  * 32-bit checksums of fixed-size blocks (GFS §5.2). CRC-32 (IEEE 802.3) can be extended by appended bytes without
  * reading the old ones. An append therefore does not hide old corruption of the last block.
  */
-import { extendChecksum, type Payload } from '@barksim/authoring/nodes';
+import { extendChecksum, type Payload } from '@barksim/authoring/protocols';
 
 /** Returns the checksums of data that starts at the beginning of a block. */
 export function blockChecksums(data: Payload, blockBytes: number): number[] {

@@ -1,7 +1,7 @@
-import type { DiskErrorCode } from '@barksim/authoring/nodes';
+import type { DiskError } from '@barksim/authoring/protocols';
 
 /** Runs a disk operation. Returns whether it failed with `code`, and rethrows any other error. */
-export function failsWith(code: DiskErrorCode, operation: () => void): boolean {
+export function failsWith(code: DiskError['code'], operation: () => void): boolean {
   try {
     operation();
     return false;

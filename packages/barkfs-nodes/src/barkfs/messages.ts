@@ -3,8 +3,7 @@
  * session (docs/reference/barkfs.md, Sessions).
  */
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { Payload } from '@barksim/authoring/nodes';
-import type { OnceHeader } from '@barksim/authoring/rpc';
+import type { OnceHeader, Payload } from '@barksim/authoring/protocols';
 import type { ChunkOrigin } from './metadata/master-metadata.ts';
 import type { ChunkHandle, Errno, FileId, NamespaceRequest, NamespaceResult } from './metadata/operations.ts';
 

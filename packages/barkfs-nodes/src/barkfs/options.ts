@@ -132,7 +132,7 @@ const DEFAULTS: Omit<BarkfsOptions, 'masters' | 'chunkServers'> = {
  * Returns the options that all nodes of a file system share: the defaults, with `changes`.
  *
  * @example
- * import { makeBarkfsOptions } from 'barksim/barkfs';
+ * import { makeBarkfsOptions } from 'barkfs/nodes';
  *
  * const options = makeBarkfsOptions({ masters: [0, 1, 2], chunkServers: [3, 4, 5, 6] });
  */

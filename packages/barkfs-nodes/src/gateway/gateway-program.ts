@@ -1,16 +1,18 @@
 /** A client of BarkFS that gets its operations from outside the cluster. It reports their outcomes to the history. */
 import type { OperationId } from '@barksim/authoring';
-import type { Host, NodeProgram } from '@barksim/authoring/nodes';
-import type {
-  BarkfsMessage,
-  BarkfsOptions,
-  ClientOperation,
-  EndedOperation,
-  FileClientState,
-  FileClientTimer,
-  TopologyChange,
+import type { Host, NodeProgram } from '@barksim/authoring/protocols';
+import {
+  BARKFS_MESSAGE_TYPES,
+  FILE_CLIENT_TIMER_TYPES,
+  makeFileClient,
+  type BarkfsMessage,
+  type BarkfsOptions,
+  type ClientOperation,
+  type EndedOperation,
+  type FileClientState,
+  type FileClientTimer,
+  type TopologyChange,
 } from '../barkfs/index.ts';
-import { BARKFS_MESSAGE_TYPES, FILE_CLIENT_TIMER_TYPES, makeFileClient } from '../barkfs/index.ts';
 
 export interface GatewayInput {
   readonly type: 'start-operation';

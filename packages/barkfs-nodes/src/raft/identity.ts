@@ -9,7 +9,7 @@
  * flight (Vanlightly; etcd raft #197).
  */
 import type { NodeId } from '@barksim/authoring';
-import type { Disk } from '@barksim/authoring/nodes';
+import type { Disk } from '@barksim/authoring/protocols';
 import type { RaftCore } from './core.ts';
 import { readSealed, writeSealed } from './sealed-cell.ts';
 import type { RaftHost } from './storage.ts';

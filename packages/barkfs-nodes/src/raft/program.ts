@@ -7,7 +7,7 @@
  * overview.
  */
 import type { NodeId } from '@barksim/authoring';
-import type { NodeProgram } from '@barksim/authoring/nodes';
+import type { NodeProgram } from '@barksim/authoring/protocols';
 import { keyValueService } from './kv/machine.ts';
 import { onAppendEntries } from './append-entries.ts';
 import { onReadIndexReply } from './follower-reads.ts';

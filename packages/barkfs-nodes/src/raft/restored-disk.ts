@@ -1,6 +1,6 @@
 /** Starts a new Raft group from the image of a state machine, after the old group has lost its majority. */
 import type { NodeId } from '@barksim/authoring';
-import type { Disk } from '@barksim/authoring/nodes';
+import type { Disk } from '@barksim/authoring/protocols';
 import { formatRaftDisk } from './identity.ts';
 import { votersOnly } from './membership/configuration.ts';
 import { NOBODY, type Snapshot } from './messages.ts';

@@ -7,7 +7,7 @@
  *
  * Left out: an old value with a valid checksum, whose replacement was written elsewhere.
  */
-import { digest, DiskError, type Disk } from '@barksim/authoring/nodes';
+import { digest, DiskError, type Disk } from '@barksim/authoring/protocols';
 
 interface Sealed {
   readonly seal: number;

@@ -3,7 +3,7 @@
  * program has no disk: it changes the state machine through the log, and a new leader builds its state again.
  */
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { Host, Typed } from '@barksim/authoring/nodes';
+import type { Host, Typed } from '@barksim/authoring/protocols';
 import { approachAims } from './change-requests.ts';
 import type { RaftCore } from './core.ts';
 import { lastLogIndex } from './log.ts';

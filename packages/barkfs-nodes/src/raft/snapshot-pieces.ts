@@ -2,7 +2,7 @@
  * Stores a large snapshot in several cells, so that the node handles other events while it writes (dissertation 5.1.1).
  * The head is written last, when all pieces are durable. After a crash before that, the previous snapshot still counts.
  */
-import { DiskError, type Disk } from '@barksim/authoring/nodes';
+import { DiskError, type Disk } from '@barksim/authoring/protocols';
 import type { Snapshot } from './messages.ts';
 import { readSealed, writeSealed } from './sealed-cell.ts';
 

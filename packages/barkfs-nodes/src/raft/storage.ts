@@ -1,7 +1,7 @@
 /**
  * Persistent state of a Raft node: a cell with term and vote, a log of entries, and a cell with the latest snapshot.
  */
-import type { Host, Log } from '@barksim/authoring/nodes';
+import type { Host, Log } from '@barksim/authoring/protocols';
 import type { RaftCore } from './core.ts';
 import { lastLogIndex } from './log.ts';
 import type { LogEntry, RaftMessage, RaftTimer, Snapshot } from './messages.ts';

@@ -1,5 +1,5 @@
 import { payloadText } from '@barksim/sim-core';
-import { DiskError } from '@barksim/authoring/nodes';
+import { DiskError } from '@barksim/authoring/protocols';
 import { replicaCellName } from '../../src/barkfs/chunk-server/replica-log.ts';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { makeChunkServerProgram } from '../../src/barkfs/chunk-server/chunk-server-program.ts';

@@ -1,7 +1,7 @@
 /** The file with a backup of the metadata: a header in the first line, and the metadata in the second, both as JSON. */
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
-import type { MetadataBackup } from 'barksim/barkfs';
+import type { MetadataBackup } from 'barkfs/nodes';
 import { replaceFile, SetupError } from 'barksim/host';
 import { revisionOf, type BarkfsCluster } from './cluster-folder.ts';
 

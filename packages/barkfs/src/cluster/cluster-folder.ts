@@ -1,7 +1,7 @@
 /** The folder of a cluster: `cluster.json`, `ca.pem`, tokens, and a folder with the key and the disk of each node. */
 import fs from 'node:fs';
 import path from 'node:path';
-import type { BarkfsOptions } from 'barksim/barkfs';
+import type { BarkfsOptions } from 'barkfs/nodes';
 import {
   createAuthority,
   makeDirectory,

@@ -1,5 +1,5 @@
 /** Lets a running node follow the changes of `cluster.json`. */
-import type { TopologyChange } from 'barksim/barkfs';
+import type { TopologyChange } from 'barkfs/nodes';
 import type { RealNode } from 'barksim/host';
 import { watchCluster, type BarkfsCluster } from './cluster-folder.ts';
 import { masterOptionsOf, nodeOptionsOf } from './node-options.ts';

@@ -2,9 +2,8 @@
  * Decides which messages reach the program of a node: by the roles of sender and receiver, and by the types and ranges of
  * the fields. It does not notice a node that lies with well-formed messages.
  */
-import type { BarkfsMessage } from 'barksim/barkfs';
+import type { BarkfsMessage, RaftMessage } from 'barkfs/nodes';
 import type { NodeOptions } from 'barksim/host';
-import type { RaftMessage } from 'barksim/raft';
 import type { BarkfsCluster, Role } from './cluster-folder.ts';
 
 interface Bounds {

@@ -7,9 +7,9 @@ import {
   makeMasterProgram,
   type BarkfsOptions,
   type MasterOptions,
-} from 'barksim/barkfs';
+} from 'barkfs/nodes';
 import { nodeIdOf, SetupError, MILLISECOND, SECOND, type NodeOptions } from 'barksim/host';
-import type { AnyProgram } from 'barksim/nodes';
+import type { AnyProgram } from 'barksim/protocols';
 import { DEFAULT_RAFT_OPTIONS } from 'barksim/raft';
 import { readCredentials, revisionOf, type BarkfsCluster, type Role } from './cluster-folder.ts';
 import { messageFilterOf } from './message-filter.ts';

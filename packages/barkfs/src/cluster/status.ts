@@ -1,7 +1,7 @@
 /** The reports of nodes for the status page. */
 import fs from 'node:fs';
 import type { Micros, NodeId } from 'barksim';
-import type { ChunkServerState, GatewayState, LeadingState, MasterMetadata, MasterState } from 'barksim/barkfs';
+import type { ChunkServerState, GatewayState, LeadingState, MasterMetadata, MasterState } from 'barkfs/nodes';
 import type { NodeEvent, NodeOptions, RealNode } from 'barksim/host';
 import { revisionOf, type BarkfsCluster, type BarkfsNode, type Role } from './cluster-folder.ts';
 

@@ -1,8 +1,8 @@
 /** Whole files and trees, made of the operations of BarkFS. Data moves in pieces, so memory does not grow with a file. */
 import { randomUUID } from 'node:crypto';
 import { posix } from 'node:path';
-import type { BarkfsOptions, ChangeCondition, ListResult, ReadResult, StatResult } from 'barksim/barkfs';
-import { payloadBytes } from 'barksim/nodes';
+import type { BarkfsOptions, ChangeCondition, ListResult, ReadResult, StatResult } from 'barkfs/nodes';
+import { payloadBytes } from 'barksim/protocols';
 import { inParallel, mapInParallel } from '../in-parallel.ts';
 import { ByteWindow } from './byte-window.ts';
 import { HttpError, ignoring } from '../http-error.ts';

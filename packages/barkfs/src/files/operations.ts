@@ -1,6 +1,6 @@
 /** Runs the gateway program, and turns its operations into promises. */
 import type { OperationId } from 'barksim';
-import type { ClientOperation, GatewayInput } from 'barksim/barkfs';
+import type { ClientOperation, GatewayInput } from 'barkfs/nodes';
 import { startNode, type NodeOptions, type RealNode } from 'barksim/host';
 import { HttpError } from '../http-error.ts';
 

@@ -1,6 +1,6 @@
 /** The requests of the operator commands. The body of a POST is one operation as JSON, and the reply is its result. */
 import { json } from 'node:stream/consumers';
-import type { ClientOperation, OperatorOperation } from 'barksim/barkfs';
+import type { ClientOperation, OperatorOperation } from 'barkfs/nodes';
 import { bodyOf, type Exchange } from '../webdav/exchange.ts';
 import { HttpError } from '../http-error.ts';
 import { isReserved, OWN_DIRECTORY } from '../files/paths.ts';

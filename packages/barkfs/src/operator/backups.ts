@@ -1,7 +1,7 @@
 /** `barkfs backup` and `restore`. */
 import fs from 'node:fs';
 import { dirname } from 'node:path';
-import { formatRestoredMaster, type MetadataBackup, type ReportResult } from 'barksim/barkfs';
+import { formatRestoredMaster, type MetadataBackup, type ReportResult } from 'barkfs/nodes';
 import { SetupError } from 'barksim/host';
 import type { BarkfsClient } from '../client.ts';
 import { readBackup, writeBackup } from '../cluster/backup-file.ts';

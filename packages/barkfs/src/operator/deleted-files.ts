@@ -1,6 +1,6 @@
 /** `barkfs undelete` and `purge`. */
 import { posix } from 'node:path';
-import { hiddenPath, type DeletedFile, type ReportResult } from 'barksim/barkfs';
+import { hiddenPath, type DeletedFile, type ReportResult } from 'barkfs/nodes';
 import type { BarkfsClient } from '../client.ts';
 import { HttpError, ignoring } from '../http-error.ts';
 import { isReserved, isWithin } from '../files/paths.ts';

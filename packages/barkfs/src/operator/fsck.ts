@@ -1,6 +1,6 @@
 /** `barkfs fsck`. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ReportResult, VerifyResult } from 'barksim/barkfs';
+import type { ReportResult, VerifyResult } from 'barkfs/nodes';
 import type { BarkfsClient } from '../client.ts';
 import { presentNodes } from '../cluster/cluster-folder.ts';
 import { HttpError, ignoring } from '../http-error.ts';

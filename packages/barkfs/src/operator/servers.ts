@@ -1,6 +1,6 @@
 /** `barkfs add`, `replace`, `drain` and `remove`. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { DrainResult } from 'barksim/barkfs';
+import type { DrainResult } from 'barkfs/nodes';
 import { SetupError } from 'barksim/host';
 import type { BarkfsClient } from '../client.ts';
 import {

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import type { Element } from '@xmldom/xmldom';
-import type { Attributes } from 'barksim/barkfs';
+import type { Attributes } from 'barkfs/nodes';
 import type { Entry } from '../files/file-system.ts';
 import { HttpError } from '../http-error.ts';
 

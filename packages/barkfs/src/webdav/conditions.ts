@@ -1,5 +1,5 @@
 /** Conditional requests: entity tags and dates (RFC 9110 §13), locks and the `If` header (RFC 4918 §10.4). */
-import type { ChangeCondition } from 'barksim/barkfs';
+import type { ChangeCondition } from 'barkfs/nodes';
 import type { Entry, FileStart } from '../files/file-system.ts';
 import { HttpError } from '../http-error.ts';
 import { isWithin, pathOfUrl } from '../files/paths.ts';

@@ -1,5 +1,5 @@
 /** COPY and MOVE (RFC 4918 §9.8, §9.9). The master decides whether the destination exists, also between gateways. */
-import type { ChangeCondition, DoneResult } from 'barksim/barkfs';
+import type { ChangeCondition, DoneResult } from 'barkfs/nodes';
 import type { Entry } from '../files/file-system.ts';
 import { HttpError, ignoring } from '../http-error.ts';
 import { isWithin, pathOfUrl } from '../files/paths.ts';

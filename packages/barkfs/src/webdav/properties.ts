@@ -1,7 +1,7 @@
 /** PROPFIND and PROPPATCH (RFC 4918 §9.1, §9.2). The properties that clients define are attributes of the entry. */
 import { STATUS_CODES } from 'node:http';
 import type { Element } from '@xmldom/xmldom';
-import { MAX_ATTRIBUTES_LENGTH, type Attributes } from 'barksim/barkfs';
+import { MAX_ATTRIBUTES_LENGTH, type Attributes } from 'barkfs/nodes';
 import type { Entry } from '../files/file-system.ts';
 import { HttpError } from '../http-error.ts';
 import { encodePath } from '../files/paths.ts';

@@ -1,5 +1,5 @@
 /** PUT (RFC 4918 §9.7). The upload goes to a temporary file, which then replaces the old one in one step. */
-import type { Attributes } from 'barksim/barkfs';
+import type { Attributes } from 'barkfs/nodes';
 import { HttpError } from '../http-error.ts';
 import { DEFAULT_MAX_FILE_BYTES } from '../access/tokens.ts';
 import { hashBody, MODIFIED, parseSeconds, storedPropertiesOf } from './attributes.ts';

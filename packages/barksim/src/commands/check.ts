@@ -2,17 +2,18 @@
 import fs from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { text as textOf } from 'node:stream/consumers';
+import { checkFile } from '@barksim/checkers';
 import {
-  checkFile,
+  chartHistory,
   CONSISTENCY_MODELS,
   HISTORY_FORMATS,
   HISTORY_MODELS,
   MalformedHistory,
+  tryJson,
   type CheckFileOptions,
   type CheckReport,
   type ModelRow,
-} from '@barksim/checkers';
-import { chartHistory, tryJson } from '@barksim/checkers/internal';
+} from '@barksim/checkers/internal';
 import { withPrintableTexts, wrapped } from '@barksim/debugger';
 import { writeAtomically } from '@barksim/fuzzer';
 import { renderHistoryPage } from '@barksim/view';

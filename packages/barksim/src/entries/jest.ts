@@ -9,8 +9,6 @@ import type { SimulationOptions } from '../simulation-test/options.ts';
 import { SimulationError } from '../simulation-test/simulation-error.ts';
 import { whenAwaited } from '../simulation-test/when-awaited.ts';
 
-export type { SimulationOptions } from '../simulation-test/options.ts';
-
 const CHILD = path.join(import.meta.dirname, 'jest-child.js');
 
 /**

@@ -9,8 +9,6 @@ import { checkArguments, type SimulationOptions } from '../simulation-test/optio
 import { checkRecordedFailure, recordedFailuresOf } from '../simulation-test/recorded-failure.ts';
 import { explainUsage } from '../simulation-test/simulation-error.ts';
 
-export type { SimulationOptions } from '../simulation-test/options.ts';
-
 // Before a scenario can keep a reference to a function of Node.js.
 trapModules();
 

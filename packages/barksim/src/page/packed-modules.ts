@@ -1,11 +1,7 @@
 /** Executes the modules of `pack-scenario.ts` in the page. */
 import * as authoring from '@barksim/authoring';
-import * as faults from '@barksim/authoring/faults';
-import * as nodes from '@barksim/authoring/nodes';
-import * as observers from '@barksim/authoring/observers';
+import * as protocols from '@barksim/authoring/protocols';
 import * as raftKit from '@barksim/authoring/raft';
-import * as rpc from '@barksim/authoring/rpc';
-import * as checkers from '@barksim/checkers';
 import type { Scenario } from '@barksim/sim-core';
 
 type Exports = Record<string, unknown>;
@@ -20,12 +16,8 @@ export interface PackedModule {
 /** The modules of barksim that scenarios import. */
 const API: Readonly<Record<string, Exports>> = {
   barksim: authoring,
-  'barksim/faults': faults,
-  'barksim/nodes': nodes,
-  'barksim/observers': observers,
+  'barksim/protocols': protocols,
   'barksim/raft': raftKit,
-  'barksim/rpc': rpc,
-  'barksim/checkers': checkers,
 };
 
 /** Returns the scenarios that the first module exports. */

@@ -1,5 +1,5 @@
 /** Generates histories for the benchmark. They are the same on every machine. */
-import type { KeyValueOperation } from '@barksim/checkers';
+import type { KeyValueOperation } from '@barksim/checkers/internal';
 
 export interface HistoryShape {
   readonly operations: number;

@@ -10,8 +10,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { casRegister, checkKeyValueHistory, checkRegisters, keyValue } from '@barksim/checkers';
-import { operationsOf, prepareHistory } from '@barksim/checkers/internal';
+import { casRegister, keyValue } from '@barksim/checkers';
+import { checkKeyValueHistory, checkRegisters, operationsOf, prepareHistory } from '@barksim/checkers/internal';
 import { processorMillis } from '../stopwatch.ts';
 import { generateHistory, type HistoryShape } from './generate-history.ts';
 

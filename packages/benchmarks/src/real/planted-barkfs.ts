@@ -1,8 +1,8 @@
 /** The command `barkfs`, with a known bug in its servers: an incomplete copy of a chunk counts as a good replica. */
-import { DiskError } from '@barksim/authoring/nodes';
+import { DiskError } from '@barksim/authoring/protocols';
 import { barkfsZoo, makeBarkfsPrograms } from '@barksim/scenarios';
 import { runCommandLine } from 'barkfs';
-import * as bundled from 'barksim/nodes';
+import * as bundled from 'barksim/protocols';
 
 // The zoo is not in an entry of barksim. Its programs must recognize the errors of the host in the bundle.
 Object.setPrototypeOf(bundled.DiskError.prototype, DiskError.prototype);

@@ -9,7 +9,7 @@ import { once } from 'node:events';
 import os from 'node:os';
 import { parseArgs } from 'node:util';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { runSeed } from 'barksim/runner';
+import { runSeed } from 'barksim';
 import type { Scenario } from '@barksim/sim-core';
 import { parseCount } from '../script.ts';
 import { readBugs, ZOO_DIRECTORY } from './catalog.ts';

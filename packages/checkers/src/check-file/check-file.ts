@@ -50,7 +50,7 @@ export interface PreparedHistory {
  *
  * @example
  * import fs from 'node:fs';
- * import { checkFile } from 'barksim/checkers';
+ * import { checkFile } from 'barksim/protocols';
  *
  * const report = checkFile(fs.readFileSync('history.edn', 'utf8'), { model: 'cas-register' });
  */

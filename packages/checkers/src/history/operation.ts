@@ -35,7 +35,7 @@ export interface Operation {
  * Whether the operation has no known result.
  *
  * @example
- * import { isPending } from 'barksim/checkers';
+ * import { isPending } from 'barksim/protocols';
  *
  * isPending({ returnedOrder: Infinity }); // true
  */

@@ -54,7 +54,7 @@ const BUDGET_FACTOR = 32;
  * Checks whether a history is linearizable. Throws MalformedHistory if the specification does not accept an operation.
  *
  * @example
- * import { checkLinearizability, register } from 'barksim/checkers';
+ * import { checkLinearizability, register } from 'barksim/protocols';
  *
  * const verdict = checkLinearizability(
  *   [

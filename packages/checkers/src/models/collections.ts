@@ -13,7 +13,7 @@ type Elements = readonly string[];
  * changed the set.
  *
  * @example
- * import { checkLinearizability, setModel, type Operation } from 'barksim/checkers';
+ * import { checkLinearizability, setModel, type Operation } from 'barksim/protocols';
  *
  * const check = (operations: Operation[]) => checkLinearizability(operations, setModel());
  */
@@ -78,7 +78,7 @@ function splitByElement(operations: readonly Operation[]): readonly (readonly Op
  * `enqueue` and `dequeue`, first in, first out. `dequeue` returns nil if the queue is empty.
  *
  * @example
- * import { checkLinearizability, queue, type Operation } from 'barksim/checkers';
+ * import { checkLinearizability, queue, type Operation } from 'barksim/protocols';
  *
  * const check = (operations: Operation[]) => checkLinearizability(operations, queue());
  */
@@ -90,7 +90,7 @@ export function queue(): Specification<readonly unknown[]> {
  * `push` and `pop`, last in, first out. `pop` returns nil if the stack is empty.
  *
  * @example
- * import { checkLinearizability, stack, type Operation } from 'barksim/checkers';
+ * import { checkLinearizability, stack, type Operation } from 'barksim/protocols';
  *
  * const check = (operations: Operation[]) => checkLinearizability(operations, stack());
  */

@@ -8,7 +8,7 @@ import { IMPOSSIBLE, type Specification } from './specification.ts';
  * `add`, `increment`, `decrement` and `read`. The default amount is 1. Only the results of `read` are checked.
  *
  * @example
- * import { checkLinearizability, counter, type Operation } from 'barksim/checkers';
+ * import { checkLinearizability, counter, type Operation } from 'barksim/protocols';
  *
  * const check = (operations: Operation[]) => checkLinearizability(operations, counter());
  */
@@ -38,7 +38,7 @@ function amountOf(operation: Operation): number | bigint {
  * `acquire` and `release`. As in Knossos, any client may release the mutex.
  *
  * @example
- * import { checkLinearizability, mutex, type Operation } from 'barksim/checkers';
+ * import { checkLinearizability, mutex, type Operation } from 'barksim/protocols';
  *
  * const check = (operations: Operation[]) => checkLinearizability(operations, mutex());
  */

@@ -18,11 +18,6 @@ type Registers = Readonly<Record<string, unknown>>;
 
 /**
  * Every register has the same initial value.
- *
- * @example
- * import { checkLinearizability, multiRegister, type Operation } from 'barksim/checkers';
- *
- * const check = (operations: Operation[]) => checkLinearizability(operations, multiRegister(0));
  */
 export function multiRegister(initial: unknown = null): Specification<Registers> {
   return {

@@ -13,7 +13,7 @@ import { IMPOSSIBLE, type Specification } from './specification.ts';
  * `read` and `write`.
  *
  * @example
- * import { checkLinearizability, register, type Operation } from 'barksim/checkers';
+ * import { checkLinearizability, register, type Operation } from 'barksim/protocols';
  *
  * const check = (operations: Operation[]) => checkLinearizability(operations, register(0));
  */
@@ -25,7 +25,7 @@ export function register(initial: unknown = null): Specification {
  * `read`, `write` and `cas` (compare-and-set).
  *
  * @example
- * import { casRegister, checkLinearizability, type Operation } from 'barksim/checkers';
+ * import { casRegister, checkLinearizability, type Operation } from 'barksim/protocols';
  *
  * const check = (operations: Operation[]) => checkLinearizability(operations, casRegister(0));
  */
@@ -37,7 +37,7 @@ export function casRegister(initial: unknown = null): Specification {
  * Every key has the initial value at first. `null` stands for an absent key.
  *
  * @example
- * import { checkLinearizability, keyValue, type Operation } from 'barksim/checkers';
+ * import { checkLinearizability, keyValue, type Operation } from 'barksim/protocols';
  *
  * const check = (operations: Operation[]) => checkLinearizability(operations, keyValue(''));
  */

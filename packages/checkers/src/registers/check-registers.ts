@@ -32,11 +32,6 @@ export interface KeyValueOptions extends LinearizabilityOptions {
 
 /**
  * Checks whether the history of a key-value store is linearizable.
- *
- * @example
- * import { checkKeyValueHistory, type KeyValueOperation } from 'barksim/checkers';
- *
- * const check = (operations: KeyValueOperation[]) => checkKeyValueHistory(operations, { initial: '' });
  */
 export function checkKeyValueHistory(
   operations: readonly KeyValueOperation[],
@@ -47,11 +42,6 @@ export function checkKeyValueHistory(
 
 /**
  * Checks whether a history of registers is linearizable. For `register`, `casRegister` and `keyValue`.
- *
- * @example
- * import { checkRegisters, keyValue, type Operation } from 'barksim/checkers';
- *
- * const check = (operations: Operation[]) => checkRegisters(operations, keyValue());
  */
 export function checkRegisters(
   operations: readonly Operation[],

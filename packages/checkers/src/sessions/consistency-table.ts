@@ -53,7 +53,7 @@ type ModelFinding = Omit<SessionModelVerdict, 'model'> & {
  * Returns which consistency models hold. For `register`, `casRegister` and `keyValue`.
  *
  * @example
- * import { consistencyTable, keyValue, type Operation } from 'barksim/checkers';
+ * import { consistencyTable, keyValue, type Operation } from 'barksim/protocols';
  *
  * const check = (operations: Operation[]) => consistencyTable(operations, keyValue());
  */

@@ -56,11 +56,6 @@ export interface Inference {
 
 /**
  * Checks transactions that read lists and append to them. Every list is empty at first.
- *
- * @example
- * import { checkListAppend, type Transaction } from 'barksim/checkers';
- *
- * const check = (transactions: Transaction[]) => checkListAppend(transactions);
  */
 export function checkListAppend(transactions: readonly Transaction[], options: AnomalyOptions = {}): AnomalyReport {
   return findRepeatedWrite(transactions) ?? report(transactions, inferListVersions(transactions), options);
@@ -69,11 +64,6 @@ export function checkListAppend(transactions: readonly Transaction[], options: A
 /**
  * Checks transactions that read and write registers. A value that was never written may have existed before the history.
  * It is reported as a note, not as an anomaly.
- *
- * @example
- * import { checkReadWriteRegister, type Transaction } from 'barksim/checkers';
- *
- * const check = (transactions: Transaction[]) => checkReadWriteRegister(transactions);
  */
 export function checkReadWriteRegister(
   transactions: readonly Transaction[],

@@ -69,11 +69,6 @@ const WEAKEST_FORBIDDING: Readonly<Record<ReadAnomaly, IsolationLevel>> = {
 
 /**
  * Returns verdicts from the weakest to the strongest level. Without times, there is none for strict serializable.
- *
- * @example
- * import { isolationLevels, type Transaction } from 'barksim/checkers';
- *
- * const check = (transactions: Transaction[]) => isolationLevels(transactions);
  */
 export function isolationLevels(
   transactions: readonly Transaction[],

@@ -1,6 +1,6 @@
 /** Three clients use the file system, while chunk servers crash, and a disk rots. */
 import { always, defineScenario, eventually, linearizable, MILLISECOND } from 'barksim';
-import { setModel } from 'barksim/checkers';
+import { setModel } from 'barksim/protocols';
 import { chunkServer, master } from './barkfs.ts';
 import { client } from './client.ts';
 

@@ -1,6 +1,6 @@
 /** Clients use the file system, while masters crash, and cannot reach each other. One of them never comes back. */
 import { defineScenario, eventually, linearizable, MILLISECOND } from 'barksim';
-import { setModel } from 'barksim/checkers';
+import { setModel } from 'barksim/protocols';
 import { chunkServer } from './barkfs.ts';
 import { client } from './client.ts';
 import { master } from './master.ts';

@@ -1,7 +1,6 @@
 /** Demonstrations: the same scenario and the same seed, with a switch in two or more positions. */
 import { eventually, type Check, type Scenario } from '@barksim/authoring';
-import type { OperationRecord } from '@barksim/authoring/observers';
-import { consistencyTable, keyValue } from '@barksim/checkers';
+import { consistencyTable, keyValue, type OperationRecord } from '@barksim/authoring/protocols';
 
 export interface Demonstration<Position = any> {
   readonly title: string;

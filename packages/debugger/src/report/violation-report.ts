@@ -27,7 +27,7 @@ const LABEL_WIDTH = 10;
  * Describes a failure in words. `replayCommand` reproduces the run. Undefined: no command does.
  *
  * @example
- * import { describeFailure, readFailureFile } from 'barksim/runner';
+ * import { describeFailure, readFailureFile } from 'barksim';
  *
  * console.log(describeFailure(readFailureFile('failure.json'), 'npx barksim replay failure.json'));
  */

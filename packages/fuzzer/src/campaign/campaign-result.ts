@@ -74,7 +74,7 @@ export type CampaignVerdict =
  * violations, because it may have caused them.
  *
  * @example
- * import { firstSeeds, runCampaign, verdictOf } from 'barksim/runner';
+ * import { firstSeeds, runCampaign, verdictOf } from 'barksim';
  * import scenario from './counter.sim.ts';
  *
  * console.log(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(500) })));

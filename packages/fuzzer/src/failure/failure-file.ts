@@ -21,7 +21,7 @@ export function shrunkFileOf(original: string): string {
  * Writes the file atomically and returns its path. Creates the directory, and replaces an earlier file of the same run.
  *
  * @example
- * import { readFailureFile, writeFailureFile } from 'barksim/runner';
+ * import { readFailureFile, writeFailureFile } from 'barksim';
  *
  * const file = writeFailureFile('sim/failures', readFailureFile('failure.json'));
  */
@@ -44,7 +44,7 @@ export function writeFailureAs(file: string, failure: Failure): string {
  * Reads a failure file. Throws InputFileError if the file is missing or invalid.
  *
  * @example
- * import { readFailureFile } from 'barksim/runner';
+ * import { readFailureFile } from 'barksim';
  *
  * const { seed, violation } = readFailureFile('failure.json');
  */

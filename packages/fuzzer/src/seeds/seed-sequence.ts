@@ -56,7 +56,7 @@ export function sampledEventsOf(kinds: readonly NodeKind[], seed: string, isFirs
  * Returns the seeds `0` to `count - 1`.
  *
  * @example
- * import { firstSeeds } from 'barksim/runner';
+ * import { firstSeeds } from 'barksim';
  *
  * const seeds = firstSeeds(500);
  */

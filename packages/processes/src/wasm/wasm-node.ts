@@ -1,5 +1,5 @@
 /** WebAssembly modules as nodes of a scenario. */
-import type { PlacedProgram } from '@barksim/authoring/nodes';
+import type { PlacedProgram } from '@barksim/authoring/protocols';
 import {
   checkArguments,
   checkOptionNames,
@@ -39,7 +39,7 @@ const OPTION_NAMES: OptionNames<WasmOptions> = { messageTypes: true, options: tr
  * this. Throws ScenarioError if it does not exist, lacks an export or has an unknown import.
  *
  * @example
- * import { wasmNode } from 'barksim/wasm';
+ * import { wasmNode } from 'barksim';
  *
  * const server = wasmNode('build/server.wasm', { messageTypes: ['get', 'put', 'answer'] });
  */

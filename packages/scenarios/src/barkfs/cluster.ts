@@ -1,6 +1,6 @@
 /** The cluster of the BarkFS scenarios: masters `m1…`, chunk servers `cs1…`, clients `c1…`, and all properties. */
 import { group, observer, type Check, type NodeId } from '@barksim/authoring';
-import type { Groups } from '@barksim/authoring/nodes';
+import type { Groups } from '@barksim/authoring/protocols';
 import { raftKit } from '@barksim/authoring/raft';
 import type { ClusterOptions } from '../cluster-options.ts';
 import { raftViews } from '../raft/views.ts';

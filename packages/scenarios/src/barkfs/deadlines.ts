@@ -1,7 +1,7 @@
 /** Properties that must hold within a time limit after the last fault. */
 import type { BarkfsOptions, ChunkMetadata, ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { WorldView } from '@barksim/authoring/protocols';
 import { mayBeUnavailable } from './properties/excuses.ts';
 import { activeServers, countRacks } from './properties/placement-checks.ts';
 import { findReplica, readIntactReplica } from './properties/replica-view.ts';

@@ -3,8 +3,7 @@
  * file, writes across a chunk boundary, and reads the data back.
  */
 import { zeroBytes, type BarkfsOptions, type FileOperation, type ReadResult } from '@barksim/barkfs-nodes/barkfs';
-import { payloadText } from '@barksim/authoring/nodes';
-import type { OperationRecord, WorldView } from '@barksim/authoring/observers';
+import { payloadText, type OperationRecord, type WorldView } from '@barksim/authoring/protocols';
 import { makeRecord } from './workload/records.ts';
 import type { Workload } from './workload/workload.ts';
 

@@ -7,8 +7,7 @@
  */
 import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
-import type { LivenessCore, LivenessOptions } from '@barksim/authoring/faults';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { LivenessCore, LivenessOptions, WorldView } from '@barksim/authoring/protocols';
 import { findUnregistered } from './deadlines.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';
 import { clusterOptions, type BarkfsSettings } from './settings.ts';

@@ -1,7 +1,7 @@
 /** Finds the masters that matter to checks and faults. */
 import type { BarkfsOptions, LeadingState, MasterMetadata, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { WorldView } from '@barksim/authoring/protocols';
 
 export interface LeadingMaster {
   readonly node: NodeId;

@@ -13,7 +13,7 @@ import {
   type MasterProgram,
 } from '@barksim/barkfs-nodes/barkfs';
 import { correctRaftRules, type RaftRules } from '@barksim/barkfs-nodes/raft';
-import type { AnyProgram } from '@barksim/authoring/nodes';
+import type { AnyProgram } from '@barksim/authoring/protocols';
 import { makeFileClientProgram, type FileClientProgram } from './workload/client-program.ts';
 
 export interface BarkfsPrograms {

@@ -1,7 +1,7 @@
 /** Operations that started after the last fault. They must succeed, or be refused because of their paths. */
 import type { BarkfsOptions, FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros } from '@barksim/authoring';
-import type { OperationRecord, WorldView } from '@barksim/authoring/observers';
+import type { OperationRecord, WorldView } from '@barksim/authoring/protocols';
 import { isNamespaceError } from './properties/namespace-model.ts';
 
 const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append', 'stat', 'snapshot', 'truncate'];

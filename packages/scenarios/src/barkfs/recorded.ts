@@ -1,6 +1,6 @@
 /** The nodes of a real BarkFS cluster, with the safety properties of the swarm. Recordings name this scenario. */
 import { defineScenario, group, observer, SECOND, type Scenario } from '@barksim/authoring';
-import type { DrawnRun } from '@barksim/authoring/faults';
+import type { Plan } from '@barksim/authoring/protocols';
 import {
   gatewayProgram,
   makeBarkfsOptions,
@@ -39,7 +39,7 @@ export const barkfsRecorded: Scenario = defineScenario({
   duration: 4 * SECOND,
   faults: {
     until: null,
-    draw(): DrawnRun<RecordedSettings> {
+    draw(): Plan<RecordedSettings> {
       const barkfs = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
       const options = { ...DEFAULT_RAFT_OPTIONS, clusterSize: 1, barkfs };
       const inputs = SAMPLE_OPERATIONS.map((operation, position) => {

@@ -1,11 +1,11 @@
 /** Roles that faults can target. They are resolved when the fault starts. */
 import type { ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId, NodeView } from '@barksim/authoring';
-import type { Role } from '@barksim/authoring/faults';
+import type { FaultOptions } from '@barksim/authoring/protocols';
 import { findLeadingMaster } from './masters.ts';
 import { clusterOptions, type BarkfsSettings } from './settings.ts';
 
-export const barkfsRoles: Readonly<Record<string, Role<any, BarkfsSettings>>> = {
+export const barkfsRoles: NonNullable<FaultOptions<string, any, BarkfsSettings>['roles']> = {
   /** The chunk server whose lease expires last. */
   primary: ({ cs }) => findPrimary(cs)?.primary,
   /** The first secondary of that lease. */

@@ -1,6 +1,6 @@
 /** Settings of a BarkFS scenario. They are part of the plan, and stored in failure files. */
 import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
-import { QUIET_LINK, type DiskOptions, type NetworkOptions, type NodeClockOptions } from '@barksim/authoring/faults';
+import { QUIET_LINK, type DiskOptions, type NetworkOptions, type NodeClockOptions } from '@barksim/authoring/protocols';
 import { makeBarkfsOptions, type BarkfsOptions, type MasterOptions } from '@barksim/barkfs-nodes/barkfs';
 import { DEFAULT_RAFT_OPTIONS, type RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { checkCounts } from '../count-limit.ts';

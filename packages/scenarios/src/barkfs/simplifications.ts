@@ -8,7 +8,7 @@ import {
   type Plan,
   type SettingsChange,
   type Simplification,
-} from '@barksim/authoring/faults';
+} from '@barksim/authoring/protocols';
 import type { BarkfsSettings } from './settings.ts';
 import { DAMAGES_LOGS } from './swarm/draw-faults.ts';
 import { SWARM_RUN_MICROS } from './swarm/draw-settings.ts';

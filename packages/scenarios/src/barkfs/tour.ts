@@ -3,9 +3,7 @@
  * becomes corrupt. The client reads the file back unchanged. The notes in the trace explain each step.
  */
 import { at, defineScenario, MILLISECOND, SECOND, type Check, type Scenario } from '@barksim/authoring';
-import type { Plan } from '@barksim/authoring/faults';
-import { payloadText } from '@barksim/authoring/nodes';
-import type { WorldView } from '@barksim/authoring/observers';
+import { payloadText, type Plan, type WorldView } from '@barksim/authoring/protocols';
 import { readRecords, REPLICA_FILE_PREFIX, type FileOperation, type ReadResult } from '@barksim/barkfs-nodes/barkfs';
 import { barkfsChecks, barkfsCluster } from './cluster.ts';
 import { FILE_WHOLE } from './properties/property-names.ts';

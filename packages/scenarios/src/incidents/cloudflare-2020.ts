@@ -4,7 +4,7 @@
  * server first asks whether others would vote for it.
  */
 import { always, defineScenario, group, SECOND } from '@barksim/authoring';
-import type { Narrator } from '@barksim/authoring/observers';
+import type { Narrator } from '@barksim/authoring/protocols';
 import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, type RaftProgram, type RaftState } from '@barksim/barkfs-nodes/raft';
 
 const MOST_TERMS = 10;

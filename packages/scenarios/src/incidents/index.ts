@@ -1,6 +1,6 @@
 /** Well-known outages. Each scenario shows the mechanism, not the system of the company. */
 import type { Scenario } from '@barksim/authoring';
-import type { Narrator } from '@barksim/authoring/observers';
+import type { Narrator } from '@barksim/authoring/protocols';
 import { ceph2012 } from './ceph-2012.ts';
 import { cloudflare2020 } from './cloudflare-2020.ts';
 import { consul2014 } from './consul-2014.ts';

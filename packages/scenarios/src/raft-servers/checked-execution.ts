@@ -2,7 +2,7 @@
  * Executes the operations of a machine in the simulator, and stops at the first one that Raft cannot replicate. The checks
  * copy the whole state, so real servers run without them.
  */
-import { ContractError, copyData, type Typed } from '@barksim/authoring/nodes';
+import { ContractError, copyData, type Typed } from '@barksim/authoring/protocols';
 import { describeOperation, findDifference } from './difference.ts';
 import { execute, isRead, type Execute, type Machine } from './machine.ts';
 

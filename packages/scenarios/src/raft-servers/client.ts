@@ -13,8 +13,16 @@ import {
   type RandomStream,
   type TimerId,
 } from '@barksim/authoring';
-import { ContractError, copyData, type Host, type NodeProgram, type Typed } from '@barksim/authoring/nodes';
-import { followFirst, followOther, type FollowedLeader } from '@barksim/authoring/rpc';
+import {
+  ContractError,
+  copyData,
+  followFirst,
+  followOther,
+  type FollowedLeader,
+  type Host,
+  type NodeProgram,
+  type Typed,
+} from '@barksim/authoring/protocols';
 import { NOBODY, RAFT_MESSAGE_TYPES, type RaftMessage } from '@barksim/barkfs-nodes/raft';
 import { describeData } from './difference.ts';
 import { isRead, typesOf, type Machine } from './machine.ts';

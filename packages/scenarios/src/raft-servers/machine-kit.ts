@@ -1,7 +1,6 @@
 /** The Raft kit for the servers of a machine. Its stories also tell operations, and what they change. */
 import type { Check, Micros } from '@barksim/authoring';
-import type { Typed } from '@barksim/authoring/nodes';
-import type { NarratedEvent, Narrator, Sentence } from '@barksim/authoring/observers';
+import type { NarratedEvent, Narrator, Sentence, Typed } from '@barksim/authoring/protocols';
 import { raftKit, type RaftView } from '@barksim/authoring/raft';
 import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
 import { raftViews } from '../raft/views.ts';

@@ -1,5 +1,5 @@
 /** A state machine that users write for `raftServers`: an initial state, and a function for each type of operation. */
-import { ContractError, copyData, type Typed } from '@barksim/authoring/nodes';
+import { ContractError, copyData, type Typed } from '@barksim/authoring/protocols';
 import type { StateMachine } from '@barksim/barkfs-nodes/raft';
 
 /**

@@ -1,6 +1,5 @@
 /** A machine as the model for checks of the history: the cluster must behave like one copy of the machine. */
-import { copyData } from '@barksim/authoring/nodes';
-import { IMPOSSIBLE, isPending, type Specification } from '@barksim/checkers';
+import { copyData, IMPOSSIBLE, isPending, type Specification } from '@barksim/authoring/protocols';
 import { describeData, findDifference, toOrderedText } from './difference.ts';
 import { execute, isRead, typesOf, type Machine } from './machine.ts';
 

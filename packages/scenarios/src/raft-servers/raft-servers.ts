@@ -6,8 +6,9 @@ import {
   type AnyProgram,
   type NodeProgram,
   type PlacedProgram,
+  type Specification,
   type Typed,
-} from '@barksim/authoring/nodes';
+} from '@barksim/authoring/protocols';
 import {
   DEFAULT_RAFT_OPTIONS,
   makeRaftProgram,
@@ -15,7 +16,6 @@ import {
   type RaftOptions,
   type RaftState,
 } from '@barksim/barkfs-nodes/raft';
-import type { Specification } from '@barksim/checkers';
 import { executeChecked } from './checked-execution.ts';
 import { makeMachineClient, type DrawOperation, type MachineClient } from './client.ts';
 import { checkMachine, execute, replicated, type Execute, type Machine } from './machine.ts';

@@ -11,7 +11,7 @@ import {
   type RandomStream,
   type Scenario,
 } from '@barksim/authoring';
-import type { Plan, RandomStreams, Target } from '@barksim/authoring/faults';
+import type { Plan, RandomStreams, Target } from '@barksim/authoring/protocols';
 import { raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';

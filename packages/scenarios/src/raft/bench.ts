@@ -9,7 +9,7 @@ import {
   type RandomStream,
   type Scenario,
 } from '@barksim/authoring';
-import { QUIET_LINK, type Target } from '@barksim/authoring/faults';
+import { QUIET_LINK, type Target } from '@barksim/authoring/protocols';
 import { raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS } from './settings.ts';

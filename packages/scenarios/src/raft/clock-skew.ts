@@ -1,7 +1,7 @@
 /** Clocks that drift and jump. Raft uses clocks only for timeouts, so it must stay safe. */
 import type { RaftSettings } from './settings.ts';
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import type { NodeClockOptions, Plan } from '@barksim/authoring/faults';
+import type { NodeClockOptions, Plan } from '@barksim/authoring/protocols';
 import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 import { raftZoo } from './zoo/index.ts';

@@ -1,7 +1,6 @@
 /** The cluster of the Raft scenarios: servers `n1…`, clients `c1…`, operators `o1…`, and all properties of Raft. */
 import { group, liveness, observer, type Check } from '@barksim/authoring';
-import type { Groups } from '@barksim/authoring/nodes';
-import type { CreateObserver } from '@barksim/authoring/observers';
+import type { CreateObserver, Groups } from '@barksim/authoring/protocols';
 import { raftKit } from '@barksim/authoring/raft';
 import { makeKeyValueClient, makeRaftProgram, raftOperator, type RaftOptions } from '@barksim/barkfs-nodes/raft';
 import type { ClusterOptions } from '../cluster-options.ts';

@@ -1,6 +1,6 @@
 /** Servers and clients lose power continuously, often several at once, often the leader. */
 import { defineScenario, MILLISECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import type { Target } from '@barksim/authoring/faults';
+import type { Target } from '@barksim/authoring/protocols';
 import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';

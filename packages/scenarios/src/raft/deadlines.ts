@@ -1,8 +1,7 @@
 /** Checks progress at the end of a Raft run, after all faults have ended. */
 import type { KeyValueClientState, RaftState } from '@barksim/barkfs-nodes/raft';
 import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
-import type { DelayShape, NetworkOptions } from '@barksim/authoring/faults';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { DelayShape, NetworkOptions, WorldView } from '@barksim/authoring/protocols';
 import { hasLostQuorum } from './properties/disk-state.ts';
 import { LEADER_ELECTED, PROGRESS } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';

@@ -1,6 +1,6 @@
 /** The largest clock drift that is possible in a run. Lease reads are only correct if the lease allows for it. */
 import type { Fault } from '@barksim/authoring';
-import type { NodeClockOptions } from '@barksim/authoring/faults';
+import type { NodeClockOptions } from '@barksim/authoring/protocols';
 import type { RaftSettings } from './settings.ts';
 
 const MILLION = 1_000_000;

@@ -1,6 +1,6 @@
 /** Lease reads on clocks that drift apart (dissertation 6.4.1). */
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import type { NodeClockOptions, Plan, RandomStreams, Target } from '@barksim/authoring/faults';
+import type { NodeClockOptions, Plan, RandomStreams, Target } from '@barksim/authoring/protocols';
 import { raftCluster } from './cluster.ts';
 import { withTrueDriftBound } from './drift-bound.ts';
 import type { RaftSettings } from './settings.ts';

@@ -10,8 +10,7 @@
  */
 import { lastLogIndex, type KeyValueClientState, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, SECOND, type NodeId, type RandomStream } from '@barksim/authoring';
-import type { LivenessCore, LivenessOptions } from '@barksim/authoring/faults';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { LivenessCore, LivenessOptions, WorldView } from '@barksim/authoring/protocols';
 import { findSilentClient } from './deadlines.ts';
 import { hasDamagedEntry, hasLostDisk, isInRepair } from './properties/disk-state.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';

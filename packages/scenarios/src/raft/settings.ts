@@ -13,7 +13,7 @@ import {
   type DiskOptions,
   type NetworkOptions,
   type NodeClockOptions,
-} from '@barksim/authoring/faults';
+} from '@barksim/authoring/protocols';
 
 export interface RaftSettings {
   readonly raft: RaftOptions;

@@ -8,7 +8,7 @@ import {
   type Plan,
   type SettingsChange,
   type Simplification,
-} from '@barksim/authoring/faults';
+} from '@barksim/authoring/protocols';
 import type { OperatorOptions, RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { RUN_MICROS, type RaftSettings } from './settings.ts';
 

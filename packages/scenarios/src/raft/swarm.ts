@@ -1,6 +1,6 @@
 /** Draws a whole run from the seed: cluster, network, disks, clocks, workload and faults. Made for large campaigns. */
 import { defineScenario, liveness, type Check, type Scenario } from '@barksim/authoring';
-import type { Plan, RandomStreams } from '@barksim/authoring/faults';
+import type { Plan, RandomStreams } from '@barksim/authoring/protocols';
 import { PHASE_PPM, phaseMayLack } from '../swarm-phase.ts';
 import { drawBareMajority } from './bare-majority.ts';
 import { raftChecks, raftCluster } from './cluster.ts';

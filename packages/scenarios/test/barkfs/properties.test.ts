@@ -1,5 +1,5 @@
 /** Each faulty program violates its property in the swarm. test/known-bugs.test.ts covers the remaining properties. */
-import { wrapHost } from '@barksim/authoring/nodes';
+import { wrapHost } from '@barksim/authoring/protocols';
 import type { BarkfsOptions, Errno } from '@barksim/barkfs-nodes/barkfs';
 import { MINUTE, runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';

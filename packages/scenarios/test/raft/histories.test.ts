@@ -1,4 +1,4 @@
-import { checkKeyValueHistory, type KeyValueOperation } from '@barksim/checkers';
+import { checkKeyValueHistory, type KeyValueOperation } from '@barksim/checkers/internal';
 import { runSeed, type Observer, type Scenario, type WorldView } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../../test-kit.ts';

@@ -2,18 +2,18 @@
  * Gets the functions of a scenario inside the test process, by evaluating their `*.sim.*` module again. The copies outside
  * would keep their variables between runs, and their clients would use the real network.
  *
- * barksim is inert there. Only `defineScenario` does something: it hands over its options.
+ * barksim is inert there. Only units of time and the checkers of histories work, and `defineScenario` hands over its options.
  */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { TestFunctions } from '@barksim/authoring';
-import type { TestDefinition } from '@barksim/authoring/internal';
+import type { TestDefinition, TestFunctions } from '@barksim/authoring/internal';
+import * as checkers from '@barksim/checkers';
 import { filesAmong } from '@barksim/processes';
 import { ContractError, DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND } from '@barksim/sim-core';
 import { createInert } from './inert.ts';
 
-/** The entries of barksim, and the packages behind them. `barksim/inside` and `barksim/checkers` work as usual. */
-const BARKSIM = /^@?barksim(?:$|\/(?!(?:processes\/)?inside$|checkers$))/;
+/** The entries of barksim, and the packages behind them. `barksim/inside` works as usual. */
+const BARKSIM = /^@?barksim(?:$|\/(?!(?:processes\/)?inside$))/;
 const TIME = { DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND };
 
 /** Starts the errors about the module. */
@@ -50,7 +50,7 @@ export class TestModule {
           'barksim does nothing inside `setup`, `workload` and `finalCheck`: expected functions of barksim/inside',
         );
     };
-    this.#barksim = createInert({ members: { ...TIME, defineScenario }, onCall });
+    this.#barksim = createInert({ members: { ...TIME, ...checkers, defineScenario }, onCall });
   }
 
   readonly substitute = (specifier: string): object | undefined =>

@@ -6,7 +6,8 @@
  * - A violation: it throws anything else, or never ends.
  */
 import { inspect, stripVTControlCharacters } from 'node:util';
-import type { StepContext, TestContext, TestFunctions } from '@barksim/authoring';
+import type { StepContext } from '@barksim/authoring';
+import type { TestContext, TestFunctions } from '@barksim/authoring/internal';
 import { adviseErrorListener, createInside, inOneLine, Timeout, withPlace, type Guest } from '@barksim/processes';
 import {
   copyData,

@@ -1,5 +1,6 @@
 /** The test process: the node that runs `setup`, `workload` and `finalCheck` of a scenario. */
-import type { PlacedProgram, TestDefinition } from '@barksim/authoring/internal';
+import type { TestDefinition } from '@barksim/authoring/internal';
+import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } from '@barksim/processes';
 import { ScenarioError, type AnyProgram, type Host } from '@barksim/sim-core/internal';
 import { processNarrator } from '../process/narrator.ts';

@@ -4,15 +4,8 @@
  *
  *     servers listen → setup → steps and faults → final check, again until it passes → end
  */
-import {
-  lastFaultEndMicros,
-  type Cluster,
-  type ExtendedScenario,
-  type PlacedProgram,
-  type Ready,
-  type RuleFacts,
-  type ScenarioTest,
-} from '@barksim/authoring/internal';
+import type { Cluster, ExtendedScenario, Ready, RuleFacts, ScenarioTest } from '@barksim/authoring/internal';
+import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
 import {
   findFaultDefinition,
   MILLISECOND,

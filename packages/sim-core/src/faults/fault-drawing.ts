@@ -103,7 +103,7 @@ export function drawEveryNode({ random, cluster }: FaultDrawing): NodeId[] {
  *
  * @example
  * import type { Node } from 'barksim';
- * import { shuffled } from 'barksim/faults';
+ * import { shuffled } from 'barksim/protocols';
  *
  * const twoPeers = (node: Node) => shuffled(node.random, node.peers).slice(0, 2);
  */

@@ -50,7 +50,7 @@ export function faultKindsOf({ extension }: WithFaultKinds): DefinitionsByKind {
  * that its nodes add.
  *
  * @example
- * import { findFaultDefinition } from 'barksim/faults';
+ * import { findFaultDefinition } from 'barksim/protocols';
  *
  * findFaultDefinition('partition')?.family; // 'partitions'
  */
@@ -62,7 +62,7 @@ export function findFaultDefinition(kind: unknown, scenario?: WithFaultKinds): F
  * All targets of a fault, in the order of its fields.
  *
  * @example
- * import { targetsOf } from 'barksim/faults';
+ * import { targetsOf } from 'barksim/protocols';
  *
  * targetsOf({ kind: 'crash', at: 0, until: 1_000, nodes: [0, 2] }); // [0, 2]
  */

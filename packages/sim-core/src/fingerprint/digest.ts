@@ -31,7 +31,7 @@ const MAX_NAMES = 10_000;
  * Returns the digest of plain data. Throws ContractError with the path to anything else, which starts with `name`.
  *
  * @example
- * import { digest } from 'barksim/nodes';
+ * import { digest } from 'barksim/protocols';
  *
  * const isSame = digest({ term: 1 }) === digest({ term: 1 }); // true
  */

@@ -55,7 +55,7 @@ export class ScriptedNode<State, Message extends Typed, Timer extends Typed, Opt
  * run. Throws RangeError if there is no node with this name.
  *
  * @example
- * import { scriptNode } from 'barksim/testing';
+ * import { scriptNode } from 'barksim/protocols';
  * import scenario from './counter.sim.ts';
  *
  * const server = scriptNode(scenario, 'server');

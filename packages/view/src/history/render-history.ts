@@ -2,8 +2,7 @@
  * Renders a checked history as one self-contained HTML page. The chart is an SVG with a lane per client. The distance
  * between two events is constant, whatever their times are. A printed page shows the chart in strips.
  */
-import type { CheckReport, ModelRow } from '@barksim/checkers';
-import type { ChartBar, HistoryChart } from '@barksim/checkers/internal';
+import type { ChartBar, CheckReport, HistoryChart, ModelRow } from '@barksim/checkers/internal';
 import { escapeMarkup, shortened } from '@barksim/debugger';
 import { PAGE_SCRIPT, PAGE_STYLE } from './page-assets.ts';
 

@@ -6,7 +6,7 @@
  * 2. The files have these changes, and the cells describe the replicas as of that index.
  * 3. The log drops its records up to that index.
  */
-import { DiskError } from '@barksim/authoring/nodes';
+import { DiskError } from '@barksim/authoring/protocols';
 import { failsWith } from '../disk-failures.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { ChunkServerHost, ChunkServerState, Replica } from './chunk-server-state.ts';

@@ -3,8 +3,7 @@
  * reads. A restart after a crash is the same as any other restart.
  */
 import type { NodeId } from '@barksim/authoring';
-import type { NodeProgram } from '@barksim/authoring/nodes';
-import { followFirst } from '@barksim/authoring/rpc';
+import { followFirst, type NodeProgram } from '@barksim/authoring/protocols';
 import { failsWith } from '../disk-failures.ts';
 import type { BarkfsMessage } from '../messages.ts';
 import { BARKFS_MESSAGE_TYPES, NO_SESSION } from '../messages.ts';
@@ -36,7 +35,7 @@ export const FORMAT_CELL = 'format';
  * Returns the program of a chunk server, which stores replicas.
  *
  * @example
- * import { makeChunkServerProgram } from 'barksim/barkfs';
+ * import { makeChunkServerProgram } from 'barkfs/nodes';
  *
  * const program = makeChunkServerProgram();
  */

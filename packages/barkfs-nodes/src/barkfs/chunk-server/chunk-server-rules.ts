@@ -3,7 +3,7 @@
  * clock.
  */
 import type { Micros } from '@barksim/authoring';
-import type { Payload } from '@barksim/authoring/nodes';
+import type { Payload } from '@barksim/authoring/protocols';
 import { blocksAreIntact } from '../checksum.ts';
 import type { OrderedMutation } from '../messages.ts';
 import { NO_SESSION } from '../messages.ts';

@@ -3,8 +3,7 @@
  * memory.
  */
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { Host, Payload } from '@barksim/authoring/nodes';
-import type { FollowedLeader, RepliesOf } from '@barksim/authoring/rpc';
+import type { FollowedLeader, Host, Payload, RepliesOf } from '@barksim/authoring/protocols';
 import type {
   BarkfsMessage,
   ChunkReply,

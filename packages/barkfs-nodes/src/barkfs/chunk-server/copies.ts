@@ -3,7 +3,7 @@
  * go to a new file. The copy becomes a replica once this file is durable.
  */
 import type { NodeId } from '@barksim/authoring';
-import { payloadBytes, type Payload } from '@barksim/authoring/nodes';
+import { payloadBytes, type Payload } from '@barksim/authoring/protocols';
 import { overlayBytes } from '../bytes.ts';
 import { blockChecksums } from '../checksum.ts';
 import { failsWith } from '../disk-failures.ts';

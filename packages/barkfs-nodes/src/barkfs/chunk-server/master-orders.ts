@@ -1,6 +1,6 @@
 /** Registration, heartbeats and orders of the master. */
 import type { Micros, NodeId } from '@barksim/authoring';
-import { followOther } from '@barksim/authoring/rpc';
+import { followOther } from '@barksim/authoring/protocols';
 import type {
   BarkfsMessage,
   ChunkVersion,

@@ -5,8 +5,7 @@
  * applies later ones. The client of the missed mutation gets an error, and its retry repairs the replica.
  */
 import type { NodeId } from '@barksim/authoring';
-import type { Payload } from '@barksim/authoring/nodes';
-import { admitRequest, type RepliesOf } from '@barksim/authoring/rpc';
+import { admitRequest, type Payload, type RepliesOf } from '@barksim/authoring/protocols';
 import { zeroBytes } from '../bytes.ts';
 import type { ChunkRequest, MutationKind, MutationOutcome, OrderedMutation, PeerMessage } from '../messages.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';

@@ -5,7 +5,7 @@
  * - a file with the data of each replica, changed only after the log is durable
  * - a cell that describes each replica, as of a checkpoint of the log
  */
-import type { Payload } from '@barksim/authoring/nodes';
+import type { Payload } from '@barksim/authoring/protocols';
 import type { ChunkHandle } from '../metadata/operations.ts';
 
 export const REPLICA_LOG = 'replicas';

@@ -2,7 +2,7 @@
  * Changes replicas, and reads their data. Every change is a log record first. The file follows once the record is
  * durable, so that a crash cannot leave a part of a change in the file (docs/reference/barkfs.md, Replicas on disk).
  */
-import { digest, joinPayloads, payloadBytes, type Disk, type Payload } from '@barksim/authoring/nodes';
+import { digest, joinPayloads, payloadBytes, type Disk, type Payload } from '@barksim/authoring/protocols';
 import { overlayBytes, zeroBytes } from '../bytes.ts';
 import { blockChecksums, extendedChecksums } from '../checksum.ts';
 import { failsWith } from '../disk-failures.ts';

@@ -1,6 +1,6 @@
 /** File operations and their results. The history contains them too. */
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { Payload } from '@barksim/authoring/nodes';
+import type { Payload } from '@barksim/authoring/protocols';
 import type { Attributes } from '../metadata/attributes.ts';
 import type { Reports } from '../master/reports.ts';
 import type { ReportSubject } from '../messages.ts';

@@ -1,7 +1,6 @@
 /** State of a file client. It caches locations, but no data. Nothing survives a restart. */
 import type { Micros, TimerId } from '@barksim/authoring';
-import type { Host, Payload } from '@barksim/authoring/nodes';
-import type { Caller, CallTimer } from '@barksim/authoring/rpc';
+import type { Caller, CallTimer, Host, Payload } from '@barksim/authoring/protocols';
 import type { BarkfsMessage, ChunkLocation } from '../messages.ts';
 import type { ChunkHandle, Errno, FileId, NamespaceResult } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';

@@ -9,7 +9,7 @@
  * ```
  */
 import type { NodeId } from '@barksim/authoring';
-import { newCaller, onCallTimer } from '@barksim/authoring/rpc';
+import { newCaller, onCallTimer } from '@barksim/authoring/protocols';
 import type { BarkfsMessage } from '../messages.ts';
 import type { BarkfsOptions, TopologyChange } from '../options.ts';
 import type { EndedOperation, ClientOperation } from './client-operations.ts';
@@ -42,7 +42,7 @@ export interface FileClient {
  * Returns the client library. A node program keeps its state, and passes messages and timers on to it.
  *
  * @example
- * import { makeFileClient } from 'barksim/barkfs';
+ * import { makeFileClient } from 'barkfs/nodes';
  *
  * const files = makeFileClient();
  */

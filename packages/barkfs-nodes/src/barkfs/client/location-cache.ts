@@ -1,5 +1,5 @@
 /** Cached chunk locations, by path and chunk index. */
-import type { Call } from '@barksim/authoring/rpc';
+import type { Call } from '@barksim/authoring/protocols';
 import { LAST_CHUNK, type ChunkLocation, type MasterReply } from '../messages.ts';
 import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
 

@@ -1,5 +1,5 @@
 /** Ends operations. */
-import { endCall } from '@barksim/authoring/rpc';
+import { endCall } from '@barksim/authoring/protocols';
 import { withAttributesOf } from '../metadata/attributes.ts';
 import type { Errno } from '../metadata/operations.ts';
 import type { FileResult } from './client-operations.ts';

@@ -1,6 +1,6 @@
 /** Handles the replies of the masters and of chunk servers, and calls that got none. */
 import type { NodeId } from '@barksim/authoring';
-import { endCall, onOtherLeader, postponeCall, type Call } from '@barksim/authoring/rpc';
+import { endCall, onOtherLeader, postponeCall, type Call } from '@barksim/authoring/protocols';
 import type { BarkfsMessage, ChunkReply, MasterReply } from '../messages.ts';
 import { serverTitle } from '../options.ts';
 import { changesNamespace } from './client-operations.ts';

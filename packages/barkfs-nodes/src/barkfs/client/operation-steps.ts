@@ -1,6 +1,5 @@
 /** Sends the requests of an operation, one after the other. */
-import type { Payload } from '@barksim/authoring/nodes';
-import { backoffMicros, LEADER, onceHeader, startCall } from '@barksim/authoring/rpc';
+import { backoffMicros, LEADER, onceHeader, startCall, type Payload } from '@barksim/authoring/protocols';
 import type { BarkfsMessage } from '../messages.ts';
 import { NO_SERVER, type MutationData } from '../messages.ts';
 import { withAttributesOf } from '../metadata/attributes.ts';

@@ -1,5 +1,5 @@
 /** The requests and replies of the operations of an operator. */
-import { LEADER, onceHeader, startCall } from '@barksim/authoring/rpc';
+import { LEADER, onceHeader, startCall } from '@barksim/authoring/protocols';
 import type { BarkfsMessage, MasterReply } from '../messages.ts';
 import type { BarkfsOptions } from '../options.ts';
 import type { OperatorOperation } from './client-operations.ts';

@@ -1,5 +1,5 @@
 /** Steps through the pieces of an operation, and assembles the data of a read. */
-import { joinPayloads, type Payload } from '@barksim/authoring/nodes';
+import { joinPayloads, type Payload } from '@barksim/authoring/protocols';
 import { overlayBytes, zeroBytes } from '../bytes.ts';
 import type { FileId } from '../metadata/operations.ts';
 import type { ActiveOperation } from './file-client-state.ts';

@@ -2,7 +2,7 @@
  * Records for appended files. Each has an id and a checksum, so that readers can skip padding, fragments and duplicates
  * (GFS §2.7.2). A record is `#<checksum>/<length>/<id>#`, followed by its data.
  */
-import { extendChecksum, joinPayloads, payloadText, type Payload } from '@barksim/authoring/nodes';
+import { extendChecksum, joinPayloads, payloadText, type Payload } from '@barksim/authoring/protocols';
 
 const ID = String.raw`[\w.-]{1,64}`;
 const VALID_ID = new RegExp(`^${ID}$`);
@@ -12,7 +12,7 @@ const HEADER = String.raw`#([\da-f]{8})/(\d{1,10})/(${ID})#`;
  * Returns the bytes to append. The id must be unique in the file.
  *
  * @example
- * import { encodeRecord } from 'barksim/barkfs';
+ * import { encodeRecord } from 'barkfs/nodes';
  *
  * const record = encodeRecord('order-17', 'woof');
  */
@@ -34,7 +34,7 @@ export interface FoundRecord {
  * chunk after the other, with the same `seen`.
  *
  * @example
- * import { encodeRecord, readRecords } from 'barksim/barkfs';
+ * import { encodeRecord, readRecords } from 'barkfs/nodes';
  *
  * const [{ id, data }] = readRecords(encodeRecord('order-17', 'woof'));
  */

@@ -3,7 +3,7 @@
  * them once they are committed. See docs/reference/barkfs.md for what GFS has and BarkFS does not.
  */
 import type { NodeId } from '@barksim/authoring';
-import type { NodeProgram } from '@barksim/authoring/nodes';
+import type { NodeProgram } from '@barksim/authoring/protocols';
 import { makeRaftProgram } from '../../raft/program.ts';
 import { correctRaftRules, type RaftRules } from '../../raft/rules/rules.ts';
 import type { LeaderProgram } from '../../raft/service.ts';
@@ -53,7 +53,7 @@ export type MasterProgram = NodeProgram<MasterState, any, any, MasterOptions>;
  * Returns the program of a master, which replicates the metadata with Raft.
  *
  * @example
- * import { makeMasterProgram } from 'barksim/barkfs';
+ * import { makeMasterProgram } from 'barkfs/nodes';
  *
  * const program = makeMasterProgram();
  */

@@ -1,6 +1,6 @@
 /** Gives new masters the metadata of a backup (docs/reference/barkfs.md, Backups). */
 import type { NodeId } from '@barksim/authoring';
-import type { Disk } from '@barksim/authoring/nodes';
+import type { Disk } from '@barksim/authoring/protocols';
 import { formatRestoredDisk } from '../../raft/restored-disk.ts';
 import type { MetadataCheckpoint } from '../metadata/checkpoint.ts';
 import type { MetadataBackup } from './reports.ts';
@@ -12,8 +12,8 @@ const NUMBERS_PER_NODE_ID = 0x1_0000_0000;
  * Formats the empty disk of one of `masters`. Their ids must be higher than those of all earlier masters.
  *
  * @example
- * import { formatRestoredMaster, type MetadataBackup } from 'barksim/barkfs';
- * import type { Disk } from 'barksim/nodes';
+ * import { formatRestoredMaster, type MetadataBackup } from 'barkfs/nodes';
+ * import type { Disk } from 'barksim/protocols';
  *
  * function format(disk: Disk, id: number, backup: MetadataBackup) {
  *   formatRestoredMaster(disk, id, [8, 9, 10], backup);

@@ -2,7 +2,7 @@
  * Applies operations of the log to the metadata. The result depends on nothing else, so that a replay gives the same
  * metadata. The metadata may have changed since the operation was proposed, so every operation is checked again here.
  */
-import { admitRequest, openSession, useSession } from '@barksim/authoring/rpc';
+import { admitRequest, openSession, useSession } from '@barksim/authoring/protocols';
 import { createChunk, exactOrigin, releaseChunk, releaseOrigin } from './chunks.ts';
 import type {
   ChunkHandle,

@@ -1,6 +1,6 @@
 /** Checkpoints of the metadata (GFS §2.6.3): deep copies as plain data. They are part of Raft's snapshots. */
 import type { Micros, NodeId } from '@barksim/authoring';
-import { loadReplyTable, saveReplyTable, type SavedReplyTable } from '@barksim/authoring/rpc';
+import { loadReplyTable, saveReplyTable } from '@barksim/authoring/protocols';
 import { withAttributesOf } from './attributes.ts';
 import { setEntry } from './entries.ts';
 import type { ChunkMetadata, FileMetadata, MasterMetadata, NamespaceEntry } from './master-metadata.ts';
@@ -14,7 +14,7 @@ export interface MetadataCheckpoint {
   readonly deletedFiles: readonly FileId[];
   readonly draining: readonly NodeId[];
   readonly keepsOrphans: boolean;
-  readonly replies: SavedReplyTable<NamespaceResult>;
+  readonly replies: ReturnType<typeof saveReplyTable<NamespaceResult>>;
   readonly nextFileId: number;
   readonly nextHandle: number;
 }

@@ -3,7 +3,7 @@
  * not contain the locations of replicas, which chunk servers report (GFS §2.6.2).
  */
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { ReplyTable } from '@barksim/authoring/rpc';
+import type { ReplyTable } from '@barksim/authoring/protocols';
 import type { WithAttributes } from './attributes.ts';
 import type { ChunkHandle, FileId, NamespaceResult } from './operations.ts';
 

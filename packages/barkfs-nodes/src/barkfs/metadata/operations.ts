@@ -3,7 +3,7 @@
  * random number or the locations of replicas (docs/reference/barkfs.md, Operation log).
  */
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { OnceHeader } from '@barksim/authoring/rpc';
+import type { OnceHeader } from '@barksim/authoring/protocols';
 import type { Attributes, WithAttributes } from './attributes.ts';
 
 /** Handles are never reused. */

@@ -12,7 +12,7 @@
  * Left out: several operations in progress, and lost client disks (session numbers would be reused).
  */
 import type { Micros, NodeId, OperationId, TimerId } from '@barksim/authoring';
-import type { Host, NodeProgram } from '@barksim/authoring/nodes';
+import type { Host, NodeProgram } from '@barksim/authoring/protocols';
 import type { ClientReply, NotLeader, RaftMessage, SessionExpired } from '../messages.ts';
 import { NOBODY, RAFT_MESSAGE_TYPES } from '../messages.ts';
 import type { KeyValueClientOptions } from './client-options.ts';

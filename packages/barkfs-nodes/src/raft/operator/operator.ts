@@ -5,7 +5,7 @@
  * Left out: several requests in progress, and undoing abandoned changes.
  */
 import type { Micros, NodeId, TimerId } from '@barksim/authoring';
-import type { Host, NodeProgram } from '@barksim/authoring/nodes';
+import type { Host, NodeProgram } from '@barksim/authoring/protocols';
 import type { ChangeStep } from '../membership/change.ts';
 import type { ChangeReply, LoggedConfiguration, RaftMessage } from '../messages.ts';
 import { NOBODY, RAFT_MESSAGE_TYPES } from '../messages.ts';

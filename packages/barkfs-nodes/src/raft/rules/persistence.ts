@@ -3,7 +3,7 @@
  * 2018). All functions are pure except `storeEntry`.
  */
 import type { NodeId } from '@barksim/authoring';
-import { DiskError, type Log } from '@barksim/authoring/nodes';
+import { DiskError, type Log } from '@barksim/authoring/protocols';
 import { termAt } from '../log.ts';
 import type { LogEntry } from '../messages.ts';
 import type { RaftState } from '../state.ts';

@@ -1,7 +1,7 @@
 /** Scenarios in which the disks of chunk servers fail. */
 import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Fault } from '@barksim/authoring';
-import { shuffled } from '@barksim/authoring/faults';
+import { shuffled } from '@barksim/authoring/protocols';
 import { between, underLoad } from './under-load.ts';
 
 export const barkfsOldDisk = underLoad({

@@ -9,7 +9,7 @@ import {
   type NodeId,
   type Scenario,
 } from '@barksim/authoring';
-import type { Plan, RandomStreams } from '@barksim/authoring/faults';
+import type { Plan, RandomStreams } from '@barksim/authoring/protocols';
 import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
 import { barkfsCluster, barkfsObservers } from '../cluster.ts';
 import { FILE_WHOLE } from '../properties/property-names.ts';

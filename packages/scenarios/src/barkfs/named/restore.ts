@@ -12,8 +12,7 @@ import {
   type RandomStream,
   type Scenario,
 } from '@barksim/authoring';
-import { wrapHost, type AnyProgram } from '@barksim/authoring/nodes';
-import type { WorldView } from '@barksim/authoring/observers';
+import { wrapHost, type AnyProgram, type WorldView } from '@barksim/authoring/protocols';
 import {
   formatRestoredMaster,
   makeBarkfsOptions,

@@ -1,7 +1,7 @@
 /** Describes the events of chunk servers, for the story of a failure. */
 import { NO_SESSION, type BarkfsMessage, type ChunkServerState, type Replica } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
-import type { NarratedEvent, Narrator, TraceLine } from '@barksim/authoring/observers';
+import type { NarratedEvent, Narrator } from '@barksim/authoring/protocols';
 import { listChunks, messageNames, namesOf } from './words.ts';
 
 type ServerEvent = NarratedEvent<ChunkServerState>;
@@ -70,7 +70,7 @@ function describeCopy(
   return `copies chunk ${handle} at version ${version} from ${name}: ${size} bytes`;
 }
 
-function describeReply({ to, data }: TraceLine, { after, nodeNames }: ServerEvent): string[] {
+function describeReply({ to, data }: ServerEvent['lines'][number], { after, nodeNames }: ServerEvent): string[] {
   const message = data as BarkfsMessage;
   switch (message.type) {
     case 'read-reply':

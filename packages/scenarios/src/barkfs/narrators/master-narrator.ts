@@ -1,6 +1,6 @@
 /** Describes the events of the master of BarkFS, for the story of a failure. */
 import type { BarkfsMessage, MasterOperation, MasterState, NamespaceRequest } from '@barksim/barkfs-nodes/barkfs';
-import type { NarratedEvent, Narrator, Sentence } from '@barksim/authoring/observers';
+import type { NarratedEvent, Narrator, Sentence } from '@barksim/authoring/protocols';
 import { roleOf } from '../../raft/narrator/words.ts';
 import { listChunks, messageNames, namesOf } from './words.ts';
 

@@ -1,7 +1,7 @@
 /** Names messages, files and nodes in the sentences about BarkFS. */
 import type { BarkfsMessage, ClientOperation, FileResult, NamespaceResult } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
-import type { Narrator } from '@barksim/authoring/observers';
+import type { Narrator } from '@barksim/authoring/protocols';
 import type { WorkloadState } from '../workload/client-program.ts';
 
 export function namesOf(nodes: Iterable<NodeId>, nodeNames: readonly string[]): string {

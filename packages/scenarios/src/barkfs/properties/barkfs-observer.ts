@@ -6,7 +6,7 @@
  */
 import type { BarkfsMessage, BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import type { Fault, Micros, NodeId } from '@barksim/authoring';
-import type { Observer, Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Observer, Reporter, WorldView } from '@barksim/authoring/protocols';
 import { checkReplicasAgree, checkDurability } from './durability-checks.ts';
 import { checkGarbage } from './garbage-checks.ts';
 import { checkHistory } from './history-checks.ts';

@@ -4,8 +4,7 @@
  */
 import type { Bytes, ClientOperation, Errno, FileId, FileOperation, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, NodeId } from '@barksim/authoring';
-import { payloadText } from '@barksim/authoring/nodes';
-import type { OperationRecord } from '@barksim/authoring/observers';
+import { payloadText, type OperationRecord } from '@barksim/authoring/protocols';
 import { mayHaveCorruptReplicas } from './excuses.ts';
 import { possibleFiles } from './file-names.ts';
 import { ledgerOf, type ObserverContext } from './observer-context.ts';

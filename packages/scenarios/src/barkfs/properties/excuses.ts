@@ -1,7 +1,7 @@
 /** The excuses that injected faults provide. Nothing here depends on which replicas the master has chosen or given up. */
 import type { BarkfsOptions, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { FaultKind, NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { WorldView } from '@barksim/authoring/protocols';
 import { hadDiskFault } from '../../disk-faults.ts';
 
 /** A server gives up a replica that it cannot read. A full disk may force it to delete a file before its log says so. */

@@ -13,7 +13,7 @@ import {
   type OperationOf,
 } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, type NodeId } from '@barksim/authoring';
-import { findFaultDefinition, targetsOf } from '@barksim/authoring/faults';
+import { findFaultDefinition, targetsOf } from '@barksim/authoring/protocols';
 import { ledgerOf, type ObserverContext } from './observer-context.ts';
 import { CONTENTS_KEPT, NO_RESURRECTION, REFERENCES_COUNTED, SNAPSHOT_ISOLATION } from './property-names.ts';
 

@@ -1,7 +1,7 @@
 /** Tracks which file each path named, and when. Clients may use cached locations of files that had the path before. */
 import type { BarkfsOptions, FileId, MasterMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros } from '@barksim/authoring';
-import type { OperationRecord } from '@barksim/authoring/observers';
+import type { OperationRecord } from '@barksim/authoring/protocols';
 import { isHidden } from './namespace-model.ts';
 
 export interface FileName {

@@ -7,7 +7,7 @@ import type {
   ReadResult,
   StatResult,
 } from '@barksim/barkfs-nodes/barkfs';
-import type { OperationRecord } from '@barksim/authoring/observers';
+import type { OperationRecord } from '@barksim/authoring/protocols';
 import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
 import { findMutation, mutationOrder } from './chunk-ledger.ts';
 import { checkError, dataOf } from './error-checks.ts';

@@ -3,8 +3,7 @@
  * may lag behind, and may restart.
  */
 import type { NodeId } from '@barksim/authoring';
-import { digest } from '@barksim/authoring/nodes';
-import type { OnceHeader } from '@barksim/authoring/rpc';
+import { digest, type OnceHeader } from '@barksim/authoring/protocols';
 import {
   applyMasterOperation,
   takeCheckpoint,

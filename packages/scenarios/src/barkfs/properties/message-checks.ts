@@ -4,7 +4,7 @@
  */
 import type { BarkfsMessage, Bytes, ChunkHandle, MasterState, ServerOrder } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, type NodeId } from '@barksim/authoring';
-import { payloadText } from '@barksim/authoring/nodes';
+import { payloadText } from '@barksim/authoring/protocols';
 import { checkCloneBandwidth, checkCloneOrder } from './placement-checks.ts';
 import {
   APPEND,

@@ -4,9 +4,13 @@
  * current ones. If clients are never idle at the same time, the history grows.
  */
 import { NAMESPACE_CHANGES, type FileOperation, type NamespaceResult } from '@barksim/barkfs-nodes/barkfs';
-import type { Operation } from '@barksim/checkers';
-import { checkLinearizability, IMPOSSIBLE } from '@barksim/checkers';
-import type { OperationRecord, WorldView } from '@barksim/authoring/observers';
+import {
+  checkLinearizability,
+  IMPOSSIBLE,
+  type Operation,
+  type OperationRecord,
+  type WorldView,
+} from '@barksim/authoring/protocols';
 import { NAMESPACE_LINEARIZABLE } from './property-names.ts';
 import type { VisibleEntries } from './namespace-model.ts';
 import { answerText, describeEntries, isNamespaceError, namespaceModel, visibleEntries } from './namespace-model.ts';

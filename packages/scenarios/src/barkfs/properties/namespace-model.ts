@@ -13,8 +13,7 @@ import {
   type MasterMetadata,
   type NamespaceResult,
 } from '@barksim/barkfs-nodes/barkfs';
-import type { Operation, Specification } from '@barksim/checkers';
-import { IMPOSSIBLE, isPending } from '@barksim/checkers';
+import { IMPOSSIBLE, isPending, type Operation, type Specification } from '@barksim/authoring/protocols';
 
 interface VisibleEntry {
   readonly kind: 'file' | 'directory';

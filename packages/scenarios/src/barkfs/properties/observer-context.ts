@@ -11,7 +11,7 @@ import {
   type FileId,
 } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import type { ChunkLedger } from './chunk-ledger.ts';
 import { copyLedger, newLedger } from './chunk-ledger.ts';
 import type { FileName } from './file-names.ts';

@@ -10,8 +10,13 @@ import {
 } from '@barksim/barkfs-nodes/barkfs';
 import { formatConfiguration, isJoint } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import { digest } from '@barksim/authoring/nodes';
-import type { Observer, OperationRecord, Reporter, WorldView } from '@barksim/authoring/observers';
+import {
+  digest,
+  type Observer,
+  type OperationRecord,
+  type Reporter,
+  type WorldView,
+} from '@barksim/authoring/protocols';
 import { CORRUPTION_FOUND, REPLACEMENT_COMMITTED, REPORTS_TRUE } from './property-names.ts';
 import { isIntact, readReplica } from './replica-view.ts';
 

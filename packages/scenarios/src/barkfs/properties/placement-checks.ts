@@ -9,7 +9,7 @@ import {
   type ProposedVersion,
 } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { WorldView } from '@barksim/authoring/protocols';
 import { chunkOf, serverStateOf, type ObserverContext } from './observer-context.ts';
 import { CLONE_LIMITS, PLACEMENT } from './property-names.ts';
 

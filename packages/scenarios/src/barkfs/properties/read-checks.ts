@@ -9,8 +9,7 @@
  */
 import type { Bytes, FileId, FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros } from '@barksim/authoring';
-import { payloadText } from '@barksim/authoring/nodes';
-import type { OperationRecord, ViolationEvents } from '@barksim/authoring/observers';
+import { payloadText, type OperationRecord, type Reporter } from '@barksim/authoring/protocols';
 import { checkAcknowledgedMutation } from './durability-checks.ts';
 import { READ_CONTENTS } from './property-names.ts';
 import type { LedgerMutation } from './chunk-ledger.ts';
@@ -155,7 +154,7 @@ function reportWrong(
   context: ObserverContext,
   record: OperationRecord,
   seen: string,
-  events: ViolationEvents = {},
+  events: Parameters<Reporter['violation']>[4] = {},
 ): void {
   const { offset, length, path }: ReadOperation = record.operation;
   const name = context.view.nameOf(record.client);

@@ -17,8 +17,7 @@ import {
   type StoredReplica,
 } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
-import { payloadText, type Disk } from '@barksim/authoring/nodes';
-import type { DurableView, WorldView } from '@barksim/authoring/observers';
+import { payloadText, type Disk, type DurableView, type WorldView } from '@barksim/authoring/protocols';
 
 export interface ReplicaWithData extends StoredReplica {
   readonly data: Bytes;

@@ -3,7 +3,7 @@
  * runs, a retry or the next tick makes up for a message that is never sent.
  */
 import { MILLISECOND, SECOND } from '@barksim/authoring';
-import type { Plan } from '@barksim/authoring/faults';
+import type { Plan } from '@barksim/authoring/protocols';
 import { changeWorkloads, QUICK_DISK, QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';
 import { DEFAULT_WEIGHTS } from '../workload/workload.ts';
 

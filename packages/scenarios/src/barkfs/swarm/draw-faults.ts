@@ -15,16 +15,14 @@ import { MILLISECOND, SECOND, type Fault, type FaultKind, type NodeId, type Rand
 import {
   drawnKinds,
   drawSwarmFaults,
-  fewerThanReplicas,
-  noneOf,
   shuffled,
-  type DrawDefault,
+  type DrawFaults,
   type FaultBudget,
   type FaultDrawing,
   type RandomStreams,
   type SwarmExceptions,
-} from '@barksim/authoring/faults';
-import type { WorldView } from '@barksim/authoring/observers';
+  type WorldView,
+} from '@barksim/authoring/protocols';
 import { REPLICA_FILE_PREFIX, type BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { newestMetadata } from '../masters.ts';
 import { promisedCopies } from '../properties/excuses.ts';
@@ -32,7 +30,7 @@ import { findDurableReplica } from '../properties/replica-view.ts';
 import { BASE_DRIFT_PPM, MAX_DRIFT_PPM, QUIET_FROM_MICROS } from './draw-settings.ts';
 
 function exceptionsFor({ masters, chunkServers }: Pick<BarkfsOptions, 'masters' | 'chunkServers'>): SwarmExceptions {
-  const onChunkServers = (drawing: FaultDrawing, drawDefault: DrawDefault): readonly Fault[] =>
+  const onChunkServers: DrawFaults = (drawing, drawDefault) =>
     drawDefault({ ...drawing, cluster: { ...drawing.cluster, servers: chunkServers } });
   return {
     'rollback-disk': false,
@@ -211,7 +209,10 @@ function drawClockDrift(random: RandomStream, nodeCount: number): Fault[] {
 export function barkfsBudget(options: BarkfsOptions): FaultBudget {
   const { masters, chunkServers, replicationGoal } = options;
   return {
-    limits: [fewerThanReplicas(replicationGoal, chunkServers), noneOf(masters)],
+    limits: [
+      { nodes: chunkServers, mostDamaged: replicationGoal - 1 },
+      { nodes: masters, mostDamaged: 0 },
+    ],
     losesLastCopy: (view, damaged) => losesLastReplica(view, damaged, options),
   };
 }

@@ -1,6 +1,6 @@
 /** Adds an operator to runs of `barkfs/swarm`. It replaces masters, adds and drains servers, purges, checks and backs up. */
 import { MILLISECOND, SECOND, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
-import { shuffled } from '@barksim/authoring/faults';
+import { shuffled } from '@barksim/authoring/protocols';
 import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
 import { clusterOptions, type BarkfsSettings } from '../settings.ts';
 import type { OperatorTask, OperatorWorkload } from '../workload/operator.ts';

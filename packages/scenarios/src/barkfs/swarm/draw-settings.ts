@@ -7,7 +7,7 @@ import {
   type DiskOptions,
   type LinkOptions,
   type NodeClockOptions,
-} from '@barksim/authoring/faults';
+} from '@barksim/authoring/protocols';
 import { lastOperations } from '../last-operations.ts';
 import type { BarkfsSettings } from '../settings.ts';
 import { DEFAULT_WEIGHTS, type OperationWeights, type RandomWorkload } from '../workload/workload.ts';

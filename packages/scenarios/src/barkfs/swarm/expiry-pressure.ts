@@ -1,6 +1,6 @@
 /** Runs in which clients delete and restore files at about the time when they expire. */
 import { MILLISECOND, SECOND, type Fault, type RandomStream } from '@barksim/authoring';
-import type { Plan } from '@barksim/authoring/faults';
+import type { Plan } from '@barksim/authoring/protocols';
 import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
 import { DEFAULT_WEIGHTS } from '../workload/workload.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';

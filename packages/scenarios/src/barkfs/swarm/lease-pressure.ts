@@ -4,7 +4,7 @@
  */
 import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
-import { findFaultDefinition, type Plan } from '@barksim/authoring/faults';
+import { findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
 import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
 import type { RandomWorkload } from '../workload/workload.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';

@@ -12,7 +12,7 @@ import {
   type ClientOperation,
 } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, OperationId } from '@barksim/authoring';
-import type { Host, NodeProgram } from '@barksim/authoring/nodes';
+import type { Host, NodeProgram } from '@barksim/authoring/protocols';
 import { nextOperatorStep, onOperatorOutcome, OPERATOR_PAUSE_MICROS, type OperatorProgress } from './operator.ts';
 import { drawOperation, type ScriptStep, type Workload, type WorkloadProgress } from './workload.ts';
 

@@ -8,7 +8,7 @@ import {
   type VerifyResult,
 } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, type Micros, type NodeId } from '@barksim/authoring';
-import type { Host } from '@barksim/authoring/nodes';
+import type { Host } from '@barksim/authoring/protocols';
 
 export type OperatorTask =
   | { readonly do: 'replace'; readonly leaving: NodeId; readonly joining: NodeId }

@@ -1,6 +1,6 @@
 /** Test data that shows who has written it. */
 import { encodeRecord, type Bytes } from '@barksim/barkfs-nodes/barkfs';
-import { payloadText } from '@barksim/authoring/nodes';
+import { payloadText } from '@barksim/authoring/protocols';
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 /** A header without its id and length. */

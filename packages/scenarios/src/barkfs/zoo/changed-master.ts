@@ -1,7 +1,7 @@
 /** Changes to masters that no rule can express. */
 import type { LiveServer, MasterProgram, ServerOrder, ServerReport } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
-import { wrapHost } from '@barksim/authoring/nodes';
+import { wrapHost } from '@barksim/authoring/protocols';
 
 export type MasterHost = Parameters<MasterProgram['onTimer']>[2];
 

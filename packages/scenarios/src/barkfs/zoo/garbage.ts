@@ -1,5 +1,5 @@
 /** Known bugs in how replicas and files are deleted. */
-import { wrapHost } from '@barksim/authoring/nodes';
+import { wrapHost } from '@barksim/authoring/protocols';
 import { COMES_TO_REST, GARBAGE_DELETED, MASTERS_AGREE } from '../properties/property-names.ts';
 import { assumeSuccess } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';

@@ -19,7 +19,7 @@ import {
   type MetadataCheckpoint,
   type MetadataMachine,
 } from '@barksim/barkfs-nodes/barkfs';
-import { wrapHost } from '@barksim/authoring/nodes';
+import { wrapHost } from '@barksim/authoring/protocols';
 import type { MasterHost } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 

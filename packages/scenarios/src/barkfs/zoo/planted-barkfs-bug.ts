@@ -1,6 +1,5 @@
 /** A known bug of GFS-like systems: the correct programs with one rule replaced, or with one program wrapped. */
-import type { PlantedBug } from '@barksim/authoring/faults';
-import type { AnyProgram } from '@barksim/authoring/nodes';
+import type { AnyProgram, PlantedBug } from '@barksim/authoring/protocols';
 import { makeBarkfsPrograms, type ProgramChanges } from '../programs.ts';
 
 export interface PlantedBarkfsBug extends PlantedBug, ProgramChanges {

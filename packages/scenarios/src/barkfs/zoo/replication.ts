@@ -1,6 +1,6 @@
 /** Known bugs in how the master follows chunk servers, and replaces lost replicas. */
 import type { ReplicaReport } from '@barksim/barkfs-nodes/barkfs';
-import { wrapHost } from '@barksim/authoring/nodes';
+import { wrapHost } from '@barksim/authoring/protocols';
 import {
   COMES_TO_REST,
   CORE_CONVERGES,

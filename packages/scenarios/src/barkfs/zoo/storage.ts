@@ -1,6 +1,6 @@
 /** Known bugs in how chunk servers store replicas, and in how they recover them. */
 import { REPLICA_LOG, type ChunkServerHost } from '@barksim/barkfs-nodes/barkfs';
-import { withWrappedHost } from '@barksim/authoring/nodes';
+import { withWrappedHost } from '@barksim/authoring/protocols';
 import type { ChunkServerProgram } from '../programs.ts';
 import {
   APPEND,

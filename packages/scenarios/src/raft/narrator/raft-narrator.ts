@@ -1,6 +1,6 @@
 /** Describes the events of Raft nodes, for the story of a failure. */
 import { isVoter, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
-import type { Narrator } from '@barksim/authoring/observers';
+import type { Narrator } from '@barksim/authoring/protocols';
 import { describeElection } from './elections.ts';
 import {
   describeAck,

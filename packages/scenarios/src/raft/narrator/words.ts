@@ -8,7 +8,7 @@ import {
   type RaftState,
 } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { NarratedEvent, Sentence } from '@barksim/authoring/observers';
+import type { NarratedEvent, Sentence } from '@barksim/authoring/protocols';
 
 export type RaftEvent = NarratedEvent<RaftState>;
 

@@ -1,7 +1,7 @@
 /** Checks the probes and flow control of leaders, and that followers commit what AppendEntries allows (§5.3). */
 import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { BOUNDED_WINDOW, COMMITS_AS_TOLD, PROBES_END_OF_LOG } from './property-names.ts';
 import { messageOf, type RaftEvent } from './raft-event.ts';
 import { watchedLastIndex } from './watched-node.ts';

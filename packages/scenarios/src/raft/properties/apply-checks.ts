@@ -3,7 +3,7 @@
  */
 import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import type { LogRow, CommittedLog } from './committed-log.ts';
 import { rowAt } from './committed-log.ts';
 import { DURABILITY, EXACTLY_ONCE, SNAPSHOT_SOUND, STORES_AGREE } from './property-names.ts';

@@ -11,7 +11,7 @@ import {
   type Vote,
 } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { durableEntry, durableHardState, durableSnapshot, durableTerm, lastDurableIndex } from './disk-state.ts';
 import { hadDiskFault } from '../../disk-faults.ts';
 import { countIn, isQuorum, voterSetsOf } from './node-sets.ts';

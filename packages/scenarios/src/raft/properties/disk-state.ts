@@ -11,8 +11,7 @@ import {
   type Snapshot,
 } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { Log } from '@barksim/authoring/nodes';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { Log, WorldView } from '@barksim/authoring/protocols';
 import { isQuorum, voterSetsOf } from './node-sets.ts';
 
 export function durableHardState(view: WorldView, node: NodeId): HardState | undefined {

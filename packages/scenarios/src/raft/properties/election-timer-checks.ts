@@ -6,7 +6,7 @@
  */
 import type { RaftTimer } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { WorldView } from '@barksim/authoring/protocols';
 import type { MembershipChecks } from './membership-checks.ts';
 import { STANDS_AFTER_SILENCE, STANDS_IN_TIME } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';

@@ -7,7 +7,7 @@
  */
 import type { AppendReply, RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { Observer, Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Observer, Reporter, WorldView } from '@barksim/authoring/protocols';
 import { checkBatchSize, checkCommitsAsTold, checkFirstProbe, checkWindows } from './append-entries-checks.ts';
 import { ApplyChecks } from './apply-checks.ts';
 import { checkRefusal } from './change-request-checks.ts';

@@ -4,7 +4,7 @@
  */
 import { lastLogIndex, termAt, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import type { CampaignChecks } from './campaign-checks.ts';
 import { membersOf } from './node-sets.ts';
 import {

@@ -21,7 +21,7 @@ import {
   type RaftState,
 } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { hadDiskFault } from '../../disk-faults.ts';
 import { describeConfiguration } from '../narrator/words.ts';
 import { durableSnapshot, durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from './disk-state.ts';

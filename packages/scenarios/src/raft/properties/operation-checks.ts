@@ -9,10 +9,16 @@
  * another order of the operations since the last cut, and reports its verdict.
  */
 import type { NodeId } from '@barksim/authoring';
-import { contradictionOf, type OperationRecord, type Reporter, type WorldView } from '@barksim/authoring/observers';
+import {
+  checkPrefixes,
+  contradictionOf,
+  keyValue,
+  type Operation,
+  type OperationRecord,
+  type Reporter,
+  type WorldView,
+} from '@barksim/authoring/protocols';
 import type { KeyValueCommand } from '@barksim/barkfs-nodes/raft';
-import { checkPrefixes, keyValue } from '@barksim/checkers';
-import type { KeyValueOperation } from '@barksim/checkers';
 import { LINEARIZABLE, READ_FRESHNESS } from './property-names.ts';
 import type { LastEffect, ReferenceStore } from './reference-store.ts';
 import { copyEffect, effectOf } from './reference-store.ts';
@@ -249,7 +255,8 @@ export class OperationChecks {
   }
 }
 
-type NumberedOperation = KeyValueOperation & {
+type NumberedOperation = Operation & {
+  readonly key: string | number;
   readonly client: NodeId;
   readonly session: number;
   readonly sequence: number;

@@ -1,7 +1,7 @@
 /** The input of the checks: Raft nodes and their events. */
 import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import type { SentMessages } from './sent-messages.ts';
 import type { WatchedNode } from './watched-node.ts';
 

@@ -15,7 +15,7 @@ import {
   type ReadRoundReply,
 } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { countIn, isQuorum, voterSetsOf } from './node-sets.ts';
 import type { OperationChecks } from './operation-checks.ts';
 import { READS_CONFIRMED, READS_UP_TO_DATE, ROUNDS_OF_THIS_TERM } from './property-names.ts';

@@ -6,7 +6,7 @@
  */
 import { termAt, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { isQuorum, voterSetsOf } from './node-sets.ts';
 import { LEASES_USED, READS_SERVED } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';

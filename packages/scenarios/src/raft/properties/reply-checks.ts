@@ -3,7 +3,7 @@
  * property shows a missing reply.
  */
 import { CONFIGURATION, type KeyValueClientState, type LogEntry } from '@barksim/barkfs-nodes/raft';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { WorldView } from '@barksim/authoring/protocols';
 import { checkChangeConfirmed } from './change-request-checks.ts';
 import { ANSWERED_WHEN_APPLIED, SESSIONS_REFUSED_FOR_CAUSE, STAMPED_BY_LEADER } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';

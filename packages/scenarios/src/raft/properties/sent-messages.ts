@@ -1,7 +1,7 @@
 /** Collects what a node sends during an event, for the checks that need the state of the node after the event. */
 import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { WorldView } from '@barksim/authoring/protocols';
 import { isAwaitedRead, isReplyToCurrentRead } from './read-checks.ts';
 
 export interface ExpiredSession {

@@ -1,5 +1,5 @@
 /** Creates the checks that remember earlier events. Checkpoints save the `memory` of each. */
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { CampaignChecks } from './campaign-checks.ts';
 import { LeaderDutyChecks } from './leader-duty-checks.ts';
 import { LivenessChecks } from './liveness-checks.ts';

@@ -1,7 +1,7 @@
 /** Checks that later terms spread: from candidates to voters, and back to leaders of earlier terms (§5.1). */
 import type { RequestVote } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { CANDIDATES_HEARD, STALE_LEADER_TOLD } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';
 import { messageOf } from './raft-event.ts';

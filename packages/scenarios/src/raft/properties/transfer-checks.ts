@@ -1,7 +1,7 @@
 /** Checks leadership transfers (dissertation 3.10). */
 import { isVoter, lastLogIndex, NOBODY, type TimeoutNow, type TransferLeadership } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from './disk-state.ts';
 import {
   STANDS_WHEN_ASKED,

@@ -14,15 +14,12 @@ import { MILLISECOND, type Fault } from '@barksim/authoring';
 import {
   drawnKinds,
   drawSwarmFaults,
-  minorityOf,
-  noneOf,
-  type DrawDefault,
   type DrawFaults,
   type FaultBudget,
   type FaultDrawing,
   type RandomStreams,
   type SwarmExceptions,
-} from '@barksim/authoring/faults';
+} from '@barksim/authoring/protocols';
 import { ENTRIES_LOG, HARD_STATE_CELL, IDENTITY_CELL, SNAPSHOT_CELL } from '@barksim/barkfs-nodes/raft';
 import { NEXT_VERSION } from '../cluster.ts';
 import type { RaftSettings } from '../settings.ts';
@@ -97,9 +94,11 @@ export function raftBudget(settings: RaftSettings): FaultBudget {
   const servers = serversOf(settings);
   const voters = settings.raft.clusterSize - settings.raft.spareCount;
   if (settings.operators.length > 0) return { limits: [{ nodes: servers, mostDamaged: voters > 2 ? 1 : 0 }] };
-  const minority = minorityOf(servers.slice(0, voters));
+  const minority = { nodes: servers.slice(0, voters), mostDamaged: (voters - 1) >> 1 };
   return {
-    limits: settings.raft.awaitsDurableSnapshots ? [noneOf(servers.slice(minority.mostDamaged, voters))] : [minority],
+    limits: settings.raft.awaitsDurableSnapshots
+      ? [{ nodes: servers.slice(minority.mostDamaged, voters), mostDamaged: 0 }]
+      : [minority],
   };
 }
 
@@ -108,7 +107,7 @@ function serversOf({ raft }: RaftSettings): number[] {
 }
 
 /** Corrupts a cell, or an entry of the log. Nodes detect both at boot, so a node with a corrupt entry also crashes. */
-function drawRotInCellOrLog(drawing: FaultDrawing, drawDefault: DrawDefault): readonly Fault[] {
+function drawRotInCellOrLog(drawing: FaultDrawing, drawDefault: Parameters<DrawFaults>[1]): readonly Fault[] {
   const { random, cluster, at, until } = drawing;
   if (random.chance(400_000)) return drawDefault(drawing).map((fault) => ({ ...fault, cellPrefix: 'raft/' }) as Fault);
   const node = random.pick(cluster.servers);

@@ -6,7 +6,7 @@
  */
 import type { OperatorTask, TaskAim } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
-import type { Target } from '@barksim/authoring/faults';
+import type { Target } from '@barksim/authoring/protocols';
 import type { RaftSettings } from '../settings.ts';
 import { FAULTS_END_MICROS } from '../settings.ts';
 

@@ -13,7 +13,7 @@ import type {
   LinkOptions,
   NodeClockOptions,
   RandomStreams,
-} from '@barksim/authoring/faults';
+} from '@barksim/authoring/protocols';
 import type { RaftSettings } from '../settings.ts';
 import { FAULTS_END_MICROS, QUIET_MICROS } from '../settings.ts';
 

@@ -3,7 +3,7 @@
  */
 import { RAFT_MESSAGE_TYPES } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND, type Fault, type NodeId, type RandomStream } from '@barksim/authoring';
-import { CRASH_POINTS, type RandomStreams } from '@barksim/authoring/faults';
+import { CRASH_POINTS, type RandomStreams } from '@barksim/authoring/protocols';
 import type { RaftSettings } from '../settings.ts';
 import { FAULTS_END_MICROS } from '../settings.ts';
 

@@ -1,6 +1,6 @@
 /** Known bugs in what a node persists, and in how it recovers from disk failures. */
 import { NOBODY, correctRaftRules, type LogEntry } from '@barksim/barkfs-nodes/raft';
-import { wrapHost } from '@barksim/authoring/nodes';
+import { wrapHost } from '@barksim/authoring/protocols';
 import {
   ACKNOWLEDGED_NOT_REFUSED,
   COMPACTS_WHAT_IS_COVERED,

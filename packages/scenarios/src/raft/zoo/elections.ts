@@ -1,6 +1,6 @@
 /** Known bugs in elections: votes, pre-votes and timeouts. */
 import { NOBODY, correctRaftRules, lastLogIndex, lastLogTerm, quorumSize } from '@barksim/barkfs-nodes/raft';
-import { wrapHost } from '@barksim/authoring/nodes';
+import { wrapHost } from '@barksim/authoring/protocols';
 import {
   CANDIDATES_HEARD,
   CORE_CONVERGES,

@@ -1,6 +1,5 @@
 /** A known Raft bug: the correct protocol with one rule replaced, or with its program wrapped. */
-import type { PlantedBug } from '@barksim/authoring/faults';
-import type { AnyProgram } from '@barksim/authoring/nodes';
+import type { AnyProgram, PlantedBug } from '@barksim/authoring/protocols';
 import {
   correctClientRules,
   correctRaftRules,

@@ -1,6 +1,6 @@
 /** Known bugs in leaders: `nextIndex`, `matchIndex` and the window of each follower. */
 import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
-import { wrapHost } from '@barksim/authoring/nodes';
+import { wrapHost } from '@barksim/authoring/protocols';
 import {
   ANSWERS_OF_THIS_SESSION,
   BOUNDED_WINDOW,

@@ -1,6 +1,5 @@
 /** Known bugs in snapshots and log compaction. */
 import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes/raft';
-import { NO_EXCEPTION } from '@barksim/authoring/observers';
 import {
   BOUNDED_GROWTH,
   CONFIGURATION_SAFETY,
@@ -83,7 +82,13 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     id: 'N11',
     summary: 'a follower combines chunks of different snapshots',
     source: 'openraft 2eccb9e1, Camunda #19862',
-    expectedProperties: [SNAPSHOT_SOUND, NO_EXCEPTION, 'raft/index-order', 'raft/monotone-commit', 'raft/durable-ack'],
+    expectedProperties: [
+      SNAPSHOT_SOUND,
+      'node/no-exception',
+      'raft/index-order',
+      'raft/monotone-commit',
+      'raft/durable-ack',
+    ],
     needs: ['snapshots', 'reordering', 'duplication'],
     rules: { continuesTransfer: (incoming, chunk) => chunk.offset === incoming.text.length },
   }),

@@ -8,7 +8,7 @@ import type {
   Snapshot,
 } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import { wrapHost } from '@barksim/authoring/nodes';
+import { wrapHost } from '@barksim/authoring/protocols';
 
 export type RaftWrapper = (program: RaftProgram) => RaftProgram;
 

@@ -13,7 +13,8 @@ export const CLOCK_FIELD: FaultField = {
   type: 'choice',
   choices: ['both', 'wall', 'monotonic'],
   default: 'both',
-  description: 'affected clock of each node', details: 'timers use the monotonic clock',
+  description: 'affected clock of each node',
+  details: 'timers use the monotonic clock',
 };
 
 export function drawClock({ random, cluster }: FaultDrawing): ClockChoice {

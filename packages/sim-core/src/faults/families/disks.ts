@@ -10,14 +10,22 @@ export const PLACE_FIELDS: readonly FaultField[] = [
     name: 'cellPrefix',
     type: 'text',
     default: null,
-    description: 'cells whose name starts with this', details: DEFAULT_NOTE,
+    description: 'cells whose name starts with this',
+    details: DEFAULT_NOTE,
   },
-  { name: 'logPrefix', type: 'text', default: null, description: 'logs whose name starts with this', details: DEFAULT_NOTE },
+  {
+    name: 'logPrefix',
+    type: 'text',
+    default: null,
+    description: 'logs whose name starts with this',
+    details: DEFAULT_NOTE,
+  },
   {
     name: 'filePrefix',
     type: 'text',
     default: null,
-    description: 'files whose name starts with this', details: DEFAULT_NOTE,
+    description: 'files whose name starts with this',
+    details: DEFAULT_NOTE,
   },
 ];
 

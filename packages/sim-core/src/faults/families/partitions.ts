@@ -33,7 +33,8 @@ const PARTITION_FIELDS: readonly FaultField[] = [
     name: 'healSpreadMicros',
     type: 'micros',
     default: 0,
-    description: 'time after the end in which the pairs of nodes heal one after the other', details: '0: all at once',
+    description: 'time after the end in which the pairs of nodes heal one after the other',
+    details: '0: all at once',
   },
 ];
 

@@ -21,8 +21,20 @@ export const bandwidth: FaultDefinition<BandwidthFault> = {
   source: 'Gettys and Nichols, Bufferbloat, ACM Queue 2011',
   fields: [
     { name: 'bytesPerSecond', type: 'count', min: 1, description: 'bandwidth of each link' },
-    { name: 'queueMessages', type: 'count', default: null, description: 'maximum queue length', details: 'absent: no limit' },
-    { name: 'queueBytes', type: 'count', default: null, description: 'maximum queue size in bytes', details: 'absent: no limit' },
+    {
+      name: 'queueMessages',
+      type: 'count',
+      default: null,
+      description: 'maximum queue length',
+      details: 'absent: no limit',
+    },
+    {
+      name: 'queueBytes',
+      type: 'count',
+      default: null,
+      description: 'maximum queue size in bytes',
+      details: 'absent: no limit',
+    },
     {
       name: 'drop',
       type: 'choice',

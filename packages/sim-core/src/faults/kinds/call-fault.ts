@@ -11,20 +11,28 @@ export const callFault: FaultDefinition<CallFault> = {
   fields: [
     { name: 'nodes', type: 'targets', description: 'callers' },
     { name: 'action', type: 'choice', choices: CALL_ACTIONS, description: 'what happens to the call or the caller' },
-    { name: 'call', type: 'text', default: null, description: 'kind of call, such as `GET shop/cart/*`', details: 'absent: any' },
+    {
+      name: 'call',
+      type: 'text',
+      default: null,
+      description: 'kind of call, such as `GET shop/cart/*`',
+      details: 'absent: any',
+    },
     { name: 'occurrence', type: 'count', min: 1, default: 1, description: 'affect the Nth such call' },
     { name: 'count', type: 'count', min: 1, default: 1, description: 'number of calls in a row to affect' },
     {
       name: 'durationMicros',
       type: 'micros',
       default: 0,
-      description: 'length of a delay, pause or outage', details: 'maximum length of a hold; time until an abort',
+      description: 'length of a delay, pause or outage',
+      details: 'maximum length of a hold; time until an abort',
     },
     {
       name: 'awaits',
       type: 'text',
       default: null,
-      description: 'kind of call that ends a hold', details: 'absent: the same kind',
+      description: 'kind of call that ends a hold',
+      details: 'absent: the same kind',
     },
     {
       name: 'follows',

@@ -11,7 +11,9 @@ export const chainPartition = definePartition<ChainPartitionFault>({
   kind: 'chain-partition',
   summary: 'the nodes form a chain, and each reaches only its neighbors',
   source: 'Ng, Haridi and Carbone, Omni-Paxos, EuroSys 2023: the chained scenario',
-  fields: [{ name: 'nodes', type: 'targets', description: 'the chain, in order', details: 'other nodes reach every node' }],
+  fields: [
+    { name: 'nodes', type: 'targets', description: 'the chain, in order', details: 'other nodes reach every node' },
+  ],
   draw(drawing) {
     const nodes = shuffled(drawing.random, drawEveryNode(drawing));
     return [{ kind: 'chain-partition', nodes, ...drawPartitionWindow(drawing) }];

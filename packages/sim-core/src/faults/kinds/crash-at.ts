@@ -30,7 +30,8 @@ export const crashAt: FaultDefinition<CrashAtFault> = {
       name: 'handling',
       type: 'text',
       default: null,
-      description: 'only in handlers of this message or timer type', details: 'absent: in every handler',
+      description: 'only in handlers of this message or timer type',
+      details: 'absent: in every handler',
     },
     {
       name: 'occurrence',

@@ -19,7 +19,13 @@ export const diskFull: FaultDefinition<DiskFullFault> = {
     'SeaweedFS #3924 (disk full during compaction); Ganesan et al., Redundancy Does Not Imply Fault Tolerance, FAST 2017',
   fields: [
     NODES_FIELD,
-    { name: 'capacityBytes', type: 'count', default: 0, description: 'capacity of the disk', details: '0: no free space' },
+    {
+      name: 'capacityBytes',
+      type: 'count',
+      default: 0,
+      description: 'capacity of the disk',
+      details: '0: no free space',
+    },
   ],
   draw(drawing) {
     const { cluster, random } = drawing;

@@ -23,12 +23,19 @@ export const diskLatency: FaultDefinition<DiskLatencyFault> = {
   source: 'Hao et al., The Tail at Store, FAST 2016; io_latency of turmoil',
   fields: [
     NODES_FIELD,
-    { name: 'syncDelay', type: 'delay', default: null, description: 'extra delay of each sync', details: 'absent: none' },
+    {
+      name: 'syncDelay',
+      type: 'delay',
+      default: null,
+      description: 'extra delay of each sync',
+      details: 'absent: none',
+    },
     {
       name: 'writeDelay',
       type: 'delay',
       default: null,
-      description: 'extra delay of a sync for each write that it covers', details: 'absent: none',
+      description: 'extra delay of a sync for each write that it covers',
+      details: 'absent: none',
     },
   ],
   draw(drawing) {

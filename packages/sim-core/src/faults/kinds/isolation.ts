@@ -19,7 +19,8 @@ export const isolation = definePartition<IsolationFault>({
       name: 'except',
       type: 'targets',
       default: null,
-      description: 'nodes that still reach the isolated nodes, such as clients', details: 'absent: none',
+      description: 'nodes that still reach the isolated nodes, such as clients',
+      details: 'absent: none',
     },
   ],
   draw(drawing) {

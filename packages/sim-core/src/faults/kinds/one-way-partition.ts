@@ -15,8 +15,18 @@ export const oneWayPartition = definePartition<OneWayPartitionFault>({
   summary: 'messages in one direction are lost, and the other direction works',
   source: 'Cloudflare, A Byzantine failure in the real world, 2020',
   fields: [
-    { name: 'from', type: 'targets', description: 'senders of the lost messages', details: 'empty: all nodes not in `to`' },
-    { name: 'to', type: 'targets', description: 'receivers of the lost messages', details: 'empty: all nodes not in `from`' },
+    {
+      name: 'from',
+      type: 'targets',
+      description: 'senders of the lost messages',
+      details: 'empty: all nodes not in `to`',
+    },
+    {
+      name: 'to',
+      type: 'targets',
+      description: 'receivers of the lost messages',
+      details: 'empty: all nodes not in `from`',
+    },
   ],
   frequency: 'often',
   draw(drawing) {

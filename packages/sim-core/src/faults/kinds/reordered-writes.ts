@@ -25,7 +25,8 @@ export const reorderedWrites: FaultDefinition<ReorderedWritesFault> = {
       type: 'choice',
       choices: ['any', 'metadata'],
       default: 'any',
-      description: 'which writes are reordered', details: 'metadata: only cells, truncations and removals, as in the journal of a file system',
+      description: 'which writes are reordered',
+      details: 'metadata: only cells, truncations and removals, as in the journal of a file system',
     },
   ],
   draw(drawing) {

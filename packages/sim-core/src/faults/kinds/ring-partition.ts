@@ -11,7 +11,9 @@ export const ringPartition = definePartition<RingPartitionFault>({
   kind: 'ring-partition',
   summary: 'the nodes form a ring, and each reaches only its two neighbors',
   source: 'Jepsen: partition-majorities-ring',
-  fields: [{ name: 'nodes', type: 'targets', description: 'the ring, in order', details: 'other nodes reach every node' }],
+  fields: [
+    { name: 'nodes', type: 'targets', description: 'the ring, in order', details: 'other nodes reach every node' },
+  ],
   draw(drawing) {
     const nodes = shuffled(drawing.random, drawEveryNode(drawing));
     return [{ kind: 'ring-partition', nodes, ...drawPartitionWindow(drawing) }];

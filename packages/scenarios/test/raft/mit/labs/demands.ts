@@ -1,7 +1,7 @@
 /** Turns the demands of a lab test into deadlines. */
 import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import { at, type Check, type NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/observers';
+import type { WorldView } from '@barksim/authoring/protocols';
 import type { Demand } from './lab-settings.ts';
 import { AGREEMENT, LEADER, NO_AGREEMENT, NO_LEADER, ONE_PLACE_EACH } from './property-names.ts';
 import type { TesterState } from './tester.ts';

@@ -1,6 +1,6 @@
 /** Lab 3B: the log. */
 import { MILLISECOND, SECOND } from '@barksim/authoring';
-import { QUIET_LINK, type NetworkOptions } from '@barksim/authoring/faults';
+import { QUIET_LINK, type NetworkOptions } from '@barksim/authoring/protocols';
 import { limitElectionRequests } from './lab-3a.ts';
 import { ELECTION_MICROS, AGREEMENT_MICROS } from './lab-script.ts';
 import { labScenario } from './lab-test.ts';

@@ -1,6 +1,6 @@
 /** Lab 3C: persistence, and an unreliable network. */
 import { MICROSECOND, MILLISECOND, SECOND } from '@barksim/authoring';
-import { QUIET_LINK, type NetworkOptions } from '@barksim/authoring/faults';
+import { QUIET_LINK, type NetworkOptions } from '@barksim/authoring/protocols';
 import { ELECTION_MICROS, AGREEMENT_MICROS, type LabScript, type ActiveFault } from './lab-script.ts';
 import { labScenario } from './lab-test.ts';
 import { LONG_REORDERING, SLOW_ELECTIONS, UNRELIABLE } from './lab-settings.ts';

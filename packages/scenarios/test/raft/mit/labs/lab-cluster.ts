@@ -1,7 +1,6 @@
 /** The cluster of a lab test: a Raft cluster with a tester as an additional client. */
 import { group, MILLISECOND, observer, type NodeId, type NodeView } from '@barksim/authoring';
-import type { Role } from '@barksim/authoring/faults';
-import type { Groups } from '@barksim/authoring/nodes';
+import type { Groups, FaultOptions } from '@barksim/authoring/protocols';
 import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import type { ClusterOptions } from '../../../../src/cluster-options.ts';
 import { observeExtensions, raftNodes, serverKit } from '../../../../src/raft/cluster.ts';
@@ -10,6 +9,8 @@ import { deadlineOf } from './demands.ts';
 import { LabObserver } from './lab-observer.ts';
 import type { LabSettings } from './lab-settings.ts';
 import { tester, type TesterState } from './tester.ts';
+
+type Role = NonNullable<FaultOptions['roles']>[string];
 
 const MAX_REMEMBERED = 10;
 

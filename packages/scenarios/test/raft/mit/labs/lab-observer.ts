@@ -4,7 +4,7 @@
  */
 import { SNAPSHOT_CELL, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
-import type { Observer, Reporter, WorldView } from '@barksim/authoring/observers';
+import type { Observer, Reporter, WorldView } from '@barksim/authoring/protocols';
 import type { Budget, Counted, LabSettings } from './lab-settings.ts';
 import { MESSAGE_BUDGET, STORAGE_BUDGET } from './property-names.ts';
 

@@ -6,7 +6,7 @@
  * time.
  */
 import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
-import type { Target } from '@barksim/authoring/faults';
+import type { Target } from '@barksim/authoring/protocols';
 import type { RaftSettings } from '../../../../src/raft/settings.ts';
 import type { Budget, Counted, Demand, LabSettings } from './lab-settings.ts';
 import type { TesterStep } from './tester.ts';

@@ -4,7 +4,7 @@
  */
 import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
-import { QUIET_LINK, type NetworkOptions } from '@barksim/authoring/faults';
+import { QUIET_LINK, type NetworkOptions } from '@barksim/authoring/protocols';
 import type { RaftSettings } from '../../../../src/raft/settings.ts';
 import type { TesterStep } from './tester.ts';
 

@@ -1,6 +1,6 @@
 /** Turns a test of the MIT labs into a scenario. */
 import { defineScenario, MILLISECOND, type Micros, type RandomStream, type Scenario } from '@barksim/authoring';
-import type { DrawnRun } from '@barksim/authoring/faults';
+import type { Plan } from '@barksim/authoring/protocols';
 import { DEFAULT_RAFT_SETTINGS, type RaftSettings } from '../../../../src/raft/settings.ts';
 import { raftZoo } from '../../../../src/raft/zoo/index.ts';
 import type { PlantedRaftBug } from '../../../../src/raft/zoo/planted-raft-bug.ts';
@@ -58,7 +58,7 @@ function withAgreement(bug: PlantedRaftBug): PlantedRaftBug {
   return { ...bug, expectedProperties: [...bug.expectedProperties, AGREEMENT] };
 }
 
-function drawScript(test: LabTest, random: RandomStream): DrawnRun<LabSettings> {
+function drawScript(test: LabTest, random: RandomStream): Plan<LabSettings> & { readonly requiresFaults: true } {
   const script = new LabScript(test.servers, random);
   script.waitBetween(900 * MILLISECOND, 1_000 * MILLISECOND);
   test.write(script);

@@ -9,7 +9,7 @@
  */
 import { NOBODY, RAFT_MESSAGE_TYPES, type KeyValueCommand, type RaftMessage } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId, OperationId, TimerId } from '@barksim/authoring';
-import type { Host, NodeProgram } from '@barksim/authoring/nodes';
+import type { Host, NodeProgram } from '@barksim/authoring/protocols';
 
 export type TesterStep =
   | { readonly do: 'agree'; readonly atMicros: Micros }

@@ -1,0 +1,59 @@
+/** For authors of protocols: fast nodes, calls between them, observers, faults of your own, and checkers of histories. */
+
+// The node contract, which is the fastest way to write a node
+export type { AnyProgram, Host, NodeProgram, Typed } from '@barksim/sim-core';
+export { ContractError, copyData, STATE_MACHINE, withWrappedHost, wrapHost } from '@barksim/sim-core';
+export type { Groups, PlacedProgram } from '../groups.ts';
+
+// Disks and bytes
+export { DiskError, type Disk, type Log, type Payload } from '@barksim/sim-core';
+export { digest, extendChecksum, joinPayloads, payloadBytes, payloadText } from '@barksim/sim-core';
+
+// Calls between nodes: deadlines, retries, cancellation, and execution at most once
+export {
+  backoffMicros,
+  endCall,
+  LEADER,
+  newCaller,
+  onCallTimer,
+  onceHeader,
+  onOtherLeader,
+  postponeCall,
+  startCall,
+} from '../rpc/calls.ts';
+export type { Call, Caller, CallTimer } from '../rpc/calls.ts';
+export { followFirst, followOther, type FollowedLeader } from '../rpc/followed-leader.ts';
+export { admitRequest, loadReplyTable, openSession, saveReplyTable, useSession } from '../rpc/reply-table.ts';
+export type { OnceHeader, RepliesOf, ReplyTable } from '../rpc/reply-table.ts';
+
+// Observers, and narrators, which tell their failures
+export type { DurableView, Observer, OperationRecord, Reporter, WorldView } from '@barksim/sim-core';
+export type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
+export { contradictionOf } from '../checks/history-properties.ts';
+export type { CreateObserver } from '../checks/observers.ts';
+export type { LivenessCore } from '@barksim/sim-core';
+export type { LivenessOptions } from '../checks/liveness.ts';
+
+// Faults of your own
+export { CRASH_POINTS, findFaultDefinition, shuffled, targetsOf } from '@barksim/sim-core';
+export type { FaultBudget, FaultDrawing, Plan, PlantedBug, RandomStreams, Target } from '@barksim/sim-core';
+export type { FaultOptions } from '../faults.ts';
+export { drawnKinds, drawSwarmFaults, type DrawFaults, type SwarmExceptions } from '../swarm/draw-swarm-faults.ts';
+
+// Shrinking
+export type { Simplification } from '@barksim/sim-core';
+export { lastFaultEndMicros, simplifySettings, startFaultsEarlier, type SettingsChange } from '../simplifications.ts';
+
+// Networks, disks, clocks and load
+export { QUIET_LINK } from '@barksim/sim-core';
+export type {
+  CapacityOptions,
+  DelayShape,
+  DiskOptions,
+  LinkOptions,
+  NetworkOptions,
+  NodeClockOptions,
+} from '@barksim/sim-core';
+
+// Checkers of histories, and their models
+export * from '@barksim/checkers';

@@ -1,0 +1,45 @@
+/** The entry `barkfs/nodes`: the node programs of BarkFS, its client library, and their data. See docs/reference/barkfs.md. */
+/* oxlint-disable no-restricted-imports -- these programs are not published by themselves, and so are bundled here */
+export {
+  BARKFS_MESSAGE_TYPES,
+  MAX_ATTRIBUTES_LENGTH,
+  emptyMetadata,
+  encodeRecord,
+  formatRestoredMaster,
+  gatewayProgram,
+  hiddenPath,
+  makeBarkfsOptions,
+  makeChunkServerProgram,
+  makeFileClient,
+  makeMasterProgram,
+  readRecords,
+  takeCheckpoint,
+} from '@barksim/barkfs-nodes/barkfs';
+export type {
+  Attributes,
+  BarkfsMessage,
+  BarkfsOptions,
+  ChangeCondition,
+  ChunkServerState,
+  ClientOperation,
+  DeletedFile,
+  DoneResult,
+  DrainResult,
+  GatewayInput,
+  GatewayState,
+  LeadingState,
+  ListResult,
+  MasterMetadata,
+  MasterOptions,
+  MasterState,
+  MetadataBackup,
+  OperatorOperation,
+  ReadResult,
+  ReportResult,
+  StatResult,
+  TopologyChange,
+  VerifyResult,
+} from '@barksim/barkfs-nodes/barkfs';
+
+// The masters speak Raft.
+export { RAFT_MESSAGE_TYPES, type RaftMessage } from '@barksim/barkfs-nodes/raft';

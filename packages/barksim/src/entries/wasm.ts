@@ -1,2 +1,0 @@
-/** WebAssembly modules as nodes. Experimental. */
-export * from '@barksim/processes/wasm';
