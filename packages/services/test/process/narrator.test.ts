@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { processNarrator } from '../../services/src/narrator.ts';
+import { processNarrator } from '../../src/process/narrator.ts';
 
 describe('the narrator of processes', () => {
   it('shows a datagram if it is text', () => {
